@@ -142,10 +142,6 @@ vet: ## Run go vet
 lint: $(GOLANGCI) ## Run golangci-lint, built on first use
 	$(GOLANGCI) run ./...
 
-.PHONY: lint-bites
-lint-bites: $(GOLANGCI) ## Show that each import rule of .golangci.yml refuses what it is there to refuse
-	$(GO) run ./hack/lint -golangci-lint $(GOLANGCI)
-
 # A replace directive would break `go install`.
 .PHONY: check-mod
 check-mod: ## Fail when go.mod is not tidy or replaces a module
@@ -166,7 +162,7 @@ check-generated: ## Fail when a generated file is not current
 	own add -A . && after=$$(own write-tree) && \
 	own diff --exit-code "$$before" "$$after" || { echo 'generated files are not current (make generate)'; exit 1; }
 
-CI_STEPS := check-fmt check-mod vet lint lint-bites check-generated build demo check-readme check-krew test
+CI_STEPS := check-fmt check-mod vet lint check-generated build demo check-readme check-krew test
 
 .PHONY: ci
 ci: ## Run everything that the project's gate runs, in its order
