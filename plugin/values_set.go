@@ -16,6 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -127,18 +128,29 @@ func (s *valuesSubject) lines(file, before, after string) []origin.Line {
 	return out
 }
 
-// judge returns what the rules of validate say of the new file that they have not said of the old one. Where a schema cannot judge, nothing is
-// known of the new values, so that this speaks against them too.
+// judge returns what the rules of validate say of the new file that they have not said of the old one.
 func (s *valuesSubject) judge(ctx context.Context, file string, set *origin.Override) (out []finding.Finding, refused bool) {
 	said := s.findings(ctx, file, s.custom, s.app)
 	for _, f := range s.findings(ctx, file, set.Text, set.App) {
 		known := slices.ContainsFunc(said, func(g finding.Finding) bool { return f.Rule == g.Rule && f.Path == g.Path && f.Message == g.Message })
-		if known && f.Rule != check.RuleSchemaUnusable || f.Severity == finding.Info {
+		if known && !s.concerns(f, set.Paths) || f.Severity == finding.Info {
 			continue
 		}
 		out, refused = append(out, f), refused || f.Severity == finding.Error
 	}
 	return out, refused
+}
+
+// concerns reports whether a finding counts against the values at paths even if the old file had it too: a check that
+// did not finish says nothing about them, and a secret that replaces a secret is a new one.
+func (s *valuesSubject) concerns(f finding.Finding, paths []values.Path) bool {
+	if f.Rule != check.RuleSecret {
+		return f.Rule == check.RuleSchemaUnusable
+	}
+	return strings.HasPrefix(f.Message, secret.RuleUnscanned) || slices.ContainsFunc(paths, func(p values.Path) bool {
+		rest, below := strings.CutPrefix(f.Path, s.detector.MaskPath(p).String())
+		return below && (rest == "" || strings.ContainsAny(rest[:1], ".[#"))
+	})
 }
 
 func (s *valuesSubject) findings(ctx context.Context, file string, text []byte, a inventory.App) []finding.Finding {

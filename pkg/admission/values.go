@@ -37,8 +37,9 @@ func (j *Judge) Values(ctx context.Context, v Values) Verdict {
 		r.deny(check.RuleParse, fmt.Sprintf("the text is larger than %d KiB", maxText>>10), "no ConfigMap holds it: shorten it")
 		return r.verdict
 	}
-	rules := j.rulesOf(config)
-	doc, found := rules.Text(v.App, v.Name, []byte(v.Text))
+	// A text can be written to keep the webhook busy, so the search for secrets is bounded. Real values stay far below.
+	limited := check.NewCustom(config, j.Detector.Limited(1<<20+2*len(v.Text)), j.Schemas)
+	doc, found := limited.Text(v.App, v.Name, []byte(v.Text))
 	for _, f := range found {
 		if renamed(doc, f) {
 			r.verdict.Warnings = append(r.verdict.Warnings, f)
@@ -50,7 +51,7 @@ func (j *Judge) Values(ctx context.Context, v Values) Verdict {
 		managed, _ := v.Catalog.Managed(v.App)
 		ctx, cancel := context.WithTimeout(ctx, cmp.Or(j.Budget, DefaultBudget))
 		defer cancel()
-		r.take(rules.Chart(ctx, v.Application, source, loaded, v.App, managed, doc))
+		r.take(j.rulesOf(config).Chart(ctx, v.Application, source, loaded, v.App, managed, doc))
 	}
 	slices.SortFunc(r.verdict.Denied, finding.Compare)
 	slices.SortFunc(r.verdict.Warnings, finding.Compare)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -32,22 +33,17 @@ func NewCustom(c *config.Config, detector *secret.Detector, schemas *schema.Cach
 }
 
 // Text reads custom values of an app, and returns what is wrong with them by themselves, sorted: what Helm does not read, and secrets. name is how
-// findings call the text. There is no document where Helm cannot read it.
+// findings call the text. There is no document where Helm cannot read it. The search for secrets reads all of the text, unless the
+// detector is a limited one.
 func (c *Custom) Text(id app.ID, name string, text []byte) (*values.Document, []finding.Finding) {
 	check := c.of(id, nil)
-	check.run = c.limited(len(text))
 	doc, ok := values.Skim(name, text)
-	if ok { // nothing is wrong with most texts, and nobody asks for a line
+	if ok && !valuesinput.HasSOPS(doc) { // nothing is wrong with most texts, and nobody asks for a line
 		check.secrets(doc)
 	} else {
 		doc = check.text(name, text)
 	}
 	return doc, c.told(check)
-}
-
-// limited bounds the search for secrets in a text of some size: somebody could have written it to keep the webhook busy. Real values stay far below.
-func (c *Custom) limited(size int) *run {
-	return &run{in: c.run.in, scanner: c.run.scanner.With(c.run.in.Detector.Limited(1<<20 + 2*size))}
 }
 
 // Chart puts custom values, over the app's managed ones, to the chart that the Application renders, and returns what its schemas say, sorted. The file

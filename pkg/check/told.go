@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -29,7 +30,7 @@ func told(rule, file, whose string, above int, list []finding.Finding) []finding
 
 // next is the next step for a secret, with the exception that would accept it.
 func next(f finding.Finding, whose string) string {
-	if f.Severity == finding.Info {
+	if f.Severity == finding.Info || f.Rule == secret.RuleUnscanned && !strings.Contains(f.Next, layout.ConfigFile) {
 		return f.Next
 	}
 	step := f.Next

@@ -3,9 +3,9 @@ package check
 import (
 	"bytes"
 	"context"
-	"errors"
 	"fmt"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
@@ -54,7 +54,7 @@ func (c *valueCheck) read(file string, there bool) *values.Document {
 		c.add(RuleParse, finding.Error, finding.Finding{File: file, Message: "the file cannot be read: " + err.Error(), Next: "see that it is a regular file that you may read"})
 		return nil
 	}
-	if file == layout.ManagedFile(c.unit.id) {
+	if _, encrypted := valuesinput.Encrypted(file, text); !encrypted && file == layout.ManagedFile(c.unit.id) {
 		c.edited(file, text)
 	}
 	return c.text(file, text)
@@ -62,6 +62,10 @@ func (c *valueCheck) read(file string, there bool) *values.Document {
 
 // text reads the text of a value file, and tells what is wrong with it by itself. It returns nil for one that Helm cannot read.
 func (c *valueCheck) text(file string, text []byte) *values.Document {
+	if f, encrypted := valuesinput.Encrypted(file, text); encrypted {
+		c.add(RuleParse, finding.Error, f)
+		return nil
+	}
 	doc, err := values.Parse(file, text)
 	if err != nil {
 		c.unreadable(file, err)
@@ -104,11 +108,7 @@ func (c *valueCheck) edited(file string, text []byte) {
 
 // unreadable tells why Helm cannot read a file. Argo CD then syncs nothing of the app.
 func (c *valueCheck) unreadable(file string, err error) {
-	f := finding.Finding{File: file, Message: err.Error(), Next: "correct it: Argo CD cannot render the app"}
-	var at *values.Error
-	if errors.As(err, &at) {
-		f.Line, f.Column, f.Message = at.Line, at.Column, at.Message
-	}
+	f := valuesinput.Unreadable(err, "correct it: Argo CD cannot render the app")
 	if file == layout.ManagedFile(c.unit.id) {
 		f.Next = "have kubectl apl reconcile write the file anew: Argo CD cannot render the app"
 	}

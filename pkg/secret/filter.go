@@ -24,6 +24,9 @@ func Filter(app string, hits []Hit, exceptions []Exception) (open []Hit, used []
 	used = make([]bool, len(exceptions))
 	for _, h := range hits {
 		by := accepted[place{h.Place(), h.Rule}]
+		if h.unfinished() {
+			by = nil
+		}
 		if len(by) == 0 {
 			open = append(open, h)
 		}

@@ -28,6 +28,11 @@ func (l *limit) spend(bytes int) (ok bool, err error) {
 	return false, errSpent
 }
 
+// unfinished reports that the search stopped early. Unlike a place that is nested too deep, that cannot be accepted.
+func (h Hit) unfinished() bool { return h.Rule == RuleUnscanned && h.Path == nil && h.Inside == nil }
+
+func (l *limit) spent() bool { return l != nil && l.told.Load() }
+
 // maxHits is how many hits are told where there is a limit.
 const maxHits = 1_000
 

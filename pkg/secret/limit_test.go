@@ -50,3 +50,21 @@ func TestLimitedHits(t *testing.T) {
 		t.Errorf("without a limit there are %d", len(got))
 	}
 }
+
+// Go visits maps in random order, which must not show in the verdict.
+func TestLimitedIsRepeatable(t *testing.T) {
+	tree := map[string]any{"note": "gh" + "p_Zq81mVt3Lw0xRb7KcY5nHd2PfJ9sGe4UaT6o"}
+	for i := range 200 {
+		tree[fmt.Sprintf("text%d", i)] = fmt.Sprintf("sourcegraph github_pat glpat- sk_live: %dk", i)
+	}
+	detector := New()
+	for range 10 {
+		hits := detector.Limited(10_000).Scan(tree)
+		if len(hits) != 1 || hits[0].Place() != "." {
+			t.Fatalf("got %v, want one hit at the root", hits)
+		}
+		if open, _ := Filter("a/b", hits, []Exception{{App: "a/b", Path: ".", Rule: RuleUnscanned}}); len(open) == 0 {
+			t.Fatal("an exception accepts a search that did not finish")
+		}
+	}
+}

@@ -74,6 +74,8 @@ func describe(h Hit) (message, next string) {
 	switch {
 	case h.Severity == finding.Info:
 		return message + ": a placeholder", "nothing to do, if something replaces it before it is used"
+	case h.unfinished():
+		return message, "shorten it, or commit it to git: kubectl apl validate has no such limit"
 	case h.Rule == RuleUnscanned:
 		return message, "write it shorter and less deeply nested, or accept the place under secrets: in .apl.yaml, with a reason"
 	case h.Rule == RuleObject:

@@ -72,8 +72,8 @@ func New() *Detector {
 }
 
 // Limited returns a Detector for one request, whose texts somebody could have written to keep it busy. In all of its scans together, gitleaks' rules
-// read at most that many bytes, what several rules read counting as often; the first place that they do not read is a hit of RuleUnscanned. So is the
-// first hit after a thousand, and what comes behind that is left out.
+// read at most that many bytes, what several rules read counting as often. The scan that runs out has a hit of RuleUnscanned at its root, which no
+// exception accepts. The first hit after a thousand has that rule too, and later ones are left out.
 func (d *Detector) Limited(bytes int) *Detector {
 	out := *d
 	out.limit = &limit{}
@@ -86,10 +86,14 @@ func (d *Detector) Limited(bytes int) *Detector {
 // each place and rule. The time is linear in the size of the tree. Rules: DESIGN 6.
 func (d *Detector) Scan(tree any) []Hit {
 	leaks := newLeakFinder(d.leaks, d.limit)
+	spent := d.limit.spent()
 	hits := d.walk(tree, leaks)
 	if leaks.wake() { // a word that calls a rule to every text stands in one of them
-		unscanned := slices.DeleteFunc(hits, func(h Hit) bool { return h.Rule != RuleUnscanned }) // which is told once
-		hits = append(d.walk(tree, leaks), unscanned...)
+		hits = d.walk(tree, leaks)
+	}
+	if !spent && d.limit.spent() {
+		// How far gitleaks' rules got depends on the order of maps. Walk again without them, so that every run agrees.
+		hits = append(d.walk(tree, newLeakFinder(d.leaks, d.limit)), Hit{Rule: RuleUnscanned, Severity: finding.Error})
 	}
 	return d.limit.cut(tidy(hits))
 }

@@ -1,0 +1,99 @@
+// Package valuesinput reads the value files that commands work on. It refuses what Helm would parse but must not be
+// taken for an app's values: ciphertext, and the empty file that a failed export leaves.
+package valuesinput
+
+import (
+	"bytes"
+	"errors"
+	"io/fs"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+const (
+	ruleParse      = "values-parse"
+	ruleMissing    = "managed-missing"
+	ruleUnreadable = "managed-unreadable"
+)
+
+// Parse is values.Parse, except that an encrypted file is a *values.Error too.
+func Parse(name string, text []byte) (*values.Document, error) {
+	if f, encrypted := Encrypted(name, text); encrypted {
+		return nil, &values.Error{Name: name, Line: f.Line, Column: f.Column, Message: f.Message + "; " + f.Next}
+	}
+	return values.Parse(name, text)
+}
+
+// Encrypted returns the finding for a file that is encrypted. Such a file must not be edited or replaced either.
+func Encrypted(name string, text []byte) (finding.Finding, bool) {
+	tool := encryptedWith(text)
+	return finding.Finding{
+		Rule: ruleParse, Severity: finding.Error, File: name, Line: 1, Column: 1,
+		Message: "the file is encrypted by " + tool + ", and Argo CD passes it to Helm without decrypting it",
+		Next:    "move its secrets to a SealedSecret or ExternalSecret, and commit the other values in plain text",
+	}, tool != ""
+}
+
+func encryptedWith(text []byte) string {
+	start := bytes.TrimLeft(text, "\ufeff \r\n")
+	for _, format := range []struct{ header, tool string }{
+		{"\x00GITCRYPT\x00", "git-crypt"},
+		{"$ANSIBLE_VAULT;", "Ansible Vault"},
+		{"age-encryption.org/v1\n", "age"},
+		{"-----BEGIN AGE ENCRYPTED FILE-----", "age"},
+		{"-----BEGIN PGP MESSAGE-----", "PGP"},
+		{"U2FsdGVkX1", "OpenSSL"}, // as transcrypt stores files
+	} {
+		if bytes.HasPrefix(start, []byte(format.header)) {
+			return format.tool
+		}
+	}
+	if bytes.Contains(text, []byte("sops")) { // saves most files a second parse
+		if doc, err := values.Parse("", text); err == nil && HasSOPS(doc) {
+			return "SOPS"
+		}
+	}
+	return ""
+}
+
+// HasSOPS reports whether a document has the metadata that SOPS adds when it encrypts a file.
+func HasSOPS(doc *values.Document) bool {
+	sops, _ := doc.Values["sops"].(map[string]any)
+	return sops["mac"] != nil
+}
+
+// Managed parses the result of release.Managed.Read. When the document is nil, the finding says why.
+func Managed(data []byte, name string, err error) (*values.Document, finding.Finding) {
+	const export = "export it again with helmfile write-values"
+	fail := func(rule, message, next string) (*values.Document, finding.Finding) {
+		return nil, finding.Finding{Rule: rule, Severity: finding.Error, Message: message, Next: next}
+	}
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		return fail(ruleMissing, "there are no managed values: no file "+name,
+			"write them with helmfile write-values, or see whether --managed is the right folder")
+	case err != nil:
+		return fail(ruleUnreadable, err.Error(), "")
+	case len(bytes.Trim(data, "\ufeff- \t\r\n")) == 0:
+		return fail(ruleUnreadable, name+" is empty; helmfile writes {} where there are no values", export)
+	}
+	doc, err := Parse(name, data)
+	switch {
+	case err != nil:
+		return nil, Unreadable(err, "correct the platform's values of this app")
+	case doc.MoreDocuments:
+		return fail(ruleParse, name+" holds more than one document; Helm 3 reads the first, Helm 4 all",
+			"write it with one document")
+	}
+	return doc, finding.Finding{}
+}
+
+// Unreadable returns the finding for an error of Parse, with its place.
+func Unreadable(err error, next string) finding.Finding {
+	f := finding.Finding{Rule: ruleParse, Severity: finding.Error, Message: err.Error(), Next: next}
+	if at, ok := errors.AsType[*values.Error](err); ok {
+		f.File, f.Line, f.Column, f.Message = at.Name, at.Line, at.Column, at.Message
+	}
+	return f
+}
