@@ -7,7 +7,9 @@ import (
 	"os"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
@@ -41,12 +43,28 @@ func (o *artifactsOptions) input(ctx context.Context) (in publish.Input, repo *g
 		if o.charts == "" {
 			o.charts = o.platform.helmfile
 		}
+		if o.live, err = o.readLive(ctx, client); err != nil {
+			return fail(err)
+		}
 		err = o.readReleases(ctx, &in, o.releases, managed, client)
 	}
 	if err != nil {
 		return fail(err)
 	}
 	return in, repo, nil
+}
+
+// readLive reads the Applications that releases are compared with. client is nil without a cluster.
+func (o *artifactsOptions) readLive(ctx context.Context, client *cluster.Client) ([]*argocd.Application, error) {
+	if client == nil {
+		fmt.Fprintln(o.streams.ErrOut, "warning: without a cluster, the objects are not compared with the live ones")
+		return nil, nil
+	}
+	apps, err := client.Applications(ctx, cluster.ListOptions{Namespace: argocd.Namespace})
+	if err != nil && !errors.Is(err, cluster.ErrNoKind) {
+		return nil, fmt.Errorf("compare with the live objects: %w; --offline skips this check", err)
+	}
+	return apps, nil
 }
 
 func readObjects(ctx context.Context, flag string, in input) (*artifact.Stream, error) {

@@ -38,7 +38,7 @@ func (o *diffOptions) input(ctx context.Context, tree *tree, names []string) (c 
 	}
 	in.Progress = func(done, total int) { o.streams.Progress("comparing", done, total) }
 	if len(o.filenames) > 0 {
-		in.Live, err = readApplications(ctx, o.streams, o.filenames)
+		in.Live, err = o.connection.recorded(ctx, o.streams, o.filenames)
 		return c, in, err
 	}
 	client, err := o.connection.client()

@@ -229,7 +229,27 @@ func appIDs(flag string, names []string) ([]app.ID, error) {
 	return out, nil
 }
 
+// checkConsent refuses "--accept-introduced APP" beside other apps. The flag's value is optional, so APP is parsed as
+// an argument, and the bare flag would accept the keys of every app that is named.
+func (o *migrateOptions) checkConsent(typed []string) error {
+	for i := 1; i < len(typed); i++ {
+		name := typed[i]
+		if typed[i-1] != "--accept-introduced" || strings.HasPrefix(name, "-") {
+			continue
+		}
+		if slices.ContainsFunc(o.apps, func(other string) bool { return other != name }) {
+			return fmt.Errorf("--accept-introduced %s would accept the keys of every named app; "+
+				"write --accept-introduced=%[1]s, or --accept-introduced=all", name)
+		}
+	}
+	return nil
+}
+
 func (o *migrateOptions) run(ctx context.Context) error {
+	typed, _ := ctx.Value(commandLine{}).([]string)
+	if err := o.checkConsent(typed); err != nil {
+		return err
+	}
 	options, err := o.options()
 	if err != nil {
 		return err

@@ -66,6 +66,7 @@ func (a *allFlags) planArtifacts(ctx context.Context, o *migrateOptions, repo *g
 	reader := objectReader{
 		streams: o.streams, connection: o.connection, rendered: a.rendered, charts: o.charts.dir, crds: a.crds,
 		kubeVersion: o.proof.kubeVersion, apiVersions: o.proof.apiVersions, offline: len(o.filenames) > 0,
+		live: in.Applications,
 	}
 	if reader.charts == "" {
 		reader.charts = o.platform.helmfile

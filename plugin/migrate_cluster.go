@@ -4,9 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 )
 
@@ -27,7 +25,7 @@ func (o *migrateOptions) readCluster(ctx context.Context, in *migrate.Input) err
 	if in.Applications, denied, err = client.Everywhere(ctx, namespace, progress); err != nil {
 		return err
 	}
-	if !slices.ContainsFunc(in.Applications, func(a *argocd.Application) bool { return a.Namespace() == namespace }) {
+	if !anyIn(namespace, in.Applications) {
 		return noApplications(namespace)
 	}
 	if in.Cluster, err = readFacts(ctx, client, namespace); err != nil {

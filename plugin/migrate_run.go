@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -48,10 +49,25 @@ func (o *migrateOptions) input(ctx context.Context) (migrate.Input, *gitrepo.Rep
 	if in.Capabilities, err = o.proof.capabilities(ctx, nil); err != nil {
 		return fail(err)
 	}
-	if in.Applications, err = readApplications(ctx, o.streams, o.filenames); err != nil {
+	if in.Applications, err = o.connection.recorded(ctx, o.streams, o.filenames); err != nil {
 		return fail(err)
 	}
 	return in, repo, nil
+}
+
+// recorded reads Applications from files in place of the cluster. There too, -n names Argo CD's namespace.
+func (c *connection) recorded(ctx context.Context, streams Streams, filenames []string) ([]*argocd.Application, error) {
+	apps, err := readApplications(ctx, streams, filenames)
+	namespace := *c.flags.Namespace
+	if err == nil && namespace != "" && !anyIn(namespace, apps) {
+		err = fmt.Errorf("the input of -f has no Application in namespace %s; -n names Argo CD's namespace. "+
+			"To select apps, name them as namespace/releaseName", namespace)
+	}
+	return apps, err
+}
+
+func anyIn(namespace string, apps []*argocd.Application) bool {
+	return slices.ContainsFunc(apps, func(a *argocd.Application) bool { return a.Namespace() == namespace })
 }
 
 // maxOtherKinds bounds how many kinds of objects that are no Applications are named for an input.
@@ -73,6 +89,9 @@ func readApplications(ctx context.Context, streams Streams, filenames []string) 
 		summary, err := readStream(ctx, in, &apps)
 		if err != nil {
 			return nil, err
+		}
+		if summary.Documents == 0 && len(named) > 1 {
+			return nil, fmt.Errorf("-f %s: it is empty; did the command that wrote it fail?", in.name)
 		}
 		documents += summary.Documents
 		others += len(summary.Others)

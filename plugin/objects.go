@@ -7,6 +7,8 @@ import (
 	"os"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/liveartifacts"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -25,6 +27,8 @@ type objectReader struct {
 	kubeVersion string
 	apiVersions []string
 	offline     bool
+
+	live []*argocd.Application // whose objects must not change; nil compares nothing
 }
 
 // cluster connects, nil where no cluster is configured.
@@ -94,6 +98,7 @@ func (o *objectReader) readReleases(ctx context.Context, in *publish.Input, name
 			return err
 		}
 		in.Sources, err = publish.Rendered(o.rendered, os.DirFS(o.rendered), selected)
+		liveartifacts.Check(ctx, in, o.live, nil)
 		return err
 	}
 	if err := isFolder("charts", o.charts); err != nil {
@@ -117,5 +122,6 @@ func (o *objectReader) readReleases(ctx context.Context, in *publish.Input, name
 	}
 	r.Progress = o.streams.Progress
 	in.Sources, err = r.Sources(ctx, selected)
+	liveartifacts.Check(ctx, in, o.live, &r)
 	return err
 }

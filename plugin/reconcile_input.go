@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
@@ -29,15 +30,14 @@ func (o *reconcileOptions) input(ctx context.Context) (in reconcile.Input, repo 
 		return in, nil, err
 	}
 	in.Gate = gates.Gate
-	if in.Artifacts, err = o.readArtifacts(ctx, &in, repo); err != nil {
-		return in, nil, err
+	var apps []*argocd.Application
+	if len(o.filenames) > 0 {
+		if apps, err = readApplications(ctx, o.streams, o.filenames); err != nil {
+			return in, nil, err
+		}
 	}
-	if len(o.filenames) == 0 {
-		return in, repo, nil
-	}
-	apps, err := readApplications(ctx, o.streams, o.filenames)
-	if err != nil {
-		return in, nil, err
+	if in.Artifacts, err = o.readArtifacts(ctx, &in, repo, apps); err != nil || apps == nil {
+		return in, repo, err
 	}
 	in.Live = map[app.ID]bool{}
 	names := map[string]bool{}
@@ -57,7 +57,7 @@ func (o *reconcileOptions) input(ctx context.Context) (in reconcile.Input, repo 
 
 // readArtifacts plans what becomes of the objects of -artifacts releases: of those that have files in the repo, or of all. It returns nil
 // where there are none to look at, and notes those that cannot be looked at.
-func (o *reconcileOptions) readArtifacts(ctx context.Context, in *reconcile.Input, repo *gitrepo.Repo) (*publish.Plan, error) {
+func (o *reconcileOptions) readArtifacts(ctx context.Context, in *reconcile.Input, repo *gitrepo.Repo, live []*argocd.Application) (*publish.Plan, error) {
 	if o.skipArtifacts {
 		return nil, nil //nolint:nilnil // nobody wants them looked at
 	}
@@ -78,6 +78,11 @@ func (o *reconcileOptions) readArtifacts(ctx context.Context, in *reconcile.Inpu
 	case !o.rendersObjects():
 		in.Unseen = names
 		return nil, nil //nolint:nilnil // the plan says it
+	}
+	for _, a := range live {
+		if id, err := a.ID(); err == nil && !adopted[id] { // what is in git already is meant to follow the platform
+			o.objects.live = append(o.objects.live, a)
+		}
 	}
 	objects := publish.Input{Repo: repo, Config: in.Config, Registry: in.Registry}
 	if objects.Scopes, err = o.objects.scopes(ctx, nil); err != nil {

@@ -45,6 +45,9 @@ const (
 // errFindings ends a command whose result, already printed, asks for exit code 1.
 var errFindings = errors.New("findings")
 
+// commandLine is the context key of the arguments as typed: parsing loses their order.
+type commandLine struct{}
+
 // Main runs the command line args (without the program's name) and returns the exit code. An error is printed once,
 // here.
 func Main(ctx context.Context, args []string, streams Streams, env Env) int {
@@ -57,7 +60,7 @@ func Main(ctx context.Context, args []string, streams Streams, env Env) int {
 
 	root := NewCmdRoot(streams, env)
 	root.SetArgs(args)
-	err := root.ExecuteContext(ctx)
+	err := root.ExecuteContext(context.WithValue(ctx, commandLine{}, args))
 	switch {
 	case err == nil:
 		return ExitDone

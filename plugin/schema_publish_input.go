@@ -9,6 +9,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -188,6 +189,10 @@ func (p *publication) readManaged(ctx context.Context, dir string) error {
 // managedOf takes the body of a managed file, unless it was edited or holds what no file may.
 func (p *publication) managedOf(scanner *scan.Scanner, at layout.Values, text []byte) (catalog.Managed, bool) {
 	id, file := at.ID, layout.ManagedFile(at.ID)
+	if f, encrypted := valuesinput.Encrypted(file, text); encrypted {
+		p.refuse(id.String(), file, ruleManagedUnread, f.Message, f.Next)
+		return catalog.Managed{}, false
+	}
 	body, _, intact := valuefile.ReadManaged(text)
 	if !intact {
 		p.refuse(id.String(), file, ruleManagedEdited, "it was edited since it was written: its managed values are not published", "run kubectl apl reconcile, which writes it anew")

@@ -27,6 +27,11 @@ func TestRulesAreDocumented(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	internal, more, err := rulesOfCode(os.DirFS("../../internal"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	made, problems = append(made, internal...), append(problems, more...)
 	page, err := os.ReadFile("../../docs/guide/rules.md")
 	if err != nil {
 		t.Fatal(err)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/admission"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -20,8 +21,13 @@ func (s *Submission) look(ctx context.Context, in Input) error {
 		s.refuse(fault(RuleExcluded, layout.ConfigFile+" excludes the app: "+reason, "take the exclusion away, or withdraw what was submitted: "+s.withdraw()))
 		return nil
 	}
-	if _, _, err := in.Repo.ReadFile(s.File); err != nil { // the repo refuses to write over anything else than what was read
+	there, _, err := in.Repo.ReadFile(s.File) // the repo refuses to write over anything else than what was read
+	if err != nil {
 		return fmt.Errorf("read %s: %w", s.File, err)
+	}
+	if f, encrypted := valuesinput.Encrypted(s.File, there); encrypted {
+		s.refuse(f)
+		return nil
 	}
 	now, found, err := in.Repo.HeadFile(s.File)
 	if err != nil {

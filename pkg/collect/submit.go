@@ -10,6 +10,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -75,6 +76,9 @@ type Receipt struct {
 func NewSubmission(r Request) (*submission.Submission, []finding.Finding) {
 	s := &submission.Submission{App: r.App, Text: r.Text, Base: r.Base}
 	_, faults := submission.Read(s.ConfigMap())
+	if _, err := valuesinput.Parse(submission.Key, []byte(r.Text)); err != nil {
+		faults = append(faults, valuesinput.Unreadable(err, "correct the file, and submit it again"))
+	}
 	return s, faults
 }
 

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
@@ -180,7 +181,7 @@ func (r *reading) atCommit(ctx context.Context, commit string) (*values.Document
 			r.fail(RuleCommit, fmt.Sprintf("the cluster has the values of commit %.10s, which has no %s", commit, path), fetch)
 			return nil, nil
 		}
-		doc, err := values.Parse(path, data)
+		doc, err := valuesinput.Parse(path, data)
 		if err != nil {
 			r.fail("values-parse", fmt.Sprintf("as of commit %.10s, which the cluster has: %v", commit, err), "correct it, and see that the app syncs")
 			return nil, nil

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -46,7 +47,7 @@ func (u *user) read() bool {
 		file File
 		into **values.Document
 	}{{u.app.Managed, &u.managed}, {u.app.Custom, &u.custom}} {
-		doc, err := values.Parse(layer.file.Path, layer.file.Data)
+		doc, err := valuesinput.Parse(layer.file.Path, layer.file.Data)
 		var placed *values.Error
 		if errors.As(err, &placed) {
 			u.add(finding.Finding{Rule: "values-parse", Severity: finding.Error, File: layer.file.Path, Line: placed.Line, Column: placed.Column,

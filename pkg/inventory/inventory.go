@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -110,7 +111,7 @@ func (r Repo) App(id app.ID) (App, error) {
 		case err != nil:
 			return App{}, fmt.Errorf("%s: %w", layer.file, err)
 		}
-		if *layer.into, err = values.Parse(layer.file, text); err != nil {
+		if *layer.into, err = valuesinput.Parse(layer.file, text); err != nil {
 			return App{}, err
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"path"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -79,13 +80,8 @@ func (r Reader) file(ctx context.Context, f argocd.ValueFile) (doc *values.Docum
 	if err != nil {
 		return nil, from, err
 	}
-	if doc, err = values.Parse(f.Path, data); err != nil {
-		return nil, from, err
-	}
-	if sops, is := doc.Values["sops"].(map[string]any); is && sops["mac"] != nil {
-		return nil, from, errors.New("it is encrypted by SOPS, and what is live is what somebody makes of it before Helm reads it")
-	}
-	return doc, from, nil
+	doc, err = valuesinput.Parse(f.Path, data)
+	return doc, from, err
 }
 
 // Charts finds the charts of Applications' sources; chart.Store does.

@@ -3,12 +3,12 @@ package migrate
 import (
 	"bytes"
 	"context"
-	"errors"
 	"fmt"
-	"io/fs"
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/rawvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -55,6 +55,7 @@ type decision struct {
 	source *argocd.Application
 
 	live, managed *values.Document
+	computed      *values.Document // managed without the user's _rawValues: what the platform itself sets
 	diff          *values.Diff
 	files         *valueFiles // as they will be, once they are decided
 	kept          []byte      // a custom file that says something else, and is not overwritten
@@ -104,6 +105,12 @@ func (d *decision) run(ctx context.Context) error {
 	if d.live == nil || d.managed == nil {
 		return nil
 	}
+	raw, err := rawvalues.Read(d.id, d.in.Repo.ReadFile)
+	if err != nil {
+		d.unreadable(err, "correct the file: its _rawValues must move to the custom file")
+		return nil
+	}
+	d.computed = rawvalues.Without(d.managed, raw, d.live.Values)
 	d.split(ctx)
 	if d.options.Verify == VerifyManifests {
 		d.needChart(ctx)
@@ -168,7 +175,7 @@ func (d *decision) wantFiles() error {
 		if path != layout.CustomFile(d.id) {
 			continue
 		}
-		doc, err := values.Parse(path, data)
+		doc, err := valuesinput.Parse(path, data)
 		if err != nil {
 			d.add(finding.Finding{Rule: "values-parse", Severity: finding.Warning, Message: err.Error(), Next: "correct it: Argo CD cannot render the app"})
 			continue
@@ -184,37 +191,22 @@ func paths(id app.ID) []string {
 
 // readManaged reads what the platform computes.
 func (d *decision) readManaged() {
-	data, name, err := d.in.Managed.Read(d.id)
-	switch {
-	case errors.Is(err, fs.ErrNotExist):
-		d.block("managed-missing", "there are no managed values: no file "+name, "write them with helmfile write-values, or see whether --managed is the right folder")
-		return
-	case err != nil:
-		d.block("managed-unreadable", err.Error(), "")
-		return
-	}
-	doc, err := values.Parse(name, data)
-	if err != nil {
-		d.unreadable(err, "correct the platform's values of this app")
-		return
-	}
-	if doc.MoreDocuments {
-		d.block("values-parse", name+" holds more than one document; Helm 3 reads the first, Helm 4 all", "write it with one document")
+	doc, problem := valuesinput.Managed(d.in.Managed.Read(d.id))
+	if doc == nil {
+		d.blockAt(problem)
 		return
 	}
 	d.warn(doc)
 	d.managed = doc
 }
 
-func (d *decision) unreadable(err error, next string) {
-	f := finding.Finding{Rule: "values-parse", Severity: finding.Error, Message: err.Error(), Next: next}
-	var at *values.Error
-	if errors.As(err, &at) {
-		f.File, f.Line, f.Column, f.Message = at.Name, at.Line, at.Column, at.Message
-	}
+func (d *decision) unreadable(err error, next string) { d.blockAt(valuesinput.Unreadable(err, next)) }
+
+// blockAt adds a finding whose message needs its place to be understood, also in the plan's table.
+func (d *decision) blockAt(f finding.Finding) {
 	d.add(f)
-	if d.Reason == f.Message {
-		d.Reason = err.Error()
+	if d.Reason == f.Message && f.File != "" {
+		d.Reason = f.Place() + ": " + f.Message
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -112,6 +113,10 @@ func (d *decision) place(managed, custom, application []byte, customValues map[s
 		if err != nil {
 			return err
 		}
+		if f, encrypted := valuesinput.Encrypted(path, there); encrypted {
+			d.blockAt(f)
+			continue
+		}
 		if _, _, intact := valuefile.ReadManaged(there); path == layout.ManagedFile(d.id) && there != nil && !intact {
 			d.add(finding.Finding{Rule: "managed-edited", Severity: finding.Warning, File: path,
 				Message: "the file was edited by hand; it is written anew", Next: "put overrides in " + layout.CustomFile(d.id)})
@@ -176,6 +181,9 @@ func (d *decision) keepCustom(custom []byte, want map[string]any) ([]byte, error
 	case !found:
 		return custom, nil
 	}
+	if _, encrypted := valuesinput.Encrypted(path, there); encrypted {
+		return custom, nil // place blocks the app
+	}
 	doc, err := values.Parse(path, there)
 	if err != nil {
 		d.unreadable(err, "correct the file")
@@ -207,7 +215,7 @@ func (d *decision) committedMeans(path string, want map[string]any) (bool, error
 // sameLive tells whether two custom values come to the same over the managed ones. They need not be equal: what the
 // platform has made managed since may still stand in a custom file.
 func (d *decision) sameLive(a, b map[string]any) bool {
-	return values.Equal(values.Merge(d.managed.Values, a), values.Merge(d.managed.Values, b))
+	return values.Equal(values.Merge(d.computed.Values, a), values.Merge(d.computed.Values, b))
 }
 
 func (d *decision) describe() string {

@@ -18,7 +18,7 @@ const maxEffects = 20
 
 // split divides the live values, and sees to the keys that managed introduces.
 func (d *decision) split(ctx context.Context) {
-	d.diff = values.Split(d.live, d.managed)
+	d.diff = values.Split(d.live, d.computed)
 	if len(d.diff.Introduced) == 0 {
 		// Merge(managed, custom) is live to the digit, so that whatever a chart makes of it is the same: the theorem of
 		// DESIGN 4 needs no chart here.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -29,7 +30,7 @@ var ErrNotAbove = errors.New("the custom file cannot say this over what managed 
 // what is set changes; see values.Revise, which has the errors besides those of Set of values.Document and ErrNotAbove. A list is written whole
 // where only managed has it: lists do not merge.
 func Set(a inventory.App, file string, text []byte, assignments []values.Assignment) (*Override, error) {
-	custom, err := values.Parse(file, text)
+	custom, err := valuesinput.Parse(file, text)
 	if err != nil {
 		return nil, err
 	}
@@ -58,7 +59,7 @@ func Set(a inventory.App, file string, text []byte, assignments []values.Assignm
 	if out.Text, err = values.Revise(file, text, want); err != nil {
 		return nil, err
 	}
-	if out.App.Custom, err = values.Parse(file, out.Text); err != nil {
+	if out.App.Custom, err = valuesinput.Parse(file, out.Text); err != nil {
 		return nil, err
 	}
 	if !values.Equal(out.App.User(), next.Values) {

@@ -4,15 +4,19 @@ import (
 	"bytes"
 	"context"
 	"fmt"
+	"math"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 const (
 	ruleOtherObject  = "artifact-file-taken"
+	ruleImmutable    = "object-immutable"
 	ruleForeignOwner = "artifact-file-foreign"
 )
 
@@ -153,6 +157,10 @@ func (p *planner) compare(i *artifact.Item, at layout.Object) error {
 		return refuse(ruleForeignOwner, "the file was not rendered by this release: its labels name "+by,
 			"keep one of the two: remove the file, and commit that, or take the object out of the release")
 	case there.is(id):
+		if field := claimChange(*there.object, i.Object); field != "" {
+			return refuse(ruleImmutable, field+" would change, which the API server refuses for an existing claim",
+				"restore the setting that it came from; to replace the volume, edit the file yourself")
+		}
 		r.add(i, Change, path, "")
 	case there.moves(p.moves[path]):
 		r.add(i, Change, path, there.object.Place()+" stood there, and moves")
@@ -165,6 +173,23 @@ func (p *planner) compare(i *artifact.Item, at layout.Object) error {
 	}
 	p.plan.changes = append(p.plan.changes, gitrepo.Change{Path: path, Data: i.Object.Text})
 	return nil
+}
+
+// claimChange returns an immutable field that differs between two forms of a PersistentVolumeClaim, or "". Mostly that
+// is an override which the platform's settings have lost.
+func claimChange(old, updated artifact.Object) string {
+	id := manifest.ID{Group: old.ID.Group, Kind: old.ID.Kind}
+	if id.Kind != "PersistentVolumeClaim" {
+		return ""
+	}
+	before, _ := values.DecodeObject("", old.Text)    // both have been parsed before
+	after, _ := values.DecodeObject("", updated.Text) // as above
+	for _, path := range values.Differences(before, after, math.MaxInt) {
+		if manifest.Immutable(id, before, after, path) {
+			return path[:min(len(path), 2)].String()
+		}
+	}
+	return ""
 }
 
 // committed tells whether a file is what it is to be, in the work tree and, where there is to be a commit, in HEAD, and whether HEAD has

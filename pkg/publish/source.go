@@ -9,12 +9,12 @@ import (
 	"path"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 const (
@@ -129,17 +129,13 @@ func (r Renderer) render(ctx context.Context, s *Source, of release.Release, cha
 		charts[folder] = loaded
 	}
 	data, name, err := r.Managed.Read(of.ID)
-	switch {
-	case errors.Is(err, fs.ErrNotExist):
+	if errors.Is(err, fs.ErrNotExist) {
 		s.fail(ruleMissing, fmt.Sprintf("the managed values have no %s", name), "see whether --managed is what helmfile write-values wrote for this platform")
 		return
-	case err != nil:
-		s.fail(ruleMissing, err.Error(), "correct the file")
-		return
 	}
-	doc, err := values.Parse(name, data)
-	if err != nil {
-		s.fail(ruleMissing, err.Error(), "correct the file")
+	doc, problem := valuesinput.Managed(data, name, err)
+	if doc == nil {
+		s.fail(ruleMissing, strings.TrimPrefix(problem.Place()+": ", ": ")+problem.Message, problem.Next)
 		return
 	}
 	documents, err := loaded.Render(ctx, chart.Rendering{Release: of.ID.Release, Namespace: of.ID.Namespace, Values: doc.Values,

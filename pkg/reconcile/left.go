@@ -4,9 +4,9 @@ import (
 	"bytes"
 	"fmt"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // leftChart writes an Application file whose chart an earlier run has brought up to date in the work tree, and nobody committed: HEAD's
@@ -49,7 +49,7 @@ func (d *decision) left(path string, there []byte) error {
 
 // search looks for secrets in a person's file that is in no commit yet, and blocks the app where there are any, or nobody can tell.
 func (d *decision) search(path string, text []byte) {
-	doc, err := values.Parse(path, text)
+	doc, err := valuesinput.Parse(path, text)
 	if err != nil {
 		d.block("values-parse", err.Error(), "correct it, or commit it yourself")
 		return

@@ -2,11 +2,11 @@ package reconcile
 
 import (
 	"bytes"
-	"errors"
 	"fmt"
-	"io/fs"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/rawvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
@@ -15,25 +15,9 @@ import (
 
 // values brings both value files up to date.
 func (d *decision) values() error {
-	data, name, err := d.in.Managed.Read(d.id)
-	switch {
-	case errors.Is(err, fs.ErrNotExist):
-		d.block("managed-missing", "there are no managed values: no file "+name, "write them with helmfile write-values, or see whether --managed is the right folder")
-		return nil
-	case err != nil:
-		d.block("managed-unreadable", err.Error(), "")
-		return nil
-	case len(bytes.TrimSpace(data)) == 0: // of a run that was cut off: its app would be emptied
-		d.block("managed-unreadable", name+" is empty; helmfile writes {} where there are no values", "write it anew with helmfile write-values")
-		return nil
-	}
-	doc, err := values.Parse(name, data)
-	if err != nil {
-		d.unreadable(err)
-		return nil
-	}
-	if doc.MoreDocuments {
-		d.block("values-parse", name+" holds more than one document; Helm 3 reads the first, Helm 4 all", "write it with one document")
+	doc, problem := valuesinput.Managed(d.in.Managed.Read(d.id))
+	if doc == nil {
+		d.add(problem)
 		return nil
 	}
 	inputs := valuefile.Inputs{Version: d.plan.Version, Settings: d.settings, Release: valuefile.Digest(d.release.Entry())}
@@ -58,6 +42,10 @@ func (d *decision) custom() error {
 		d.write(path, nil, valuefile.Custom(nil), missing)
 		return nil
 	}
+	if f, encrypted := valuesinput.Encrypted(path, there); encrypted {
+		f.Severity = finding.Warning // it is not written to
+		d.add(f)
+	}
 	committed, err := d.inHead(path)
 	if err == nil && !committed {
 		d.search(path, there)
@@ -81,6 +69,10 @@ func (d *decision) managed(doc *values.Document, file []byte, inputs valuefile.I
 		d.write(path, nil, file, missing)
 		return nil
 	}
+	if f, encrypted := valuesinput.Encrypted(path, there); encrypted {
+		d.add(f)
+		return nil
+	}
 	reason := computed
 	if !intact {
 		reason = editedFile
@@ -88,7 +80,7 @@ func (d *decision) managed(doc *values.Document, file []byte, inputs valuefile.I
 	}
 	d.inputs = was.Changed(inputs)
 	d.write(path, there, file, reason)
-	return nil
+	return d.keepRawValues(body, doc)
 }
 
 // maxLost bounds how many keys of an edit are quoted.
@@ -123,11 +115,30 @@ const (
 	otherChart  = "the platform has its chart at another place or version"
 )
 
-func (d *decision) unreadable(err error) {
-	f := finding.Finding{Rule: "values-parse", Severity: finding.Error, Message: err.Error(), Next: "correct the platform's values of this app"}
-	var at *values.Error
-	if errors.As(err, &at) {
-		f.File, f.Line, f.Column, f.Message = at.Name, at.Line, at.Column, at.Message
+// keepRawValues blocks an update of the managed file that would drop an override: one of the app's _rawValues that the
+// old file has, and neither the new one nor the custom file.
+func (d *decision) keepRawValues(old []byte, updated *values.Document) error {
+	raw, err := rawvalues.Read(d.id, d.in.Repo.ReadFile)
+	if err != nil {
+		d.add(valuesinput.Unreadable(err, "correct the file: its _rawValues must not get lost"))
 	}
-	d.add(f)
+	if len(raw) == 0 {
+		return nil
+	}
+	path := layout.CustomFile(d.id)
+	text, _, err := d.in.Repo.ReadFile(path)
+	if err != nil {
+		return fmt.Errorf("read %s: %w", path, err)
+	}
+	managed, _ := values.DecodeObject("", old) // a file that does not parse holds no override
+	custom, _ := values.DecodeObject("", text) // as above
+	before, after := values.Merge(managed, custom), values.Merge(updated.Values, custom)
+	for _, leaf := range raw {
+		if rawvalues.Has(before, leaf) && !rawvalues.Has(after, leaf) {
+			d.add(finding.Finding{Rule: rawvalues.Rule, Severity: finding.Error, Path: d.detector.MaskPath(leaf.Path).String(),
+				Message: "this override from _rawValues is only in the managed file, and the update would drop it",
+				Next:    "copy it to " + path + ", or remove it from " + layout.AppsDir})
+		}
+	}
+	return nil
 }

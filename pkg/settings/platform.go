@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -18,8 +19,8 @@ func releasesOf(name string, releases []app.ID) []app.ID {
 			out = append(out, id)
 		}
 	}
-	if to, known := homeOf(name, releases); known && !to.nowhere {
-		add(to.id)
+	if to, known := rawvalues.TargetOf(name, releases); known && to.Release != (app.ID{}) {
+		add(to.Release)
 	}
 	for _, id := range releases {
 		if id.Release == name {

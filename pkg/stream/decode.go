@@ -71,6 +71,9 @@ func (d Document) Decode() (map[string]any, error) {
 		if placed.Line > 0 {
 			line = d.Line + placed.Line - 1
 		}
+		if d.unfinished() {
+			placed.Message += "; the file is probably truncated: export it again"
+		}
 		placed.Line, placed.Column = line, max(placed.Column, 1)
 	}
 	if err == nil {
@@ -106,6 +109,14 @@ func (d Document) Parse() (object map[string]any, doc *values.Document, err erro
 		return nil, nil, err
 	}
 	return doc.Values, doc, nil
+}
+
+// unfinished reports whether a document that does not parse lacks its end: the closing brace, or a list's kind.
+func (d Document) unfinished() bool {
+	var scan jsonScan
+	_, closed := scan.find(d.Text, 0)
+	return scan.state == scanJSON && !closed ||
+		bytes.Contains(d.Text, []byte("\nitems:")) && !bytes.Contains(d.Text, []byte("\nkind:"))
 }
 
 func text(v any) string {

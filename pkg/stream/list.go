@@ -44,6 +44,8 @@ func (w walk) visit(at Item, depth int) error {
 	switch value := at.Object["items"]; {
 	case !ok && value != nil:
 		return w.bad(w.errorAt(at.Line, 1, "items of %s is no list", kind))
+	case kind == "" && at.Whole: // kubectl sorts keys, so a list's kind comes after its items
+		return w.bad(w.errorAt(at.Line, 1, "the list has no kind, so the file is probably truncated; export it again"))
 	case depth == maxNesting:
 		return w.bad(w.errorAt(at.Line, 1, "lists stand in lists more than %d deep", maxNesting))
 	}
@@ -81,7 +83,7 @@ func isList(kind string, object map[string]any) bool {
 		return true
 	}
 	metadata, _ := object["metadata"].(map[string]any)
-	return strings.HasSuffix(kind, "List") && metadata["name"] == nil && (has || kind == "List")
+	return strings.HasSuffix(kind, "List") && metadata["name"] == nil && (has || object["spec"] == nil)
 }
 
 // itemLines returns the line of each item of a list as kubectl writes it, with every item's "- " at the line's start. It

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
 )
 
@@ -91,6 +92,8 @@ func rawHome(r settings.Raw) string {
 	switch r.State {
 	case settings.RawPending:
 		return "goes to " + there + " when " + r.App + " is moved"
+	case rawvalues.ManagedOnly:
+		return "only in the managed file; copy it to " + there
 	case settings.RawDiffers:
 		return "set otherwise, or taken out, at " + there
 	}

@@ -1,0 +1,101 @@
+// Package rawvalues finds a user's overrides among managed values. The platform merges the _rawValues of
+// env/apps/<app>.yaml into what it computes, so an export has them only for as long as that file does. They last only
+// in the custom file.
+package rawvalues
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Rule is the rule of findings about _rawValues.
+const Rule = "settings-raw"
+
+// ManagedOnly is the state, in a settings plan, of a raw value that the managed file has and the custom file lacks.
+const ManagedOnly = "managed only"
+
+// Target is where the platform merges an app's _rawValues. With the zero Release they have no effect.
+type Target struct {
+	Release app.ID
+	Below   values.Path
+}
+
+// exceptions are the apps whose _rawValues do not go to the release of their own name (apl-core, helmfile.d).
+func exceptions() map[string]Target {
+	stack := app.ID{Namespace: "monitoring", Release: "prometheus-operator"}
+	return map[string]Target{
+		"prometheus":   {Release: stack},
+		"alertmanager": {stack, values.Path{}.Key("alertmanager")},
+		"grafana":      {stack, values.Path{}.Key("grafana")},
+		"tekton":       {Release: app.ID{Namespace: "tekton-pipelines", Release: "tekton-pipelines"}},
+
+		"cnpg": {}, "istio": {}, "knative": {}, "otel": {}, "trivy": {},
+		"oauth2-proxy-redis": {}, "promtail": {}, "git-server": {},
+	}
+}
+
+// TargetOf returns where the _rawValues of an app go, and false if none of the releases has its name.
+func TargetOf(name string, releases []app.ID) (Target, bool) {
+	if target, ok := exceptions()[name]; ok {
+		return target, true
+	}
+	if i := slices.IndexFunc(releases, func(id app.ID) bool { return id.Release == name }); i >= 0 {
+		return Target{Release: releases[i]}, true
+	}
+	return Target{}, false
+}
+
+// Read returns the _rawValues that go to a release, at their paths in its values. read reads the values repo.
+func Read(id app.ID, read func(path string) ([]byte, bool, error)) ([]values.Leaf, error) {
+	targets := exceptions()
+	targets[id.Release], _ = TargetOf(id.Release, []app.ID{id})
+	var leaves []values.Leaf
+	for _, name := range slices.Sorted(maps.Keys(targets)) {
+		if targets[name].Release != id {
+			continue
+		}
+		file := layout.AppsDir + "/" + name + ".yaml"
+		data, _, err := read(file)
+		if err != nil {
+			return nil, fmt.Errorf("read %s: %w", file, err)
+		}
+		doc, err := values.Parse(file, data)
+		if err != nil {
+			return nil, err
+		}
+		spec, _ := doc.Values["spec"].(map[string]any)
+		if raw, _ := spec["_rawValues"].(map[string]any); len(raw) > 0 {
+			leaves = append(leaves, values.Leaves(raw, targets[name].Below)...)
+		}
+	}
+	return leaves, nil
+}
+
+// Has reports whether a tree has a leaf's value at its path.
+func Has(tree map[string]any, leaf values.Leaf) bool {
+	value, found := values.Lookup(tree, leaf.Path)
+	return found && values.Equal(value, leaf.Value)
+}
+
+// Without returns managed without the raw values that are live, so that values.Split takes them for custom.
+func Without(managed *values.Document, raw []values.Leaf, live map[string]any) *values.Document {
+	if len(raw) == 0 {
+		return managed
+	}
+	out := *managed
+	out.Values = argocd.Copy(managed.Values)
+	for _, leaf := range raw {
+		if Has(live, leaf) && Has(out.Values, leaf) {
+			last := len(leaf.Path) - 1
+			parent, _ := values.Lookup(out.Values, leaf.Path[:last])
+			delete(parent.(map[string]any), leaf.Path[last].Key)
+		}
+	}
+	return &out
+}
