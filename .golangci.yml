@@ -12,6 +12,9 @@
 # entry that ends in "$" hides a shorter prefix that sorts before it.
 version: "2"
 
+run:
+  build-tags: [e2e]
+
 linters:
   default: none
   enable:
@@ -234,7 +237,7 @@ linters:
           list-mode: lax
           files:
             - "${config-path}/{cmd/kubectl-apl,config,internal,pkg,plugin/printer}/**"
-            - "!${config-path}/pkg/cluster/**"
+            - "!${config-path}/{internal/apicheck,pkg/cluster}/**" # apicheck takes the API's types from it
           deny:
             - {pkg: k8s.io/cli-runtime, desc: &client "client-go only in pkg/cluster, and in plugin's and webhook's wiring"}
             - {pkg: k8s.io/client-go, desc: *client}
@@ -288,6 +291,7 @@ linters:
             - k8s.io/kubectl
             - oras.land/oras-go/v2
             - sigs.k8s.io/controller-runtime
+            - sigs.k8s.io/json # decodes objects as the API server does
             - sigs.k8s.io/kustomize # config/ as one stream of manifests
             - sigs.k8s.io/yaml
           deny:
@@ -343,7 +347,7 @@ linters:
   exclusions:
     warn-unused: false
     rules:
-      - path: ^internal/(compat|e2e|test[a-z]+)/ # harnesses are no part of the product
+      - path: ^internal/(e2e|test[a-z]+)/ # harnesses are no part of the product
         linters: [depguard]
       - path: ^(cmd|hack)/
         linters: [forbidigo]

@@ -111,7 +111,7 @@ func testDown(t *testing.T, c *testcluster.Cluster) {
 		{"its finalizer is removed", "", patch("gone-gone", `{"metadata":{"finalizers":null}}`)},
 		{"a team's app is changed", "", patch("team-a-web", project)},
 		{"a team's app is made", "", func(context.Context) error { return dryRun(c, application("team-a-api", "team-a", manyFiles()...)) }},
-		{"a platform app becomes a team's", "", patch("harbor-harbor", `{"spec":{"destination":{"namespace":"team-a"},"sources":null}}`)},
+		{"a platform app becomes a team's", `failed calling webhook "applications.apl.io"`, patch("harbor-harbor", `{"spec":{"destination":{"namespace":"team-a"},"sources":null}}`)},
 		{"the Application of the webhook", "", patch("apl-webhook-apl-webhook", project)},
 		{"a submission", `failed calling webhook "values.apl.io"`, configMap(submission.Namespace, "new", submission.LabelCustom)},
 		{"a submission elsewhere", `failed calling webhook "values.apl.io"`, configMap("default", "new", submission.LabelCustom)},

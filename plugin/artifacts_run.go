@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/confignames"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -18,6 +19,7 @@ func (o *artifactsOptions) carryOut(ctx context.Context, repo *gitrepo.Repo, in 
 	if err != nil {
 		return err
 	}
+	plan.Findings = append(plan.Findings, confignames.UnknownApps(in.Config, in.Registry)...)
 	var failed error
 	switch {
 	case plan.Refused():

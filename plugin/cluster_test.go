@@ -1,18 +1,23 @@
 package plugin_test
 
 import (
+	"context"
 	"errors"
 	"io/fs"
 	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/rogpeppe/go-internal/testscript"
 	rbacv1 "k8s.io/api/rbac/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/submission"
@@ -72,14 +77,27 @@ func testClusterScripts(t *testing.T, c *testcluster.Cluster) {
 		}
 		c.Load(t, "apl-operator", files...)
 	}
+	all["served"] = func(ts *testscript.TestScript, neg bool, args []string) { // a new definition takes a moment
+		usage(ts, neg, len(args) == 1, "served KIND")
+		ts.Check(wait.PollUntilContextTimeout(t.Context(), 50*time.Millisecond, time.Minute, true, func(context.Context) (bool, error) {
+			lists, err := c.Client.Discovery().ServerPreferredResources()
+			return err == nil && slices.ContainsFunc(lists, func(list *metav1.APIResourceList) bool {
+				return slices.ContainsFunc(list.APIResources, func(r metav1.APIResource) bool { return r.Kind == args[0] })
+			}), nil
+		}))
+	}
 	all["unload"] = func(ts *testscript.TestScript, neg bool, args []string) {
 		usage(ts, neg, len(args) >= 1, "unload FILE...")
 		for _, arg := range args {
 			c.Unload(t, ts.MkAbs(arg))
 		}
 	}
+	scripts, err := filepath.Glob(filepath.Join("..", "testdata", "cluster", "*.txtar"))
+	if err != nil {
+		t.Fatal(err)
+	}
 	testscript.RunT(serial{t}, testscript.Params{
-		Dir: filepath.Join("..", "testdata", "cluster"),
+		Files: append(scripts, filepath.Join("..", "testdata", "compat", "released.txtar")),
 		Setup: func(env *testscript.Env) error {
 			c.DeleteAll(t, testcluster.Applications())
 			for name, value := range users {

@@ -75,7 +75,7 @@ as settings migrate writes them.
 
 With --artifacts no app is moved and no file is written. The objects of the -artifacts Applications, whose files are committed,
 are handed over on the cluster, step by step, to the Applications that sync those files; then the old Applications are deleted,
-and no object with them. A first run holds the old Applications, and stops; then the files are pushed, and a second run goes on.
+and no object with them. Run it with --hold before you push the files, and without it afterwards.
 The platform's operator is paused meanwhile.
 
 Exit codes: 0 done, nothing to do, or a dry run of a plan that could be carried out; 1 apps are blocked, also when

@@ -28,22 +28,27 @@ const (
 // artifactsFlags make migrate hand objects over, on a cluster, in place of moving apps to files.
 type artifactsFlags struct {
 	wanted  bool
+	hold    bool
 	timeout time.Duration
 }
 
 func (a *artifactsFlags) add(f *pflag.FlagSet) {
 	f.BoolVar(&a.wanted, "artifacts", false, "in place of moving apps: hand the objects of the -artifacts Applications over to those that sync the values repo, on the cluster, and delete the old ones")
+	f.BoolVar(&a.hold, "hold", false, "with --artifacts, only turn off auto-sync of the old Applications: the step before the push")
 	f.DurationVar(&a.timeout, "timeout", adoptTime, "with --artifacts, how long to wait until the objects are adopted")
 }
 
 // ours are the flags of migrate that mean something to a hand-over; kubectl's connection flags do too.
 func (a *artifactsFlags) ours() []string {
-	return []string{"artifacts", "timeout", "releases", "helmfile", "repo", "dry-run", "output"}
+	return []string{"artifacts", "hold", "timeout", "releases", "helmfile", "repo", "dry-run", "output"}
 }
 
 // complete checks the flags against each other. It reads nothing.
 func (a *artifactsFlags) complete(cmd *cobra.Command, o *migrateOptions) (err error) {
 	if !a.wanted {
+		if a.hold {
+			return errors.New("--hold needs --artifacts")
+		}
 		if cmd.Flags().Changed("timeout") {
 			return errors.New("--timeout is for --artifacts; --request-timeout bounds each request to the cluster")
 		}
@@ -82,7 +87,7 @@ func (a *artifactsFlags) run(ctx context.Context, o *migrateOptions) error {
 		return err
 	}
 	o.streams.Progress("looking at the objects", 0, 0)
-	plan, err := handover.New(ctx, in, handover.Options{Apps: o.apps, Timeout: a.timeout, Poll: adoptPoll, Now: o.env.Now, Progress: o.streams.Progress})
+	plan, err := handover.New(ctx, in, handover.Options{Apps: o.apps, HoldOnly: a.hold, Timeout: a.timeout, Poll: adoptPoll, Now: o.env.Now, Progress: o.streams.Progress})
 	if err != nil {
 		return err
 	}
@@ -167,6 +172,8 @@ func (a *artifactsFlags) outcome(o *migrateOptions, plan *handover.Plan) string 
 		return "Nothing to do: there is no -artifacts Application that has something to hand over."
 	case o.dryRunMode != dryRunNone:
 		return fmt.Sprintf("Dry run: nothing was written. %s would be handed over.", finding.Count(apps, "Application"))
+	case a.hold:
+		return fmt.Sprintf("Held %s. Next: git push, kubectl apl bootstrap, then this command without --hold.", finding.Count(apps, "Application"))
 	}
 	return fmt.Sprintf("Handed over %s.", finding.Count(apps, "Application"))
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 	"time"
@@ -14,7 +13,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 	"github.com/kubectl-apl/kubectl-apl/pkg/remove"
 	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
@@ -196,11 +194,7 @@ func (o *removeOptions) input() (remove.Input, error) {
 	}
 	in.Gates = append(in.Gates, gates.Gate, remove.Committed(gates.Gate, committed.Gate))
 	if o.releases != "" {
-		data, err := os.ReadFile(o.releases)
-		if err != nil {
-			return in, fmt.Errorf("--releases %s: %w", o.releases, plainPathError(err))
-		}
-		registry, err := release.ParseRegistry(o.releases, data)
+		registry, err := readRegistry(o.releases)
 		if err != nil {
 			return in, err
 		}

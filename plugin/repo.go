@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/confignames"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -57,7 +58,10 @@ func openRepo(streams Streams, env Env, dir string, options ...gitrepo.Option) (
 
 // readConfig reads the repo's .apl.yaml; one that is missing says nothing.
 func readConfig(repo *gitrepo.Repo) (*config.Config, error) {
-	data, _, err := repo.ReadFile(layout.ConfigFile)
+	data, found, err := repo.ReadFile(layout.ConfigFile)
+	if !found && err == nil {
+		err = confignames.MisnamedFile(func(name string) bool { _, found, _ := repo.ReadFile(name); return found })
+	}
 	if err != nil {
 		return nil, fmt.Errorf("read %s: %w", layout.ConfigFile, err)
 	}

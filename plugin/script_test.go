@@ -40,15 +40,16 @@ var recordedSecrets = []string{"otter-umbrella-83", "teapot-tulip-4711"}
 
 // commands are what scripts can use beside testscript's own commands.
 var commands = map[string]func(ts *testscript.TestScript, neg bool, args []string){
-	"conceals":  conceals,
-	"digests":   digests,
-	"examples":  examples,
-	"exits":     exits,
-	"migrate":   migrateRecorded,
-	"paste":     paste,
-	"platform":  platform,
-	"replace":   replace,
-	"same-data": sameData,
+	"conceals":     conceals,
+	"digests":      digests,
+	"examples":     examples,
+	"exits":        exits,
+	"keeps-fields": keepsFields,
+	"migrate":      migrateRecorded,
+	"paste":        paste,
+	"platform":     platform,
+	"replace":      replace,
+	"same-data":    sameData,
 }
 
 // TestMain makes the test binary the program kubectl-apl too, so that scripts run it as a process of its own.

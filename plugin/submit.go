@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/collect"
@@ -146,6 +147,8 @@ func (o *submitOptions) text(ctx context.Context) (string, error) {
 		return "", fmt.Errorf("-f %s: it has more than %d KiB, and no ConfigMap holds that", o.filename, maxSubmission>>10)
 	case strings.TrimSpace(string(data)) == "":
 		return "", fmt.Errorf("-f %s: it is empty; to take all custom values away, hand in a comment that says so", o.filename)
+	case charset.IsUTF16(data):
+		return "", fmt.Errorf("-f %s: %s", o.filename, charset.UTF16Message)
 	case !utf8.Valid(data):
 		return "", fmt.Errorf("-f %s: it is no UTF-8, and Helm would not read it", o.filename)
 	}

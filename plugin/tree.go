@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/confignames"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
@@ -126,7 +127,7 @@ func (t *tree) config() (*config.Config, error) {
 	}
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		return &config.Config{}, nil
+		return &config.Config{}, confignames.MisnamedFile(func(name string) bool { _, err := t.root.Lstat(name); return err == nil })
 	case err != nil:
 		return nil, fmt.Errorf("read %s: %w", layout.ConfigFile, err)
 	}

@@ -48,9 +48,15 @@ func migratedCorpus(tb testing.TB) *platformRepo {
 	}
 	r.write(tb, r.path(".apl.yaml"), corpusExceptions)
 	commitAll(tb, r.dir)
-	code, _, errOut := runMain(tb, "migrate", "--all", "-f", filepath.Join(dir, "live"), "--releases", r.registry, "--managed", filepath.Join(dir, "managed"),
-		"--charts", dir, "--rendered", filepath.Join(dir, "artifacts"), "--repo", r.dir, "--accept-introduced", "--backup", "none")
-	if code != plugin.ExitDone {
+	args := []string{"migrate", "--all", "-f", filepath.Join(dir, "live"), "--releases", r.registry, "--managed", filepath.Join(dir, "managed"),
+		"--charts", dir, "--rendered", filepath.Join(dir, "artifacts"), "--repo", r.dir, "--accept-introduced", "--backup", "none"}
+	// One live object has an override that the recorded rendering lacks.
+	if _, out, _ := runMain(tb, args...); strings.Count(out, "[artifact-live-differs]") != 1 || !strings.Contains(out, "gitea-backup: spec.storageClassName") {
+		tb.Fatalf("the storage class of gitea-backup does not block, or more does:\n%s", out)
+	}
+	r.write(tb, r.path(".apl.yaml"), corpusExceptions+"exclude: [{app: gitea/gitea-artifacts, reason: its storage class would change}]\n")
+	commitAll(tb, r.dir)
+	if code, _, errOut := runMain(tb, args...); code != plugin.ExitDone {
 		tb.Fatalf("migrate: exit code %d: %s", code, errOut)
 	}
 	return r

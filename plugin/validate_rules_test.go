@@ -154,6 +154,11 @@ func TestEachRule(t *testing.T) {
 					"  source:\n    repoURL: http://git.platform.svc.cluster.local/platform/values.git\n    targetRevision: main\n    path: env/manifests/namespaces/access\n    directory: {recurse: true}\n"),
 			rule: check.RuleOwnedTwice, want: finding.Error, file: "env/manifests/namespaces/argocd/application/extra.yaml", at: "path: env",
 		},
+		"manifest-invalid": {
+			reason: "the API server knows no kind in another letter case",
+			edit:   swap(banner, "kind: ConfigMap", "kind: Configmap"),
+			rule:   "manifest-invalid", want: finding.Error, file: banner, at: "kind: Configmap",
+		},
 		"manifest-parse": {
 			reason: "one file that cannot be read blocks its whole folder",
 			edit:   put(banner, "apiVersion: v1\nkind: ConfigMap\nmetadata: [\n"),

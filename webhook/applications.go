@@ -23,14 +23,25 @@ func (applications) review(_ context.Context, request *admissionv1.AdmissionRequ
 	if err != nil {
 		return admission.Verdict{}, err
 	}
-	if request.Operation == admissionv1.Create {
-		return admission.Application(nil, updated), nil
+	var old *argocd.Application
+	if request.Operation == admissionv1.Update {
+		if old, err = readApplication(request.OldObject.Raw); err != nil {
+			return admission.Verdict{}, err
+		}
 	}
-	old, err := readApplication(request.OldObject.Raw)
-	if err != nil {
-		return admission.Verdict{}, err
+	verdict := admission.Application(old, updated)
+	if isArgoDiff(request) {
+		verdict = admission.Verdict{Warnings: append(verdict.Denied, verdict.Warnings...)}
 	}
-	return admission.Application(old, updated), nil
+	return verdict, nil
+}
+
+// isArgoDiff recognises the dry run of Argo CD's server-side diff, whose refusal would stop the root app's whole folder.
+// It arrives only where the webhook's configuration lacks the match condition not-a-diff.
+func isArgoDiff(request *admissionv1.AdmissionRequest) bool {
+	var options struct{ FieldManager string }
+	return request.DryRun != nil && *request.DryRun &&
+		json.Unmarshal(request.Options.Raw, &options) == nil && options.FieldManager == "argocd-controller"
 }
 
 // readApplication reads what the rules are about, with the digits of numbers as they are. Status and operation can be most of an object, and are

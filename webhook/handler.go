@@ -56,6 +56,10 @@ func reviewing(r reviewer, o Options, resource string, m *metrics) http.Handler 
 
 // Handle answers one request; a panic of the reviewer is an error of this request only.
 func (h *handler) Handle(ctx context.Context, request ctrladmission.Request) ctrladmission.Response {
+	if request.UID == "" && request.Operation == "" && request.Object.Raw == nil { // controller-runtime passes an empty request on
+		h.observe(resultError, 0)
+		return ctrladmission.Errored(http.StatusBadRequest, errors.New("the AdmissionReview has no request"))
+	}
 	start := h.now()
 	verdict, err := h.review(ctx, &request.AdmissionRequest)
 	var response *admissionv1.AdmissionResponse

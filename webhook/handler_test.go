@@ -131,3 +131,34 @@ func TestDeadline(t *testing.T) {
 		t.Error("the context of a request has no deadline")
 	}
 }
+
+func TestReviewWithoutRequest(t *testing.T) {
+	h := &handler{applications{}, ModeWarn, slog.New(slog.DiscardHandler), time.Now, func(string, time.Duration) {}}
+	request := httptest.NewRequestWithContext(t.Context(), http.MethodPost, "/applications",
+		strings.NewReader(`{"apiVersion":"admission.k8s.io/v1","kind":"AdmissionReview"}`))
+	request.Header.Set("Content-Type", "application/json")
+	answer := httptest.NewRecorder()
+	(&ctrladmission.Webhook{Handler: h}).ServeHTTP(answer, request)
+	if body := answer.Body.String(); !strings.Contains(body, `"allowed":false`) || !strings.Contains(body, "has no request") {
+		t.Errorf("got %s", body)
+	}
+}
+
+// Only the dry run of Argo CD's server-side diff gets a warning in place of the refusal.
+func TestArgoDiffIsWarned(t *testing.T) {
+	const bad = `{"apiVersion":"argoproj.io/v1alpha1","kind":"Application",
+		"metadata":{"name":"a-b","namespace":"argocd","labels":{"otomi.io/app":"managed"}},
+		"spec":{"destination":{"namespace":"a"},"sources":[{"path":"b","helm":{"releaseName":"b","values":"c: d"}}]}}`
+	for _, tc := range []struct {
+		manager        string
+		dryRun, denied bool
+	}{{"argocd-controller", true, false}, {"argocd-controller", false, true}, {"kubectl", true, true}} {
+		verdict, err := applications{}.review(t.Context(), &admissionv1.AdmissionRequest{
+			Operation: admissionv1.Create, DryRun: &tc.dryRun, Object: runtime.RawExtension{Raw: []byte(bad)},
+			Options: runtime.RawExtension{Raw: []byte(`{"fieldManager":"` + tc.manager + `"}`)},
+		})
+		if err != nil || len(verdict.Denied) > 0 != tc.denied || len(verdict.Warnings) == 0 {
+			t.Errorf("%+v: got %+v, %v", tc, verdict, err)
+		}
+	}
+}

@@ -50,3 +50,12 @@ func TestFlags(t *testing.T) {
 		t.Errorf("got %+v", options)
 	}
 }
+
+// Deployments of the release may pass any of these.
+func TestReleasedFlags(t *testing.T) {
+	flags, _ := flagsOf(&webhook.Options{})
+	if err := flags.Parse(strings.Fields(`--mode=warn --unknown-chart=deny --unevaluable=deny --certificates=own --namespace=a
+		--configuration=a --host=a,b --webhook-port=1 --health-address=:1 --metrics-address=:1 --shutdown-delay=1s --trust-delay=1s --version`)); err != nil {
+		t.Error(err)
+	}
+}

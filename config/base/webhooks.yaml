@@ -73,21 +73,29 @@ webhooks:
       # The Application that deploys the webhook has to be able to repair it.
       - name: not-the-webhook
         expression: object.spec.?destination.?namespace.orValue('') != 'apl-webhook'
+      # Argo CD's server-side diff is a dry run. If that fails for one Application, the root app syncs none of its folder.
+      # The real write is still checked, so claiming this field manager gains nothing.
+      - name: not-a-diff
+        expression: >-
+          !(request.?dryRun.orValue(false) && request.?options.?fieldManager.orValue('') == 'argocd-controller')
       # Platform apps have the label; others count when they read value files that are called as the platform's are.
+      # The old object counts too: one update can drop both.
       - name: of-the-platform
         expression: >-
-          object.metadata.?labels[?'otomi.io/app'].orValue('') == 'managed' ||
-          (object.spec.?sources.orValue([]) + [object.spec.?source.orValue({})]).exists(source,
-          source.?helm.?valueFiles.orValue([]).exists(file, file.contains('values.custom.yaml') || file.contains('values.managed.yaml')))
+          [object, oldObject].exists(app, app != null && (
+          app.metadata.?labels[?'otomi.io/app'].orValue('') == 'managed' ||
+          (app.spec.?sources.orValue([]) + [app.spec.?source.orValue({})]).exists(source,
+          source.?helm.?valueFiles.orValue([]).exists(file, file.contains('values.custom.yaml') || file.contains('values.managed.yaml')))))
       # Teams' apps are their own, and so are gitops apps: unless one reads the value files of the platform's app that it is called as.
       - name: not-of-a-team
         expression: >-
-          !(object.spec.?destination.?namespace.orValue('').startsWith('team-') ||
-          object.metadata.?labels[?'otomi.io/app'].orValue('') != 'managed' && (
-          object.metadata.?labels[?'otomi.io/app'].orValue('') in ['generic-gitops', 'team-gitops'] ||
-          object.metadata.name.startsWith('gitops-') || object.metadata.name.startsWith('team-') ||
-          object.spec.?project.orValue('').startsWith('team-'))) ||
-          (object.spec.?sources.orValue([]) + [object.spec.?source.orValue({})]).exists(source,
+          [object, oldObject].exists(app, app != null && (
+          !(app.spec.?destination.?namespace.orValue('').startsWith('team-') ||
+          app.metadata.?labels[?'otomi.io/app'].orValue('') != 'managed' && (
+          app.metadata.?labels[?'otomi.io/app'].orValue('') in ['generic-gitops', 'team-gitops'] ||
+          app.metadata.name.startsWith('gitops-') || app.metadata.name.startsWith('team-') ||
+          app.spec.?project.orValue('').startsWith('team-'))) ||
+          (app.spec.?sources.orValue([]) + [app.spec.?source.orValue({})]).exists(source,
           source.?helm.?valueFiles.orValue([]).exists(file, file.split('/').exists(folder,
-          !folder.startsWith('team-') && object.metadata.name.startsWith(folder + '-') &&
-          file.contains('/' + object.metadata.name.substring(size(folder) + 1) + '/'))))
+          !folder.startsWith('team-') && app.metadata.name.startsWith(folder + '-') &&
+          file.contains('/' + app.metadata.name.substring(size(folder) + 1) + '/'))))))

@@ -23,6 +23,9 @@ spec:
         object.spec.?destination != oldObject.spec.?destination || object.spec.?project != oldObject.spec.?project
     - name: not-deleted
       expression: oldObject == null || !has(oldObject.metadata.deletionTimestamp)
+    - name: not-a-diff # a refused dry run of Argo CD's server-side diff would stop the root app's whole folder
+      expression: >-
+        !(request.?dryRun.orValue(false) && request.?options.?fieldManager.orValue('') == 'argocd-controller')
     - name: has-sources # of one that has none, Argo CD reads spec.source: it is not moved yet
       expression: size(object.spec.?sources.orValue([])) > 0
   variables:

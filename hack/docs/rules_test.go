@@ -32,6 +32,15 @@ func TestRulesAreDocumented(t *testing.T) {
 		t.Fatal(err)
 	}
 	made, problems = append(made, internal...), append(problems, more...)
+	released, err := os.ReadFile("../../testdata/compat/rules.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for id := range strings.FieldsSeq(string(released)) {
+		if !slices.Contains(made, id) {
+			t.Errorf("rule %q of the release is gone", id)
+		}
+	}
 	page, err := os.ReadFile("../../docs/guide/rules.md")
 	if err != nil {
 		t.Fatal(err)

@@ -12,7 +12,7 @@ import (
 )
 
 // Application judges what becomes of an Application: old is nil for one that is created. The rules are check.Application's, for the Applications that
-// check.Binds names; all others are allowed, and nothing is said. Who writes plays no part, and neither does status or operation.
+// check.Binds names, before or after the update; all others are allowed, and nothing is said. Who writes plays no part, and neither does status or operation.
 //
 // Always allowed is an update that leaves what the rules read of the spec as it is, and any of an Application that is being deleted: Argo CD writes
 // its status through the same resource, and whoever stops the syncs of a broken app must not have to mend it first. One that is not moved yet gets
@@ -20,8 +20,11 @@ import (
 // created is none of them, since it cannot be changed later (docs/adr/0044).
 func Application(old, updated *argocd.Application) Verdict {
 	switch {
-	case !check.Binds(updated), old != nil && (old.Deleting() || sameJudged(old, updated)):
+	case old != nil && (old.Deleting() || sameJudged(old, updated)):
 		return Verdict{}
+	case !check.Binds(updated):
+		// Dropping the label and the value files in one update is a way back too.
+		return inlineVerdict(Verdict{}, old != nil && old.HasSources() && check.Binds(old), updated.AllowsInline())
 	}
 	created := old == nil
 	var out Verdict

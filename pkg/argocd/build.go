@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/gitref"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -36,7 +38,7 @@ func (a *Application) Build(form Form) (object map[string]any, warnings []findin
 	if err != nil {
 		return nil, nil, fmt.Errorf("build Application %s: %w", a.Name(), err)
 	}
-	metadata, warnings := a.declaredMetadata()
+	metadata, warnings := a.declaredMetadata(form.ID)
 
 	spec := map[string]any{}
 	for key, value := range a.spec() {
@@ -131,6 +133,9 @@ func (a *Application) Rendered() map[string]any {
 	}
 	delete(out, "ref")
 	out["repoURL"] = RedactURL(chart.RepoURL)
+	if chart.TargetRevision != "" {
+		out["targetRevision"] = gitref.Short(chart.TargetRevision)
+	}
 	for _, tree := range []map[string]any{helm, out} {
 		maps.DeleteFunc(tree, func(_ string, v any) bool { return zero(v) })
 	}
@@ -144,9 +149,8 @@ const (
 	protectPrune, protectDelete = "Prune=false", "Delete=false"
 )
 
-// RefreshPaths is the annotation that names the paths in which Argo CD looks for changes of an Application; empty text is all. It holds for
-// each source alike, so that of several sources some versions go on rendering old values (argo-cd issue 27727), and saves nothing there
-// (DESIGN 10).
+// RefreshPaths is the annotation that names the paths in which Argo CD looks for changes of an Application; empty text is all. Argo CD ignores
+// edits of value files that it does not cover.
 const RefreshPaths = "argocd.argoproj.io/manifest-generate-paths"
 
 // movedHere tells whether an annotation records how an object got here, or what a controller once did with it. In git it would be applied
@@ -171,15 +175,13 @@ func movedHere(annotation string) bool {
 }
 
 // declaredMetadata returns the metadata that people or the platform declared, and the protection.
-func (a *Application) declaredMetadata() (map[string]any, []finding.Finding) {
+func (a *Application) declaredMetadata(id app.ID) (map[string]any, []finding.Finding) {
 	metadata := declaredMeta(a.metadata())
 	annotations := cloneMap(child(metadata, "annotations"))
 	options, warnings := a.protect()
 	annotations[syncOptions] = options
-	if text(annotations, RefreshPaths) != "" {
-		annotations[RefreshPaths] = "" // left out, it would stay in the cluster: somebody else has written it there
-		warnings = append(warnings, a.finding(finding.Warning, RuleValueFiles, "metadata.annotations["+RefreshPaths+"]",
-			"the paths in which Argo CD looks for changes are not carried over: they are those of one source, and it would miss changes of the value files", ""))
+	if paths := text(annotations, RefreshPaths); paths != "" {
+		annotations[RefreshPaths] = appspec.WatchValueFiles(paths, id)
 	}
 	metadata["annotations"] = annotations
 	return metadata, warnings

@@ -200,12 +200,12 @@ func TestBuildMetadata(t *testing.T) {
 			want:     map[string]any{"name": "web", "namespace": "argocd", "annotations": map[string]any{key: "Prune=false,Delete=false"}},
 		},
 		"RefreshPaths": {
-			reason:   "Argo CD would look for changes where the value files are not; left out, the live annotation would stay",
+			reason:   "Argo CD would look for changes where the value files are not",
 			metadata: `, annotations: {argocd.argoproj.io/manifest-generate-paths: /charts/web}`,
 			want: map[string]any{"name": "web", "namespace": "argocd", "annotations": map[string]any{
-				"argocd.argoproj.io/manifest-generate-paths": "", key: "Prune=false,Delete=false",
+				"argocd.argoproj.io/manifest-generate-paths": "/charts/web;/env/values/web/web/values.managed.yaml;/env/values/web/web/values.custom.yaml",
+				key: "Prune=false,Delete=false",
 			}},
-			warnings: 1,
 		},
 		"Declared": {
 			reason: "what people and the platform declared stays, and what controllers recorded goes",

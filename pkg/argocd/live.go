@@ -1,6 +1,7 @@
 package argocd
 
 import (
+	"github.com/kubectl-apl/kubectl-apl/internal/gitref"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -124,5 +125,5 @@ func (a *Application) Moved(form Form) bool {
 		return false
 	}
 	ref, ok := a.valuesRef()
-	return ok && sameRepo(ref.RepoURL, form.ValuesRepoURL) && revision(ref.TargetRevision) == revision(form.ValuesRevision)
+	return ok && sameRepo(ref.RepoURL, form.ValuesRepoURL) && gitref.Same(ref.TargetRevision, form.ValuesRevision)
 }

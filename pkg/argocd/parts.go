@@ -1,6 +1,10 @@
 package argocd
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/gitref"
+)
 
 // What an Application is by its apiVersion and kind.
 const (
@@ -45,7 +49,7 @@ func (s Source) SameRepo(other Source) bool {
 
 // SameRevision reports whether both sources name one revision; none is HEAD.
 func (s Source) SameRevision(other Source) bool {
-	return revision(s.TargetRevision) == revision(other.TargetRevision)
+	return gitref.Same(s.TargetRevision, other.TargetRevision)
 }
 
 // Inline returns which fields of the source's options of Helm put values, or files of values, over or beside its value files,
@@ -74,7 +78,7 @@ func (a *Application) ResolveValueFile(s Source, entry string) (file ValueFile, 
 
 // Same reports whether both are one repo at one revision, as Argo CD compares them.
 func (r ValuesRepo) Same(other ValuesRepo) bool {
-	return sameRepo(r.URL, other.URL) && revision(r.Revision) == revision(other.Revision)
+	return sameRepo(r.URL, other.URL) && gitref.Same(r.Revision, other.Revision)
 }
 
 // Records returns the annotations of an Application that record how it got here, or what a controller did with it, sorted. In git

@@ -1,6 +1,10 @@
 package argocd
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/gitref"
+)
 
 // Project is what an AppProject says about where its Applications may come from, and when they are synced.
 type Project struct {
@@ -36,5 +40,5 @@ func NormalURL(url string) string { return normalURL(url) }
 // SameRepo reports whether Argo CD takes two URLs for one repo.
 func SameRepo(a, b string) bool { return sameRepo(a, b) }
 
-// SameRevision reports whether Argo CD takes two revisions for one by their names: none is HEAD.
-func SameRevision(a, b string) bool { return revision(a) == revision(b) }
+// SameRevision reports whether Argo CD takes two revisions for one by their names: none is HEAD, refs/heads/x is x.
+func SameRevision(a, b string) bool { return gitref.Same(a, b) }

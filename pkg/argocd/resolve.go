@@ -100,7 +100,7 @@ func (r *resolver) refer(ref string) (source Source, reason string) {
 		if other.Chart != "" || other.oci() || !sameRepo(other.RepoURL, source.RepoURL) {
 			continue
 		}
-		if revision(other.TargetRevision) != revision(source.TargetRevision) {
+		if !other.SameRevision(source) {
 			return Source{}, fmt.Sprintf("%s and %s name two revisions of one repo, and Argo CD refuses value files from it", other.At, source.At)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/gitref"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
@@ -39,13 +40,13 @@ func ValuesRepos(apps []*Application) []ValuesRepo {
 			if !underManifests(s.Path) || s.RepoURL == "" {
 				continue
 			}
-			k := key{normalURL(s.RepoURL), revision(s.TargetRevision)}
+			k := key{normalURL(s.RepoURL), gitref.Short(s.TargetRevision)}
 			r, ok := found[k]
 			if !ok {
-				r = &ValuesRepo{URL: s.RepoURL, Revision: k.revision}
+				r = &ValuesRepo{URL: s.RepoURL, Revision: revision(s.TargetRevision)}
 				found[k] = r
 			}
-			r.URL = min(r.URL, s.RepoURL)
+			r.URL, r.Revision = min(r.URL, s.RepoURL), min(r.Revision, revision(s.TargetRevision))
 			if !slices.Contains(r.Applications, a.Name()) {
 				r.Applications = append(r.Applications, a.Name())
 			}

@@ -141,8 +141,9 @@ type Object struct {
 	// Done tells that it was applied, or that the server would take it (dry run on the server).
 	Done bool `json:"done"`
 
-	want map[string]any
-	app  *folderApp // nil for another object
+	want     map[string]any
+	app      *folderApp // nil for another object
+	takeOver bool       // the apply takes syncOptions from the platform's operator
 }
 
 // Declared returns the objects as they are declared, in their order: what a run applies, and what needs no change.

@@ -28,7 +28,7 @@ func (p *Plan) Carry(ctx context.Context, said func(o *Object)) error {
 		if !o.pending() {
 			continue
 		}
-		got, err := p.in.Cluster.ServerSideApply(ctx, o.want, cluster.WriteOptions{Manager: Manager}, p.options.Force)
+		got, err := p.in.Cluster.ServerSideApply(ctx, o.want, cluster.WriteOptions{Manager: Manager}, p.options.Force || o.takeOver)
 		if err != nil {
 			return fmt.Errorf("apply %s %s: %w", o.Kind, o.Name, err)
 		}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/gitref"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -53,14 +54,14 @@ func (p *Plan) samePlace(o *Object, f *folderApp) bool {
 	directories, want := f.live.Directories(), f.Directory()
 	if len(directories) == 1 && len(f.live.RepoURLs()) == 1 {
 		d := directories[0]
-		if argocd.SameRepo(d.RepoURL, want.RepoURL) && d.Revision == want.Revision && d.Path == want.Path && d.Recurse && !d.Filtered() {
+		if argocd.SameRepo(d.RepoURL, want.RepoURL) && gitref.Same(d.Revision, want.Revision) && d.Path == want.Path && d.Recurse && !d.Filtered() {
 			return true
 		}
 	}
 	o.Action = Left
 	own := f.root && f.Name != argocd.RootApp
 	applies := slices.ContainsFunc(directories, func(d argocd.Directory) bool {
-		return argocd.SameRepo(d.RepoURL, want.RepoURL) && d.Revision == want.Revision
+		return argocd.SameRepo(d.RepoURL, want.RepoURL) && gitref.Same(d.Revision, want.Revision)
 	})
 	if own && applies && f.live.Syncs(layout.ApplicationsDir) {
 		o.Reason = "it applies " + layout.ApplicationsDir + " in a form of its own"

@@ -47,6 +47,9 @@ func differ(want, live any, at values.Path) []string {
 		}
 		return nil
 	}
+	if want == false && live == nil && at.String() == "spec.syncPolicy.automated.prune" { // Argo CD drops the default
+		return nil
+	}
 	if !values.Equal(want, live) {
 		return []string{at.String()}
 	}

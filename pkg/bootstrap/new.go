@@ -154,12 +154,18 @@ func (p *Plan) conflict(o *Object, conflict *cluster.ConflictError) {
 		if c.Manager == preflight.OperatorManager {
 			f.Next += ", which puts it back in each of its rounds unless it is paused"
 		}
-		if o.app != nil && o.app.root && c.Field == "spec.syncPolicy.syncOptions" && p.stalls() {
+		syncOptions := o.app != nil && c.Field == "spec.syncPolicy.syncOptions"
+		if syncOptions && o.app.root && p.stalls() {
 			f.Next += "; or leave " + argocd.StallOption + " there, which does no harm with ignoreResourceStatusField: none in resource.compareoptions of ConfigMap argocd-cm"
 		}
-		if p.options.Force {
+		switch {
+		case p.options.Force:
 			f.Severity, f.Next = finding.Warning, ""
 			f.Message += "; it is taken (--force-conflicts)"
+		case syncOptions && c.Manager == preflight.OperatorManager: // no person chose these; any other conflict refuses the plan
+			o.takeOver = true
+			f.Severity, f.Next = finding.Warning, "keep the operator paused, or it puts its own options back"
+			f.Message += "; bootstrap takes it over"
 		}
 		p.add(f)
 	}

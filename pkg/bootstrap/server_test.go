@@ -273,11 +273,11 @@ func testLive(t *testing.T, w *world) {
 			done:   []string{"create gitops-ns-argocd"},
 		},
 		"RootOfTheOperator": {
-			reason: "the option that can stop the root app is the operator's: taking it off is a conflict",
-			live:   []map[string]any{root}, errors: []string{bootstrap.RuleConflict},
+			reason: "the option that can stop the root app is the operator's: bootstrap takes the field over",
+			live:   []map[string]any{root}, done: []string{"create gitops-global", "create gitops-ns-harbor", "change gitops-ns-argocd"},
 		},
 		"RootTaken": {
-			reason: "unless it is taken", live: []map[string]any{root}, options: bootstrap.Options{Force: true},
+			reason: "the same with --force-conflicts", live: []map[string]any{root}, options: bootstrap.Options{Force: true},
 			done: []string{"create gitops-global", "create gitops-ns-harbor", "change gitops-ns-argocd"},
 		},
 		"RootHarmless": {

@@ -59,7 +59,7 @@ func (f Folder) Find(path string) (string, error) {
 		return "", fmt.Errorf("%w folder %q", ErrNotFound, path)
 	}
 	candidates := []string{filepath.Join(f.dir, local)}
-	if first, rest, ok := strings.Cut(local, string(filepath.Separator)); ok && first == f.base() {
+	if first, rest, ok := strings.Cut(local, string(filepath.Separator)); ok && f.parent(first) != "" {
 		candidates = append(candidates, filepath.Join(f.dir, rest))
 	}
 	for _, dir := range candidates {
@@ -74,12 +74,16 @@ func (f Folder) Find(path string) (string, error) {
 	return "", fmt.Errorf("%w folder %s", ErrNotFound, candidates[0])
 }
 
-func (f Folder) base() string {
-	absolute, err := filepath.Abs(f.dir)
-	if err != nil {
-		return filepath.Base(f.dir)
+// parent returns the folder above this one if this one has the given name, or is a symbolic link to a folder that has.
+func (f Folder) parent(name string) string {
+	absolute, _ := filepath.Abs(f.dir)           // "" has no such name
+	target, _ := filepath.EvalSymlinks(absolute) // as above
+	for _, dir := range []string{target, absolute} {
+		if filepath.Base(dir) == name {
+			return filepath.Dir(dir)
+		}
 	}
-	return filepath.Base(absolute)
+	return ""
 }
 
 // Load loads the chart at path, as Find finds it, with Helm's loader: .helmignore, requirements.yaml, packed and

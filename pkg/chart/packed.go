@@ -49,8 +49,10 @@ func (f Folder) located(dir, path string) *Located {
 	local := filepath.FromSlash(strings.TrimPrefix(path, "./"))
 	out := &Located{root: f.dir, dir: filepath.ToSlash(local), origin: dir}
 	if dir != filepath.Join(f.dir, local) {
-		if up, err := filepath.Abs(filepath.Join(f.dir, "..")); err == nil {
-			out.root = up
+		first, rest, _ := strings.Cut(out.dir, "/")
+		out.root = f.parent(first)
+		if _, err := os.Readlink(filepath.Join(out.root, first)); err == nil { // what is above a link is no checkout
+			out.root, out.dir = f.dir, rest
 		}
 	}
 	return out

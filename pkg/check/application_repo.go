@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/appspec"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -44,9 +45,10 @@ func (a *applicationFile) undeclared() []placed {
 	if hooks := a.app.HookFinalizers(); len(hooks) > 0 {
 		tell(keys("metadata", "finalizers"), "Argo CD sets "+strings.Join(hooks, " and ")+" by itself, and takes it off; from git it would be put back for ever")
 	}
-	if a.app.Annotation(argocd.RefreshPaths) != "" {
+	paths := a.app.Annotation(argocd.RefreshPaths)
+	if want := appspec.WatchValueFiles(paths, a.id); a.id != (app.ID{}) && want != paths {
 		out = append(out, warned(shape(keys("metadata", "annotations", argocd.RefreshPaths),
-			"Argo CD looks for changes in these paths of every source, and can miss those of the value files", `write "", which stands for all paths`))...)
+			"these paths lack the value files, so Argo CD can ignore edits of them", "append "+strings.TrimPrefix(want, paths)))...)
 	}
 	return out
 }

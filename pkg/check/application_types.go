@@ -22,7 +22,7 @@ const (
 	aBoolean = "true or false"
 )
 
-// typedFields are those that the other rules read.
+// typedFields are those that the other rules read, and those that people edit most.
 func typedFields() []typed {
 	out := []typed{
 		{[]string{"metadata", "namespace"}, aText},
@@ -35,7 +35,11 @@ func typedFields() []typed {
 		{[]string{"spec", "project"}, aText},
 		{[]string{"spec", "destination"}, aMap},
 		{[]string{"spec", "destination", "*"}, aText},
+		{[]string{"spec", "revisionHistoryLimit"}, "a number"},
+		{[]string{"spec", "ignoreDifferences"}, aList},
 		{[]string{"spec", "syncPolicy"}, aMap},
+		{[]string{"spec", "syncPolicy", "automated"}, aMap},
+		{[]string{"spec", "syncPolicy", "automated", "*"}, aBoolean},
 		{[]string{"spec", "syncPolicy", "syncOptions"}, aList},
 		{[]string{"spec", "syncPolicy", "syncOptions", "#"}, aText},
 		{[]string{"spec", "source"}, aMap},

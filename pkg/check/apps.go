@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
 // checkApps checks each app that is selected: its values. Their Applications are a stage of their own.
@@ -18,7 +19,27 @@ func (r *run) checkApps(ctx context.Context) error {
 	if err := r.loadCharts(ctx, selected); err != nil {
 		return err
 	}
-	return r.each(ctx, len(selected), func(ctx context.Context, i int) []finding.Finding {
+	err := r.each(ctx, len(selected), func(ctx context.Context, i int) []finding.Finding {
 		return r.checkValues(ctx, selected[i])
 	})
+	r.found = append(r.found, copiedManaged(selected)...)
+	return err
+}
+
+// copiedManaged warns of managed files whose headers name one release. A copy keeps its checksum, so it looks unedited.
+func copiedManaged(units []*unit) (out []finding.Finding) {
+	first := map[string]string{}
+	for _, u := range units {
+		file := layout.ManagedFile(u.id)
+		switch {
+		case u.release == "" || u.application == nil:
+		case first[u.release] == "":
+			first[u.release] = file
+		default:
+			out = append(out, finding.Finding{Rule: RuleEdited, Severity: finding.Warning, App: u.id.String(), File: file, Line: 1, Column: 1,
+				Message: "this file and " + first[u.release] + " were written for the same release: one is a copy",
+				Next:    "run kubectl apl reconcile"})
+		}
+	}
+	return out
 }

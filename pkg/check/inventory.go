@@ -40,7 +40,8 @@ type unit struct {
 	// application is nil where no file holds the app's Application.
 	application *applicationFile
 	selected    bool
-	searched    bool // whether both value files have been searched for secrets
+	searched    bool   // whether both value files have been searched for secrets
+	release     string // the digest of its registry entry, from the header of its managed file
 }
 
 // files returns the paths of the unit's files, there or not.

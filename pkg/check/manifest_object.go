@@ -8,6 +8,7 @@ import (
 	"sort"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
@@ -96,6 +97,9 @@ func (l *located) object(item stream.Item) {
 	}
 	l.assigned(item, metadata)
 	if _, excluded := l.in.Config.Excluded(o.release); !excluded && l.selected.touches(l.path) {
+		for _, p := range apicheck.Object(item.Object) {
+			l.fault(ruleInvalid, finding.Error, l.at(join(item.At, p.At...), item.Line), "the API server refuses it: "+p.Message, p.Next)
+		}
 		l.secrets(o, item, place)
 		o.searched = true
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -23,6 +24,13 @@ type placer struct {
 // manifests at other paths, and several objects in a file: Argo CD applies these, so that it is a warning, one for each file. again are the
 // objects that are reported as duplicates, as Applications in a second file are too.
 func (p *placer) place(m *manifest, again map[*object]bool) []finding.Finding {
+	if !slices.ContainsFunc(m.objects, func(o *object) bool {
+		id := o.ID
+		id.Namespace = o.home()
+		return o.platformApp || !repofiles.InPlatformFolder(m.path, id)
+	}) {
+		return nil
+	}
 	severity := finding.Warning
 	if _, laid := layout.Parse(m.path); laid || strings.HasPrefix(m.path, layout.ApplicationsDir+"/") {
 		severity = finding.Error

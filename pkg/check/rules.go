@@ -53,6 +53,8 @@ const (
 const (
 	// RuleManifest: a manifest cannot be read, so that Argo CD syncs nothing of its folder.
 	RuleManifest = "manifest-parse"
+	// ruleInvalid: the API server would refuse an object.
+	ruleInvalid = "manifest-invalid"
 	// RulePath: an object is not in the file that is its own.
 	RulePath = "artifact-path"
 	// RuleArtifactSecret: a manifest holds a literal secret.
@@ -88,6 +90,7 @@ func Rules() []finding.Rule {
 		{ID: RuleInline, Severity: e, Summary: "an Application holds values itself"},
 		{ID: RuleLeftover, Severity: w, Summary: "env/apps is still there beside env/settings/apps.yaml"},
 		{ID: RuleEdited, Severity: e, Summary: "a managed file is not what the tool wrote"},
+		{ID: ruleInvalid, Severity: e, Summary: "the API server would refuse an object"},
 		{ID: RuleManifest, Severity: e, Summary: "a manifest cannot be read, so that Argo CD syncs nothing of its folder"},
 		{ID: RuleOrphanApplication, Severity: w, Summary: "the platform does not install the app of an Application"},
 		{ID: RuleOrphanValues, Severity: w, Summary: "no Application reads these values"},

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/appflags"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -18,7 +19,7 @@ import (
 func (r *run) checkAppsFile() []finding.Finding {
 	left := slices.DeleteFunc(slices.Clone(r.settings), func(file string) bool { return !strings.HasPrefix(file, layout.AppsDir+"/") })
 	selected := r.selected.touches(layout.AppsFile)
-	if !selected && !r.selected.touches(left...) {
+	if !selected && !r.selected.touches(left...) && !r.selected.touches(appflags.File) {
 		return nil
 	}
 	text, err := r.in.Read(layout.AppsFile)
@@ -34,7 +35,7 @@ func (r *run) checkAppsFile() []finding.Finding {
 	case err != nil:
 		return r.appsFindings([]finding.Finding{{Severity: finding.Error, File: layout.AppsFile, Message: err.Error()}}) // not reached
 	default:
-		out = append(r.appsFindings(r.unknownApps(apps)), r.leftover(apps, text, left)...)
+		out = slices.Concat(r.appsFindings(r.unknownApps(apps)), r.leftover(apps, text, left), r.flagConflicts(apps))
 	}
 	if !selected {
 		return out
@@ -54,6 +55,27 @@ func (r *run) appsFindings(list []finding.Finding) []finding.Finding {
 	out := slices.Clone(list)
 	for i := range out {
 		out[i].Rule, out[i].App = RuleApps, "" // the name of an app of the settings is no identity; the path has it
+	}
+	return out
+}
+
+// flagConflicts warns of flags that cluster.yaml sets the other way.
+func (r *run) flagConflicts(apps *settings.Apps) (out []finding.Finding) {
+	if !r.has(appflags.File) {
+		return nil
+	}
+	cluster, _ := r.settingsDocument(appflags.File) // its own faults are reported with the other settings
+	for _, name := range apps.Names() {
+		for _, flag := range settings.Flags(name) {
+			at := join(keys(name), flag...)
+			value, _ := apps.Lookup(name, flag)
+			if conflict := appflags.Conflict(cluster, at, value); conflict != "" {
+				file, line, column := apps.Position(name, flag)
+				out = append(out, finding.Finding{Rule: RuleApps, Severity: finding.Warning, File: file, Line: line, Column: column,
+					Path: "apps." + at.String(), Message: fmt.Sprintf("%v here, but %s", value, conflict),
+					Next: "make both files agree; until then the app counts as enabled"})
+			}
+		}
 	}
 	return out
 }

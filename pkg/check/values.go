@@ -57,6 +57,13 @@ func (c *valueCheck) read(file string, there bool) *values.Document {
 	if _, encrypted := valuesinput.Encrypted(file, text); !encrypted && file == layout.ManagedFile(c.unit.id) {
 		c.edited(file, text)
 	}
+	if _, inputs, _ := valuefile.ReadManaged(text); file == layout.ManagedFile(c.unit.id) {
+		c.unit.release = inputs.Release
+	} else if inputs.Release != "" {
+		c.add(RuleEdited, finding.Warning, finding.Finding{File: file, Line: 1, Column: 1,
+			Message: "the file is a copy of a managed file, so it pins values that the platform would update",
+			Next:    "keep only your overrides, and remove the header"})
+	}
 	return c.text(file, text)
 }
 

@@ -2,6 +2,7 @@ package config
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -12,6 +13,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -33,6 +35,9 @@ func Parse(name string, text []byte) (*Config, error) {
 			Message: fmt.Sprintf("%d bytes are too many, at most %d are read", len(text), MaxSize),
 			Next:    "check that this is the file you mean",
 		}})
+	}
+	if charset.IsUTF16(text) {
+		return nil, newError(name, []Problem{{Message: "the text is UTF-16", Next: "save the file as UTF-8"}})
 	}
 	if !utf8.Valid(text) {
 		return nil, newError(name, []Problem{{Message: "the text is not UTF-8", Next: "save the file as UTF-8"}})
@@ -94,6 +99,7 @@ type reader struct {
 }
 
 func (r *reader) problem(n *yaml.Node, message, next string) {
+	next = cmp.Or(charset.Pasted(n.Value), next)
 	r.problems = append(r.problems, Problem{Line: max(n.Line, 1), Column: max(n.Column, 1), Message: message, Next: next})
 }
 

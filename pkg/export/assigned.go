@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/liveobject"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
@@ -13,7 +14,18 @@ import (
 // himself stays, as far as the object tells.
 func withoutAssigned(out, object map[string]any) {
 	metadata, spec := at(out, "metadata"), at(out, "spec")
+	if managedBy(object, func(m map[string]any) bool {
+		return m["manager"] == "kube-controller-manager" && m["subresource"] == "scale" // an autoscaler
+	}) {
+		drop(spec, "replicas")
+	}
 	switch text(object, "apiVersion") + " " + text(object, "kind") {
+	case "autoscaling/v1 HorizontalPodAutoscaler": // this version has no fields for that part of the status
+		dropFrom(metadata, "annotations", "autoscaling.alpha.kubernetes.io/conditions", "autoscaling.alpha.kubernetes.io/current-metrics")
+	case "rbac.authorization.k8s.io/v1 ClusterRole":
+		if out["aggregationRule"] != nil {
+			drop(out, "rules")
+		}
 	case "v1 Service":
 		// A port of the nodes stays: what is outside of the cluster knows it.
 		if text(spec, "clusterIP") != "None" && !chosen(object, "clusterIP") && !chosen(object, "clusterIPs") {
@@ -62,12 +74,38 @@ func chosen(object map[string]any, field string) bool {
 	if noted := at(applied(object), "spec")[field]; noted != nil && noted != "" { // which leaves the choice to the API server
 		return true
 	}
-	managers, _ := at(object, "metadata")["managedFields"].([]any)
-	return slices.ContainsFunc(managers, func(m any) bool {
-		manager, _ := m.(map[string]any)
-		_, owns := at(manager, "fieldsV1", "f:spec")["f:"+field]
-		return owns
+	return managedBy(object, func(m map[string]any) bool { return at(m, "fieldsV1", "f:spec")["f:"+field] != nil })
+}
+
+// managedBy reports whether any entry of an object's managedFields matches.
+func managedBy(object map[string]any, matches func(entry map[string]any) bool) bool {
+	entries, _ := at(object, "metadata")["managedFields"].([]any)
+	return slices.ContainsFunc(entries, func(e any) bool {
+		entry, _ := e.(map[string]any)
+		return matches(entry)
 	})
+}
+
+// withoutInjectedCA drops a caBundle that a controller writes. From git, each sync would put the old CA back after a
+// renewal, and the API server could no longer call the service.
+func withoutInjectedCA(out, object map[string]any) {
+	annotated := liveobject.InjectsCA(at(object, "metadata"))
+	if annotated {
+		drop(at(out, "spec"), "caBundle") // of an APIService
+		drop(at(out, "spec", "conversion", "webhook", "clientConfig"), "caBundle")
+	}
+	webhooks, _ := out["webhooks"].([]any)
+	for _, w := range webhooks {
+		webhook, _ := w.(map[string]any)
+		// An operator that patches in its own CA owns that field, and not the address beside it.
+		patched := managedBy(object, func(m map[string]any) bool {
+			owned := at(m, "fieldsV1", "f:webhooks", `k:{"name":"`+text(webhook, "name")+`"}`, "f:clientConfig")
+			return len(owned) == 1 && owned["f:caBundle"] != nil && !strings.HasPrefix(text(m, "manager"), "kubectl")
+		})
+		if annotated || patched {
+			drop(at(webhook, "clientConfig"), "caBundle")
+		}
+	}
 }
 
 // applied returns what kubectl apply has noted of an object, nil for nothing.

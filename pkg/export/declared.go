@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/liveobject"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
@@ -38,15 +39,13 @@ func Declared(object map[string]any, tracking Tracking) map[string]any {
 	if served(object) {
 		withoutAssigned(out, object)
 	}
+	withoutInjectedCA(out, object)
 	cleanTemplates(out["spec"])
 	return out
 }
 
 // served tells whether an API server has had the object. What none has had was declared whole.
-func served(object map[string]any) bool {
-	metadata := at(object, "metadata")
-	return text(metadata, "uid") != "" || text(metadata, "resourceVersion") != ""
-}
+func served(object map[string]any) bool { return liveobject.Served(at(object, "metadata")) }
 
 // declaredFinalizers returns those of the list that somebody declared, by what kubectl apply noted or by who owns them. The one by which
 // an Application takes along what it deploys, and a project outlives its Applications, is declared on any: Argo CD adds none by itself.

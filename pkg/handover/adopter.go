@@ -6,13 +6,14 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/gitref"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // checkAdopters looks at the Applications that are to own the objects: each has to be there, to sync the files, and to know
-// them. One that is not there or does not know them yet stands against waiting for it only.
+// them. One that does not know them yet is waited for.
 func (p *Plan) checkAdopters(ctx context.Context, a *App) error {
 	var adopters []string
 	for _, o := range append(a.with(Waiting), a.with(Adopted)...) {
@@ -64,9 +65,10 @@ func (p *Plan) checkAdopter(a *App, live *argocd.Application) {
 	listed := map[argocd.ObjectRef]argocd.Resource{}
 	for _, r := range live.Resources() {
 		listed[r.ObjectRef] = r
-		r.Namespace = "" // a status can name a namespace for what is in none
-		if _, ok := listed[r.ObjectRef]; !ok {
-			listed[r.ObjectRef] = r
+		global := r.ObjectRef
+		global.Namespace = "" // a status can name a namespace for what is in none
+		if _, ok := listed[global]; !ok {
+			listed[global] = r
 		}
 	}
 	var unknown, dropped []string
@@ -77,7 +79,9 @@ func (p *Plan) checkAdopter(a *App, live *argocd.Application) {
 		switch r, ok := listed[o.ref]; {
 		case ok && r.Gone:
 			dropped = append(dropped, o.String())
-		case !ok && o.State == Waiting:
+		case ok:
+			o.listed = &r.ObjectRef
+		case o.State == Waiting:
 			unknown = append(unknown, o.String())
 			o.Why += ", and " + name + " does not know its file yet"
 		}
@@ -89,10 +93,10 @@ func (p *Plan) checkAdopter(a *App, live *argocd.Application) {
 	switch {
 	case len(unknown) == 0:
 	case !live.Compared():
-		a.early = append(a.early, a.finding(finding.Error, RuleAdopter, see, fmt.Sprintf("Application %s has not compared the cluster with git, or cannot", name)))
+		a.add(finding.Warning, RuleAdopter, see, "Application %s has not compared the cluster with git, or cannot", name)
 	default:
-		a.early = append(a.early, a.finding(finding.Error, RuleAdopter, "wait until it has fetched what was pushed, or have it do so now: "+refresh(p.in.Namespace, name),
-			fmt.Sprintf("Application %s does not know the files of these yet: %s", name, named(unknown))))
+		a.add(finding.Warning, RuleAdopter, "after the push, the hand-over waits until Argo CD has read them",
+			"Application %s does not know the files of these yet: %s", name, named(unknown))
 	}
 }
 
@@ -100,7 +104,7 @@ func (p *Plan) checkAdopter(a *App, live *argocd.Application) {
 func (p *Plan) notSynced(live *argocd.Application, files []string) (left []string) {
 	for _, f := range files {
 		takes := func(d argocd.Directory) bool {
-			return d.Takes(f) && (d.Revision == "HEAD" || d.Revision == p.files.upstream.Branch || d.Revision == "refs/heads/"+p.files.upstream.Branch)
+			return d.Takes(f) && (d.Revision == "HEAD" || gitref.Same(d.Revision, "refs/heads/"+p.files.upstream.Branch))
 		}
 		if !slices.ContainsFunc(live.Directories(), takes) {
 			left = append(left, f)

@@ -9,13 +9,11 @@ import (
 // at the operator. What was put back meanwhile, such as an Application's automation, is taken away again.
 func (p *Plan) await(ctx context.Context, said func(a *App, s Step)) error {
 	ends := p.options.Now().Add(p.options.Timeout)
+	syncs := syncer{in: p.in, refreshed: map[string]bool{}, synced: map[string]bool{}}
 	for {
 		total, left, late, err := p.adopted(ctx, said)
 		if err != nil {
 			return err
-		}
-		if p.options.Progress != nil {
-			p.options.Progress("waiting for objects to be adopted", total-left, total)
 		}
 		if len(late) == 0 {
 			return nil
@@ -25,6 +23,16 @@ func (p *Plan) await(ctx context.Context, said func(a *App, s Step)) error {
 		}
 		if err := p.guard(ctx); err != nil {
 			return err
+		}
+		stage, err := syncs.request(ctx, late)
+		if err != nil {
+			for _, a := range late {
+				p.addNotAdopted(a)
+			}
+			return err
+		}
+		if p.options.Progress != nil {
+			p.options.Progress(stage, total-left, total)
 		}
 		if err := sleep(ctx, min(p.options.Poll, max(ends.Sub(p.options.Now()), 0))); err != nil {
 			return err

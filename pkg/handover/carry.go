@@ -44,7 +44,7 @@ func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, said func(a *Ap
 	case dryRun == cluster.DryRunServer:
 		return p.each(func(a *App) error { return p.try(ctx, a) })
 	}
-	if err := p.each(func(a *App) error { return p.advance(ctx, a, Hold, said) }); err != nil {
+	if err := p.each(func(a *App) error { return p.advance(ctx, a, Hold, said) }); err != nil || p.options.HoldOnly {
 		return err
 	}
 	if err := p.stop(); err != nil {

@@ -10,8 +10,8 @@
 //     nobody deletes it.
 //  2. hold: spec.syncPolicy.automated of the old Application goes. From here on it takes nothing back. This comes before the
 //     files are pushed: a folder's Application can sync within seconds.
-//  3. adopt: the Application of each file's folder syncs the object, so that the mark on it names that. Nothing is written
-//     here: it is waited for, by looking at the objects themselves.
+//  3. adopt: the Application of each file's folder syncs the object, so that the mark on it names that. That sync is
+//     requested once Argo CD has read the files, and waited for by looking at the objects themselves.
 //  4. release: the finalizer of the old Application goes, by which its deletion would delete what it owns.
 //  5. delete: the old Application goes, if it is still the one that was looked at.
 //
@@ -69,6 +69,8 @@ type Input struct {
 type Options struct {
 	// Apps are the apps to hand over, as identities or app names; none means all -artifacts releases.
 	Apps []string
+	// HoldOnly ends the run once the old Applications are held, which is all that is done before the push.
+	HoldOnly bool
 	// Timeout bounds how long objects are waited for, Poll is the time between two looks at them.
 	Timeout, Poll time.Duration
 	// Now is the clock.
@@ -145,7 +147,7 @@ type App struct {
 	done    []Step
 	pending []step
 	// early are findings that stand against waiting for the objects, and not against the steps before: files that are not pushed, an
-	// Application that is not there or does not know them. Before a push the old Application has to be held, or both take the
+	// Application that is not there. Before a push the old Application has to be held, or both take the
 	// objects from each other.
 	early []finding.Finding
 }
@@ -182,8 +184,9 @@ type Object struct {
 	// Why says why it is kept, or what it waits for.
 	Why string `json:"why,omitempty"`
 
-	ref  argocd.ObjectRef
-	meta cluster.Metadata
+	ref    argocd.ObjectRef
+	meta   cluster.Metadata
+	listed *argocd.ObjectRef // as the adopter's status names it; nil until Argo CD has read its file
 }
 
 // String returns "Kind namespace/name".

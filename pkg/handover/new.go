@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/confignames"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -42,6 +43,7 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	if p.Pending() == 0 {
 		return p, nil
 	}
+	p.Findings = append(p.Findings, confignames.UnknownApps(in.Config, in.Registry)...)
 	var err error
 	if p.Tracking, err = in.Cluster.Tracking(ctx, in.Namespace); err != nil {
 		return nil, fmt.Errorf("what tells Argo CD whose an object is must be known before one is handed over: %w", err)
@@ -61,7 +63,9 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 			return nil, err
 		}
 	}
-	p.hinder()
+	if !options.HoldOnly {
+		p.hinder()
+	}
 	if p.Pending() > 0 {
 		if err := p.guard(ctx); err != nil && !errors.Is(err, ErrRefused) {
 			return nil, err
@@ -97,9 +101,7 @@ func (p *Plan) stop() error {
 	for i := range p.Apps {
 		a := &p.Apps[i]
 		for _, f := range a.early {
-			if f.Rule == RuleUnpushed || f.Rule == RuleMissing {
-				a.refuse(f.Rule, f.Message, f.Next)
-			}
+			a.refuse(f.Rule, f.Message, f.Next)
 		}
 		if a.Action == Refused {
 			stopped = append(stopped, a.App)

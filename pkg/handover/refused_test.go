@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -87,7 +88,9 @@ func testRefused(t *testing.T, p *platform) {
 			p.fresh(t, false)
 			before := p.uids(t)
 			tc.setup()
-			made, err := handover.New(t.Context(), p.input(t, p.client), options(nil))
+			brief := options(nil)
+			brief.Timeout = 100 * time.Millisecond
+			made, err := handover.New(t.Context(), p.input(t, p.client), brief)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -106,8 +109,10 @@ func testRefused(t *testing.T, p *platform) {
 			err = made.Carry(t.Context(), cluster.DryRunNone, func(*handover.App, handover.Step) {})
 			if severity == finding.Warning {
 				testHeld(t, p, made, err)
-				severity = finding.Error
-				if made, err = handover.New(t.Context(), p.input(t, p.client), options(nil)); err != nil || !tells(made) || !made.Refused() {
+				if tc.rule != handover.RuleAdopter { // what Argo CD has not read yet is waited for
+					severity = finding.Error
+				}
+				if made, err = handover.New(t.Context(), p.input(t, p.client), options(nil)); err != nil || !tells(made) || made.Refused() != (severity == finding.Error) {
 					t.Errorf("%s: once it is held, got %v, %+v", tc.reason, err, made.Apps[0].Findings)
 				}
 			} else if !errors.Is(err, handover.ErrRefused) || made.Begun() {
@@ -118,6 +123,20 @@ func testRefused(t *testing.T, p *platform) {
 			}
 		})
 	}
+	t.Run("SyncFails", func(t *testing.T) {
+		p.fresh(t, false)
+		fail := func(int, int) {
+			if a, err := p.client.Application(t.Context(), "argocd", "gitops-ns-web"); err == nil && a.Syncing() {
+				p.patch(t, "gitops-ns-web", cluster.Remove("operation"), cluster.Add(map[string]any{"phase": "Failed"}, "status", "operationState"))
+			}
+		}
+		made := plan(t, p, p.client, options(fail))
+		err := made.Carry(t.Context(), cluster.DryRunNone, func(*handover.App, handover.Step) {})
+		testHeld(t, p, made, err)
+		if err == nil || !strings.Contains(err.Error(), "the sync of gitops-ns-web failed") {
+			t.Errorf("a requested sync that fails ends the wait: got %v", err)
+		}
+	})
 	t.Run("Told", func(t *testing.T) {
 		p.fresh(t, false)
 		delete(p.repo.head, settings)

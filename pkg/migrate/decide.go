@@ -96,6 +96,10 @@ func (d *decision) run(ctx context.Context) error {
 		}
 		return d.wantFiles()
 	}
+	if file, found := d.renamed[d.id.Name()]; found {
+		d.block("application-file", "the repo has its Application in "+file+", and Argo CD would apply two",
+			"rename that file to "+layout.ApplicationFile(d.id)+", or remove it")
+	}
 	d.checkRevisions()
 	if err := d.readLive(ctx); err != nil {
 		return err
@@ -110,8 +114,7 @@ func (d *decision) run(ctx context.Context) error {
 		d.unreadable(err, "correct the file: its _rawValues must move to the custom file")
 		return nil
 	}
-	d.computed = rawvalues.Without(d.managed, raw, d.live.Values)
-	d.split(ctx)
+	d.split(ctx, raw)
 	if d.options.Verify == VerifyManifests {
 		d.needChart(ctx)
 	}

@@ -1,10 +1,12 @@
 package migrate
 
 import (
+	"bytes"
 	"fmt"
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -130,6 +132,12 @@ func (d *decision) place(managed, custom, application []byte, customValues map[s
 				state = Same // an edit of its look is left to whoever made it
 			}
 		}
+		if path == layout.ApplicationFile(d.id) && state == Update && respelled(there, contents[i]) {
+			contents[i] = there
+			if state, _, err = d.fileState(path, there); err != nil {
+				return err
+			}
+		}
 		if path == layout.ApplicationFile(d.id) && there != nil && state != Same {
 			d.warnOfEdits(path, there, contents[i])
 		}
@@ -148,6 +156,15 @@ func (d *decision) place(managed, custom, application []byte, customValues map[s
 		d.backup = d.supersede(managed, custom)
 	}
 	return nil
+}
+
+// respelled reports whether an Application file that migrate wrote differs from a new one in defaults alone, which
+// come and go in the cluster. One that a person has edited does not count: its comments were not searched for secrets.
+func respelled(there, want []byte) bool {
+	was, _ := values.DecodeObject("", there) // what does not parse equals nothing
+	is, _ := values.DecodeObject("", want)   // as above
+	again, err := values.Marshal(was)
+	return err == nil && bytes.Equal(again, there) && values.Equal(appspec.Normalize(was), appspec.Normalize(is))
 }
 
 // warnOfEdits tells what an Application file in the repo says otherwise than the live Application, and so loses: an edit

@@ -6,10 +6,12 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
@@ -102,6 +104,9 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 		return nil, err
 	}
 	p.findTwins()
+	if p.renamed, err = repofiles.RenamedApplications(in.Repo); err != nil {
+		return nil, err
+	}
 	plan := &Plan{APIVersion: APIVersion, Kind: Kind, Helm: chart.HelmVersion, RootApp: p.rootApp(), keepGoing: options.KeepGoing}
 	p.introduceProof(plan)
 	if p.anythingToMove() {
@@ -127,6 +132,13 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	p.warnOfHelm(plan, decisions)
 	for _, decided := range decisions {
 		plan.Apps = append(plan.Apps, decided.App)
+		if isOperator(decided.id) && p.named[decided.source] {
+			plan.Findings = slices.Insert(plan.Findings, 0, finding.Finding{
+				Rule: "operator-moved", Severity: finding.Warning, App: decided.App.App,
+				Message: "moving the operator ends its own upgrades: it patches spec.source, which Argo CD then ignores",
+				Next:    "leave it out, or upgrade it in git from now on",
+			})
+		}
 	}
 	slices.SortFunc(plan.Apps, func(a, b App) int {
 		// Two of one name are in different namespaces, and so left alone for different reasons.
@@ -140,7 +152,7 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 			return nil, err
 		}
 	}
-	p.preflight(plan, decisions)
+	p.preflight(ctx, plan, decisions)
 	p.twoOwners(plan)
 	plan.finish()
 	return plan, nil
@@ -162,6 +174,7 @@ type planner struct {
 	shared  map[app.ID][]string          // the Applications that claim an identity
 	remote  map[app.ID]bool              // one of them deploys to another cluster
 	clashes map[app.ID]app.ID
+	renamed map[string]string // by name, Applications that the repo has in another file than their own
 }
 
 // progress tells how far a stage is.

@@ -140,16 +140,21 @@ func (p *planner) twoOwners(plan *Plan) {
 	}
 	f := finding.Finding{Rule: "artifacts-two-owners", Severity: finding.Warning,
 		Message: "objects that become files are owned by Applications that sync by themselves, " + which + ": once the files are pushed both owners take them from each other, and objects can be deleted and made anew",
-		Next:    "before the push: kubectl apl migrate --artifacts, which holds the old ones, with the platform's operator paused"}
+		Next:    "before the push: kubectl apl migrate --artifacts --hold, which holds the old ones, with the platform's operator paused"}
 	if p.options.Push {
 		f.Severity = finding.Error
 		f.Next = "commit without --push; then " + strings.TrimPrefix(f.Next, "before the push: ")
 	}
-	at := slices.IndexFunc(plan.Preflight, func(other finding.Finding) bool { return worse(f.Severity, other.Severity) })
+	plan.addPreflight(f)
+}
+
+// addPreflight adds a finding after the others of its severity.
+func (p *Plan) addPreflight(f finding.Finding) {
+	at := slices.IndexFunc(p.Preflight, func(other finding.Finding) bool { return worse(f.Severity, other.Severity) })
 	if at < 0 {
-		at = len(plan.Preflight)
+		at = len(p.Preflight)
 	}
-	plan.Preflight = slices.Insert(plan.Preflight, at, f)
+	p.Preflight = slices.Insert(p.Preflight, at, f)
 }
 
 // worse tells whether a severity stands before another one.

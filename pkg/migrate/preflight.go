@@ -1,13 +1,17 @@
 package migrate
 
 import (
+	"context"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/writers"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 )
 
 // preflight looks at the cluster and at the plan as a whole. A plan that moves nothing, and is not held up in doing so, has
 // nothing to look at, unless it pushes what an earlier one has committed.
-func (p *planner) preflight(plan *Plan, decisions []*decision) {
+func (p *planner) preflight(ctx context.Context, plan *Plan, decisions []*decision) {
 	var moving []*argocd.Application
 	for _, d := range decisions {
 		moves := d.Action == Migrate || d.Action == Blocked || d.Action == Unchanged && p.options.Push
@@ -30,6 +34,10 @@ func (p *planner) preflight(plan *Plan, decisions []*decision) {
 		Push:            p.options.Push,
 		AcceptOperator:  p.options.AcceptOperator,
 	})
+	client, _ := p.in.Releases.(*cluster.Client) // nil for recorded Applications
+	for _, f := range writers.Find(ctx, client, moving) {
+		plan.addPreflight(f)
+	}
 }
 
 // noteOperator corrects what the plan says of a root app that is not live yet, where the operator that would make it is

@@ -230,7 +230,11 @@ func (d *decision) judge() {
 	case d.Proof.Result == Unproven:
 		d.block(ruleProofMissing, "that nothing changes could not be shown: "+d.Proof.Reason, "solve it, or move the app on its values alone (--verify=values)")
 	case d.Proof.Result == Differs && !accepted:
-		d.block(ruleProofDiffers, "what runs would change: "+d.Proof.Reason, "see the differences; correct the custom file that the repo has, or the chart")
+		next := "see the differences; correct the custom file that the repo has, or the chart"
+		if d.options.Exact && !d.exact() {
+			next = "--exact cannot undo the introduced keys; accept them with --accept-introduced=" + d.id.String()
+		}
+		d.block(ruleProofDiffers, "what runs would change: "+d.Proof.Reason, next)
 	case d.Proof.Result == Differs:
 		d.add(finding.Finding{Rule: ruleProofDiffers, Severity: finding.Warning, Message: "what is introduced and accepted changes what runs: " + d.Proof.Reason})
 		if fields := d.Proof.immutable; len(fields) > 0 {

@@ -78,12 +78,12 @@ func TestSelect(t *testing.T) {
 		},
 		"OperatorAlone": {
 			reason: "the operator's app is left alone unless it is named",
-			change: func(t *testing.T, w *world) { w.add(t, "apl-operator/apl-operator", "c", "", "") },
+			change: func(t *testing.T, w *world) { w.add(t, "apl-operator/apl-operator", "c", "{}", "{}") },
 			want:   []string{"apl-operator-apl-operator skipped: ", "one-a migrate: ", "two-b migrate: "},
 		},
 		"OperatorNamed": {
 			reason:  "named, it is an app like others",
-			change:  func(t *testing.T, w *world) { w.add(t, "apl-operator/apl-operator", "c", "", "") },
+			change:  func(t *testing.T, w *world) { w.add(t, "apl-operator/apl-operator", "c", "{}", "{}") },
 			options: migrate.Options{Apps: []string{"apl-operator/apl-operator"}},
 			want:    []string{"apl-operator-apl-operator migrate: ", "one-a skipped: ", "two-b skipped: "},
 		},

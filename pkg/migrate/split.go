@@ -8,6 +8,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -17,7 +18,9 @@ import (
 const maxEffects = 20
 
 // split divides the live values, and sees to the keys that managed introduces.
-func (d *decision) split(ctx context.Context) {
+// raw are the user's _rawValues, which are custom even where managed has them.
+func (d *decision) split(ctx context.Context, raw []values.Leaf) {
+	d.computed = rawvalues.Without(d.managed, raw, d.live.Values)
 	d.diff = values.Split(d.live, d.computed)
 	if len(d.diff.Introduced) == 0 {
 		// Merge(managed, custom) is live to the digit, so that whatever a chart makes of it is the same: the theorem of
@@ -26,16 +29,61 @@ func (d *decision) split(ctx context.Context) {
 	}
 	accepted := d.options.AcceptAll || slices.Contains(d.options.Accept, d.id)
 	switch {
-	case accepted:
+	case accepted, !d.options.Exact && d.acceptedBefore():
 		d.introduce(Accepted, nil)
+		d.acceptRaw(raw)
 		d.showEffects(ctx)
 	case d.options.Exact:
 		d.pin(ctx)
 	default:
 		d.introduce(Blocks, nil)
-		d.block("introduced-keys", fmt.Sprintf("managed introduces %s", finding.Count(len(d.diff.Introduced), "key")),
-			"accept with --accept-introduced="+d.id.String()+", or keep what runs with --exact")
+		next := "accept with --accept-introduced=" + d.id.String()
+		if d.mayPin(ctx) {
+			next += ", or keep what runs with --exact"
+		}
+		d.block("introduced-keys", "managed introduces "+finding.Count(len(d.diff.Introduced), "key"), next)
 	}
+}
+
+// acceptRaw moves the accepted keys that are _rawValues to custom: overrides that the operator has not applied yet.
+func (d *decision) acceptRaw(raw []values.Leaf) {
+	introduced, pending := d.diff.Introduced, map[string]any{}
+	for _, leaf := range introduced {
+		if slices.ContainsFunc(raw, func(r values.Leaf) bool { return r.Path.Compare(leaf.Path) == 0 }) {
+			values.Put(pending, leaf.Path, leaf.Value)
+		}
+	}
+	if len(pending) == 0 {
+		return
+	}
+	wanted := values.Overlay(d.live.Name, &values.Document{Values: pending}, d.live)
+	d.computed = rawvalues.Without(d.managed, raw, wanted.Values)
+	d.diff = values.Split(wanted, d.computed)
+	d.diff.Introduced = introduced
+}
+
+// acceptedBefore reports whether the app's files in the repo already set every introduced key to the same value.
+func (d *decision) acceptedBefore() bool {
+	var texts [][]byte
+	for _, path := range paths(d.id) {
+		text, found, err := d.in.Repo.ReadFile(path)
+		if !found || err != nil { // compose reports the error
+			return false
+		}
+		texts = append(texts, text)
+	}
+	written, err := (&valueFiles{managed: texts[0], custom: texts[1]}).values()
+	return err == nil && !slices.ContainsFunc(d.diff.Introduced, func(l values.Leaf) bool { return !rawvalues.Has(written, l) })
+}
+
+// mayPin is false when a local chart shows that --exact cannot undo the introduced keys. No chart is fetched for advice.
+func (d *decision) mayPin(ctx context.Context) bool {
+	c := d.localChart(ctx)
+	if c == nil {
+		return true
+	}
+	before, err := c.Effective(d.live.Values)
+	return err == nil && len(values.Split(d.live, d.computed).Pin(d.managed.Values, before)) == 0
 }
 
 // introduce lists the introduced keys. Those in other have the effect Inexpressible.

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -62,8 +63,11 @@ func (p *planner) tellTwice(file, namespace string, objects []artifact.Object) {
 		if !ok {
 			continue
 		}
-		r := p.releases[w.From]
-		r.blame(finding.Warning, ruleElsewhere, file, o.Place(), fmt.Sprintf("the object stands here too, beside its file %s; Argo CD applies one of the two", w.path),
+		r, severity := p.releases[w.From], finding.Warning
+		if repofiles.InPlatformFolder(file, o.ID) { // that file is right where it is, so ours would be the second
+			severity = finding.Error
+		}
+		r.blame(severity, ruleElsewhere, file, o.Place(), fmt.Sprintf("the object stands here too, beside its file %s; Argo CD applies one of the two", w.path),
 			"take the object out of this file, or out of the release")
 		r.Findings[len(r.Findings)-1].Line = o.Line
 	}

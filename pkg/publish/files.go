@@ -45,7 +45,7 @@ func (p *planner) hold(at layout.Object, want []byte) (*held, error) {
 		return nil, nil //nolint:nilnil // no file is no error
 	}
 	h := &held{same: want != nil && bytes.Equal(data, want)}
-	if !h.same && want != nil && bytes.Equal(bytes.ReplaceAll(data, []byte("\r\n"), []byte("\n")), want) {
+	if !h.same && want != nil && bytes.Equal(withLF(data), want) {
 		h.same, h.crlf = true, true
 	}
 	if h.same {
@@ -90,6 +90,7 @@ func (p *planner) place(ctx context.Context, items []artifact.Item) error {
 				return err
 			}
 		default:
+			p.keepRendered(i)
 			ids, written = append(ids, i.Object.ID), append(written, i)
 		}
 	}

@@ -29,6 +29,8 @@ type Source struct {
 	Note string
 	// Findings are what went wrong on the way to the objects.
 	Findings []finding.Finding
+
+	inputs string // see volatileInputs
 }
 
 // Input is what a plan is made from.

@@ -3,6 +3,7 @@ package publish
 import (
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -20,6 +21,11 @@ func (p *planner) settle(i *artifact.Item, at layout.Object, there *held) (layou
 	places := id.Files()
 	if len(places) == 1 || there.is(id) {
 		return at, there, "", nil
+	}
+	if own, ok := repofiles.PlatformFile(id); ok {
+		if kept, err := p.hold(own, i.Object.Text); err != nil || kept.is(id) {
+			return own, kept, "", err
+		}
 	}
 	other := places[0]
 	if grouped := places[1]; at != grouped {

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
+	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesinput"
@@ -104,6 +105,13 @@ func (r Renderer) Sources(ctx context.Context, releases []release.Release) ([]So
 		if s.Note == "" {
 			r.render(ctx, &s, of, charts)
 		}
+		if again := newSource(of); s.inputs != "" {
+			r.render(ctx, &again, of, charts)
+			sameID := func(a, b artifact.Object) bool { return a.ID == b.ID }
+			if again.Stream != nil && !slices.EqualFunc(s.Stream.Objects, again.Stream.Objects, sameID) {
+				s.fail(ruleRender, "an object gets another name at each render, so it cannot have a file", "give it a fixed name")
+			}
+		}
 		if err := ctx.Err(); err != nil {
 			return nil, err
 		}
@@ -142,6 +150,10 @@ func (r Renderer) render(ctx context.Context, s *Source, of release.Release, cha
 		KubeVersion: r.KubeVersion, APIVersions: r.APIVersions})
 	if err != nil {
 		s.fail(ruleRender, err.Error(), "correct the values or the chart")
+		return
+	}
+	if s.inputs, err = r.volatileInputs(folder, doc.Values); err != nil {
+		s.fail(ruleRender, err.Error(), "correct the chart")
 		return
 	}
 	var stream bytes.Buffer

@@ -112,7 +112,7 @@ func (p *planner) readRepos() error {
 			charts[chart.RepoURL]++
 		}
 		if url, revision, ok := file.application.ValuesSource(); ok {
-			repos[[2]string{url, revision}]++
+			repos[[2]string{url, strings.TrimPrefix(revision, "refs/heads/")}]++
 		}
 	}
 	p.charts = cmp.Or(p.options.ChartsURL, most(charts))

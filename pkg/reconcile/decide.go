@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/gitref"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -138,7 +139,7 @@ func (d *decision) chart() error {
 		d.block(ruleOtherFile, err.Error(), "correct "+d.file.path)
 		return nil
 	}
-	if source.TargetRevision != d.plan.Version {
+	if !gitref.Same(source.TargetRevision, d.plan.Version) {
 		d.inputs = append(d.inputs, valuefile.Inputs{Version: source.TargetRevision}.Changed(valuefile.Inputs{Version: d.plan.Version})...)
 	}
 	if anew {

@@ -1,43 +1,12 @@
 package reconcile
 
 import (
-	"bytes"
 	"fmt"
-	"path"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
-
-// readElsewhere notes where each Application stands that the folder of Argo CD's namespace holds, whatever the files are called. Argo CD
-// reads them all: the same Application in two files flips between them. What cannot be read here is told of elsewhere, or by validate.
-func (p *planner) readElsewhere() error {
-	p.elsewhere = map[string]string{}
-	paths, err := p.in.Repo.List(path.Dir(layout.ApplicationsDir))
-	if err != nil {
-		return err
-	}
-	for _, file := range paths {
-		switch path.Ext(file) { // those that Argo CD reads
-		case ".yaml", ".yml", ".json":
-		default:
-			continue
-		}
-		text, found, err := p.in.Repo.ReadFile(file)
-		if err != nil || !found {
-			continue // a symbolic link of somebody's, which is theirs to keep
-		}
-		_, _ = argocd.Read(file, bytes.NewReader(text), func(a *argocd.Application) error { // as above
-			if _, noted := p.elsewhere[a.Name()]; !noted && (a.Namespace() == argocd.Namespace || a.Namespace() == "") {
-				p.elsewhere[a.Name()] = file
-			}
-			return nil
-		})
-	}
-	return nil
-}
 
 // readClashes notes which releases share their app name, and so their managed values and their Application file.
 func (p *planner) readClashes() {
@@ -71,7 +40,7 @@ func (d *decision) taken() (bool, error) {
 		return true, nil
 	}
 	own := layout.ApplicationFile(d.id)
-	if file, there := d.elsewhere[d.id.Name()]; there && file != own {
+	if file, there := d.elsewhere[d.id.Name()]; there {
 		d.block(ruleOtherFile, fmt.Sprintf("its Application stands in %s, and belongs to %s", file, own), "move it there")
 		return true, nil
 	}

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/confignames"
+	"github.com/kubectl-apl/kubectl-apl/internal/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
@@ -102,7 +104,7 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	if err := p.readApplications(); err != nil {
 		return nil, err
 	}
-	if err := p.readElsewhere(); err != nil {
+	if p.elsewhere, err = repofiles.RenamedApplications(in.Repo); err != nil {
 		return nil, err
 	}
 	if err := p.readRepos(); err != nil {
@@ -132,6 +134,7 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 		slices.SortStableFunc(d.Findings, finding.Compare)
 		p.plan.Apps = append(p.plan.Apps, d.App)
 	}
+	p.plan.Findings = append(p.plan.Findings, confignames.UnknownApps(in.Config, in.Registry)...)
 	p.orphans()
 	p.artifacts()
 	p.plan.finish()

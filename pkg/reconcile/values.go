@@ -3,6 +3,7 @@ package reconcile
 import (
 	"bytes"
 	"fmt"
+	"path"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/rawvalues"
@@ -39,8 +40,7 @@ func (d *decision) custom() error {
 		return fmt.Errorf("read %s: %w", path, err)
 	}
 	if !found {
-		d.write(path, nil, valuefile.Custom(nil), missing)
-		return nil
+		return d.newCustom(path)
 	}
 	if f, encrypted := valuesinput.Encrypted(path, there); encrypted {
 		f.Severity = finding.Warning // it is not written to
@@ -51,6 +51,21 @@ func (d *decision) custom() error {
 		d.search(path, there)
 		d.write(path, there, there, uncommitted)
 	}
+	return err
+}
+
+// newCustom writes an empty custom file, unless the old one may have been renamed. Argo CD syncs nothing while the file
+// is missing; with an empty one it would sync the app without its overrides.
+func (d *decision) newCustom(file string) error {
+	beside, err := d.in.Repo.List(path.Dir(file))
+	for _, other := range beside {
+		name := strings.ToLower(path.Base(other))
+		if other != layout.ManagedFile(d.id) && (strings.Contains(name, "custom") || strings.Contains(name, ".y")) {
+			d.block("value-file-missing", file+" is missing, and "+other+" may hold its overrides", "rename that file, or remove it")
+			return nil
+		}
+	}
+	d.write(file, nil, valuefile.Custom(nil), missing)
 	return err
 }
 

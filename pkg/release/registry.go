@@ -12,6 +12,7 @@ import (
 	"iter"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
 
@@ -38,6 +39,9 @@ func ParseRegistry(name string, data []byte) (*Registry, error) {
 	p := parser{name: name, data: data}
 	if len(data) > MaxSize {
 		return nil, p.errorAt(0, "the file is larger than %d MiB", MaxSize>>20)
+	}
+	if charset.IsUTF16(data) {
+		return nil, p.errorAt(0, charset.UTF16Message)
 	}
 	p.data = bytes.TrimPrefix(data, []byte("\ufeff")) // PowerShell's redirection writes one
 	p.decoder = json.NewDecoder(bytes.NewReader(p.data))

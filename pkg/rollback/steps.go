@@ -156,7 +156,7 @@ func (t target) isThere(live *argocd.Application) bool {
 			return false
 		}
 	}
-	return covers(spec(live), spec(t.app)) && covers(child(meta, "labels"), child(was, "labels")) &&
+	return covers(meaning(live), meaning(t.app)) && covers(child(meta, "labels"), child(was, "labels")) &&
 		covers(child(meta, "annotations"), child(was, "annotations"))
 }
 
@@ -234,6 +234,7 @@ func (t target) additions(live *argocd.Application, tree map[string]any) []clust
 // records of who owns what. All of it is one patch: Argo CD sees the new form, or the old one.
 func (t target) switchOver(live *argocd.Application) (operations []cluster.Operation, text string) {
 	is, was := spec(live), spec(t.app)
+	means, meant := meaning(live), meaning(t.app)
 	var gone, other []string
 	for _, key := range slices.Sorted(maps.Keys(is)) {
 		at := []string{"spec", key}
@@ -244,13 +245,13 @@ func (t target) switchOver(live *argocd.Application) (operations []cluster.Opera
 	}
 	for _, key := range slices.Sorted(maps.Keys(was)) {
 		// The step before leaves a difference only where somebody else owns what is inside too.
-		if value, ok := is[key]; was[key] != nil && (!ok || !values.Equal(value, was[key])) {
+		if was[key] != nil && !values.Equal(means[key], meant[key]) {
 			operations = append(operations, cluster.Add(was[key], "spec", key))
 			other = append(other, "spec."+key)
 		}
 	}
 	if _, ok := is["source"]; ok && len(operations) > 0 && !slices.Contains(other, "spec.source") {
-		operations = append([]cluster.Operation{cluster.Test(was["source"], "spec", "source")}, operations...)
+		operations = append([]cluster.Operation{cluster.Test(is["source"], "spec", "source")}, operations...)
 	}
 	records := t.takeRecords(live)
 	switch {
@@ -315,7 +316,7 @@ func (t target) verify(live *argocd.Application, labelKey string, before *argocd
 		return fmt.Errorf("it is another object: its uid is %s, and was %s", live.UID(), before.UID())
 	case live.Deleting():
 		return errors.New("it is being deleted")
-	case !values.Equal(withoutNull(spec(live)), withoutNull(spec(t.app))):
+	case !values.Equal(meaning(live), meaning(t.app)):
 		return errors.New("its spec is not that of the backup")
 	case len(annotations) > 0 || label != "":
 		return errors.New("it is tracked again")

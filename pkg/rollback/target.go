@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/appspec"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -142,14 +143,14 @@ const maxPaths = 5
 func (t target) changed(live *argocd.Application) []string {
 	var paths []string
 	add := func(prefix string, is, was map[string]any) {
-		for _, p := range values.Differences(is, was, maxPaths) {
+		for _, p := range values.Differences(appspec.Normalize(is), appspec.Normalize(was), maxPaths) {
 			paths = append(paths, prefix+"."+p.String())
 		}
 	}
-	now, was := withoutNull(spec(live)), spec(t.app)
+	now, was := spec(live), spec(t.app)
 	switch form, moved := live.InNewForm(); {
 	case now["sources"] == nil:
-		add("spec", now, withoutNull(was))
+		add("spec", now, was)
 	case !moved:
 		paths = append(paths, "spec.sources")
 	default:
@@ -167,7 +168,7 @@ func (t target) changed(live *argocd.Application) []string {
 	for _, kind := range []string{"labels", "annotations"} {
 		for _, key := range slices.Sorted(maps.Keys(child(child(t.plain, "metadata"), kind))) {
 			is, there := child(meta, kind)[key]
-			if there && !values.Equal(is, child(child(t.plain, "metadata"), kind)[key]) && !(key == argocd.SyncOptionsAnnotation && is == t.app.Protection()) && !(key == argocd.RefreshPaths && is == "") {
+			if there && !values.Equal(is, child(child(t.plain, "metadata"), kind)[key]) && !t.migrated(key, is) {
 				paths = append(paths, "metadata."+kind+"["+key+"]")
 			}
 		}
@@ -178,12 +179,17 @@ func (t target) changed(live *argocd.Application) []string {
 	return paths
 }
 
-// withoutNull drops keys that hold null at the top: the server keeps them, and they say nothing.
-func withoutNull(tree map[string]any) map[string]any {
-	out := maps.Clone(tree)
-	maps.DeleteFunc(out, func(_ string, v any) bool { return v == nil })
-	return out
+// migrated reports whether an annotation has the value that the migration gave it.
+func (t target) migrated(key string, value any) bool {
+	if key == argocd.RefreshPaths { // stored Applications can have it empty
+		id, _ := t.app.ID() // only Applications with an identity are in a plan
+		return value == "" || value == appspec.WatchValueFiles(t.app.Annotation(key), id)
+	}
+	return key == argocd.SyncOptionsAnnotation && value == t.app.Protection()
 }
+
+// meaning is the spec in the form in which it is compared.
+func meaning(a *argocd.Application) map[string]any { return appspec.Normalize(spec(a)) }
 
 func sameSet(a, b []string) bool {
 	a, b = slices.Sorted(slices.Values(a)), slices.Sorted(slices.Values(b))

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/appflags"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -94,14 +95,18 @@ func (s *Settings) verdict(gate Gate) Verdict {
 // read reads one flag.
 func (s *Settings) read(f Flag) Reading {
 	r := Reading{Flag: f.String(), State: Unknown, File: f.file()}
-	value, stated := s.lookup(f)
-	if !stated || value == nil {
+	value, doc, at := s.lookup(f)
+	if value == nil {
 		r.Text = fmt.Sprintf("%s is not set in %s, so that the platform's default counts", r.Flag, r.File)
 		return r
 	}
-	r.File, r.Line, r.Column = s.position(f)
+	r.File = doc.Name
+	r.Line, r.Column = doc.Position(at)
 	r.State, r.Text = f.judge(value)
 	r.Text += fmt.Sprintf(" at %s:%d", r.File, r.Line)
+	if conflict := appflags.Conflict(s.files[appflags.File], f.Path, value); f.Root == appsKey && conflict != "" {
+		r.State, r.Text = On, r.Text+" but "+conflict // nothing is removed while either file has it on
+	}
 	return r
 }
 
@@ -133,24 +138,18 @@ func (f Flag) judge(value any) (State, string) {
 	return Off, name + " is not there"
 }
 
-func (s *Settings) lookup(f Flag) (any, bool) {
+// lookup returns the value of a flag, nil if it is not set, and where it stands.
+func (s *Settings) lookup(f Flag) (value any, doc *values.Document, at values.Path) {
+	doc, at = s.files[f.file()], append(values.Path{}.Key("spec"), f.Path...)
 	if f.Root == appsKey {
-		return s.Apps.Lookup(f.Path[0].Key, f.Path[1:])
+		own := s.Apps.apps[f.Path[0].Key]
+		if value, _ = values.Lookup(own.tree, f.Path[1:]); value != nil {
+			return value, own.doc, slices.Concat(own.at, f.Path[1:])
+		}
+		doc, at = s.files[appflags.File], appflags.Path(f.Path)
 	}
-	doc, ok := s.files[f.file()]
-	if !ok {
-		return nil, false
+	if doc != nil {
+		value, _ = values.Lookup(doc.Values, at)
 	}
-	return values.Lookup(doc.Values, f.inFile())
+	return value, doc, at
 }
-
-func (s *Settings) position(f Flag) (file string, line, column int) {
-	if f.Root == appsKey {
-		return s.Apps.Position(f.Path[0].Key, f.Path[1:])
-	}
-	line, column = s.files[f.file()].Position(f.inFile())
-	return f.file(), line, column
-}
-
-// inFile is the flag's path in a settings file, where all stands below spec.
-func (f Flag) inFile() values.Path { return append(values.Path{}.Key("spec"), f.Path...) }

@@ -134,6 +134,8 @@ func gateTable() []gateRow {
 		one(on("loki"), "monitoring/loki monitoring/loki-artifacts"),
 		one(on("kyverno"), "kyverno/kyverno kyverno/kyverno-artifacts"),
 		one(on("kubeflow-pipelines"), "kfp/kubeflow-pipelines kfp/kubeflow-pipelines-artifacts"),
+		one(on("dex"), "dex/dex dex/dex-artifacts"),
+		one(on("reloader"), "reloader/reloader"),
 		one(on("kserve"), "kserve/kserve"),
 		one(on("rabbitmq"), "rabbitmq/rabbitmq"),
 		one(on("trivy"), "trivy-operator/trivy-operator"),

@@ -225,8 +225,8 @@ func TestRaw(t *testing.T) {
 	p = plan(t, envelopes.merge(repo{layout.ManagedFile(tekton): "a: {b: v1}", layout.CustomFile(tekton): "a: {password: x}"}), settings.Options{})
 	for _, a := range p.Apps {
 		for _, r := range a.Raw {
-			if a.Name == "tekton" && r.State != settings.RawKept {
-				t.Errorf("managed and custom hold %s together: %s", r.Path, r.State)
+			if a.Name == "tekton" && (r.State == settings.RawKept) != (r.Path == "a.password") {
+				t.Errorf("only what the custom file holds is kept; %s is %s", r.Path, r.State)
 			}
 		}
 	}

@@ -36,11 +36,11 @@ func (r *reporter) judge(id app.ID, was entry) entry {
 	e := evidence{live: live, root: r.root, file: r.written[id.Name()], inGit: r.inGit[a.Application]}
 	a.Stage, a.RevertedBy = stageOf(e)
 	stage := r.reasonOf(a, e)
-	trouble := ""
+	trouble, behind := "", reason{}
 	if live != nil {
 		said := live.Reported()
 		a.Sync, a.Health = said.Sync, said.Health
-		trouble = r.trouble(live)
+		trouble, behind = r.trouble(live), r.behind(live, a.Stage)
 	}
 	excluded, left := "", false
 	if r.in.Config != nil {
@@ -51,6 +51,8 @@ func (r *reporter) judge(id app.ID, was entry) entry {
 		stage = reason{trouble, r.describe(a.Application), true}
 	case was.problem != "":
 		stage = reason{was.problem, "kubectl apl validate" + r.in.RepoFlags, true}
+	case behind.waits:
+		stage = behind
 	case a.Stage == Inline && left:
 		stage = reason{layout.ConfigFile + " leaves it out: " + excluded, "", false}
 	case a.Drift != nil && *a.Drift > 0 && a.Stage == HandedOff:

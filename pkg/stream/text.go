@@ -3,11 +3,16 @@ package stream
 import (
 	"fmt"
 	"unicode/utf8"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/charset"
 )
 
 // check refuses what parsers read by chance or drop in silence: bytes that are no UTF-8, control characters, and line
 // breaks of YAML 1.1 before a document's start, after which Helm's parser would not read on.
 func (d Document) check() error {
+	if charset.IsUTF16(d.Text) {
+		return d.errorAt(d.Line, 1, charset.UTF16Message)
+	}
 	line, begin := d.Line, 0
 	for i := 0; i < len(d.Text); {
 		c := d.Text[i]
@@ -23,8 +28,6 @@ func (d Document) check() error {
 		r, size := utf8.DecodeRune(d.Text[i:])
 		message := ""
 		switch {
-		case r == utf8.RuneError && size == 1 && i == 0 && (c == 0xff || c == 0xfe):
-			message = "the text is UTF-16, as a Windows shell writes it; save it as UTF-8"
 		case r == utf8.RuneError && size == 1:
 			message = "the text is not UTF-8; save it as UTF-8"
 		case d.JSON:

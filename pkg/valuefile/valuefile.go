@@ -8,6 +8,8 @@ import (
 	"encoding/hex"
 	"fmt"
 	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/gitref"
 )
 
 const (
@@ -119,7 +121,7 @@ func digest(body []byte) string {
 func (in Inputs) Changed(later Inputs) []string {
 	var out []string
 	differs := func(a, b string) bool { return a != "" && b != "" && a != b }
-	if differs(in.Version, later.Version) {
+	if differs(in.Version, later.Version) && !gitref.Same(in.Version, later.Version) {
 		out = append(out, fmt.Sprintf("platform version %s to %s", in.Version, later.Version))
 	}
 	if differs(in.Settings, later.Settings) {

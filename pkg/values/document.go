@@ -11,6 +11,8 @@ import (
 	"unicode/utf8"
 
 	yamlv3 "go.yaml.in/yaml/v3"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/charset"
 )
 
 // MaxSize bounds the text of one document, in bytes. Kubernetes keeps an object under 1.5 MB and Helm a release
@@ -26,6 +28,7 @@ type Document struct {
 	// Warnings are what Helm accepts in silence: duplicate keys, further documents.
 	Warnings []Warning
 	// Renamed warns of keys that Helm reads otherwise than they are written: y and on as true, 1.10 as 1.1. Templates do not find them by their names.
+	// It also warns of pasted characters that only look like indentation or quotes.
 	Renamed []Warning
 	// MoreDocuments tells that the text holds more than the first document. Helm 3 ignores them, Helm 4 merges them.
 	MoreDocuments bool
@@ -141,8 +144,8 @@ func encodeJSON(tree any) ([]byte, error) {
 // and kubectl use. Numbers become json.Number. It returns nil for a document without content, and an *Error, which
 // quotes no value, for one that does not parse or is no object.
 func DecodeObject(name string, text []byte) (map[string]any, error) {
-	if !utf8.Valid(text) {
-		return nil, invalidUTF8(name, string(text))
+	if err := checkEncoding(name, text); err != nil {
+		return nil, err
 	}
 	if all := string(text); mayHold(all, '&') && mayHold(all, '*') {
 		document, _, _ := firstDocument(all) // what Helm's parser cannot read either, it says below
@@ -163,8 +166,8 @@ func normalise(name string, text []byte) (string, error) {
 	if len(text) > MaxSize {
 		return "", &Error{Name: name, Message: fmt.Sprintf("the text is larger than %d MiB", MaxSize>>20)}
 	}
-	if !utf8.Valid(text) {
-		return "", invalidUTF8(name, string(text))
+	if err := checkEncoding(name, text); err != nil {
+		return "", err
 	}
 	clean := strings.TrimPrefix(string(text), "\ufeff")
 	if strings.HasPrefix(clean, "\ufeff") {
@@ -174,6 +177,16 @@ func normalise(name string, text []byte) (string, error) {
 		clean = strings.ReplaceAll(clean, "\r\n", "\n")
 	}
 	return clean, nil
+}
+
+func checkEncoding(name string, text []byte) error {
+	switch {
+	case charset.IsUTF16(text):
+		return errorAt(name, 1, 1, charset.UTF16Message)
+	case !utf8.Valid(text):
+		return invalidUTF8(name, string(text))
+	}
+	return nil
 }
 
 func invalidUTF8(name, text string) *Error {

@@ -9,6 +9,8 @@ import (
 	"unicode/utf8"
 
 	yamlv3 "go.yaml.in/yaml/v3"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/charset"
 )
 
 // Error says what is wrong with a text of values, and where. Line and Column count from 1; 0 means unknown.
@@ -94,6 +96,12 @@ func parserError(name, text string, err error) *Error {
 	}
 	if message == noToken && strings.HasPrefix(lineOf(text, out.Line)[max(out.Column-1, 0):], "\t") {
 		out.Message = "a tab stands where YAML wants spaces"
+	}
+	for line := max(out.Line-1, 1); line <= out.Line+1; line++ { // parsers notice it a line early or late
+		if pasted := charset.Pasted(strings.Trim(lineOf(text, line), " ")); pasted != "" {
+			out.Message += fmt.Sprintf("; on line %d %s", line, pasted)
+			break
+		}
 	}
 	return out
 }

@@ -8,6 +8,8 @@ import (
 
 	yamlv2 "go.yaml.in/yaml/v2"
 	yamlv3 "go.yaml.in/yaml/v3"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/charset"
 )
 
 // maxDepth bounds recursion into nodes. Helm's parser refuses text nested deeper than 10,000 levels.
@@ -158,6 +160,11 @@ func (d *Document) inspect(n *yamlv3.Node, depth int) error {
 	if n.Kind == yamlv3.MappingNode {
 		if err := d.checkMapping(n); err != nil {
 			return err
+		}
+	}
+	if n.Kind == yamlv3.ScalarNode && n.Style == 0 && len(d.Renamed) < maxWarnings {
+		if pasted := charset.Pasted(n.Value); pasted != "" {
+			d.Renamed = append(d.Renamed, Warning{Line: n.Line, Column: n.Column, Message: pasted})
 		}
 	}
 	d.lossy = d.lossy || n.Kind == yamlv3.ScalarNode && n.Style == 0 && lossyNumber(n.Value)

@@ -6,6 +6,8 @@ import (
 	"unicode/utf8"
 
 	yamlv2 "go.yaml.in/yaml/v2"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/charset"
 )
 
 // Skim reads a text of values as Parse does, in half the time: it looks for places when it is first asked for one. It is false for a text that it
@@ -58,7 +60,7 @@ func ordinary(text string) bool {
 			return false
 		}
 	}
-	return ascii || utf8.ValidString(text) && !strings.ContainsAny(text, otherBreaks+"\ufeff")
+	return ascii || utf8.ValidString(text) && !strings.ContainsAny(text, otherBreaks) && !strings.ContainsFunc(text, charset.Deceptive)
 }
 
 // skimmer finds the comments of a text without a parser's help, where text in quotes and blocks begin and end as they mostly do. It gives up wherever it

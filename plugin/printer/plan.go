@@ -20,6 +20,10 @@ func Plan(out io.Writer, format Format, style Style, plan *migrate.Plan) error {
 		return Data(out, format, plan)
 	}
 	page := &page{out: out, style: style, wide: format == Wide}
+	if rest := *plan; len(plan.Findings) > 0 && plan.Findings[0].Rule == "operator-moved" { // not to be missed below the table
+		page.findings(plan.Findings[:1])
+		rest.Findings, plan = plan.Findings[1:], &rest
+	}
 	page.apps(plan)
 	page.skipped(plan)
 	page.details(plan)

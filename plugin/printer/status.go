@@ -149,9 +149,12 @@ func (p *page) waiting(apps []status.App) {
 
 // stages counts the apps at each stage, and says how to begin.
 func (p *page) stages(report *status.Report) {
-	counts := map[status.Stage]int{}
+	counts, waiting := map[status.Stage]int{}, 0
 	for i := range report.Apps {
 		counts[report.Apps[i].Stage]++
+		if report.Apps[i].Waits {
+			waiting++
+		}
 	}
 	var list []string
 	for _, stage := range []status.Stage{status.Inline, status.Written, status.Adopted, status.Leftover, status.Reverted, status.HandedOff} {
@@ -160,7 +163,10 @@ func (p *page) stages(report *status.Report) {
 		}
 	}
 	p.write("\n")
-	p.printf("%s. %s. Waiting for a person: %d.\n", finding.Count(len(report.Apps), "app"), strings.Join(list, ", "), report.Waiting)
+	p.printf("%s. %s. Waiting for a person: %d.\n", finding.Count(len(report.Apps), "app"), strings.Join(list, ", "), waiting)
+	if n := report.Waiting - waiting; n > 0 {
+		p.printf("To fix on the platform: %s, listed above.\n", finding.Count(n, "finding"))
+	}
 	if counts[status.Inline] == len(report.Apps) {
 		p.write("None has begun to move: kubectl apl migrate --help\n")
 	}

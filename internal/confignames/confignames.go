@@ -1,0 +1,66 @@
+// Package confignames finds misspelt names around .apl.yaml. Each would switch off what it was written for: the
+// exclusion of docs/wikki does not keep a command away from docs/wiki.
+package confignames
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/config"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/release"
+	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
+	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
+)
+
+// UnknownApps warns of entries for apps that are neither in the registry nor among others. Without a registry an
+// unknown app may just have no files, so only a near miss is reported.
+func UnknownApps(c *config.Config, registry *release.Registry, others ...app.ID) (out []finding.Finding) {
+	known := slices.Clone(others)
+	if registry != nil {
+		for r := range registry.All() {
+			known = append(known, r.ID)
+		}
+	}
+	check := func(id app.ID, line, column int) {
+		if id == (app.ID{}) || slices.Contains(known, id) {
+			return
+		}
+		f := finding.Finding{Rule: scan.RuleUnused, Severity: finding.Warning, File: layout.ConfigFile, Line: line, Column: column,
+			Message: fmt.Sprintf("app %s not found, so the entry has no effect", id), Next: "correct or remove it"}
+		if i := slices.IndexFunc(known, func(k app.ID) bool { return nearMiss(id, k) }); i >= 0 {
+			f.Next = fmt.Sprintf("did you mean %s?", known[i])
+		} else if registry == nil {
+			return
+		}
+		out = append(out, f)
+	}
+	for _, e := range c.Exclude {
+		check(e.App, e.Line, e.Column)
+	}
+	for _, e := range c.Secrets {
+		if !strings.Contains(e.Path, ":") { // a place in an object that no release renders is accepted under any name
+			check(e.App, e.Line, e.Column)
+		}
+	}
+	return out
+}
+
+// nearMiss reports whether two apps differ by a typo in either the namespace or the release.
+func nearMiss(a, b app.ID) bool {
+	near := func(x, y string) bool { return schema.Nearest(x, []string{y}) != "" }
+	return a.Namespace == b.Namespace && near(a.Release, b.Release) || a.Release == b.Release && near(a.Namespace, b.Namespace)
+}
+
+// MisnamedFile returns an error if a repo without .apl.yaml has a file that was meant to be it.
+func MisnamedFile(exists func(name string) bool) error {
+	for _, name := range []string{".apl.yml", ".apl.yaml.txt"} {
+		if exists(name) {
+			return fmt.Errorf("%s is not read; rename it to %s", name, layout.ConfigFile)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,71 @@
+// Package repofiles finds what a values repo keeps at other paths than the layout writes to: files that were renamed,
+// and the platform's own folders.
+package repofiles
+
+import (
+	"bytes"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+)
+
+// Repo is the work tree of a values repo.
+type Repo interface {
+	List(folder string) ([]string, error)
+	ReadFile(path string) (data []byte, found bool, err error)
+}
+
+// RenamedApplications maps the name of each Application that is not in its own file to the file that holds it. Argo CD
+// reads the whole folder, so writing the own file too would apply it twice. Unreadable files are left to validate.
+func RenamedApplications(repo Repo) (map[string]string, error) {
+	files, err := repo.List(path.Dir(layout.ApplicationsDir))
+	found := map[string]string{}
+	for _, file := range slices.Backward(files) { // the first file wins
+		if !slices.Contains([]string{".yaml", ".yml", ".json"}, path.Ext(file)) {
+			continue
+		}
+		text, _, _ := repo.ReadFile(file)                                                   // see above
+		_, _ = argocd.Read(file, bytes.NewReader(text), func(a *argocd.Application) error { // see above
+			own := layout.Application{Name: a.Name()}.Path()
+			if file != own && (a.Namespace() == argocd.Namespace || a.Namespace() == "") {
+				found[a.Name()] = file
+			}
+			return nil
+		})
+	}
+	return found, err
+}
+
+// PlatformFile returns an object's place in the folder that the platform has for its kind, if there is one. A file
+// stays there, and none is created there.
+func PlatformFile(id layout.ObjectID) (layout.Object, bool) {
+	place := id.Files()[0]
+	place.Folder = map[string]string{
+		"SealedSecret.bitnami.com":                      "sealedsecrets",
+		"CustomResourceDefinition.apiextensions.k8s.io": "crds",
+		"ClusterRole.rbac.authorization.k8s.io":         "clusterroles",
+	}[id.Kind+"."+id.Group]
+	return place, place.Folder != ""
+}
+
+// Places returns where an object's file can be: the layout's places, and the platform's.
+func Places(id layout.ObjectID) []layout.Object {
+	if place, ok := PlatformFile(id); ok {
+		return append(id.Files(), place)
+	}
+	return id.Files()
+}
+
+// InPlatformFolder reports whether the platform expects an object in the folder of a file. Any file name is right
+// there, and so are several objects in one file.
+func InPlatformFolder(file string, id layout.ObjectID) bool {
+	const addons = "apl-addons" // where admins put Applications of their own
+	if id.Namespace == addons {
+		return strings.HasPrefix(file, layout.NamespacesDir+"/"+addons+"/")
+	}
+	place, ok := PlatformFile(id)
+	return ok && strings.HasPrefix(file, path.Dir(place.Path())+"/")
+}

@@ -1,0 +1,93 @@
+package handover
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+)
+
+// syncer has folder Applications adopt objects. With ServerSideDiff=true a foreign tracking id is no difference to
+// Argo CD: the Application is Synced, and adopts nothing until a sync is requested.
+type syncer struct {
+	in                Input
+	refreshed, synced map[string]bool // by Application; each is requested once in a run
+}
+
+// request takes the next step for each Application that objects wait for, and returns what the wait is for. The error
+// wraps ErrNotAdopted when a requested sync has failed.
+func (s *syncer) request(ctx context.Context, old []*App) (stage string, err error) {
+	waiting := map[string][]*Object{}
+	for _, a := range old {
+		if a.live.Syncing() { // it could take back what is adopted now
+			return "waiting for the sync of " + a.Application + " to end", nil
+		}
+		for _, o := range a.with(Waiting) {
+			waiting[o.Adopter] = append(waiting[o.Adopter], o)
+		}
+	}
+	stage = "waiting for objects to be adopted"
+	for _, name := range slices.Sorted(maps.Keys(waiting)) {
+		live, err := s.in.Cluster.Application(ctx, s.in.Namespace, name)
+		switch {
+		case err != nil, live.Syncing():
+		case !live.Compared(), slices.ContainsFunc(waiting[name], func(o *Object) bool { return o.listed == nil }):
+			stage = "waiting for Argo CD to read the commit"
+			err = s.once(ctx, s.refreshed, live, refreshOperation(live))
+		case s.synced[name] && slices.Contains([]string{"Failed", "Error"}, live.Reported().Phase):
+			return "", fmt.Errorf("%w, and nothing was deleted: the sync of %s failed", ErrNotAdopted, name)
+		default:
+			err = s.once(ctx, s.synced, live, syncOperation(live, waiting[name]))
+		}
+		if err != nil && !errors.Is(err, cluster.ErrChanged) && !errors.Is(err, cluster.ErrNotFound) { // tried again
+			return "", err
+		}
+	}
+	return stage, nil
+}
+
+// once patches an Application unless that was done before. It tests the resourceVersion, so that it replaces no
+// operation that started since the Application was read.
+func (s *syncer) once(ctx context.Context, done map[string]bool, live *argocd.Application, op cluster.Operation) error {
+	if done[live.Name()] {
+		return nil
+	}
+	unchanged := cluster.Test(metadata(live)["resourceVersion"], "metadata", "resourceVersion")
+	err := patch(live, unchanged, op)(ctx, s.in.Cluster, false)
+	done[live.Name()] = err == nil
+	return err
+}
+
+func metadata(a *argocd.Application) map[string]any {
+	tree, _ := a.Object()["metadata"].(map[string]any)
+	return tree
+}
+
+func refreshOperation(live *argocd.Application) cluster.Operation {
+	const key = "argocd.argoproj.io/refresh"
+	if metadata(live)["annotations"] == nil {
+		return cluster.Add(map[string]string{key: "normal"}, "metadata", "annotations")
+	}
+	return cluster.Add("normal", "metadata", "annotations", key)
+}
+
+// syncOperation syncs only the given objects, and prunes nothing.
+func syncOperation(live *argocd.Application, objects []*Object) cluster.Operation {
+	var resources []map[string]string
+	for _, o := range objects {
+		r := o.listed
+		resources = append(resources, map[string]string{"group": r.Group, "kind": r.Kind, "namespace": r.Namespace, "name": r.Name})
+	}
+	// An operation does not inherit the options of the sync policy. These would skip the objects, or recreate them.
+	options := slices.DeleteFunc(append([]string{}, live.PolicyOptions()...), func(option string) bool {
+		return option == "ApplyOutOfSyncOnly=true" || option == "Replace=true" || option == "Force=true"
+	})
+	return cluster.Add(map[string]any{
+		"initiatedBy": map[string]any{"username": ownManager},
+		"sync":        map[string]any{"resources": resources, "syncOptions": options},
+	}, "operation")
+}

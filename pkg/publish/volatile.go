@@ -1,0 +1,69 @@
+package publish
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"io/fs"
+	"os"
+	"path"
+	"regexp"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
+	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
+)
+
+// volatileCall matches a template action that gives another result at each render. Rendering twice would not find them
+// all: a date is the same until midnight.
+var volatileCall = regexp.MustCompile(`\{\{(?:[^}]*[-\s(|])?(?:now|ago|rand[A-Z]\w+|uuidv4|shuffle|htpasswd|bcrypt|encryptAES|` +
+	`gen(?:CA|PrivateKey|SelfSignedCert|SignedCert)\w*)\b`)
+
+// volatileInputs returns a digest of all that a release is rendered from, or "" if its templates call nothing volatile.
+func (r Renderer) volatileInputs(folder string, user map[string]any) (string, error) {
+	dir, err := r.Charts.Find(folder)
+	if err != nil {
+		return "", err
+	}
+	// Of its values, the chart raw runs only templates. Resources can hold templates for others, such as ExternalSecrets.
+	files, sources := os.DirFS(dir), fmt.Append(nil, user["templates"])
+	err = fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
+		if err != nil || !entry.Type().IsRegular() || path.Ext(name) == ".md" {
+			return err
+		}
+		text, err := fs.ReadFile(files, name)
+		sources = append(sources, withLF(text)...)
+		return err
+	})
+	if err != nil || !volatileCall.Match(sources) {
+		return "", err
+	}
+	if bytes.Contains(sources, []byte(".Capabilities")) {
+		sources = fmt.Append(sources, r.KubeVersion, r.APIVersions)
+	}
+	encoded, err := json.Marshal(user)
+	return valuefile.Digest(sources, encoded), err
+}
+
+// keepRendered gives an object of a volatile release the text that its file has, if that was rendered from the same
+// inputs and not edited since. A comment in the first line tells both.
+func (p *planner) keepRendered(i *artifact.Item) {
+	inputs := p.in.Sources[i.From].inputs
+	if inputs == "" {
+		return
+	}
+	stamped := func(body []byte) []byte {
+		digest := valuefile.Digest([]byte(inputs), []byte(p.options.Protect), body)
+		return fmt.Appendf(nil, "# Rendered again only when its inputs change: %s\n%s", digest, body)
+	}
+	i.Object.Text = stamped(i.Object.Text)
+	for _, at := range repofiles.Places(i.Object.ID) {
+		text, _, _ := p.in.Repo.ReadFile(at.Path()) // compare reports a file that cannot be read
+		text = withLF(text)
+		if _, body, _ := bytes.Cut(text, []byte("\n")); bytes.Equal(text, stamped(body)) {
+			i.Object.Text = text
+		}
+	}
+}
+
+func withLF(text []byte) []byte { return bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")) }

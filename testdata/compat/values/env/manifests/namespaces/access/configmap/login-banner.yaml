@@ -1,0 +1,7 @@
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: login-banner
+  namespace: access
+data:
+  text: Ask in the channel "platform" for an account.

@@ -1,0 +1,9 @@
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: dashboard-list
+  namespace: observe
+data:
+  dashboards: |
+    nodes
+    ingress
