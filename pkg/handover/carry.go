@@ -140,8 +140,9 @@ func (p *Plan) advance(ctx context.Context, a *App, last StepName, said func(a *
 // did records a step that was done: the plan says so also when the next look fails.
 func (p *Plan) did(a *App, s step, said func(a *App, s Step)) {
 	step := Step{Name: s.name, Text: s.text, Done: true}
-	a.Steps = append(append(slices.Clone(a.done), step), a.Steps[min(len(a.done)+1, len(a.Steps)):]...)
+	left := slices.DeleteFunc(a.Steps, func(other Step) bool { return other.Done || other.Name == s.name })
 	a.done = append(a.done, step)
+	a.Steps = slices.Concat(a.done, left)
 	said(a, step)
 }
 

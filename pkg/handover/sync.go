@@ -82,9 +82,10 @@ func syncOperation(live *argocd.Application, objects []*Object) cluster.Operatio
 		r := o.listed
 		resources = append(resources, map[string]string{"group": r.Group, "kind": r.Kind, "namespace": r.Namespace, "name": r.Name})
 	}
-	// An operation does not inherit the options of the sync policy. These would skip the objects, or recreate them.
+	// An operation does not inherit the options of the sync policy. RespectIgnoreDifferences would keep the old tracking
+	// id; the others would skip the objects, or recreate them.
 	options := slices.DeleteFunc(append([]string{}, live.PolicyOptions()...), func(option string) bool {
-		return option == "ApplyOutOfSyncOnly=true" || option == "Replace=true" || option == "Force=true"
+		return slices.Contains([]string{"RespectIgnoreDifferences=true", "ApplyOutOfSyncOnly=true", "Replace=true", "Force=true"}, option)
 	})
 	return cluster.Add(map[string]any{
 		"initiatedBy": map[string]any{"username": ownManager},

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -20,10 +21,14 @@ import (
 const RuleRelease = "helm-release"
 
 // release reads the live values of an Application that holds none from its Helm release (DESIGN 5). Argo CD renders with
-// helm template and writes no release, so that what is found is of a time before it: that is said, and none at all is
-// never taken for empty values.
+// helm template and writes no release, so that what is found is of a time before it: that is said. Without a release the
+// values count as empty only if the Application is Synced: Argo CD drops values: "" at its first sync.
 func (r Reader) release(ctx context.Context) (*values.Document, error) {
 	const next = `give it inline values (helm.values: "{}" when it has none: Argo CD can drop an empty text)`
+	synced := r.Application.Reported().Sync == "Synced"
+	if r.Releases == nil && synced {
+		return r.inline(argocd.Live{})
+	}
 	if r.Releases == nil {
 		r.block(RuleNone, "the Application holds no inline values, and there is no cluster to read its Helm release from", next)
 		return nil, nil
@@ -34,6 +39,8 @@ func (r Reader) release(ctx context.Context) (*values.Document, error) {
 	}
 	release, err := r.Releases.HelmRelease(ctx, r.ID)
 	switch {
+	case errors.Is(err, cluster.ErrNoRelease) && synced:
+		return r.inline(argocd.Live{})
 	case errors.Is(err, cluster.ErrNoRelease), errors.Is(err, cluster.ErrCorruptRelease), errors.Is(err, cluster.ErrForbidden):
 		elsewhere := ""
 		if errors.Is(err, cluster.ErrNoRelease) {
