@@ -1,4 +1,4 @@
-# What a machine needs: Go, git and make. Everything else is fetched as Go modules, on the first use of a target.
+# What a machine needs: Go, git and make, and redis-server for test-e2e. Everything else is fetched as Go modules, on the first use of a target.
 
 GO ?= go
 BIN := bin/kubectl-apl
@@ -30,6 +30,16 @@ CONTROLPLANE_HOST := $(subst $() ,-,$(shell $(GO) env GOHOSTOS GOHOSTARCH))
 CONTROLPLANE_SUM := $(shell cd $(CONTROLPLANE_MODULE) && cat go.mod go.sum build.sh | git hash-object --stdin | cut -c 1-12)
 CONTROLPLANE := .cache/controlplane/kubernetes-$(CONTROLPLANE_VERSION)-$(CONTROLPLANE_HOST)-$(CONTROLPLANE_SUM)
 ASSETS := KUBEBUILDER_ASSETS='$(CURDIR)/$(CONTROLPLANE)'
+
+# A real Argo CD for test-e2e, with the Helm that it runs and a kube-controller-manager.
+ARGOCD_MODULE := hack/argocd
+ARGOCD_SUM := $(shell cd $(ARGOCD_MODULE) && cat go.mod go.sum build.sh | git hash-object --stdin | cut -c 1-12)
+ARGOCD := .cache/argocd/$(CONTROLPLANE_HOST)-$(CONTROLPLANE_SUM)-$(ARGOCD_SUM)
+
+# The commit that programs, scripts and stored data may rely on.
+RELEASE := ce9828f
+APIDIFF_VERSION := v0.0.0-20261121134650-e1094eeca1b5
+APIDIFF := .cache/bin/apidiff-$(APIDIFF_VERSION)
 
 # The race detector needs a C compiler; without one the tests run without it.
 RACE ?= $(shell test "$$($(GO) env CGO_ENABLED)" = 1 && command -v $$($(GO) env CC) >/dev/null 2>&1 && echo -race)
@@ -98,16 +108,27 @@ clean: ## Remove what was built, the linter too
 .PHONY: controlplane
 controlplane: $(CONTROLPLANE)/kube-apiserver ## Build the API server and the etcd that tests start, on first use
 
+# Left to test-long: kill sweeps, load, and inputs that are large on purpose.
+LONG_TESTS := ^Test(Killed|FullDisk|Hostile|Large|ComparisonsAreBounded|RecursiveBranches|NeverAMixture|TimeIsLinear|.*UnderLoad)
+
 .PHONY: test
-test: controlplane ## Run all tests, with the race detector where there is a C compiler
+test: controlplane ## Run the tests, without the slowest and with fewer random draws
+	$(ASSETS) $(GO) test -short -skip '$(LONG_TESTS)' ./...
+
+.PHONY: test-short
+test-short: test
+
+.PHONY: test-long
+test-long: controlplane ## Run all tests in full, with the race detector where there is a C compiler
 	@test -n '$(RACE)' || echo 'no C compiler here: running without the race detector'
 	$(ASSETS) $(GO) test $(RACE) -timeout 30m ./...
 	@# The race detector multiplies memory, so that the bound on it is tested without.
 	$(if $(RACE),$(ASSETS) $(GO) test -run '^TestMemory' ./pkg/migrate ./plugin)
 
-.PHONY: test-short
-test-short: controlplane ## Run the tests that are quick, without the race detector
-	$(ASSETS) $(GO) test -short ./...
+.PHONY: test-e2e
+test-e2e: build controlplane $(ARGOCD)/argocd ## Move the test platform on a real Argo CD, which is built on first use
+	@command -v redis-server >/dev/null || { echo 'redis-server not found; install it, Argo CD needs it'; exit 1; }
+	$(ASSETS) ARGOCD_ASSETS='$(CURDIR)/$(ARGOCD)' PATH='$(CURDIR)/bin':"$$PATH" $(GO) test -tags e2e -count 1 -timeout 20m ./internal/e2e
 
 .PHONY: bench
 bench: $(KUBECONFORM) ## Run all benchmarks, one package after the other (BENCH=regexp)
@@ -136,13 +157,22 @@ check-fmt: ## Fail when a file is not gofmt-ed
 
 .PHONY: vet
 vet: ## Run go vet
-	$(GO) vet ./...
+	$(GO) vet -tags e2e ./...
 
 .PHONY: lint
 lint: $(GOLANGCI) ## Run golangci-lint, built on first use
 	$(GOLANGCI) run ./...
 
-# A replace directive would break `go install`.
+# apidiff exits 0 whatever it finds. Flags, scripts and stored data of the release are held by tests (testdata/compat).
+.PHONY: check-api
+check-api: $(APIDIFF) ## Fail when an exported name of the release is gone or has changed
+	@git cat-file -e $(RELEASE) 2>/dev/null || git fetch --quiet --unshallow
+	@dir=$$(mktemp -d) && trap 'rm -rf "$$dir"' EXIT && git archive $(RELEASE) | tar -x -C "$$dir" && cd "$$dir" && \
+		'$(CURDIR)/$(APIDIFF)' -m -w '$(CURDIR)/.cache/released.api' $$($(GO) list -m)
+	@changes=$$($(APIDIFF) -m -incompatible .cache/released.api $$($(GO) list -m)) && test -z "$$changes" || \
+		{ echo "$$changes"; echo 'the Go API differs from the release; keep the old name, and mark it Deprecated'; exit 1; }
+
+# A replace directive would break `go install`. hack/argocd needs them, and is never installed.
 .PHONY: check-mod
 check-mod: ## Fail when go.mod is not tidy or replaces a module
 	@for dir in . $(CONTROLPLANE_MODULE) $(KUBECTL_MODULE); do \
@@ -162,7 +192,7 @@ check-generated: ## Fail when a generated file is not current
 	own add -A . && after=$$(own write-tree) && \
 	own diff --exit-code "$$before" "$$after" || { echo 'generated files are not current (make generate)'; exit 1; }
 
-CI_STEPS := check-fmt check-mod vet lint check-generated build demo check-readme check-krew test
+CI_STEPS := check-fmt check-mod vet lint check-api check-generated build demo check-readme check-krew test test-e2e test-long
 
 .PHONY: ci
 ci: ## Run everything that the project's gate runs, in its order
@@ -198,3 +228,12 @@ $(KUBECONFORM):
 $(CONTROLPLANE)/kube-apiserver:
 	@echo "building kube-apiserver and etcd, once; this takes some minutes"
 	GO='$(GO)' $(CONTROLPLANE_MODULE)/build.sh '$(@D)'
+
+$(ARGOCD)/argocd:
+	@echo "building Argo CD, once; this takes some minutes"
+	GO='$(GO)' $(ARGOCD_MODULE)/build.sh '$(@D)'
+
+$(APIDIFF):
+	@rm -rf '$@.tmp' && mkdir -p '$@.tmp'
+	GOBIN='$(CURDIR)/$@.tmp' GOOS= GOARCH= $(GO) install golang.org/x/exp/cmd/apidiff@$(APIDIFF_VERSION)
+	@mv '$@.tmp/apidiff' '$@' && rmdir '$@.tmp'

@@ -1,0 +1,81 @@
+//go:build e2e
+
+package e2e
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+)
+
+// TestAdmission shows that a refused Application does not stop the others of the root app's folder.
+func TestAdmission(t *testing.T) {
+	p := startPlatform(t)
+	p.pauseOperator()
+	p.run(migrate + " && kubectl-apl bootstrap --repo values")
+	p.push()
+	p.waitUntilSynced()
+	// By default Argo CD retries a failed sync for minutes before it reads the next commit.
+	p.patch(argocd.RootApp, `{"spec":{"syncPolicy":{"retry":{"limit":0}}}}`)
+
+	manifests := func(flags string) []byte {
+		p.run("kubectl-apl webhook manifests " + flags + " >manifests.yaml")
+		return p.read(filepath.Join(p.dir, "manifests.yaml"))
+	}
+	port, installed := p.freePort(), manifests("")
+	p.Install(t, installed)
+	p.Webhooks(t, installed, "https://localhost:"+port, nil)
+	webhook := p.serve("apl-webhook --mode enforce --namespace apl-webhook --host localhost --trust-delay 1s --webhook-port " + port +
+		" --health-address 127.0.0.1:" + p.freePort() + " --metrics-address 127.0.0.1:" + p.freePort())
+	p.edit("docs-wiki", "releaseName: wiki", "releaseName: wiki\n      ignoreMissingValueFiles: true")
+	p.refusedAlone("enforcing", "denied the request")
+
+	escape := `[{"op":"remove","path":"/metadata/labels"},{"op":"remove","path":"/spec/sources"}]`
+	_, err := p.apps.Patch(t.Context(), "observe-telemetry", types.JSONPatchType, []byte(escape), metav1.PatchOptions{})
+	p.check(contains(fmt.Sprint(err), "goes back from value files to inline values"))
+
+	p.check(webhook.Kill())
+	p.refusedAlone("down", "failed calling webhook")
+
+	p.Install(t, manifests("--policy")) // the API server asks policies before webhooks
+	p.refusedAlone("policy", "ValidatingAdmissionPolicy")
+}
+
+// refusedAlone pushes a label for the bad Application's neighbour, which must arrive while the bad one is refused.
+func (p *platform) refusedAlone(label, refusal string) {
+	p.t.Helper()
+	p.eventually(func() error { // which also shows that a person's dry run is refused
+		bad := `[{"op":"add","path":"/spec/sources/0/helm/ignoreMissingValueFiles","value":true}]`
+		_, err := p.apps.Patch(p.t.Context(), "docs-wiki", types.JSONPatchType, []byte(bad), metav1.PatchOptions{DryRun: []string{metav1.DryRunAll}})
+		return contains(fmt.Sprint(err), refusal)
+	})
+	p.edit("mail-mailer-cache", "\n  labels:\n", "\n  labels:\n    "+label+": arrived\n")
+	p.push()
+	p.eventually(func() error {
+		root := p.app(argocd.RootApp)
+		return errors.Join(
+			contains(field(p.app("mail-mailer-cache"), "metadata", "labels", label), "arrived"),
+			contains(field(root, "status", "sync", "status"), "OutOfSync"),
+			contains(field(root, "status", "operationState", "phase"), "Failed"),
+			contains(field(root, "status", "operationState", "message"), refusal))
+	})
+	if strings.Contains(field(p.app("docs-wiki"), "spec", "sources"), "ignoreMissingValueFiles") {
+		p.t.Fatalf("%s: the bad Application was applied", label)
+	}
+}
+
+// edit commits a change to an Application file.
+func (p *platform) edit(name, old, updated string) {
+	p.t.Helper()
+	file := filepath.Join(p.dir, "values/env/manifests/namespaces/argocd/applications", name+".yaml")
+	p.check(os.WriteFile(file, []byte(strings.Replace(string(p.read(file)), old, updated, 1)), 0o600))
+	p.run("git -C values commit -qam 'Edit " + name + "'")
+}
