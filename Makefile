@@ -163,11 +163,12 @@ vet: ## Run go vet
 lint: $(GOLANGCI) ## Run golangci-lint, built on first use
 	$(GOLANGCI) run ./...
 
-# apidiff exits 0 whatever it finds. Flags, scripts and stored data of the release are held by tests (testdata/compat).
+# apidiff exits 0 whatever it finds. hack/ has only programs, which cannot be imported.
+# Flags, scripts and stored data of the release are held by tests (testdata/compat).
 .PHONY: check-api
 check-api: $(APIDIFF) ## Fail when an exported name of the release is gone or has changed
 	@git cat-file -e $(RELEASE) 2>/dev/null || git fetch --quiet --unshallow
-	@dir=$$(mktemp -d) && trap 'rm -rf "$$dir"' EXIT && git archive $(RELEASE) | tar -x -C "$$dir" && cd "$$dir" && \
+	@dir=$$(mktemp -d) && trap 'rm -rf "$$dir"' EXIT && git archive $(RELEASE) | tar -x -C "$$dir" && cd "$$dir" && rm -r hack && \
 		'$(CURDIR)/$(APIDIFF)' -m -w '$(CURDIR)/.cache/released.api' $$($(GO) list -m)
 	@changes=$$($(APIDIFF) -m -incompatible .cache/released.api $$($(GO) list -m)) && test -z "$$changes" || \
 		{ echo "$$changes"; echo 'the Go API differs from the release; keep the old name, and mark it Deprecated'; exit 1; }
