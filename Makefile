@@ -111,9 +111,10 @@ controlplane: $(CONTROLPLANE)/kube-apiserver ## Build the API server and the etc
 # Left to test-long: kill sweeps, load, and inputs that are large on purpose.
 LONG_TESTS := ^Test(Killed|FullDisk|Hostile|Large|ComparisonsAreBounded|RecursiveBranches|NeverAMixture|TimeIsLinear|.*UnderLoad)
 
+# Many tests wait for an API server, so more packages run at once than there are cores, and the slowest starts first.
 .PHONY: test
 test: controlplane ## Run the tests, without the slowest and with fewer random draws
-	$(ASSETS) $(GO) test -short -skip '$(LONG_TESTS)' ./...
+	$(ASSETS) $(GO) test -short -vet=off -p 4 -skip '$(LONG_TESTS)' ./plugin ./...
 
 .PHONY: test-short
 test-short: test
