@@ -45,7 +45,7 @@ func NewCmdArtifacts(streams Streams, env Env, connection *connection) *cobra.Co
   kubectl apl artifacts [RELEASE...] --releases FILE --rendered DIR [--repo DIR]
   kubectl apl artifacts [RELEASE...] --releases FILE --charts DIR --managed DIR [--repo DIR]`,
 		DisableFlagsInUseLine: true,
-		Short:                 "Write rendered objects to git, one object a file",
+		Short:                 "Write rendered objects to git, one file each",
 		Long: `Writes the objects of -artifacts releases to the values repo, each to a file of its own below env/manifests: one
 commit. The objects come from a stream of YAML (-f), from a folder with what was rendered (--rendered), or are rendered here
 by Helm's library with the platform's chart (--charts, --managed). RELEASE is namespace/releaseName; without any, all

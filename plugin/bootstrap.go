@@ -39,7 +39,7 @@ func NewCmdBootstrap(streams Streams, env Env, connection *connection) *cobra.Co
 	o := &bootstrapOptions{streams: streams, env: env, connection: connection}
 	cmd := &cobra.Command{
 		Use:   "bootstrap [--repo DIR] [--root-app NAME] [--sync=auto|manual] [--dry-run=client|server|none]",
-		Short: "Apply the Applications by which Argo CD reads the values repo",
+		Short: "Create the Applications that sync the values repo",
 		Long: `Applies, server-side, what Argo CD needs to take a platform from its values repo: the root app, which applies the
 Application files, an Application for the folder of each namespace, gitops-global for the objects of the cluster, and, where
 the settings have a custom root CA, the ExternalSecret and the ClusterIssuer that every certificate rests on. Which folders

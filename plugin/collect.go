@@ -49,7 +49,7 @@ func NewCmdCollect(streams Streams, env Env, connection *connection) *cobra.Comm
 	o := &collectOptions{streams: streams, env: env, connection: connection}
 	cmd := &cobra.Command{
 		Use:   "collect [--repo DIR] [--push] [--dry-run]",
-		Short: "Take the custom values that were handed in through the cluster into the values repo",
+		Short: "Commit submitted custom values",
 		Long: `Takes what kubectl apl submit has handed in: each custom file becomes what was submitted, to the letter, in one commit that names who
 submitted what. Then the submissions are marked as collected. A run that was killed in between is completed by the next.
 

@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/recording"
 )
 
 // input is one stream of YAML or JSON documents that -f named.
@@ -51,6 +53,9 @@ func manifestFiles(flag, name string) ([]string, error) {
 	}
 	if !info.IsDir() {
 		return []string{name}, nil
+	}
+	if recorded, err := recording.Read(name); recorded != nil || err != nil {
+		return []string{filepath.Join(name, recording.ApplicationsFile)}, err
 	}
 	entries, err := os.ReadDir(name)
 	if err != nil {

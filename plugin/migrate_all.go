@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
@@ -24,6 +25,7 @@ type allFlags struct {
 	rendered string
 	crds     []string
 	protect  string
+	kinds    []cluster.Kind // those of a recording
 }
 
 func (a *allFlags) add(cmd *cobra.Command) {
@@ -66,7 +68,7 @@ func (a *allFlags) planArtifacts(ctx context.Context, o *migrateOptions, repo *g
 	reader := objectReader{
 		streams: o.streams, connection: o.connection, rendered: a.rendered, charts: o.charts.dir, crds: a.crds,
 		kubeVersion: o.proof.kubeVersion, apiVersions: o.proof.apiVersions, offline: len(o.filenames) > 0,
-		live: in.Applications,
+		live: in.Applications, kinds: a.kinds,
 	}
 	if reader.charts == "" {
 		reader.charts = o.platform.helmfile

@@ -40,16 +40,11 @@ func (o *migrateOptions) input(ctx context.Context) (migrate.Input, *gitrepo.Rep
 	if in.Charts, err = o.charts.store(); err != nil {
 		return fail(err)
 	}
-	if len(o.filenames) == 0 {
-		if err := o.readCluster(ctx, &in); err != nil {
-			return fail(err)
-		}
-		return in, repo, nil
+	read := o.readCluster
+	if len(o.filenames) > 0 {
+		read = o.readFiles
 	}
-	if in.Capabilities, err = o.proof.capabilities(ctx, nil); err != nil {
-		return fail(err)
-	}
-	if in.Applications, err = o.connection.recorded(ctx, o.streams, o.filenames); err != nil {
+	if err := read(ctx, &in); err != nil {
 		return fail(err)
 	}
 	return in, repo, nil

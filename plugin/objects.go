@@ -28,7 +28,8 @@ type objectReader struct {
 	apiVersions []string
 	offline     bool
 
-	live []*argocd.Application // whose objects must not change; nil compares nothing
+	kinds []cluster.Kind        // what the cluster serves, where it is not asked
+	live  []*argocd.Application // whose objects must not change; nil compares nothing
 }
 
 // cluster connects, nil where no cluster is configured.
@@ -48,16 +49,15 @@ func (o *objectReader) cluster() (*cluster.Client, error) {
 
 // scopes asks the cluster, if there is one, and reads --crds.
 func (o *objectReader) scopes(ctx context.Context, client *cluster.Client) (*artifact.Scopes, error) {
-	var served map[artifact.GroupKind]bool
 	if client != nil {
-		kinds, err := client.Kinds(ctx)
-		if err != nil {
+		var err error
+		if o.kinds, err = client.Kinds(ctx); err != nil {
 			return nil, fmt.Errorf("%w; or ask no cluster, with --offline", err)
 		}
-		served = make(map[artifact.GroupKind]bool, len(kinds))
-		for _, kind := range kinds {
-			served[artifact.GroupKind{Group: kind.Group, Kind: kind.Kind}] = kind.Namespaced
-		}
+	}
+	served := map[artifact.GroupKind]bool{}
+	for _, kind := range o.kinds {
+		served[artifact.GroupKind{Group: kind.Group, Kind: kind.Kind}] = kind.Namespaced
 	}
 	scopes := artifact.NewScopes(served)
 	streams, err := flagInputs("--crds", o.crds, nil)

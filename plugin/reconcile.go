@@ -50,7 +50,7 @@ func NewCmdReconcile(streams Streams, env Env) *cobra.Command {
 	o := &reconcileOptions{streams: streams, env: env, objects: objectReader{streams: streams, offline: true}}
 	cmd := &cobra.Command{
 		Use:   "reconcile --helmfile DIR | --releases FILE --managed DIR [--repo DIR] [--check]",
-		Short: "Keep managed values and Application files as the platform computes them",
+		Short: "Update managed values and chart versions in git",
 		Long: `Brings a values repo up to date with the platform: managed values, and the Application file of each app that is on.
 What changes is one commit, or none. An app that was switched off loses its Application file and keeps its value files;
 one that came on gets all three. Custom values are never touched.

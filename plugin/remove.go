@@ -46,7 +46,7 @@ func NewCmdRemove(streams Streams, env Env, connection *connection) *cobra.Comma
 	o := &removeOptions{streams: streams, env: env, connection: connection}
 	cmd := &cobra.Command{
 		Use:   "remove APP [--releases FILE] [--orphan] [--yes] [--timeout 5m] [--repo DIR] [--dry-run=client|server|none]",
-		Short: "Delete the Application of an app that was switched off, with what it deploys",
+		Short: "Delete a disabled app and its resources",
 		Long: `Deletes the Application of an app whose file is gone from git. APP is namespace/releaseName, or the name of the Application.
 
 Written Applications outlive their files, so that no revert deletes a platform. So switching an app off has two halves: its

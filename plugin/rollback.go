@@ -23,6 +23,7 @@ type rollbackOptions struct {
 	env        Env
 	connection *connection
 
+	list           bool
 	filenames      []string
 	clusterOnly    bool
 	dryRun         string
@@ -42,7 +43,7 @@ func NewCmdRollback(streams Streams, env Env, connection *connection) *cobra.Com
 	o := &rollbackOptions{streams: streams, env: env, connection: connection}
 	cmd := &cobra.Command{
 		Use:   "rollback -f BACKUP [APP...] [--repo DIR | --cluster-only] [--dry-run=client|server|none]",
-		Short: "Put back the Applications that a migrate superseded",
+		Short: "Restore Applications from a backup",
 		Long: `Puts the Applications of a backup back as they were before migrate moved them to git, and removes their files from
 the values repo: one commit. APP is namespace/releaseName; without any, all of the backup are put back.
 
@@ -68,6 +69,9 @@ Exit codes: 0 done, nothing to do, or a dry run of what could be done; 1 apps ar
 			if err := o.complete(args); err != nil {
 				return err
 			}
+			if o.list {
+				return o.listBackups()
+			}
 			return o.run(cmd.Context())
 		},
 	}
@@ -78,6 +82,7 @@ Exit codes: 0 done, nothing to do, or a dry run of what could be done; 1 apps ar
 func (o *rollbackOptions) addFlags(cmd *cobra.Command) {
 	f := cmd.Flags()
 	f.StringSliceVarP(&o.filenames, "filename", "f", nil, `backup that migrate wrote, or Applications as kubectl get applications.argoproj.io -o yaml printed them before; "-" is standard input`)
+	f.BoolVar(&o.list, "list", false, "list the backups that migrate has kept, and change nothing")
 	o.repo.add(cmd)
 	f.BoolVar(&o.clusterOnly, "cluster-only", false, "leave the values repo alone")
 	addClusterDryRun(cmd, &o.dryRun)
@@ -96,8 +101,10 @@ func (o *rollbackOptions) complete(args []string) (err error) {
 		return err
 	}
 	switch {
-	case len(o.filenames) == 0:
-		return errors.New("missing -f (the backup that migrate wrote); see kubectl apl rollback --help")
+	case o.list && len(o.filenames) > 0:
+		return errors.New("--list takes no -f; --dry-run shows what is in one backup")
+	case !o.list && len(o.filenames) == 0:
+		return errors.New("missing -f (the backup that migrate wrote); see kubectl apl rollback --list")
 	case !slices.Contains(clusterDryRuns(), o.dryRun):
 		return fmt.Errorf("--dry-run %q: it is one of %s", o.dryRun, strings.Join(clusterDryRuns(), ", "))
 	case o.clusterOnly && o.repo != (repoFlags{}):

@@ -79,8 +79,8 @@ func NewCmdRoot(streams Streams, env Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "kubectl-apl",
 		Short: "Move an Akamai App Platform to a git layout in which every app is a file",
-		Long: `kubectl apl moves a living Akamai App Platform to a git layout in which every app is a file and its chart
-values are two: what the platform computes (managed) and what people own (custom).`,
+		Long: `kubectl apl moves a live Akamai App Platform to git. Each app gets two value
+files: what the platform computes (managed), and your overrides (custom).`,
 		Annotations:   map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl apl"},
 		Version:       env.Version,
 		SilenceErrors: true,
@@ -90,21 +90,18 @@ values are two: what the platform computes (managed) and what people own (custom
 	cmd.SetIn(streams.In)
 	cmd.SetOut(streams.Out)
 	cmd.SetErr(streams.ErrOut)
-	cmd.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error {
-		return fmt.Errorf("%w; see %s --help", err, cmd.CommandPath())
-	})
+	setUpHelp(cmd)
 	connection := newConnection(cmd)
 	defer completeFlags(cmd, connection) // once all commands are there
-	cmd.AddCommand(withoutCluster(NewCmdWebhook(streams)))
-	cmd.AddCommand(NewCmdMigrate(streams, env, connection), withoutCluster(NewCmdReconcile(streams, env)), withoutCluster(NewCmdValidate(streams, env)),
-		NewCmdRollback(streams, env, connection), NewCmdArtifacts(streams, env, connection), withoutCluster(NewCmdSettings(streams, env)),
-		NewCmdSchema(streams, env, connection), NewCmdBootstrap(streams, env, connection), NewCmdRemove(streams, env, connection),
-		NewCmdSubmit(streams, env, connection), NewCmdCollect(streams, env, connection))
-	cmd.AddCommand(withoutCluster(NewCmdValues(streams, env)))
-	cmd.AddCommand(NewCmdDiff(streams, env, connection))
-	cmd.AddCommand(NewCmdExport(streams, env, connection))
-	cmd.AddCommand(withoutCluster(NewCmdVersion(streams, env)))
-	cmd.AddCommand(NewCmdHandoff(streams, env, connection))
-	cmd.AddCommand(NewCmdStatus(streams, env, connection))
+	addGroup(cmd, "Start here", NewCmdMigrate(streams, env, connection), withoutCluster(NewCmdValidate(streams, env)),
+		NewCmdExport(streams, env, connection))
+	addGroup(cmd, "Steps of the move", newCmdRecord(streams, connection), NewCmdArtifacts(streams, env, connection),
+		withoutCluster(NewCmdSettings(streams, env)), NewCmdBootstrap(streams, env, connection),
+		NewCmdHandoff(streams, env, connection), NewCmdRollback(streams, env, connection))
+	addGroup(cmd, "Inspect", NewCmdStatus(streams, env, connection), withoutCluster(NewCmdValues(streams, env)),
+		NewCmdDiff(streams, env, connection), NewCmdSchema(streams, env, connection))
+	addGroup(cmd, "After the move", withoutCluster(NewCmdReconcile(streams, env)), NewCmdRemove(streams, env, connection),
+		NewCmdSubmit(streams, env, connection), NewCmdCollect(streams, env, connection), withoutCluster(NewCmdWebhook(streams)))
+	cmd.AddCommand(newCmdOptions(), withoutCluster(NewCmdVersion(streams, env)))
 	return cmd
 }

@@ -7,10 +7,10 @@ func NewCmdSchema(streams Streams, env Env, connection *connection) *cobra.Comma
 	diff := withoutCluster(NewCmdSchemaDiff(streams, env))
 	cmd := &cobra.Command{
 		Use:     "schema",
-		Short:   "Look at what charts take as values",
+		Short:   "Inspect and publish chart schemas",
 		Long:    `Works on the interface of a chart: its values.schema.json, and its values.yaml where there is none.`,
 		Example: diff.Example,
-		Args:    cobra.NoArgs,
+		Args:    onlySubcommands,
 		RunE:    func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
 	cmd.AddCommand(diff, NewCmdSchemaPublish(streams, env, connection))

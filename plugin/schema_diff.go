@@ -43,7 +43,7 @@ func NewCmdSchemaDiff(streams Streams, env Env) *cobra.Command {
 	o := &schemaDiffOptions{streams: streams, env: env}
 	cmd := &cobra.Command{
 		Use:   "diff OLD NEW [--repo DIR] [--app NAMESPACE/RELEASE] [-o FORMAT]",
-		Short: "Compare what two versions of a chart take as values, and what breaks",
+		Short: "Compare the values that two versions of a chart take",
 		Long: `Compares the interfaces of two charts: which keys of their values came, went, were narrowed, widened or retyped, and which have another
 default. Breaking is what can make values fail that the old chart takes; where that cannot be told it is said, and counts as breaking.
 The interface is the values.schema.json of the chart and those of its subcharts; a chart without one is compared by its values.yaml.

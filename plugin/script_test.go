@@ -63,7 +63,14 @@ func TestMain(m *testing.M) {
 			plugin.Streams{In: os.Stdin, Out: os.Stdout, ErrOut: os.Stderr},
 			plugin.Env{Lookup: os.LookupEnv, Now: time.Now, Version: "v0.0.0-script", Build: built}))
 	}
-	testscript.Main(m, map[string]func(){"kubectl": kubectl, "kubectl-apl": apl, "kubectl_complete-apl": apl})
+	withPlugin := func() {
+		if len(os.Args) > 1 && os.Args[1] == "apl" {
+			os.Args = os.Args[1:]
+			apl()
+		}
+		kubectl()
+	}
+	testscript.Main(m, map[string]func(){"kubectl": withPlugin, "kubectl-apl": apl, "kubectl_complete-apl": apl})
 }
 
 func TestScript(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/recording"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
@@ -22,10 +23,11 @@ type statusOptions struct {
 	env        Env
 	connection *connection
 
-	dir     string
-	rootApp string
-	watch   bool
-	output  string
+	filenames []string
+	dir       string
+	rootApp   string
+	watch     bool
+	output    string
 
 	format printer.Format
 }
@@ -34,8 +36,8 @@ type statusOptions struct {
 func NewCmdStatus(streams Streams, env Env, connection *connection) *cobra.Command {
 	o := &statusOptions{streams: streams, env: env, connection: connection}
 	cmd := &cobra.Command{
-		Use:   "status [APP...] [--repo DIR] [--watch]",
-		Short: "Show how far each app has come on its way into git, and what to type next",
+		Use:   "status [APP...] [--repo DIR] [--watch | -f FILE]",
+		Short: "Show each app's stage in the move, and the next step",
 		Long: `Shows of each app of the platform the stage of its move, how many keys its two value files set, at how many paths the repo differs from the
 cluster, and sync and health as Argo CD reports them. Where something does not go on by itself it says why, and the next command to type. APP is
 namespace/releaseName; without any, all apps of the cluster and the repo are shown.
@@ -67,10 +69,14 @@ Exit codes: 0 all goes on by itself; 1 something wants a person; 2 it could not 
 			if o.rootApp == "" {
 				return errors.New("--root-app is empty; leave it out for " + argocd.RootApp)
 			}
+			if o.watch && len(o.filenames) > 0 {
+				return errors.New("--watch needs a cluster; leave out -f")
+			}
 			return o.run(cmd.Context(), args)
 		},
 	}
 	f := cmd.Flags()
+	f.StringSliceVarP(&o.filenames, "filename", "f", nil, `recording, file or "-" with the Applications, in place of the cluster`)
 	f.StringVar(&o.dir, "repo", "", "clone of the values repo (default: the folder that holds env/, from here upwards, if there is one)")
 	f.StringVar(&o.rootApp, "root-app", argocd.RootApp, "Application that reconciles the Application files")
 	f.BoolVarP(&o.watch, "watch", "w", false, "go on, and print each app that changes")
@@ -86,20 +92,22 @@ func (o *statusOptions) run(ctx context.Context, names []string) error {
 		return err
 	}
 	defer done()
+	in.Names, in.RootApp, in.Namespace = names, o.rootApp, o.connection.namespace()
+	in.ClusterFlags = o.connection.given()
+	out := printer.NewStatus(o.streams.Out, o.format, printer.Style{Color: colored(o.streams.Out, o.env.Lookup)})
+	if len(o.filenames) > 0 {
+		return o.fromFiles(ctx, in, out)
+	}
 	client, err := o.connection.client()
 	if err != nil {
 		return err
 	}
-	in.Names, in.RootApp, in.Namespace = names, o.rootApp, o.connection.namespace()
-	in.ClusterFlags = o.connection.given()
 	if in.ArgoCD, err = client.ArgoCD(ctx, in.Namespace); err != nil {
 		return err
 	}
 	if in.Operator, err = client.Operator(ctx); err != nil {
 		return err
 	}
-	text := o.format == printer.Table || o.format == printer.Wide
-	out := printer.NewStatus(o.streams.Out, o.format, printer.Style{Color: text && colored(o.streams.Out, o.env.Lookup)})
 	if o.watch {
 		return o.follow(ctx, client, in, out)
 	}
@@ -110,6 +118,25 @@ func (o *statusOptions) run(ctx context.Context, names []string) error {
 	if len(in.Applications) == 0 {
 		return noApplications(in.Namespace)
 	}
+	return o.report(ctx, in, out)
+}
+
+func (o *statusOptions) fromFiles(ctx context.Context, in appstatus.Input, out *printer.Status) error {
+	recorded, err := recording.Read(o.filenames...)
+	if err != nil {
+		return err
+	}
+	in.Operator.Unknown = "the input of -f has only Applications"
+	if recorded != nil {
+		in.ArgoCD, in.Operator = recorded.Facts.ArgoCD, recorded.Facts.Operator
+	}
+	if in.Applications, err = o.connection.recorded(ctx, o.streams, o.filenames); err != nil {
+		return err
+	}
+	return o.report(ctx, in, out)
+}
+
+func (o *statusOptions) report(ctx context.Context, in appstatus.Input, out *printer.Status) error {
 	report, err := appstatus.New(ctx, in)
 	if err != nil {
 		return err

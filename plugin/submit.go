@@ -42,7 +42,7 @@ func NewCmdSubmit(streams Streams, env Env, connection *connection) *cobra.Comma
 	o := &submitOptions{streams: streams, env: env, connection: connection}
 	cmd := &cobra.Command{
 		Use:   "submit APP -f FILE [--repo DIR] [--replace] [--dry-run=client|server|none]",
-		Short: "Hand in custom values of an app through the cluster, without access to git",
+		Short: "Submit custom values without access to git",
 		Long: `Hands in the custom values of an app, APP being namespace/releaseName. The text is the app's whole new custom file.
 
 The API server is asked first whether it would take them, and apl-webhook judges them: by what Helm reads, by the chart's schema, and

@@ -40,7 +40,7 @@ func NewCmdValidate(streams Streams, env Env) *cobra.Command {
 	o := &validateOptions{streams: streams, env: env}
 	cmd := &cobra.Command{
 		Use:   "validate [PATH...] [--repo DIR] [--charts DIR] [--changed-since REV] [-o FORMAT]",
-		Short: "Check a values repo: values against the charts' schemas, secrets, Applications, manifests, settings",
+		Short: "Check values, secrets and manifests in a values repo",
 		Long: `Checks all that a values repo holds, the same on a desk and in CI: no cluster is asked, and no network unless --fetch says so.
 Values are judged as Helm does when it installs: the chart's defaults, managed and custom coalesced, against the chart's own
 values.schema.json. A finding stands at the line that brings what is wrong, in the file of the one who can change it.

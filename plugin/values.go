@@ -42,7 +42,7 @@ func NewCmdValues(streams Streams, env Env) *cobra.Command {
 	o := &valuesOptions{streams: streams, env: env}
 	cmd := &cobra.Command{
 		Use:   "values APP [--repo DIR] [--charts DIR] [--path PATH] [--origin LAYER] [--set PATH=VALUE [--write]]",
-		Short: "Show the effective values of an app, and where each comes from",
+		Short: "Show an app's values and where each comes from",
 		Long: `Shows every value that the templates of an app see, and where it comes from: the chart's defaults or those of a subchart, what the
 platform sets (managed), or the app's custom file; with file and line, and what it overrides. APP is namespace/releaseName.
 

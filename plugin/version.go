@@ -35,7 +35,7 @@ func NewCmdVersion(streams Streams, env Env) *cobra.Command {
 	formats := []string{string(printer.Text), string(printer.JSON), string(printer.YAML)}
 	cmd := &cobra.Command{
 		Use:   "version [-o FORMAT]",
-		Short: "Print the version of this plugin, and of the libraries that it judges by",
+		Short: "Print the versions of the plugin and its libraries",
 		Long: `Prints the version of this plugin, the commit that it was built from, and the versions of the libraries that decide on what it does:
 Helm's says what values mean, and a proof holds for that version of Helm. No cluster is asked.`,
 		Example: `  # What the plugin is, and what it judges by

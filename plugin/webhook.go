@@ -15,10 +15,10 @@ func NewCmdWebhook(streams Streams) *cobra.Command {
 	manifests := NewCmdWebhookManifests(streams)
 	cmd := &cobra.Command{
 		Use:     "webhook",
-		Short:   "Install apl-webhook, which checks values and Applications in the cluster",
+		Short:   "Install the admission webhook",
 		Long:    `Works on apl-webhook, which refuses custom values that the chart's schema refuses, and Applications that break the order of value files.`,
 		Example: manifests.Example,
-		Args:    cobra.NoArgs,
+		Args:    onlySubcommands,
 		RunE:    func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
 	cmd.AddCommand(manifests)

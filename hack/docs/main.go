@@ -52,7 +52,7 @@ func writeTree(cmd *cobra.Command, dir string) error {
 	}
 	name := strings.ReplaceAll(cmd.CommandPath(), " ", "_") + ".md"
 	text := b.String()
-	if !plugin.AsksCluster(cmd) {
+	if cmd.Name() != "options" {
 		text = inherited.ReplaceAllLiteralString(text, "")
 	}
 	if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644); err != nil {

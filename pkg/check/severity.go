@@ -1,11 +1,13 @@
 package check
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/suggest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -24,8 +26,8 @@ func newSeverities(c *config.Config) (severities, error) {
 	var problems []error
 	for _, r := range c.Rules {
 		if !slices.Contains(known, r.Rule) {
-			problems = append(problems, fmt.Errorf("%s:%d:%d: there is no rule %q; the rules are %s",
-				layout.ConfigFile, r.Line, r.Column, r.Rule, strings.Join(known, ", ")))
+			problems = append(problems, fmt.Errorf("%s:%d:%d: there is no rule %q%s", layout.ConfigFile, r.Line, r.Column, r.Rule,
+				cmp.Or(suggest.Word(r.Rule, known), "; the rules are "+strings.Join(known, ", "))))
 		}
 		out[r.Rule] = r.Severity
 	}

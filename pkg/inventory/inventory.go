@@ -4,12 +4,13 @@ package inventory
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
 	"slices"
-	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/suggest"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -73,28 +74,12 @@ func (r Repo) Select(names []string) ([]app.ID, error) {
 	for _, name := range names {
 		i := slices.IndexFunc(all, func(id app.ID) bool { return id.String() == name || id.Name() == name })
 		if i < 0 {
-			return nil, fmt.Errorf("%w: %s%s", ErrNoApp, name, near(all, name))
+			return nil, fmt.Errorf("%w: %s%s", ErrNoApp, name, cmp.Or(suggest.App(name, all), "; name it namespace/releaseName"))
 		}
 		out = append(out, all[i])
 	}
 	slices.SortFunc(out, app.Compare)
 	return slices.Compact(out), nil
-}
-
-// near names apps that share a half with a name that fits none.
-func near(all []app.ID, name string) string {
-	const most = 3
-	namespace, release, _ := strings.Cut(name, "/")
-	var found []string
-	for _, id := range all {
-		if len(found) < most && (id.Release == release || id.Release == name || id.Namespace == namespace) {
-			found = append(found, id.String())
-		}
-	}
-	if len(found) == 0 {
-		return "; name it namespace/releaseName"
-	}
-	return "; did you mean " + strings.Join(found, ", ") + "?"
 }
 
 // App reads an app. The error names the file that cannot be read, and quotes no value; see values.Error.

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -54,6 +55,12 @@ type Reader struct {
 // cluster that no longer answers.
 func (r Reader) Values(ctx context.Context) (*values.Document, error) {
 	from := r.Application.LiveValues()
+	object := r.Application.Object()
+	if from.Origin != argocd.OriginFiles && (mask.In(object["spec"]) || mask.In(object["metadata"])) {
+		r.block("recording-masked", "the recording has a mask in place of a secret of this app",
+			"read the cluster, or record with --with-secrets")
+		return nil, nil
+	}
 	for _, f := range slices.Concat(from.Blocking, from.Warnings) {
 		r.Add(f)
 	}

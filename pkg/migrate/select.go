@@ -3,8 +3,8 @@ package migrate
 import (
 	"fmt"
 	"slices"
-	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/suggest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -54,25 +54,15 @@ func ids(list []app.ID) []string {
 	return out
 }
 
-// suggest names platform apps that share a half with a name that fits none.
+// suggest names the apps that a name which fits none may have meant.
 func (p *planner) suggest(want string) string {
-	var near []string
+	var known []app.ID
 	for _, a := range p.in.Applications {
-		id, err := a.ID()
-		if err != nil {
-			continue
-		}
-		namespace, release, _ := strings.Cut(want, "/")
-		if id.Release == release || id.Namespace == namespace || id.Release == want {
-			near = append(near, id.String())
+		if id, err := a.ID(); err == nil {
+			known = append(known, id)
 		}
 	}
-	if len(near) == 0 {
-		return ""
-	}
-	slices.Sort(near)
-	near = slices.Compact(near)
-	return "; did you mean " + strings.Join(near[:min(len(near), 3)], ", ") + "?"
+	return suggest.App(want, known)
 }
 
 // findTwins finds identities that several Applications claim, and identities that would share an Application file.

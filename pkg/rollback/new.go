@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/suggest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -70,12 +72,14 @@ func (p *Plan) choose() error {
 	for _, name := range p.options.Apps {
 		named[name] = false
 	}
+	var known []app.ID
 	seen := map[app.ID]bool{}
 	for _, e := range p.in.Entries {
 		id, err := e.Application.ID()
 		if class, _ := e.Application.Class(); err != nil || class != argocd.Platform {
 			continue // a stream of all Applications is a backup too
 		}
+		known = append(known, id)
 		_, byID := named[id.String()]
 		_, byName := named[id.Name()]
 		if !all && !byID && !byName {
@@ -90,7 +94,7 @@ func (p *Plan) choose() error {
 	}
 	for _, name := range p.options.Apps {
 		if !named[name] {
-			return fmt.Errorf("%s: %w; an APP is namespace/releaseName", name, ErrApp)
+			return fmt.Errorf("%s: %w; an APP is namespace/releaseName%s", name, ErrApp, suggest.App(name, known))
 		}
 	}
 	if len(p.Apps) == 0 {
@@ -147,6 +151,10 @@ func (p *Plan) decide(a *App, live *argocd.Application) error {
 	}
 	if spec(t.app)["sources"] != nil || spec(t.app)["source"] == nil {
 		a.refuse(RuleForm, "the backup holds no inline form: its spec has sources, or no source", "find the backup of the run that moved the app")
+		return nil
+	}
+	if mask.In(t.plain) {
+		a.refuse("recording-masked", "the recording has a mask in place of a secret of this app", "use the backup that migrate wrote")
 		return nil
 	}
 	owner, known := chooseOwner(a.entry, live, p.options.Manager)

@@ -3,12 +3,14 @@
 package scan
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
 	"sync/atomic"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/suggest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -40,8 +42,8 @@ func New(c *config.Config, detector *secret.Detector) (*Scanner, error) {
 	var problems []error
 	for _, e := range c.Secrets {
 		if e.Rule != RuleLeftOut && !detector.Knows(e.Rule) {
-			problems = append(problems, fmt.Errorf("%s:%d:%d: there is no rule %q; the rules are %s",
-				layout.ConfigFile, e.Line, e.Column, e.Rule, strings.Join(known, ", ")))
+			problems = append(problems, fmt.Errorf("%s:%d:%d: there is no rule %q%s", layout.ConfigFile, e.Line, e.Column, e.Rule,
+				cmp.Or(suggest.Word(e.Rule, known), "; the rules are "+strings.Join(known, ", "))))
 		}
 		s.exceptions = append(s.exceptions, secret.Exception{App: e.App.String(), Path: e.Path, Rule: e.Rule, Reason: e.Reason})
 	}

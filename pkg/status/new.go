@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/suggest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -171,7 +172,7 @@ func (r *reporter) choose(ids map[app.ID]bool) error {
 			}
 		}
 		if !found {
-			return fmt.Errorf("%w: %s; kubectl apl status lists those that there are", ErrNoApp, name)
+			return fmt.Errorf("%w: %s; kubectl apl status lists those that there are%s", ErrNoApp, name, suggest.App(name, slices.Collect(maps.Keys(ids))))
 		}
 	}
 	return nil

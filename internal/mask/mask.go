@@ -1,0 +1,115 @@
+// Package mask takes the secrets out of an Application that is recorded, and recognises the result, so that a mask is
+// never taken for a value.
+package mask
+
+import (
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Text stands in place of a secret.
+const Text = "masked-by-kubectl-apl-record"
+
+// In reports whether a tree has a mask anywhere.
+func In(tree any) bool { return secret.Texts{Text}.In(tree) }
+
+// Application returns a copy of an Application with Text in place of each value that holds a secret. Inline values
+// without a secret keep every byte; those with one lose their comments.
+func Application(object map[string]any, detector *secret.Detector) map[string]any {
+	out := argocd.Copy(object)
+	spec, _ := out["spec"].(map[string]any)
+	sources, _ := spec["sources"].([]any)
+	var helms []map[string]any
+	var folds []func(secret.Texts)
+	for _, s := range append([]any{spec["source"]}, sources...) {
+		source, _ := s.(map[string]any)
+		if helm, ok := source["helm"].(map[string]any); ok {
+			helms, folds = append(helms, helm), append(folds, unfold(helm, detector))
+		}
+	}
+	known := detector.Texts(out)
+	for _, hit := range detector.Scan(out) {
+		if hit.Severity != finding.Info {
+			replace(out, hit.Path)
+		}
+	}
+	// The same secret can stand under a harmless key too. Names stay: a password can be the app's own name.
+	metadata, _ := out["metadata"].(map[string]any)
+	for _, parent := range append(helms, metadata, spec) {
+		for _, key := range []string{"values", "valuesObject", "parameters", "annotations", "info"} {
+			if known.In(parent[key]) {
+				parent[key] = hide(parent[key], known)
+			}
+		}
+	}
+	for _, fold := range folds {
+		fold(known)
+	}
+	return out
+}
+
+// unfold replaces helm.values by its tree, so that single values can be masked. The result turns it into text again.
+func unfold(helm map[string]any, detector *secret.Detector) (fold func(known secret.Texts)) {
+	text, ok := helm["values"].(string)
+	if !ok {
+		return func(secret.Texts) {}
+	}
+	doc, err := values.Parse("", []byte(text))
+	if err != nil { // no place in it is known
+		return func(secret.Texts) { helm["values"] = Text }
+	}
+	// Comments, repeated keys and further documents are no part of the tree.
+	outside := len(doc.Warnings) > 0 && len(detector.Scan(text)) > 0
+	doc.Comments(func(_ int, comment string) { outside = outside || len(detector.ScanText(comment)) > 0 })
+	helm["values"] = doc.Values
+	return func(known secret.Texts) {
+		if outside || known.In(text) || In(helm["values"]) {
+			tree, _ := helm["values"].(map[string]any)
+			masked, _ := values.Marshal(tree) // without values, the mask is all that is left
+			text = "# " + Text + "\n" + string(masked)
+		}
+		helm["values"] = text
+	}
+}
+
+// replace masks the value at a path. Where a key is itself a secret the path hides it, and its whole map is masked.
+func replace(value any, path values.Path) any {
+	switch v := value.(type) {
+	case map[string]any:
+		if len(path) == 0 || v[path[0].Key] == nil {
+			return map[string]any{Text: Text}
+		}
+		v[path[0].Key] = replace(v[path[0].Key], path[1:])
+		return v
+	case []any:
+		if len(path) > 0 && path[0].IsIndex && path[0].Index < len(v) {
+			v[path[0].Index] = replace(v[path[0].Index], path[1:])
+			return v
+		}
+	}
+	return Text
+}
+
+// hide masks every scalar and key that contains a known secret.
+func hide(value any, known secret.Texts) any {
+	switch v := value.(type) {
+	case map[string]any:
+		for key, child := range v {
+			if known.In(key) {
+				return map[string]any{Text: Text}
+			}
+			v[key] = hide(child, known)
+		}
+	case []any:
+		for i := range v {
+			v[i] = hide(v[i], known)
+		}
+	default:
+		if known.In(v) {
+			return Text
+		}
+	}
+	return value
+}
