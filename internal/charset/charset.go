@@ -23,6 +23,9 @@ func IsUTF16(text []byte) bool {
 // Pasted describes a character of an unquoted YAML scalar that looks like syntax and is not, or returns "". Within
 // prose such characters are meant, so only the ends count, and what follows a colon or dash.
 func Pasted(scalar string) string {
+	if strings.HasPrefix(scalar, "```") {
+		return "a Markdown code fence was pasted along; remove it"
+	}
 	for i, r := range scalar {
 		what, blank := describe(r)
 		if what == "" {

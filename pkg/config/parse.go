@@ -88,6 +88,8 @@ func syntaxProblem(text []byte, err error) Problem {
 		}
 		message, p.Next = "an alias without its anchor", "write the value out, or put it in quotes when it begins with *"
 	}
+	lines := strings.Split(string(text), "\n")
+	p.Next = cmp.Or(charset.Pasted(strings.Trim(lines[min(max(p.Line, 1), len(lines))-1], " ")), p.Next)
 	p.Message = "not YAML: " + message
 	return p
 }

@@ -161,6 +161,12 @@ func (p *parser) syntax(err error) error {
 	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
 		return p.errorAt(len(p.data), "the text ends too early")
 	}
+	if at := max(int(syntax.Offset)-1, 0); at < len(p.data) {
+		line, _, _ := bytes.Cut(p.data[at:], []byte("\n"))
+		if pasted := charset.Pasted(string(line)); pasted != "" {
+			return p.errorAt(at, "%s", pasted)
+		}
+	}
 	return p.errorAt(int(syntax.Offset)-1, "%w", syntax)
 }
 
