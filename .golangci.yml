@@ -216,7 +216,7 @@ linters:
           list-mode: lax
           files: ["${config-path}/pkg/secret/**", "!$test"]
           deny:
-            - {pkg: github.com/zricethezav/gitleaks/v8/detect, desc: "gitleaks' rules only, docs/adr/0012; its engine is what tests measure them by"}
+            - {pkg: github.com/zricethezav/gitleaks/v8/detect, desc: "gitleaks' rules only, docs/design/secrets.md; its engine is what tests measure them by"}
         gitops-engine:
           list-mode: lax
           files: ["${config-path}/{cmd,config,internal,pkg,plugin,webhook}/**", "!${config-path}/pkg/manifest/**"]
@@ -255,7 +255,7 @@ linters:
             - {pkg: github.com/spf13/pflag, desc: *flags}
 
         # --- Dependencies ---------------------------------------------------------------------------------------
-        # Everything that code (not tests) may import, docs/adr/0001. A new dependency is a line here and in the ADR.
+        # Everything that code (not tests) may import. A new dependency is a line here and in docs/design/dependencies.md.
         dependencies:
           list-mode: strict
           files: ["${config-path}/{cmd,config,internal,pkg,plugin,webhook}/**", "!$test"]
