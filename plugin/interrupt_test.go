@@ -13,7 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
 
-// TestInterruptedPush holds that whoever interrupts a push is told that the commit stands: DESIGN 7 says that of every commit
+// TestInterruptedPush holds that whoever interrupts a push is told that the commit stands: that goes for every commit
 // that is not pushed.
 func TestInterruptedPush(t *testing.T) {
 	platform, dir := filepath.Join("..", "testdata", "platform"), t.TempDir()

@@ -35,7 +35,7 @@ type Env struct {
 	Build *debug.BuildInfo
 }
 
-// Exit codes, in the manner of kubectl diff (DESIGN 7).
+// Exit codes, in the manner of kubectl diff.
 const (
 	ExitDone    = 0 // done, or nothing to do
 	ExitFinding = 1 // findings of severity error, apps blocked, differences

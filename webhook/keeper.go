@@ -23,7 +23,7 @@ const (
 
 // keeper brings the certificate of the Secret to the server, and with CertificatesOwn makes it, and has API servers trust it. Each replica has
 // one, and all do the same: the Secret's resourceVersion decides whose certificate counts. The order is what lets a CA go without a failed request
-// (docs/adr/0038): 1 the new CA is in the Secret, 2 every caBundle has it beside the old one, 3 API servers had time to see that, 4 it is served.
+// (docs/design/admission.md): 1 the new CA is in the Secret, 2 every caBundle has it beside the old one, 3 API servers had time to see that, 4 it is served.
 type keeper struct {
 	options Options
 	client  client.Client // reads what is watched

@@ -45,7 +45,7 @@ func serves(cluster *testcluster.Cluster, before []byte, servers ...*running) er
 	return nil
 }
 
-// TestCertificatesRotateUnderLoad is the promise of docs/adr/0038, on two servers that started at once without any Secret.
+// TestCertificatesRotateUnderLoad checks that no request fails during a rotation, on two servers that started at once without any Secret.
 func TestCertificatesRotateUnderLoad(t *testing.T) {
 	cluster := startCluster(t)
 	patient := func(o *Options) { o.TrustDelay = 5 * time.Second }

@@ -17,7 +17,7 @@ import (
 // Always allowed is an update that leaves what the rules read of the spec as it is, and any of an Application that is being deleted: Argo CD writes
 // its status through the same resource, and whoever stops the syncs of a broken app must not have to mend it first. One that is not moved yet gets
 // a warning. One that was moved may not go back to spec.source alone, unless it says why (argocd.AllowInlineAnnotation). Findings about metadata are warnings, since a change of metadata alone is never refused; the name of one that is
-// created is none of them, since it cannot be changed later (docs/adr/0044).
+// created is none of them, since it cannot be changed later.
 func Application(old, updated *argocd.Application) Verdict {
 	switch {
 	case old != nil && (old.Deleting() || sameJudged(old, updated)):

@@ -20,8 +20,7 @@ import (
 const maxText = 1 << 20
 
 // Values judges custom values as kubectl apl validate does: what Helm reads of them, secrets, and the chart's schema. Every violation is denied in one
-// verdict, with its line; also one that is there without them, since Helm installs nothing then. Of what cannot be told there are warnings
-// (docs/adr/0037).
+// verdict, with its line; also one that is there without them, since Helm installs nothing then. Of what cannot be told there are warnings.
 func (j *Judge) Values(ctx context.Context, v Values) Verdict {
 	v.Name = cmp.Or(v.Name, submission.Key)
 	if v.Catalog == nil {

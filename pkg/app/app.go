@@ -10,8 +10,8 @@ import (
 	"strings"
 )
 
-// ID identifies an app: the namespace its release is deployed to and the release's name
-// (DESIGN 2). An app name is made from an ID and never split back into one, because
+// ID identifies an app: the namespace its release is deployed to and the release's name.
+// An app name is made from an ID and never split back into one, because
 // both halves may hold hyphens.
 type ID struct {
 	Namespace string
@@ -65,5 +65,5 @@ func Compare(a, b ID) int {
 	return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Release, b.Release))
 }
 
-// IsTeam reports whether a namespace is that of a team, whose apps are none of this tool's business (DESIGN 3).
+// IsTeam reports whether a namespace is that of a team, whose apps are none of this tool's business.
 func IsTeam(namespace string) bool { return strings.HasPrefix(namespace, "team-") }

@@ -129,7 +129,7 @@ func (a *Application) Release() string {
 	return a.Name()
 }
 
-// ID returns the app's identity: destination namespace and release name (DESIGN 3). The error wraps app.ErrInvalid when
+// ID returns the app's identity: destination namespace and release name. The error wraps app.ErrInvalid when
 // those are no identity, as of an Application that names no destination namespace.
 func (a *Application) ID() (app.ID, error) {
 	id := app.ID{Namespace: a.DestinationNamespace(), Release: a.Release()}

@@ -22,8 +22,8 @@ type Form struct {
 	ValuesRepoURL, ValuesRevision string
 }
 
-// Build returns the Application as it is kept in git: its declared form (DESIGN 2) with the chart source reading the app's two
-// value files, managed then custom, from the source that is referred to as "values" (DESIGN 3). The rest of the spec is kept
+// Build returns the Application as it is kept in git: its declared form with the chart source reading the app's two
+// value files, managed then custom, from the source that is referred to as "values". The rest of the spec is kept
 // as it is; spec.source becomes spec.sources, and in spec.sources the chart source keeps its place. The tree shares nothing
 // with the Application, which stays as it is, and is the same for the same input.
 //
@@ -145,7 +145,7 @@ func (a *Application) Rendered() map[string]any {
 // The annotations that say what happens to the Application itself when its own Application (the root app) is synced.
 const (
 	syncOptions = "argocd.argoproj.io/sync-options"
-	// protection keeps an Application, and so its workloads, when its file or the root app vanishes (DESIGN 10).
+	// protection keeps an Application, and so its workloads, when its file or the root app vanishes.
 	protectPrune, protectDelete = "Prune=false", "Delete=false"
 )
 
@@ -189,7 +189,7 @@ func (a *Application) declaredMetadata(id app.ID) (map[string]any, []finding.Fin
 
 // protect joins the protection to the sync options that are there. Options about pruning and deleting are replaced: Argo CD
 // reads the first of several. Replace and Force are dropped, with a warning: on an Application the one wipes its status and
-// both together delete and recreate every workload (DESIGN 10).
+// both together delete and recreate every workload.
 func (a *Application) protect() (options string, warnings []finding.Finding) {
 	var kept []string
 	for option := range strings.SplitSeq(a.Annotation(syncOptions), ",") {

@@ -5,7 +5,7 @@ import "strings"
 // Class says whose an Application is.
 type Class string
 
-// The classes. Only platform apps are ever read into a plan, written, moved or deleted (DESIGN 3).
+// The classes. Only platform apps are ever read into a plan, written, moved or deleted.
 const (
 	Platform Class = "platform"
 	Team     Class = "team"

@@ -8,7 +8,7 @@ import (
 // Declared returns the declared form of the Application: see DeclaredForm. Unlike Build it adds nothing, protection least of all.
 func (a *Application) Declared() map[string]any { return DeclaredForm(a.object) }
 
-// DeclaredForm returns the declared form (DESIGN 2) of an object of any kind: what people or the platform declared, as it is, less what
+// DeclaredForm returns the declared form of an object of any kind: what people or the platform declared, as it is, less what
 // the server assigns and what records how the object got here. Of an object with a spec nothing else is declared; one without, such as
 // a ClusterRole, declares all but its status. What is kept is kept to the letter: every digit, and nulls, which say something in
 // valuesObject. The tree shares nothing with the object.

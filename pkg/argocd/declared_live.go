@@ -122,5 +122,5 @@ func (a *Application) Compared() bool {
 	return status == "Synced" || status == "OutOfSync"
 }
 
-// RootApp is the Application that the platform's operator makes for the folder of the Application files (DESIGN 10).
+// RootApp is the Application that the platform's operator makes for the folder of the Application files.
 const RootApp = "gitops-ns-argocd"

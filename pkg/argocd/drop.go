@@ -21,7 +21,7 @@ type operation struct {
 // tests that spec.sources still holds what it was read with, and spec.source too, so that a source that somebody has brought
 // back since stays. What the tests compare says which chart it is and holds no values, and no URL, which could hold a password.
 // What kubectl apply noted of such a source goes along: it holds the old values too. (spec.source: null instead would make the
-// next server-side apply fail: DESIGN 10.)
+// next server-side apply fail.)
 func (a *Application) dropSource() string {
 	namespace := a.Namespace()
 	if namespace == "" {

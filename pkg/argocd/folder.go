@@ -6,7 +6,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// GlobalApp is the Application that applies the cluster-scoped objects of the values repo (DESIGN 10).
+// GlobalApp is the Application that applies the cluster-scoped objects of the values repo.
 const GlobalApp = "gitops-global"
 
 // namespaceApps begins the names of those that apply the folder of a namespace.

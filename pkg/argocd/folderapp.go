@@ -31,8 +31,8 @@ const (
 	inClusterAddress = "https://kubernetes.default.svc"
 )
 
-// Object returns the Application as the operator writes it, less RespectIgnoreDifferences, which can stop a root app (DESIGN
-// 10). The tree is new with each call.
+// Object returns the Application as the operator writes it, less RespectIgnoreDifferences, which can stop a root app.
+// The tree is new with each call.
 func (f FolderApp) Object() map[string]any {
 	destination := map[string]any{"server": inClusterAddress}
 	options := []any{serverSideApply}

@@ -69,7 +69,7 @@ func (l Live) NoInline() bool {
 	return l.Origin == OriginNone && len(l.Parameters) == 0 && len(l.Files) == 0
 }
 
-// LiveValues reads where the Application's values come from (DESIGN 5; the rules are those of Argo CD's GetSources,
+// LiveValues reads where the Application's values come from (the rules are those of Argo CD's GetSources,
 // ValuesYAML and helmTemplate). It folds nothing: package values does, with Helm's own library.
 //
 // What Argo CD adds from the chart's repo cannot be seen in an Application: see OverrideFiles.

@@ -13,8 +13,8 @@ const (
 )
 
 // PauseOperator returns the commands by which a person pauses the operator. own is the Application that deploys it, nil where
-// there is none: one that heals itself would scale the Deployment up again within seconds, so that has to end first (ADR
-// 0014). The operator puts it back when it runs again.
+// there is none: one that heals itself would scale the Deployment up again within seconds, so that has to end first.
+// The operator puts it back when it runs again.
 func PauseOperator(own *Application) string {
 	return strings.Join(PauseCommands(own), " (or Argo CD scales it up again), then ")
 }

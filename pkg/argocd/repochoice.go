@@ -16,7 +16,7 @@ import (
 type Settings struct {
 	// Version is the platform's.
 	Version string
-	// Repo is spec.git, which can be a leftover of an older platform (DESIGN 5).
+	// Repo is spec.git, which can be a leftover of an older platform.
 	Repo ValuesRepo
 }
 
@@ -53,7 +53,7 @@ type RepoChoice struct {
 func (c RepoChoice) FromSettings() bool { return strings.HasSuffix(c.Source, layout.SettingsFile) }
 
 // ChooseValuesRepo decides by which URL and revision Argo CD reads the values repo: flags, then the live gitops Applications
-// among apps, which are what Argo CD really syncs, then the settings (DESIGN 5). An empty field of flags or settings says
+// among apps, which are what Argo CD really syncs, then the settings. An empty field of flags or settings says
 // nothing. It is an error when gitops Applications contradict each other and flags do not decide, when nobody names it, when
 // it is no address that Argo CD clones from, and when the URL holds credentials: they would be written.
 func ChooseValuesRepo(apps []*Application, flags, settings ValuesRepo) (RepoChoice, error) {

@@ -70,7 +70,7 @@ func zero(v any) bool {
 }
 
 // clone copies maps and lists all the way down, so that what is built never shares with what was read. Keys that hold null
-// are left out: they declare nothing, and whoever applies one owns a null, which makes the next apply fail (DESIGN 10).
+// are left out: they declare nothing, and whoever applies one owns a null, which makes the next apply fail.
 func clone(v any) any {
 	switch x := v.(type) {
 	case map[string]any:

@@ -23,7 +23,7 @@ type ValuesRepo struct {
 func (r ValuesRepo) String() string { return RedactURL(r.URL) + " at " + r.Revision }
 
 // ValuesRepos returns the repos and revisions from which the gitops Applications among apps sync what lies under
-// env/manifests (DESIGN 5), sorted. One means that they agree; none that there is no such Application; several that the
+// env/manifests, sorted. One means that they agree; none that there is no such Application; several that the
 // values repo cannot be told from them. Spellings of one URL that Argo CD takes as equal count as one.
 func ValuesRepos(apps []*Application) []ValuesRepo {
 	type key struct{ repo, revision string }

@@ -7,8 +7,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// Protection says which objects keep what they hold when their file vanishes from git, or the Application that syncs it
-// (DESIGN 10): they get the sync options Prune=false and Delete=false.
+// Protection says which objects keep what they hold when their file vanishes from git, or the Application that syncs it:
+// they get the sync options Prune=false and Delete=false.
 type Protection string
 
 // The values of Protection.
@@ -27,7 +27,7 @@ const (
 
 // holdsData returns the kinds whose objects hold data, or the objects of others that would go with them: a
 // CustomResourceDefinition all of its kind, a Namespace all in it, and an AppProject leaves its Applications hanging in
-// Terminating (DESIGN 10).
+// Terminating.
 func holdsData() map[GroupKind]bool {
 	return table([]row{
 		{"", "PersistentVolumeClaim", "Namespace PersistentVolume"},

@@ -2,7 +2,7 @@ package artifact
 
 import "github.com/kubectl-apl/kubectl-apl/pkg/finding"
 
-// RuleSecret is a Secret with data, which git never holds (DESIGN 6). An exception of .apl.yaml with this rule does not let it
+// RuleSecret is a Secret with data, which git never holds. An exception of .apl.yaml with this rule does not let it
 // in: it leaves the Secret out of git, on purpose.
 const RuleSecret = "artifact-secret"
 

@@ -2,7 +2,7 @@
 // repo, and the objects that have to be there before it can. It decides what is to be applied, and applies it server-side;
 // cluster and git are what it is given. It deletes nothing, and points no Application that is there at another place.
 //
-// What it makes is what the platform's operator makes (DESIGN 10): gitops-global for the objects of the cluster, gitops-ns-NAME
+// What it makes is what the platform's operator makes: gitops-global for the objects of the cluster, gitops-ns-NAME
 // for the folder of each namespace, and the root app for that of the Application files. An Application that already says
 // what it is to say is left alone, whoever owns it, so that a second run writes nothing.
 package bootstrap

@@ -35,7 +35,7 @@ func (p *Plan) guard(ctx context.Context, files []string) error {
 }
 
 // overlaps finds live Applications that apply what an Application is to apply: two owners of one object take it from each
-// other (DESIGN 10).
+// other.
 func (p *Plan) overlaps(f *folderApp, files []string) {
 	for _, other := range p.in.Applications {
 		if other.Name() == f.Name && other.Namespace() == f.Namespace {

@@ -12,7 +12,7 @@ import (
 )
 
 // twoOwners looks at objects of a folder that other Applications sync by themselves, from wherever: as soon as the Application of the
-// folder does too, both delete them and make them anew (DESIGN 10).
+// folder does too, both delete them and make them anew.
 func (p *Plan) twoOwners(f *folderApp, files []string) {
 	for _, other := range p.in.Applications {
 		if other.Name() == f.Name && other.Namespace() == f.Namespace || !other.Automated() {

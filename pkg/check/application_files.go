@@ -25,7 +25,7 @@ type valueFile struct {
 	why string
 }
 
-// valueFiles: the list is the app's managed and custom file, in this order, each once (DESIGN 10 says what Argo CD makes of others).
+// valueFiles: the list is the app's managed and custom file, in this order, each once (docs/design/argocd.md says what Argo CD makes of others).
 func (s *subject) valueFiles() []placed {
 	if s.chart < 0 || s.inline || !s.known {
 		return nil

@@ -12,7 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Binds reports whether the rules hold for an Application: one of a platform app (DESIGN 3), and one that reads an app's value files
+// Binds reports whether the rules hold for an Application: one of a platform app, and one that reads an app's value files
 // but lacks what would make it one, be it by mistake. Those of teams, gitops Applications and all others are left alone.
 func Binds(a *argocd.Application) bool {
 	files := reads(a)

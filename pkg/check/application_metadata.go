@@ -19,7 +19,7 @@ func (s *subject) label() []placed {
 		"write the label "+want)
 }
 
-// protection: the Application outlives its file and the root app (DESIGN 10). An Application that is not moved gets it by the move.
+// protection: the Application outlives its file and the root app. An Application that is not moved gets it by the move.
 func (s *subject) protection() []placed {
 	if s.inline {
 		return nil

@@ -12,7 +12,7 @@ import (
 )
 
 // checkFolders tells of Applications in git that apply a folder of the values repo which the platform's operator makes an Application
-// for: both take its objects from each other (DESIGN 10). The platform's own apps render charts; a rule of theirs tells what else they do.
+// for: both take its objects from each other. The platform's own apps render charts; a rule of theirs tells what else they do.
 func (r *run) checkFolders(all []*declared) {
 	repo := r.mostNamed().URL
 	if repo == "" {

@@ -12,7 +12,7 @@ import (
 const maxLeftover = 100
 
 // leftover tells that env/apps is there beside apps.yaml: a platform reads one of the two, and nobody who looks at the repo sees which. They may
-// say the same, or apps.yaml is the later word (docs/adr/0017); else it is a warning. What cannot be read has findings of its own.
+// say the same, or apps.yaml is the later word; else it is a warning. What cannot be read has findings of its own.
 func (r *run) leftover(apps *settings.Apps, text []byte, files []string) []finding.Finding {
 	var left []settings.File
 	for _, file := range files {

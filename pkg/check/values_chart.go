@@ -71,7 +71,7 @@ func (r *run) loadCharts(ctx context.Context, units []*unit) error {
 	})
 }
 
-// noChart tells that the chart is not at hand: nothing is known of the app's values then (DESIGN 7).
+// noChart tells that the chart is not at hand: nothing is known of the app's values then.
 func (c *valueCheck) noChart(source argocd.Source, err error) {
 	f := c.atChart(source)
 	f.Message = err.Error()

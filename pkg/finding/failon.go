@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// FailOn says which findings make a run fail, so that it exits with 1 (DESIGN 7). The zero FailOn is FailOnError.
+// FailOn says which findings make a run fail, so that it exits with 1. The zero FailOn is FailOnError.
 type FailOn string
 
 // The values of --fail-on.

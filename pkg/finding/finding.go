@@ -17,7 +17,7 @@ const (
 	Error   Severity = "error"
 )
 
-// Finding is one result of a check (DESIGN 2). Message and Next never hold a secret's value.
+// Finding is one result of a check. Message and Next never hold a secret's value.
 // File is relative to the root of the values repo, or names an input. Line and Column count from 1; 0 means unknown.
 // Path is a place in a values tree or an object, as values.Path writes it.
 type Finding struct {

@@ -31,7 +31,7 @@ type Run struct {
 	FailOn FailOn
 }
 
-// Report is the result of a run of checks (DESIGN 7). docs/schema/validation-report.schema.json describes its JSON.
+// Report is the result of a run of checks. docs/schema/validation-report.schema.json describes its JSON.
 type Report struct {
 	APIVersion string    `json:"apiVersion"`
 	Kind       string    `json:"kind"`

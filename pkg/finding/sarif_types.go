@@ -1,7 +1,7 @@
 package finding
 
 // These are the parts of SARIF 2.1.0 that SARIF writes. The libraries for it have all of the standard, and write empty lists and
-// ranks that say something else than nothing: see docs/adr/0030.
+// ranks that say something else than nothing.
 
 type sarifLog struct {
 	Schema  string     `json:"$schema"`

@@ -24,7 +24,7 @@ func oneApp(_ context.Context, p *Plan, rest string) (Object, error) {
 }
 
 // dropSource drops the source that Argo CD ignores beside spec.sources, and that would count again without them. By a patch: the API
-// server would keep source: null, and the next server-side apply fail (DESIGN 10).
+// server would keep source: null, and the next server-side apply fail.
 func dropSource(p *Plan) (change, string) {
 	c := change{keys: []string{"spec", "source"}}
 	a, err := argocd.New(p.live)

@@ -13,7 +13,7 @@ import (
 
 // guard returns ErrRefused, and adds the finding, unless the platform's operator is known to be paused. In each of its rounds
 // it applies every Application, the old ones with their automation too: then both would take the objects from each other. What
-// counts is its Deployment, since that is what writes (ADR 0014).
+// counts is its Deployment, since that is what writes.
 func (p *Plan) guard(ctx context.Context) error {
 	operator, err := p.in.Cluster.Operator(ctx)
 	if err != nil {

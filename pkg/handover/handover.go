@@ -3,7 +3,7 @@
 // It writes no file, renders nothing, and deletes no object of any kind but the old Applications themselves.
 //
 // Argo CD knows by a mark on the object whose it is, and whoever owns one deletes it along with itself. With two owners that both
-// sync by themselves objects were deleted and made anew (DESIGN 10). So the order is this, and each step leaves a state that is
+// sync by themselves objects were deleted and made anew (docs/design/argocd.md). So the order is this, and each step leaves a state that is
 // safe to stop in:
 //
 //  1. mark: what git does not hold (plain Secrets, objects of teams) gets Prune=false,Delete=false: nobody takes it over, and

@@ -10,7 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
 
-// The fixed places of a values repo (DESIGN 3).
+// The fixed places of a values repo.
 const (
 	// ValuesDir holds the value files, a folder for each namespace and in it one for each release.
 	ValuesDir = "env/values"

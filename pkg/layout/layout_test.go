@@ -164,7 +164,7 @@ func identities() *rapid.Generator[app.ID] {
 	})
 }
 
-// TestPathsParseBack holds the contract of DESIGN 3: every path that is made parses back to what made it.
+// TestPathsParseBack holds that every path that is made parses back to what made it.
 func TestPathsParseBack(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		id := identities().Draw(t, "id")

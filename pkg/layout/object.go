@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// The folders of objects (DESIGN 3).
+// The folders of objects.
 const (
 	// NamespacesDir holds a folder for each namespace; the platform's operator syncs each of them by an Application of its own.
 	NamespacesDir = ManifestsDir + "/namespaces"

@@ -1,5 +1,5 @@
 // Package live owns the question which user-supplied values an app has in the cluster: what its Application holds inline, with the value
-// files below and the parameters on top, as Argo CD renders it, or else what its Helm release was given (DESIGN 5). It writes nothing, and knows
+// files below and the parameters on top, as Argo CD renders it, or else what its Helm release was given. It writes nothing, and knows
 // nothing of the app's side in git: migrate splits what it reads, and compare holds it against the repo.
 package live
 

@@ -20,7 +20,7 @@ import (
 // RuleRelease is about a Helm release that stands in for values that an Application does not hold.
 const RuleRelease = "helm-release"
 
-// release reads the live values of an Application that holds none from its Helm release (DESIGN 5). Argo CD renders with
+// release reads the live values of an Application that holds none from its Helm release. Argo CD renders with
 // helm template and writes no release, so that what is found is of a time before it: that is said. Without a release the
 // values count as empty only if the Application is Synced: Argo CD drops values: "" at its first sync.
 func (r Reader) release(ctx context.Context) (*values.Document, error) {

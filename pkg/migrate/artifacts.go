@@ -9,7 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/handover"
 )
 
-// handOver tells of the Applications whose objects are handed over apart from this plan, and in which order (DESIGN 10). It
+// handOver tells of the Applications whose objects are handed over apart from this plan, and in which order. It
 // says nothing where the plan is about some apps only.
 func (p *planner) handOver() []finding.Finding {
 	if len(p.options.Apps) > 0 || p.options.Selected != nil {

@@ -178,7 +178,7 @@ func runNearCases(t *testing.T, cases map[string]publicCase) {
 }
 
 // TestNearCaseLeftBehind is B9 and B15 after the move: a root app adopts the written file and leaves the old spec.source,
-// with all that was inline, in the live object (DESIGN 10). The app is moved, and people are told.
+// with all that was inline, in the live object. The app is moved, and people are told.
 func TestNearCaseLeftBehind(t *testing.T) {
 	w, repo := newWorld(), newRepo(t)
 	w.files(t, t.TempDir(), map[string]string{"charts/web/Chart.yaml": topChart})

@@ -9,7 +9,7 @@ import (
 )
 
 // The rules about an app's chart. None of them is ever a warning where the chart is needed: a chart that was not looked at
-// says nothing (DESIGN 7).
+// says nothing.
 const (
 	ruleNoChart          = "chart-missing"
 	ruleChartUnreadable  = "chart-unreadable"
@@ -36,7 +36,7 @@ func (p *planner) locate(ctx context.Context, source chart.Source) *foundChart {
 }
 
 // findChart blocks an app whose chart should be in the charts folder and is not, needed or not. Where charts come from
-// their own sources, none is fetched that is not needed (ADR 0005).
+// their own sources, none is fetched that is not needed.
 func (d *decision) findChart(ctx context.Context) {
 	source, err := d.source.ChartSource()
 	if d.in.Charts == nil || err != nil || !d.in.Charts.Local(live.ChartSource(source)) {

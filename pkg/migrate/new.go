@@ -58,7 +58,7 @@ type Input struct {
 }
 
 // DefaultRootApp is the Application that the platform's operator makes for the folder that holds the Application
-// files, and so the natural app-of-apps (DESIGN 10).
+// files, and so the natural app-of-apps.
 const DefaultRootApp = "gitops-ns-argocd"
 
 // Options are what the user chose.

@@ -110,7 +110,7 @@ func (p *planner) gitOps(changes []gitrepo.Change) []GitOpsApp {
 }
 
 // twoOwners tells of -artifacts Applications that sync by themselves while their objects are to be files: what is pushed is synced by a
-// second owner within seconds where its folder has an Application, and objects were deleted and made anew then (DESIGN 10).
+// second owner within seconds where its folder has an Application, and objects were deleted and made anew then.
 func (p *planner) twoOwners(plan *Plan) {
 	if plan.Parts.Artifacts == nil || plan.Parts.Artifacts.Refused() {
 		return

@@ -179,7 +179,7 @@ type Summary struct {
 	Files int `json:"files"`
 }
 
-// Changes returns the files that the plan writes, value files before Application files (DESIGN 3), each kind in the
+// Changes returns the files that the plan writes, value files before Application files, each kind in the
 // order of the apps.
 func (p *Plan) Changes() []gitrepo.Change {
 	var valueFiles, applications []gitrepo.Change

@@ -21,7 +21,7 @@ type Verify string
 
 // The ways.
 const (
-	// VerifyValues compares what templates see (DESIGN 4's theorem).
+	// VerifyValues compares what templates see (docs/design/values.md).
 	VerifyValues Verify = "values"
 	// VerifyManifests renders both and compares the objects.
 	VerifyManifests Verify = "manifests"

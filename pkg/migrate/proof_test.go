@@ -185,7 +185,7 @@ func TestProof(t *testing.T) {
 			differences: []migrate.ProofDifference{{Object: "ConfigMap c", Source: "plain/templates/c.yaml", Change: "changed", Path: "data.size", Before: `"1"`, After: `"7"`}}},
 		"NoChart": {reason: "no chart, no proof", chart: "none", live: "size: 1", managed: "size: 0", options: manifests,
 			action: migrate.Blocked, rules: []string{"chart-missing"}},
-		"InexpressibleEqual": {reason: "DESIGN 4: a null that templates do not tell from absence is good enough", chart: "truthy",
+		"InexpressibleEqual": {reason: "a null that templates do not tell from absence is good enough", chart: "truthy",
 			live: "size: 1", managed: "size: 0\nextra: x", options: exact, action: migrate.Migrate, result: migrate.Equal, custom: "extra: null"},
 		"InexpressibleDiffers": {reason: "a null that shows in an object is not", chart: "with",
 			live: "size: 1", managed: "size: 0\nannotations: {a: b}", options: exact, action: migrate.Blocked, result: migrate.Differs, rules: []string{"proof-differs"},

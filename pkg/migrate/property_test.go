@@ -18,7 +18,7 @@ import (
 )
 
 // TestPlanOfAnyPlatform draws platforms and holds what is true of every plan: its form (checkPlan), the theorem of
-// DESIGN 4 on every app that lands, that the order of the input does not matter, and that a second run on what was written
+// docs/design/values.md on every app that lands, that the order of the input does not matter, and that a second run on what was written
 // has nothing to do.
 func TestPlanOfAnyPlatform(t *testing.T) {
 	dir, runs := t.TempDir(), 0

@@ -12,7 +12,7 @@ import (
 )
 
 // isOperator tells whether an app is the platform's operator, which is skipped unless it is named: the operator patches
-// its own spec.source on every upgrade (DESIGN 3).
+// its own spec.source on every upgrade.
 func isOperator(id app.ID) bool {
 	return id == app.ID{Namespace: "apl-operator", Release: "apl-operator"}
 }

@@ -23,8 +23,8 @@ func (d *decision) split(ctx context.Context, raw []values.Leaf) {
 	d.computed = rawvalues.Without(d.managed, raw, d.live.Values)
 	d.diff = values.Split(d.live, d.computed)
 	if len(d.diff.Introduced) == 0 {
-		// Merge(managed, custom) is live to the digit, so that whatever a chart makes of it is the same: the theorem of
-		// DESIGN 4 needs no chart here.
+		// Merge(managed, custom) is live to the digit, so that whatever a chart makes of it is the same: no chart
+		// is needed here.
 		return
 	}
 	accepted := d.options.AcceptAll || slices.Contains(d.options.Accept, d.id)
@@ -127,7 +127,7 @@ func onLine(v any) string {
 }
 
 // pin neutralises the introduced keys in custom, and blocks where that cannot be: what templates see of the two files
-// must be what they see of live (DESIGN 4).
+// must be what they see of live.
 func (d *decision) pin(ctx context.Context) {
 	c := d.chart(ctx)
 	if c == nil {

@@ -9,7 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 )
 
-// findValuesRepo decides by which URL and revision Argo CD reads the values repo (DESIGN 5). Where nobody says so, or gitops
+// findValuesRepo decides by which URL and revision Argo CD reads the values repo. Where nobody says so, or gitops
 // Applications contradict each other, there is no plan.
 func (p *planner) findValuesRepo(plan *Plan) error {
 	data, found, err := p.in.Repo.ReadFile(layout.SettingsFile)
@@ -37,7 +37,7 @@ func (p *planner) findValuesRepo(plan *Plan) error {
 	return nil
 }
 
-// rootApp tells what takes over the Application files once they are pushed (DESIGN 10).
+// rootApp tells what takes over the Application files once they are pushed.
 func (p *planner) rootApp() RootApp {
 	name := cmp.Or(p.options.RootApp, DefaultRootApp)
 	root := RootApp{Name: name}

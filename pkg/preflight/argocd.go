@@ -41,7 +41,7 @@ func parseVersion(text string) (major, minor int, ok bool) {
 	return major, minor, err == nil
 }
 
-// rootApp looks for the two options that together stop a root app (DESIGN 10): RespectIgnoreDifferences makes it write
+// rootApp looks for the two options that together stop a root app: RespectIgnoreDifferences makes it write
 // the stale status of its children back, and its server-side diff then fails. Measured: it stopped in six of six rounds
 // with both, in none without the first, and in none when argocd-cm tells Argo CD not to ignore status.
 func (c *checker) rootApp() {

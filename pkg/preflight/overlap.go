@@ -8,7 +8,7 @@ import (
 )
 
 // overlaps finds Applications that would apply what the plan writes for the root app to apply: two owners of one object warn
-// on both and take it from each other (DESIGN 10). Value files are worse off still: Argo CD lets a file alone that is no
+// on both and take it from each other. Value files are worse off still: Argo CD lets a file alone that is no
 // object, unless it holds the words apiVersion, kind and metadata; then it applies it, or fails altogether
 // (getObjsFromYAMLOrJSON of its repo server).
 func (c *checker) overlaps() {

@@ -2,7 +2,7 @@
 // undo the move, who else syncs what it writes, and whether Argo CD can carry it. It takes what was read and returns
 // findings. It refuses to know how a cluster is asked, what values mean, and how a plan is made.
 //
-// Its rules come from what Argo CD, Kubernetes and the platform's operator were seen to do (DESIGN 10), and from Argo CD's
+// Its rules come from what Argo CD, Kubernetes and the platform's operator were seen to do (docs/design/argocd.md), and from Argo CD's
 // source where a rule says so.
 package preflight
 

@@ -27,7 +27,7 @@ func isApplication(path string) bool {
 	return ok
 }
 
-// isOperator tells whether an app is the platform's operator, which patches its own Application (DESIGN 3).
+// isOperator tells whether an app is the platform's operator, which patches its own Application.
 func isOperator(id app.ID) bool {
 	return id == app.ID{Namespace: "apl-operator", Release: "apl-operator"}
 }

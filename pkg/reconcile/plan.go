@@ -106,7 +106,7 @@ func (p *Plan) Blocked() bool {
 // Held tells that something is blocked, and that the plan is all or nothing.
 func (p *Plan) Held() bool { return p.Blocked() && !p.keepGoing }
 
-// Changes returns the files that change: value files before Application files (DESIGN 3), and Application files go first of all. Of
+// Changes returns the files that change: value files before Application files, and Application files go first of all. Of
 // artifacts that something stands against there are none.
 func (p *Plan) Changes() []gitrepo.Change {
 	var removed, values, applications []gitrepo.Change

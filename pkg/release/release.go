@@ -31,7 +31,7 @@ const (
 // what its condition disables.
 func (r Release) Present() bool { return r.Installed && r.Enabled }
 
-// Artifacts reports whether the release only carries extra objects (DESIGN 2): its name ends in "-artifacts" and its chart is
+// Artifacts reports whether the release only carries extra objects: its name ends in "-artifacts" and its chart is
 // "raw". One of both alone is an app like others: team-secrets-* use the raw chart too.
 func (r Release) Artifacts() bool {
 	return strings.HasSuffix(r.ID.Release, artifactsSuffix) && r.ChartName() == artifactsChart

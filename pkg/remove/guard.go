@@ -203,7 +203,7 @@ func (p *Plan) data() {
 	}
 }
 
-// project demands the AppProject: without it Argo CD deletes nothing, and the Application hangs (DESIGN 10).
+// project demands the AppProject: without it Argo CD deletes nothing, and the Application hangs.
 func (p *Plan) project(ctx context.Context, severity finding.Severity) error {
 	projects, err := p.in.Cluster.Projects(ctx, p.in.Namespace)
 	if err != nil {

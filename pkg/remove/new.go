@@ -163,7 +163,7 @@ func (p *Plan) resources() {
 
 func kindName(ref argocd.ObjectRef) string { return strings.TrimSuffix(ref.Kind+"."+ref.Group, ".") }
 
-// losesData tells the objects whose deletion loses data, or takes objects of others along (DESIGN 10). A StatefulSet is none: the
+// losesData tells the objects whose deletion loses data, or takes objects of others along. A StatefulSet is none: the
 // claims that it makes stay. Nor is a CustomResourceDefinition: Argo CD deletes none with an Application (its shouldBeDeleted).
 func losesData(ref argocd.ObjectRef) bool {
 	kind := artifact.GroupKind{Group: ref.Group, Kind: ref.Kind}

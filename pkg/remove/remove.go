@@ -2,8 +2,8 @@
 // cluster, git and the gates of the platform are what it is given. It removes no file, and switches nothing off: both come
 // first, or what is deleted comes back.
 //
-// An Application that this tool wrote is protected: it outlives its file and its root app, so that a revert deletes no platform
-// (DESIGN 10). To remove it is therefore an act of its own, and has this order:
+// An Application that this tool wrote is protected: it outlives its file and its root app, so that a revert deletes no platform.
+// To remove it is therefore an act of its own, and has this order:
 //
 //  1. look: nobody who would make it anew has it any more: git, the gate of the app, the root app, the operator.
 //  2. prepare: the protection goes, and the finalizer is there by which Argo CD deletes what the Application deploys. With

@@ -305,7 +305,7 @@ func testSameAsBefore(t *testing.T, p *platform) {
 }
 
 // testStatus keeps the history that Argo CD has in the status, although the owner is recorded to have applied it: as a root app
-// with RespectIgnoreDifferences does it (DESIGN 10).
+// with RespectIgnoreDifferences does it.
 func testStatus(t *testing.T, p *platform) {
 	_, entry := p.migrated(t, strings.Replace(inline, `"spec":`, `"status":{"history":[{"id":1}]},"operation":{"retry":{}},"spec":`, 1))
 	p.dropSource(t)

@@ -97,7 +97,7 @@ func drawKeyword(t *rapid.T, word string, depth int) any {
 }
 
 // drawConstant draws what values are compared with: scalars, and collections without texts that look like numbers, which
-// Helm's library takes for these (docs/adr/0029).
+// Helm's library takes for these (docs/design/charts.md).
 func drawConstant(t *rapid.T) any {
 	return rapid.SampledFrom([]any{drawValue(t, 0), drawValue(t, 0), []any{}, []any{"x", 1}, map[string]any{}, map[string]any{"a": nil},
 		map[string]any{"a": []any{1.5, true}}}).Draw(t, "constant")
@@ -131,7 +131,7 @@ func TestDrawnSchemasAgreeWithHelm(t *testing.T) {
 		text := drawSchema(t)
 		s, err := schema.Compile("drawn", text)
 		if errors.Is(err, schema.ErrLoop) {
-			return // where Helm refuses values that reach the loop only (docs/adr/0029)
+			return // where Helm refuses values that reach the loop only (docs/design/charts.md)
 		}
 		for range 4 {
 			tree := drawMap(t, 3)

@@ -38,7 +38,7 @@ type Report struct {
 	More       int         // how many were left out, at least
 }
 
-// Validate puts values to the schema: those of a chart, coalesced as Helm does before it renders (DESIGN 4), with numbers
+// Validate puts values to the schema: those of a chart, coalesced as Helm does before it renders, with numbers
 // as json.Number. It returns an *Error when they cannot be judged.
 //
 // That is one of ErrTime when ctx ends first. What is left of the work ends soon after; until then others wait for the schema, so that there

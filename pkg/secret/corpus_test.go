@@ -15,7 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// shared is the folder of recorded data beside the checkout; see DESIGN for what it holds.
+// shared is the folder of recorded data beside the checkout; tests that need it skip without it.
 const shared = "../../../shared"
 
 // readShared returns a file of the shared folder, and skips the test where there is no such folder.

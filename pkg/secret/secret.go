@@ -83,7 +83,7 @@ func (d *Detector) Limited(bytes int) *Detector {
 
 // Scan returns the hits of a tree as a YAML or JSON parser gives it: map[string]any, []any, string, bool, numbers
 // (json.Number, float64, int64, int, uint64) and nil; anything else is passed over. The hits are sorted, at most one for
-// each place and rule. The time is linear in the size of the tree. Rules: DESIGN 6.
+// each place and rule. The time is linear in the size of the tree. Rules: docs/design/secrets.md.
 func (d *Detector) Scan(tree any) []Hit {
 	leaks := newLeakFinder(d.leaks, d.limit)
 	spent := d.limit.spent()

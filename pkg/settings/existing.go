@@ -15,7 +15,7 @@ import (
 )
 
 // The header of apps.yaml. Its digest is of what env/apps said when the file was made: the text of the body as it was
-// composed then. So a later run knows of each of the two whether it was edited since (docs/adr/0017).
+// composed then. So a later run knows of each of the two whether it was edited since.
 const (
 	headerIntro  = "# The apps of the platform: what is on, and their settings. Yours to edit: kubectl apl keeps what you write.\n"
 	digestIntro  = "# Made from env/apps, whose sha256 was "

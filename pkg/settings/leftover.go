@@ -10,8 +10,8 @@ type Leftover struct {
 	// Differences are the paths at which the two say different things, from the root of apps.yaml; none where they say the same, or where
 	// apps.yaml holds the flags alone and these are the same.
 	Differences []values.Path
-	// Edited tells that apps.yaml is not what was made from env/apps, Changed that env/apps is not what apps.yaml was made from
-	// (docs/adr/0017). Both are set where nothing tells.
+	// Edited tells that apps.yaml is not what was made from env/apps, Changed that env/apps is not what apps.yaml was made from.
+	// Both are set where nothing tells.
 	Edited, Changed bool
 	envelopes       []*envelope
 }

@@ -5,7 +5,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 )
 
-// findings tell what is about the platform: whether its root app can stall (DESIGN 10), and what was not looked at.
+// findings tell what is about the platform: whether its root app can stall, and what was not looked at.
 func (r *reporter) findings() []finding.Finding {
 	out := []finding.Finding{}
 	in := preflight.Input{Cluster: &preflight.Facts{ArgoCD: r.in.ArgoCD}, Applications: r.in.Applications, RootApp: r.in.RootApp}

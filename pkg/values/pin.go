@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// Pin makes custom neutralise the introduced keys, so that they change nothing (--exact, DESIGN 4). effective is
+// Pin makes custom neutralise the introduced keys, so that they change nothing (--exact). effective is
 // what templates see of live, Helm's effective values of the chart: where it has a value for an introduced path
 // that is not what managed brings, custom pins that value. It returns the paths, as leaves of managed, that no
 // override can undo: where effective has nothing (a null stays visible to templates as null) or has a null (a null

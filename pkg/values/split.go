@@ -30,7 +30,7 @@ type branch struct {
 }
 
 // Split divides live values into what managed brings and what is custom, so that Merge(managed, custom) is live,
-// plus the keys that managed introduces (DESIGN 4):
+// plus the keys that managed introduces:
 //   - a key lands in custom iff managed lacks it or has another value (Equal, and the same digits in both texts);
 //   - a map that both have is entered, and custom holds only the branches that differ;
 //   - lists are never entered. An explicit null is a value like any other.

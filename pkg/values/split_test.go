@@ -23,7 +23,7 @@ func TestSplitOfTexts(t *testing.T) {
 	})
 }
 
-// TestSplitWithoutIntroducedKeys is the first part of the theorem of DESIGN 4 on user-supplied values: where they are
+// TestSplitWithoutIntroducedKeys is the first part of the theorem in docs/design/values.md on user-supplied values: where they are
 // equal, every chart's effective values are.
 func TestSplitWithoutIntroducedKeys(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
