@@ -1,6 +1,7 @@
 package status
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -172,7 +173,8 @@ func (r *reporter) choose(ids map[app.ID]bool) error {
 			}
 		}
 		if !found {
-			return fmt.Errorf("%w: %s; kubectl apl status lists those that there are%s", ErrNoApp, name, suggest.App(name, slices.Collect(maps.Keys(ids))))
+			return fmt.Errorf("%w: %s%s", ErrNoApp, name,
+				cmp.Or(suggest.App(name, slices.Collect(maps.Keys(ids))), "; kubectl apl status lists all apps"))
 		}
 	}
 	return nil
