@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -58,6 +59,7 @@ func (p *platform) refusedAlone(label, refusal string) {
 		return contains(fmt.Sprint(err), refusal)
 	})
 	p.edit("mail-mailer-cache", "\n  labels:\n", "\n  labels:\n    "+label+": arrived\n")
+	since := p.app(argocd.RootApp).GetResourceVersion()
 	p.push()
 	p.eventually(func() error {
 		root := p.app(argocd.RootApp)
@@ -70,6 +72,32 @@ func (p *platform) refusedAlone(label, refusal string) {
 	if strings.Contains(field(p.app("docs-wiki"), "spec", "sources"), "ignoreMissingValueFiles") {
 		p.t.Fatalf("%s: the bad Application was applied", label)
 	}
+	// A cached diff can get the root app going again, so its last state alone proves nothing.
+	for _, root := range p.history(argocd.RootApp, since) {
+		if field(root, "status", "sync", "status") == "Unknown" && strings.Contains(field(root, "status", "conditions"), "dryrun") {
+			p.t.Errorf("%s: a refused dry run has turned the root app Unknown", label)
+			break
+		}
+	}
+}
+
+// history returns every state that an Application has had after a resourceVersion.
+func (p *platform) history(name, since string) (states []*unstructured.Unstructured) {
+	p.t.Helper()
+	last, seconds := p.app(name).GetResourceVersion(), int64(60)
+	events, err := p.apps.Watch(p.t.Context(),
+		metav1.ListOptions{FieldSelector: "metadata.name=" + name, ResourceVersion: since, TimeoutSeconds: &seconds})
+	p.check(err)
+	defer events.Stop()
+	for event := range events.ResultChan() {
+		if app, ok := event.Object.(*unstructured.Unstructured); ok {
+			if states = append(states, app); app.GetResourceVersion() == last {
+				return states
+			}
+		}
+	}
+	p.t.Fatalf("the watch of %s ended early", name)
+	return nil
 }
 
 // edit commits a change to an Application file.
