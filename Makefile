@@ -5,6 +5,15 @@ BIN := bin/kubectl-apl
 IMAGE_ARCH ?= $(shell $(GO) env GOARCH)
 VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
 
+# One set of build flags for the product, its tests, the linter and the tools, so that Go compiles each package once. They
+# are the flags of a release. With -trimpath, the build cache also serves other clones.
+export GOFLAGS := $(sort $(shell $(GO) env GOFLAGS) -trimpath)
+export CGO_ENABLED := 0
+
+# .cache links to a folder that all clones share. Each tool's name holds its version, so clones cannot disagree on one.
+TOOLS ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/kubectl-apl-tools
+$(shell test -e .cache || { rm -f .cache; mkdir -p '$(TOOLS)' 2>/dev/null && ln -s '$(TOOLS)' .cache; })
+
 # The one place that names the version of golangci-lint.
 GOLANGCI_VERSION := v2.15.0
 GOLANGCI := .cache/bin/golangci-lint-$(GOLANGCI_VERSION)
@@ -40,7 +49,7 @@ CONTROLLER_GEN_VERSION := v0.21.0
 CONTROLLER_GEN := .cache/bin/controller-gen-$(CONTROLLER_GEN_VERSION)
 
 # The CRDs of Flux, Velero and Argo Workflows, which the tests of internal/controller install.
-ENGINES := .cache/engines
+ENGINES := .cache/engines/.built-$(CONTROLLER_GEN_VERSION)-$(shell git hash-object hack/engines/crds.sh | cut -c 1-12)
 
 # The commit that programs, scripts and stored data may rely on.
 RELEASE := ce9828f
@@ -48,7 +57,7 @@ APIDIFF_VERSION := v0.0.0-20261121134650-e1094eeca1b5
 APIDIFF := .cache/bin/apidiff-$(APIDIFF_VERSION)
 
 # The race detector needs a C compiler; without one the tests run without it.
-RACE ?= $(shell test "$$($(GO) env CGO_ENABLED)" = 1 && command -v $$($(GO) env CC) >/dev/null 2>&1 && echo -race)
+RACE ?= $(shell command -v $$($(GO) env CC) >/dev/null 2>&1 && echo -race)
 FUZZTIME ?= 20s
 BENCH ?= .
 
@@ -107,8 +116,8 @@ generate: $(CONTROLLER_GEN) ## Write again what is generated from code (the CRDs
 	$(GO) generate ./...
 
 .PHONY: clean
-clean: ## Remove what was built, the linter too
-	rm -rf bin dist .cache
+clean: ## Remove what was built, the tools that clones share too
+	rm -rf bin dist .cache/* .cache
 
 ## Tests
 
@@ -129,7 +138,7 @@ test-short: test
 .PHONY: test-long
 test-long: controlplane ## Run all tests in full, with the race detector where there is a C compiler
 	@test -n '$(RACE)' || echo 'no C compiler here: running without the race detector'
-	$(ASSETS) $(GO) test $(RACE) -timeout 30m ./...
+	$(ASSETS) $(if $(RACE),CGO_ENABLED=1) $(GO) test $(RACE) -timeout 30m ./...
 	@# The race detector multiplies memory, so that the bound on it is tested without.
 	$(if $(RACE),$(ASSETS) $(GO) test -run '^TestMemory' ./pkg/migrate ./plugin)
 
@@ -174,7 +183,7 @@ vet: ## Run go vet
 
 .PHONY: lint
 lint: $(GOLANGCI) ## Run golangci-lint, built on first use
-	$(GOLANGCI) run ./...
+	$(GOLANGCI) run --allow-serial-runners ./...
 
 # apidiff exits 0 whatever it finds. hack/ has only programs, which cannot be imported.
 # Flags, scripts and stored data of the release are held by tests (testdata/compat).
@@ -232,7 +241,7 @@ $(KREW):
 	GOBIN='$(CURDIR)/$@.tmp' GOOS= GOARCH= $(GO) install sigs.k8s.io/krew/cmd/krew@$(KREW_VERSION) sigs.k8s.io/krew/cmd/validate-krew-manifest@$(KREW_VERSION)
 	@mv '$@.tmp/validate-krew-manifest' '$@-validate' && mv '$@.tmp/krew' '$@' && rmdir '$@.tmp'
 
-$(KUBECTL): $(KUBECTL_MODULE)/go.mod
+$(KUBECTL):
 	CGO_ENABLED=0 GOOS= GOARCH= $(GO) -C $(KUBECTL_MODULE) build -trimpath -ldflags '-X k8s.io/component-base/version.gitVersion=$(KUBECTL_VERSION)' \
 		-o '$(CURDIR)/$@.tmp' k8s.io/kubernetes/cmd/kubectl
 	@mv '$@.tmp' '$@'
@@ -250,8 +259,9 @@ $(ARGOCD)/argocd:
 	@echo "building Argo CD, once; this takes some minutes"
 	GO='$(GO)' $(ARGOCD_MODULE)/build.sh '$(@D)'
 
-$(ENGINES): hack/engines/crds.sh $(CONTROLLER_GEN)
-	GO='$(GO)' $< '$(CURDIR)/$@' '$(CURDIR)/$(CONTROLLER_GEN)'
+$(ENGINES): | $(CONTROLLER_GEN)
+	GO='$(GO)' hack/engines/crds.sh '$(CURDIR)/$(@D)' '$(CURDIR)/$(CONTROLLER_GEN)'
+	@touch '$@'
 
 $(APIDIFF):
 	@rm -rf '$@.tmp' && mkdir -p '$@.tmp'
