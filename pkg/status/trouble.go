@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
@@ -46,21 +46,4 @@ func (r *reporter) goOn(a *argocd.Application) string {
 	return r.refresh(a.Name())
 }
 
-const (
-	longest = 200  // as much of a message as a line has room for
-	read    = 4000 // and as much as is looked through for secrets
-)
-
-// shown returns as much of a message of Argo CD as can be seen: its first words, in one line, without what could be a secret. Argo CD quotes URLs,
-// and values that a template or a webhook does not like.
-func (r *reporter) shown(message string) string {
-	if len(message) > read {
-		message = strings.ToValidUTF8(message[:read], "")
-	}
-	message = redact.Text(message)
-	text := []rune(strings.Join(strings.Fields(r.in.Detector.Mask(message)), " "))
-	if len(text) > longest {
-		text = append(text[:longest], '…')
-	}
-	return string(text)
-}
+func (r *reporter) shown(message string) string { return mask.Message(r.in.Detector, message) }

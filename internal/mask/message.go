@@ -1,0 +1,26 @@
+package mask
+
+import (
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+)
+
+const (
+	maxShown    = 200  // characters that a line has room for
+	maxSearched = 4000 // bytes that are searched for secrets
+)
+
+// Message returns the start of a message of Argo CD, on one line and without secrets. Argo CD quotes URLs, and values
+// that a template or a webhook rejects.
+func Message(detector *secret.Detector, message string) string {
+	if len(message) > maxSearched {
+		message = strings.ToValidUTF8(message[:maxSearched], "")
+	}
+	text := []rune(strings.Join(strings.Fields(detector.Mask(redact.Text(message))), " "))
+	if len(text) > maxShown {
+		text = append(text[:maxShown], '…')
+	}
+	return string(text)
+}
