@@ -43,48 +43,67 @@ type valueFile struct {
 }
 
 // valueFiles reads the value files of an environment, lowest first, as the templates in config/charts name them.
-func (f *Fleet) valueFiles(ctx context.Context, r Renderer, e *Environment) (files []valueFile, err error) {
-	dir, names := f.Tenants, []string{path.Join(TenantsDir, e.App, e.Name, "values.yaml")}
+func (f *Fleet) valueFiles(ctx context.Context, r Renderer, e *Environment) ([]valueFile, error) {
 	if e.Tier == ground {
-		dir = filepath.Dir(e.declared.file.doc.Name)
-		names = []string{"glidepath/base.yaml", "glidepath/envs/" + e.Name + ".yaml", "glidepath/envs/" + e.Name + ".release.yaml"}
-	} else if url, _ := e.identity.file.doc.Values["gitopsRepoUrl"].(string); url != "" {
-		return f.gitopsValues(ctx, r, e, url)
+		return readOptional(filepath.Dir(e.declared.file.doc.Name), "",
+			"glidepath/base.yaml", "glidepath/envs/"+e.Name+".yaml", "glidepath/envs/"+e.Name+".release.yaml")
 	}
-	for _, name := range names {
-		switch text, err := readFile(dir, name); {
-		case err == nil:
-			files = append(files, valueFile{name: filepath.Join(dir, name), text: text})
-		case !errors.Is(err, fs.ErrNotExist):
-			return nil, fmt.Errorf("%s: %w", filepath.Join(dir, name), err)
-		case misnamed(dir, name) != "":
-			return nil, fmt.Errorf("%s is ignored by Argo CD; rename it to %s", misnamed(dir, name), path.Base(name))
-		}
+	if e.gitopsRepo() != "" {
+		return f.gitopsValues(ctx, r, e)
 	}
-	return files, nil
+	return readOptional(f.Tenants, "", path.Join(TenantsDir, e.App, e.Name, "values.yaml"))
 }
 
-// gitopsValues reads <cluster>/<env>/values.yaml of an app's gitops repo: from a clone among the apps, or fetched.
-func (f *Fleet) gitopsValues(ctx context.Context, r Renderer, e *Environment, url string) ([]valueFile, error) {
+// gitopsRepo returns the URL of the repo that holds the values of a Flight environment, or "".
+func (e *Environment) gitopsRepo() string {
+	if e.identity == nil {
+		return ""
+	}
+	url, _ := e.identity.file.doc.Values["gitopsRepoUrl"].(string)
+	return url
+}
+
+// gitopsValues reads the value files in an app's gitops repo: from a clone among the apps, or fetched.
+func (f *Fleet) gitopsValues(ctx context.Context, r Renderer, e *Environment) ([]valueFile, error) {
 	if e.Cluster == "" {
 		return nil, errors.New("the cluster's name is unknown; set clusterName in " + f.Defaults)
 	}
-	name := path.Join(cmp.Or(f.cluster, e.Cluster), e.Name, "values.yaml")
+	cluster, url := cmp.Or(f.cluster, e.Cluster), e.gitopsRepo()
+	names := []string{path.Join(cluster, "base.yaml"), path.Join(cluster, e.Name, "values.yaml"), path.Join(cluster, e.Name, "release.yaml")}
 	repo := strings.TrimSuffix(path.Base(url), ".git")
-	dir := filepath.Join(f.Apps, repo)
-	shown, cached := filepath.Join(dir, name), false
-	if _, err := os.Stat(filepath.Join(dir, ".git")); err != nil || f.Apps == "" || !filepath.IsLocal(repo) {
-		located, err := r.Repos.Repo(ctx, chart.Source{RepoURL: url, Revision: "HEAD"})
-		if err != nil {
-			return nil, err
-		}
-		dir, shown, cached = located.Dir(), argocd.RedactURL(url)+"/"+name, located.Note() != ""
+	if _, err := os.Stat(filepath.Join(f.Apps, repo, ".git")); err == nil && f.Apps != "" && filepath.IsLocal(repo) {
+		return readOptional(filepath.Join(f.Apps, repo), "", names...)
 	}
-	text, err := readFile(dir, name)
+	located, err := r.Repos.Repo(ctx, chart.Source{RepoURL: url, Revision: "HEAD"})
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", shown, err)
+		return nil, err
 	}
-	return []valueFile{{shown, text, cached}}, nil
+	files, err := readOptional(located.Dir(), argocd.RedactURL(url), names...)
+	for i := range files {
+		files[i].cached = located.Note() != ""
+	}
+	return files, err
+}
+
+// readOptional reads those of the files that exist, as Argo CD does with ignoreMissingValueFiles. Where dir is a
+// fetched repo, the files are named by its url.
+func readOptional(dir, url string, names ...string) (files []valueFile, err error) {
+	for _, name := range names {
+		shown := filepath.Join(dir, name)
+		if url != "" {
+			shown = url + "/" + name
+		}
+		switch text, err := readFile(dir, name); {
+		case err == nil:
+			files = append(files, valueFile{name: shown, text: text})
+		case !errors.Is(err, fs.ErrNotExist):
+			return nil, fmt.Errorf("%s: %w", shown, err)
+		case misnamed(dir, name) != "":
+			shown = strings.TrimSuffix(shown, path.Base(name)) + filepath.Base(misnamed(dir, name))
+			return nil, fmt.Errorf("%s is ignored by Argo CD; rename it to %s", shown, path.Base(name))
+		}
+	}
+	return files, nil
 }
 
 func (f *Fleet) rendering(r Renderer, e *Environment, layers []*values.Document) chart.Rendering {

@@ -68,6 +68,11 @@ func (g gate) environment(ctx context.Context, e *Environment, checked *[]findin
 		return []finding.Finding{{Rule: ruleRender, Severity: finding.Error, App: e.ID(), File: cmp.Or(e.identity, e.declared).file.doc.Name,
 			Message: "cannot read the values: " + err.Error(), Next: "correct that; a gitops repo needs --fetch, or a clone in --apps"}}
 	}
+	if err == nil && len(files) == 0 && e.gitopsRepo() != "" { // Argo CD would say nothing of a wrong folder
+		found = append(found, finding.Finding{Rule: ruleRender, Severity: finding.Warning, App: e.ID(), File: e.identity.file.doc.Name,
+			Message: "the gitops repo has no value file for this environment, so the chart's defaults apply",
+			Next:    "add " + cmp.Or(g.cluster, e.Cluster) + "/" + e.Name + "/values.yaml there, or correct clusterName"})
+	}
 	var layers []*values.Document
 	var texts []helmdiff.File
 	for _, file := range files {

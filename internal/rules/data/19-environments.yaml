@@ -18,7 +18,7 @@ rules:
   meaning: the environment cannot be rendered
   cause: >-
     Its value files cannot be read, a template fails on its values, or the chart renders no object. It is a warning where the values
-    of a gitops repo come from the cache.
+    of a gitops repo come from the cache, or where that repo has no value file for the environment.
   fix: Run `helm template` with the same files for the whole message, which can quote values.
   example: |-
     helm template shop-dev web -f glidepath/base.yaml -f glidepath/envs/dev.yaml
