@@ -9,10 +9,15 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/rootapp"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/rollback"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
@@ -22,24 +27,34 @@ type rollbackOptions struct {
 	options           rollback.Options
 	filenames         []string
 	list, clusterOnly bool
+	yes               bool
+
+	lastPush *gitrepo.Pushed // nil until the run has pushed
 }
 
 // NewCmdRollback returns the command kubectl apl rollback.
 func NewCmdRollback(streams Streams, env Env, connection *connection) *cobra.Command {
 	o := &rollbackOptions{command: newCommand(streams, env, connection)}
 	f := o.define(o.run, &cobra.Command{
-		Use:   "rollback [APP...] -f BACKUP | --list",
-		Short: "Restore Applications from a backup",
-		Long: `Restores Applications as they were before migrate, and commits the removal of
-their files; no resource is deleted. Exits 1 if an app is refused.`,
-		Example: `  # Show the steps, checked by the API server
-  kubectl apl rollback -f backup.yaml --repo values --dry-run=server
+		Use: `rollback [APP...] --push [-f BACKUP] [--yes]
+  kubectl apl rollback [APP...] -f BACKUP | --list`,
+		Short: "Take moved apps back to inline values",
+		Long: `Removes the apps' files from git and hands the apps back to apl-operator, or
+restores a backup; no resource is deleted. Exits 1 if an app is refused.`,
+		Example: `  # Take all moved apps back, without asking
+  kubectl apl rollback --push --yes --repo values
 
-  # Restore two apps
-  kubectl apl rollback argocd/argocd harbor/harbor -f backup.yaml --repo values`,
-		ValidArgsFunction: completeApps(fileApps(&o.filenames)).apps,
+  # Show the steps for two apps of a backup, checked by the API server
+  kubectl apl rollback argocd/argocd harbor/harbor -f backup.yaml --push \
+    --repo values --dry-run=server`,
+		ValidArgsFunction: completeApps(o.offered).apps,
 	})
 	f.StringSliceVarP(&o.filenames, "filename", "f", nil, "backup of migrate, or Applications saved with kubectl get; or -")
+	f.BoolVar(&o.pushFlag.wanted, "push", false, "push first, wait for the root app, then change the cluster")
+	f.BoolVarP(&o.yes, "yes", "y", false, "with --push, do not ask")
+	f.Duration("timeout", waitTime, "with --push, how long to wait for the root app")
+	f.StringSliceVar(&o.options.Downgrade, "allow-downgrade", nil, "apps that may go back to an older chart")
+	f.complete("allow-downgrade", completeApps(o.offered).list)
 	f.BoolVar(&o.list, "list", false, "list the backups in the default folder")
 	f.BoolVar(&o.clusterOnly, "cluster-only", false, "leave the values repo alone")
 	f.StringVar(&o.options.RootApp, "root-app", "", "Application that syncs the files (default: from the backup)")
@@ -49,18 +64,28 @@ their files; no resource is deleted. Exits 1 if an app is refused.`,
 	f.writesRepo()
 	f.addDryRun("server")
 	f.output(printer.Formats()...)
+	f.mark(rare, "timeout")
 	return o.cmd
+}
+
+// offered completes the apps of the backup, or without one those that read value files.
+func (o *rollbackOptions) offered(ctx context.Context) ([]app.ID, bool) {
+	if len(o.filenames) > 0 {
+		return fileApps(&o.filenames)(ctx)
+	}
+	return clusterApps(o.connection, (*argocd.Application).HasSources)(ctx)
 }
 
 func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 	o.options.Apps, o.options.WorkTree = apps, o.repo.noCommit
-	switch err := cmp.Or(o.excludes("list", "filename"), o.excludes("cluster-only", "repo", "no-commit", "allow-detached")); {
+	switch err := cmp.Or(o.excludes("list", "filename", "push"), o.excludes("cluster-only", "repo", "no-commit", "allow-detached"),
+		o.excludes("push", "cluster-only", "no-commit", "allow-detached"), o.onlyWith("push", "timeout"), o.checkWait()); {
 	case err != nil:
 		return err
 	case o.list:
 		return o.listBackups(apps)
-	case len(o.filenames) == 0:
-		return errors.New("missing -f (the backup that migrate wrote); see kubectl apl rollback --list")
+	case len(o.filenames) == 0 && !o.pushFlag.wanted:
+		return errors.New("missing -f or --push; kubectl apl rollback --push needs no backup, and takes --dry-run")
 	}
 	in, err := o.input(ctx)
 	if err != nil {
@@ -71,6 +96,12 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 		return err
 	}
 	idle, begun := plan.Pending()+len(plan.Files) == 0, false
+	asks := o.pushFlag.wanted && !o.yes && !o.dry() && !idle && !plan.Refused()
+	if asks {
+		if err := o.confirm(ctx, plan); err != nil {
+			return fmt.Errorf("%w; nothing was written", err)
+		}
+	}
 	err = plan.Carry(ctx, o.dryRun, func(a *rollback.App, s rollback.Step) {
 		begun = true
 		o.logStep(a.App, string(s.Name), s.Text)
@@ -79,11 +110,14 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 		err = fmt.Errorf("%w; check apl-webhook with kubectl get pods -n %s, or in an emergency, unless it serves instances, turn it off with "+
 			"kubectl delete validatingwebhookconfiguration %[2]s", err, catalog.Namespace)
 	}
+	begun = begun || plan.Commit != "" || o.lastPush != nil
 	did, files := o.changed(ctx, err, begun, "Restored."), finding.Count(len(plan.Files), "file")
-	isRefused := plan.Refused() && errors.Is(err, rollback.ErrRefused)
+	isRefused := plan.Refused() && errors.Is(err, rollback.ErrRefused) && (!begun || !o.pushFlag.wanted)
 	switch {
 	case isRefused:
 		did = refused()
+	case err == nil && o.lastPush != nil:
+		did = o.pushedOutcome(plan, idle)
 	case err == nil && idle:
 		did = outcome{text: nothingToDo}
 	case o.dry():
@@ -93,7 +127,34 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 	case len(plan.Files) > 0:
 		did.text += " Removed " + files + " from the work tree; nothing was committed."
 	}
-	return o.finish(o.view().Rollback(plan), plan, isRefused, did)
+	r := o.view().Rollback(plan)
+	if asks && err == nil {
+		r = &report.Report{} // it stands above the question
+	}
+	return o.finish(r, plan, isRefused, did)
+}
+
+// confirm shows the plan, with the values that stop applying, and asks.
+func (o *rollbackOptions) confirm(ctx context.Context, plan *rollback.Plan) error {
+	if !o.forPeople() {
+		return fmt.Errorf("-o %s cannot ask; confirm with --yes", o.format)
+	}
+	if err := cmp.Or(plan.Check(ctx), o.print(o.view().Rollback(plan), false)); err != nil {
+		return err
+	}
+	question := fmt.Sprintf("Take %s back to inline values, and push to %s? [y/N]", finding.Count(len(plan.Apps), "app"), o.pushFlag.upstream)
+	return o.streams.confirm(ctx, question, "y", "yes")
+}
+
+// pushedOutcome describes a complete run with --push. The plan may have been empty, and a push still due.
+func (o *rollbackOptions) pushedOutcome(plan *rollback.Plan, idle bool) outcome {
+	did := outcome{text: "Restored, and removed " + finding.Count(len(plan.Files), "file") + "."}
+	if idle {
+		did.text = "Nothing to restore."
+	}
+	did = o.pushed(did, o.lastPush)
+	did.text += " No root app can reapply the files."
+	return did
 }
 
 // input reads the backup, opens the values repo, and connects.
@@ -103,15 +164,38 @@ func (o *rollbackOptions) input(ctx context.Context) (in rollback.Input, err err
 		in.Entries = append(in.Entries, entries...)
 		return err
 	})
-	if err != nil || len(in.Entries) == 0 {
+	if err != nil || len(in.Entries) == 0 && len(o.filenames) > 0 {
 		return in, cmp.Or(err, errors.New("the input of -f holds no Application; is it the backup?"))
 	}
+	var repo *gitrepo.Repo
 	if !o.clusterOnly {
-		if in.Repo, err = o.openRepo(); err != nil {
+		if repo, err = o.openRepo(); err != nil && !o.pushFlag.wanted {
 			return in, fmt.Errorf("%w; or use --cluster-only", err)
 		}
+		if err == nil {
+			in.Repo, err = repo, o.pushFlag.prepare(ctx, repo)
+		}
+		if err != nil {
+			return in, err
+		}
 	}
-	in.Namespace = o.connection.namespace()
-	in.Cluster, err = o.connection.client()
+	client, err := o.connection.client()
+	if err != nil {
+		return in, err
+	}
+	in.Cluster, in.Namespace = client, o.connection.namespace()
+	if o.pushFlag.wanted {
+		in.Await = func(ctx context.Context, rootApp string, pushed gitrepo.Pushed) error {
+			o.lastPush = &pushed
+			push := rootapp.Push{Cluster: client, Repo: repo, Namespace: o.connection.namespace(), RootApp: rootApp, Commit: pushed.Commit, RootOptional: true}
+			return rootapp.AwaitRoot(ctx, push, o.waitTimeout(), o.streams.Progress)
+		}
+	}
+	if len(in.Entries) == 0 {
+		in.Live, err = client.Applications(ctx, cluster.ListOptions{Namespace: in.Namespace})
+		if err == nil && len(in.Live) == 0 {
+			err = fmt.Errorf("no Application in namespace %s; check that --context and -n point to Argo CD", in.Namespace)
+		}
+	}
 	return in, err
 }

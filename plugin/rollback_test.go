@@ -5,15 +5,21 @@ import (
 	"encoding/json"
 	"io"
 	"os"
+	"os/exec"
+	"path"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
 	"github.com/rogpeppe/go-internal/testscript"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/steps"
 	"github.com/kubectl-apl/kubectl-apl/internal/testcluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
 
@@ -21,6 +27,7 @@ import (
 //
 //	apply MANAGER FILE...     applies Applications, server-side and with force
 //	adopt APPLICATION FILE... has an Application sync others, as Argo CD applies them
+//	follow APPLICATION REPO   has a root app read the main branch of a bare repo whenever it is refreshed, until the script ends
 //	interrupt FILE ARG...     interrupts kubectl-apl as soon as it tells of its first step, and writes what it said
 //	owned APPLICATION FILE    writes down an Application, its uid and who owns what, less what changes by itself
 func actors(t *testing.T, c *testcluster.Cluster) map[string]func(ts *testscript.TestScript, neg bool, args []string) {
@@ -51,6 +58,20 @@ func actors(t *testing.T, c *testcluster.Cluster) map[string]func(ts *testscript
 				object.SetAnnotations(annotations)
 			}, absolute(ts, args[1:])...)
 		},
+		"follow": func(ts *testscript.TestScript, neg bool, args []string) {
+			usage(ts, neg, len(args) == 2, "follow APPLICATION REPO")
+			ctx, cancel := context.WithCancel(t.Context())
+			var running sync.WaitGroup
+			ts.Defer(func() { cancel(); running.Wait() })
+			repo := ts.MkAbs(args[1])
+			running.Go(func() {
+				for steps.Sleep(ctx, 50*time.Millisecond) == nil {
+					if err := answerRefresh(ctx, c, args[0], repo); err != nil && ctx.Err() == nil {
+						t.Errorf("follow: %v", err)
+					}
+				}
+			})
+		},
 		"interrupt": func(ts *testscript.TestScript, neg bool, args []string) {
 			usage(ts, neg, len(args) >= 2, "interrupt FILE ARG...")
 			ctx, cancel := context.WithCancel(t.Context())
@@ -80,6 +101,39 @@ func actors(t *testing.T, c *testcluster.Cluster) map[string]func(ts *testscript
 			ts.Check(os.WriteFile(ts.MkAbs(args[1]), append(data, '\n'), 0o600))
 		},
 	}
+}
+
+// answerRefresh writes the status that Argo CD gives a root app after a refresh. It syncs nothing.
+func answerRefresh(ctx context.Context, c *testcluster.Cluster, name, repo string) error {
+	const refresh = "argocd.argoproj.io/refresh"
+	apps := c.Dynamic.Resource(testcluster.Applications()).Namespace("argocd")
+	root, err := apps.Get(ctx, name, metav1.GetOptions{})
+	if err != nil || root.GetAnnotations()[refresh] == "" {
+		return err
+	}
+	head, err := exec.CommandContext(ctx, "git", "-C", repo, "rev-parse", "main").Output()
+	if err != nil {
+		return err
+	}
+	commit := strings.TrimSpace(string(head))
+	files, err := exec.CommandContext(ctx, "git", "-C", repo, "ls-tree", "-r", "--name-only", commit, layout.ApplicationsDir).Output()
+	if err != nil {
+		return err
+	}
+	var resources []any
+	for file := range strings.FieldsSeq(string(files)) {
+		if child, ok := strings.CutSuffix(path.Base(file), ".yaml"); ok {
+			resources = append(resources, map[string]any{"group": "argoproj.io", "kind": "Application", "namespace": "argocd", "name": child})
+		}
+	}
+	patch, err := json.Marshal(map[string]any{
+		"metadata": map[string]any{"annotations": map[string]any{refresh: nil}},
+		"status":   map[string]any{"sync": map[string]any{"status": "Synced", "revisions": []string{commit}}, "resources": resources},
+	})
+	if err == nil {
+		_, err = apps.Patch(ctx, name, types.MergePatchType, patch, metav1.PatchOptions{})
+	}
+	return err
 }
 
 // interrupting is a standard error whose first line interrupts the program that writes it.

@@ -21,7 +21,7 @@ func (a *App) paths() []string {
 // filesChanged refuses an app whose value files say something else by now than what the migration wrote: that is what runs,
 // and the inline values of the backup do not have it. One that is restored has files to lose as well.
 func (p *Plan) filesChanged(a *App) error {
-	if p.in.Repo == nil || a.Action == Refused {
+	if p.in.Repo == nil || a.Action == Refused || p.withoutBackup() {
 		return nil
 	}
 	var changed, unknown []string
@@ -93,19 +93,22 @@ func (p *Plan) Check(ctx context.Context) error {
 	return err
 }
 
-// message is that of the commit.
-func (p *Plan) message() string {
-	var b strings.Builder
+const (
+	restoredSubject = "Take %s back to inline values"
+	restoredBody    = "\n\nWritten by kubectl apl rollback. The live Applications have their inline values again, and no longer read\nthese files.\n\n"
+)
+
+// message returns a commit message: format with the number of apps whose files change, and then their names.
+func (p *Plan) message(format string, changes []gitrepo.Change) string {
 	var apps []string
 	for i := range p.Apps {
-		if slices.ContainsFunc(p.Apps[i].paths(), func(path string) bool { return slices.Contains(p.Files, path) }) {
-			apps = append(apps, p.Apps[i].App)
+		paths := p.Apps[i].paths()
+		if slices.ContainsFunc(changes, func(c gitrepo.Change) bool { return slices.Contains(paths, c.Path) }) {
+			apps = append(apps, "* "+p.Apps[i].App+"\n")
 		}
 	}
-	fmt.Fprintf(&b, "Take %s back to inline values\n\n", finding.Count(len(apps), "app"))
-	b.WriteString("Written by kubectl apl rollback. The live Applications have their inline values again, and no longer read\nthese files.\n\n")
-	for _, name := range apps {
-		b.WriteString("* " + name + "\n")
+	if len(apps) == 0 {
+		return "Keep the folder of the root app [ci skip]\n\nWritten by kubectl apl rollback. Argo CD cannot read a commit without it.\n"
 	}
-	return b.String()
+	return fmt.Sprintf(format, finding.Count(len(apps), "app")) + strings.Join(apps, "")
 }

@@ -19,7 +19,7 @@ import (
 // to it. It harms as long as the root app has the files, since it applies the root app too, automation and all, in each of its
 // rounds. So once the files are gone from git it may run.
 func (p *Plan) guard(ctx context.Context, a *App) error {
-	if a.Action != Restore {
+	if a.Action == Refused || a.Action == Restored && !p.pushes() {
 		return nil
 	}
 	root, err := liveapps.Get(ctx, p.in.Cluster, p.in.Namespace, p.RootApp)
@@ -30,6 +30,9 @@ func (p *Plan) guard(ctx context.Context, a *App) error {
 	if err != nil {
 		return err
 	}
+	if p.pushes() {
+		return p.guardPush(a, root, inGit)
+	}
 	if root != nil {
 		p.guardRoot(a, root, inGit)
 	}
@@ -38,7 +41,7 @@ func (p *Plan) guard(ctx context.Context, a *App) error {
 	}
 	o, err := operator.Read(ctx, p.in.Cluster, p.in.Namespace)
 	message := o.Message("would restore auto-sync on " + p.RootApp + ", undoing the rollback")
-	next := "pause it until the file removal is pushed: " + o.Pause
+	next := "pass --push, which needs no pause; or pause it until the file removal is pushed: " + o.Pause
 	switch {
 	case err != nil, !o.Active:
 	case o.Running():
@@ -80,7 +83,7 @@ func (p *Plan) guardRoot(a *App, root *argocd.Application, inGit bool) {
 		a.refuse(RuleRootApp, fmt.Sprintf("the root app %s is syncing", name), "wait for the sync to finish")
 	case inGit && root.Automated():
 		a.refuse(RuleRootApp, fmt.Sprintf("auto-sync of the root app %s would undo the rollback", name),
-			fmt.Sprintf("turn it off: %s; or remove the files from git first", argocd.EndAutomation(p.in.Namespace, name)))
+			fmt.Sprintf("pass --push, which removes the files from git first; or turn it off: %s", argocd.EndAutomation(p.in.Namespace, name)))
 	}
 }
 

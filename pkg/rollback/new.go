@@ -63,6 +63,11 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	if err := p.files(); err != nil {
 		return nil, err
 	}
+	if p.pushes() {
+		if err := p.keepFolder(ctx); err != nil {
+			return nil, err
+		}
+	}
 	p.next()
 	return p, nil
 }
@@ -71,7 +76,11 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 func (p *Plan) choose() error {
 	var known []app.ID
 	seen := map[app.ID]bool{}
-	for _, e := range p.in.Entries {
+	entries, err := p.candidates()
+	if err != nil {
+		return err
+	}
+	for _, e := range entries {
 		id, err := e.Application.ID()
 		if class, _ := e.Application.Class(); err != nil || class != argocd.Platform {
 			continue // a stream of all Applications is a backup too
@@ -86,12 +95,16 @@ func (p *Plan) choose() error {
 		seen[id] = true
 		p.Apps = append(p.Apps, App{App: id.String(), Application: e.Application.Name(), Steps: []Step{}, Findings: []finding.Finding{}, id: id, entry: e})
 	}
+	notFound := ErrApp
+	if p.withoutBackup() {
+		notFound = errNotLive
+	}
 	for _, name := range p.options.Apps {
 		if !slices.ContainsFunc(known, func(id app.ID) bool { return liveapps.Named(id, name) }) {
-			return fmt.Errorf("%s: %w; use namespace/releaseName%s", name, ErrApp, suggest.App(name, known))
+			return fmt.Errorf("%s: %w; use namespace/releaseName%s", name, notFound, suggest.App(name, known))
 		}
 	}
-	if len(p.Apps) == 0 {
+	if len(p.Apps) == 0 && !p.withoutBackup() {
 		return fmt.Errorf("platform Applications %w; use the backup that migrate wrote", ErrApp)
 	}
 	slices.SortFunc(p.Apps, func(a, b App) int { return app.Compare(a.id, b.id) })
@@ -130,12 +143,27 @@ func (p *Plan) look(ctx context.Context, a *App) error {
 	if err := p.decide(a, live); err != nil {
 		return err
 	}
+	if p.pushes() && a.Action == Restore && live.HasSources() {
+		if err := p.checkValues(ctx, a); err != nil {
+			return err
+		}
+	}
 	return p.filesChanged(a)
 }
 
 // decide says what is to be done with a live Application.
-func (p *Plan) decide(a *App, live *argocd.Application) error {
-	a.Findings, a.Steps, a.Action, a.Reason = []finding.Finding{}, []Step{}, "", ""
+func (p *Plan) decide(a *App, live *argocd.Application) (err error) {
+	a.Findings, a.Steps, a.Action, a.Reason, a.live = []finding.Finding{}, []Step{}, "", "", live
+	if p.withoutBackup() {
+		if spec(live)["source"] == nil {
+			a.refuse(ruleSource, "the Application has no spec.source to go back to",
+				"wait for a round of apl-operator, which writes it, or pass a backup as -f")
+			return nil
+		}
+		if a.entry, err = p.inlineEntry(live); err != nil {
+			return err
+		}
+	}
 	t, err := newTarget(a.entry, p.RootApp)
 	if err != nil {
 		return fmt.Errorf("read the backup of %s: %w", a.App, err)
@@ -173,10 +201,18 @@ func (p *Plan) decide(a *App, live *argocd.Application) error {
 			"pass --root-app="+by+" if that is the root app")
 		return nil
 	}
-	p.lost(a, t.changed(live), RuleChanged, "the live Application changed since the migration: ",
-		"copy the changes to the backup, or discard them with --force")
+	switch otherRevision := p.checkChart(a, live); {
+	case !p.withoutBackup():
+		p.lost(a, t.changed(live), RuleChanged, "the live Application changed since the migration: ",
+			"copy the changes to the backup, or discard them with --force")
+	case !otherRevision: // another version may have its chart in another folder
+		p.lost(a, t.otherChart(live), RuleChanged, "spec.sources renders another chart than spec.source: ",
+			"undo that in the Application's file, or discard it with --force")
+	}
 	switch {
 	case a.Action == Refused:
+	case len(steps) == 0 && p.withoutBackup():
+		a.Action, a.Reason = Restored, "already inline"
 	case len(steps) == 0:
 		a.Action, a.Reason = Restored, "already matches the backup"
 	default:

@@ -1,6 +1,9 @@
-// Package rollback owns the way back from a migration: it puts the Applications of a backup back as they were, one after
-// the other and step by step, and removes their files from the values repo. It decides; cluster and git are what it is
-// given. It deletes and creates no Application, and lets Argo CD see no state in which it would.
+// Package rollback restores the inline values of migrated Applications, from a backup or from the spec.source that
+// apl-operator keeps writing, and removes their files from the values repo. It deletes and creates no Application, and
+// lets Argo CD see no state in which it would.
+//
+// With Input.Await, git goes first and nothing has to be paused. Without it, the cluster goes first, and the root app's
+// auto-sync must be off until it has read the commit.
 //
 // An Application that was moved is owned by a root app, which syncs its file, and reads its values from git. Going back
 // has this order, and each step leaves a state that is safe to stop in:
@@ -57,6 +60,11 @@ type Input struct {
 	Repo Repo
 	// Namespace is that of Argo CD.
 	Namespace string
+	// Live are the Applications of Namespace. They are used if there are no Entries: each goes back to its own spec.source.
+	Live []*argocd.Application
+	// Await makes Carry push. It is called after each push, and returns once the root app has read the commit and syncs no
+	// older one. Repo must then be a *gitrepo.Repo.
+	Await func(ctx context.Context, rootApp string, pushed gitrepo.Pushed) error
 }
 
 // Options are what the user chose.
@@ -69,6 +77,8 @@ type Options struct {
 	Manager string
 	// Force puts apps back that were changed since the migration: those changes are lost.
 	Force bool
+	// Downgrade names the apps that may go back to an older chart than the one that runs. Force does not allow that.
+	Downgrade []string
 	// AcceptOperator goes on although nobody can tell whether the platform's operator runs.
 	AcceptOperator bool
 	// WorkTree leaves the removal of the files in the work tree (--no-commit).
@@ -121,6 +131,8 @@ type Plan struct {
 	options Options
 	label   string // the key of Argo CD's instance label
 	changes []gitrepo.Change
+
+	rootHasRead bool // the root app has read the commit that removes the Application files
 }
 
 // App is the part of a plan that is about one Application.
@@ -138,6 +150,7 @@ type App struct {
 	id     app.ID
 	entry  backup.Entry
 	target target
+	live   *argocd.Application // as last read
 }
 
 // Step is one write to an Application.

@@ -17,7 +17,8 @@ import (
 // ErrNotDone is wrapped for an Application that does not become what it is to be.
 var ErrNotDone = errors.New("the Application keeps changing")
 
-// Carry does what the plan says, app by app, and then removes the files. said is told of each step that was done. A plan with a
+// Carry does what the plan says, app by app, and then removes the files; with Input.Await, the Application files go
+// first. said is told of each step that was done. A plan with a
 // refused app does nothing and returns ErrRefused; an error ends it before the next write, and the plan then says what was
 // done: the next run goes on from there.
 func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, said func(a *App, s Step)) error {
@@ -32,6 +33,9 @@ func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, said func(a *Ap
 	}
 	if err := p.Check(ctx); err != nil {
 		return err
+	}
+	if p.pushes() && dryRun == cluster.DryRunNone {
+		return p.carryGitFirst(ctx, said)
 	}
 	for i := range p.Apps {
 		a := &p.Apps[i]
@@ -51,7 +55,8 @@ func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, said func(a *Ap
 	if dryRun != cluster.DryRunNone {
 		return nil
 	}
-	r, err := apply.Run(ctx, p.in.Repo, apply.Plan{Changes: p.changes, Message: p.message(), NoCommit: p.options.WorkTree})
+	message := p.message(restoredSubject+restoredBody, p.changes)
+	r, err := apply.Run(ctx, p.in.Repo, apply.Plan{Changes: p.changes, Message: message, NoCommit: p.options.WorkTree})
 	p.Commit = r.Commit
 	p.next()
 	return apply.Failure(err)
@@ -94,7 +99,9 @@ func (p *Plan) restore(ctx context.Context, a *App, said func(a *App, s Step)) e
 		case a.Action == Refused:
 			return nil, fmt.Errorf("%w: %s", ErrRefused, a.Reason)
 		case a.Action == Restored:
-			a.Findings, a.Reason = planned, "restored: "+finding.Count(len(done), "step")
+			if a.Findings = planned; len(done) > 0 {
+				a.Reason = "restored: " + finding.Count(len(done), "step")
+			}
 			return nil, a.target.verify(live, p.label, before)
 		}
 		return &a.target.pending(live, p.label)[0], nil
@@ -109,19 +116,21 @@ func (p *Plan) restore(ctx context.Context, a *App, said func(a *App, s Step)) e
 		Object: steps.Application(p.in.Namespace, a.Application), Unfinished: ErrNotDone}.Run(ctx)
 }
 
-// next says what is left for a person.
+// next says what is left for a person. Argo CD keeps the commit that it last resolved, so a push alone is not enough: a
+// root app whose auto-sync returns too early applies the removed files again.
 func (p *Plan) next() {
-	p.Next = []string{}
-	if p.Commit != "" {
-		p.Next = append(p.Next, "push the commit, or the root app will reapply the files")
+	const byPush = "and wait until the root app has read it: run the same command with --push"
+	switch {
+	case p.in.Repo == nil:
+		p.Next = []string{"remove the apps' files from git and push, or the root app will reapply them",
+			"refresh " + p.RootApp + ", and wait until its status.sync.revisions has that commit: kubectl annotate " +
+				steps.Application(p.in.Namespace, p.RootApp) + " argocd.argoproj.io/refresh=normal --overwrite"}
+	case p.Commit != "":
+		p.Next = []string{"push the commit, " + byPush}
+	case p.options.WorkTree && len(p.changes) > 0:
+		p.Next = []string{"commit the file removal, push it, " + byPush + " instead of --no-commit"}
+	default:
+		return
 	}
-	if p.in.Repo != nil && p.options.WorkTree && len(p.changes) > 0 {
-		p.Next = append(p.Next, "commit and push the file removal, or the root app will reapply them")
-	}
-	if p.in.Repo == nil {
-		p.Next = append(p.Next, "remove the apps' files from git and push, or the root app will reapply them")
-	}
-	if len(p.Next) > 0 {
-		p.Next = append(p.Next, "then restore auto-sync on "+p.RootApp+" and resume apl-operator, if you turned them off: "+argocd.ResumeOperator)
-	}
+	p.Next = append(p.Next, "only then restore auto-sync on "+p.RootApp+" and resume apl-operator, if you turned them off: "+argocd.ResumeOperator)
 }

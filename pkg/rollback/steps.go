@@ -41,7 +41,7 @@ func (t target) pending(live *argocd.Application, labelKey string) (list []step)
 	back := live.HasSources() && !t.app.HasSources()
 	if back {
 		// The webhook needs the reason in the same patch. The last step removes it, or the app could go back again later.
-		operations = append(operations, steps.Annotate(live, argocd.AllowInlineAnnotation, "kubectl apl rollback"))
+		operations = append(operations, steps.Annotate(live, argocd.AllowInlineAnnotation, inlineReason))
 	}
 	if len(operations) > 0 {
 		add(Switch, text, steps.Patch(t.cluster, live, operations...))

@@ -177,6 +177,14 @@ func (t target) changed(live *argocd.Application) []string {
 	return paths
 }
 
+// otherChart returns the fields in which a live Application names or renders its chart differently, values aside.
+func (t target) otherChart(live *argocd.Application) (paths []string) {
+	for _, p := range values.Differences(live.Rendered(), t.app.Rendered(), maxPaths) {
+		paths = append(paths, p.String())
+	}
+	return paths
+}
+
 // migrated reports whether an annotation has the value that the migration gave it.
 func (t target) migrated(key string, value any) bool {
 	if key == argocd.RefreshPaths { // stored Applications can have it empty

@@ -47,8 +47,8 @@ rules:
   severity: error, warning
   meaning: the live Application changed after migration
   cause: >-
-    It matches neither the backup nor the migrated version, so a rollback would lose the changes. With `--force` this is
-    a warning.
+    It matches neither the backup nor the migrated version, so a rollback would lose the changes. Without a backup,
+    `spec.sources` has another chart repository, path or Helm option than `spec.source`. With `--force` this is a warning.
   fix: Copy the changes you need into the backup, then pass `--force`.
   example: |-
     kubectl apl rollback shop/web -f backup.yaml --force --dry-run=server
@@ -66,11 +66,13 @@ rules:
 - id: rollback-root-app
   severity: error
   meaning: the root app could undo the rollback
-  cause: It auto-syncs and still has this app's file, or it is being synced or deleted.
+  cause: >-
+    Without `--push`: it auto-syncs and still has this app's file, or it is being synced or deleted. With `--push`: it
+    would prune an Application that lacks `Prune=false,Delete=false`, or it still finds the Application after the push.
   fix: >-
-    Turn off its auto-sync, or remove the app's files from git first. Wait for a running sync or deletion to finish.
+    Pass `--push`, which removes the files from git first. Restore a missing protection in the Application's file.
   example: |-
-    argocd app set gitops-ns-argocd --sync-policy none
+    kubectl apl rollback --push
 
 - id: rollback-operator
   severity: error, warning
@@ -78,7 +80,7 @@ rules:
   cause: >-
     The operator is running, or its state is unknown. It turns the root app's auto-sync back on about every five
     minutes. With `--accept-operator` this is a warning.
-  fix: Pause the operator.
+  fix: Pass `--push`, which needs no pause, or pause the operator.
   example: |-
     kubectl scale deployment apl-operator -n apl-operator --replicas=0
 
@@ -90,3 +92,35 @@ rules:
   fix: Check `--context`. If the Application was recreated, pass `--force`.
   example: |-
     kubectl apl rollback -f backup.yaml --context production
+
+- id: rollback-chart
+  severity: error, warning
+  meaning: the rollback would change the chart's revision
+  cause: >-
+    The backup or `spec.source` names another revision than the one that runs. An older chart may not read the data of a
+    newer one, so that is an error, as is a branch or commit that cannot be compared. A newer revision is a warning.
+  fix: >-
+    Leave out `-f` to keep the version that apl-operator wrote last. To downgrade on purpose, name the app in
+    `--allow-downgrade`; `--force` does not apply.
+  example: |-
+    kubectl apl rollback shop/web -f backup.yaml --push --force --allow-downgrade=shop/web
+
+- id: rollback-values
+  severity: warning
+  meaning: the rollback changes values of a running app
+  cause: >-
+    The inline values lack what the custom file sets, or differ from the managed file. The finding names the keys, or
+    says why they cannot be compared.
+  fix: Set the custom values that you need as raw values in the console, and wait for the operator's round.
+  example: |-
+    git show HEAD:env/values/shop/web/values.custom.yaml
+
+- id: rollback-source
+  severity: error, warning
+  meaning: spec.source is missing, or may be out of date
+  cause: >-
+    Without a backup, an app goes back to the `spec.source` that apl-operator keeps writing. It was removed, or the
+    operator is not seen running and git has other managed values. With `--force` the second is a warning.
+  fix: Resume the operator and wait for a round, or pass a backup as `-f`.
+  example: |-
+    kubectl scale deployment apl-operator -n apl-operator --replicas=1

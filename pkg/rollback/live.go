@@ -1,0 +1,66 @@
+package rollback
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/nested"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
+)
+
+// inlineReason is the value of the allow-inline annotation. It also marks an Application whose last step is still to do.
+const inlineReason = "kubectl apl rollback"
+
+var errNotLive = errors.New("no such platform app in the cluster")
+
+// withoutBackup reports whether the apps go back to the spec.source that the operator keeps writing.
+func (p *Plan) withoutBackup() bool { return len(p.in.Entries) == 0 && p.in.Live != nil }
+
+// candidates returns the entries of the backup. Without one, it returns the live Applications that are named, or else
+// those that are moved or on their way back.
+func (p *Plan) candidates() ([]backup.Entry, error) {
+	if !p.withoutBackup() {
+		return p.in.Entries, nil
+	}
+	var entries []backup.Entry
+	for _, live := range p.in.Live {
+		id, err := live.ID()
+		if err != nil || id.Name() != live.Name() { // the files of that identity belong to another Application
+			continue
+		}
+		_, moved := live.InNewForm()
+		wanted := moved || len(p.options.Apps) > 0 || live.Annotation(argocd.AllowInlineAnnotation) == inlineReason
+		for _, path := range (&App{id: id}).paths() {
+			if !wanted && p.in.Repo != nil {
+				if _, wanted, err = p.in.Repo.HeadFile(path); err != nil {
+					return nil, fmt.Errorf("read %s in HEAD: %w", path, err)
+				}
+			}
+		}
+		if wanted {
+			entries = append(entries, backup.Entry{Application: live})
+		}
+	}
+	return entries, nil
+}
+
+// inlineEntry returns what a backup of a live Application would be, had it never moved: the same without spec.sources,
+// the protection and the root app's label. It is made anew before each step, so that it follows the operator.
+func (p *Plan) inlineEntry(live *argocd.Application) (backup.Entry, error) {
+	object := argocd.Copy(live.Object())
+	delete(nested.Map(object, "spec"), "sources")
+	options := slices.DeleteFunc(live.SyncOptions(), func(option string) bool { return option == "Prune=false" || option == "Delete=false" })
+	if annotations := annotationsOf(object); len(options) > 0 {
+		annotations[argocd.SyncOptionsAnnotation] = strings.Join(options, ",")
+	} else {
+		delete(annotations, argocd.SyncOptionsAnnotation)
+	}
+	if argocd.LabelNames(live.Label(p.label), p.RootApp) {
+		delete(nested.Map(object, "metadata", "labels"), p.label)
+	}
+	inline, err := argocd.New(object)
+	return backup.Entry{Application: inline, Record: &backup.Record{}}, err
+}

@@ -1,0 +1,114 @@
+package rollback
+
+import (
+	"context"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/apply"
+	"github.com/kubectl-apl/kubectl-apl/internal/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// keepFile keeps the folder of the Application files in git. Without its folder, the root app cannot read the commit,
+// and apl-operator deletes it.
+const keepFile = layout.ApplicationsDir + "/.gitkeep"
+
+// pushes reports whether git goes first.
+func (p *Plan) pushes() bool { return p.in.Await != nil }
+
+// carryGitFirst removes the Application files, restores the apps once the root app has read that, and then removes the
+// value files. They go last so that Argo CD can render every app wherever the run stops.
+func (p *Plan) carryGitFirst(ctx context.Context, said func(a *App, s Step)) error {
+	var applications, valueFiles []gitrepo.Change
+	for _, change := range p.changes {
+		if strings.HasPrefix(change.Path, layout.ApplicationsDir+"/") {
+			applications = append(applications, change)
+		} else {
+			valueFiles = append(valueFiles, change)
+		}
+	}
+	const first = "Take %s out of the root app [ci skip]\n\nWritten by kubectl apl rollback. The live Applications stay, and go back " +
+		"to inline values\nonce the root app has read this commit.\n\n"
+	if err := p.push(ctx, applications, first); err != nil {
+		return err
+	}
+	p.rootHasRead = true
+	for i := range p.Apps { // also those that were inline: the root app may have applied their files since
+		if err := p.restore(ctx, &p.Apps[i], said); err != nil {
+			return fmt.Errorf("roll back %s: %w", p.Apps[i].App, err)
+		}
+	}
+	if len(valueFiles) == 0 {
+		return nil
+	}
+	return p.push(ctx, valueFiles, restoredSubject+" [ci skip]"+restoredBody)
+}
+
+// push commits the changes, pushes the branch even if there are none, and waits for the root app.
+func (p *Plan) push(ctx context.Context, changes []gitrepo.Change, format string) error {
+	plan := apply.Plan{Changes: changes, Message: p.message(format, changes), Push: true}
+	for i := range p.Apps { // the plan names what these files hold
+		plan.Inputs = append(plan.Inputs, p.Apps[i].paths()...)
+	}
+	r, err := apply.Run(ctx, p.in.Repo, plan)
+	if r.Commit != "" {
+		p.Commit = r.Commit
+	}
+	if err = apply.Failure(err); err != nil {
+		return err
+	}
+	return p.in.Await(ctx, p.RootApp, *r.Pushed)
+}
+
+// keepFolder plans keepFile if no other file would be left in the root app's folder.
+func (p *Plan) keepFolder(ctx context.Context) error {
+	root, err := liveapps.Get(ctx, p.in.Cluster, p.in.Namespace, p.RootApp)
+	if err != nil {
+		return err
+	}
+	folder := path.Dir(layout.ApplicationsDir)
+	if root != nil && !root.Syncs(folder) {
+		folder = layout.ApplicationsDir
+	}
+	files, err := p.in.Repo.(*gitrepo.Repo).HeadFiles(ctx, folder)
+	if err != nil {
+		return fmt.Errorf("list the Application files in HEAD: %w", err)
+	}
+	stays := func(file string) bool { return !slices.Contains(p.Files, file) }
+	if (root != nil || len(files) > 0) && !slices.ContainsFunc(files, stays) {
+		p.changes = append(p.changes, gitrepo.Change{Path: keepFile})
+	}
+	return nil
+}
+
+// guardPush is guard for git first. The root app and the operator may run: neither applies a file that is gone.
+func (p *Plan) guardPush(a *App, root *argocd.Application, inGit bool) error {
+	if p.rootHasRead {
+		if inGit {
+			a.refuse(RuleRootApp, "the root app "+p.RootApp+" still finds the Application in git", "run git pull, and look for a second file that defines it")
+		}
+		return nil
+	}
+	name := layout.ApplicationFile(a.id)
+	text, found, err := p.in.Repo.HeadFile(name)
+	if err != nil {
+		return fmt.Errorf("read %s in HEAD: %w", name, err)
+	}
+	_, _, by := a.target.tracked(a.live, p.label)
+	unprotected := by != "" && !a.live.Protected()
+	object, _ := values.DecodeObject(name, text) // the root app applies no file that it cannot read
+	if file, err := argocd.New(object); found && err == nil && !file.Protected() {
+		unprotected = true
+	}
+	if unprotected && root != nil && (inGit || found) {
+		a.refuse(RuleRootApp, "the root app "+p.RootApp+" would delete the Application with its file: it is not protected",
+			"set the annotation "+argocd.SyncOptionsAnnotation+": Prune=false,Delete=false in its file, push, and wait until it is applied")
+	}
+	return nil
+}
