@@ -20,13 +20,13 @@ func Application(object map[string]any, detector *secret.Detector) map[string]an
 	out := argocd.Copy(object)
 	spec, _ := out["spec"].(map[string]any)
 	sources, _ := spec["sources"].([]any)
-	var helms []map[string]any
+	hydrator, _ := spec["sourceHydrator"].(map[string]any)
+	var parents []map[string]any
 	var folds []func(Secrets)
-	for _, s := range append([]any{spec["source"]}, sources...) {
+	for _, s := range append([]any{spec["source"], hydrator["drySource"]}, sources...) {
 		source, _ := s.(map[string]any)
-		if helm, ok := source["helm"].(map[string]any); ok {
-			helms, folds = append(helms, helm), append(folds, unfold(helm, detector))
-		}
+		helm, _ := source["helm"].(map[string]any)
+		parents, folds = append(parents, source, helm), append(folds, unfold(helm, detector))
 	}
 	known := Find(detector, out)
 	for _, path := range known.Paths {
@@ -34,9 +34,9 @@ func Application(object map[string]any, detector *secret.Detector) map[string]an
 	}
 	// The same secret can stand under a harmless key too. Names stay: a password can be the app's own name.
 	metadata, _ := out["metadata"].(map[string]any)
-	for _, parent := range append(helms, metadata, spec) {
-		for _, key := range []string{"values", "valuesObject", "parameters", "annotations", "info"} {
-			if known.In(parent[key]) {
+	for _, parent := range append(parents, metadata, spec) {
+		for _, key := range []string{"values", "valuesObject", "parameters", "plugin", "kustomize", "directory", "annotations", "info"} {
+			if parent[key] != nil && known.In(parent[key]) {
 				parent[key] = hide(parent[key], known)
 			}
 		}

@@ -36,6 +36,8 @@ type walker struct {
 	level     int
 	inComment bool
 	hits      []Hit
+
+	inParameters bool // the tree was built from Helm parameters, and has been walked without them
 }
 
 // label is the name of a text. The name of a list says less about its items.
@@ -196,7 +198,10 @@ func (w *walker) entry(rule string, t tier, v any, siblings map[string]any, dept
 	case []any:
 		w.list(v, t, siblings, depth+1)
 	case map[string]any:
-		w.mapping(v, t, depth+1)
+		before := len(w.hits)
+		if w.mapping(v, t, depth+1); w.keyAbove(0) == "helm" {
+			w.helmParameters(v, w.hits[before:], depth+1)
+		}
 	}
 }
 

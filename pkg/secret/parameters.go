@@ -1,0 +1,142 @@
+package secret
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// maxSteps bounds the path of a parameter. A longer one is judged by its name alone.
+const maxSteps = 64
+
+//nolint:gochecknoglobals // expressions, compiled on first use
+var (
+	stepForm = lazy(`\[(\d+)\]|(?:\\.|[^.\[\\])+`)
+	listForm = lazy(`^\{[^{}"]*\}$`) // neither JSON nor the template of an ApplicationSet
+)
+
+// parameter is an entry of helm.parameters.
+type parameter struct {
+	index int
+	rest  values.Path // the steps of its name that are not taken yet
+	value any
+}
+
+// helmParameters reports the parameters of an Argo CD Helm source that are secrets only in the values that they build:
+// args[1] after args[0]=--password, or the data of a Secret. hits are those of the source so far; a parameter that has
+// one gets no second, which its exception would not cover.
+func (w *walker) helmParameters(helm map[string]any, hits []Hit, depth int) {
+	items, _ := helm["parameters"].([]any)
+	nested := slices.DeleteFunc(slices.Clone(w.path), func(s values.Step) bool { return s.Key != "helm" })
+	if len(items) == 0 || w.inParameters || len(nested) > maxLevel { // each level reads the inline values once more
+		return
+	}
+	inline := helm["valuesObject"]
+	if inline == nil {
+		inline = helm["values"]
+	}
+	if text, ok := inline.(string); ok && len(text) <= maxDocument {
+		if trees, _, _ := parseDocuments(text); len(trees) > 0 { // the walk has reported a text that is too large
+			inline = trees[0]
+		}
+	}
+	owners := map[string][]int{}
+	inner := *w
+	inner.path, inner.embedded, inner.inParameters, inner.hits, inner.label = nil, false, true, nil, label{}
+	inner.entry(RuleNamedKey, plain, w.assign(inline, readParameters(items), nil, owners), nil, depth)
+
+	known := map[int]bool{}
+	for _, h := range hits {
+		at := h.Path
+		if w.embedded {
+			at = h.Inside
+		}
+		if n := len(w.path); len(at) > n+1 && at[n].Key == "parameters" && h.verdict() > placeholder {
+			known[at[n+1].Index] = true
+		}
+	}
+	outer := w.path
+	for _, h := range tidy(inner.hits) {
+		field := "value"
+		if len(h.Path) > 0 && h.Path[len(h.Path)-1].Key == redact.Mask {
+			field = "name"
+		}
+		for n := range min(len(h.Path), maxSteps) {
+			for _, i := range owners[h.Path[:n+1].String()] {
+				if !known[i] && h.verdict() > placeholder {
+					known[i], w.path = true, outer.Key("parameters").Index(i).Key(field)
+					w.report(h.Rule, h.verdict())
+				}
+			}
+		}
+	}
+	w.path = outer
+}
+
+// readParameters reads names as Helm's --set does, but refuses none: a secret in a broken parameter is still one.
+func readParameters(items []any) (list []parameter) {
+	for i, item := range items {
+		m, _ := item.(map[string]any)
+		name, _ := m["name"].(string)
+		p := parameter{index: i, value: m["value"]}
+		for _, match := range stepForm().FindAllStringSubmatch(name, maxSteps+1) {
+			step := values.Step{Key: strings.ReplaceAll(match[0], `\`, "")}
+			if index, err := strconv.Atoi(match[1]); err == nil {
+				step = values.Step{Index: index, IsIndex: true}
+			}
+			p.rest = append(p.rest, step)
+		}
+		if text, _ := p.value.(string); listForm().MatchString(text) {
+			var parts []any
+			for part := range strings.SplitSeq(text[1:len(text)-1], ",") {
+				parts = append(parts, part)
+			}
+			p.value = parts
+		}
+		if len(p.rest) > 0 && len(p.rest) <= maxSteps {
+			list = append(list, p)
+		}
+	}
+	return list
+}
+
+// assign returns a copy of the value at a path with parameters set in it, and records in owners which of them stand
+// where. Unlike Helm it leaves no gaps in a list, so that a large index costs no memory.
+func (w *walker) assign(value any, list []parameter, at values.Path, owners map[string][]int) any {
+	below, ending := map[values.Step][]parameter{}, []int(nil)
+	for _, p := range list {
+		if len(p.rest) == 0 {
+			value, ending = p.value, append(ending, p.index)
+		} else {
+			below[p.rest[0]] = append(below[p.rest[0]], parameter{p.index, p.rest[1:], p.value})
+		}
+	}
+	if len(ending) > 0 {
+		place := w.MaskPath(at).String() // as in hits
+		owners[place] = append(owners[place], ending...)
+	}
+	old, _ := value.(map[string]any)
+	items, _ := value.([]any)
+	m, items := map[string]any{}, slices.Clone(items)
+	maps.Copy(m, old)
+	byIndex := func(a, b values.Step) int { return cmp.Or(cmp.Compare(a.Index, b.Index), cmp.Compare(a.Key, b.Key)) }
+	for _, step := range slices.SortedFunc(maps.Keys(below), byIndex) {
+		if !step.IsIndex {
+			m[step.Key] = w.assign(m[step.Key], below[step], at.Key(step.Key), owners)
+			value = m
+			continue
+		}
+		i := min(step.Index, len(items))
+		if i == len(items) {
+			items = append(items, nil)
+		}
+		items[i] = w.assign(items[i], below[step], at.Index(i), owners)
+		value = items
+	}
+	return value
+}
