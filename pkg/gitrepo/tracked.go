@@ -15,7 +15,7 @@ var ErrBehind = errors.New("the clone is behind its upstream")
 // returns the errors of Upstream, and ErrBehind. It fetches nothing.
 func (r *Repo) Unpushed(ctx context.Context, dir string) (paths []string, to Upstream, err error) {
 	head, errHead := r.Head()
-	to, err = r.Upstream()
+	to, err = r.upstream()
 	if err = cmp.Or(checkPath(dir), errHead, err); err != nil {
 		return nil, to, err
 	}
@@ -75,7 +75,7 @@ func (r *Repo) Ahead(ctx context.Context) (int, error) {
 
 // tracked returns the commit of the remote-tracking branch, or "". A remote given as a URL has none.
 func (r *Repo) tracked() (string, error) {
-	up, err := r.Upstream()
+	up, err := r.upstream()
 	if errors.Is(err, ErrNoUpstream) || errors.Is(err, ErrDetachedHead) {
 		return "", nil
 	}

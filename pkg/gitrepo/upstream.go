@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"fmt"
 	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gitconfig"
 )
 
 // Upstream is the remote branch that the branch of HEAD belongs to.
@@ -25,6 +27,57 @@ func (u Upstream) String() string {
 // Upstream returns where Push pushes to, like git push with push.default=upstream. It works offline. It returns
 // ErrDetachedHead, or ErrNoUpstream if there is none or git push would go elsewhere.
 func (r *Repo) Upstream() (Upstream, error) {
+	u, err := r.upstream()
+	if err != nil {
+		return u, err
+	}
+	head, err := r.Head()
+	if e, ok := r.redirect(u, head.Branch); ok && err == nil {
+		return Upstream{}, fmt.Errorf("%w: %s (%s) makes git push do something other than update %s/%s; "+
+			"run without --push, then git push", ErrNoUpstream, r.git.Sanitize(e.Key), e.Origin, u.Remote, u.Branch)
+	}
+	return u, err
+}
+
+// redirect returns the setting of a remote by which git push would not push a branch to its upstream, or would mirror
+// the clone. Refspecs are read as git-push(1) describes them.
+func (r *Repo) redirect(u Upstream, branch string) (setting gitconfig.Entry, found bool) {
+	if mirror := r.config.Get("remote." + u.remote + ".mirror"); gitconfig.IsTrue(mirror.Value) {
+		return mirror, true
+	}
+	reaches := false
+	for name, e := range r.config.Each("remote", "push") {
+		if name != u.remote {
+			continue
+		}
+		spec, negative := strings.CutPrefix(strings.TrimPrefix(e.Value, "+"), "^")
+		from, to, _ := strings.Cut(spec, ":")
+		if spec == ":" || from == "HEAD" || from == "@" {
+			from = branch
+		}
+		star, matches := matchBranch(from, branch)
+		if _, excluded := matchBranch(from, u.Branch); negative && (matches || excluded) {
+			return e, true
+		}
+		_, arrives := matchBranch(strings.Replace(cmp.Or(to, from), "*", star, 1), u.Branch)
+		setting, reaches = e, reaches || matches && arrives
+	}
+	return setting, setting.Key != "" && !reaches
+}
+
+// matchBranch reports whether one side of a refspec names a branch, and returns what its * stands for.
+func matchBranch(pattern, branch string) (star string, ok bool) {
+	prefix, suffix, glob := strings.Cut(pattern, "*")
+	if !glob {
+		return "", pattern == branch || pattern == "heads/"+branch || pattern == branchPrefix+branch
+	}
+	star, begins := strings.CutPrefix(branchPrefix+branch, prefix)
+	star, ends := strings.CutSuffix(star, suffix)
+	return star, begins && ends
+}
+
+// upstream is Upstream for reading: commits that go through review still arrive there.
+func (r *Repo) upstream() (Upstream, error) {
 	head, err := r.Head()
 	if err != nil || head.Branch == "" {
 		return Upstream{}, cmp.Or(err, fmt.Errorf("%w: check out a branch to push", ErrDetachedHead))
