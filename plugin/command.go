@@ -29,6 +29,8 @@ type command struct {
 	repo     repoFlags
 	helm     helm.Major
 	pushFlag pushFlag
+
+	stagedDir string // a copy of the git index, read in place of the work tree; "" for none
 }
 
 func newCommand(streams Streams, env Env, connection *connection) command {

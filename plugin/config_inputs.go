@@ -70,7 +70,7 @@ func (c *command) applyInputs() error {
 
 // readInputs leaves it to the command to report a missing repo, or errors in a file that has no inputs.
 func (c *command) readInputs() (config.Config, error) {
-	t, _ := openFolder(c.configDir())
+	t, _ := openFolder(cmp.Or(c.stagedDir, c.configDir()))
 	if t == nil {
 		return config.Config{}, nil
 	}

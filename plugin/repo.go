@@ -103,9 +103,17 @@ func (c *command) openConfigured() (*gitrepo.Repo, *config.Config, error) {
 	return repo, parsed, err
 }
 
+// gitIndexFile names a temporary index in the hooks of git commit -a and git commit PATH.
+const gitIndexFile = "GIT_INDEX_FILE"
+
 // history opens the git repository of a tree for reading. It returns nil unless the tree is the root of one.
 func (c *command) history(t *tree) (*gitrepo.Repo, error) {
-	clone, err := gitrepo.Open(t.dir, c.env.Now, gitrepo.WithDetached(), gitrepo.WithEnv(c.env.Lookup))
+	clone, err := gitrepo.Open(t.dir, c.env.Now, gitrepo.WithDetached(), gitrepo.WithEnv(func(name string) (string, bool) {
+		if name == gitIndexFile { // which only a commit has to refuse
+			return "", false
+		}
+		return c.env.Lookup(name)
+	}))
 	if errors.Is(err, gitrepo.ErrNotRepository) || err == nil && clone.Prefix() != "" {
 		return nil, nil
 	}

@@ -27,13 +27,15 @@ type validateOptions struct {
 	command
 	options                           check.Options
 	charts                            chartFlags
-	skipCharts                        bool
+	skipCharts, staged                bool
 	schemaDir, releases, changedSince string
 	failOn                            finding.FailOn
 
 	inputs environments.Inputs
 	target objectReader
 	texts  func(name string) ([]byte, bool) // the files of environments
+
+	stagedChanges []string
 }
 
 // NewCmdValidate returns the command kubectl apl validate. It uses no cluster, and the network only with --fetch.
@@ -54,6 +56,7 @@ Applications, manifests and environments. Works offline; exits 1 on an error.`,
 	})
 	f.BoolVar(&o.skipCharts, "skip-charts", false, "skip the checks that need charts")
 	f.StringVar(&o.changedSince, "changed-since", "", "check only what changed since the merge base with this revision")
+	f.BoolVar(&o.staged, "staged", false, "check what git commit would commit, not the work tree")
 	f.BoolVar(&o.options.StrictKeys, "strict-keys", false, "warn about custom keys that the chart does not have")
 	choice(f, &o.failOn, "fail-on", finding.FailOnError, "when to exit 1", finding.FailOns()...)
 	o.charts.add(f, false)
@@ -63,6 +66,7 @@ Applications, manifests and environments. Works offline; exits 1 on an error.`,
 	o.target.addTarget(f)
 	f.readsRepo()
 	f.output(append(printer.ValidateFormats(), "wide")...)
+	o.cmd.RunE = o.withStaged(o.cmd.RunE)
 	return o.cmd
 }
 
@@ -78,11 +82,14 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 	if platform {
 		open, dir = openTree, o.repo.dir
 	}
-	tree, err := open(dir)
+	tree, err := open(cmp.Or(o.stagedDir, dir))
 	if err != nil {
 		return err
 	}
 	defer tree.close()
+	if o.staged && o.inputs != (environments.Inputs{}) {
+		o.warn("--staged: environments are checked as they are on disk")
+	}
 	if o.skipCharts {
 		o.warn("--skip-charts: values are not checked against schemas")
 	}
@@ -151,23 +158,33 @@ func (o *validateOptions) input(t *tree) (in check.Input, err error) {
 
 // selection returns the paths to check: nil for all, and an empty list where nothing changed.
 func (o *validateOptions) selection(ctx context.Context, t *tree, names []string) (paths []string, err error) {
+	workTree := t
+	if o.staged { // paths are typed for the work tree
+		if workTree, err = openFolder(o.configDir()); err != nil {
+			return nil, err
+		}
+		defer workTree.close()
+	}
 	for _, name := range names {
-		path, err := t.within(name)
+		path, err := workTree.within(name)
 		if err != nil {
 			return nil, err
 		}
 		paths = append(paths, path)
 	}
-	if o.changedSince == "" {
+	changed := o.stagedChanges
+	switch {
+	case o.staged:
+	case o.changedSince == "":
 		return paths, nil
-	}
-	repo, err := o.history(t)
-	if repo == nil {
-		return nil, fmt.Errorf("--changed-since: %s: %w", t.dir, cmp.Or(err, errors.New("not the root of a git repository")))
-	}
-	changed, err := repo.ChangedSince(ctx, o.changedSince, "env", layout.ConfigFile)
-	if err != nil {
-		return nil, fmt.Errorf("--changed-since %s: %w", o.changedSince, err)
+	default:
+		repo, err := o.history(t)
+		if repo == nil {
+			return nil, fmt.Errorf("--changed-since: %s: %w", t.dir, cmp.Or(err, errors.New("not the root of a git repository")))
+		}
+		if changed, err = repo.ChangedSince(ctx, o.changedSince, "env", layout.ConfigFile); err != nil {
+			return nil, fmt.Errorf("--changed-since %s: %w", o.changedSince, err)
+		}
 	}
 	if len(paths) > 0 && slices.Contains(changed, layout.ConfigFile) {
 		return paths, nil // it can change the verdict on anything

@@ -36,6 +36,7 @@ const (
 	flagStage           = 0x3000
 	flagNameLength      = 0x0fff
 	flagSkipWorktree    = 0x4000 // in Extended
+	flagIntentToAdd     = 0x2000 // in Extended
 )
 
 var errIndexKind = errors.New("split index, sparse index or unknown index format")

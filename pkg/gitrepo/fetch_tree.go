@@ -23,6 +23,11 @@ func checkout(ctx context.Context, store objectStore, commit, dir string) error 
 	if err != nil {
 		return err
 	}
+	return writeFiles(ctx, files, dir, func(_ string, e entry) ([]byte, error) { return store.blob(e.id) })
+}
+
+// writeFiles writes a listing into an empty folder, without its submodules.
+func writeFiles(ctx context.Context, files listing, dir string, read func(path string, e entry) ([]byte, error)) error {
 	root, err := os.OpenRoot(dir)
 	if err != nil {
 		return err
@@ -37,7 +42,7 @@ func checkout(ctx context.Context, store objectStore, commit, dir string) error 
 		} else if e.mode == filemode.Submodule {
 			continue
 		}
-		data, err := store.blob(e.id)
+		data, err := read(name, e)
 		size += len(data)
 		switch err = cmp.Or(err, ctx.Err(), root.MkdirAll(parent(name), 0o700)); {
 		case err != nil:
