@@ -1,6 +1,7 @@
 package mask
 
 import (
+	"regexp"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
@@ -12,12 +13,17 @@ const (
 	maxSearched = 4000 // bytes that are searched for secrets
 )
 
+// setFlag matches a parameter in the helm command that Argo CD quotes when it fails. Only the other parameters could tell
+// whether it is a secret.
+var setFlag = regexp.MustCompile(`(--set(?:-string)? [^=\s]+=)\S+`)
+
 // Message returns the start of a message of Argo CD, on one line and without secrets. Argo CD quotes URLs, and values
 // that a template or a webhook rejects.
 func Message(detector *secret.Detector, message string) string {
 	if len(message) > maxSearched {
 		message = strings.ToValidUTF8(message[:maxSearched], "")
 	}
+	message = setFlag.ReplaceAllString(message, "${1}"+redact.Mask)
 	text := []rune(strings.Join(strings.Fields(detector.Mask(redact.Text(message))), " "))
 	if len(text) > maxShown {
 		text = append(text[:maxShown], '…')
