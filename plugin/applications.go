@@ -44,8 +44,24 @@ func (c *command) readApplications(ctx context.Context, filenames []string) (app
 		err = errors.New("the input of -f holds objects, and none is an Application (argoproj.io/v1alpha1)")
 	case len(apps) == 0:
 		err = errors.New("the input of -f holds no Application; use kubectl get applications.argoproj.io -A -o yaml")
+	default:
+		c.warnOfCopies(apps)
 	}
 	return apps, err
+}
+
+// warnOfCopies names the inputs that repeat an Application, once for each pair of files.
+func (c *command) warnOfCopies(apps []*argocd.Application) {
+	first, warned := map[[2]string]*argocd.Application{}, map[[2]string]bool{}
+	for _, a := range apps {
+		name := [2]string{a.Namespace(), a.Name()}
+		if b := first[name]; b == nil {
+			first[name] = a
+		} else if pair := [2]string{b.File, a.File}; !warned[pair] {
+			warned[pair] = true
+			c.warn("%s:%d: Application %s is also at %s:%d; give -f only one copy", a.File, a.Line, a.Name(), b.File, b.Line)
+		}
+	}
 }
 
 // recorded reads Applications from files in place of the cluster. There too, -n names Argo CD's namespace.
@@ -55,7 +71,7 @@ func (c *command) recorded(ctx context.Context, filenames []string) ([]*argocd.A
 		err = fmt.Errorf("the input of -f has no Application in namespace %s; -n names Argo CD's namespace. "+
 			"To select apps, name them as namespace/releaseName", namespace)
 	}
-	return apps, err
+	return apps, cmp.Or(err, c.connection.checkPlatform(apps))
 }
 
 func anyIn(namespace string, apps []*argocd.Application) bool {
@@ -79,16 +95,22 @@ func (c *command) listApplications(ctx context.Context, client *cluster.Client) 
 	if err == nil && len(apps) == 0 {
 		err = noApplications(c.connection.namespace())
 	}
-	return apps, err
+	return apps, cmp.Or(err, c.connection.checkPlatform(apps))
 }
 
 func noApplications(namespace string) error {
 	return fmt.Errorf("no Application found in namespace %s; check -n (Argo CD's namespace) and --context", namespace)
 }
 
-// readPlatform reads the Applications of all namespaces or, without that permission, of Argo CD's own, where the
-// platform's are. The facts say what could not be read.
+// readPlatform is readAll for a command that works on the platform's apps.
 func (c *command) readPlatform(ctx context.Context, client *cluster.Client) ([]*argocd.Application, *preflight.Facts, error) {
+	apps, facts, err := c.readAll(ctx, client)
+	return apps, facts, cmp.Or(err, c.connection.checkPlatform(apps))
+}
+
+// readAll reads the Applications of all namespaces or, without that permission, of Argo CD's own, where the
+// platform's are. The facts say what could not be read.
+func (c *command) readAll(ctx context.Context, client *cluster.Client) ([]*argocd.Application, *preflight.Facts, error) {
 	namespace := c.connection.namespace()
 	apps, denied, err := client.Everywhere(ctx, namespace, c.reading)
 	if err != nil || !anyIn(namespace, apps) {

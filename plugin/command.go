@@ -47,6 +47,12 @@ func (c *command) define(run func(ctx context.Context, args []string) error, cmd
 		if err := c.applyInputs(); err != nil {
 			return err
 		}
+		// These get Applications by name, or watch them; other commands check -n on the Applications that they list.
+		if cmd.Name() == "rollback" || cmd.Name() == "collect" || c.has("watch") {
+			if err := c.connection.checkPlatform(nil); err != nil {
+				return err
+			}
+		}
 		return run(cmd.Context(), args)
 	}
 	return flags{cmd.Flags(), c}

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -75,6 +76,21 @@ func (c *connection) namespace() string {
 		return *c.flags.Namespace
 	}
 	return argocd.Namespace
+}
+
+// checkPlatform refuses a -n that would hide the platform's apps, which are known only in argocd.Namespace. Argo CD itself
+// may run in another, if apps has the platform's Applications and none with their label in that other namespace.
+func (c *connection) checkPlatform(apps []*argocd.Application) error {
+	labelled := func(namespace string) bool {
+		return slices.ContainsFunc(apps, func(a *argocd.Application) bool {
+			return a.Namespace() == namespace && a.Label(argocd.OwnerLabel) == argocd.LabelManaged
+		})
+	}
+	if namespace := c.namespace(); namespace != argocd.Namespace && (labelled(namespace) || !labelled(argocd.Namespace)) {
+		return fmt.Errorf("-n %s: this command supports only Applications in namespace %s, where the platform keeps them; "+
+			"leave out -n", namespace, argocd.Namespace)
+	}
+	return nil
 }
 
 // given returns the flags that name the cluster, without credentials, to append to a suggested command.
