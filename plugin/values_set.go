@@ -65,6 +65,7 @@ func (t *tree) customText(file string) ([]byte, error) {
 // override shows what to write for --set, judges it, and writes it where it is asked to.
 func (o *valuesOptions) override(ctx context.Context, s *valuesSubject) error {
 	file := layout.CustomFile(s.app.ID)
+	o.keepDigits(s)
 	if o.apply && !o.repo.noCommit {
 		o.resume(s, file)
 	}
@@ -103,6 +104,9 @@ func (o *valuesOptions) override(ctx context.Context, s *valuesSubject) error {
 	report.Below(paths...)
 	report.Change = &origin.Change{File: file, Lines: after.lines(file, string(s.custom), string(set.Text))}
 	report.Change.Findings, report.Change.Refused = s.judge(ctx, file, set)
+	if !report.Change.Refused {
+		report.Change.Findings = append(report.Change.Findings, s.rules.Notes(s.source, s.chart, s.app.ID, set.App.Custom, paths)...)
+	}
 	did := outcome{text: "Nothing was written.", next: "add --write to commit it"}
 	switch {
 	case report.Change.Refused:

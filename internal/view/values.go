@@ -3,9 +3,11 @@ package view
 import (
 	"fmt"
 	"path"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 )
@@ -34,8 +36,13 @@ func (v View) Values(o *origin.Report) *report.Report {
 			}
 			change.Diff = append(change.Diff, fmt.Sprintf("%s %3d | %s", mark, l.Number, l.Text))
 		}
-		if verdict = o.App + ": the override is valid."; c.Refused {
+		switch {
+		case c.Refused:
 			verdict = o.App + ": the override is refused."
+		case slices.ContainsFunc(findings, func(f finding.Finding) bool { return f.Rule == check.RuleSchemaMissing }):
+			verdict = o.App + ": the override is accepted, with values that no schema checked."
+		default:
+			verdict = o.App + ": the override is valid."
 		}
 	}
 	return newReport(verdict, findings, change, table, removed,

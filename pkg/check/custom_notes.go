@@ -1,0 +1,37 @@
+package check
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Notes returns what Chart leaves unsaid about custom values at paths: a note of schema-missing for each that no schema
+// checks, whatever severity .apl.yaml gives that rule, and the findings of values-type.
+func (c *Custom) Notes(source argocd.Source, loaded *chart.Chart, id app.ID, custom *values.Document, paths []values.Path) []finding.Finding {
+	unchecked, types := c.of(id, nil), c.of(id, nil)
+	list := keyFindings{check: unchecked, doc: custom, rule: RuleSchemaMissing, severity: finding.Info}
+	for _, path := range paths {
+		at, described := c.run.knownOf(loaded), false
+		for _, step := range path {
+			_, described = at.schema.Key(step.Key)
+			at, _ = at.key(step.Key)
+		}
+		if !described || source.HelmOptions().SkipSchemaValidation {
+			list.addKey(path, "no schema checked the value", "compare it with the chart's values.yaml")
+		}
+	}
+	list.close("values that no schema checked")
+	if c.severities[ruleType] != finding.Error { // or Chart has them
+		types.types(loaded, custom)
+	}
+	elsewhere := func(f finding.Finding) bool {
+		return !slices.ContainsFunc(paths, func(p values.Path) bool { return strings.HasPrefix(c.run.shown(p)+".", f.Path+".") })
+	}
+	return append(slices.DeleteFunc(c.told(types), elsewhere), unchecked.findings...)
+}

@@ -1,0 +1,32 @@
+package plugin
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/appspec"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// keepDigits deals with the numbers of --set that a template would print as 3.108617e+06 once they are in a file. An
+// image tag, and a number that replaces a string, become strings. Others stay numbers, which toYaml and schemas may need.
+func (o *valuesOptions) keepDigits(s *valuesSubject) {
+	effective, _ := s.chart.Effective(s.app.User()) // the report gives the error
+	for i, a := range o.assigned {
+		if a.String || !appspec.PrintsOtherwise(a.Value) {
+			continue
+		}
+		isString := strings.HasSuffix(strings.ToLower(a.Name), "tag")
+		if set, err := (&values.Document{Values: effective}).Set([]values.Assignment{a}); err == nil && !isString {
+			isString = slices.ContainsFunc(values.Differences(effective, set.Values, 1), func(p values.Path) bool {
+				old, _ := values.Lookup(effective, p)
+				text, _ := old.(string)
+				return text != "" // charts use "" as the default of any type
+			})
+		}
+		if o.assigned[i].String = isString; !isString {
+			o.warn("--set %s: from a file, a template can print a number of a million or more as 1e+06; "+
+				"if it is an id, use --set-string", a.Name)
+		}
+	}
+}
