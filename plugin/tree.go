@@ -28,6 +28,8 @@ const maxTreeFiles = 200_000
 type tree struct {
 	dir  string
 	root *os.Root
+	// links maps the links among the value files that files has seen to their targets.
+	links map[string]string
 }
 
 // openTree opens the values repo in a folder, or in the nearest one upwards that holds env/ where dir is "".
@@ -48,28 +50,34 @@ func openFolder(dir string) (*tree, error) {
 	if err != nil {
 		return nil, fmt.Errorf("--repo %s: %w", dir, plainPathError(err))
 	}
-	return &tree{dir: dir, root: root}, nil
+	return &tree{dir: dir, root: root, links: map[string]string{}}, nil
 }
 
 // close closes the folder; it was only read, so that nothing can be lost.
 func (t *tree) close() { _ = t.root.Close() }
 
-// files lists all files below env/, sorted.
+// files lists all files below env/, sorted. Among the value files, a link counts as what it leads to.
 func (t *tree) files(ctx context.Context) ([]check.File, error) {
 	var files []check.File
-	err := fs.WalkDir(t.root.FS(), "env", func(path string, entry fs.DirEntry, err error) error {
-		switch {
-		case err != nil:
+	var visit fs.WalkDirFunc
+	visit = func(path string, entry fs.DirEntry, err error) error {
+		if err != nil {
 			return err
+		}
+		target := t.follow(path, entry)
+		switch {
+		case target != nil && target.IsDir():
+			return fs.WalkDir(t.root.FS(), path, visit)
 		case entry.IsDir():
 			return ctx.Err()
 		case len(files) == maxTreeFiles:
 			return fmt.Errorf("there are more than %d files", maxTreeFiles)
 		}
-		files = append(files, check.File{Path: path, Irregular: !entry.Type().IsRegular()})
+		regular := entry.Type().IsRegular() || target != nil && target.Mode().IsRegular()
+		files = append(files, check.File{Path: path, Irregular: !regular})
 		return ctx.Err()
-	})
-	if err != nil {
+	}
+	if err := fs.WalkDir(t.root.FS(), "env", visit); err != nil {
 		return nil, fmt.Errorf("list the files of %s: %w", t.dir, err)
 	}
 	slices.SortFunc(files, func(a, b check.File) int { return strings.Compare(a.Path, b.Path) })

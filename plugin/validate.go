@@ -8,8 +8,8 @@ import (
 	"io"
 	"io/fs"
 	"log"
+	"maps"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -172,6 +172,7 @@ func (o *validateOptions) selection(ctx context.Context, t *tree, names []string
 		}
 		paths = append(paths, path)
 	}
+	paths = t.withLinks(paths)
 	changed := o.stagedChanges
 	switch {
 	case o.staged:
@@ -182,15 +183,15 @@ func (o *validateOptions) selection(ctx context.Context, t *tree, names []string
 		if repo == nil {
 			return nil, fmt.Errorf("--changed-since: %s: %w", t.dir, cmp.Or(err, errors.New("not the root of a git repository")))
 		}
-		if changed, err = repo.ChangedSince(ctx, o.changedSince, "env", layout.ConfigFile); err != nil {
+		watched := slices.AppendSeq([]string{"env", layout.ConfigFile}, maps.Values(t.links))
+		if changed, err = repo.ChangedSince(ctx, o.changedSince, watched...); err != nil {
 			return nil, fmt.Errorf("--changed-since %s: %w", o.changedSince, err)
 		}
 	}
 	if len(paths) > 0 && slices.Contains(changed, layout.ConfigFile) {
 		return paths, nil // it can change the verdict on anything
 	}
-	return slices.DeleteFunc(append([]string{}, changed...), func(file string) bool {
-		covers := func(p string) bool { return p == "." || strings.HasPrefix(file+"/", p+"/") }
-		return len(paths) > 0 && !slices.ContainsFunc(paths, covers)
+	return slices.DeleteFunc(append([]string{}, t.withLinks(changed)...), func(file string) bool {
+		return len(paths) > 0 && !slices.ContainsFunc(paths, func(p string) bool { return covers(p, file) })
 	}), nil
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
@@ -76,7 +77,30 @@ func (o *valuesOptions) read(ctx context.Context, name string) (*valuesSubject, 
 	if s.custom, err = tree.customText(layout.CustomFile(ids[0])); err != nil {
 		return nil, err
 	}
+	if err := o.checkValueFiles(s.app, repo.Files); err != nil {
+		return nil, err
+	}
 	return s, o.chart(ctx, s)
+}
+
+// checkValueFiles warns of a missing value file. It refuses to create the custom file if the old one may have been
+// renamed: Argo CD would then sync the app without its overrides.
+func (o *valuesOptions) checkValueFiles(a inventory.App, files []string) error {
+	docs := []*values.Document{a.Managed, a.Custom}
+	for i, file := range []string{layout.ManagedFile(a.ID), layout.CustomFile(a.ID)} {
+		if docs[i] != nil {
+			continue
+		}
+		switch other := repofiles.RenamedValueFile(file, files); {
+		case other == "":
+			o.warn("%s is missing, so Argo CD cannot render the app; run kubectl apl validate", file)
+		case o.apply && file == layout.CustomFile(a.ID):
+			return fmt.Errorf("%s is missing, and %s may hold its overrides; rename that file, or remove it", file, other)
+		default:
+			o.warn("%s is missing, so Argo CD cannot render the app; %s is not read: rename it", file, other)
+		}
+	}
+	return nil
 }
 
 // chart finds the app's chart. Without it, what the app's own files say is not what templates see.

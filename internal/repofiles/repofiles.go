@@ -51,6 +51,23 @@ func RenamedApplications(repo Repo) (map[string]string, error) {
 	return found, err
 }
 
+// RenamedValueFile returns the file beside a missing value file that may be it under another name, or "".
+func RenamedValueFile(missing string, files []string) (found string) {
+	layer := strings.Split(path.Base(missing), ".")[1] // values.LAYER.yaml
+	for _, file := range files {
+		name := strings.ToLower(path.Base(file))
+		if _, inLayout := layout.Parse(file); inLayout || !strings.HasPrefix(file, path.Dir(missing)+"/") {
+			continue
+		}
+		if strings.Contains(name, layer) {
+			return file
+		} else if found == "" && strings.Contains(name, ".y") {
+			found = file
+		}
+	}
+	return found
+}
+
 // PlatformFile returns an object's place in the folder that the platform has for its kind, if there is one. A file
 // stays there, and none is created there.
 func PlatformFile(id layout.ObjectID) (layout.Object, bool) {

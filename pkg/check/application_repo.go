@@ -134,7 +134,7 @@ func (r *run) missingFiles(s *subject) []placed {
 		_, file, _ := strings.Cut(entry, "/")
 		what := " not found"
 		if r.has(file) {
-			what = " is a symlink or not a regular file"
+			what = " is neither a regular file nor a link to one in the repo"
 		}
 		at := s.at(s.chart).Key("helm").Key("valueFiles").Index(i)
 		next := [...]string{"run kubectl apl reconcile", "create it; a comment is enough if there are no overrides"}[slot]

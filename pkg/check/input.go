@@ -32,7 +32,7 @@ type Input struct {
 type File struct {
 	// Path is relative to the root, with slashes.
 	Path string
-	// Irregular tells that it is a symbolic link, or something else that is no regular file. Such a file is never read.
+	// Irregular tells that it is a symbolic link that is not followed, or something else that is no regular file. Such a file is never read.
 	Irregular bool
 }
 

@@ -5,8 +5,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path"
 	"strings"
 
+	"github.com/go-git/go-git/v5/plumbing/filemode"
 	"github.com/go-git/go-git/v5/plumbing/object"
 )
 
@@ -59,7 +61,8 @@ func (r *Repo) hasCommit(ctx context.Context, id string) bool {
 		r.git.Run(ctx, "cat-file", "-e", id+"^{commit}") == nil
 }
 
-// HeadFile returns a file of HEAD as its filter, if any, would write it to the work tree.
+// HeadFile returns a file of HEAD as its filter, if any, would write it to the work tree. Symbolic links are followed
+// within the commit, as Argo CD follows them to a value file.
 func (r *Repo) HeadFile(path string) (data []byte, found bool, err error) {
 	head, err := r.Head()
 	if err = cmp.Or(checkPath(path), err); err != nil || head.Commit == "" {
@@ -77,6 +80,9 @@ func (r *Repo) FileAt(ctx context.Context, commit, path string) (data []byte, fo
 		return nil, false, fmt.Errorf("%w %.40q", ErrNoCommit, commit)
 	}
 	files, err := r.tree(ctx, commit)
+	if err == nil {
+		path, err = r.followLinks(ctx, files, path)
+	}
 	if err != nil || files[path].kind() != "file" {
 		return nil, false, err
 	}
@@ -88,6 +94,26 @@ func (r *Repo) FileAt(ctx context.Context, commit, path string) (data []byte, fo
 	}
 	data, err = r.readBlob(ctx, path, files[path].id, s.conversions[path].filtered)
 	return data, err == nil, err
+}
+
+// followLinks returns the path in a listing that a path leads to, or "" if a link is absolute or they nest too deep.
+func (r *Repo) followLinks(ctx context.Context, files listing, name string) (string, error) {
+	const maxLinks = 10 // as in Argo CD
+	for range maxLinks + 1 {
+		link := name
+		for link != "." && files[link].kind() == "" {
+			link = parent(link)
+		}
+		if files[link].mode != filemode.Symlink {
+			return name, nil
+		}
+		target, err := r.readBlob(ctx, link, files[link].id, false)
+		if err != nil || path.IsAbs(string(target)) {
+			return "", err
+		}
+		name = path.Join(parent(link), string(target), name[len(link):])
+	}
+	return "", nil
 }
 
 // readBlob starts a process only for a filter, or for an object that go-git cannot read.
@@ -102,7 +128,7 @@ func (r *Repo) readBlob(ctx context.Context, path, id string, filtered bool) ([]
 	return []byte(text), err
 }
 
-// HeadFiles returns the files of HEAD below a folder, sorted, without symbolic links and submodules.
+// HeadFiles returns the files of HEAD below a folder, sorted, without symbolic links and submodules. "." is the root.
 func (r *Repo) HeadFiles(ctx context.Context, dir string) ([]string, error) {
 	head, err := r.Head()
 	if err != nil {
@@ -117,9 +143,12 @@ func (r *Repo) filesBelow(ctx context.Context, commit, dir string) (listing, err
 	all, err := r.tree(ctx, commit)
 	files := listing{}
 	for path, e := range all {
-		if e.kind() == "file" && strings.HasPrefix(path, dir+"/") {
+		if e.kind() == "file" && (dir == "." || strings.HasPrefix(path, dir+"/")) {
 			files[path] = entry{id: e.id}
 		}
+	}
+	if dir == "." {
+		return files, err
 	}
 	return files, cmp.Or(checkPath(dir), err)
 }

@@ -9,8 +9,10 @@ import (
 	"fmt"
 	"io/fs"
 	"slices"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/internal/suggest"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -110,10 +112,10 @@ func (r Repo) App(id app.ID) (App, error) {
 func (r Repo) application(a *App) error {
 	file := layout.ApplicationFile(a.ID)
 	found, err := r.Applications(file)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	if err != nil {
+	missing := errors.Is(err, fs.ErrNotExist)
+	if missing {
+		found = r.renamed(a.ID)
+	} else if err != nil {
 		return err
 	}
 	for _, one := range found {
@@ -122,7 +124,22 @@ func (r Repo) application(a *App) error {
 			return nil
 		}
 	}
+	if missing {
+		return nil
+	}
 	return fmt.Errorf("%s: no Application found for app %s; run kubectl apl validate", file, a.ID)
+}
+
+// renamed returns the Applications of the files that have an app's release in their names. Argo CD reads the whole
+// folder, so a renamed file still counts.
+func (r Repo) renamed(id app.ID) (all []*argocd.Application) {
+	for _, file := range r.Files {
+		if name, ok := strings.CutPrefix(file, layout.ApplicationsDir+"/"); ok && strings.Contains(name, id.Release) && repofiles.IsManifest(file) {
+			found, _ := r.Applications(file) // it may be another app's, and validate reports it
+			all = append(all, found...)
+		}
+	}
+	return all
 }
 
 // Applications returns the Applications that a file holds; it should be one. With an error, a *values.Error where the text is at fault, it

@@ -134,6 +134,9 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	if err := p.prove(ctx, decisions); err != nil {
 		return nil, err
 	}
+	if err := p.warnOfDefinitions(ctx, decisions); err != nil {
+		return nil, err
+	}
 	p.warnOfHelm(plan, decisions)
 	for _, decided := range decisions {
 		plan.Apps = append(plan.Apps, decided.App)

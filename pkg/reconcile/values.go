@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/rawvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -58,12 +59,9 @@ func (d *decision) custom() error {
 // is missing; with an empty one it would sync the app without its overrides.
 func (d *decision) newCustom(file string) error {
 	beside, err := d.in.Repo.List(path.Dir(file))
-	for _, other := range beside {
-		name := strings.ToLower(path.Base(other))
-		if other != layout.ManagedFile(d.id) && (strings.Contains(name, "custom") || strings.Contains(name, ".y")) {
-			d.block("value-file-missing", file+" is missing, and "+other+" may hold its overrides", "rename that file, or remove it")
-			return nil
-		}
+	if other := repofiles.RenamedValueFile(file, beside); other != "" {
+		d.block("value-file-missing", file+" is missing, and "+other+" may hold its overrides", "rename that file, or remove it")
+		return nil
 	}
 	d.write(file, nil, valuefile.Custom(nil), missing)
 	return err

@@ -345,7 +345,8 @@ rules:
   meaning: chart has no schema
   cause: >-
     Neither the chart nor an enabled subchart has a `values.schema.json`, so the types and keys of its values are not
-    validated. This is an info in `validate` and a warning in the webhook.
+    validated. This is an info in `validate` and a warning in the webhook. `values --set` notes each value that no
+    schema describes, also in a chart that has one.
   fix: No action is needed. `--strict-keys` still finds keys that the chart does not define.
   example: |-
     kubectl apl validate --charts ../apl-core --strict-keys
@@ -431,8 +432,8 @@ rules:
     A file under `env/values` or `env/manifests` is not part of the layout, so it has no effect or is not checked.
 
 
-    Errors: a symlink or special file, also in `env/settings` and `env/apps` (Argo CD follows links, this tool does
-    not); a file with a secret, or too large to scan (1 MiB); `.argocd-source.yaml` at the root of a synced directory,
+    Errors: a symlink or special file, also in `env/settings` and `env/apps` (Argo CD follows links, this tool only those
+    in `env/values`); a file with a secret, or too large to scan (1 MiB); `.argocd-source.yaml` at the root of a synced directory,
     which can exclude its content.
 
 
@@ -482,8 +483,8 @@ rules:
   severity: error
   meaning: value file not found
   cause: >-
-    One of the app's two value files is missing from the repo, or is a symlink. Argo CD reports a ComparisonError: the
-    app keeps running but gets no further changes.
+    One of the app's two value files is missing from the repo, or is a symlink that is broken, absolute or leaves the
+    repo. Argo CD reports a ComparisonError: the app keeps running but gets no further changes.
 
 
     A file with a similar name is suggested, and not reported again as `stray-file`. Other entries in `valueFiles` are

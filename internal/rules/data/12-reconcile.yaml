@@ -39,7 +39,8 @@ rules:
   cause: >-
     The file is unreadable, belongs to something else, or holds other resources that would be lost; or the Application
     is in a different file. It is a warning if a rewrite only loses comments, or if another file in the directory is
-    unreadable.
+    unreadable. `migrate` also warns of a second definition elsewhere in the repo, such as in an app-of-apps folder:
+    whatever applies that file can put the inline values back.
   fix: Correct or move the file, so that each Application is alone in `<namespace>-<releaseName>.yaml`.
   example: |-
     cd env/manifests/namespaces/argocd/applications

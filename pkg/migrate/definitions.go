@@ -1,0 +1,48 @@
+package migrate
+
+import (
+	"bytes"
+	"context"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+)
+
+// warnOfDefinitions names the committed files outside the layout that define the Application of a moved app, as in an
+// app-of-apps repo. It does not block: such a file can be a dump that nothing applies.
+func (p *planner) warnOfDefinitions(ctx context.Context, decisions []*decision) error {
+	repo, ok := p.in.Repo.(interface {
+		HeadFiles(ctx context.Context, dir string) ([]string, error)
+	})
+	if !ok {
+		return nil
+	}
+	moved := map[string]*decision{}
+	for _, d := range decisions {
+		if d.Action == Migrate || d.Action == Unchanged {
+			moved[d.source.Name()] = d
+		}
+	}
+	files, err := repo.HeadFiles(ctx, ".")
+	for _, file := range files {
+		if !repofiles.IsManifest(file) || repofiles.IsApplication(file) || strings.HasPrefix(file, layout.ValuesDir+"/") {
+			continue
+		}
+		text, _, _ := p.in.Repo.HeadFile(file) // a file that cannot be read or parsed, such as a template, names no app
+		if !bytes.Contains(text, []byte(argocd.APIVersion)) {
+			continue
+		}
+		_, _ = argocd.Read(file, bytes.NewReader(text), func(a *argocd.Application) error { // see above
+			if d := moved[a.Name()]; d != nil && (a.Namespace() == argocd.Namespace || a.Namespace() == "") {
+				d.add(finding.Finding{Rule: "application-file", Severity: finding.Warning, File: file, Line: a.Line,
+					Message: "the repo has a second definition of the Application, which can undo the move",
+					Next:    "if anything applies that file, remove the Application from it without pruning the live one"})
+			}
+			return nil
+		})
+	}
+	return err
+}

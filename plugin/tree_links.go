@@ -1,0 +1,50 @@
+package plugin
+
+import (
+	"io/fs"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+)
+
+// follow returns what a symbolic link among the value files leads to, since Argo CD reads value files through links. It
+// returns nil for any other entry, and for a link that is broken, absolute, or leads out of the work tree.
+func (t *tree) follow(name string, entry fs.DirEntry) fs.FileInfo {
+	below, ok := strings.CutPrefix(name, layout.ValuesDir+"/")
+	if !ok || entry.Type()&fs.ModeSymlink == 0 {
+		return nil
+	}
+	written, _ := fs.ReadLink(t.root.FS(), name) // if it cannot be read, Stat fails too
+	target := path.Join(path.Dir(name), written)
+	root, _ := filepath.Abs(t.dir)
+	root, _ = filepath.EvalSymlinks(root)
+	if resolved, err := filepath.EvalSymlinks(filepath.Join(root, name)); err == nil {
+		target, _ = filepath.Rel(root, resolved)
+		target = filepath.ToSlash(target)
+	}
+	if !filepath.IsLocal(target) || target == "." || slices.Contains(strings.Split(strings.ToLower(target), "/"), ".git") {
+		return nil
+	}
+	t.links[name] = target
+	info, err := t.root.Stat(name)
+	if err != nil || info.IsDir() && strings.Count(below, "/") > 1 { // no folder is deeper than an app's, which ends a cycle
+		return nil
+	}
+	return info
+}
+
+// withLinks adds to a selection of paths the links that lead to one of them.
+func (t *tree) withLinks(paths []string) []string {
+	for link, target := range t.links {
+		if slices.ContainsFunc(paths, func(p string) bool { return covers(p, target) || covers(target, p) }) {
+			paths = append(paths, link)
+		}
+	}
+	return paths
+}
+
+// covers reports whether a path is a file, or a folder above it.
+func covers(p, file string) bool { return p == "." || strings.HasPrefix(file+"/", p+"/") }
