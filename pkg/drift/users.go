@@ -6,7 +6,9 @@ import (
 	"io/fs"
 	"path"
 	"slices"
+	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -32,8 +34,7 @@ func Users(repo inventory.Repo, names []string, wanted []app.ID) ([]App, []findi
 	var unread []finding.Finding
 	open := slices.Clone(wanted)
 	for _, file := range repo.Files {
-		place, ok := layout.Parse(file)
-		if _, is := place.(layout.Application); !ok || !is {
+		if !strings.HasPrefix(file, layout.ApplicationsDir+"/") || !repofiles.IsManifest(file) {
 			continue
 		}
 		found, bad := readApplication(repo, file)
@@ -88,7 +89,7 @@ func uses(a *argocd.Application, names []string) bool {
 	return slices.Contains(names, path.Base(path.Clean(name)))
 }
 
-// valueFiles reads the value files of an app. One that is missing holds nothing.
+// valueFiles reads the value files of an app. One that is missing holds nothing, unless it may have been renamed.
 func valueFiles(repo inventory.Repo, id app.ID) (App, []finding.Finding) {
 	out := App{ID: id, Managed: File{Path: layout.ManagedFile(id)}, Custom: File{Path: layout.CustomFile(id)}}
 	var unread []finding.Finding
@@ -96,6 +97,10 @@ func valueFiles(repo inventory.Repo, id app.ID) (App, []finding.Finding) {
 		data, err := repo.Read(f.Path)
 		switch {
 		case errors.Is(err, fs.ErrNotExist):
+			if other := repofiles.RenamedValueFile(f.Path, repo.Files); other != "" {
+				unread = append(unread, finding.Finding{Rule: "value-file-missing", Severity: finding.Error, App: id.String(), File: f.Path,
+					Message: "the file is missing, and " + other + " is not read", Next: "rename that file, or remove it"})
+			}
 		case err != nil:
 			unread = append(unread, finding.Finding{Rule: "values-parse", Severity: finding.Error, App: id.String(), File: f.Path,
 				Message: "cannot read the file", Next: "fix the file"})

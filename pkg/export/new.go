@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/suggest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -54,6 +55,11 @@ func New(ctx context.Context, in Input, wanted Selection) (*Plan, error) {
 	}
 	p.warn(objects)
 	p.plan.count()
+	if in.ArgoCD != argocd.Namespace && p.plan.Summary.Skipped == len(objects) &&
+		slices.ContainsFunc(objects, func(o object) bool { return o.app != nil }) {
+		return nil, fmt.Errorf("-n %s: nothing to export: only Applications in namespace %s are the platform's; leave out -n",
+			in.ArgoCD, argocd.Namespace)
+	}
 	return p.plan, nil
 }
 
