@@ -195,10 +195,10 @@ linters:
           list-mode: lax
           files:
             - "${config-path}/{cmd,config,internal,pkg,plugin,webhook}/**"
-            - "!${config-path}/pkg/{config,secret,values}/**"
+            - "!${config-path}/{internal/valuesrepo,pkg/config,pkg/secret,pkg/values}/**"
             - "!$test"
           deny:
-            - {pkg: go.yaml.in/yaml, desc: &yaml "YAML is read and written by pkg/values only; pkg/config and pkg/secret read nodes, for places and for embedded documents"}
+            - {pkg: go.yaml.in/yaml, desc: &yaml "YAML is read and written by pkg/values only; pkg/config and pkg/secret read nodes, for places and for embedded documents; internal/valuesrepo reads YAML 1.2"}
             - {pkg: k8s.io/apimachinery/pkg/util/yaml, desc: *yaml}
             - {pkg: sigs.k8s.io/yaml, desc: *yaml}
         jsonschema:

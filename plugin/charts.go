@@ -17,12 +17,14 @@ import (
 
 // chartFlags say where charts come from.
 type chartFlags struct {
+	command        *command
 	dir, cache     string
 	fetch, offline bool
 }
 
 // add adds --offline to a command that fetches charts by default, and --fetch to one that does not.
 func (c *chartFlags) add(f flags, fetches bool) {
+	c.command = f.command
 	f.dir(&c.dir, "charts", "checkout of apl-core, for its charts")
 	c.addCache(f)
 	if c.fetch = fetches; fetches {
@@ -45,7 +47,7 @@ func (c *chartFlags) store() (*chart.Store, error) {
 		if err := isFolder("charts", c.dir); err != nil {
 			return nil, err
 		}
-		options = append(options, chart.WithFolder(c.dir))
+		options = append(options, chart.WithFolder(c.dir), chart.WithFolderAt(c.command.checkoutAt(c.dir)))
 	}
 	// Without a home there is no cache, which matters only once a chart is fetched.
 	if home, err := os.UserCacheDir(); err == nil || c.cache != "" {

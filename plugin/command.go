@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/checkout"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/view"
@@ -30,11 +31,12 @@ type command struct {
 	helm     helm.Major
 	pushFlag pushFlag
 
-	stagedDir string // a copy of the git index, read in place of the work tree; "" for none
+	stagedDir string                        // a copy of the git index, read in place of the work tree; "" for none
+	checkouts map[string]*checkout.Checkout // by folder
 }
 
 func newCommand(streams Streams, env Env, connection *connection) command {
-	return command{streams: streams, env: env, connection: connection, dryRun: cluster.DryRunNone}
+	return command{streams: streams, env: env, connection: connection, dryRun: cluster.DryRunNone, checkouts: map[string]*checkout.Checkout{}}
 }
 
 // define has cmd call run, once .apl.yaml has filled in the flags that were not given.

@@ -161,7 +161,8 @@ func (o *objectReader) readReleases(ctx context.Context, in *publish.Input, name
 		return err
 	}
 	r := publish.Renderer{
-		Charts: chart.NewFolder(o.charts), Managed: managed, Progress: o.command.streams.Progress, Helm: o.command.helm,
+		Charts: chart.NewFolder(o.command.platformCheckout(ctx, o.charts)), Managed: managed,
+		Progress: o.command.streams.Progress, Helm: o.command.helm,
 		KubeVersion: cmp.Or(target.KubeVersion, builtInKubernetes), APIVersions: target.APIVersions,
 	}
 	in.Sources, err = r.Sources(ctx, selected)

@@ -10,17 +10,20 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
-	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
 // platformFlags say what the platform computes: by its helmfile, or by helmfile's output.
-type platformFlags struct{ helmfile, releases, managed string }
+type platformFlags struct {
+	command                     *command
+	helmfile, releases, managed string
+}
 
 func (p *platformFlags) add(f flags) {
 	f.dir(&p.helmfile, "helmfile", "run helmfile in this checkout of apl-core, instead of --releases and --managed")
 	f.releases(&p.releases)
 	f.dir(&p.managed, "managed", "output of helmfile write-values")
 	f.mark(fromInputs, "helmfile", "managed")
+	p.command = f.command
 }
 
 // needsPlatform demands --helmfile, or else all of the named flags.
@@ -35,12 +38,9 @@ func (c *command) needsPlatform(names ...string) error {
 // read returns the releases and their managed values; either is nil if no flag names it.
 func (p *platformFlags) read(ctx context.Context, streams Streams) (*release.Registry, migrate.Managed, error) {
 	if p.helmfile != "" {
-		if err := isFolder("helmfile", p.helmfile); err != nil {
-			return nil, nil, err
-		}
-		helmfile := release.NewHelmfile(p.helmfile, release.WithMask(secret.New().Mask), release.WithStage(streams.During))
-		return helmfile.Read(ctx)
+		return p.command.runHelmfile(ctx, p.helmfile, streams)
 	}
+	p.command.warnIfManagedIsStale(ctx)
 	registry, err := readRegistry(p.releases)
 	if err != nil || p.managed == "" {
 		return registry, nil, err

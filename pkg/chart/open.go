@@ -36,7 +36,7 @@ func (s *Store) AtHand(ctx context.Context, source Source) (*Located, error) {
 	if s.folder == nil {
 		return nil, fmt.Errorf("%w: no charts folder is set", ErrNotFound)
 	}
-	found, err := s.inFolder(ctx, source)
+	found, err := s.inFolder(ctx, *s.folder, source)
 	if found == nil && err == nil {
 		err = fmt.Errorf("%w %s %s in %s", ErrNotFound, source.Chart, source.Revision, s.folder.dir)
 	}

@@ -16,13 +16,13 @@ const packageSuffix = ".tgz"
 
 // inFolder looks for a source's chart in the folder at hand. A path that is not there is ErrNotFound; a chart of a Helm
 // repository that is not there is nil: its own source has it.
-func (s *Store) inFolder(ctx context.Context, source Source) (*Located, error) {
+func (s *Store) inFolder(ctx context.Context, folder Folder, source Source) (*Located, error) {
 	if source.kind() == kindGit {
-		dir, err := s.folder.Find(source.Path)
+		dir, err := folder.Find(source.Path)
 		if err == nil {
-			return s.folder.located(dir, source.Path), nil
+			return folder.located(dir, source.Path), nil
 		}
-		if file := s.folder.packedAt(source.Path); errors.Is(err, ErrNotFound) && file != "" {
+		if file := folder.packedAt(source.Path); errors.Is(err, ErrNotFound) && file != "" {
 			return s.unpackFile(ctx, file)
 		}
 		return nil, err
@@ -31,12 +31,12 @@ func (s *Store) inFolder(ctx context.Context, source Source) (*Located, error) {
 		return nil, nil //nolint:nilnil // the folder has nothing to say about an OCI artifact
 	}
 	name := filepath.Base(filepath.FromSlash(source.Chart))
-	for _, dir := range []string{filepath.Join(s.folder.dir, name), filepath.Join(s.folder.dir, "charts", name)} {
+	for _, dir := range []string{filepath.Join(folder.dir, name), filepath.Join(folder.dir, "charts", name)} {
 		if metadata, err := chartutil.LoadChartfile(filepath.Join(dir, chartutil.ChartfileName)); err == nil && metadata.Name == name && fits(metadata.Version, source.Revision) {
 			return &Located{root: dir, dir: ".", origin: dir}, nil
 		}
 	}
-	if file := s.folder.packed(name, source.Revision); file != "" {
+	if file := folder.packed(name, source.Revision); file != "" {
 		return s.unpackFile(ctx, file)
 	}
 	return nil, nil //nolint:nilnil // see above

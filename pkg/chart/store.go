@@ -32,6 +32,7 @@ type Git interface {
 // goroutines, and its cache for several processes.
 type Store struct {
 	folder  *Folder
+	at      func(ctx context.Context, revision string) string
 	cache   cache
 	git     Git
 	http    *http.Client
@@ -51,6 +52,11 @@ func WithFolder(dir string) Option {
 		folder := NewFolder(dir)
 		s.folder = &folder
 	}
+}
+
+// WithFolderAt lets at choose the folder that Locate reads a git revision from, in place of the one of WithFolder.
+func WithFolderAt(at func(ctx context.Context, revision string) (dir string)) Option {
+	return func(s *Store) { s.at = at }
 }
 
 // WithCache keeps what is fetched below a folder, which is made when it is needed. Without one nothing can be fetched.
@@ -88,8 +94,10 @@ func (s *Store) Local(source Source) bool { return s.folder != nil && source.kin
 //
 // The error wraps ErrNotFound, ErrOffline, ErrUnreachable or ErrUnfit, and shows no credentials.
 func (s *Store) Locate(ctx context.Context, source Source) (found *Located, err error) {
-	if s.folder != nil {
-		found, err = s.inFolder(ctx, source)
+	if s.at != nil && s.Local(source) {
+		found, err = s.inFolder(ctx, NewFolder(s.at(ctx, source.Revision)), source)
+	} else if s.folder != nil {
+		found, err = s.inFolder(ctx, *s.folder, source)
 	}
 	if found == nil && err == nil {
 		found, err = s.fetch(ctx, source)

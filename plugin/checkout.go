@@ -1,0 +1,61 @@
+package plugin
+
+import (
+	"cmp"
+	"context"
+	"os"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/checkout"
+	"github.com/kubectl-apl/kubectl-apl/internal/nested"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+)
+
+// flagValue returns the value of a flag, or "" if the command does not have it.
+func (c *command) flagValue(name string) string {
+	if f := c.cmd.Flag(name); f != nil {
+		return f.Value.String()
+	}
+	return ""
+}
+
+// checkout returns one Checkout for each folder, so that its warnings are not repeated.
+func (c *command) checkout(dir string) *checkout.Checkout {
+	if c.checkouts[dir] == nil {
+		c.checkouts[dir] = checkout.New(dir, c.configDir(), c.warn)
+	}
+	return c.checkouts[dir]
+}
+
+// checkoutAt returns a function that finds the folder with a revision of a checkout.
+func (c *command) checkoutAt(dir string) func(ctx context.Context, revision string) string {
+	own := c.checkout(dir)
+	// This store fetches only from the checkout, so --offline does not apply. It has no folder to fail on.
+	store, _ := (&chartFlags{cache: c.flagValue("charts-cache"), fetch: true}).store()
+	return func(ctx context.Context, revision string) string { return own.At(ctx, revision, store) }
+}
+
+// platformVersion returns --revision, or the version in the settings, or "".
+func (c *command) platformVersion() string {
+	settings, _ := valuesrepo.Read(os.DirFS(c.configDir()), layout.SettingsFile) // whoever needs the file reports its errors
+	return cmp.Or(c.flagValue("revision"), nested.String(settings, "spec", "version"))
+}
+
+// platformCheckout returns the folder with the platform's version of a checkout of apl-core.
+func (c *command) platformCheckout(ctx context.Context, dir string) string {
+	if version := c.platformVersion(); version != "" {
+		return c.checkoutAt(dir)(ctx, version)
+	}
+	return dir
+}
+
+// warnIfManagedIsStale warns when --charts, where people run helmfile to write --managed, is not the platform's version.
+func (c *command) warnIfManagedIsStale(ctx context.Context) {
+	dir, version := c.flagValue("charts"), c.platformVersion()
+	if dir == "" || version == "" || !c.has("managed") {
+		return
+	}
+	if problem, _ := c.checkout(dir).Compare(ctx, version); problem != "" {
+		c.warn("%s; if --managed was written there, write it again at %s", problem, version)
+	}
+}

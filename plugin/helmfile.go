@@ -1,0 +1,58 @@
+package plugin
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/release"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+)
+
+// runHelmfile returns what the helmfile of a checkout computes from the values repo.
+func (c *command) runHelmfile(ctx context.Context, dir string, streams Streams) (_ *release.Registry, _ release.Managed, err error) {
+	if err := isFolder("helmfile", dir); err != nil {
+		return nil, release.Managed{}, err
+	}
+	temp, err := os.MkdirTemp("", "kubectl-apl-env-") // 0700
+	if err != nil {
+		return nil, release.Managed{}, fmt.Errorf("create a temporary folder: %w", err)
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(temp)) }()
+	envDir, err := c.envDir(temp)
+	if err == nil {
+		envDir, err = filepath.Abs(envDir) // helmfile would resolve it from helmfile.d
+	}
+	if err != nil {
+		return nil, release.Managed{}, fmt.Errorf("--helmfile: assemble %s: %w", valuesrepo.File, err)
+	}
+	return release.NewHelmfile(c.platformCheckout(ctx, dir), release.WithEnviron(append(os.Environ(), "ENV_DIR="+envDir)),
+		release.WithMask(secret.New().Mask), release.WithStage(streams.During)).Read(ctx)
+}
+
+// envDir returns the user's ENV_DIR if it has values-repo.yaml. Otherwise it fills temp, and returns that.
+func (c *command) envDir(temp string) (string, error) {
+	dir, err := findRepo(c.repo.dir)
+	if err != nil {
+		return "", err
+	}
+	repo, err := os.OpenRoot(dir)
+	if err != nil {
+		return "", err
+	}
+	defer repo.Close() //nolint:errcheck // nothing was written
+	if own, _ := c.env.Lookup("ENV_DIR"); own != "" {
+		file := filepath.Join(own, valuesrepo.File)
+		if _, err := os.Stat(file); err == nil {
+			if err := valuesrepo.CheckCurrent(own, repo.FS()); err != nil {
+				c.warn("using %s of ENV_DIR, but %v", file, err)
+			}
+			return own, nil
+		}
+		c.warn("ENV_DIR has no %s; assembling it from %s", valuesrepo.File, filepath.Join(dir, "env"))
+	}
+	return temp, valuesrepo.Write(temp, repo.FS(), c.flagValue("values-repo-url"), c.flagValue("values-revision"), c.warn)
+}
