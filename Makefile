@@ -51,10 +51,11 @@ CONTROLLER_GEN := .cache/bin/controller-gen-$(CONTROLLER_GEN_VERSION)
 # The CRDs of Flux, Velero and Argo Workflows, which the tests of internal/controller install.
 ENGINES := .cache/engines/.built-$(CONTROLLER_GEN_VERSION)-$(shell git hash-object hack/engines/crds.sh | cut -c 1-12)
 
-# The commit that programs, scripts and stored data may rely on.
-RELEASE := ce9828f
+# The commits that programs, scripts and stored data may rely on.
+RELEASES := ce9828f 3f7f62c
 APIDIFF_VERSION := v0.0.0-20261121134650-e1094eeca1b5
 APIDIFF := .cache/bin/apidiff-$(APIDIFF_VERSION)
+RELEASED_APIS := $(addprefix .cache/api/$(CONTROLPLANE_HOST)-$(firstword $(shell $(GO) env GOVERSION))-$(APIDIFF_VERSION)/,$(RELEASES))
 
 # The race detector needs a C compiler; without one the tests run without it.
 RACE ?= $(shell command -v $$($(GO) env CC) >/dev/null 2>&1 && echo -race)
@@ -124,23 +125,40 @@ clean: ## Remove what was built, the tools that clones share too
 .PHONY: controlplane
 controlplane: $(CONTROLPLANE)/kube-apiserver $(ENGINES) ## Build the API server and the etcd that tests start, and fetch their CRDs, on first use
 
-# Left to test-long: kill sweeps, load, and inputs that are large on purpose.
-LONG_TESTS := ^Test(Killed|FullDisk|Hostile|Large|ComparisonsAreBounded|RecursiveBranches|NeverAMixture|TimeIsLinear|.*UnderLoad)
+# Left to test-long: kill sweeps, load, memory bounds, and inputs that are large on purpose.
+LONG_TESTS := ^Test(Killed|FullDisk|Hostile|Large|Memory|ComparisonsAreBounded|RecursiveBranches|NeverAMixture|TimeIsLinear|.*UnderLoad)
 
-# Many tests wait for an API server, so more packages run at once than there are cores, and the slowest starts first.
+# The race detector makes tests several times slower, so it runs only what starts goroutines: these packages in full, and
+# the tests of these names in any other.
+RACE_PACKAGES := ./webhook ./cmd/apl-webhook ./internal/controller ./pkg/compare ./pkg/status
+RACE_TESTS := ^Test(.*AtOnce|.*Together|.*Goroutines|.*Interrupted.*|.*Timeout|.*TimesOut|Abandoned|CacheKeepsByContent|ChartUpgradeOfManyApps|DetectorServesMany|During|Fetch|Git|GivenUp|NeverAMixture|Parallel|Progress|Proof|RenderGivesUp|SaveCommit|SaveWaitsForGit|WriteManyFiles)$$
+
+# Many tests wait for an API server, so more of them run at once than there are cores.
+GO_TEST = $(ASSETS) $(GO) test -vet=off -p 4 -parallel 4 -timeout 30m
+MODULE := $(shell sed -n 's/^module //p' go.mod)
+OTHER_PACKAGES = $(filter-out $(RACE_PACKAGES),$(patsubst $(MODULE)/%,./%,$(shell $(GO) list ./...)))
+
+# The other packages that have a test whose name matches $1. Linking them all would take minutes.
+packages-with = $(shell for dir in $(OTHER_PACKAGES); do \
+	grep -hso '^func Test[A-Za-z0-9_]*' $$dir/*_test.go | cut -c 6- | grep -qE '$1' && echo $$dir; done)
+
+# In the gate it makes all random draws, and leaves out what test-race runs. The slowest package starts first.
 .PHONY: test
 test: controlplane ## Run the tests, without the slowest and with fewer random draws
-	$(ASSETS) $(GO) test -short -vet=off -p 4 -skip '$(LONG_TESTS)' ./plugin ./...
+	$(GO_TEST) $(if $(GATE),-skip '$(LONG_TESTS)|$(RACE_TESTS)' ./plugin $(OTHER_PACKAGES),-short -skip '$(LONG_TESTS)' ./plugin ./...)
 
 .PHONY: test-short
 test-short: test
 
 .PHONY: test-long
-test-long: controlplane ## Run all tests in full, with the race detector where there is a C compiler
+test-long: controlplane ## Run the slowest tests, but for those of test-race
+	$(GO_TEST) -run '$(LONG_TESTS)' -skip '$(RACE_TESTS)' $(call packages-with,$(LONG_TESTS))
+
+.PHONY: test-race
+test-race: controlplane ## Run the tests of concurrent code, with the race detector where there is a C compiler
 	@test -n '$(RACE)' || echo 'no C compiler here: running without the race detector'
-	$(ASSETS) $(if $(RACE),CGO_ENABLED=1) $(GO) test $(RACE) -timeout 30m ./...
-	@# The race detector multiplies memory, so that the bound on it is tested without.
-	$(if $(RACE),$(ASSETS) $(GO) test -run '^TestMemory' ./pkg/migrate ./plugin)
+	$(if $(RACE),CGO_ENABLED=1) $(GO_TEST) $(RACE) $(RACE_PACKAGES)
+	$(if $(RACE),CGO_ENABLED=1) $(GO_TEST) $(RACE) -run '$(RACE_TESTS)' $(call packages-with,$(RACE_TESTS))
 
 # Each check draws ten triples.
 .PHONY: test-helm
@@ -185,15 +203,14 @@ vet: ## Run go vet
 lint: $(GOLANGCI) ## Run golangci-lint, built on first use
 	$(GOLANGCI) run --allow-serial-runners ./...
 
-# apidiff exits 0 whatever it finds. hack/ has only programs, which cannot be imported.
-# Flags, scripts and stored data of the release are held by tests (testdata/compat).
+# apidiff exits 0 whatever it finds. Flags, scripts and stored data of the releases are held by tests (testdata/compat).
 .PHONY: check-api
-check-api: $(APIDIFF) ## Fail when an exported name of the release is gone or has changed
-	@git cat-file -e $(RELEASE) 2>/dev/null || git fetch --quiet --unshallow
-	@dir=$$(mktemp -d) && trap 'rm -rf "$$dir"' EXIT && git archive $(RELEASE) | tar -x -C "$$dir" && cd "$$dir" && rm -r hack && \
-		'$(CURDIR)/$(APIDIFF)' -m -w '$(CURDIR)/.cache/released.api' $$($(GO) list -m)
-	@changes=$$($(APIDIFF) -m -incompatible .cache/released.api $$($(GO) list -m)) && test -z "$$changes" || \
-		{ echo "$$changes"; echo 'the Go API differs from the release; keep the old name, and mark it Deprecated'; exit 1; }
+check-api: $(APIDIFF) $(RELEASED_APIS) ## Fail when an exported name of a release is gone or has changed
+	@now=$$(mktemp) && trap 'rm -f "$$now" "$$now.log"' EXIT && $(APIDIFF) -m -w "$$now" $(MODULE) && \
+	for api in $(RELEASED_APIS); do \
+		changes=$$($(APIDIFF) -m -incompatible $$api "$$now" 2>"$$now.log") && test -z "$$changes" || \
+			{ grep -v '^Ignoring internal' "$$now.log"; echo "$$changes"; echo "the Go API differs from release $${api##*/}; keep the old name, and mark it Deprecated"; exit 1; }; \
+	done
 
 # A replace directive would break `go install`. hack/argocd needs them, and is never installed.
 .PHONY: check-mod
@@ -215,17 +232,42 @@ check-generated: ## Fail when a generated file is not current
 	own add -A . && after=$$(own write-tree) && \
 	own diff --exit-code "$$before" "$$after" || { echo 'generated files are not current (make generate)'; exit 1; }
 
-CI_STEPS := check-fmt check-mod vet lint check-api check-generated build demo check-readme check-krew test test-e2e test-long
+CHECKS := check-fmt check-mod lint vet check-generated check-api
+
+# Cheap steps come first. check-readme runs the demo.
+CI_STEPS := $(CHECKS) check-readme check-krew test test-long test-race test-e2e
+
+# Makes the targets $1 in turn, stops at the first that fails, and ends with the time of each.
+define steps
+@begin=$$(date +%s); times=; failed=; \
+	since() { seconds=$$(($$(date +%s) - $$2)); printf '%-16s %3d:%02d' $$1 $$((seconds / 60)) $$((seconds % 60)); }; \
+	for step in $1; do \
+		echo; echo "==== make $$step"; start=$$(date +%s); \
+		$(MAKE) --no-print-directory $$step || failed=' FAILED'; \
+		times="$$times$$(since $$step $$start)$$failed\n"; \
+		test -z "$$failed" || break; \
+	done; \
+	printf '\n==== minutes:seconds\n%b%s\n' "$$times" "$$(since total $$begin)"; test -z "$$failed"
+endef
+
+.PHONY: check
+check: ## Check format, go.mod, lint, vet, generated files and the API, without running tests
+	+$(call steps,$(CHECKS))
 
 # A fixed seed gives a commit the same verdict each time. The test targets alone draw at random.
 ci: export RAPID_SEED ?= 1
+ci: export GATE := 1
 
 .PHONY: ci
 ci: ## Run everything that the project's gate runs, in its order
-	@for step in $(CI_STEPS); do \
-		echo; echo "==== make $$step"; \
-		$(MAKE) --no-print-directory $$step || exit 1; \
-	done
+	+$(call steps,$(CI_STEPS))
+
+# The exported names of a release. hack/ has only programs, which cannot be imported.
+$(RELEASED_APIS): | $(APIDIFF)
+	@git cat-file -e $(@F) 2>/dev/null || git fetch --quiet --unshallow
+	@mkdir -p '$(@D)' && dir=$$(mktemp -d) && trap 'rm -rf "$$dir"' EXIT && git archive $(@F) | tar -x -C "$$dir" && \
+		cd "$$dir" && rm -r hack && '$(CURDIR)/$(APIDIFF)' -m -w '$(CURDIR)/$@.tmp' $(MODULE)
+	@mv '$@.tmp' '$@'
 
 # The version is in the file's name, so a new version is a new file. GOBIN is a folder of its own because go install
 # chooses the file's name; the rename comes last, so that a build that was stopped leaves no half file.

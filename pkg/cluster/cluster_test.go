@@ -58,6 +58,16 @@ func TestCluster(t *testing.T) {
 	}
 }
 
+// TestWrites shares a second server. Metadata comes first, because it lists the objects of all namespaces.
+func TestWrites(t *testing.T) {
+	c := testcluster.Start(t)
+	t.Run("Metadata", func(t *testing.T) { testMetadata(t, c) })
+	t.Run("ConfigMaps", func(t *testing.T) { testConfigMaps(t, c) })
+	t.Run("ServerSide", func(t *testing.T) { testServerSide(t, c) })
+	t.Run("ApplyConfigMap", func(t *testing.T) { testApplyConfigMap(t, c) })
+	t.Run("Write", func(t *testing.T) { testWrite(t, c) })
+}
+
 func connect(t *testing.T, config *rest.Config, options ...cluster.Option) *cluster.Client {
 	t.Helper()
 	client, err := cluster.New(config, options...)

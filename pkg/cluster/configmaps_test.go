@@ -13,9 +13,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
-// TestConfigMaps holds how ConfigMaps of a real API server are listed and deleted.
-func TestConfigMaps(t *testing.T) {
-	server := testcluster.Start(t)
+// testConfigMaps holds how ConfigMaps of a real API server are listed and deleted.
+func testConfigMaps(t *testing.T, server *testcluster.Cluster) {
 	client, err := cluster.New(server.Config, cluster.WithChunk(2))
 	if err != nil {
 		t.Fatal(err)

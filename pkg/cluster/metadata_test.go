@@ -28,9 +28,8 @@ func made(apiVersion, kind, namespace, name string, more map[string]any) *unstru
 	return object
 }
 
-// TestMetadata reads, lists and patches objects of all kinds on a real API server.
-func TestMetadata(t *testing.T) {
-	server := testcluster.Start(t)
+// testMetadata reads, lists and patches objects of all kinds on a real API server.
+func testMetadata(t *testing.T, server *testcluster.Cluster) {
 	secret := made("v1", "Secret", "web", "login", map[string]any{"stringData": map[string]any{"password": "otter-umbrella-83"}})
 	secret.SetAnnotations(map[string]string{"example.test/a": "1"})
 	bare := made("v1", "ConfigMap", "web", "settings", nil)

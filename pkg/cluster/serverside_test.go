@@ -10,9 +10,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
-// TestServerSide holds how a real API server takes objects of any kind.
-func TestServerSide(t *testing.T) {
-	server := testcluster.Start(t)
+// testServerSide holds how a real API server takes objects of any kind.
+func testServerSide(t *testing.T, server *testcluster.Cluster) {
 	client, err := cluster.New(server.Config)
 	if err != nil {
 		t.Fatal(err)

@@ -14,9 +14,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
-// TestApplyConfigMap holds how one ConfigMap is written on a real API server, and never over somebody else's.
-func TestApplyConfigMap(t *testing.T) {
-	server := testcluster.Start(t)
+// testApplyConfigMap holds how one ConfigMap is written on a real API server, and never over somebody else's.
+func testApplyConfigMap(t *testing.T, server *testcluster.Cluster) {
 	client, err := cluster.New(server.Config)
 	if err != nil {
 		t.Fatal(err)

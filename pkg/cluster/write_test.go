@@ -36,9 +36,8 @@ const writable = `{"apiVersion":"argoproj.io/v1alpha1","kind":"Application","met
 	"spec":{"project":"default","destination":{"namespace":"web"},
 	"source":{"repoURL":"https://charts.example.test","helm":{"valuesObject":{"absent":null,"long":9007199254740993,"password":"otter-umbrella-83"}}}}}`
 
-// TestWrite holds how a real API server takes writes. What it does with managedFields is what a way back is built on.
-func TestWrite(t *testing.T) {
-	server := testcluster.Start(t)
+// testWrite holds how a real API server takes writes. What it does with managedFields is what a way back is built on.
+func testWrite(t *testing.T, server *testcluster.Cluster) {
 	client, err := cluster.New(server.Config)
 	if err != nil {
 		t.Fatal(err)
