@@ -25,6 +25,7 @@ import (
 
 // TestCluster runs what wants a living cluster, one after the other, against one API server.
 func TestCluster(t *testing.T) {
+	t.Parallel() // it mostly waits, while TestScript computes
 	c := testcluster.Start(t)
 	t.Run("SameRepo", func(t *testing.T) { testSameRepo(t, c) })
 	t.Run("Diff", func(t *testing.T) { testDiff(t, c) })
@@ -99,7 +100,7 @@ func testClusterScripts(t *testing.T, c *testcluster.Cluster) {
 	}
 	scripts = slices.DeleteFunc(scripts, func(name string) bool { return slices.Contains(instanceScripts, name) })
 	testscript.RunT(serial{t}, testscript.Params{
-		Files: append(scripts, filepath.Join("..", "testdata", "compat", "released.txtar")),
+		Files: append(scripts, "../testdata/compat/released.txtar", "../testdata/compat/3f7f62c/released_3f7f62c.txtar"),
 		Setup: func(env *testscript.Env) error {
 			c.DeleteAll(t, testcluster.Applications())
 			for name, value := range users {

@@ -14,7 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
 
-// Every command and flag of the release is still there, with its shorthand, type and defaults.
+// Every command and flag of each release is still there, with its shorthand, type and defaults.
 func TestReleasedFlags(t *testing.T) {
 	have := map[string]bool{}
 	var visit func(*cobra.Command)
@@ -32,13 +32,15 @@ func TestReleasedFlags(t *testing.T) {
 	}
 	visit(plugin.NewCmdRoot(plugin.Streams{}, plugin.Env{}))
 
-	released, err := os.ReadFile("../testdata/compat/flags.txt")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for line := range strings.SplitSeq(strings.TrimSpace(string(released)), "\n") {
-		if !have[line] {
-			t.Errorf("gone or changed since the release: %s", line)
+	for _, file := range []string{"../testdata/compat/flags.txt", "../testdata/compat/3f7f62c/flags.txt"} {
+		released, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for line := range strings.SplitSeq(strings.TrimSpace(string(released)), "\n") {
+			if !have[line] {
+				t.Errorf("gone or changed since %s: %s", file, line)
+			}
 		}
 	}
 }

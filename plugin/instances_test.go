@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"log"
@@ -34,7 +35,7 @@ import (
 )
 
 var (
-	instanceScripts = []string{filepath.Join("..", "testdata", "cluster", "instances.txtar")}
+	instanceScripts = []string{"../testdata/compat/3f7f62c/released_instances.txtar", filepath.Join("..", "testdata", "cluster", "instances.txtar")}
 	operations      = schema.GroupVersionResource{Group: "ops.vworkspace.io", Version: "v1alpha1", Resource: "operations"}
 )
 
@@ -87,7 +88,8 @@ func testInstances(t *testing.T, c *testcluster.Cluster) {
 			if err := os.WriteFile(filepath.Join(env.WorkDir, "guide.yaml"), []byte(guide), 0o644); err != nil {
 				return err
 			}
-			return setup(env, "")
+			recorded, err := filepath.Abs(filepath.Join("..", "testdata", "platform"))
+			return errors.Join(err, setup(env, recorded))
 		},
 	})
 }

@@ -35,13 +35,15 @@ func TestRulesAreDocumented(t *testing.T) {
 		}
 		made = append(made, ids...)
 	}
-	released, err := os.ReadFile("../../testdata/compat/rules.txt")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for id := range strings.FieldsSeq(string(released)) {
-		if !slices.Contains(made, id) {
-			t.Errorf("rule %q of the release is gone", id)
+	for _, file := range []string{"../../testdata/compat/rules.txt", "../../testdata/compat/3f7f62c/rules.txt"} {
+		released, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for id := range strings.FieldsSeq(string(released)) {
+			if !slices.Contains(made, id) {
+				t.Errorf("rule %q of %s is gone", id, file)
+			}
 		}
 	}
 	for _, id := range made {
