@@ -59,7 +59,7 @@ func testConfigMaps(t *testing.T, server *testcluster.Cluster) {
 		}
 	})
 	t.Run("Forbidden", func(t *testing.T) {
-		config, err := clientcmd.BuildConfigFromFlags("", server.UserKubeconfig(t, "reader", rbacv1.PolicyRule{APIGroups: []string{""}, Resources: []string{"namespaces"}, Verbs: []string{"list"}}))
+		config, err := clientcmd.BuildConfigFromFlags("", server.UserKubeconfig(t, "configmap-reader", rbacv1.PolicyRule{APIGroups: []string{""}, Resources: []string{"namespaces"}, Verbs: []string{"list"}}))
 		if err != nil {
 			t.Fatal(err)
 		}
