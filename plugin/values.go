@@ -22,6 +22,7 @@ type valuesOptions struct {
 	path, schemaDir   string
 	layer             origin.Layer
 	set, setString    []string
+	unset             []string
 	assigned          []values.Assignment
 }
 
@@ -47,8 +48,10 @@ func NewCmdValues(streams Streams, env Env) *cobra.Command {
 	choice(f, &o.layer, "origin", "", "show only values from", origin.Layers()...)
 	f.StringArrayVar(&o.set, "set", nil, "PATH=VALUE as in Helm; null removes a default")
 	f.StringArrayVar(&o.setString, "set-string", nil, "like --set, but the value is always a string")
-	f.BoolVar(&o.apply, "write", false, "commit --set to the app's custom file")
+	f.StringArrayVar(&o.unset, "unset", nil, "remove the override at PATH")
+	f.BoolVar(&o.apply, "write", false, "commit --set or --unset to the app's custom file")
 	f.complete("path", o.completePaths(values.Path.String, ""))
+	f.complete("unset", o.completePaths(values.Path.String, ""))
 	f.complete("set", o.completePaths(values.Path.Name, "="))
 	f.complete("set-string", o.completePaths(values.Path.Name, "="))
 	o.charts.add(f, false)
@@ -63,19 +66,25 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 	if err != nil {
 		return fmt.Errorf("--path: %w", err)
 	}
-	if o.assigned, err = o.assignments(); err == nil && o.apply && len(o.assigned) == 0 {
-		err = errors.New("--write needs --set")
+	if o.assigned, err = o.assignments(); err == nil && o.apply && len(o.assigned)+len(o.unset) == 0 {
+		err = errors.New("--write needs --set or --unset")
 	}
 	err = cmp.Or(err, o.excludes("skip-charts", "charts", "fetch", "set", "set-string"), o.excludes("set", "path", "origin"),
-		o.excludes("set-string", "path", "origin"), o.onlyWith("write", "no-commit", "allow-detached"))
+		o.excludes("set-string", "path", "origin"), o.excludes("unset", "set", "set-string", "path", "origin"),
+		o.onlyWith("write", "no-commit", "allow-detached"))
 	if err != nil {
 		return err
 	}
+	// What takes an override's place is the platform's own value, so a chart is used only if one is named.
+	o.skipCharts = o.skipCharts || len(o.unset) > 0 && !o.has("charts") && !o.has("fetch")
 	tuneGC(o.env, 400, 2048)  // nearly all that is read stays until it is printed, so collecting frees little
 	log.SetOutput(io.Discard) // Helm's warnings about values that are only tried out would mislead
 	subject, err := o.read(ctx, args[0])
 	if err != nil {
 		return err
+	}
+	if len(o.unset) > 0 {
+		return o.removeOverrides(ctx, subject)
 	}
 	if len(o.assigned) > 0 {
 		return o.override(ctx, subject)

@@ -221,8 +221,12 @@ func (o *valuesOptions) commitCustom(ctx context.Context, s *valuesSubject, set 
 	if len(set.Paths) == 1 {
 		what = s.detector.MaskPath(set.Paths[0]).String()
 	}
+	verb := "Set"
+	if len(o.unset) > 0 {
+		verb = "Unset"
+	}
 	result, did := o.commit(ctx, repo, apply.Plan{Changes: []gitrepo.Change{{Path: change.File, Data: set.Text}},
-		Message: fmt.Sprintf("Set %s of %s", what, s.app.ID), Refusal: err, Edit: true})
+		Message: fmt.Sprintf("%s %s of %s", verb, what, s.app.ID), Refusal: err, Edit: true})
 	change.Commit, change.Written = result.Commit, did.err == nil
 	return did
 }

@@ -1,0 +1,56 @@
+package rawvalues
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Remove returns the text of a custom file without the key at a path, so that the managed value applies again. Parents
+// that become empty go too: a key without a value is null, which would delete the managed value. The result is read
+// back, and all other values keep their text. A path that the file lacks changes nothing.
+func Remove(doc *values.Document, text []byte, path values.Path) ([]byte, error) {
+	if _, found := values.Lookup(doc.Values, path); !found {
+		return text, nil
+	}
+	want := argocd.Copy(doc.Values)
+	parent := func(path values.Path) map[string]any {
+		value, _ := values.Lookup(want, path[:len(path)-1])
+		m, _ := value.(map[string]any)
+		return m
+	}
+	for len(path) > 1 && len(parent(path)) == 1 {
+		path = path[:len(path)-1]
+	}
+	delete(parent(path), path[len(path)-1].Key)
+	line, column := doc.Position(path)
+	edited := withoutEntry(text, line, column)
+	if again, err := values.Parse(doc.Name, edited); err == nil && values.Equal(again.Values, want) && len(values.Split(again, doc).Custom()) == 0 {
+		return edited, nil
+	}
+	return nil, &values.Error{Name: doc.Name, Line: line, Column: column,
+		Message: "cannot remove this key without affecting other content; edit the file by hand"}
+}
+
+// withoutEntry drops the lines of the block mapping entry whose key starts at a line and column. Comments that follow
+// the entry at its own indentation belong to the next one.
+func withoutEntry(text []byte, line, column int) []byte {
+	lines := strings.SplitAfter(string(text), "\n")
+	if line < 1 || line > len(lines) {
+		return text
+	}
+	end := line
+	for i := line; i < len(lines); i++ {
+		content := strings.TrimLeft(lines[i], " ")
+		indent := len(lines[i]) - len(content)
+		content = strings.TrimSpace(content)
+		if indent >= column && content != "" || indent == column-1 && (content == "-" || strings.HasPrefix(content, "- ")) {
+			end = i + 1
+		} else if content != "" && !strings.HasPrefix(content, "#") {
+			break
+		}
+	}
+	return []byte(strings.Join(slices.Delete(lines, line-1, end), ""))
+}

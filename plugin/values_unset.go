@@ -1,0 +1,72 @@
+package plugin
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/rawvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// removeOverrides is --unset: it shows the custom file without the keys, validates it, and writes it with --write.
+func (o *valuesOptions) removeOverrides(ctx context.Context, s *valuesSubject) error {
+	file := layout.CustomFile(s.app.ID)
+	edit, err := o.withoutKeys(s, file)
+	if err != nil {
+		return err
+	}
+	after := *s
+	if after.app = edit.App; s.app.Custom != nil {
+		after.hidden = s.detector.Texts(s.app.Custom.Values)
+	}
+	report, err := computed(ctx, after.report)
+	if err != nil {
+		return err
+	}
+	report.Below(edit.Paths...)
+	report.Change = &origin.Change{File: file, Lines: after.lines(file, string(s.custom), string(edit.Text))}
+	if s.chart != nil {
+		report.Change.Findings, report.Change.Refused = s.judge(ctx, file, edit)
+	}
+	did := outcome{text: "Nothing was written.", next: "add --write to commit it"}
+	switch {
+	case report.Change.Refused:
+		did = refused()
+	case len(report.Change.Lines) == 0:
+		did = outcome{text: "Nothing to do: the custom file does not set this."}
+	case o.apply:
+		did = o.commitCustom(ctx, s, edit, report.Change)
+		did.partial = true
+	}
+	r := o.view().Values(report)
+	if !report.Change.Refused {
+		r.Verdict = s.app.ID.String() + ": the values without the override."
+	}
+	return o.finish(r, report, report.Change.Refused, did)
+}
+
+func (o *valuesOptions) withoutKeys(s *valuesSubject, file string) (*origin.Override, error) {
+	edit := &origin.Override{App: s.app, Text: s.custom}
+	parse := func() (err error) {
+		edit.App.Custom, err = valuesinput.For(o.helm).Parse(file, edit.Text)
+		return err
+	}
+	for _, text := range o.unset {
+		path, err := values.ParsePath(text)
+		if err != nil || len(path) == 0 || slices.ContainsFunc(path, func(s values.Step) bool { return s.IsIndex }) {
+			return nil, fmt.Errorf(`--unset %s: expected the path of a key, such as a.b or labels["a.b/c"]; a list is removed whole`, text)
+		}
+		if err := parse(); err != nil {
+			return nil, err
+		}
+		if edit.Text, err = rawvalues.Remove(edit.App.Custom, edit.Text, path); err != nil {
+			return nil, err
+		}
+		edit.Paths = append(edit.Paths, path)
+	}
+	return edit, parse()
+}
