@@ -94,7 +94,7 @@ func findRepo(dir string) (string, error) {
 		}
 		parent := filepath.Dir(at)
 		if parent == at {
-			return "", errors.New("no values repo here: env/ not found in this folder or above; pass --repo")
+			return "", errNoRepo
 		}
 		at = parent
 	}

@@ -43,18 +43,16 @@ type migrateOptions struct {
 func NewCmdMigrate(streams Streams, env Env, connection *connection) *cobra.Command {
 	o := &migrateOptions{command: newCommand(streams, env, connection)}
 	f := o.define(o.run, &cobra.Command{
-		Use: `migrate [APP...] --releases FILE --managed DIR [--charts DIR]
-  kubectl apl migrate --artifacts [APP...] --releases FILE [--hold]`,
+		Use: `migrate [APP...] [--dry-run | --push [--wait]]
+  kubectl apl migrate --artifacts [APP...] [--hold]`,
 		Short: "Move live apps to managed and custom value files in git",
 		Long: `Splits each app's live values into managed and custom value files, proves that
 nothing changes, and makes one commit. Exits 1 if an app is blocked.`,
 		Example: `  # Show the plan for the current cluster
-  kubectl apl migrate --releases releases.json --managed managed \
-    --charts apl-core --repo values --dry-run
+  kubectl apl migrate --repo values --dry-run
 
   # Move two apps (namespace/releaseName), reading the Applications from a file
-  kubectl apl migrate argocd/argocd harbor/harbor -f live.yaml \
-    --releases releases.json --managed managed --charts apl-core --repo values`,
+  kubectl apl migrate argocd/argocd harbor/harbor -f live.yaml --repo values`,
 		ValidArgsFunction: completeApps(o.offered).apps,
 	})
 	f.liveFiles(&o.filenames)
@@ -62,23 +60,24 @@ nothing changes, and makes one commit. Exits 1 if an app is blocked.`,
 	f.accept(&o.accept, "accept-introduced", "accept keys that are managed but not live", o.offered)
 	f.BoolVar(&o.options.Exact, "exact", false, "override introduced keys, so that nothing changes")
 	f.BoolVar(&o.options.KeepGoing, "keep-going", false, "move the apps that are not blocked")
-	f.BoolVar(&o.options.AcceptOperator, "accept-operator", false, "push even if apl-operator is running")
+	f.BoolVar(&o.options.AcceptOperator, "accept-operator", false, "push artifacts even if apl-operator is running")
 	choice(f, &o.options.Verify, "verify", migrate.VerifyValues, "what to compare", "values", "manifests", "none")
 	f.StringVar(&o.backup.file, "backup", backupAuto, "backup file for rollback, outside the repo; or auto, or none")
 	f.BoolVar(&o.all, "all", false, "also commit artifacts and settings")
 	f.BoolVar(&o.artifacts, "artifacts", false, "hand the objects of -artifacts Applications over to git, in the cluster")
 	f.BoolVar(&o.handover.HoldOnly, "hold", false, "with --artifacts, before the push: stop auto-sync")
-	f.DurationVar(&o.handover.Timeout, "timeout", adoptTime, "with --artifacts, how long to wait for Argo CD")
+	f.DurationVar(&o.handover.Timeout, "timeout", adoptTime, "with --wait or --artifacts, how long to wait for Argo CD")
 	f.valuesRepo(&o.options.ValuesRepoURL, &o.options.ValuesRevision)
 	f.rootApp(&o.options.RootApp)
 	o.platform.add(f)
 	o.charts.add(f, true)
 	o.objects.add(f)
 	o.pushFlag.add(f)
+	f.addWait()
 	f.writesRepo()
 	f.addDryRun("server")
 	f.output(append(printer.Formats(), "html", "markdown")...)
-	f.mark(rare, "selector", "accept-operator", "timeout", "values-repo-url", "values-revision", "root-app", "offline")
+	f.mark(rare, "selector", "accept-operator", "timeout", "releases", "managed", "values-repo-url", "values-revision", "root-app", "offline")
 	return o.cmd
 }
 
@@ -100,8 +99,8 @@ func (o *migrateOptions) complete(apps []string) error {
 		return errors.New("--dry-run=server needs --artifacts; use --dry-run")
 	case o.format == formatHTML && !o.dry():
 		return errors.New("-o html is the page for approving a plan; add --dry-run")
-	case o.cmd.Flags().Changed("timeout"):
-		return errors.New("--timeout needs --artifacts; --request-timeout limits each request to the cluster")
+	case o.cmd.Flags().Changed("timeout") && !o.has("wait"):
+		return errors.New("--timeout needs --wait or --artifacts; --request-timeout limits each request to the cluster")
 	case o.options.Exact && o.options.AcceptAll:
 		return errors.New("--exact cannot be used with --accept-introduced for all apps; use --accept-introduced=APP,APP")
 	case o.all && (len(apps) > 0 || !selector.Empty()):
@@ -109,9 +108,9 @@ func (o *migrateOptions) complete(apps []string) error {
 	case o.all && o.objects.rendered+o.objects.charts == "":
 		return errors.New("--all needs --charts or --rendered, for the objects of -artifacts releases")
 	}
-	return cmp.Or(err, o.onlyWith("artifacts", "hold"), o.objects.validate(), o.needsPlatform("releases", "managed"),
+	return cmp.Or(err, o.onlyWith("artifacts", "hold"), o.objects.validate(), o.checkHelmfileFlags("releases", "managed"),
 		o.excludes("push", "no-commit", "allow-detached"), o.onlyWith("all", "rendered", "crds", "protect"),
-		o.backup.complete())
+		o.backup.complete(), o.checkWait())
 }
 
 // checkConsent refuses "--accept-introduced APP" beside other apps. The flag's value is optional, so APP is parsed as
@@ -163,10 +162,12 @@ func (o *migrateOptions) waysBack(plan *migrate.Plan, did outcome) (ways []strin
 	}
 	switch {
 	case plan.Backup != "":
-		rollback := "kubectl apl rollback -f " + shell.Quote(plan.Backup) + o.repo.given() + o.connection.given()
-		ways = append(ways, "after the push (a revert is not enough): "+rollback, "keep that backup private: it holds live values")
+		flags := " --push" + o.repo.given() + o.connection.given()
+		ways = append(ways, "after the push (a revert is not enough): kubectl apl rollback"+flags,
+			"without a running apl-operator: kubectl apl rollback -f "+shell.Quote(plan.Backup)+flags,
+			"keep that backup private: it holds live values")
 	case o.dry() && plan.Summary.Migrate > 0 && o.backup.file != backupNone:
-		ways = append(ways, "a real run: drop its commit or, once pushed, kubectl apl rollback")
+		ways = append(ways, "a real run: drop its commit or, once pushed, kubectl apl rollback --push")
 	}
 	return ways
 }
@@ -194,8 +195,6 @@ func (o *migrateOptions) apply(ctx context.Context, repo *gitrepo.Repo, plan *mi
 		plan.Pushed = migrate.NewPushed(*result.Pushed)
 	case plan.Commit != "" && plan.Artifacts != nil:
 		did.next = o.holdStep()
-	case plan.Commit != "":
-		did.next = "pause apl-operator if it runs, then: " + did.next
 	}
 	if plan.Commit != "" {
 		o.warnIfUncommitted(repo, layout.ConfigFile)
@@ -206,5 +205,11 @@ func (o *migrateOptions) apply(ctx context.Context, repo *gitrepo.Repo, plan *mi
 	if o.dry() && plan.Summary.Migrate > 0 && o.backup.file != backupNone && !o.options.ListOverrides {
 		did.text += " The backup would go to " + cmp.Or(o.backup.folder, o.backup.file) + "."
 	}
-	return did
+	var names []string
+	for _, a := range plan.Apps {
+		if a.Action == migrate.Migrate || a.Action == migrate.Unchanged {
+			names = append(names, a.Application)
+		}
+	}
+	return o.await(ctx, did, repo, result.Pushed, plan.RootApp.Name, names)
 }

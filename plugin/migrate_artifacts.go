@@ -24,9 +24,6 @@ const (
 // holdStep returns the step that has to come before artifacts are pushed.
 func (c *command) holdStep() string {
 	text := "before you push, pause apl-operator and run: kubectl apl migrate --artifacts --hold"
-	if !c.has("releases") && !c.has("helmfile") {
-		text += " --releases=FILE"
-	}
 	for _, name := range []string{"releases", "helmfile"} {
 		if f := c.cmd.Flag(name); f.Changed {
 			text += " --" + name + "=" + shell.Quote(f.Value.String())
@@ -49,7 +46,7 @@ func (o *migrateOptions) validateHandover() error {
 	case o.handover.Timeout <= 0:
 		return errors.New("--timeout must be greater than 0")
 	}
-	return o.needsPlatform("releases")
+	return o.checkHelmfileFlags("releases")
 }
 
 // handOver is migrate --artifacts.
@@ -59,7 +56,7 @@ func (o *migrateOptions) handOver(ctx context.Context, apps []string) (err error
 	}
 	in := handover.Input{Namespace: o.connection.namespace()}
 	if in.Repo, in.Config, err = o.openConfigured(); err != nil {
-		return err
+		return o.withCloneLine(ctx, err, nil)
 	}
 	if in.Registry, _, err = o.platform.read(ctx, o.streams); err != nil {
 		return err
@@ -71,6 +68,11 @@ func (o *migrateOptions) handOver(ctx context.Context, apps []string) (err error
 	in.Cluster = client
 	if in.Applications, err = o.listApplications(ctx, client); err != nil {
 		return err
+	}
+	if !o.platform.given() {
+		if in.Registry, _, err = fromApplications(in.Applications, nil); err != nil {
+			return err
+		}
 	}
 	o.streams.Progress("reading objects", 0, 0)
 	o.handover.Apps, o.handover.Poll, o.handover.Now, o.handover.Progress = apps, adoptPoll, o.env.Now, o.streams.Progress

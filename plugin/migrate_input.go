@@ -15,7 +15,7 @@ import (
 // input opens the repo, and reads all that a plan is made from.
 func (o *migrateOptions) input(ctx context.Context) (in migrate.Input, repo *gitrepo.Repo, err error) {
 	if repo, in.Config, err = o.openConfigured(); err != nil {
-		return in, nil, err
+		return in, nil, o.withCloneLine(ctx, err, o.filenames)
 	}
 	in.Repo = repo
 	if err := cmp.Or(o.pushFlag.prepare(ctx, repo), o.backup.find(&o.command, repo)); err != nil {
@@ -36,7 +36,9 @@ func (o *migrateOptions) input(ctx context.Context) (in migrate.Input, repo *git
 	if len(o.filenames) > 0 {
 		read = o.readFiles
 	}
-	err = read(ctx, &in)
+	if err = read(ctx, &in); err == nil && !o.platform.given() {
+		in.Registry, in.Managed, err = fromApplications(in.Applications, nil) // inline apps run spec.source, however old
+	}
 	o.followArgoCD(in.ArgoCD)
 	in.Config.Helm = o.helm
 	return in, repo, err

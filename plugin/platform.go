@@ -7,23 +7,44 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/applied"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 )
 
-// platformFlags say what the platform computes: by its helmfile, or by helmfile's output.
+// platformFlags name the platform's helmfile, or its output. Without them, releases and managed values come from the
+// Applications that apl-operator has applied.
 type platformFlags struct {
 	command                     *command
 	helmfile, releases, managed string
 }
 
 func (p *platformFlags) add(f flags) {
-	f.dir(&p.helmfile, "helmfile", "run helmfile in this checkout of apl-core, instead of --releases and --managed")
+	f.dir(&p.helmfile, "helmfile", "take managed values from helmfile, run in this checkout of apl-core")
 	f.releases(&p.releases)
 	f.dir(&p.managed, "managed", "output of helmfile write-values")
 	f.mark(fromInputs, "helmfile", "managed")
 	p.command = f.command
+}
+
+// given reports whether a flag or .apl.yaml names a source.
+func (p *platformFlags) given() bool { return p.helmfile+p.releases+p.managed != "" }
+
+// checkHelmfileFlags is needsPlatform for a command that reads the Applications when none of the flags is given.
+func (c *command) checkHelmfileFlags(names ...string) error {
+	if !slices.ContainsFunc([]string{"helmfile", "releases", "managed"}, c.has) {
+		return nil
+	}
+	return c.needsPlatform(names...)
+}
+
+// fromApplications returns what read does, from spec.source. deployment is nil when the input has only Applications.
+func fromApplications(apps []*argocd.Application, deployment *cluster.Operator) (*release.Registry, migrate.Managed, error) {
+	platform, err := applied.Read(apps, deployment)
+	return platform.Registry, platform, err
 }
 
 // needsPlatform demands --helmfile, or else all of the named flags.

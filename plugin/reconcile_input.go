@@ -4,8 +4,11 @@ import (
 	"context"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/appgate"
+	"github.com/kubectl-apl/kubectl-apl/internal/recording"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
 	"github.com/kubectl-apl/kubectl-apl/pkg/reconcile"
@@ -15,22 +18,19 @@ import (
 // input reads all that a plan is made from, and opens the repo.
 func (o *reconcileOptions) input(ctx context.Context) (in reconcile.Input, repo *gitrepo.Repo, err error) {
 	if repo, in.Config, err = o.openConfigured(); err != nil {
-		return in, nil, err
+		return in, nil, o.withCloneLine(ctx, err, o.filenames)
 	}
 	in.Repo = repo
-	if in.Registry, in.Managed, err = o.platform.read(ctx, o.streams); err != nil {
+	if err := o.pushFlag.prepare(ctx, repo); err != nil {
 		return in, nil, err
 	}
-	gates, err := settings.Read(repo.ReadFile)
+	read := o.readOperator
+	if o.platform.given() {
+		read = o.readHelmfile
+	}
+	apps, err := read(ctx, &in, repo)
 	if err != nil {
 		return in, nil, err
-	}
-	in.Gate = gates.Gate
-	var apps []*argocd.Application
-	if len(o.filenames) > 0 {
-		if apps, err = o.readApplications(ctx, o.filenames); err != nil {
-			return in, nil, err
-		}
 	}
 	if in.Artifacts, err = o.readArtifacts(ctx, &in, repo, apps); err != nil || apps == nil {
 		return in, repo, err
@@ -49,6 +49,72 @@ func (o *reconcileOptions) input(ctx context.Context) (in reconcile.Input, repo 
 		}
 	}
 	return in, repo, nil
+}
+
+// readHelmfile reads helmfile's output, and the Applications of -f if there are any. It needs no cluster.
+func (o *reconcileOptions) readHelmfile(ctx context.Context, in *reconcile.Input, repo *gitrepo.Repo) (_ []*argocd.Application, err error) {
+	if in.Registry, in.Managed, err = o.platform.read(ctx, o.streams); err != nil {
+		return nil, err
+	}
+	gates, err := settings.Read(repo.ReadFile)
+	if err != nil {
+		return nil, err
+	}
+	if in.Gate = gates.Gate; len(o.filenames) == 0 {
+		return nil, nil
+	}
+	return o.readApplications(ctx, o.filenames)
+}
+
+// readOperator reads what apl-operator has applied, from -f or the cluster.
+func (o *reconcileOptions) readOperator(ctx context.Context, in *reconcile.Input, repo *gitrepo.Repo) ([]*argocd.Application, error) {
+	read := repo.HeadFile // the operator never sees a setting that is not committed
+	if o.repo.noCommit {
+		read = repo.ReadFile
+	}
+	gates, err := appgate.Read(read)
+	if err != nil {
+		return nil, err
+	}
+	apps, deployment, err := o.applicationsAndOperator(ctx)
+	if err != nil {
+		return nil, err
+	}
+	in.Gate = gates.Gate
+	in.Registry, in.Managed, err = fromApplications(apps, deployment)
+	return apps, err
+}
+
+// applicationsAndOperator returns a nil operator for files that are no recording.
+func (o *reconcileOptions) applicationsAndOperator(ctx context.Context) ([]*argocd.Application, *cluster.Operator, error) {
+	if len(o.filenames) > 0 {
+		recorded, err := recording.Read(o.filenames...)
+		if err != nil {
+			return nil, nil, err
+		}
+		read := o.readApplications
+		if o.connection != nil {
+			read = o.recorded // also checks -n
+		}
+		apps, err := read(ctx, o.filenames)
+		if recorded == nil {
+			return apps, nil, err
+		}
+		return apps, &recorded.Facts.Operator, err
+	}
+	if o.connection == nil {
+		return nil, nil, o.needsPlatform("releases", "managed")
+	}
+	client, err := o.clientOrFiles()
+	if err != nil {
+		return nil, nil, err
+	}
+	apps, err := o.listApplications(ctx, client)
+	if err != nil {
+		return nil, nil, err
+	}
+	deployment, err := client.Operator(ctx)
+	return apps, &deployment, err
 }
 
 // readArtifacts plans what becomes of the objects of -artifacts releases: of those that have files in the repo, or of all. It returns nil

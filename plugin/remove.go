@@ -9,10 +9,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/appgate"
+	"github.com/kubectl-apl/kubectl-apl/internal/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/remove"
-	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
@@ -33,12 +35,10 @@ func NewCmdRemove(streams Streams, env Env, connection *connection) *cobra.Comma
 		Long: `Deletes an Application whose file is gone from git, with its resources, after
 asking. Exits 1 if git, the settings or apl-operator would create it again.`,
 		Example: `  # Show what would be deleted
-  kubectl apl remove harbor/harbor --repo values --releases releases.json \
-    --dry-run
+  kubectl apl remove harbor/harbor --repo values --dry-run
 
   # Delete only the Application, and keep its resources
-  kubectl apl remove monitoring/loki --repo values --releases releases.json \
-    --orphan --yes`,
+  kubectl apl remove monitoring/loki --repo values --orphan --yes`,
 		Args:              takes("APP"),
 		ValidArgsFunction: completeApps(withoutFile(&o.repo.dir, clusterApps(connection))).app,
 	})
@@ -66,13 +66,17 @@ func (o *removeOptions) run(ctx context.Context, args []string) error {
 	}
 	in, err := o.readRepo()
 	if err != nil {
-		return err
+		return o.withCloneLine(ctx, err, nil)
 	}
 	client, err := o.connection.client()
 	if err != nil {
 		return err
 	}
 	in.Cluster, in.Namespace, o.options.App = client, o.connection.namespace(), args[0]
+	if o.releases == "" {
+		apps, _ := client.Applications(ctx, cluster.ListOptions{Namespace: in.Namespace}) // without the list, the gate says nothing
+		in.Gates = append(in.Gates, applied.Gate(apps))
+	}
 	plan, err := remove.New(ctx, in, o.options)
 	if err != nil {
 		return err
@@ -100,11 +104,11 @@ func (o *removeOptions) readRepo() (in remove.Input, err error) {
 	if err != nil {
 		return in, err
 	}
-	gates, err := settings.Read(repo.ReadFile)
+	gates, err := appgate.Read(repo.ReadFile)
 	if err != nil {
 		return in, err
 	}
-	committed, err := settings.Read(repo.HeadFile)
+	committed, err := appgate.Read(repo.HeadFile)
 	if err != nil {
 		return in, fmt.Errorf("read HEAD: %w", err)
 	}

@@ -108,7 +108,7 @@ files: what the platform computes (managed), and your overrides (custom).`,
 		NewCmdHandoff(streams, env, connection), NewCmdRollback(streams, env, connection))
 	addGroup(cmd, "Inspect", NewCmdStatus(streams, env, connection), NewCmdValues(streams, env),
 		NewCmdDiff(streams, env, connection), NewCmdSchema(streams, env, connection), newCmdExplain(streams, env))
-	addGroup(cmd, "After the move", NewCmdReconcile(streams, env), NewCmdRemove(streams, env, connection),
+	addGroup(cmd, "After the move", newCmdReconcile(streams, env, connection), NewCmdRemove(streams, env, connection),
 		NewCmdSubmit(streams, env, connection), NewCmdCollect(streams, env, connection), NewCmdWebhook(streams),
 		newCmdChart(streams, env, connection), newCmdRun(streams, env, connection))
 	cmd.AddCommand(newCmdOptions(), NewCmdVersion(streams, env))

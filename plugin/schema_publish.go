@@ -44,7 +44,7 @@ namespace (-n); run it after each upgrade. Exits 1 if something is left out.`,
     --repo values -o yaml`,
 		Args: takes(),
 	})
-	f.dir(&o.repo.dir, "repo", "also publish this repo's managed values and .apl.yaml")
+	f.dir(&o.repo.dir, "repo", "publish this repo's managed values, not the operator's, and its .apl.yaml")
 	f.BoolVar(&o.prune, "prune", true, "delete what no Application uses any more")
 	f.liveFiles(&o.filenames)
 	o.charts.add(f, false)
@@ -67,8 +67,8 @@ func (o *schemaPublishOptions) run(ctx context.Context, _ []string) error {
 	}
 	p := &publication{namespace: cmp.Or(*o.connection.flags.Namespace, catalog.Namespace)}
 	progress := func(done, of int) { o.streams.Progress("reading charts", done, of) }
-	if err = p.readCharts(ctx, &loadedCharts{store: store, helm: o.helm}, p.sourcesOf(apps), progress); err == nil && o.repo.dir != "" {
-		err = p.readManaged(ctx, o.repo.dir)
+	if err = p.readCharts(ctx, &loadedCharts{store: store, helm: o.helm}, p.sourcesOf(apps), progress); err == nil {
+		err = o.readManaged(ctx, client, p, apps)
 	}
 	if err != nil {
 		return err
@@ -85,6 +85,21 @@ func (o *schemaPublishOptions) run(ctx context.Context, _ []string) error {
 	o.findingsAside(p.findings)
 	objects := printFunc(func(w io.Writer) error { return printer.SchemaObjects(w, o.format, p.objects) })
 	return o.finish(o.view().Catalog(p.rows, p.findings), objects, len(p.rows) == 0 || finding.HasError(p.findings), did)
+}
+
+// readManaged adds the managed values of --repo, or else those that apl-operator has applied. The latter never replace
+// a publication from a repo, which has .apl.yaml too.
+func (o *schemaPublishOptions) readManaged(ctx context.Context, client *cluster.Client, p *publication, apps []*argocd.Application) error {
+	if o.repo.dir != "" {
+		return p.readManaged(ctx, o.repo.dir)
+	}
+	if client != nil && o.forPeople() {
+		live, err := client.ConfigMaps(ctx, p.namespace, catalog.Label)
+		if err != nil || slices.ContainsFunc(live, fromRepo) {
+			return err
+		}
+	}
+	return p.readApplied(apps)
 }
 
 // applications reads the Applications. The client is nil where nothing needs the cluster.

@@ -107,7 +107,10 @@ func TestRecordedPlanFitsAScreen(t *testing.T) {
 		if err != nil || !strings.HasPrefix(out, "42 of 45 apps can move") {
 			t.Fatalf("%v: %s", err, out)
 		}
-		checkScreen(t, "the plan", out, columns)
+		// The entries for .apl.yaml grow with the blocked apps, so they come last, and the pager takes them.
+		plan, entries, _ := strings.Cut(out, "\nTO PASTE INTO")
+		checkScreen(t, "the plan", plan, columns)
+		checkScreen(t, "the entries", entries, columns)
 	}
 }
 

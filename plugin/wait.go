@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/rootapp"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
 // waitTime allows for a whole round of apl-operator, which may have to create the root app first.
@@ -23,13 +24,21 @@ func (f flags) addWait() {
 	}
 }
 
-// checkWait refuses --wait without --push, and a negative --timeout.
+// checkWait refuses --wait without --push or a cluster, and a negative --timeout.
 func (c *command) checkWait() error {
 	var err error
-	if c.waitTimeout() < 0 {
+	switch {
+	case c.waitTimeout() < 0:
 		err = errors.New("--timeout must not be negative")
+	case !c.has("wait") || c.dry():
+	case c.connection == nil:
+		err = fmt.Errorf("--wait: %w", errNoCluster)
+	default:
+		if _, err = c.connection.client(); err != nil {
+			err = fmt.Errorf("--wait: %w", err)
+		}
 	}
-	return cmp.Or(err, c.onlyWith("push", "wait"))
+	return cmp.Or(c.onlyWith("push", "wait"), err)
 }
 
 // waitTimeout returns --timeout if it was given. Its default may be meant for another wait of the command.
@@ -41,13 +50,17 @@ func (c *command) waitTimeout() time.Duration {
 }
 
 // await does what --wait asks for after a push, and adds the result to the outcome. names are those of Applications.
-// It does nothing without --wait, in a dry run, after an error, or without a commit or names.
-func (c *command) await(ctx context.Context, did outcome, push rootapp.Push, names []string) outcome {
-	if !c.has("wait") || c.dry() || did.err != nil || push.Commit == "" || len(names) == 0 {
+// It does nothing without --wait, a push or names.
+func (c *command) await(ctx context.Context, did outcome, repo *gitrepo.Repo, pushed *gitrepo.Pushed, root string, names []string) outcome {
+	if !c.has("wait") || did.err != nil || pushed == nil || len(names) == 0 {
 		return did
 	}
-	push.Namespace = c.connection.namespace()
-	if err := rootapp.AwaitApps(ctx, push, names, c.waitTimeout(), c.streams.Progress); err != nil {
+	client, err := c.connection.client()
+	push := rootapp.Push{Cluster: client, Repo: repo, Namespace: c.connection.namespace(), RootApp: root, Commit: pushed.Commit}
+	if err == nil {
+		err = rootapp.AwaitApps(ctx, push, names, c.waitTimeout(), c.streams.Progress)
+	}
+	if err != nil {
 		const format = "%w; commit %.10s is pushed, so run the same command again to keep waiting, or %s"
 		did.err, did.partial = fmt.Errorf(format, err, push.Commit, c.statusCommand()), true
 		return did

@@ -13,6 +13,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
+// Manager is the field manager under which the operator applies Applications.
+const Manager = "apl-operator"
+
 // Is reports whether an app is the operator itself, which patches its own Application on every upgrade.
 func Is(id app.ID) bool { return id == app.ID{Namespace: "apl-operator", Release: "apl-operator"} }
 

@@ -75,13 +75,28 @@ func HasSOPS(doc *values.Document) bool {
 	return sops["mac"] != nil
 }
 
+// FindingError is an error of reading managed values that brings its own rule and next step.
+type FindingError finding.Finding
+
+func (e FindingError) Error() string { return e.Message }
+
+// SameMeaning reports whether two value files give Helm the same values, to the last digit of long numbers. A file that
+// does not parse equals nothing.
+func SameMeaning(a, b []byte) bool {
+	x, errX := values.Parse("", a)
+	y, errY := values.Parse("", b)
+	return errX == nil && errY == nil && values.Equal(x.Values, y.Values) && len(values.Split(x, y).Custom()) == 0
+}
+
 // Managed parses the result of release.Managed.Read. When the document is nil, the finding says why.
 func (major For) Managed(data []byte, name string, err error) (*values.Document, finding.Finding) {
 	const export = "export it again with helmfile write-values"
 	fail := func(rule, message, next string) (*values.Document, finding.Finding) {
 		return nil, finding.Finding{Rule: rule, Severity: finding.Error, Message: message, Next: next}
 	}
-	switch {
+	switch problem, isProblem := errors.AsType[FindingError](err); {
+	case isProblem:
+		return nil, finding.Finding(problem)
 	case errors.Is(err, fs.ErrNotExist):
 		return fail(ruleMissing, "managed values not found: "+name, "run helmfile write-values, or check --managed")
 	case err != nil:

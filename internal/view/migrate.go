@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -36,10 +37,13 @@ func (v View) Migrate(plan *migrate.Plan) *report.Report {
 	}
 	r.Add(v.limit(changes))
 	r.Add(v.parts(plan)...)
-	r.Add(warnings)
+	var facts report.Group
 	if v.Wide || plan.Summary.Migrate > 0 && (plan.Refused() || !plan.Held()) {
-		r.Add(planFacts(plan))
+		facts = planFacts(plan)
+	} else if plan.Summary.Migrate+plan.Summary.Blocked > 0 {
+		warnings.Line("%s", managedFrom(plan.ManagedFrom))
 	}
+	r.Add(warnings, facts, exceptions(plan))
 	return r
 }
 
@@ -206,9 +210,18 @@ func (v View) parts(plan *migrate.Plan) (groups []report.Group) {
 	return append(groups, folders)
 }
 
+// managedFrom names the source of a plan's releases and managed values.
+func managedFrom(origin string) string {
+	if origin == applied.Origin(nil) {
+		return "Managed values: from helmfile."
+	}
+	return "Managed values: from the cluster, as apl-operator wrote them to spec.source."
+}
+
 // planFacts says what the plan and its proof rest on.
 func planFacts(plan *migrate.Plan) report.Group {
 	g, proof := report.Table("BASIS"), plan.Proof
+	g.Line("%s", managedFrom(plan.ManagedFrom))
 	if repo := plan.ValuesRepo; repo.URL != "" {
 		g.Line("Values repo: %s, revision %s (from %s)", repo.URL, repo.Revision, repo.Source)
 	}

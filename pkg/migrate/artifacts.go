@@ -30,7 +30,7 @@ func (p *planner) handOver() []finding.Finding {
 	}
 	return []finding.Finding{{
 		Rule: "artifacts-handover", Severity: finding.Info,
-		Message: "hand these over separately, once their resources are committed: " + phrase.List(apps, 3),
-		Next:    "kubectl apl migrate --artifacts --releases FILE --dry-run",
+		Message: "these stay with apl-operator, unless you move and hand over their resources: " + phrase.List(apps, 3),
+		Next:    "to move them too, add --all; that needs apl-operator paused for good",
 	}}
 }

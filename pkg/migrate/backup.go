@@ -39,7 +39,7 @@ func (p *Plan) back() []string {
 		if p.Apps[i].Action == Migrate {
 			return []string{
 				"before the push: drop the commit",
-				"after it: kubectl apl rollback -f BACKUP (git revert alone does not restore the Applications)",
+				"after it: kubectl apl rollback --push (git revert alone does not restore the Applications)",
 			}
 		}
 	}

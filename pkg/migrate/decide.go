@@ -157,6 +157,7 @@ func (d *decision) admit() {
 	}
 	r, known := d.in.Registry.Get(d.id)
 	switch {
+	case d.applied != nil: // the Applications are the releases
 	case !known:
 		d.block("application-without-release", "release not found in the registry",
 			"check that --releases matches this platform; apl-operator removes such Applications")
@@ -207,7 +208,9 @@ func paths(id app.ID) []string {
 func (d *decision) readManaged() {
 	doc, problem := valuesinput.For(d.helm).Managed(d.in.Managed.Read(d.id))
 	if doc == nil {
-		d.blockAt(problem)
+		if d.applied == nil || d.live != nil { // else both were read from one field, and the cause is reported
+			d.blockAt(problem)
+		}
 		return
 	}
 	d.warn(doc)
@@ -254,8 +257,8 @@ func (d *decision) fileState(path string, data []byte) (state FileChange, there 
 	return Update, there, nil
 }
 
-// sameFile tells whether two texts of a file come to the same. Managed values that are the same are not written anew for what else the
-// platform's settings say by now.
+// sameFile reports whether a file needs no rewrite. Managed files are compared by the meaning of their values: the
+// operator and helmfile print them differently, and the header changes with unrelated settings.
 func sameFile(path string, a, b []byte) bool {
 	if charset.SameText(a, b) {
 		return true
@@ -266,7 +269,7 @@ func sameFile(path string, a, b []byte) bool {
 	}
 	body, _, intact := valuefile.ReadManaged(a)
 	other, _, otherIntact := valuefile.ReadManaged(b)
-	return intact && otherIntact && charset.SameText(body, other)
+	return intact && otherIntact && (charset.SameText(body, other) || valuesinput.SameMeaning(body, other))
 }
 
 var _ Managed = release.Managed{}

@@ -64,8 +64,11 @@ func (d *decision) compose(form argocd.Form) error {
 
 // inputs are what the managed values come from.
 func (d *decision) inputs() valuefile.Inputs {
-	r, _ := d.in.Registry.Get(d.id)
-	return valuefile.Inputs{Version: d.platformVersion(), Settings: d.settings, Release: valuefile.Digest(r.Entry())}
+	inputs := valuefile.Inputs{Version: d.platformVersion(), Settings: d.settings}
+	if r, _ := d.in.Registry.Get(d.id); d.applied == nil {
+		inputs.Release = valuefile.Digest(r.Entry())
+	}
+	return inputs
 }
 
 // platformVersion is the version that the charts come from: that of the live Application, as the operator sets it. It
@@ -88,7 +91,7 @@ func (d *decision) readBack(managed, custom []byte) *values.Document {
 	again, err := values.DecodeObject(layout.ManagedFile(d.id), managed)
 	if err != nil || !values.Equal(again, d.managed.Values) {
 		d.block("values-write", "the managed values change when the file header is added",
-			"regenerate them with helmfile write-values")
+			"take them from helmfile, with --helmfile DIR")
 		return nil
 	}
 	doc, err := d.helm.Parse(layout.CustomFile(d.id), custom)

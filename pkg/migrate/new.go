@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/operator"
 	"github.com/kubectl-apl/kubectl-apl/internal/repofiles"
@@ -85,7 +86,7 @@ type Options struct {
 	// ValuesRepoURL and ValuesRevision override what the live gitops Applications say.
 	ValuesRepoURL, ValuesRevision string
 	RootApp                       string
-	// Push tells that the commit is to be pushed, AcceptOperator that it may be while the platform's operator runs.
+	// Push says that the commit is to be pushed. AcceptOperator allows a push of artifacts while the operator runs.
 	Push, AcceptOperator bool
 	// ListOverrides fills in App.Overrides, which costs another search for secrets.
 	ListOverrides bool
@@ -100,6 +101,7 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 		return nil, ErrNoKubernetes
 	}
 	p := &planner{in: in, options: options, detector: secret.New(), charts: map[chart.Source]*foundChart{}}
+	p.applied, _ = in.Managed.(*applied.Platform)
 	p.helm = cmp.Or(in.Config, &config.Config{}).Helm
 	var err error
 	if p.scanner, err = scan.New(in.Config, p.detector); err != nil {
@@ -113,6 +115,7 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 		return nil, err
 	}
 	plan := &Plan{APIVersion: APIVersion, Kind: Kind, Helm: p.helm.Version(), RootApp: p.rootApp(), keepGoing: options.KeepGoing}
+	plan.ManagedFrom = applied.Origin(p.applied)
 	p.introduceProof(plan)
 	if p.anythingToMove() {
 		if err := p.findValuesRepo(plan); err != nil {
@@ -170,6 +173,7 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 type planner struct {
 	in       Input
 	options  Options
+	applied  *applied.Platform // nil when the managed values come from helmfile
 	helm     helm.Major
 	form     argocd.Form // less its ID
 	platform string      // the version that env/settings/otomi.yaml names

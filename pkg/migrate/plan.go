@@ -39,6 +39,8 @@ type Plan struct {
 	Kind       string `json:"kind"`
 	// Helm is the version of Helm by whose library values were read, merged and compared.
 	Helm string `json:"helm"`
+	// ManagedFrom says where releases and managed values come from: "spec.source" or "helmfile".
+	ManagedFrom string `json:"managedFrom"`
 	// Proof is what holds for the proofs of all apps.
 	Proof ProofInfo `json:"proof"`
 	// ValuesRepo is what written Applications refer to as $values.

@@ -2,11 +2,13 @@ package migrate
 
 import (
 	"context"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/writers"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
+	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
 )
 
 // preflight looks at the cluster and at the plan as a whole. A plan that moves nothing, and is not held up in doing so, has
@@ -33,11 +35,26 @@ func (p *planner) preflight(ctx context.Context, plan *Plan, decisions []*decisi
 		OperatorMakesIt: plan.RootApp.Name == DefaultRootApp,
 		Push:            p.options.Push,
 		AcceptOperator:  p.options.AcceptOperator,
+		AppsOnly:        !p.movesArtifacts(plan),
 	})
 	client, _ := p.in.Releases.(*cluster.Client) // nil for recorded Applications
 	for _, f := range writers.Find(ctx, client, moving) {
 		plan.addPreflight(f)
 	}
+}
+
+// movesArtifacts reports whether a push would publish resources that a live -artifacts Application still deploys: those
+// of this plan, or of an earlier commit.
+func (p *planner) movesArtifacts(plan *Plan) bool {
+	files, ok := p.in.Repo.(publish.Files)
+	if plan.Artifacts != nil || !ok {
+		return plan.Artifacts != nil
+	}
+	inGit, err := publish.Adopted(files, p.in.Registry)
+	return err != nil || slices.ContainsFunc(p.in.Applications, func(a *argocd.Application) bool {
+		id, _ := a.ID()
+		return inGit[id]
+	})
 }
 
 // noteOperator corrects what the plan says of a root app that is not live yet, where the operator that would make it is

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/operator"
 	"github.com/kubectl-apl/kubectl-apl/internal/suggest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -112,6 +113,12 @@ func (p *planner) passOver(a *argocd.Application, id app.ID, idErr error) string
 	}
 	if r, ok := p.in.Registry.Get(id); ok && r.Artifacts() {
 		return "artifacts: its resources become plain manifests"
+	}
+	if p.applied != nil && a.HasSources() {
+		_, moved := a.InNewForm()
+		if _, written := applied.Of(a); !written && !moved {
+			return applied.NoSource
+		}
 	}
 	return ""
 }

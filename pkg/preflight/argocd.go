@@ -57,7 +57,7 @@ func (c *checker) rootApp() {
 	if !root.HasSyncOption("RespectIgnoreDifferences=true") || !hasOption(root.Annotation(compareOptions), "ServerSideDiff=true") {
 		return
 	}
-	const next = `set "ignoreResourceStatusField: none" in resource.compareoptions of argocd-cm (configs.cm in argocd/argocd)`
+	next := c.stallRemedy()
 	switch {
 	case c.Cluster == nil, c.Cluster.ArgoCD.CompareOptions == "" && len(c.Cluster.ArgoCD.Unknown) > 0:
 		c.add(finding.Warning, RuleRootStalls, next,

@@ -14,10 +14,13 @@ import (
 // values and applies it server-side with force, in rounds (apl-core, src/cmd/apply-as-apps.ts).
 const whatItDoes = "overwrites the Applications about every five minutes"
 
-// operator looks at the platform's operator. A commit alone cannot race it: nothing in the cluster knows of it. A push can:
-// it hands the Applications to the root app, and from then on both write them. So a push waits until somebody has paused
-// the operator, or has said that both may write.
+// operator checks the platform's operator. Apps move while it runs: it writes spec.source, and git writes spec.sources.
+// Artifacts do not, because it would keep their old Applications syncing the same resources. So a push of artifacts
+// needs a paused operator, or --accept-operator.
 func (c *checker) operator() {
+	if c.AppsOnly && (c.Cluster == nil || c.Cluster.Operator.Running()) {
+		return
+	}
 	if c.Cluster == nil {
 		if c.Push && !c.AcceptOperator {
 			pause := operator.Check(cluster.Operator{}, c.Applications...).Pause
@@ -38,6 +41,9 @@ func (c *checker) operator() {
 		accept = "; or pass --accept-operator"
 	}
 	switch o := operator.Check(c.Cluster.Operator, c.Applications...); {
+	case o.Unknown != "" && c.AppsOnly:
+		c.add(finding.Warning, RuleOperatorBlind, "ask an admin: only a running operator creates the root app and follows the console",
+			"%s", o.Message(""))
 	case o.Unknown != "":
 		if severity == finding.Info {
 			severity = finding.Warning // what nobody saw is not counted as fine
@@ -47,7 +53,11 @@ func (c *checker) operator() {
 	case o.Running():
 		c.add(severity, RuleOperator, "pause it before you push: "+o.Pause+accept, "%s", o.Message(whatItDoes))
 	case o.Found && c.OperatorMakesIt && !c.rootIsLive():
-		c.add(finding.Warning, RulePaused, "run kubectl apl bootstrap after the push, or hand over all -artifacts Applications and resume it: "+argocd.ResumeOperator,
+		resume := "hand over all -artifacts Applications and resume it: "
+		if c.AppsOnly {
+			resume = "resume it: "
+		}
+		c.add(finding.Warning, RulePaused, "run kubectl apl bootstrap after the push, or "+resume+argocd.ResumeOperator,
 			"apl-operator is paused and will not create the root app %s", c.RootApp)
 	case o.Found:
 		c.add(finding.Info, RulePaused, "resume it after the migration: "+argocd.ResumeOperator, "apl-operator is paused")

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/operator"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -28,7 +29,9 @@ func (c *checker) owners() {
 				"%s own spec.source of some apps", finding.Count(len(managers)-i, "more field manager"))
 			return
 		}
-		c.owner(m, apps[m])
+		if m.Name != OperatorManager || !c.AppsOnly { // what it writes there is the input of reconcile
+			c.owner(m, apps[m])
+		}
 	}
 }
 
@@ -85,7 +88,7 @@ type kind struct {
 const argoManager = "argocd-controller"
 
 // OperatorManager is the field manager of the platform's operator.
-const OperatorManager = "apl-operator"
+const OperatorManager = operator.Manager
 
 // Writer says what the manager of a field will do with it.
 type Writer struct {

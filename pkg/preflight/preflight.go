@@ -40,6 +40,8 @@ type Input struct {
 	OperatorMakesIt bool
 	// Push tells that the run pushes what it commits, AcceptOperator that it may do so while the operator runs.
 	Push, AcceptOperator bool
+	// AppsOnly says that no artifacts move, so that the operator can keep running.
+	AppsOnly bool
 }
 
 // The rules.

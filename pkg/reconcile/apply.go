@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/apply"
 	"github.com/kubectl-apl/kubectl-apl/internal/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -37,7 +38,8 @@ func (p *Plan) Carry(ctx context.Context, repo Repo, keep bool) error {
 	return err
 }
 
-// Message returns the message of the commit: which inputs changed, and what that changes.
+// Message returns the message of the commit: which inputs changed, and what that changes. [ci skip] keeps apl-operator
+// from starting a round for it.
 func (p *Plan) Message() string {
 	var b strings.Builder
 	var what []string
@@ -47,7 +49,7 @@ func (p *Plan) Message() string {
 	if n := p.objects(); n > 0 {
 		what = append(what, finding.Count(n, "artifact"))
 	}
-	fmt.Fprintf(&b, "Reconcile %s with the platform\n\nWritten by kubectl apl reconcile.\n", strings.Join(what, " and "))
+	fmt.Fprintf(&b, "Reconcile %s with the platform [ci skip]\n\nWritten by kubectl apl reconcile.\n", strings.Join(what, " and "))
 	for _, input := range p.Inputs {
 		b.WriteString("Changed since: " + input + "\n")
 	}
@@ -88,8 +90,10 @@ func (p *Plan) changedInputs() []string {
 		managed := slices.ContainsFunc(a.Files, func(f File) bool { return f.Change == UpdateFile && !repofiles.IsApplication(f.Path) })
 		unknown = unknown || managed && len(a.inputs) == 0
 	}
-	if unknown {
+	if unknown && p.ManagedFrom == applied.Origin(nil) {
 		all["helmfile's output, or an edit by hand"] = true
+	} else if unknown {
+		all["what apl-operator computes, or an edit by hand"] = true
 	}
 	inputs := slices.AppendSeq([]string{}, maps.Keys(all)) // never nil: it is a list in JSON
 	slices.Sort(inputs)

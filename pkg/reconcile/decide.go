@@ -26,6 +26,7 @@ type decision struct {
 	id      app.ID
 	release release.Release
 	file    *applicationFile // nil when the repo has none
+	version string           // the revision of the app's chart that the platform wants; "" if unknown
 }
 
 // decide makes the part of the plan that is about one release. It leaves no action for one that is off and has no Application file. It
@@ -38,6 +39,9 @@ func (d *decision) decide() error {
 	case excluded:
 		d.Action, d.Reason = Skipped, "excluded by "+layout.ConfigFile+": "+reason
 		return nil
+	}
+	if d.applied != nil {
+		return d.followOperator()
 	}
 	on := d.release.Present()
 	if d.gateDiffers(on) {
@@ -69,9 +73,7 @@ func (d *decision) come() error {
 	accepted := d.options.AcceptAll || slices.Contains(d.options.Accept, d.id)
 	switch {
 	case d.in.Live[d.id] && !known:
-		d.Action, d.Reason = Skipped, "live, but not migrated yet"
-		d.add(finding.Finding{Rule: ruleNew, Severity: finding.Warning, Message: "the app is live, but not migrated yet",
-			Next: "kubectl apl migrate " + d.id.String()})
+		d.notMigrated()
 		return nil
 	case !known && !accepted && d.in.Live == nil:
 		d.Action, d.Reason = Skipped, "not in git: new, or not migrated yet"
@@ -84,14 +86,14 @@ func (d *decision) come() error {
 	if taken, err := d.taken(); taken || err != nil {
 		return err
 	}
-	if !strings.HasPrefix(d.release.Chart, chartsPrefix) || d.charts == "" || d.form.ValuesRepoURL == "" || d.form.ValuesRevision == "" || d.plan.Version == "" {
+	if !strings.HasPrefix(d.release.Chart, chartsPrefix) || d.charts == "" || d.form.ValuesRepoURL == "" || d.form.ValuesRevision == "" || d.version == "" {
 		d.block(ruleCharts, "cannot determine the charts repo, chart version or values repo",
 			"set --charts-repo-url, --revision, --values-repo-url and --values-revision")
 		return nil
 	}
 	form := d.form
 	form.ID = d.id
-	object, _, err := argocd.Made(d.id, d.charts, d.chartPath(), d.plan.Version).Build(form)
+	object, _, err := d.template().Build(form)
 	if err != nil {
 		d.block(ruleOtherFile, err.Error(), "")
 		return nil
@@ -100,6 +102,9 @@ func (d *decision) come() error {
 	if err != nil {
 		return fmt.Errorf("write the Application of %s: %w", d.id, err)
 	}
+	for _, f := range d.scanner.Object(d.id, layout.ApplicationFile(d.id), object) {
+		d.add(f)
+	}
 	if err := d.values(); err != nil {
 		return err
 	}
@@ -107,10 +112,22 @@ func (d *decision) come() error {
 	return nil
 }
 
+func (d *decision) notMigrated() {
+	d.Action, d.Reason = Skipped, "live, but not migrated yet"
+	d.add(finding.Finding{Rule: ruleNew, Severity: finding.Warning, Message: "the app is live, but not migrated yet",
+		Next: "kubectl apl migrate " + d.id.String()})
+}
+
 // chartsPrefix is how the registry names the folder of a chart, relative to the helmfile.
 const chartsPrefix = "../"
 
-func (d *decision) chartPath() string { return strings.TrimPrefix(d.release.Chart, chartsPrefix) }
+// chartPath returns the chart's folder in its repo, or "" for a chart from a Helm repository.
+func (d *decision) chartPath() string {
+	if path, isFolder := strings.CutPrefix(d.release.Chart, chartsPrefix); isFolder {
+		return path
+	}
+	return ""
+}
 
 // keep brings the files of an app up to date.
 func (d *decision) keep() error {
@@ -135,16 +152,17 @@ func (d *decision) chart() error {
 		d.block(ruleOtherFile, err.Error(), "fix "+d.file.path)
 		return nil
 	}
-	if d.plan.Version == "" || source.Path == "" || source.RepoURL != d.charts || !strings.HasPrefix(d.release.Chart, chartsPrefix) {
+	ownChart := source.Path == "" || source.RepoURL != d.charts || !strings.HasPrefix(d.release.Chart, chartsPrefix)
+	if d.version == "" || ownChart && d.applied == nil { // followOperator has compared the repositories
 		return d.change(d.file.text)
 	}
-	text, anew, err := argocd.WithChart(d.file.text, d.chartPath(), d.plan.Version)
+	text, anew, err := argocd.WithChart(d.file.text, d.chartPath(), d.version)
 	if err != nil {
 		d.block(ruleOtherFile, err.Error(), "fix "+d.file.path)
 		return nil
 	}
-	if !gitref.Same(source.TargetRevision, d.plan.Version) {
-		d.inputs = append(d.inputs, valuefile.Inputs{Version: source.TargetRevision}.Changed(valuefile.Inputs{Version: d.plan.Version})...)
+	if !gitref.Same(source.TargetRevision, d.version) {
+		d.inputs = append(d.inputs, valuefile.Inputs{Version: source.TargetRevision}.Changed(valuefile.Inputs{Version: d.version})...)
 	}
 	if anew {
 		d.add(finding.Finding{Rule: ruleOtherFile, Severity: finding.Warning, File: d.file.path,
@@ -214,8 +232,8 @@ func (d *decision) remove() error {
 	d.changes = append(d.changes, gitrepo.Change{Path: layout.ApplicationFile(d.id), Delete: true})
 	d.Files = append(d.Files, File{Path: layout.ApplicationFile(d.id), Change: DeleteFile})
 	d.add(finding.Finding{Rule: ruleRemoved, Severity: finding.Info, File: layout.ApplicationFile(d.id),
-		Message: "the protected Application stays in the cluster, and its value files in git",
-		Next:    "once the commit is synced: kubectl apl remove " + d.id.String()})
+		Message: "a running apl-operator deletes a disabled app with its data; its value files stay in git",
+		Next:    "if the Application is still there once the commit is synced: kubectl apl remove " + d.id.String()})
 	return nil
 }
 

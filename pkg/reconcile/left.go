@@ -22,7 +22,7 @@ func (d *decision) leftChart() error {
 	if !found || charset.SameText(head, d.file.text) {
 		return nil
 	}
-	text, _, err := argocd.WithChart(head, d.chartPath(), d.plan.Version)
+	text, _, err := argocd.WithChart(head, d.chartPath(), d.version)
 	if err == nil && charset.SameText(text, d.file.text) {
 		d.write(d.file.path, d.file.text, text, uncommitted)
 	}

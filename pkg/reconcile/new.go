@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/confignames"
 	"github.com/kubectl-apl/kubectl-apl/internal/operator"
 	"github.com/kubectl-apl/kubectl-apl/internal/phrase"
@@ -90,7 +91,8 @@ type Options struct {
 // New plans what makes the repo as the platform is. It writes nothing. It returns an error for a repo that cannot be read, and for a
 // version, URL, registry or exception that cannot be used.
 func New(ctx context.Context, in Input, options Options) (*Plan, error) {
-	if in.Registry.Len() == 0 { // of a helmfile that failed: nothing would be looked at, and all be fine
+	platform, _ := in.Managed.(*applied.Platform)
+	if platform == nil && in.Registry.Len() == 0 { // of a helmfile that failed: nothing would be looked at, and all be fine
 		return nil, errors.New("the release registry is empty; generate it with helmfile list --output json")
 	}
 	detector := secret.New()
@@ -98,8 +100,8 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := &planner{in: in, options: options, scanner: scanner, detector: detector,
-		plan: &Plan{APIVersion: APIVersion, Kind: Kind, Inputs: []string{}, keepGoing: options.KeepGoing}}
+	p := &planner{in: in, options: options, scanner: scanner, detector: detector, applied: platform,
+		plan: &Plan{APIVersion: APIVersion, Kind: Kind, ManagedFrom: applied.Origin(platform), Inputs: []string{}, keepGoing: options.KeepGoing}}
 	if err := p.readSettings(); err != nil {
 		return nil, err
 	}
@@ -118,14 +120,15 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 			return nil, fmt.Errorf("--accept-new: the release registry has no release %s", id)
 		}
 	}
-	for r := range in.Registry.All() {
+	p.checkOperator()
+	for _, r := range p.releases() {
 		if err := ctx.Err(); err != nil {
 			return nil, fmt.Errorf("plan: %w", err)
 		}
 		if r.Artifacts() || app.IsTeam(r.ID.Namespace) {
 			continue
 		}
-		d := &decision{planner: p, id: r.ID, release: r, file: p.files[r.ID]}
+		d := &decision{planner: p, id: r.ID, release: r, file: p.files[r.ID], version: p.plan.Version}
 		d.App = App{App: r.ID.String(), Files: []File{}, Findings: []finding.Finding{}}
 		if err := d.decide(); err != nil {
 			return nil, err
@@ -136,7 +139,7 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 		slices.SortStableFunc(d.Findings, finding.Compare)
 		p.plan.Apps = append(p.plan.Apps, d.App)
 	}
-	p.plan.Findings = append(p.plan.Findings, confignames.UnknownApps(in.Config, in.Registry)...)
+	p.plan.Findings = append(p.plan.Findings, confignames.UnknownApps(in.Config, in.Registry, p.withoutRelease()...)...)
 	p.orphans()
 	p.artifacts()
 	p.plan.finish()
@@ -148,6 +151,7 @@ type planner struct {
 	in      Input
 	options Options
 	plan    *Plan
+	applied *applied.Platform // nil when the managed values come from helmfile
 	scanner *scan.Scanner
 	// detector finds keys that are secrets themselves.
 	detector *secret.Detector
@@ -165,6 +169,10 @@ type planner struct {
 func (p *planner) readSettings() (err error) {
 	if p.settings, err = valuefile.Settings(p.in.Repo); err != nil {
 		return err
+	}
+	if p.applied != nil {
+		p.plan.Version = p.appliedVersion()
+		return nil
 	}
 	data, found, err := p.in.Repo.ReadFile(layout.SettingsFile)
 	if err != nil {
@@ -238,7 +246,7 @@ func platformVersion(settings []byte, counts bool) (string, error) {
 // orphans tells of Application files of platform apps that no release stands for.
 func (p *planner) orphans() {
 	for id, file := range p.files {
-		if _, known := p.in.Registry.Get(id); known || operator.Is(id) {
+		if _, known := p.in.Registry.Get(id); known || operator.Is(id) || p.applied != nil {
 			continue
 		}
 		p.plan.Findings = append(p.plan.Findings, finding.Finding{Rule: ruleOrphan, Severity: finding.Warning, App: id.String(), File: file.path,

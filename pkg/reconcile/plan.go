@@ -51,6 +51,8 @@ type Plan struct {
 	Kind       string `json:"kind"`
 	// Version is the platform's, which charts come from; "" when it is not known, and no chart changes then.
 	Version string `json:"version"`
+	// ManagedFrom says where releases and managed values come from: "spec.source" or "helmfile".
+	ManagedFrom string `json:"managedFrom"`
 	// Inputs are those that are others since the values that change were written, in words.
 	Inputs []string `json:"inputs"`
 	// Apps are sorted by namespace and then release.
@@ -64,6 +66,8 @@ type Plan struct {
 	Commit string `json:"commit,omitempty"`
 	// Git is why the git binary made the commit, or would.
 	Git []string `json:"git,omitempty"`
+	// Pushed is the remote branch that the commit was pushed to; "" without --push.
+	Pushed string `json:"pushed,omitempty"`
 
 	keepGoing bool
 }

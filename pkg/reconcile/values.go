@@ -22,7 +22,10 @@ func (d *decision) values() error {
 		d.add(problem)
 		return nil
 	}
-	inputs := valuefile.Inputs{Version: d.plan.Version, Settings: d.settings, Release: valuefile.Digest(d.release.Entry())}
+	inputs := valuefile.Inputs{Version: d.version, Settings: d.settings}
+	if d.applied == nil {
+		inputs.Release = valuefile.Digest(d.release.Entry())
+	}
 	file, above := valuefile.Managed([]byte(doc.Text()), inputs)
 	for _, f := range d.scanner.Values(d.id, layout.ManagedFile(d.id), doc, above) {
 		d.add(f)
@@ -75,7 +78,10 @@ func (d *decision) managed(doc *values.Document, file []byte, inputs valuefile.I
 		return fmt.Errorf("read %s: %w", path, err)
 	}
 	body, was, intact := valuefile.ReadManaged(there)
-	if intact && charset.SameText(body, []byte(doc.Text())) {
+	if err := d.reportHidden(body, doc); err != nil {
+		return err
+	}
+	if text := []byte(doc.Text()); intact && (charset.SameText(body, text) || valuesinput.SameMeaning(body, text)) {
 		return d.left(path, there)
 	}
 	if !found {
@@ -135,7 +141,7 @@ func (d *decision) keepRawValues(old []byte, updated *values.Document) error {
 	if err != nil {
 		d.add(valuesinput.Unreadable(err, "fix the file so that its _rawValues can be checked"))
 	}
-	if len(raw) == 0 {
+	if len(raw) == 0 || d.applied != nil { // the operator has read newer settings than this clone may have
 		return nil
 	}
 	path := layout.CustomFile(d.id)

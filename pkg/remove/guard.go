@@ -163,7 +163,7 @@ func (p *Plan) operator(ctx context.Context, severity finding.Severity, gated bo
 			"push the commit that disables the app")
 		return nil
 	}
-	next := "pass --releases (helmfile list --output json); or pause it: " + o.Pause
+	next := "disable the app in the settings, or pass --releases (helmfile list --output json); or pause it: " + o.Pause
 	if p.options.AcceptOperator {
 		severity, next = finding.Warning, ""
 	} else {

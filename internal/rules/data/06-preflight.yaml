@@ -4,9 +4,9 @@ rules:
   severity: error, warning, info
   meaning: apl-operator is running
   cause: >-
-    The operator reapplies every Application about every five minutes, which restores `spec.source`. With `--push` this
-    is an error, or a warning if you add `--accept-operator`.
-  fix: Pause the operator before you push, or pass `--accept-operator`.
+    The commit moves artifacts, and the operator reapplies their old Applications about every five minutes. With
+    `--push` this is an error, or a warning if you add `--accept-operator`. Apps alone move while the operator runs.
+  fix: Pause the operator before you push artifacts, or pass `--accept-operator`.
   example: |-
     kubectl scale deployment apl-operator -n apl-operator --replicas=0
 
@@ -15,18 +15,22 @@ rules:
   meaning: apl-operator is paused
   cause: >-
     The operator is scaled to zero. This is a warning if the root app does not exist yet, because nothing will create it
-    or sync what you push.
+    or sync what you push. `reconcile` updates no values or charts, because `spec.source` may be older than git.
   fix: >-
-    Create a missing root app with `kubectl apl bootstrap` after the push. Resume the operator once the migration and
-    the artifacts handover are both done.
+    Resume the operator, unless you are moving artifacts. Without it, create a missing root app with `kubectl apl
+    bootstrap` after the push, and give `reconcile` the flag `--helmfile`.
   example: |-
     kubectl scale deployment apl-operator -n apl-operator --replicas=1
 
 - id: operator-missing
   severity: warning
   meaning: apl-operator not found
-  cause: The cluster has no Deployment `apl-operator` in namespace `apl-operator`, so nothing creates the root app.
-  fix: Check that `--context` is the platform's cluster, or create the root app yourself.
+  cause: >-
+    The cluster has no Deployment `apl-operator` in namespace `apl-operator`, so nothing creates the root app or keeps
+    `spec.source` up to date.
+  fix: >-
+    Check that `--context` is the platform's cluster. Otherwise create the root app yourself, and give `reconcile` the
+    flag `--helmfile`.
   example: |-
     kubectl apl bootstrap
 
@@ -34,8 +38,8 @@ rules:
   severity: error, warning
   meaning: cannot tell whether apl-operator is running
   cause: >-
-    The operator's state could not be read, or the input came from `-f`. A running operator keeps rewriting
-    Applications, so this is an error with `--push`.
+    The operator's state could not be read, or the input came from `-f`. Artifacts move only while it is
+    paused, so this is an error if `--push` would publish any.
   fix: >-
     Run against the cluster with permission to read the operator. Or have someone pause it, and pass
     `--accept-operator`.
@@ -62,7 +66,7 @@ rules:
     Narrow the other Application's `path`, `directory.recurse` or `directory.exclude`, or make it the root app with
     `--root-app`. For an `-artifacts` Application, run `kubectl apl migrate --artifacts` first.
   example: |-
-    kubectl apl migrate --helmfile ../apl-core --root-app platform-apps
+    kubectl apl migrate --root-app platform-apps
 
 - id: values-overlap
   severity: warning
@@ -105,8 +109,8 @@ rules:
     The root app combines `RespectIgnoreDifferences` with `ServerSideDiff`. While one of its Applications is syncing,
     the comparison fails on that Application's status, and the root app shows Unknown.
   fix: >-
-    Set `ignoreResourceStatusField: none` in `resource.compareoptions` of ConfigMap `argocd-cm`. On the platform, use
-    the values of `argocd/argocd`.
+    Run the command that the finding gives. It adds `ignoreResourceStatusField: none` to `resource.compareoptions` of
+    ConfigMap `argocd-cm`: as an override of `argocd/argocd` where that app sets the key, and else by a patch.
   example: |-
     configs:
       cm:
@@ -141,7 +145,7 @@ rules:
   fix: Leave `apl-operator/apl-operator` off the command line, or upgrade it in git from now on.
   example: |-
     # only naming the operator migrates it
-    kubectl apl migrate apl-operator/apl-operator --helmfile ../apl-core
+    kubectl apl migrate apl-operator/apl-operator
 
 - id: source-owner
   severity: warning, info
@@ -162,7 +166,7 @@ rules:
     compete, and resources can be deleted and recreated. This is an error with `--push`.
   fix: Before you push, pause apl-operator and turn off auto-sync on the old Applications.
   example: |-
-    kubectl apl migrate --artifacts --hold --releases releases.json
+    kubectl apl migrate --artifacts --hold
 
 - id: push-makes-app
   severity: info

@@ -10,6 +10,41 @@ rules:
   example: |-
     kubectl apl reconcile --helmfile ../apl-core --accept-new=harbor/harbor
 
+- id: managed-foreign
+  severity: error, warning
+  meaning: the inline values were not written by apl-operator
+  cause: >-
+    Another field manager wrote `spec.source.helm.values` last, so they may hold an edit. Taken for managed values, that
+    edit would be lost at the next `reconcile`. This is a warning in `schema publish`.
+  fix: >-
+    To discard the edit, wait for the operator's next round. To keep it as an override, migrate with `--helmfile`, or
+    set it in the app's raw values.
+  example: |-
+    kubectl apl migrate shop/web --helmfile ../apl-core
+
+- id: custom-hides-update
+  severity: warning
+  meaning: the custom file hides a value of the platform
+  cause: >-
+    `migrate` copies an app's `_rawValues` to its custom file, which wins. The value has since been changed or removed
+    in the console, or the platform has changed a value that the custom file repeats. A changed raw value is reported
+    until it takes effect; the others only by the run that commits them.
+  fix: Remove the override to let the platform's value take effect, or keep it and undo the change in the console.
+  example: |-
+    kubectl apl values shop/web --unset replicas --write
+
+- id: chart-repo-differs
+  severity: warning
+  meaning: spec.source names another chart repository than git
+  cause: >-
+    `reconcile` never changes a chart's repository, because whoever may patch an Application could then replace the
+    chart for good. The app's values stay too: they were computed for the other chart.
+  fix: >-
+    If the platform has moved its charts, set `repoURL` in the Application file. For a chart of your own, reconcile with
+    `--helmfile`.
+  example: |-
+    kubectl apl reconcile --helmfile ../apl-core
+
 - id: gate-differs
   severity: error, warning
   meaning: settings and release registry disagree
@@ -24,11 +59,12 @@ rules:
   severity: error, info
   meaning: the app is disabled and its Application file must go
   cause: >-
-    A protected Application stays in the cluster after its file is removed, and its value files stay in git; this is an
-    info. An unprotected one is an error, because Argo CD would delete it and its workloads.
+    Argo CD keeps a protected Application after its file is removed, and its value files stay in git; this is an info.
+    A running apl-operator deletes it all the same, with its data. An unprotected one is an error, because Argo CD
+    would delete it and its workloads.
   fix: >-
-    Once the commit is synced, run `kubectl apl remove APP`. For the error, first add this annotation to the Application
-    file and let it sync.
+    If the Application is still there once the commit is synced, run `kubectl apl remove APP`. For the error, first add
+    this annotation to the Application file and let it sync.
   example: |-
     annotations:
       argocd.argoproj.io/sync-options: Prune=false,Delete=false

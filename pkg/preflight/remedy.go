@@ -1,0 +1,58 @@
+package preflight
+
+import (
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/nested"
+	"github.com/kubectl-apl/kubectl-apl/internal/shell"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// stallRemedy returns the command that sets ignoreResourceStatusField in argocd-cm, and keeps the other compare options.
+// Where the platform's argocd app sets that key, it would revert a patch, so the command sets an override instead.
+func (c *checker) stallRemedy() string {
+	const key = "resource.compareoptions"
+	current, ownedByApp := "", false
+	if own, found := argocd.Find(c.Applications, "argocd-argocd"); found {
+		managed, _ := values.DecodeObject("", []byte(nested.String(own.Object(), "spec", "source", "helm", "values")))
+		current = nested.String(managed, "configs", "cm", key)
+		ownedByApp = current != "" || own.HasSources()
+	}
+	unread := c.Cluster == nil || c.Cluster.ArgoCD.CompareOptions == "" && len(c.Cluster.ArgoCD.Unknown) > 0
+	if !unread {
+		current = c.Cluster.ArgoCD.CompareOptions
+	}
+	options, _ := values.DecodeObject(key, []byte(current)) // Argo CD cannot use options that do not parse either
+	options = values.Merge(options, map[string]any{"ignoreResourceStatusField": "none"})
+	if ownedByApp {
+		return "after the move: kubectl apl values argocd/argocd --fetch --write --set-string " + setOptions(options)
+	}
+	text, _ := values.Marshal(options) // what was decoded encodes
+	patch := "data: {" + key + ": " + strconv.Quote(strings.TrimSpace(string(text))) + "}"
+	command := "kubectl patch configmap argocd-cm -n " + argocd.Namespace + " --type merge -p " + shell.Quote(patch)
+	if unread {
+		return "if argocd-cm has no " + key + " yet: " + command
+	}
+	return command
+}
+
+// plainOption matches what Argo CD's compare options look like. Other text must not reach a shell.
+var plainOption = regexp.MustCompile(`^\w+: \w+$`)
+
+// setOptions returns the argument of --set-string. It is a YAML flow mapping in double quotes, so that it means the same
+// wherever a report wraps it.
+func setOptions(options map[string]any) string {
+	var list []string
+	for _, name := range slices.Sorted(maps.Keys(options)) {
+		if option := fmt.Sprint(name, ": ", options[name]); plainOption.MatchString(option) {
+			list = append(list, option)
+		}
+	}
+	return `"configs.cm.resource\.compareoptions=\{ ` + strings.Join(list, `\, `) + ` }"`
+}

@@ -1,0 +1,48 @@
+package reconcile
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/rawvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/shell"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+const ruleHidden = "custom-hides-update"
+
+// reportHidden warns of the platform's values that have no effect because the custom file sets the same key: a raw value
+// that differs from the override, or a changed or removed value of which the custom file holds a copy. old is the body
+// of the managed file in the repo.
+func (d *decision) reportHidden(old []byte, updated *values.Document) error {
+	file := layout.CustomFile(d.id)
+	text, _, err := d.in.Repo.ReadFile(file)
+	if err != nil {
+		return fmt.Errorf("read %s: %w", file, err)
+	}
+	custom, _ := values.Parse(file, text) // validate reports a custom file that does not parse
+	if custom == nil || len(custom.Values) == 0 {
+		return nil
+	}
+	before, _ := values.DecodeObject("", old)          // a file that does not parse was copied from nowhere
+	raw, _ := rawvalues.Read(d.id, d.in.Repo.ReadFile) // without them, copies are still found
+	effective := values.Merge(updated.Values, custom.Values)
+	raw = slices.DeleteFunc(raw, func(r values.Leaf) bool { return !rawvalues.Has(updated.Values, r) || rawvalues.Has(effective, r) })
+	for _, leaf := range values.Leaves(custom.Values, nil) {
+		overlaps := func(r values.Leaf) bool { return r.Path.HasPrefix(leaf.Path) || leaf.Path.HasPrefix(r.Path) }
+		message := "the override hides the value that _rawValues set in the console"
+		switch {
+		case rawvalues.Has(before, leaf) && !rawvalues.Has(updated.Values, leaf):
+			message = "the platform changed or removed this value, but the custom file keeps a copy of the old one"
+		case !slices.ContainsFunc(raw, overlaps):
+			continue
+		}
+		path := d.detector.MaskPath(leaf.Path).String()
+		line, column := custom.Position(leaf.Path)
+		d.add(finding.Finding{Rule: ruleHidden, Severity: finding.Warning, File: file, Line: line, Column: column, Path: path,
+			Message: message, Next: "to let it take effect: kubectl apl values " + d.id.String() + " --unset " + shell.Quote(path) + " --write"})
+	}
+	return nil
+}

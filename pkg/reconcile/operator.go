@@ -1,0 +1,126 @@
+package reconcile
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/applied"
+	"github.com/kubectl-apl/kubectl-apl/internal/operator"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
+	"github.com/kubectl-apl/kubectl-apl/pkg/release"
+)
+
+// releases returns the releases to decide on, sorted.
+func (p *planner) releases() []release.Release {
+	all := slices.Collect(p.in.Registry.All())
+	for _, id := range p.withoutRelease() {
+		all = append(all, release.Release{ID: id})
+	}
+	slices.SortFunc(all, func(a, b release.Release) int { return app.Compare(a.ID, b.ID) })
+	return all
+}
+
+// withoutRelease returns the apps in git for which the operator has applied nothing. Unlike helmfile's list, the
+// cluster does not show disabled releases.
+func (p *planner) withoutRelease() []app.ID {
+	if p.applied == nil {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Collect(maps.Keys(p.files)), func(id app.ID) bool { _, ok := p.applied.Get(id); return ok })
+}
+
+// appliedVersion returns the chart revision that most releases have.
+func (p *planner) appliedVersion() string {
+	counts := map[string]int{}
+	for r := range p.in.Registry.All() {
+		if written, _ := p.applied.Get(r.ID); argocd.CheckRevision(written.Source.TargetRevision) == nil {
+			counts[written.Source.TargetRevision]++
+		}
+	}
+	return most(counts)
+}
+
+// checkOperator warns when spec.source may be out of date.
+func (p *planner) checkOperator() {
+	if p.applied == nil || p.applied.Operator == nil {
+		return
+	}
+	const unchecked = ": spec.source may be older than git, so no values or charts are updated"
+	f := finding.Finding{Severity: finding.Warning, Next: "take the values from helmfile, with --helmfile DIR"}
+	switch state := operator.Check(*p.applied.Operator); {
+	case state.Unknown != "":
+		f.Rule, f.Message = preflight.RuleOperatorBlind, state.Message("")
+		f.Next = "check that it runs; if not, " + f.Next
+	case state.Active:
+		return
+	case state.Found:
+		f.Rule, f.Message = preflight.RulePaused, "apl-operator is paused"+unchecked
+		f.Next = "resume it and wait for its next round, or " + f.Next
+	default:
+		f.Rule, f.Message = preflight.RuleNoOperator, "apl-operator is not installed"+unchecked
+	}
+	p.plan.Findings = append(p.plan.Findings, f)
+}
+
+// followOperator decides on an app by what the operator has applied. Only the settings say that an app is disabled: an
+// Application that is missing, or has no spec.source, may have been deleted by mistake.
+func (d *decision) followOperator() error {
+	if d.in.Gate != nil {
+		if on, known, _ := d.in.Gate(d.id); known && !on {
+			if d.file == nil {
+				return nil
+			}
+			return d.remove()
+		}
+	}
+	written, found := d.applied.Get(d.id)
+	d.version = written.Source.TargetRevision
+	switch {
+	case !found:
+		d.Action, d.Reason = Skipped, applied.NoSource
+	case d.file == nil && !written.Live.HasSources():
+		d.notMigrated()
+	case d.applied.Stopped():
+		d.Action, d.Reason = Skipped, "apl-operator is not running"
+	case d.version != "" && argocd.CheckRevision(d.version) != nil:
+		d.block(ruleCharts, "spec.source.targetRevision is not a valid revision", "correct the platform's version")
+	case d.otherRepository(written):
+	case d.file == nil:
+		return d.come()
+	default:
+		return d.keep()
+	}
+	return nil
+}
+
+// otherRepository skips an app whose spec.source names another chart repository than git does. Whoever may patch an
+// Application must not gain a lasting change of repository, and the values may not fit the chart that git has.
+func (d *decision) otherRepository(written applied.Release) bool {
+	moved := written.Live
+	if d.file != nil && d.file.application != nil {
+		moved = d.file.application
+	}
+	inGit, err := moved.ChartSource()
+	if err != nil || argocd.SameRepo(inGit.RepoURL, written.Source.RepoURL) && inGit.Chart == written.Source.Chart {
+		return false // keep reports the error
+	}
+	d.Action, d.Reason = Skipped, "spec.source names another chart repository"
+	d.add(finding.Finding{Rule: "chart-repo-differs", Severity: finding.Warning, File: layout.ApplicationFile(d.id),
+		Message: "not updated: spec.source takes the chart from " + argocd.RedactURL(written.Source.RepoURL) +
+			", git from " + argocd.RedactURL(inGit.RepoURL),
+		Next: "if the platform has moved its charts, set repoURL in this file; for a chart of your own, use --helmfile DIR"})
+	return true
+}
+
+// template returns the inline Application from which a missing Application file is built.
+func (d *decision) template() *argocd.Application {
+	if d.applied == nil {
+		return argocd.Made(d.id, d.charts, d.chartPath(), d.version)
+	}
+	written, _ := d.applied.Get(d.id)
+	return written.Inline
+}

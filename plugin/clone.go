@@ -1,0 +1,78 @@
+package plugin
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"net/url"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/gitref"
+	"github.com/kubectl-apl/kubectl-apl/internal/nested"
+	"github.com/kubectl-apl/kubectl-apl/internal/shell"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+var errNoRepo = errors.New("no values repo here: env/ not found in this folder or above; pass --repo")
+
+// withCloneLine adds the git clone command to the error for a missing values repo, if the Applications in the files or
+// the cluster tell its address. It returns any other error as it is.
+func (c *command) withCloneLine(ctx context.Context, err error, filenames []string) error {
+	if !errors.Is(err, errNoRepo) && !errors.Is(err, gitrepo.ErrNotRepository) && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	var apps []*argocd.Application
+	var client *cluster.Client
+	if c.connection != nil {
+		client, _ = c.connection.client() // the missing repo is the error to report
+	}
+	if len(filenames) > 0 {
+		apps, _ = c.readApplications(ctx, filenames) // as above
+	} else if client != nil {
+		apps, _ = c.listApplications(ctx, client) // as above
+	}
+	repos := argocd.ValuesRepos(apps)
+	if len(repos) != 1 {
+		return err
+	}
+	return fmt.Errorf("%w\nto get a clone: %s", err, cloneLine(repos[0], apps))
+}
+
+// cloneLine returns the command that clones the repo from outside the cluster. It holds no credentials; git asks for them.
+func cloneLine(repo argocd.ValuesRepo, apps []*argocd.Application) string {
+	address, note := argocd.RedactURL(repo.URL), ""
+	if u, err := url.Parse(repo.URL); err == nil && (u.Scheme == "http" || u.Scheme == "https") {
+		u.User, u.RawQuery, u.Fragment = nil, "", ""
+		if host := u.Hostname(); strings.HasSuffix(host, ".svc") || strings.Contains(host, ".svc.") {
+			if public := gitServerHost(apps); public != "" && strings.HasPrefix(host, "git-server.") {
+				u.Scheme, u.Host = "https", public
+				note = "\nthe user is otomi-admin, and the password is in Secret apl-secrets/apl-git-config"
+			} else {
+				note = "\nthat host is inside the cluster; use its public name, or kubectl port-forward"
+			}
+		}
+		address = u.String()
+	}
+	branch := ""
+	if name := gitref.Short(repo.Revision); name != "HEAD" {
+		branch = "--branch " + shell.Quote(name) + " "
+	}
+	return "git clone " + branch + shell.Quote(address) + " values" + note
+}
+
+// gitServerHost returns the public host name of the platform's built-in git server, or "" if it has no route.
+func gitServerHost(apps []*argocd.Application) string {
+	server, found := argocd.Find(apps, "git-server-git-server")
+	if !found {
+		return ""
+	}
+	tree, _ := values.DecodeObject("", []byte(nested.String(server.Object(), "spec", "source", "helm", "values"))) // else no route
+	for _, host := range nested.Get[[]any](tree, "httproute", "hostnames") {
+		return nested.String(host)
+	}
+	return ""
+}
