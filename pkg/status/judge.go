@@ -8,6 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 )
 
 // look makes the status of one app anew.
@@ -17,7 +18,7 @@ func (r *reporter) look(ctx context.Context, id app.ID, found fromRepo) error {
 		return fmt.Errorf("compare %s: %w", id, err)
 	}
 	a := App{App: id.String(), Application: id.Name(), Managed: keys(found.Managed), Custom: keys(found.Custom), Drift: n}
-	was := entry{App: a, problem: found.problem, incomparable: incomparable}
+	was := entry{App: a, problem: found.problem, incomparable: incomparable, behind: r.behind(found.App, r.live[id])}
 	if n != nil && *n > 0 {
 		if was.drifts, err = r.drifting(ctx, id, r.live[id]); err != nil {
 			return fmt.Errorf("check the sync state of %s: %w", id, err)
@@ -33,26 +34,28 @@ func (r *reporter) judge(id app.ID, was entry) entry {
 	if live != nil {
 		a.Application = live.Name()
 	}
-	e := evidence{live: live, root: r.root, file: r.written[id.Name()], inGit: r.inGit[a.Application]}
+	e := evidence{live: live, root: r.root, file: r.written[id.Name()], inGit: r.inGit[a.Application], operator: r.operatorActive()}
 	a.Stage, a.RevertedBy = stageOf(e)
 	stage := r.reasonOf(a, e)
-	trouble, behind := "", reason{}
+	trouble := ""
 	if live != nil {
 		said := live.Reported()
 		a.Sync, a.Health = said.Sync, said.Health
-		trouble, behind = r.trouble(live), r.behind(live, a.Stage)
+		trouble = r.trouble(live)
 	}
 	excluded, left := "", false
 	if r.in.Config != nil {
 		excluded, left = r.in.Config.Excluded(id)
 	}
-	switch {
+	switch disabled := r.disabled(id, e); {
+	case disabled.why != "" && !left:
+		stage = disabled
 	case trouble != "":
 		stage = reason{trouble, r.describe(a.Application), true}
 	case was.problem != "":
 		stage = reason{was.problem, "kubectl apl validate" + r.in.RepoFlags, true}
-	case behind.waits:
-		stage = behind
+	case was.behind.waits && !left:
+		stage = was.behind
 	case a.Stage == Inline && left:
 		stage = reason{layout.ConfigFile + " excludes it: " + excluded, "", false}
 	case a.Drift != nil && *a.Drift > 0 && a.Stage == HandedOff:
@@ -76,7 +79,9 @@ func (r *reporter) report(ids []app.ID) *Report {
 		}
 	}
 	for _, f := range out.Findings {
-		if f.Severity != finding.Info && r.wanted == nil { // who asks for an app wants to know of that
+		// The operator gives every root app the options that can stall it. That needs action only once it has stalled.
+		risk := f.Rule == preflight.RuleRootStalls && (r.root == nil || r.root.Reported().Sync != "Unknown")
+		if f.Severity != finding.Info && !risk && r.wanted == nil { // who asks for an app wants to know of that
 			out.Waiting++
 		}
 	}

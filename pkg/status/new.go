@@ -31,8 +31,8 @@ type reporter struct {
 	written, committed, pushed map[string]bool
 	// wanted are the apps that names stand for; nil for all.
 	wanted map[app.ID]bool
-	// pause is the command that pauses the operator.
-	pause string
+	// gate says whether the settings enable an app; nil without a repo.
+	gate func(app.ID) (on, known bool, why string)
 	// platform is what there is to say of the platform as a whole.
 	platform []finding.Finding
 }
@@ -46,6 +46,8 @@ type entry struct {
 	incomparable *finding.Finding
 	// drifts says why it drifts, and what ends that.
 	drifts reason
+	// behind says what git lacks of what the operator has computed.
+	behind reason
 }
 
 // New returns the report. The error wraps ErrNoApp for a name that fits no app, and is the comparer's where a clone cannot be read.
@@ -61,7 +63,8 @@ func newReporter(ctx context.Context, in Input) (*reporter, error) {
 	r := &reporter{in: in, live: map[app.ID]*argocd.Application{}, apps: map[app.ID]entry{}}
 	root, _ := argocd.Find(in.Applications, in.RootApp)
 	r.follow(root)
-	r.pause, r.platform = r.pauseCommand(), r.findings()
+	r.platform = r.findings()
+	r.readGates()
 	if err := r.list(ctx); err != nil {
 		return nil, err
 	}

@@ -1,36 +1,63 @@
 package status
 
 import (
+	"errors"
 	"fmt"
+	"io/fs"
 	"path"
 
 	"github.com/Masterminds/semver/v3"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/appgate"
+	"github.com/kubectl-apl/kubectl-apl/internal/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/appspec"
 	"github.com/kubectl-apl/kubectl-apl/internal/gitref"
+	"github.com/kubectl-apl/kubectl-apl/internal/operator"
 	"github.com/kubectl-apl/kubectl-apl/internal/shell"
+	"github.com/kubectl-apl/kubectl-apl/internal/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// behind explains what an upgrade of the platform has left undone for a moved app, if anything. The operator writes
-// the new version to spec.source, which Argo CD ignores beside spec.sources.
-func (r *reporter) behind(live *argocd.Application, stage Stage) reason {
+func (r *reporter) operatorActive() bool { return operator.Check(r.in.Operator).Active }
+
+func (r *reporter) reconcileCommand() string {
+	return "kubectl apl reconcile --push --wait" + r.in.RepoFlags + r.rootFlag() + r.in.ClusterFlags
+}
+
+// behind says what git lacks of what the operator has written to spec.source, which Argo CD ignores for a moved app.
+func (r *reporter) behind(inGit inventory.App, live *argocd.Application) reason {
+	if live == nil {
+		return reason{}
+	}
 	form, moved := live.InNewForm()
 	chart, err := live.ChartSource()
 	if !moved || err != nil {
 		return reason{}
 	}
 	edit := "$EDITOR " + path.Join(r.in.RepoDir, layout.ApplicationFile(form.ID))
-	value, _ := values.Lookup(live.Object(), values.Path{}.Key("spec").Key("source").Key("targetRevision"))
-	wanted, _ := value.(string)
-	if wanted != "" && argocd.CheckRevision(wanted) == nil && newer(wanted, chart.TargetRevision, stage == Reverted) {
-		why := fmt.Sprintf("the platform is at %s, but the app's chart is still at %s", wanted, chart.TargetRevision)
-		if live.Name() == argocd.OperatorApp { // which reconcile leaves alone
-			return reason{why + "; set its targetRevision", edit, true}
+	written, found := applied.Of(live)
+	wanted := written.Source.TargetRevision
+	current := found && r.operatorActive() && byOperator(live) && written.Writer() == ""
+	otherChart := fmt.Sprintf("git is behind apl-operator: the platform is at %s, but the app's chart is still at %s", wanted, chart.TargetRevision)
+	switch {
+	case !found || !argocd.SameRepo(written.Source.RepoURL, chart.RepoURL):
+		if current {
+			return reason{"spec.source names another chart repository, so reconcile does not follow it", edit, true}
 		}
-		return reason{why + "; check out apl-core at the new version, reconcile, and push",
+	case argocd.CheckRevision(wanted) != nil || !newer(wanted, chart.TargetRevision, current):
+		if current && live.Name() != argocd.OperatorApp && valuesDiffer(written, inGit) {
+			return reason{"git is behind apl-operator: it has computed other managed values", r.reconcileCommand(), true}
+		}
+	case live.Name() == argocd.OperatorApp: // which reconcile leaves alone
+		return reason{otherChart + "; set its targetRevision", edit, true}
+	case current:
+		return reason{otherChart, r.reconcileCommand(), true}
+	default:
+		return reason{otherChart + "; check out apl-core at the new version, reconcile, and push",
 			"kubectl apl reconcile --helmfile apl-core --revision " + shell.Quote(wanted) + r.in.RepoFlags, true}
 	}
 	if paths := live.Annotation(argocd.RefreshPaths); paths != appspec.WatchValueFiles(paths, form.ID) {
@@ -40,12 +67,63 @@ func (r *reporter) behind(live *argocd.Application, stage Stage) reason {
 	return reason{}
 }
 
-// newer compares two revisions as versions. Branches and commits have no order: there, the later write counts.
-func newer(a, b string, writtenLater bool) bool {
+// valuesDiffer is false where either side is unknown, as without a repo or in a masked recording.
+func valuesDiffer(written applied.Release, inGit inventory.App) bool {
+	text, err := written.Values()
+	return err == nil && inGit.Managed != nil && !valuesinput.SameMeaning(text, []byte(inGit.Managed.Text()))
+}
+
+// newer compares two revisions as versions. Branches and commits have no order: there, a counts if it is current.
+func newer(a, b string, current bool) bool {
 	x, errX := semver.NewVersion(gitref.Short(a))
 	y, errY := semver.NewVersion(gitref.Short(b))
 	if errX != nil || errY != nil {
-		return writtenLater && !gitref.Same(a, b)
+		return current && !gitref.Same(a, b)
 	}
 	return x.GreaterThan(y)
+}
+
+// readGates reads which apps the settings enable.
+func (r *reporter) readGates() {
+	if r.in.Repo == nil {
+		return
+	}
+	gates, err := appgate.Read(func(path string) ([]byte, bool, error) {
+		data, err := r.in.Repo.Read(path)
+		if errors.Is(err, fs.ErrNotExist) {
+			return nil, false, nil
+		}
+		return data, err == nil, err
+	})
+	if err != nil {
+		r.platform = append(r.platform, finding.Finding{Rule: "settings-parse", Severity: finding.Info,
+			Message: "disabled apps not checked: " + r.shown(err.Error()), Next: "kubectl apl validate" + r.in.RepoFlags})
+		return
+	}
+	r.gate = gates.Gate
+}
+
+// disabled explains an app that the settings disable. The reason is empty for any other.
+func (r *reporter) disabled(id app.ID, e evidence) reason {
+	if r.gate == nil {
+		return reason{}
+	}
+	on, known, why := r.gate(id)
+	why = "disabled (" + why + ")"
+	switch {
+	case on || !known:
+		return reason{}
+	case e.file && e.operator:
+		return reason{why + ", but its Application file is still in git: apl-operator deletes the app with its data, " +
+			"and the root app creates it again", r.reconcileCommand(), true}
+	case e.file:
+		return reason{why + ", but its Application file is still in git", r.reconcileCommand(), true}
+	case e.live == nil:
+		return reason{why + "; its value files stay in git", "", false}
+	case e.live.Deleting():
+		return reason{why + "; it is being deleted", "", false}
+	case e.live.HasSources() && (!e.operator || !hasSource(e.live)):
+		return reason{why + ", but its Application is still there", "kubectl apl remove " + id.String() + r.in.RepoFlags + r.rootFlag() + r.in.ClusterFlags, true}
+	}
+	return reason{why + ": a running apl-operator deletes it with its data", "", false}
 }

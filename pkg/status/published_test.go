@@ -62,16 +62,17 @@ func TestNotPushed(t *testing.T) {
 		operator cluster.Operator
 		next     string
 	}{
-		"NoClone":        {root, nil, cluster.Operator{}, push},
-		"NotCommitted":   {root, clone{remote: files{}}, running, commit},
-		"NotPushed":      {root, clone{head: all, remote: files{}}, cluster.Operator{}, push},
-		"OperatorRuns":   {root, clone{head: all, remote: files{}}, running, "kubectl scale deployment apl-operator -n apl-operator --replicas=0"},
-		"Pushed":         {root, clone{head: all, remote: all}, running, refresh},
-		"NotLookedAtYet": {fresh, clone{head: all, remote: all}, running, "kubectl get pods -n argocd"},
-		"NoRootNoCommit": {"", clone{remote: files{}}, running, commit},
-		"NoRootNoPush":   {"", clone{head: all, remote: files{}}, cluster.Operator{}, push},
-		"NoRootNoRemote": {"", clone{head: all}, cluster.Operator{}, "kubectl apl bootstrap"},
-		"NoRoot":         {"", clone{head: all, remote: all}, running, "kubectl apl bootstrap"},
+		"NoClone":          {root, nil, cluster.Operator{}, push},
+		"NotCommitted":     {root, clone{remote: files{}}, running, commit},
+		"NotPushed":        {root, clone{head: all, remote: files{}}, cluster.Operator{}, push},
+		"OperatorRuns":     {root, clone{head: all, remote: files{}}, running, push},
+		"Pushed":           {root, clone{head: all, remote: all}, running, refresh},
+		"NotLookedAtYet":   {fresh, clone{head: all, remote: all}, running, "kubectl get pods -n argocd"},
+		"NoRootNoCommit":   {"", clone{remote: files{}}, running, commit},
+		"NoRootNoPush":     {"", clone{head: all, remote: files{}}, cluster.Operator{}, push},
+		"NoRootNoRemote":   {"", clone{head: all}, cluster.Operator{}, "kubectl apl bootstrap"},
+		"NoRoot":           {"", clone{head: all, remote: all}, running, "kubectl apl migrate --push --wait"},
+		"NoRootNoOperator": {"", clone{head: all, remote: all}, cluster.Operator{}, "kubectl apl bootstrap"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			in := status.Input{Applications: []*argocd.Application{application(t, inline)}, Repo: all.repo(), Clone: test.clone, Operator: test.operator,

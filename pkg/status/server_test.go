@@ -130,7 +130,7 @@ func TestStages(t *testing.T) {
 	const (
 		again   = "kubectl annotate applications.argoproj.io gitops-ns-argocd -n argocd argocd.argoproj.io/refresh=normal --overwrite"
 		dropApp = "kubectl apl handoff app/docs/wiki"
-		pause   = "kubectl scale deployment apl-operator -n apl-operator --replicas=0"
+		follow  = "kubectl apl reconcile --push --wait --repo=values"
 	)
 	for _, step := range []struct {
 		reason string
@@ -148,8 +148,8 @@ func TestStages(t *testing.T) {
 		{"Argo CD writes its status", func() { l.patch("argocd-application-controller", "docs-wiki", synced) }, status.Leftover, "", dropApp},
 		{"the source is dropped", func() { l.handOff("app/docs/wiki") }, status.Adopted, "", "kubectl apl handoff apps"},
 		{"the root app syncs by itself", func() { l.handOff("apps") }, status.HandedOff, "", ""},
-		{"the operator brings the source back", func() { l.apply("apl-operator", inline) }, status.Reverted, "apl-operator", dropApp},
-		{"it runs, so that dropping would last for minutes", func() { l.in.Operator = cluster.Operator{Found: true, Replicas: 1} }, status.Reverted, "apl-operator", pause},
+		{"the operator brings the source back", func() { l.apply("apl-operator", inline) }, status.Leftover, "", dropApp},
+		{"it runs, so its source is current, and has a key that the managed file lacks", func() { l.in.Operator = cluster.Operator{Found: true, Replicas: 1} }, status.HandedOff, "", follow},
 		{"the source is dropped once more", func() { l.handOff("app/docs/wiki") }, status.HandedOff, "", ""},
 		{"somebody applies the old file by kubectl", func() {
 			l.patch("kubectl-client-side-apply", "docs-wiki", `{"spec":{"source":{"repoURL":"https://git.example.test/charts.git","path":"charts/wiki"}}}`)
@@ -164,11 +164,11 @@ func TestStages(t *testing.T) {
 		got := l.status()
 		want := got
 		want.Stage, want.RevertedBy, want.Next = step.stage, step.by, step.next
-		want.Waits = step.stage != status.Inline && step.stage != status.HandedOff && step.next != pause
+		want.Waits = step.stage != status.Inline && step.next != ""
 		if diff := cmp.Diff(want, got); diff != "" {
 			t.Errorf("%s (-want +got)\n%s", step.reason, diff)
 		}
-		if (got.Why == "") != (step.stage == status.HandedOff) {
+		if (got.Why == "") != (step.next == "") {
 			t.Errorf("%s: why: %q", step.reason, got.Why)
 		}
 	}

@@ -3,6 +3,7 @@ package status
 import (
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/operator"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
@@ -12,6 +13,8 @@ type evidence struct {
 	root *argocd.Application // nil where there is no root app
 	// file tells that the repo has the Application file, inGit that the root app has found it, as of its last comparison.
 	file, inGit bool
+	// operator says that apl-operator runs, or may.
+	operator bool
 }
 
 // stageOf returns the stage of an app, and who has reverted it.
@@ -24,6 +27,8 @@ type evidence struct {
 //   - a source that is dropped leaves the record of its owner, and stands there anew, with a new time, once it is put back;
 //   - so whoever owns spec.source and has written after the one who owns spec.sources has reverted it, or is about to go on doing so.
 //
+// What a running apl-operator writes there is neither: it is the input of reconcile.
+//
 // A manager that writes the status as well has a time that says nothing. Within one second, a leftover is assumed.
 //
 // An Application that the root app has once applied (its tracking id says so), and that is inline all the same, was written over as a whole.
@@ -34,8 +39,8 @@ func stageOf(e evidence) (stage Stage, by string) {
 	source := hasSource(e.live)
 	_, moved := e.live.InNewForm()
 	switch {
-	case moved && source:
-		if by = reverter(e.live); by != "" {
+	case moved && source && (!e.operator || !byOperator(e.live)):
+		if by = reverter(e.live); by != "" && by != operator.Manager {
 			return Reverted, by
 		}
 		return Leftover, ""
@@ -54,6 +59,12 @@ func stageOf(e evidence) (stage Stage, by string) {
 // follows tells that the root app applies what is pushed of the app.
 func (e evidence) follows() bool {
 	return e.root != nil && e.root.Automated() && e.root.Compared() && e.inGit
+}
+
+// byOperator reports whether apl-operator owns spec.source, or nothing says otherwise.
+func byOperator(a *argocd.Application) bool {
+	owners := a.SourceOwners()
+	return len(owners) == 0 || slices.ContainsFunc(owners, func(m argocd.Manager) bool { return m.Name == operator.Manager })
 }
 
 func hasSource(a *argocd.Application) bool {

@@ -29,7 +29,7 @@ const (
 	Adopted Stage = "adopted"
 	// Leftover: as HandedOff or Adopted, and the old spec.source still stands beside spec.sources.
 	Leftover Stage = "leftover source"
-	// HandedOff: git alone says what it is.
+	// HandedOff: git alone says what it is. A running apl-operator still writes spec.source, which Argo CD ignores.
 	HandedOff Stage = "handed off"
 	// Reverted: git had it, and somebody has put the old form back.
 	Reverted Stage = "reverted"

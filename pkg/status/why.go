@@ -37,14 +37,10 @@ func (r *reporter) reasonOf(a *App, e evidence) reason {
 	case Written, Adopted:
 		return r.notFollowed(a.Application, e)
 	case Leftover:
-		return r.dropAgain(a, e, "unused spec.source remains beside spec.sources")
+		return r.dropAgain(a, "unused spec.source remains beside spec.sources")
 	case Reverted:
 		if e.live.HasSources() {
-			why := a.RevertedBy + " restored spec.source"
-			if a.RevertedBy != preflight.OperatorManager { // of whom dropAgain tells
-				why += ": " + preflight.WriterOf(argocd.Manager{Name: a.RevertedBy}).Means
-			}
-			return r.dropAgain(a, e, why)
+			return r.dropAgain(a, a.RevertedBy+" restored spec.source: "+preflight.WriterOf(argocd.Manager{Name: a.RevertedBy}).Means)
 		}
 		who := "something reverted"
 		if a.RevertedBy != "" {
@@ -55,16 +51,8 @@ func (r *reporter) reasonOf(a *App, e evidence) reason {
 	return reason{}
 }
 
-// dropAgain says how a spec.source goes: at once, or once the operator that would put it back is paused. That one may run for good, as it does on
-// most platforms: then nobody has to do anything.
-func (r *reporter) dropAgain(a *App, e evidence, why string) reason {
-	owned := false
-	for _, m := range e.live.SourceOwners() {
-		owned = owned || m.Name == preflight.OperatorManager
-	}
-	if owned && r.in.Operator.Running() {
-		return reason{why + "; apl-operator keeps restoring it, but Argo CD ignores it", r.pause, false}
-	}
+// dropAgain says how to remove a spec.source that no running operator keeps up to date.
+func (r *reporter) dropAgain(a *App, why string) reason {
 	return reason{why, "kubectl apl handoff app/" + a.App + r.in.ClusterFlags, true}
 }
 
@@ -75,6 +63,8 @@ func (r *reporter) notFollowed(name string, e evidence) reason {
 	switch {
 	case e.root == nil && e.file && held.waits && (r.pushed != nil || r.committed != nil && !r.committed[name]):
 		return reason{"its Application file " + held.why, held.next, true}
+	case e.root == nil && root == argocd.RootApp && r.in.Operator.Running():
+		return reason{"waiting for apl-operator to create the root app " + root, "kubectl apl migrate --push --wait" + r.in.RepoFlags + r.in.ClusterFlags, true}
 	case e.root == nil && r.in.Repo == nil:
 		return reason{"there is no root app " + root, "kubectl apl bootstrap --help", true}
 	case e.root == nil:
@@ -98,16 +88,13 @@ func (r *reporter) notFollowed(name string, e evidence) reason {
 	return reason{"the root app " + root + " has not applied its Application file" + r.says(e.root), r.goOn(e.root), true}
 }
 
-// notPushed says why the remote does not have an Application file of the repo; it is empty for one that the remote has. The platform's operator
-// is paused before a push: from then on both would write the Application.
+// notPushed says why the remote does not have an Application file of the repo; it is empty for one that the remote has.
 func (r *reporter) notPushed(name string) reason {
 	switch {
 	case r.committed != nil && !r.committed[name]:
 		return reason{"is not committed", "git -C " + r.in.RepoDir + " status", true}
 	case r.pushed[name]:
 		return reason{}
-	case r.in.Operator.Running():
-		return reason{"is not pushed; pause apl-operator first", r.pause, true}
 	}
 	return reason{"is not pushed", "git -C " + r.in.RepoDir + " push", true}
 }
@@ -128,14 +115,4 @@ func (r *reporter) describe(name string) string {
 // refresh is the command that has Argo CD compare an Application with git.
 func (r *reporter) refresh(name string) string {
 	return fmt.Sprintf("kubectl annotate applications.argoproj.io %s -n %s argocd.argoproj.io/refresh=normal --overwrite%s", name, r.in.Namespace, r.in.ClusterFlags)
-}
-
-// pauseCommand pauses the operator, by one line.
-func (r *reporter) pauseCommand() string {
-	own, _ := argocd.Find(r.in.Applications, argocd.OperatorApp)
-	commands := argocd.PauseCommands(own)
-	for i := range commands {
-		commands[i] += r.in.ClusterFlags
-	}
-	return strings.Join(commands, " && ")
 }
