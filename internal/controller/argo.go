@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/api/apps"
@@ -50,15 +52,24 @@ func (a argo) ensure(ctx context.Context, i *apps.ApplicationInstance) (applicat
 		return nil, nil, err
 	}
 	all[0].SetFinalizers([]string{argocd.ResourcesFinalizer})
+	// As text, since the merge patches by which Argo CD writes its status drop the nulls of a valuesObject.
+	source := tree{"repoURL": url, "chart": c.Name, "targetRevision": c.Version, "helm": tree{"releaseName": i.Spec.Release.Name, "values": text}}
+	policy := tree{"syncOptions": []string{"FailOnSharedResource=true"}, "retry": tree{"limit": 2}} // a corrected spec waits for the retries
+	switch live, err := a.owned(ctx, i, all[0]); {
+	case err != nil:
+		return nil, nil, err
+	case live == nil || !cleared(live):
+	case equality.Semantic.DeepDerivative(source, field[tree](live, "spec", "source")):
+		policy["automated"] = autoSync()
+	default:
+		all[0].SetAnnotations(map[string]string{appliedAnnotation: applied(live)})
+	}
 	application, err = a.kube.ensure(ctx, i, withSpec(all[0], tree{
-		"project": project.GetName(), "destination": tree{"server": server, "namespace": i.Namespace},
-		// As text, since the merge patches by which Argo CD writes its status drop the nulls of a valuesObject.
-		"source": tree{"repoURL": url, "chart": c.Name, "targetRevision": c.Version, "helm": tree{"releaseName": i.Spec.Release.Name, "values": text}},
-		"syncPolicy": tree{
-			"automated": tree{"prune": true, "selfHeal": true}, "syncOptions": []string{"FailOnSharedResource=true"},
-			"retry": tree{"limit": 2}, // a corrected spec waits for these
-		},
+		"project": project.GetName(), "destination": tree{"server": server, "namespace": i.Namespace}, "source": source, "syncPolicy": policy,
 	}))
+	if err == nil && !cleared(application) {
+		err = a.checkOwnership(ctx, application)
+	}
 	return application, project, err
 }
 
@@ -97,7 +108,7 @@ func (a argo) values(ctx context.Context, i *apps.ApplicationInstance) (string, 
 
 var fetchFailed = regexp.MustCompile("error fetching chart|error pulling|helm pull|failed to fetch|failed to get index")
 
-func (argo) observe(_ *apps.ApplicationInstance, application, _ *object) (reason, message string) {
+func (argo) observe(i *apps.ApplicationInstance, application, _ *object) (reason, message string) {
 	status := func(keys ...string) string { return field[string](application, append([]string{"status"}, keys...)...) }
 	// An Application has no observedGeneration, but its status repeats the source that it is about.
 	current := func(keys ...string) bool {
@@ -113,6 +124,15 @@ func (argo) observe(_ *apps.ApplicationInstance, application, _ *object) (reason
 		return releaseFailed, cmp.Or(invalid, comparison)
 	case (phase == "Failed" || phase == "Error") && current("operationState", "syncResult", "source"):
 		return releaseFailed, status("operationState", "message")
+	case len(foreign(application)) > 0:
+		return objectExists, existsMessage(foreign(application)...)
+	case !cleared(application):
+		// While the check is repeated, its last result stands.
+		last := meta.FindStatusCondition(i.Status.Conditions, ready)
+		if last != nil && last.ObservedGeneration == i.Generation && (last.Reason == objectExists || last.Reason == releaseFailed) {
+			return last.Reason, last.Message
+		}
+		return "", status("operationState", "message")
 	case synced && status("health", "status") == "Degraded":
 		return releaseFailed, "a resource of the release is degraded"
 	case synced && status("health", "status") == "Healthy" && phase != "Running" && application.Object["operation"] == nil:

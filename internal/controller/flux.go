@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/api/apps"
+	"github.com/kubectl-apl/kubectl-apl/internal/phrase"
 )
 
 // releaseAccount is the ServiceAccount, in the instance's namespace, with whose rights Flux installs a chart.
@@ -27,8 +28,8 @@ func (flux) objects(r apps.Release) []*object {
 func (f flux) ensure(ctx context.Context, i *apps.ApplicationInstance) (release, source *object, err error) {
 	const interval = "10m0s" // as Flux writes it back
 	c, v, all := i.Spec.Chart, i.Spec.Values, f.objects(*i.Spec.Release)
-	retry := tree{"remediation": tree{"retries": 3}}
-	spec := tree{"interval": interval, "releaseName": i.Spec.Release.Name, "values": v.Inline, "install": retry, "upgrade": retry}
+	action := tree{"remediation": tree{"retries": 3}, "disableTakeOwnership": true}
+	spec := tree{"interval": interval, "releaseName": i.Spec.Release.Name, "values": v.Inline, "install": action, "upgrade": action}
 	if !f.ClusterReleases {
 		spec["serviceAccountName"] = releaseAccount
 	}
@@ -56,6 +57,9 @@ func (f flux) ensure(ctx context.Context, i *apps.ApplicationInstance) (release,
 		return nil, nil, err
 	}
 	if release, err = f.kube.ensure(ctx, i, withSpec(all[0], spec)); err != nil {
+		if isRefusal(err) && strings.Contains(err.Error(), `unknown field "spec.install.disableTakeOwnership"`) {
+			err = blocked("MissingDependencies", "this Flux cannot be told to leave existing objects alone; upgrade it to 2.5 or later")
+		}
 		return nil, nil, err
 	}
 	unused, err = f.owned(ctx, i, unused) // after a change of sourceType
@@ -74,6 +78,9 @@ func currentReady(o *object) metav1.Condition {
 // pullFailed tells a chart that cannot be fetched from one that is being fetched. Flux has one reason for both.
 var pullFailed = regexp.MustCompile(`is not ready: .*(failed|error|invalid|found)`)
 
+// notOwned matches Helm's refusal of an existing object: its kind, name and namespace.
+var notOwned = regexp.MustCompile(`(\w+) "([^"]+)" in namespace "([^"]*)" exists and cannot be imported into the current release`)
+
 func (flux) observe(i *apps.ApplicationInstance, release, source *object) (reason, message string) {
 	if c := currentReady(source); c.Status == metav1.ConditionFalse {
 		return chartUnreachable, c.Message
@@ -89,6 +96,9 @@ func (flux) observe(i *apps.ApplicationInstance, release, source *object) (reaso
 	case c.Status == metav1.ConditionTrue:
 		return releaseReady, c.Message
 	case c.Status == metav1.ConditionFalse:
+		if found := notOwned.FindStringSubmatch(c.Message); found != nil {
+			return objectExists, existsMessage(found[1] + " " + phrase.Join("/", found[3], found[2]))
+		}
 		return releaseFailed, c.Message
 	}
 	return "", ""

@@ -26,6 +26,7 @@ const (
 	releaseReady     = "HelmReleaseReady"
 	releaseFailed    = "HelmReleaseFailed"
 	chartUnreachable = "ChartUnreachable"
+	objectExists     = "ObjectExists"
 )
 
 // engine turns an instance into the objects of Flux or Argo CD.
@@ -75,7 +76,7 @@ func (r instanceReconciler) Reconcile(ctx context.Context, request reconcile.Req
 	}
 	i.Status.ObservedGeneration = i.Generation
 	r.setConditions(&i.Status.Conditions, i.Generation, []string{ready, reconciling, degraded, isBlocked, deleting}, s.reason, s.message, s.condition)
-	poll := s.condition == isBlocked || s.condition == deleting || i.Spec.Values != nil && i.Spec.Values.ConfigMapRef != nil
+	poll := s.condition == isBlocked || s.reason == releaseFailed || s.condition == deleting || i.Spec.Values != nil && i.Spec.Values.ConfigMapRef != nil
 	return result(poll, r.saveStatus(ctx, before, i))
 }
 
@@ -101,6 +102,9 @@ func (r instanceReconciler) install(ctx context.Context, i *apps.ApplicationInst
 	}
 	i.Status.HelmReleaseRef = &apps.Release{Name: release.GetName(), Namespace: release.GetNamespace()}
 	reason, message := e.observe(i, release, base)
+	if reason == objectExists { // its message holds only the names of existing objects
+		return state{isBlocked, reason, message}, nil
+	}
 	if message == "" || i.Spec.Values.SecretRef != nil { // Helm's errors quote values
 		message = "see " + release.GetKind() + " " + client.ObjectKeyFromObject(release).String()
 	}

@@ -4,6 +4,9 @@ import (
 	"fmt"
 	"testing"
 
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
 	"github.com/kubectl-apl/kubectl-apl/internal/phrase"
 )
 
@@ -30,6 +33,7 @@ func TestWithEngines(t *testing.T) {
 		w.run("objects", testArgoObjects)
 		w.run("status", testArgoStatus)
 		w.run("names", testArgoNames)
+		w.run("ownership", testArgoOwnership)
 
 		// A release stays with its engine, and --cluster-releases lifts the limits of both.
 		i := w.create(w.managed())
@@ -40,6 +44,7 @@ func TestWithEngines(t *testing.T) {
 		w.has(project, "spec.clusterResourceWhitelist", `[{group: "*", kind: "*"}]`)
 		w.gone(w.ref("HelmRelease", w.ns, "web"))
 		w.run("cluster releases", func(w world) { w.has(w.release(w.create(w.managed())), "spec.serviceAccountName", "null") })
+		w.run("Flux before 2.5", testOldFlux)
 	})
 }
 
@@ -49,6 +54,7 @@ const (
 	ready       = "Ready/HelmReleaseReady"
 	failed      = "Degraded/HelmReleaseFailed"
 	unreachable = "Degraded/ChartUnreachable"
+	exists      = "Blocked/ObjectExists"
 )
 
 func (w world) release(i *object) *object {
@@ -67,7 +73,7 @@ func (w world) fluxSays(o *object, status, reason, message string) {
 
 func testFluxObjects(w world) {
 	const common = `{interval: 10m0s, releaseName: web, serviceAccountName: vworkspace-release,
-  install: {remediation: {retries: 3}}, upgrade: {remediation: {retries: 3}}, `
+  install: {remediation: {retries: 3}, disableTakeOwnership: true}, upgrade: {remediation: {retries: 3}, disableTakeOwnership: true}, `
 	i, repository, registry := w.create(w.managed()), w.ref("HelmRepository", w.ns, "web"), w.ref("OCIRepository", w.ns, "web")
 	release := w.release(i)
 	w.has(release, "spec", common+`values: {replicas: 1},
@@ -90,6 +96,12 @@ func testFluxObjects(w world) {
 	})
 	w.fluxSays(release, "False", "InstallFailed", "bad value "+password)
 	if contains(w.becomes(i, failed), password) == nil {
+		w.Error("the status quotes a value of the Secret")
+	}
+	w.fluxSays(release, "False", "UpgradeFailed", password+`: Unable to continue with update: Secret "db-login" in namespace "shop" exists and `+
+		`cannot be imported into the current release: invalid ownership metadata; label validation error: missing key "app.kubernetes.io/managed-by"`)
+	w.check(contains(w.becomes(i, exists), "would overwrite Secret shop/db-login, which"))
+	if contains(i, password) == nil {
 		w.Error("the status quotes a value of the Secret")
 	}
 	w.uninstalls(i, w.patch(release, hold), registry)
@@ -200,4 +212,83 @@ func testArgoStatus(w world) {
 		w.becomes(i, step[1])
 	}
 	w.becomes(w.patch(i, `spec: {chart: {version: 2.0.0}}`), upgrading)
+}
+
+// testArgoOwnership plays Argo CD's part in the check for existing objects. internal/e2e has the real one.
+func testArgoOwnership(w world) {
+	const (
+		own    = `{version: v1, kind: ConfigMap, namespace: $NS, name: own, status: Synced}`
+		theirs = `{version: v1, kind: Secret, namespace: $NS, name: theirs, status: OutOfSync}`
+	)
+	i := w.create(w.managed())
+	application, _ := w.application(i)
+	compare := func(resources string) {
+		w.check(w.read(application))
+		w.report(application, `sync: {status: OutOfSync, comparedTo: {source: `+phrase.JSON(at(application, "spec.source"))+`}}, resources: [`+resources+`]`)
+	}
+	await := func(path, want string) {
+		w.Helper()
+		w.await(func() error { w.check(w.read(application)); return contains(at(application, path), want) })
+	}
+	// answer ends the dry run that asks about one object.
+	answer := func(name, phase, finished, result string) {
+		w.Helper()
+		await("operation.sync.dryRun", "true")
+		w.has(application, "spec.syncPolicy.automated", "null")
+		if about := at(application, "operation.sync.resources").([]any); len(about) != 1 || contains(about, "name:"+name) != nil {
+			w.Fatalf("asked about %v, want %s alone", about, name)
+		}
+		w.patch(application, fmt.Sprintf(`{operation: null, status: {operationState: {phase: %s, finishedAt: %q, operation: %s, syncResult: {resources: [%s]}}}}`,
+			phase, finished, phrase.JSON(at(application, "operation")), result))
+	}
+	// refresh is the comparison with which each further check begins.
+	refresh := func(resources string) {
+		w.Helper()
+		await("metadata.annotations", "argocd.argoproj.io/refresh")
+		w.has(application, "status.operationState", "null")
+		w.has(application, "operation", "null")
+		compare(resources)
+		w.patch(application, `metadata: {annotations: {argocd.argoproj.io/refresh: null}}`)
+	}
+	const never, longAgo = "2999-01-01T00:00:00Z", "2000-01-01T00:00:00Z"
+
+	// A dry run that fails proves nothing, and is repeated.
+	compare(own)
+	answer("own", "Error", longAgo, "")
+	refresh(own)
+	answer("own", "Succeeded", never, `{kind: ConfigMap, namespace: $NS, name: own, status: PruneSkipped}`)
+	await("spec.syncPolicy.automated.selfHeal", "true")
+	w.has(application, "status.operationState", "null")
+
+	// A new source waits for the check, which leaves out what was synced before.
+	w.becomes(w.patch(i, `spec: {chart: {version: 2.0.0}}`), installing)
+	w.has(application, "spec.syncPolicy.automated", "null")
+	compare(own + "," + theirs)
+	await("operation.sync.manifests", "ConfigMap")
+	compare(own) // Argo CD compares with the manifests of the last operation, in place of the chart
+	answer("theirs", "Succeeded", never, "")
+	answer("theirs", "Succeeded", never, `{kind: Secret, namespace: $NS, name: theirs, message: secret/theirs configured (dry run)}`)
+	w.check(contains(w.becomes(i, exists), "Secret "+w.ns+"/theirs"))
+
+	// It stays Blocked while it looks again, and goes on once the object is gone.
+	w.report(application, `operationState: {finishedAt: "`+longAgo+`"}`)
+	refresh(own + "," + theirs)
+	answer("theirs", "Succeeded", never, "")
+	await("operation.info", "existing")
+	w.check(w.is(i, exists))
+	answer("theirs", "Succeeded", never, `{kind: Secret, namespace: $NS, name: theirs, message: secret/theirs created (dry run)}`)
+	await("spec.syncPolicy.automated.selfHeal", "true")
+	w.becomes(i, installing)
+}
+
+// testOldFlux takes a field out of the CRD, so it comes last.
+func testOldFlux(w world) {
+	crd := w.object(`{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: helmreleases.helm.toolkit.fluxcd.io}}`)
+	w.check(w.api.Patch(w.Context(), crd, client.RawPatch(types.JSONPatchType, w.json(
+		`[{op: remove, path: /spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/install/properties/disableTakeOwnership}]`))))
+	w.await(func() error {
+		probe := w.object(phrase.JSON(w.ref("HelmRelease", w.ns, "web").Object), `spec: {install: {disableTakeOwnership: true}}`)
+		return contains(w.try(probe), "unknown field")
+	})
+	w.check(contains(w.becomes(w.create(w.managed()), "Blocked/MissingDependencies"), "2.5 or later"))
 }

@@ -151,7 +151,7 @@ func (k *kube) ensure(ctx context.Context, owner client.Object, want *object) (*
 	case live.GetAnnotations()[specAnnotation] == marks[specAnnotation] && equality.Semantic.DeepDerivative(want.Object["spec"], live.Object["spec"]):
 		return live, nil
 	}
-	live.SetAnnotations(labels.Merge(live.GetAnnotations(), marks))
+	live.SetAnnotations(labels.Merge(live.GetAnnotations(), labels.Merge(want.GetAnnotations(), marks)))
 	live.Object["spec"] = want.Object["spec"]
 	return live, k.Update(ctx, live)
 }

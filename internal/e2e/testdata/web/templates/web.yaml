@@ -26,3 +26,7 @@ apiVersion: v1
 kind: ConfigMap
 metadata: {name: web, namespace: default}
 {{- end }}
+{{- range .Values.extra }}
+---
+{{ toYaml . }}
+{{- end }}
