@@ -1,6 +1,7 @@
 package plugin
 
 import (
+	"cmp"
 	"context"
 	"errors"
 
@@ -8,8 +9,10 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/environments"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
@@ -78,6 +81,22 @@ func (o *chartOptions) readCluster(ctx context.Context) (live environments.Clust
 		return err
 	})
 	return live, ok
+}
+
+// renderer renders as the cluster's Argo CD does, or by the flags where there is no cluster.
+func (o *chartOptions) renderer(ctx context.Context, target *objectReader, store *chart.Store) environments.Renderer {
+	served, _ := target.capabilities(ctx) // cannot fail without a cluster
+	o.withCluster(func(client *cluster.Client) (err error) {
+		target.client = client
+		if served, err = target.capabilities(ctx); err != nil {
+			return err
+		}
+		return o.askArgoCD(ctx, client, o.connection.namespace())
+	})
+	return environments.Renderer{
+		Charts: &loadedCharts{store: store, helm: o.helm}, Repos: store, Detector: secret.New(), Helm: o.helm,
+		KubeVersion: cmp.Or(served.KubeVersion, builtInKubernetes), APIVersions: served.APIVersions,
+	}
 }
 
 // offered completes APP/ENV.

@@ -19,13 +19,19 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
+type adoptFlags struct {
+	timeout           time.Duration
+	yes, acceptUnread bool
+}
+
 func (o *chartOptions) newAdopt() *cobra.Command {
-	var timeout time.Duration
-	f := o.define(func(ctx context.Context, args []string) error { return o.adopt(ctx, args, timeout) }, &cobra.Command{
+	var given adoptFlags
+	f := o.define(func(ctx context.Context, args []string) error { return o.adopt(ctx, args, given) }, &cobra.Command{
 		Use:   "adopt OLD NEW",
 		Short: "Move Applications to another ApplicationSet, deleting none",
 		Long: `Deletes the ApplicationSet OLD without its Applications, and has NEW take them.
-NEW is a live set, or a .yaml file to apply. Exits 1 if that is not safe.`,
+NEW is a live set, or a .yaml file to apply. Shows the objects that would
+change, and asks if there are any. Exits 1 if that is not safe.`,
 		Example: `  # Check that shop-ground generates every Application of shop-lower
   kubectl apl chart adopt shop-lower shop-ground --dry-run
 
@@ -34,7 +40,10 @@ NEW is a live set, or a .yaml file to apply. Exits 1 if that is not safe.`,
 		Args:              takes("OLD", "NEW"),
 		ValidArgsFunction: o.completeSets,
 	})
-	f.DurationVar(&timeout, "timeout", 2*time.Minute, "how long to wait for each step")
+	f.DurationVar(&given.timeout, "timeout", 2*time.Minute, "how long to wait for each step")
+	f.BoolVarP(&given.yes, "yes", "y", false, "do not ask, even if objects change or were not compared")
+	f.BoolVar(&given.acceptUnread, "accept-unread-values", false, "go on although NEW does not read a value file of OLD")
+	o.charts.addCache(f)
 	f.addDryRun("server")
 	f.output(printer.Formats()...)
 	return o.cmd
@@ -44,21 +53,26 @@ func (o *chartOptions) completeSets(cmd *cobra.Command, _ []string, begun string
 	return o.connection.completeObjects(cmd, begun, "argoproj.io", "ApplicationSet", o.connection.namespace())
 }
 
-func (o *chartOptions) adopt(ctx context.Context, args []string, timeout time.Duration) (err error) {
-	if timeout <= 0 {
+func (o *chartOptions) adopt(ctx context.Context, args []string, given adoptFlags) (err error) {
+	if given.timeout <= 0 {
 		return errors.New("--timeout must be greater than 0")
 	}
-	in := appset.Input{Namespace: o.connection.namespace(), Old: args[0], New: args[1]}
+	in := appset.Input{Namespace: o.connection.namespace(), Old: args[0], New: args[1], AcceptUnreadValues: given.acceptUnread}
 	if in.Manifest, err = o.readManifest(ctx, in.New); err != nil {
 		return err
 	}
-	if in.Repos, err = (&chartFlags{fetch: true}).store(); err != nil {
+	o.charts.fetch = true
+	store, err := o.charts.store()
+	if err != nil {
 		return err
 	}
 	if in.Client, err = o.connection.client(); err != nil {
 		return err
 	}
+	in.Renderer = o.renderer(ctx, &objectReader{}, store)
+	over := o.streams.During(ctx, "rendering")
 	plan, err := appset.New(ctx, in)
+	over()
 	if err != nil {
 		return err
 	}
@@ -70,8 +84,18 @@ func (o *chartOptions) adopt(ctx context.Context, args []string, timeout time.Du
 		if o.dryRun != cluster.DryRunClient {
 			err = plan.Check(ctx)
 		}
+		if err == nil && !o.dry() && !given.yes && plan.MayChangeObjects() {
+			if !o.streams.interactive() {
+				did = outcome{text: "Nothing was written: objects may change, and there is no terminal to ask.", next: "run the same command with --yes"}
+				return o.finish(o.view().Adopt(plan), plan, true, did)
+			}
+			o.aside(o.view().Adopt(plan))
+			if err := o.streams.confirm(ctx, "Adopt, and let Argo CD change these Applications? [y/N]", "y", "yes"); err != nil {
+				return fmt.Errorf("%w; nothing was written", err)
+			}
+		}
 		if err == nil && !o.dry() {
-			begun, err = true, plan.Apply(ctx, timeout, func(text string) { o.logStep(text) })
+			begun, err = true, plan.Apply(ctx, given.timeout, func(text string) { o.logStep(text) })
 		}
 		if did = o.changed(ctx, err, begun, "Adopted. Each Application has kept its uid."); begun && err == nil {
 			did.undo = "with the old set's manifest: kubectl apl chart adopt " + plan.New + " OLD.yaml"

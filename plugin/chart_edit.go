@@ -15,8 +15,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
-	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
@@ -153,19 +151,9 @@ func (o *chartOptions) newUpgrade() *cobra.Command {
 		}
 		boundShort(o.env)
 		return o.edit(ctx, false, func(fleet *environments.Fleet) (*environments.Plan, error) {
-			served, _ := target.capabilities(ctx) // cannot fail without a cluster
-			o.withCluster(func(client *cluster.Client) (err error) {
-				target.client = client
-				if served, err = target.capabilities(ctx); err != nil {
-					return err
-				}
-				return o.askArgoCD(ctx, client, o.connection.namespace())
-			})
+			renderer := o.renderer(ctx, &target, store)
 			defer o.streams.During(ctx, "rendering")()
-			return fleet.Upgrade(ctx, environments.Renderer{
-				Charts: &loadedCharts{store: store, helm: o.helm}, Repos: store, Detector: secret.New(), Helm: o.helm,
-				KubeVersion: cmp.Or(served.KubeVersion, builtInKubernetes), APIVersions: served.APIVersions,
-			}, upgrade)
+			return fleet.Upgrade(ctx, renderer, upgrade)
 		})
 	}
 	f := o.define(run, &cobra.Command{

@@ -21,10 +21,15 @@ var errNobody = errors.New("standard input is not a terminal; confirm with --yes
 // maxAnswer bounds an answer.
 const maxAnswer = 1024
 
+// interactive reports whether standard input is a terminal.
+func (s Streams) interactive() bool {
+	file, ok := s.In.(interface{ Fd() uintptr })
+	return ok && term.IsTerminal(int(file.Fd()))
+}
+
 // confirm asks a person at a terminal, and returns nil for one of the answers that mean yes.
 func (s Streams) confirm(ctx context.Context, question string, yes ...string) error {
-	file, ok := s.In.(interface{ Fd() uintptr })
-	if !ok || !term.IsTerminal(int(file.Fd())) {
+	if !s.interactive() {
 		return errNobody
 	}
 	s.Quiet()

@@ -14,10 +14,10 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/environments"
 	"github.com/kubectl-apl/kubectl-apl/internal/nested"
 	"github.com/kubectl-apl/kubectl-apl/internal/suggest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
@@ -28,18 +28,23 @@ const (
 	apiVersion = argocd.APIVersion
 	kind       = "ApplicationSet"
 
-	ruleMissing = "adopt-not-generated"
-	ruleChanges = "adopt-changes"
-	ruleOwner   = "adopt-owner"
+	ruleMissing   = "adopt-not-generated"
+	ruleChanges   = "adopt-changes"
+	ruleOwner     = "adopt-owner"
+	ruleUnproven  = "adopt-unproven"
+	ruleValueFile = "adopt-value-file"
 )
 
 // Input names the two sets.
 type Input struct {
+	environments.Renderer // its Repos also serve git generators
+
 	Client    *cluster.Client
-	Repos     *chart.Store // for git generators
 	Namespace string
 	Old, New  string
 	Manifest  map[string]any // of the new set, to be applied; nil if it is live
+
+	AcceptUnreadValues bool // a value file that only the old set reads is a warning
 }
 
 // Plan is the result of chart adopt.
@@ -49,6 +54,7 @@ type Plan struct {
 	Old          string            `json:"old"`
 	New          string            `json:"new"`
 	Applications []string          `json:"applications"` // that change their owner
+	Compared     []Compared        `json:"compared,omitempty"`
 	Steps        []Step            `json:"steps"`
 	Findings     []finding.Finding `json:"findings"`
 
@@ -88,6 +94,7 @@ func New(ctx context.Context, in Input) (*Plan, error) {
 		default:
 			p.Applications, p.uids[a.Name()] = append(p.Applications, a.Name()), a.UID()
 			p.checkChanges(a, next)
+			p.Compared = append(p.Compared, p.compare(ctx, a, next))
 		}
 	}
 	if p.old == nil && adopted+len(p.Applications) == 0 {
@@ -102,7 +109,7 @@ func New(ctx context.Context, in Input) (*Plan, error) {
 		p.Steps = append(p.Steps, Step{Text: "have ApplicationSet " + p.New + " take the Applications",
 			write: step{Name: "adopt", Write: p.reconcile}, proof: p.adopted})
 	}
-	return p, nil
+	return p, ctx.Err()
 }
 
 // readSets finds both sets, and returns the names of all. The old one is gone in a run that resumes.

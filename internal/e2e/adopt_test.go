@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 	"syscall"
@@ -12,7 +13,8 @@ import (
 // TestAdopt passes Applications from set to set. The old sets have the default policy, under which they delete.
 func TestAdopt(t *testing.T) {
 	f := startFleet(t)
-	f.run(`helm template cluster/charts/flight -f cluster/cluster-defaults.yaml > flight.yaml
+	f.run(`(cd gitops-shop; echo 'image: {tag: 4.2.0}' > east/prod/release.yaml; git add -A; git commit -qm Release)
+		helm template cluster/charts/flight -f cluster/cluster-defaults.yaml > flight.yaml
 		helm template cluster/charts/ground -f apps/shop/cicd.yaml -f cluster/cluster-defaults.yaml > ground.yaml
 		for set in flight-1 flight-2 flight-3 flight-4 ground-1 ground-2; do
 			sed "s/^  name: .*/  name: $set\n  namespace: argocd/; s/create-update/sync/" ${set%-*}.yaml > $set.yaml
@@ -30,6 +32,11 @@ func TestAdopt(t *testing.T) {
 	f.eventually(func() error { return owns("ground-1", 2) })
 	f.waitUntilSynced()
 	before := f.objects()
+
+	// A set that reads another file in place of release.yaml would lose the image that runs.
+	f.check(contains(field(before["Deployment app-shop-prod/shop-prod"], "spec"), "image:shop:4.2.0"))
+	out := f.run("sed s/release.yaml/other.yaml/ flight-2.yaml > lossy.yaml; ! kubectl-apl chart adopt flight-1 lossy.yaml")
+	f.check(errors.Join(contains(out, `"shop:4.2.0" -> "shop:latest"`), contains(out, "does not read the value file east/prod/release.yaml")))
 
 	// A live set, and a file. No warning also shows that our rendering of a set is the controller's.
 	install("ground-2")

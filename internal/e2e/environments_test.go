@@ -140,6 +140,10 @@ func (f *fleet) unharmed(before map[string]*unstructured.Unstructured) {
 // TestEnvironments runs the samples, whose chart blocks are missing, partial, null and whole, through config/charts.
 func TestEnvironments(t *testing.T) {
 	f := startFleet(t)
+	// shop/prod has all three value files, and shop/staging only the first.
+	f.run(`cd gitops-shop/east; rm staging/values.yaml
+		echo '{image: {name: base, tag: base}, replicas: 2, env: {FROM: base}}' > base.yaml
+		echo '{image: {tag: 4.2.0}, replicas: 4}' > prod/release.yaml; git add -A; git commit -qm Release`)
 	f.installSet("flight", "")
 	for _, app := range []string{"shop", "billing", "blog"} {
 		f.installSet("ground", app)
@@ -148,8 +152,13 @@ func TestEnvironments(t *testing.T) {
 	f.waitUntilSynced()
 	objects := f.objects()
 	f.check(contains(field(objects["Deployment app-shop-dev/shop-dev"], "spec"), "image:shop:42"))
-	for _, name := range []string{"shop-prod", "billing-prod"} { // from a gitops repo, and from the tenants repo
-		f.check(contains(field(objects["Deployment app-"+name+"/"+name], "spec"), "replicas:3"))
+	for name, wants := range map[string][]string{
+		"shop-prod": {"value:base", "image:shop:4.2.0", "replicas:4"}, "shop-staging": {"image:base:base"},
+		"billing-prod": {"replicas:3"}, // from the tenants repo
+	} {
+		for _, want := range wants {
+			f.check(contains(field(objects["Deployment app-"+name+"/"+name], "spec"), want))
+		}
 	}
 
 	f.changesOnly("shop-dev", func() {

@@ -21,6 +21,16 @@ type Side struct {
 	Name  string
 	Chart *chart.Chart
 	chart.Rendering
+	More []Side // the other charts of an Application with several sources
+}
+
+func (s Side) render(ctx context.Context) ([]chart.Document, error) {
+	documents, err := s.Chart.Render(ctx, s.Rendering)
+	for _, other := range s.More {
+		more, failed := other.render(ctx)
+		documents, err = slices.Concat(documents, more), cmp.Or(err, failed)
+	}
+	return documents, err
 }
 
 // Comparison is the input of a proof.
@@ -53,7 +63,7 @@ type Difference struct {
 
 // Run compares the sides. A side that renders no object is an error, never "equal".
 func (c Comparison) Run(ctx context.Context) (Result, error) {
-	a, err := c.Before.Chart.Render(ctx, c.Before.Rendering)
+	a, err := c.Before.render(ctx)
 	if err != nil {
 		return Result{}, fmt.Errorf("%s: %w", c.Before.Name, err)
 	}
@@ -61,7 +71,7 @@ func (c Comparison) Run(ctx context.Context) (Result, error) {
 	if c.Before.Chart == c.After.Chart && !c.Before.SkipSchema && values.Equal(c.Before.Values, c.After.Values) {
 		c.After.SkipSchema = true // Helm would compile the schemas again, for the same answer
 	}
-	b, err := c.After.Chart.Render(ctx, c.After.Rendering)
+	b, err := c.After.render(ctx)
 	if err != nil {
 		return Result{}, fmt.Errorf("%s: %w", c.After.Name, err)
 	}
@@ -117,7 +127,7 @@ func (c Comparison) compare(ctx context.Context, before, after []manifest.Text, 
 			return nil, noise, err
 		}
 		for i, s := range []Side{c.Before, c.After} {
-			again, err := s.Chart.Render(ctx, s.Rendering)
+			again, err := s.render(ctx)
 			if err != nil {
 				return nil, nil, fmt.Errorf("second render: %w", err)
 			}
@@ -132,7 +142,7 @@ func (c Comparison) compare(ctx context.Context, before, after []manifest.Text, 
 
 // sameInput reports whether the same templates see the same values, so that every difference is random.
 func (c Comparison) sameInput() bool {
-	if c.Before.Chart != c.After.Chart {
+	if c.Before.Chart != c.After.Chart || len(c.Before.More)+len(c.After.More) > 0 {
 		return false
 	}
 	a, errA := c.Before.Chart.Effective(c.Before.Values)

@@ -9,6 +9,8 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/appset"
 	"github.com/kubectl-apl/kubectl-apl/internal/environments"
+	"github.com/kubectl-apl/kubectl-apl/internal/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/proof"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -77,15 +79,12 @@ func (v View) ChartPlan(p *environments.Plan) *report.Report {
 	var changes []report.Group
 	rest, random := report.Table("", "ENVIRONMENT", "RESULT"), 0
 	for _, c := range p.Compared {
-		var shown migrate.Proof
-		for _, d := range c.Differences {
-			shown.Differences = append(shown.Differences, migrate.ProofDifference(d))
-		}
 		if random += min(len(c.Random), 1); v.Wide {
-			shown.Random = c.Random
 			rest.Row(c.App+"/"+c.Environment, c.Result)
+		} else {
+			c.Random = nil
 		}
-		changes = append(changes, report.Group{Title: c.App + "/" + c.Environment, Lines: proofLines(&shown)})
+		changes = append(changes, changedObjects(c.App+"/"+c.Environment, c.Differences, c.Random))
 	}
 	if random > 0 && !v.Wide {
 		rest.Line("Fields that are random in each render were not compared in %s (-o wide).", finding.Count(random, "environment"))
@@ -98,12 +97,26 @@ func (v View) ChartPlan(p *environments.Plan) *report.Report {
 	return newReport(verdict, p.Findings, append(v.mergeAlike(changes), rest, edits, kept)...)
 }
 
-// Adopt reports the move of Applications between two ApplicationSets.
+func changedObjects(title string, differences []proof.Difference, random []string) report.Group {
+	shown := migrate.Proof{Random: random}
+	for _, d := range differences {
+		shown.Differences = append(shown.Differences, migrate.ProofDifference(d))
+	}
+	return report.Group{Title: title, Lines: proofLines(&shown)}
+}
+
+// Adopt reports the move of Applications between two ApplicationSets, and the objects that it changes.
 func (v View) Adopt(p *appset.Plan) *report.Report {
 	steps := report.Table(v.list(p.Applications))
 	for i, s := range p.Steps {
 		steps.Line("%d. %s%s", i+1, s.Text, done(s.Done, cluster.DryRunNone))
 	}
-	verdict := fmt.Sprintf("%s to move from %s to %s.", finding.Count(len(p.Applications), "Application"), p.Old, p.New)
-	return newReport(verdict, p.Findings, steps)
+	var changes []report.Group
+	for _, c := range p.Compared {
+		changes = append(changes, changedObjects(c.Application, c.Differences, c.Random))
+	}
+	words := map[string]string{appset.SameSources: "with the same sources", appset.Differs: "with changes", appset.Unproven: "not compared"}
+	results := counts(p.Compared, func(c appset.Compared) string { return cmp.Or(words[c.Result], c.Result) })
+	verdict := fmt.Sprintf("%s to move from %s to %s", finding.Count(len(p.Applications), "Application"), p.Old, p.New)
+	return newReport(phrase.Join(": ", verdict, results)+".", p.Findings, append(v.mergeAlike(changes), steps)...)
 }

@@ -94,10 +94,30 @@ rules:
   meaning: the new set changes an Application
   cause: >-
     It rewrites each Application from its own template. Another destination or release name would create the workloads again,
-    and is an error. Any other change is a warning, and is synced as usual.
-  fix: Compare the two templates before you adopt.
+    and is an error. Any other change is a warning, and is synced as usual. Where it changes objects, `adopt` lists them and asks.
+  fix: Correct the new set, or confirm the changes; without a terminal, by `--yes`.
   example: |-
     kubectl get applicationset old new -n argocd -o yaml
+
+- id: adopt-unproven
+  severity: warning
+  meaning: an Application's objects were not compared
+  cause: >-
+    The new set changes its sources, and one side cannot be fetched or rendered, renders no object, or has a changed source that
+    is not a Helm chart. Its objects may change, so `adopt` asks.
+  fix: Correct the source or your access to it. Or compare the objects yourself, and confirm.
+  example: |-
+    kubectl apl chart adopt old new.yaml --yes
+
+- id: adopt-value-file
+  severity: error, warning
+  meaning: the new set does not read a value file of the old one
+  cause: >-
+    What the file sets, such as the image, would fall back to the chart's default, and later edits to it would do nothing.
+    It is a warning where the file is optional and does not exist, or with `--accept-unread-values`. `--yes` does not accept it.
+  fix: Add the file to the new set's `valueFiles`, or move its values to a file that is read and accept the rest.
+  example: |-
+    kubectl apl chart adopt old new.yaml --accept-unread-values
 
 - id: adopt-owner
   severity: error, warning
