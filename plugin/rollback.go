@@ -149,8 +149,11 @@ func (o *rollbackOptions) confirm(ctx context.Context, plan *rollback.Plan) erro
 // pushedOutcome describes a complete run with --push. The plan may have been empty, and a push still due.
 func (o *rollbackOptions) pushedOutcome(plan *rollback.Plan, idle bool) outcome {
 	did := outcome{text: "Restored, and removed " + finding.Count(len(plan.Files), "file") + "."}
-	if idle {
+	switch {
+	case idle:
 		did.text = "Nothing to restore."
+	case len(plan.Files) == 0:
+		did.text = "Restored."
 	}
 	did = o.pushed(did, o.lastPush)
 	did.text += " No root app can reapply the files."

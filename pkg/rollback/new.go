@@ -157,7 +157,7 @@ func (p *Plan) decide(a *App, live *argocd.Application) (err error) {
 	if p.withoutBackup() {
 		if spec(live)["source"] == nil {
 			a.refuse(ruleSource, "the Application has no spec.source to go back to",
-				"wait for a round of apl-operator, which writes it, or pass a backup as -f")
+				"wait for a round of apl-operator, which writes it for enabled apps, or pass a backup as -f")
 			return nil
 		}
 		if a.entry, err = p.inlineEntry(live); err != nil {
