@@ -8,7 +8,6 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"testing"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -17,10 +16,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
-// TestAdmission shows that a refused Application does not stop the others of the root app's folder.
-func TestAdmission(t *testing.T) {
-	p := startPlatform(t)
-	p.pauseOperator()
+// admission shows that a refused Application does not stop the others of the root app's folder. It starts with inline
+// apps and a paused operator, and leaves a broken platform.
+func (p *platform) admission() {
+	t := p.t
 	p.run(migrate + " && kubectl-apl bootstrap --repo values")
 	p.push()
 	p.waitUntilSynced()

@@ -3,11 +3,16 @@
 package e2e
 
 import (
-	"slices"
+	"errors"
+	"regexp"
 	"strings"
 	"testing"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/yaml"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
@@ -17,11 +22,78 @@ const (
 	handOver = "kubectl-apl migrate --artifacts --repo values --releases platform/releases.json --timeout 2m"
 )
 
-// TestMove follows docs/guide/runbook.md to its end, and docs/guide/rollback.md back.
+// TestMove moves one platform to git and back, by each of the ways that the manual shows.
 func TestMove(t *testing.T) {
 	p := startPlatform(t)
-	p.run(migrate + " --all --backup backup.yaml")
+	p.stage("Apps", (*platform).moveApps)
+	p.stage("Artifacts", (*platform).moveArtifacts)
+	p.stage("Admission", (*platform).admission)
+}
+
+// moveApps follows docs/guide/runbook.md while the operator keeps running. It refreshes and patches no Application.
+func (p *platform) moveApps() {
+	inClone := func(commands string) string { return p.run("cd values; " + commands) }
+	setLimit := func(cpu string) {
+		p.console(`printf 'kind: AplApp\nmetadata: {name: wiki}\nspec: {enabled: true, resources: {limits: {cpu: ` + cpu + `}}}\n' >env/apps/wiki.yaml`)
+	}
+	limit := func(cpu string) error {
+		return contains(field(p.objects()["Deployment docs/wiki"], "spec", "template"), "cpu:"+cpu)
+	}
+	const upgraded = "ConfigMap docs/wiki-upgraded"
+	before := p.objects()
+
+	p.applyRemedy(inClone("kubectl-apl migrate --dry-run"))
+	inClone("kubectl-apl migrate --push --wait")
+	inClone("kubectl-apl status")
+	p.check(contains(field(p.app("observe-telemetry"), "spec", "sources"), "values.custom.yaml"))
+	p.unchanged(before)
+
+	setLimit("750m")
+	p.check(limit("500m")) // the operator no longer reaches the workload
+	inClone("git pull -q; kubectl-apl reconcile --push --wait")
+	p.check(limit("750m"))
+
+	p.run(`cd platform; printf 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: wiki-upgraded}\n' >charts/wiki/templates/upgraded.yaml
+		git add -A; git commit -qm Upgrade; git tag v6.3.0`)
+	p.console("sed -i.old s/v6.2.0/v6.3.0/ env/settings/otomi.yaml; rm env/settings/otomi.yaml.old")
+	inClone("git pull -q; kubectl-apl reconcile --push --wait")
+	inClone("kubectl-apl status")
+	p.waitUntilSynced() // the apps that are still inline
+	moved := p.objects()
+	if moved[upgraded] == nil {
+		p.t.Fatalf("the upgrade has not created %s", upgraded)
+	}
+
+	inClone("kubectl-apl rollback --push --yes")
+	p.staysInline()
+	p.unchanged(moved) // the chart is still the upgraded one
+	setLimit("500m")
+	p.eventually(func() error { return limit("500m") })
+	p.waitUntilSynced()
+	p.staysInline()
+	p.survivors(moved)
+	p.t.Logf("%d objects have kept their uid", len(p.survivors(before)))
+
+	// The root app has let go: it does not bring back an app that the operator deletes.
+	p.console(`printf 'kind: AplApp\nmetadata: {name: edge-crds}\nspec: {enabled: false}\n' >env/apps/edge-crds.yaml`)
+	p.eventually(func() error {
+		if _, err := p.apps.Get(p.t.Context(), "edge-router-edge-crds", metav1.GetOptions{}); !apierrors.IsNotFound(err) {
+			return errors.Join(errors.New("the disabled app is still there"), err)
+		}
+		return nil
+	})
+	p.console("git revert --no-commit HEAD")
+	p.waitUntilSynced()
+}
+
+// moveArtifacts follows the path with a paused operator, and rolls back from the backup, the cluster first.
+func (p *platform) moveArtifacts() {
 	p.pauseOperator()
+	p.patchSettings("data: {resource.compareoptions: null}") // here, bootstrap keeps the root app from stalling
+	for _, app := range p.operator.releases { // as newer operators do
+		p.patch(app.GetName(), `{"metadata":{"annotations":{"`+argocd.RefreshPaths+`":"."}}}`)
+	}
+	p.run("git -C values pull -q; " + migrate + " --all --backup backup.yaml")
 	before := p.objects()
 
 	p.run(handOver + " --hold")
@@ -31,14 +103,19 @@ func TestMove(t *testing.T) {
 	p.push()
 	p.waitUntilSynced()
 	p.check(contains(field(p.app("observe-telemetry"), "spec", "sources"), "values.custom.yaml"))
-	for name, object := range p.survivors(before) {
-		switch was := before[name]; {
-		case strings.Contains(was.GetAnnotations()[argocd.TrackingID], "-artifacts:"):
-			p.check(contains(object.GetAnnotations()[argocd.TrackingID], "gitops-"))
-		case object.GetKind() != "Application" && object.GetResourceVersion() != was.GetResourceVersion():
-			t.Errorf("the move has changed %s", name)
+	now := p.objects()
+	for name, was := range before {
+		switch {
+		case strings.HasSuffix(name, "-artifacts"):
+			if delete(before, name); now[name] != nil {
+				p.t.Errorf("%s is still there", name)
+			}
+		case strings.Contains(was.GetAnnotations()[argocd.TrackingID], "-artifacts:") && now[name] != nil:
+			p.check(contains(now[name].GetAnnotations()[argocd.TrackingID], "gitops-"))
+			was.SetResourceVersion(now[name].GetResourceVersion())
 		}
 	}
+	p.unchanged(before)
 	p.check(contains(p.run(migrate+" --all"), "Nothing to do"))
 
 	replicas := func() string { return field(p.objects()["Deployment docs/wiki"], "spec", "replicas") }
@@ -46,54 +123,73 @@ func TestMove(t *testing.T) {
 	p.run("kubectl-apl values docs/wiki --repo values --charts platform --set replicas=7 --write")
 	p.push()
 	p.eventually(func() error { return contains(replicas(), "7") })
-
-	// The operator may run again once it no longer makes -artifacts Applications. First it upgrades the platform.
-	p.inline = slices.DeleteFunc(p.inline, func(app *unstructured.Unstructured) bool { return strings.HasSuffix(app.GetName(), "-artifacts") })
-	p.version = "refs/tags/v6.3.0"
-	p.operatorRound()
-	p.check(contains(p.run("! kubectl-apl status docs/wiki --repo values"), "reconcile --helmfile apl-core --revision refs/tags/v6.3.0"))
-	p.version = "refs/tags/v6.2.0"
-	p.operatorRound()
-	p.pauseOperator()
-	p.run("kubectl-apl bootstrap --repo values")
-	p.push()
-	p.waitUntilSynced()
-	p.check(contains(replicas(), "7"))
-
-	// rollback would refuse to lose the edit.
-	p.run("git -C values revert --no-edit HEAD")
+	p.run("git -C values revert --no-edit HEAD") // a rollback from the backup would refuse to lose the edit
 	p.push()
 	p.eventually(func() error { return contains(replicas(), original) })
 	p.waitUntilSynced()
+
+	// Auto-sync returns at once. After a plain git push, the root app would sync the commit before the rollback.
 	p.patch(argocd.RootApp, `{"spec":{"syncPolicy":{"automated":null}}}`)
 	p.waitUntilSynced()
 	p.run("kubectl-apl rollback -f backup.yaml --repo values")
-	p.push()
+	p.run("kubectl-apl rollback -f backup.yaml --repo values --push")
+	p.patch(argocd.RootApp, `{"spec":{"syncPolicy":{"automated":{"prune":true,"selfHeal":true}}}}`)
+	p.staysInline()
+	p.t.Logf("%d objects have kept their uid", len(p.survivors(before)))
+}
+
+var remedy = regexp.MustCompile(`\[root-app-stalls\]\n.*kubectl patch configmap argocd-cm -n argocd --type merge -p '(.*)'`)
+
+// applyRemedy runs the command that a plan prints for root-app-stalls. Without it, an upgrade can leave the root app
+// Unknown.
+func (p *platform) applyRemedy(plan string) {
+	p.t.Helper()
+	match := remedy.FindStringSubmatch(plan)
+	if match == nil {
+		p.t.Fatal("the plan has no command for root-app-stalls")
+	}
+	p.patchSettings(match[1])
+}
+
+// patchSettings applies a merge patch, given as YAML, to argocd-cm.
+func (p *platform) patchSettings(text string) {
+	p.t.Helper()
+	patch, err := yaml.YAMLToJSON([]byte(text))
+	p.check(err)
+	_, err = p.Client.CoreV1().ConfigMaps("argocd").Patch(p.t.Context(), "argocd-cm", types.MergePatchType, patch, metav1.PatchOptions{})
+	p.check(err)
+}
+
+// staysInline fails the test if an app reads value files once everything is Synced, the root app included.
+func (p *platform) staysInline() {
+	p.t.Helper()
 	p.waitUntilSynced()
-	p.operatorRound()
-	p.waitUntilSynced()
-	for _, app := range p.inline {
-		if field(p.app(app.GetName()), "spec", "sources") != "" {
-			t.Errorf("%s is not rolled back", app.GetName())
+	for _, app := range p.list() {
+		if strings.Contains(field(&app, "spec", "sources"), "values.custom.yaml") {
+			p.t.Errorf("%s is not rolled back", app.GetName())
 		}
 	}
-	t.Logf("%d objects have kept their uid", len(p.survivors(before)))
+}
+
+// unchanged fails the test for each deployed object of an earlier state that has been written since.
+func (p *platform) unchanged(before map[string]*unstructured.Unstructured) {
+	p.t.Helper()
+	for name, object := range p.survivors(before) {
+		if object.GetKind() != "Application" && object.GetResourceVersion() != before[name].GetResourceVersion() {
+			p.t.Errorf("%s has changed", name)
+		}
+	}
 }
 
 // survivors returns the objects of an earlier state as they are now, and fails the test for each that was deleted or
-// created again. Only the -artifacts Applications are to go.
+// created again.
 func (p *platform) survivors(before map[string]*unstructured.Unstructured) map[string]*unstructured.Unstructured {
 	p.t.Helper()
 	now, out := p.objects(), map[string]*unstructured.Unstructured{}
 	for name, was := range before {
-		switch object := now[name]; {
-		case strings.HasSuffix(name, "-artifacts"):
-			if object != nil {
-				p.t.Errorf("%s is still there", name)
-			}
-		case object == nil || object.GetUID() != was.GetUID() || object.GetDeletionTimestamp() != nil:
+		if object := now[name]; object == nil || object.GetUID() != was.GetUID() || object.GetDeletionTimestamp() != nil {
 			p.t.Errorf("%s was deleted", name)
-		default:
+		} else {
 			out[name] = object
 		}
 	}

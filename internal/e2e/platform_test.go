@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
-	"strings"
+	"sync"
 	"testing"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -18,6 +18,7 @@ import (
 	"k8s.io/client-go/restmapper"
 	"sigs.k8s.io/yaml"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
@@ -26,27 +27,27 @@ import (
 // a clone of the values repo in values/.
 type platform struct {
 	*argoCD
-	apps    dynamic.ResourceInterface
-	inline  []*unstructured.Unstructured // what the operator applies for releases
-	version string
+	apps     dynamic.ResourceInterface
+	operator *operator
 }
 
 func startPlatform(t *testing.T) *platform {
 	t.Helper()
-	p := &platform{argoCD: startArgoCD(t), version: "refs/tags/v6.2.0"}
+	p := &platform{argoCD: startArgoCD(t)}
 	p.apps = p.Dynamic.Resource(testcluster.Applications()).Namespace("argocd")
 	p.check(os.CopyFS(filepath.Join(p.dir, "platform"), os.DirFS("../../testdata/platform")))
 	p.check(os.CopyFS(filepath.Join(p.dir, "platform/values-repo"), os.DirFS("testdata/values-repo")))
 	p.run(`mv platform/values-repo values
 		for repo in platform values; do git init -q -b main $repo; git -C $repo add -A; git -C $repo commit -qm Start; done
-		git -C platform tag v6.2.0; git -C platform tag v6.3.0
+		git -C platform tag v6.2.0
 		git init -q --bare -b main values.git; git -C values remote add origin "$PWD/values.git"; git -C values push -qu origin main`)
 	p.Install(t, p.read("../../testdata/platform/charts/edge-crds/crds/routes.yaml"))
 	p.Install(t, p.read("testdata/externalsecrets.yaml"))
 
 	var list unstructured.UnstructuredList
 	p.check(yaml.Unmarshal(p.read("../../testdata/platform/live/applications.yaml"), &list))
-	namespaces := map[string]bool{}
+	p.operator = &operator{client: p.Client, apps: p.apps, repo: p.dir + "/values.git"}
+	namespaces, byHand := map[string]bool{"otomi": true}, map[string]map[string]string{}
 	for _, item := range list.Items {
 		// One installs a webhook for all objects that no pod would serve; the other belongs to an ApplicationSet.
 		if item.GetName() == "policy-gatehouse" || item.GetName() == "preview-preview-cache" {
@@ -55,41 +56,67 @@ func startPlatform(t *testing.T) *platform {
 		app := &unstructured.Unstructured{Object: argocd.DeclaredForm(item.Object)}
 		p.set(app, "file://"+p.dir+"/platform", "spec", "source", "repoURL")
 		p.set(app, true, "spec", "syncPolicy", "automated", "selfHeal")
-		p.set(app, ".", "metadata", "annotations", argocd.RefreshPaths)
-		p.inline = append(p.inline, app)
+		byHand[app.GetName()] = app.GetAnnotations() // the operator writes only one
+		app.SetAnnotations(map[string]string{"argocd.argoproj.io/compare-options": "ServerSideDiff=true,IncludeMutationWebhook=true"})
+		p.operator.releases = append(p.operator.releases, app)
 		namespaces[field(app, "spec", "destination", "namespace")] = true
 	}
 	for name := range namespaces {
 		p.Namespace(t, name)
 	}
-	p.operatorRound()
+	var running sync.WaitGroup
+	t.Cleanup(running.Wait)
+	running.Go(func() { p.operator.run(t.Context(), func(err error) { t.Errorf("apl-operator: %v", err) }) })
+	p.waitForRound()
+	for name, annotations := range byHand {
+		if len(annotations) > 0 {
+			p.patch(name, `{"metadata":{"annotations":`+phrase.JSON(annotations)+`}}`)
+		}
+	}
 	p.waitUntilSynced()
 	return p
 }
 
-// operatorRound does what the platform's operator does every five minutes.
-func (p *platform) operatorRound() {
-	p.t.Helper()
-	apply := func(app *unstructured.Unstructured) {
-		_, err := p.apps.Apply(p.t.Context(), app.GetName(), app, metav1.ApplyOptions{FieldManager: "apl-operator", Force: true})
-		p.check(err)
-	}
-	for _, app := range p.inline {
-		p.set(app, p.version, "spec", "source", "targetRevision")
-		apply(app)
-	}
-	for folder := range strings.FieldsSeq(p.run("git -C values ls-tree -d --name-only origin/main env/manifests/global env/manifests/namespaces/")) {
-		name, namespace := argocd.FolderAppOf(folder + "/file.yaml")
-		app := &unstructured.Unstructured{Object: argocd.FolderApp{Name: name, Namespace: "argocd", Destination: namespace,
-			RepoURL: "file://" + p.dir + "/values.git", Revision: "refs/heads/main", Path: folder, Automated: true}.Object()}
-		options, _, _ := unstructured.NestedSlice(app.Object, "spec", "syncPolicy", "syncOptions")
-		p.set(app, slices.Insert(options, 1, any(argocd.StallOption)), "spec", "syncPolicy", "syncOptions")
-		apply(app)
+// stage runs a subtest on the platform, and ends the test if it fails: the next stage starts where this one ends.
+func (p *platform) stage(name string, run func(*platform)) {
+	parent := p.t
+	passed := parent.Run(name, func(t *testing.T) {
+		p.t = t
+		run(p)
+	})
+	if p.t = parent; !passed {
+		parent.FailNow()
 	}
 }
 
+// waitForRound waits until the operator has made a new round, on the head of the values repo.
+func (p *platform) waitForRound() {
+	p.t.Helper()
+	since := time.Now()
+	head, err := p.operator.git(p.t.Context(), "rev-parse", "main")
+	p.check(err)
+	p.eventually(func() error {
+		p.operator.Lock()
+		defer p.operator.Unlock()
+		if p.operator.applied != head || p.operator.lastRound.Before(since) {
+			return fmt.Errorf("the operator has made no round on %s", head)
+		}
+		return nil
+	})
+}
+
+// console changes the values repo from another clone, as the platform's console does, and waits for the operator.
+func (p *platform) console(change string) {
+	p.t.Helper()
+	p.run("rm -rf console; git clone -q values.git console; cd console\n" + change + "\ngit add -A; git commit -qm 'Change settings'; git push -q")
+	p.waitForRound()
+}
+
+// pauseOperator runs the two commands of the manual, between two rounds.
 func (p *platform) pauseOperator() {
 	p.t.Helper()
+	p.operator.Lock()
+	defer p.operator.Unlock()
 	p.patch(argocd.OperatorApp, `{"spec":{"syncPolicy":{"automated":null}}}`)
 	_, err := p.Client.AppsV1().Deployments("apl-operator").Patch(p.t.Context(), "apl-operator", types.MergePatchType,
 		[]byte(`{"spec":{"replicas":0}}`), metav1.PatchOptions{})
