@@ -90,7 +90,7 @@ func (p *platform) moveApps() {
 func (p *platform) moveArtifacts() {
 	p.pauseOperator()
 	p.patchSettings("data: {resource.compareoptions: null}") // here, bootstrap keeps the root app from stalling
-	for _, app := range p.operator.releases { // as newer operators do
+	for _, app := range p.operator.releases {                // as newer operators do
 		p.patch(app.GetName(), `{"metadata":{"annotations":{"`+argocd.RefreshPaths+`":"."}}}`)
 	}
 	p.run("git -C values pull -q; " + migrate + " --all --backup backup.yaml")
