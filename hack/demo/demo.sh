@@ -71,16 +71,16 @@ at 2026-10-05T09:00:00+00:00
 "$root/hack/demo/setup.sh" . >/dev/null
 start=$(head_of)
 
-set -- migrate -f live --releases releases.json --managed managed --charts apl-core --repo values
+set -- migrate -f live --repo values
 
 title "The plan. Nothing is written; exit code 1, since some apps cannot move as they are."
 run 1 kubectl-apl "$@" --dry-run
 [ "$(head_of)" = "$start" ] || fail "a dry run made a commit"
 [ -z "$(git -C values status --porcelain)" ] || fail "a dry run changed files"
 
-title "The run. Introduced keys are accepted; exit code 1, since two apps stay blocked."
+title "The run. Exit code 1, since three apps stay blocked."
 at 2026-10-05T09:30:00+00:00
-run 1 kubectl-apl "$@" --keep-going --accept-introduced --backup backup.yaml
+run 1 kubectl-apl "$@" --keep-going --backup backup.yaml
 moved=$(head_of)
 [ "$moved" != "$start" ] || fail "the run made no commit"
 [ "$(git -C values rev-list --count HEAD)" -eq 2 ] || fail "the run made more than one commit"
@@ -101,7 +101,8 @@ run 0 kubectl-apl values observe/telemetry --set collector.replicas=3 --repo val
 
 title "Once more. There is nothing to do, and the commit is the same."
 at 2026-10-05T10:00:00+00:00
-run 1 kubectl-apl "$@" --keep-going --accept-introduced
+run 1 kubectl-apl "$@" --keep-going
+run 0 kubectl-apl reconcile -f live --repo values --check
 run 0 git -C values log --oneline
 [ "$(head_of)" = "$moved" ] || fail "the second run made a commit"
 [ -z "$(git -C values status --porcelain)" ] || fail "the second run changed files"

@@ -16,6 +16,8 @@ mkdir apl-core
 cp -R "$platform/live" "$platform/releases.json" "$platform/managed" .
 cp -R "$platform/charts" apl-core
 cp -R "$platform/values-repo" values
+# Two overrides from the console, which the live Application has.
+sed 's/_rawValues: {}/_rawValues: {collector: {replicas: 2, retention: {days: 45}}}/' "$platform/values-repo/env/apps/telemetry.yaml" >values/env/apps/telemetry.yaml
 
 # Commits must go to this repository, and work without a git identity or signing key.
 unset GIT_DIR GIT_WORK_TREE GIT_INDEX_FILE GIT_OBJECT_DIRECTORY GIT_COMMON_DIR GIT_NAMESPACE

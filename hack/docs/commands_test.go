@@ -23,9 +23,10 @@ func TestUntestedCommands(t *testing.T) {
 		"README.md": {Data: []byte("kubectl apl prose\n```sh\nkubectl apl a \\\n  -b > file # note\n" +
 			"$ kubectl apl a\nA=b kubectl apl fails | cat\n### kubectl apl heading\n```\n")},
 		"docs/guide/a.md": {Data: []byte("- item\n  ```\n  kubectl apl live && kubectl apl comment\n" +
-			"  kubectl apl data\n  ```\n")},
+			"  kubectl apl data\n  kubectl apl waits\n  ```\n")},
 		"testdata/script/a.txtar": {Data: []byte("exits 1 kubectl-apl a -b\nexits 2 kubectl-apl fails\n" +
 			"# exits 0 kubectl-apl comment\n-- file --\nexits 0 kubectl-apl data\n")},
+		"internal/e2e/a_test.go":   {Data: []byte(`inClone("git pull -q; kubectl-apl waits")`)},
 		"testdata/cluster/a.txtar": {Data: []byte("exits 0 kubectl-apl live --kubeconfig $READER\n")},
 	}
 	want := []string{"README.md: a", "README.md: fails", "docs/guide/a.md: comment", "docs/guide/a.md: data"}
@@ -40,6 +41,8 @@ var (
 	pageCommand = regexp.MustCompile(`kubectl apl ([^|<>;&\n]*)`)
 	// Exit code 2 does not count: a misspelled flag gives it too.
 	scriptCommand = regexp.MustCompile(`(?m)^exits [01] kubectl-apl (.*)`)
+	// e2eCommand matches what the test of the runbook runs: --wait needs a real Argo CD.
+	e2eCommand = regexp.MustCompile(`inClone\("(?:git pull -q; )?kubectl-apl ([^"]*)"\)`)
 	// testClusterFlag selects a user or namespace of the test cluster.
 	testClusterFlag = regexp.MustCompile(` --kubeconfig \S+| (-n|--webhook-namespace) apl-charts`)
 )
@@ -52,6 +55,11 @@ func untestedCommands(t *testing.T, files fs.FS) (untested []string) {
 		script, _, _ := strings.Cut(archive, "\n-- ")
 		for _, match := range scriptCommand.FindAllStringSubmatch(script, -1) {
 			tested[testClusterFlag.ReplaceAllString(match[1], "")] = true
+		}
+	})
+	eachFile(t, files, []string{"internal/e2e/*_test.go"}, func(_, source string) {
+		for _, match := range e2eCommand.FindAllStringSubmatch(source, -1) {
+			tested[match[1]] = true
 		}
 	})
 	eachFile(t, files, []string{"README.md", "docs/guide/*.md"}, func(name, page string) {

@@ -31,47 +31,43 @@ func Approval(plan *migrate.Plan) *report.Report {
 	return r
 }
 
-// approvalSteps is the order of docs/guide/runbook.md.
+// approvalSteps is the order of docs/guide/runbook.md or, with artifacts, of docs/guide/artifacts-handover.md.
 func approvalSteps(plan *migrate.Plan) report.Group {
 	g := report.Table("STEPS", "STEP", "WHAT HAPPENS", "THE WAY BACK")
 	step := func(name, effect, back string) { g.Row(fmt.Sprintf("%d. %s", len(g.Rows)+1, name), effect, back) }
-	rollback := "Turn off auto-sync of " + plan.RootApp.Name + ", run kubectl apl rollback -f BACKUP, and push."
+	const adopts = "Argo CD updates each Application in place to read its values from git."
+	if plan.Artifacts == nil {
+		step("Move: kubectl apl migrate --push --wait", "The files are committed and pushed. "+adopts+" apl-operator keeps running.",
+			"kubectl apl rollback --push")
+		step("Follow: kubectl apl reconcile --push --wait", "After each change in the console and each upgrade, what "+
+			"apl-operator computes is committed, and only then takes effect.", "Undo the change in the console, and reconcile again.")
+		return g
+	}
 	step("Commit: kubectl apl migrate", "The files are committed to your clone, and the Applications are backed up. "+
 		"The cluster is not touched.", "Drop the commit.")
 	step("Pause apl-operator", "It stops rewriting the Applications.", argocd.ResumeOperator)
-	if plan.Artifacts != nil {
-		step("Hold: kubectl apl migrate --artifacts --hold", "The -artifacts Applications stop syncing.",
-			"Drop the commit, and resume apl-operator: it turns their auto-sync on again.")
-		rollback = "Do not revert the commit: Argo CD would prune its objects. Finish the next step first. " + rollback
-	}
-	step("Push: git push, then kubectl apl bootstrap", "Argo CD updates each Application in place to read its values "+
-		"from git.", rollback)
-	if plan.Artifacts != nil {
-		step("Hand over the objects: kubectl apl migrate --artifacts", "The objects are synced from git. The "+
-			"-artifacts Applications are deleted, their objects stay.", "No command undoes this; rollback covers apps only.")
-	}
-	step("Hand over each app: kubectl apl handoff app/APP", "Optional. Its unused inline values are removed.",
-		"Run the patch that handoff prints, or roll back as described for the push.")
-	resume := "It writes inline values again, which Argo CD ignores."
-	if plan.Artifacts != nil {
-		resume += " Wait until the platform's version no longer creates -artifacts Applications."
-	}
-	step("Resume apl-operator", resume, "Pause it again, and roll back.")
+	step("Hold: kubectl apl migrate --artifacts --hold", "The -artifacts Applications stop syncing.",
+		"Drop the commit, and resume apl-operator: it turns their auto-sync on again.")
+	step("Push: git push, then kubectl apl bootstrap", adopts, "Do not revert the commit: Argo CD would prune its objects. "+
+		"Finish the next step, then run kubectl apl rollback -f BACKUP --push.")
+	step("Hand over the objects: kubectl apl migrate --artifacts", "The objects are synced from git. The "+
+		"-artifacts Applications are deleted, their objects stay.", "No command undoes this; rollback covers apps only.")
+	step("Resume apl-operator", "Only once the platform's version no longer creates -artifacts Applications.",
+		"Pause it again, and roll back.")
 	return g
 }
 
 func appCard(a migrate.App, rootApp string) report.Group {
-	card := report.Table(Name(a), "NOW", "AFTER THE PUSH", "AFTER THE HAND-OVER")
+	card := report.Table(Name(a), "NOW", "AFTER THE PUSH")
 	card.Folded, card.Badge = true, string(a.Action)
-	const handedOver = "Only git sets its values. Its owners edit values.custom.yaml."
-	pushed := rootApp + " syncs its Application, which reads both value files from git."
+	pushed := rootApp + " syncs its Application, which reads both value files from git. Its owners edit values.custom.yaml."
 	switch a.Action {
 	case migrate.Migrate:
-		card.Row("Its values are set in the cluster, outside git.", pushed, handedOver)
+		card.Row("Its values are set in the cluster, outside git.", pushed)
 	case migrate.Unchanged:
-		card.Row("Already in git: "+a.Reason+".", pushed, handedOver)
+		card.Row("Already in git: "+a.Reason+".", pushed)
 	case migrate.Blocked:
-		card.Row("Blocked: "+a.Reason+".", "Stays as it is.", "Stays as it is.")
+		card.Row("Blocked: "+a.Reason+".", "Stays as it is.")
 	case migrate.Skipped:
 		card.Line("No value files are written for it: %s.", a.Reason)
 		return card

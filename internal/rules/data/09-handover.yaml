@@ -9,9 +9,9 @@ rules:
   fix: >-
     Commit the resources' files and pause apl-operator. Then hold the old Applications, push, and finish the handover.
   example: |-
-    kubectl apl migrate --artifacts --releases releases.json --hold
+    kubectl apl migrate --artifacts --hold
     git push
-    kubectl apl migrate --artifacts --releases releases.json
+    kubectl apl migrate --artifacts
 
 - id: handover-operator
   severity: error, warning
@@ -76,7 +76,7 @@ rules:
   fix: Once the old Applications are held, push and run the handover again.
   example: |-
     git push
-    kubectl apl migrate --artifacts --releases releases.json
+    kubectl apl migrate --artifacts
 
 - id: handover-adopter-missing
   severity: error, warning
@@ -119,7 +119,7 @@ rules:
     marks, among the kinds that the repo or other `-artifacts` Applications have.
   fix: Check that the plan lists all of its resources.
   example: |-
-    kubectl apl migrate --artifacts --releases releases.json --dry-run -o wide
+    kubectl apl migrate --artifacts --dry-run -o wide
 
 - id: handover-gone
   severity: info

@@ -65,9 +65,9 @@ rules:
   cause: >-
     The operator creates an Application for every release enabled in its checkout. This is an error if neither the
     settings nor `--releases` show that this one is disabled.
-  fix: Push the change that disables the app and pass `--releases`, or pause the operator.
+  fix: Push the change that disables the app, or pause the operator.
   example: |-
-    kubectl apl remove harbor/harbor --releases releases.json
+    kubectl apl remove harbor/harbor
 
 - id: remove-writer
   severity: warning
