@@ -56,6 +56,12 @@ func Of(live *argocd.Application) (Release, bool) {
 	return Release{live, inline, source}, err == nil
 }
 
+// OperatorOwns reports whether apl-operator owns spec.source, or nothing says otherwise.
+func OperatorOwns(live *argocd.Application) bool {
+	owners := live.SourceOwners()
+	return len(owners) == 0 || slices.ContainsFunc(owners, func(m argocd.Manager) bool { return m.Name == operator.Manager })
+}
+
 // Values returns the text of the managed values. The error is a valuesinput.FindingError.
 func (r Release) Values() ([]byte, error) {
 	refuse := func(rule, message, next string) ([]byte, error) {

@@ -4,11 +4,13 @@ package repofiles
 
 import (
 	"bytes"
+	"errors"
 	"path"
 	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
@@ -16,6 +18,24 @@ import (
 type Repo interface {
 	List(folder string) ([]string, error)
 	ReadFile(path string) (data []byte, found bool, err error)
+}
+
+// Clone reads files of the work tree and of HEAD.
+type Clone interface {
+	ReadFile(path string) (data []byte, found bool, err error)
+	HeadFile(path string) (data []byte, found bool, err error)
+}
+
+// ReadOrFollow reads a file that the caller will not change. The work tree refuses a symbolic link, so a committed one is
+// followed in HEAD, as Argo CD does.
+func ReadOrFollow(repo Clone, file string) (data []byte, found bool, err error) {
+	data, found, err = repo.ReadFile(file)
+	if errors.Is(err, gitrepo.ErrUnsafePath) {
+		if target, inHead, errHead := repo.HeadFile(file); inHead && errHead == nil {
+			return target, true, nil
+		}
+	}
+	return data, found, err
 }
 
 // IsManifest reports whether Argo CD reads a file of a folder as plain manifests.

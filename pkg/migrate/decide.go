@@ -6,8 +6,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/rawvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -95,8 +97,12 @@ func (d *decision) run(ctx context.Context) error {
 	form.ID = d.id
 	if d.source.Moved(form) {
 		d.Action, d.Reason = Unchanged, "already reads its values from git"
+		// The operator's spec.source is no leftover: reconcile and rollback read it.
+		current := applied.OperatorOwns(d.source) && (d.applied != nil || d.source.HasManagedFields())
 		for _, f := range d.source.LiveValues().Warnings {
-			d.add(f) // a spec.source that was left behind, with what was inline
+			if f.Rule != argocd.RuleDeadSource || !current {
+				d.add(f)
+			}
 		}
 		return d.wantFiles()
 	}
@@ -171,7 +177,7 @@ func (d *decision) admit() {
 // custom file since.
 func (d *decision) wantFiles() error {
 	for _, path := range paths(d.id) {
-		data, ok, err := d.in.Repo.ReadFile(path)
+		data, ok, err := repofiles.ReadOrFollow(d.in.Repo, path)
 		if err != nil {
 			return fmt.Errorf("read %s: %w", path, err)
 		}

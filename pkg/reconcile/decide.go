@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/gitref"
 	"github.com/kubectl-apl/kubectl-apl/internal/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -66,7 +67,7 @@ func (d *decision) decide() error {
 // come writes the files of an app that is on and has no Application file. Its value files tell that it was moved before. Without them
 // it can be one that was never moved, whose custom values would be lost: that has to be known.
 func (d *decision) come() error {
-	_, known, err := d.in.Repo.ReadFile(layout.CustomFile(d.id))
+	_, known, err := repofiles.ReadOrFollow(d.in.Repo, layout.CustomFile(d.id))
 	if err != nil {
 		return fmt.Errorf("read %s: %w", layout.CustomFile(d.id), err)
 	}
@@ -86,14 +87,13 @@ func (d *decision) come() error {
 	if taken, err := d.taken(); taken || err != nil {
 		return err
 	}
-	if !strings.HasPrefix(d.release.Chart, chartsPrefix) || d.charts == "" || d.form.ValuesRepoURL == "" || d.form.ValuesRevision == "" || d.version == "" {
+	inline, form := d.template()
+	if inline == nil {
 		d.block(ruleCharts, "cannot determine the charts repo, chart version or values repo",
 			"set --charts-repo-url, --revision, --values-repo-url and --values-revision")
 		return nil
 	}
-	form := d.form
-	form.ID = d.id
-	object, _, err := d.template().Build(form)
+	object, _, err := inline.Build(form)
 	if err != nil {
 		d.block(ruleOtherFile, err.Error(), "")
 		return nil
@@ -110,6 +110,22 @@ func (d *decision) come() error {
 	}
 	d.write(layout.ApplicationFile(d.id), nil, text, "")
 	return nil
+}
+
+// template returns the inline Application from which a missing Application file is built, and the values repo that it
+// is to read. The Application is nil if a repo or a revision is unknown.
+func (d *decision) template() (*argocd.Application, argocd.Form) {
+	if d.applied != nil {
+		written, _ := d.applied.Get(d.id)
+		form, _ := written.Live.InNewForm() // Build refuses an empty form
+		return written.Inline, form
+	}
+	form := d.form
+	form.ID = d.id
+	if d.chartPath() == "" || d.charts == "" || form.ValuesRepoURL == "" || form.ValuesRevision == "" || d.version == "" {
+		return nil, form
+	}
+	return argocd.Made(d.id, d.charts, d.chartPath(), d.version), form
 }
 
 func (d *decision) notMigrated() {

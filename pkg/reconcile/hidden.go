@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/rawvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/internal/shell"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -18,7 +19,7 @@ const ruleHidden = "custom-hides-update"
 // of the managed file in the repo.
 func (d *decision) reportHidden(old []byte, updated *values.Document) error {
 	file := layout.CustomFile(d.id)
-	text, _, err := d.in.Repo.ReadFile(file)
+	text, _, err := repofiles.ReadOrFollow(d.in.Repo, file)
 	if err != nil {
 		return fmt.Errorf("read %s: %w", file, err)
 	}

@@ -115,12 +115,3 @@ func (d *decision) otherRepository(written applied.Release) bool {
 		Next: "if the platform has moved its charts, set repoURL in this file; for a chart of your own, use --helmfile DIR"})
 	return true
 }
-
-// template returns the inline Application from which a missing Application file is built.
-func (d *decision) template() *argocd.Application {
-	if d.applied == nil {
-		return argocd.Made(d.id, d.charts, d.chartPath(), d.version)
-	}
-	written, _ := d.applied.Get(d.id)
-	return written.Inline
-}

@@ -39,7 +39,7 @@ func (d *decision) values() error {
 // custom sees that there is a custom file, which is as people want it.
 func (d *decision) custom() error {
 	path := layout.CustomFile(d.id)
-	there, found, err := d.in.Repo.ReadFile(path)
+	there, found, err := repofiles.ReadOrFollow(d.in.Repo, path)
 	if err != nil {
 		return fmt.Errorf("read %s: %w", path, err)
 	}
@@ -145,7 +145,7 @@ func (d *decision) keepRawValues(old []byte, updated *values.Document) error {
 		return nil
 	}
 	path := layout.CustomFile(d.id)
-	text, _, err := d.in.Repo.ReadFile(path)
+	text, _, err := repofiles.ReadOrFollow(d.in.Repo, path)
 	if err != nil {
 		return fmt.Errorf("read %s: %w", path, err)
 	}

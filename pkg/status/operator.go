@@ -41,7 +41,7 @@ func (r *reporter) behind(inGit inventory.App, live *argocd.Application) reason 
 	edit := "$EDITOR " + path.Join(r.in.RepoDir, layout.ApplicationFile(form.ID))
 	written, found := applied.Of(live)
 	wanted := written.Source.TargetRevision
-	current := found && r.operatorActive() && byOperator(live) && written.Writer() == ""
+	current := found && r.operatorActive() && applied.OperatorOwns(live) && written.Writer() == ""
 	otherChart := fmt.Sprintf("git is behind apl-operator: the platform is at %s, but the app's chart is still at %s", wanted, chart.TargetRevision)
 	switch {
 	case !found || !argocd.SameRepo(written.Source.RepoURL, chart.RepoURL):

@@ -3,6 +3,7 @@ package status
 import (
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/operator"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
@@ -39,7 +40,7 @@ func stageOf(e evidence) (stage Stage, by string) {
 	source := hasSource(e.live)
 	_, moved := e.live.InNewForm()
 	switch {
-	case moved && source && (!e.operator || !byOperator(e.live)):
+	case moved && source && (!e.operator || !applied.OperatorOwns(e.live)):
 		if by = reverter(e.live); by != "" && by != operator.Manager {
 			return Reverted, by
 		}
@@ -59,12 +60,6 @@ func stageOf(e evidence) (stage Stage, by string) {
 // follows tells that the root app applies what is pushed of the app.
 func (e evidence) follows() bool {
 	return e.root != nil && e.root.Automated() && e.root.Compared() && e.inGit
-}
-
-// byOperator reports whether apl-operator owns spec.source, or nothing says otherwise.
-func byOperator(a *argocd.Application) bool {
-	owners := a.SourceOwners()
-	return len(owners) == 0 || slices.ContainsFunc(owners, func(m argocd.Manager) bool { return m.Name == operator.Manager })
 }
 
 func hasSource(a *argocd.Application) bool {
