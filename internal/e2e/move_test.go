@@ -19,7 +19,7 @@ import (
 
 const (
 	migrate  = "kubectl-apl migrate --repo values --releases platform/releases.json --managed platform/managed --charts platform"
-	handOver = "kubectl-apl migrate --artifacts --repo values --releases platform/releases.json --timeout 2m"
+	handOver = "kubectl-apl migrate --artifacts --repo values --timeout 2m"
 )
 
 // TestMove moves one platform to git and back, by each of the ways that the manual shows.
