@@ -98,7 +98,7 @@ func (v View) Reconcile(plan *reconcile.Plan) *report.Report {
 	for _, input := range plan.Inputs {
 		inputs.Line("Changed input: %s", input)
 	}
-	inputs.Line("%s", managedFrom(plan.ManagedFrom))
+	inputs.Lines = append(inputs.Lines, managedFrom(plan.ManagedFrom)...)
 	groups := []report.Group{table, v.limit(files), inputs}
 	if plan.Artifacts != nil {
 		findings = append(findings, artifactFindings(plan.Artifacts)...)

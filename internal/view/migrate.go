@@ -41,9 +41,12 @@ func (v View) Migrate(plan *migrate.Plan) *report.Report {
 	if v.Wide || plan.Summary.Migrate > 0 && (plan.Refused() || !plan.Held()) {
 		facts = planFacts(plan)
 	} else if plan.Summary.Migrate+plan.Summary.Blocked > 0 {
-		warnings.Line("%s", managedFrom(plan.ManagedFrom))
+		warnings.Lines = managedFrom(plan.ManagedFrom)
 	}
-	r.Add(warnings, facts, exceptions(plan))
+	r.Add(warnings, facts)
+	if plan.ManagedFrom != "" { // else a program has put the plan together, and it may have no .apl.yaml
+		r.Add(exceptions(plan))
+	}
 	return r
 }
 
@@ -210,18 +213,21 @@ func (v View) parts(plan *migrate.Plan) (groups []report.Group) {
 	return append(groups, folders)
 }
 
-// managedFrom names the source of a plan's releases and managed values.
-func managedFrom(origin string) string {
-	if origin == applied.Origin(nil) {
-		return "Managed values: from helmfile."
+// managedFrom returns the line that names the source of a plan's releases and managed values, if the plan has one.
+func managedFrom(origin string) []string {
+	switch origin {
+	case "":
+		return nil
+	case applied.Origin(nil):
+		return []string{"Managed values: from helmfile."}
 	}
-	return "Managed values: from the cluster, as apl-operator wrote them to spec.source."
+	return []string{"Managed values: from the cluster, as apl-operator wrote them to spec.source."}
 }
 
 // planFacts says what the plan and its proof rest on.
 func planFacts(plan *migrate.Plan) report.Group {
 	g, proof := report.Table("BASIS"), plan.Proof
-	g.Line("%s", managedFrom(plan.ManagedFrom))
+	g.Lines = managedFrom(plan.ManagedFrom)
 	if repo := plan.ValuesRepo; repo.URL != "" {
 		g.Line("Values repo: %s, revision %s (from %s)", repo.URL, repo.Revision, repo.Source)
 	}
