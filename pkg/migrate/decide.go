@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/operator"
 	"github.com/kubectl-apl/kubectl-apl/internal/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/internal/valuesinput"
@@ -97,8 +98,9 @@ func (d *decision) run(ctx context.Context) error {
 	form.ID = d.id
 	if d.source.Moved(form) {
 		d.Action, d.Reason = Unchanged, "already reads its values from git"
-		// The operator's spec.source is no leftover: reconcile and rollback read it.
-		current := applied.OperatorOwns(d.source) && (d.applied != nil || d.source.HasManagedFields())
+		// A running operator's spec.source is no leftover: reconcile and rollback read it.
+		current := applied.OperatorOwns(d.source) && (d.applied != nil || d.source.HasManagedFields()) &&
+			(d.in.Cluster == nil || operator.Check(d.in.Cluster.Operator).Active)
 		for _, f := range d.source.LiveValues().Warnings {
 			if f.Rule != argocd.RuleDeadSource || !current {
 				d.add(f)
