@@ -153,7 +153,7 @@ func (c *Checkout) comparePackage(revision string) string {
 	case "", strings.TrimPrefix(revision, "v"):
 		return ""
 	case "0.0.0":
-		return fmt.Sprintf("cannot tell whether the checkout %s is at %s: it is no git clone", c.dir, revision)
+		return fmt.Sprintf("cannot tell whether the checkout %s is at %s: it is not a git clone", c.dir, revision)
 	}
 	return fmt.Sprintf("the checkout %s has version %s in package.json, not %s", c.dir, manifest.Version, revision)
 }

@@ -101,7 +101,7 @@ func TestAwait(t *testing.T) {
 	}{
 		"Read": {reason: "status.sync.revision does not count with spec.sources",
 			states: [][]string{{root("older", "")}, {read}}, refreshed: "0:root"},
-		"Later": {reason: "somebody has pushed on top", states: [][]string{{root("later", "")}}},
+		"Later": {reason: "a later commit was pushed on top", states: [][]string{{root("later", "")}}},
 		"OlderSync": {reason: "it could still apply the old files", states: [][]string{
 			{root("pushed", "operation: {sync: {revisions: [older]}}")}, {root("pushed", "operation: {sync: {revisions: [pushed]}}")}}},
 		"Created":  {reason: "the operator creates it in its next round", states: [][]string{{}, {}, {read}}},

@@ -14,7 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
-// testApplyConfigMap holds how one ConfigMap is written on a real API server, and never over somebody else's.
+// testApplyConfigMap checks on a real API server that applying a ConfigMap never overwrites one of another owner.
 func testApplyConfigMap(t *testing.T, server *testcluster.Cluster) {
 	client, err := cluster.New(server.Config)
 	if err != nil {
