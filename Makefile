@@ -32,7 +32,7 @@ KUBECONFORM_VERSION := v0.8.0
 KUBECONFORM := .cache/bin/kubeconform-$(KUBECONFORM_VERSION)
 
 # A real API server for the tests, built from the Go modules that hack/controlplane pins. The folder's name holds all that
-# decides on the binaries, so that another version is another folder; internal/testcluster looks for the same name.
+# decides on the binaries, so that another version is another folder; internal/test/testcluster looks for the same name.
 CONTROLPLANE_MODULE := hack/controlplane
 CONTROLPLANE_VERSION := $(shell sed -n 's|^[[:space:]]*k8s.io/kubernetes \(v[^ ]*\).*|\1|p' $(CONTROLPLANE_MODULE)/go.mod)
 CONTROLPLANE_HOST := $(subst $() ,-,$(shell $(GO) env GOHOSTOS GOHOSTARCH))
@@ -48,7 +48,7 @@ ARGOCD := .cache/argocd/$(CONTROLPLANE_HOST)-$(CONTROLPLANE_SUM)-$(ARGOCD_SUM)
 CONTROLLER_GEN_VERSION := v0.21.0
 CONTROLLER_GEN := .cache/bin/controller-gen-$(CONTROLLER_GEN_VERSION)
 
-# The CRDs of Flux, Velero and Argo Workflows, which the tests of internal/controller install.
+# The CRDs of Flux, Velero and Argo Workflows, which the tests of internal/instances/controller install.
 ENGINES := .cache/engines/.built-$(CONTROLLER_GEN_VERSION)-$(shell git hash-object hack/engines/crds.sh | cut -c 1-12)
 
 # The commits that programs, scripts and stored data may rely on.
@@ -113,7 +113,7 @@ check-readme: build ## Fail when the session that the README shows is not what t
 
 .PHONY: generate
 generate: $(CONTROLLER_GEN) ## Write again what is generated from code (the CRDs, and each go:generate line of the tree)
-	$(CONTROLLER_GEN) object crd paths=./internal/api/... output:crd:dir=config/instances
+	$(CONTROLLER_GEN) object crd paths=./internal/instances/api/... output:crd:dir=config/instances
 	$(GO) generate ./...
 
 .PHONY: clean
@@ -130,7 +130,7 @@ LONG_TESTS := ^Test(Killed|FullDisk|Hostile|Large|Memory|ComparisonsAreBounded|R
 
 # The race detector makes tests several times slower, so it runs only what starts goroutines: these packages in full, and
 # the tests of these names in any other.
-RACE_PACKAGES := ./webhook ./cmd/apl-webhook ./internal/controller ./pkg/compare ./pkg/status
+RACE_PACKAGES := ./webhook ./cmd/apl-webhook ./internal/instances/controller ./pkg/compare ./pkg/status
 RACE_TESTS := ^Test(.*AtOnce|.*Together|.*Goroutines|.*Interrupted.*|.*Timeout|.*TimesOut|Abandoned|CacheKeepsByContent|ChartUpgradeOfManyApps|DetectorServesMany|During|Fetch|Git|GivenUp|NeverAMixture|Parallel|Progress|Proof|RenderGivesUp|SaveCommit|SaveWaitsForGit|WriteManyFiles)$$
 
 # Many tests wait for an API server, so more of them run at once than there are cores.
@@ -168,7 +168,7 @@ test-helm: ## Compare 100,000 random triples of defaults, managed and live value
 .PHONY: test-e2e
 test-e2e: build controlplane $(ARGOCD)/argocd ## Move the test platform on a real Argo CD, which is built on first use
 	@command -v redis-server >/dev/null || { echo 'redis-server not found; install it, Argo CD needs it'; exit 1; }
-	$(ASSETS) ARGOCD_ASSETS='$(CURDIR)/$(ARGOCD)' PATH='$(CURDIR)/bin':"$$PATH" $(GO) test -tags e2e -count 1 -timeout 20m ./internal/e2e
+	$(ASSETS) ARGOCD_ASSETS='$(CURDIR)/$(ARGOCD)' PATH='$(CURDIR)/bin':"$$PATH" $(GO) test -tags e2e -count 1 -timeout 20m ./internal/test/e2e
 
 .PHONY: bench
 bench: build controlplane $(KUBECONFORM) $(KUBECTL) $(ARGOCD)/argocd ## Run all benchmarks, one package after the other (BENCH=regexp)

@@ -17,7 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/kubectl-apl/kubectl-apl/config"
-	"github.com/kubectl-apl/kubectl-apl/internal/testcluster"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 )
 
 // TestInstancesAreOptional holds that their kinds, rights and webhooks come only with the option, which changes no other object.

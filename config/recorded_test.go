@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/config"
-	"github.com/kubectl-apl/kubectl-apl/internal/testcluster"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 )

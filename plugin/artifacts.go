@@ -8,8 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/apply"
-	"github.com/kubectl-apl/kubectl-apl/internal/confignames"
+	"github.com/kubectl-apl/kubectl-apl/internal/git"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/confignames"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
@@ -113,7 +113,7 @@ func (o *artifactsOptions) run(ctx context.Context, releases []string) error {
 	if plan.Refused() {
 		return o.finish(o.view().Artifacts(plan), plan, true, refused())
 	}
-	result, did := o.commit(ctx, repo, apply.Plan{Changes: plan.Changes(), Message: plan.Message(), Explain: true})
+	result, did := o.commit(ctx, repo, git.Plan{Changes: plan.Changes(), Message: plan.Message(), Explain: true})
 	plan.Commit, plan.Git = result.Commit, result.Git
 	if plan.Commit != "" && plan.Summary.Add > 0 {
 		did.next = o.holdStep()

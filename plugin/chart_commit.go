@@ -9,13 +9,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/apply"
-	"github.com/kubectl-apl/kubectl-apl/internal/branch"
-	"github.com/kubectl-apl/kubectl-apl/internal/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/environments"
-	"github.com/kubectl-apl/kubectl-apl/internal/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/shell"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
@@ -52,8 +50,8 @@ func (o *chartOptions) splitByRepo(ctx context.Context, plan *environments.Plan)
 		part.files, part.changes = append(part.files, c.File), append(part.changes, gitrepo.Change{Path: name, Data: c.After})
 	}
 	for _, part := range parts {
-		check := apply.Plan{Changes: part.changes, DryRun: true, NoCommit: o.repo.noCommit, Edit: true}
-		if _, err := apply.Run(ctx, part.repo, check); err != nil {
+		check := git.Plan{Changes: part.changes, DryRun: true, NoCommit: o.repo.noCommit, Edit: true}
+		if _, err := git.Apply(ctx, part.repo, check); err != nil {
 			return nil, fmt.Errorf("%s: %w", part.dir, err)
 		}
 	}
@@ -80,7 +78,7 @@ func (o *chartOptions) commitPlan(ctx context.Context, plan *environments.Plan, 
 		}
 		push, undo := o.repo.push(), fmt.Sprintf("revert %.10s", id)
 		if o.branch != "" {
-			push, undo = "push origin "+shell.Quote(o.branch), "branch -D "+shell.Quote(o.branch)
+			push, undo = "push origin "+phrase.ShellQuote(o.branch), "branch -D "+phrase.ShellQuote(o.branch)
 		}
 		if o.branch == "" && strings.Contains(part.changes[0].Path, "xr-requests/") { // Flight changes by pull request
 			push = fmt.Sprintf("push origin HEAD:refs/heads/chart-%.10s", id)
@@ -103,17 +101,17 @@ func (o *chartOptions) commitPlan(ctx context.Context, plan *environments.Plan, 
 }
 
 func (o *chartOptions) commitPart(ctx context.Context, part *repoChanges, message string) (string, error) {
-	plan := apply.Plan{Changes: part.changes, Message: message, NoCommit: o.repo.noCommit, Edit: true}
+	plan := git.Plan{Changes: part.changes, Message: message, NoCommit: o.repo.noCommit, Edit: true}
 	if o.repo.noCommit || o.branch == "" {
-		result, err := apply.Run(ctx, part.repo, plan)
+		result, err := git.Apply(ctx, part.repo, plan)
 		return result.Commit, err
 	}
-	return branch.Commit(ctx, part.repo, o.branch, part.changes, func(dir string) (string, error) {
+	return git.CommitOnBranch(ctx, part.repo, o.branch, part.changes, func(dir string) (string, error) {
 		repo, err := gitrepo.Open(dir, o.env.Now, gitrepo.WithEnv(o.env.Lookup), gitrepo.WithDetached())
 		if err != nil {
 			return "", err
 		}
-		result, err := apply.Run(ctx, repo, plan)
+		result, err := git.Apply(ctx, repo, plan)
 		return result.Commit, err
 	})
 }

@@ -5,9 +5,9 @@ import (
 	"context"
 	"os"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/checkout"
-	"github.com/kubectl-apl/kubectl-apl/internal/nested"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/checkout"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/valuesrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
@@ -38,7 +38,7 @@ func (c *command) checkoutAt(dir string) func(ctx context.Context, revision stri
 // platformVersion returns --revision, or the version in the settings, or "".
 func (c *command) platformVersion() string {
 	settings, _ := valuesrepo.Read(os.DirFS(c.configDir()), layout.SettingsFile) // whoever needs the file reports its errors
-	return cmp.Or(c.flagValue("revision"), nested.String(settings, "spec", "version"))
+	return cmp.Or(c.flagValue("revision"), kube.NestedString(settings, "spec", "version"))
 }
 
 // platformCheckout returns the folder with the platform's version of a checkout of apl-core.

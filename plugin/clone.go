@@ -8,9 +8,9 @@ import (
 	"net/url"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/gitref"
-	"github.com/kubectl-apl/kubectl-apl/internal/nested"
-	"github.com/kubectl-apl/kubectl-apl/internal/shell"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -58,10 +58,10 @@ func cloneLine(repo argocd.ValuesRepo, apps []*argocd.Application) string {
 		address = u.String()
 	}
 	branch := ""
-	if name := gitref.Short(repo.Revision); name != "HEAD" {
-		branch = "--branch " + shell.Quote(name) + " "
+	if name := argo.ShortRevision(repo.Revision); name != "HEAD" {
+		branch = "--branch " + phrase.ShellQuote(name) + " "
 	}
-	return "git clone " + branch + shell.Quote(address) + " values" + note
+	return "git clone " + branch + phrase.ShellQuote(address) + " values" + note
 }
 
 // gitServerHost returns the public host name of the platform's built-in git server, or "" if it has no route.
@@ -70,9 +70,9 @@ func gitServerHost(apps []*argocd.Application) string {
 	if !found {
 		return ""
 	}
-	tree, _ := values.DecodeObject("", []byte(nested.String(server.Object(), "spec", "source", "helm", "values"))) // else no route
-	for _, host := range nested.Get[[]any](tree, "httproute", "hostnames") {
-		return nested.String(host)
+	tree, _ := values.DecodeObject("", []byte(kube.NestedString(server.Object(), "spec", "source", "helm", "values"))) // else no route
+	for _, host := range kube.Nested[[]any](tree, "httproute", "hostnames") {
+		return kube.NestedString(host)
 	}
 	return ""
 }

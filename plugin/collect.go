@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/apply"
+	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/pkg/admission"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
@@ -77,7 +77,7 @@ func (o *collectOptions) run(ctx context.Context, _ []string) error {
 	if err != nil {
 		return err
 	}
-	result, did := o.commit(ctx, repo, apply.Plan{Changes: plan.Changes(), Message: plan.Message()})
+	result, did := o.commit(ctx, repo, git.Plan{Changes: plan.Changes(), Message: plan.Message()})
 	if plan.Commit = result.Commit; result.Pushed != nil {
 		plan.Pushed = migrate.NewPushed(*result.Pushed)
 	}

@@ -13,7 +13,7 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/shell"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
@@ -99,7 +99,7 @@ func (c *connection) given() (text string) {
 	names := []string{"kubeconfig", "context", "cluster", "user", "server", "as"}
 	for i, value := range []*string{f.KubeConfig, f.Context, f.ClusterName, f.AuthInfoName, f.APIServer, f.Impersonate} {
 		if *value != "" {
-			text += " --" + names[i] + "=" + shell.Quote(*value)
+			text += " --" + names[i] + "=" + phrase.ShellQuote(*value)
 		}
 	}
 	return text

@@ -12,7 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/apply"
+	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
@@ -170,7 +170,7 @@ func (o *exportOptions) toRepo(ctx context.Context, in export.Input) error {
 	if err != nil {
 		return err
 	}
-	result, did := o.commit(ctx, repo, apply.Plan{Changes: plan.Changes(), Message: plan.Message()})
+	result, did := o.commit(ctx, repo, git.Plan{Changes: plan.Changes(), Message: plan.Message()})
 	plan.Commit = result.Commit
 	return o.finish(o.view().Export(plan), plan, plan.Refused(), did)
 }

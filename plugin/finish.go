@@ -7,8 +7,8 @@ import (
 	"io"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )

@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/shell"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
 	"github.com/kubectl-apl/kubectl-apl/pkg/handoff"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
@@ -119,6 +119,6 @@ func (o *handoffOptions) saveUndo(plan *handoff.Plan) error {
 	if err := backup.Create(file, data); err != nil {
 		return fmt.Errorf("save the undo patch: %w", err)
 	}
-	plan.Kept(file, shell.Quote(file))
+	plan.Kept(file, phrase.ShellQuote(file))
 	return nil
 }

@@ -5,8 +5,8 @@ import (
 	"errors"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
-	"github.com/kubectl-apl/kubectl-apl/internal/helmdiff"
-	"github.com/kubectl-apl/kubectl-apl/internal/recording"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmdiff"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow/recording"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"

@@ -7,7 +7,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesrepo"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/valuesrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )

@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/recording"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow/recording"
 )
 
 // input is one stream of YAML or JSON documents that -f named.

@@ -11,10 +11,9 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/labels"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/apply"
-	"github.com/kubectl-apl/kubectl-apl/internal/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/shell"
-	"github.com/kubectl-apl/kubectl-apl/internal/view"
+	"github.com/kubectl-apl/kubectl-apl/internal/git"
+	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/handover"
@@ -164,7 +163,7 @@ func (o *migrateOptions) waysBack(plan *migrate.Plan, did outcome) (ways []strin
 	case plan.Backup != "":
 		flags := " --push" + o.repo.given() + o.connection.given()
 		ways = append(ways, "after the push (a revert is not enough): kubectl apl rollback"+flags,
-			"without a running apl-operator: kubectl apl rollback -f "+shell.Quote(plan.Backup)+flags,
+			"without a running apl-operator: kubectl apl rollback -f "+phrase.ShellQuote(plan.Backup)+flags,
 			"keep that backup private: it holds live values")
 	case o.dry() && plan.Summary.Migrate > 0 && o.backup.file != backupNone:
 		ways = append(ways, "a real run: drop its commit or, once pushed, kubectl apl rollback --push")
@@ -180,7 +179,7 @@ func (o *migrateOptions) apply(ctx context.Context, repo *gitrepo.Repo, plan *mi
 	case plan.Held():
 		return held()
 	}
-	files := apply.Plan{Changes: plan.Changes(), Message: plan.Message(), Explain: true}
+	files := git.Plan{Changes: plan.Changes(), Message: plan.Message(), Explain: true}
 	files.Inputs, files.Refusal = []string{layout.SettingsFile}, o.backup.free(plan)
 	if files.Refusal == nil && !o.dry() {
 		files.Refusal = o.backup.write(plan, o.env)

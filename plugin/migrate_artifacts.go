@@ -10,7 +10,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/shell"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/handover"
 )
@@ -26,7 +26,7 @@ func (c *command) holdStep() string {
 	text := "before you push, pause apl-operator and run: kubectl apl migrate --artifacts --hold"
 	for _, name := range []string{"releases", "helmfile"} {
 		if f := c.cmd.Flag(name); f.Changed {
-			text += " --" + name + "=" + shell.Quote(f.Value.String())
+			text += " --" + name + "=" + phrase.ShellQuote(f.Value.String())
 		}
 	}
 	return text + c.repo.given() + c.connection.given()

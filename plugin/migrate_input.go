@@ -5,7 +5,7 @@ import (
 	"context"
 	"errors"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/recording"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow/recording"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/publish"

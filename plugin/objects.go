@@ -10,7 +10,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/version"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/liveartifacts"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -153,7 +153,7 @@ func (o *objectReader) readReleases(ctx context.Context, in *publish.Input, name
 			return err
 		}
 		in.Sources, err = publish.Rendered(o.rendered, os.DirFS(o.rendered), selected)
-		liveartifacts.Check(ctx, in, o.live, nil)
+		workflow.CheckLiveArtifacts(ctx, in, o.live, nil)
 		return err
 	}
 	target, err := o.capabilities(ctx)
@@ -166,6 +166,6 @@ func (o *objectReader) readReleases(ctx context.Context, in *publish.Input, name
 		KubeVersion: cmp.Or(target.KubeVersion, builtInKubernetes), APIVersions: target.APIVersions,
 	}
 	in.Sources, err = r.Sources(ctx, selected)
-	liveartifacts.Check(ctx, in, o.live, &r)
+	workflow.CheckLiveArtifacts(ctx, in, o.live, &r)
 	return err
 }

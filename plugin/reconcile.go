@@ -10,8 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/applied"
-	"github.com/kubectl-apl/kubectl-apl/internal/apply"
+	"github.com/kubectl-apl/kubectl-apl/internal/git"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -111,7 +111,7 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 	if plan.Held() {
 		return o.finish(o.view().Reconcile(plan), plan, true, held())
 	}
-	files := apply.Plan{Changes: plan.Changes(), Message: plan.Message(), Explain: !o.dry()}
+	files := git.Plan{Changes: plan.Changes(), Message: plan.Message(), Explain: !o.dry()}
 	if plan.Summary.Remove > 0 || o.platform.given() { // newer settings on the remote could give another plan
 		files.Inputs = []string{path.Dir(layout.SettingsFile), layout.AppsDir}
 	}

@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/appgate"
-	"github.com/kubectl-apl/kubectl-apl/internal/recording"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appgate"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow/recording"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"

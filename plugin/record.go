@@ -6,9 +6,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/recording"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/shell"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow/recording"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -62,5 +62,5 @@ func (o *recordOptions) run(ctx context.Context, args []string) error {
 	}
 	r := &report.Report{Verdict: "Recorded " + finding.Count(len(applications), "Application") + ". " + secrets}
 	r.Add(report.Group{Title: "MASKED", Lines: masked})
-	return o.finish(r, nil, false, outcome{next: "kubectl apl status -f " + shell.Quote(args[0])})
+	return o.finish(r, nil, false, outcome{next: "kubectl apl status -f " + phrase.ShellQuote(args[0])})
 }

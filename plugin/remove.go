@@ -9,8 +9,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/appgate"
-	"github.com/kubectl-apl/kubectl-apl/internal/applied"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appgate"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"

@@ -5,10 +5,10 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/apply"
-	"github.com/kubectl-apl/kubectl-apl/internal/charset"
-	"github.com/kubectl-apl/kubectl-apl/internal/confignames"
-	"github.com/kubectl-apl/kubectl-apl/internal/shell"
+	"github.com/kubectl-apl/kubectl-apl/internal/git"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/confignames"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -51,7 +51,7 @@ func (r repoFlags) given() string {
 	if r.dir == "" {
 		return ""
 	}
-	return " --repo=" + shell.Quote(r.dir)
+	return " --repo=" + phrase.ShellQuote(r.dir)
 }
 
 // git returns a git command for the repo.
@@ -59,7 +59,7 @@ func (r repoFlags) git(args string) string {
 	if r.dir == "" {
 		return "git " + args
 	}
-	return "git -C " + shell.Quote(r.dir) + " " + args
+	return "git -C " + phrase.ShellQuote(r.dir) + " " + args
 }
 
 // openRepo opens the values repo that --repo names, or the nearest one upwards.
@@ -121,12 +121,12 @@ func (c *command) history(t *tree) (*gitrepo.Repo, error) {
 }
 
 // commit takes a plan as far as --dry-run, --no-commit and --push say.
-func (c *command) commit(ctx context.Context, repo *gitrepo.Repo, plan apply.Plan) (apply.Result, outcome) {
+func (c *command) commit(ctx context.Context, repo *gitrepo.Repo, plan git.Plan) (git.Result, outcome) {
 	plan.DryRun, plan.NoCommit, plan.Push = c.dry(), c.repo.noCommit, c.pushFlag.wanted
 	if len(plan.Changes) > 0 && !c.dry() {
 		c.streams.Progress("writing files", 0, 0)
 	}
-	result, err := apply.Run(ctx, repo, plan)
+	result, err := git.Apply(ctx, repo, plan)
 	return result, c.pushed(c.wrote(len(plan.Changes), result.Commit, err), result.Pushed)
 }
 
@@ -134,7 +134,7 @@ func (c *command) commit(ctx context.Context, repo *gitrepo.Repo, plan apply.Pla
 func (c *command) wrote(files int, commit string, err error) outcome {
 	count := finding.Count(files, "file")
 	unpushed := commit != "" && errors.Is(err, gitrepo.ErrNotPushed) // so say how to undo it
-	switch err = apply.Failure(err); {
+	switch err = git.Failure(err); {
 	case err != nil && !c.dry() && !unpushed:
 		return outcome{err: err, partial: commit != ""}
 	case files == 0:

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/shell"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -56,7 +56,7 @@ func (o *rollbackOptions) listBackups(apps []string) error {
 		content := "damaged"
 		if b.Error == "" {
 			content = finding.Count(len(b.Apps), "app")
-			did.next = cmp.Or(did.next, "kubectl apl rollback --dry-run -f "+shell.Quote(b.File))
+			did.next = cmp.Or(did.next, "kubectl apl rollback --dry-run -f "+phrase.ShellQuote(b.File))
 		}
 		table.Row(b.Written.Format("2006-01-02 15:04Z"), content, filepath.Base(b.File))
 	}

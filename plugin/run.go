@@ -17,12 +17,12 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/kubernetes"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/api/apps"
-	"github.com/kubectl-apl/kubectl-apl/internal/api/ops"
 	"github.com/kubectl-apl/kubectl-apl/internal/instances"
-	"github.com/kubectl-apl/kubectl-apl/internal/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/apps"
+	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/ops"
+	"github.com/kubectl-apl/kubectl-apl/internal/instances/run"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/run"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )

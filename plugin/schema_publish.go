@@ -13,7 +13,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"

@@ -3,8 +3,8 @@ package plugin
 import (
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/applied"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"

@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/apply"
+	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
@@ -78,7 +78,7 @@ func (o *settingsMigrateOptions) run(ctx context.Context, _ []string) error {
 			o.warn("a run would be refused: %v", err)
 		}
 	}
-	result, did := o.commit(ctx, repo, apply.Plan{Changes: gitChanges(plan), Message: plan.Message()})
+	result, did := o.commit(ctx, repo, git.Plan{Changes: gitChanges(plan), Message: plan.Message()})
 	plan.Commit = result.Commit
 	return o.finish(o.view().Settings(plan), plan, false, did)
 }

@@ -7,8 +7,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/recording"
-	"github.com/kubectl-apl/kubectl-apl/internal/shell"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow/recording"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
@@ -82,7 +82,7 @@ func (o *statusOptions) readRepo(ctx context.Context, tree *tree) error {
 	if err != nil {
 		return err
 	}
-	o.in.Repo, o.in.RepoDir, o.in.RepoFlags = &repo, shell.Quote(tree.dir), o.repo.given()
+	o.in.Repo, o.in.RepoDir, o.in.RepoFlags = &repo, phrase.ShellQuote(tree.dir), o.repo.given()
 	if o.in.Config, err = tree.config(); err != nil {
 		return err
 	}

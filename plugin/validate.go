@@ -15,7 +15,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/environments"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
-	"github.com/kubectl-apl/kubectl-apl/internal/view"
+	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"

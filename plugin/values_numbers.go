@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -13,7 +13,7 @@ import (
 func (o *valuesOptions) keepDigits(s *valuesSubject) {
 	effective, _ := s.chart.Effective(s.app.User()) // the report gives the error
 	for i, a := range o.assigned {
-		if a.String || !appspec.PrintsOtherwise(a.Value) {
+		if a.String || !argo.PrintsOtherwise(a.Value) {
 			continue
 		}
 		isString := strings.HasSuffix(strings.ToLower(a.Name), "tag")

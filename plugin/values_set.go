@@ -11,10 +11,10 @@ import (
 
 	"github.com/aymanbagabas/go-udiff"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/apply"
-	"github.com/kubectl-apl/kubectl-apl/internal/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/git"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -225,7 +225,7 @@ func (o *valuesOptions) commitCustom(ctx context.Context, s *valuesSubject, set 
 	if len(o.unset) > 0 {
 		verb = "Unset"
 	}
-	result, did := o.commit(ctx, repo, apply.Plan{Changes: []gitrepo.Change{{Path: change.File, Data: set.Text}},
+	result, did := o.commit(ctx, repo, git.Plan{Changes: []gitrepo.Change{{Path: change.File, Data: set.Text}},
 		Message: fmt.Sprintf("%s %s of %s", verb, what, s.app.ID), Refusal: err, Edit: true})
 	change.Commit, change.Written = result.Commit, did.err == nil
 	return did

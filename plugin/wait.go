@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/rootapp"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/rootapp"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )

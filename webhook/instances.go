@@ -6,7 +6,7 @@ import (
 
 	"k8s.io/client-go/discovery"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/controller"
+	"github.com/kubectl-apl/kubectl-apl/internal/instances/controller"
 )
 
 // runInstances adds the controllers of ApplicationInstance and Operation, and their webhooks.

@@ -1,6 +1,6 @@
 // Package webhook owns the admission server: one reviewer for each kind, TLS, health and metrics. It decodes, asks pkg/admission, and
 // translates the verdict; it holds no rule, and changes nothing in the cluster but its own certificate. With Options.Instances
-// it also runs internal/controller.
+// it also runs internal/instances/controller.
 package webhook
 
 import (
@@ -14,8 +14,8 @@ import (
 	admissionv1 "k8s.io/api/admission/v1"
 	"k8s.io/client-go/rest"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/controller"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/instances/controller"
 	"github.com/kubectl-apl/kubectl-apl/pkg/admission"
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 )

@@ -26,8 +26,8 @@ func TestUntestedCommands(t *testing.T) {
 			"  kubectl apl data\n  kubectl apl waits\n  ```\n")},
 		"testdata/script/a.txtar": {Data: []byte("exits 1 kubectl-apl a -b\nexits 2 kubectl-apl fails\n" +
 			"# exits 0 kubectl-apl comment\n-- file --\nexits 0 kubectl-apl data\n")},
-		"internal/e2e/a_test.go":   {Data: []byte(`inClone("git pull -q; kubectl-apl waits")`)},
-		"testdata/cluster/a.txtar": {Data: []byte("exits 0 kubectl-apl live --kubeconfig $READER\n")},
+		"internal/test/e2e/a_test.go": {Data: []byte(`inClone("git pull -q; kubectl-apl waits")`)},
+		"testdata/cluster/a.txtar":    {Data: []byte("exits 0 kubectl-apl live --kubeconfig $READER\n")},
 	}
 	want := []string{"README.md: a", "README.md: fails", "docs/guide/a.md: comment", "docs/guide/a.md: data"}
 	if diff := cmp.Diff(want, untestedCommands(t, files)); diff != "" {
@@ -57,7 +57,7 @@ func untestedCommands(t *testing.T, files fs.FS) (untested []string) {
 			tested[testClusterFlag.ReplaceAllString(match[1], "")] = true
 		}
 	})
-	eachFile(t, files, []string{"internal/e2e/*_test.go"}, func(_, source string) {
+	eachFile(t, files, []string{"internal/test/e2e/*_test.go"}, func(_, source string) {
 		for _, match := range e2eCommand.FindAllStringSubmatch(source, -1) {
 			tested[match[1]] = true
 		}

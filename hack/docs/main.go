@@ -1,4 +1,4 @@
-// Command docs writes DIR/commands from the commands themselves, and DIR/rules from internal/rules.
+// Command docs writes DIR/commands from the commands themselves, and DIR/rules from internal/report/rules.
 // Usage: go run ./hack/docs DIR
 package main
 

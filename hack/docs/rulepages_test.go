@@ -9,7 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/rules"
+	"github.com/kubectl-apl/kubectl-apl/internal/report/rules"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 )
 

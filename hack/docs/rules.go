@@ -8,7 +8,7 @@ import (
 	"strings"
 	"text/template"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/rules"
+	"github.com/kubectl-apl/kubectl-apl/internal/report/rules"
 )
 
 //go:embed rules.tmpl

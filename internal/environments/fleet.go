@@ -10,7 +10,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/suggest"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 

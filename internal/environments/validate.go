@@ -9,8 +9,8 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
-	"github.com/kubectl-apl/kubectl-apl/internal/helmdiff"
-	"github.com/kubectl-apl/kubectl-apl/internal/proof"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmdiff"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"

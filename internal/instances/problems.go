@@ -11,9 +11,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	kjson "sigs.k8s.io/json"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/api/apps"
-	"github.com/kubectl-apl/kubectl-apl/internal/api/ops"
-	"github.com/kubectl-apl/kubectl-apl/internal/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/apps"
+	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/ops"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )

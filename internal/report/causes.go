@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/rules"
+	"github.com/kubectl-apl/kubectl-apl/internal/report/rules"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 

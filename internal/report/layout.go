@@ -7,7 +7,7 @@ import (
 
 	"github.com/mattn/go-runewidth"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
 const (

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/shell"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -76,7 +76,7 @@ func (r *Report) Steps() (steps []Step) {
 		worst = slices.MinFunc(append([]finding.Finding{worst}, g.Findings...), bySeverity)
 	}
 	if worst.Rule != "" {
-		steps = append(steps, Step{"Why", "kubectl apl explain " + shell.Quote(worst.Rule)})
+		steps = append(steps, Step{"Why", "kubectl apl explain " + phrase.ShellQuote(worst.Rule)})
 	}
 	return steps
 }

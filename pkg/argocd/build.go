@@ -7,8 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/appspec"
-	"github.com/kubectl-apl/kubectl-apl/internal/gitref"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -134,7 +133,7 @@ func (a *Application) Rendered() map[string]any {
 	delete(out, "ref")
 	out["repoURL"] = RedactURL(chart.RepoURL)
 	if chart.TargetRevision != "" {
-		out["targetRevision"] = gitref.Short(chart.TargetRevision)
+		out["targetRevision"] = argo.ShortRevision(chart.TargetRevision)
 	}
 	for _, tree := range []map[string]any{helm, out} {
 		maps.DeleteFunc(tree, func(_ string, v any) bool { return zero(v) })
@@ -181,7 +180,7 @@ func (a *Application) declaredMetadata(id app.ID) (map[string]any, []finding.Fin
 	options, warnings := a.protect()
 	annotations[syncOptions] = options
 	if paths := text(annotations, RefreshPaths); paths != "" {
-		annotations[RefreshPaths] = appspec.WatchValueFiles(paths, id)
+		annotations[RefreshPaths] = argo.WatchValueFiles(paths, id)
 	}
 	metadata["annotations"] = annotations
 	return metadata, warnings

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -80,7 +80,7 @@ func (l *live) parameter(p parameter, environment map[string]string, seen *steps
 			"move the parameters of this list into helm.values")
 		return
 	}
-	if !p.String && appspec.PrintsOtherwise(p.Value) {
+	if !p.String && argo.PrintsOtherwise(p.Value) {
 		l.block(RuleParameter, p.at,
 			fmt.Sprintf("parameter %q (a million or more) would render in scientific notation from a file", p.Name),
 			"set forceString or move it into helm.values, then check the manifests are unchanged")

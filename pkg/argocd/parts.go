@@ -3,7 +3,7 @@ package argocd
 import (
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/gitref"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 )
 
 // What an Application is by its apiVersion and kind.
@@ -49,7 +49,7 @@ func (s Source) SameRepo(other Source) bool {
 
 // SameRevision reports whether both sources name one revision; none is HEAD.
 func (s Source) SameRevision(other Source) bool {
-	return gitref.Same(s.TargetRevision, other.TargetRevision)
+	return argo.SameRevision(s.TargetRevision, other.TargetRevision)
 }
 
 // Inline returns which fields of the source's options of Helm put values, or files of values, over or beside its value files,
@@ -78,7 +78,7 @@ func (a *Application) ResolveValueFile(s Source, entry string) (file ValueFile, 
 
 // Same reports whether both are one repo at one revision, as Argo CD compares them.
 func (r ValuesRepo) Same(other ValuesRepo) bool {
-	return sameRepo(r.URL, other.URL) && gitref.Same(r.Revision, other.Revision)
+	return sameRepo(r.URL, other.URL) && argo.SameRevision(r.Revision, other.Revision)
 }
 
 // Records returns the annotations of an Application that record how it got here, or what a controller did with it, sorted. In git

@@ -3,7 +3,7 @@ package argocd
 import (
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/gitref"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 )
 
 // Project is what an AppProject says about where its Applications may come from, and when they are synced.
@@ -41,4 +41,4 @@ func NormalURL(url string) string { return normalURL(url) }
 func SameRepo(a, b string) bool { return sameRepo(a, b) }
 
 // SameRevision reports whether Argo CD takes two revisions for one by their names: none is HEAD, refs/heads/x is x.
-func SameRevision(a, b string) bool { return gitref.Same(a, b) }
+func SameRevision(a, b string) bool { return argo.SameRevision(a, b) }

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/gitref"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -111,7 +111,7 @@ func (c *RepoChoice) live(apps []*Application) (ValuesRepo, error) {
 
 // warnOfOther adds a finding when a source names another values repo than the one that was decided on.
 func (c *RepoChoice) warnOfOther(other ValuesRepo, f finding.Finding) {
-	if other.URL == "" || other.URL == c.URL && gitref.Same(other.Revision, c.Revision) {
+	if other.URL == "" || other.URL == c.URL && argo.SameRevision(other.Revision, c.Revision) {
 		return
 	}
 	f.Rule, f.Severity = RuleRepoDiffers, finding.Warning

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/gitref"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
@@ -40,7 +40,7 @@ func ValuesRepos(apps []*Application) []ValuesRepo {
 			if !underManifests(s.Path) || s.RepoURL == "" {
 				continue
 			}
-			k := key{normalURL(s.RepoURL), gitref.Short(s.TargetRevision)}
+			k := key{normalURL(s.RepoURL), argo.ShortRevision(s.TargetRevision)}
 			r, ok := found[k]
 			if !ok {
 				r = &ValuesRepo{URL: s.RepoURL, Revision: revision(s.TargetRevision)}

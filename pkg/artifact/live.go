@@ -3,7 +3,7 @@ package artifact
 import (
 	"bytes"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/liveobject"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -14,8 +14,8 @@ type Live func(object map[string]any) (declared map[string]any, left string)
 // declare writes an object from a cluster anew, as it was declared, or leaves it out. It returns the metadata that it has then. A Secret is judged by
 // all that was given: a note of the data that it had refuses it.
 func (p *placer) declare(i *Item, metadata map[string]any) (map[string]any, error) {
-	injected := liveobject.InjectsCA(metadata) && bytes.Contains(i.Object.Text, []byte("caBundle"))
-	if p.Live == nil || !liveobject.Served(metadata) && !injected || i.Object.Kind() == (GroupKind{"", "Secret"}) {
+	injected := kube.InjectsCA(metadata) && bytes.Contains(i.Object.Text, []byte("caBundle"))
+	if p.Live == nil || !kube.FromCluster(metadata) && !injected || i.Object.Kind() == (GroupKind{"", "Secret"}) {
 		return metadata, nil
 	}
 	tree, err := values.DecodeObject("", i.Object.Text)

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/gitref"
-	"github.com/kubectl-apl/kubectl-apl/internal/nested"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -56,14 +56,14 @@ func (p *Plan) samePlace(o *Object, f *folderApp) bool {
 	directories, want := f.live.Directories(), f.Directory()
 	if len(directories) == 1 && len(f.live.RepoURLs()) == 1 {
 		d := directories[0]
-		if argocd.SameRepo(d.RepoURL, want.RepoURL) && gitref.Same(d.Revision, want.Revision) && d.Path == want.Path && d.Recurse && !d.Filtered() {
+		if argocd.SameRepo(d.RepoURL, want.RepoURL) && argo.SameRevision(d.Revision, want.Revision) && d.Path == want.Path && d.Recurse && !d.Filtered() {
 			return true
 		}
 	}
 	o.Action = Left
 	own := f.root && f.Name != argocd.RootApp
 	applies := slices.ContainsFunc(directories, func(d argocd.Directory) bool {
-		return argocd.SameRepo(d.RepoURL, want.RepoURL) && gitref.Same(d.Revision, want.Revision)
+		return argocd.SameRepo(d.RepoURL, want.RepoURL) && argo.SameRevision(d.Revision, want.Revision)
 	})
 	if own && applies && f.live.Syncs(layout.ApplicationsDir) {
 		o.Reason = "already syncs " + layout.ApplicationsDir + " with its own spec"
@@ -93,7 +93,7 @@ func (p *Plan) adapt(o *Object, f *folderApp) map[string]any {
 	spec := want["spec"].(map[string]any)
 	delete(spec, "sources")
 	for _, key := range []string{"source", "sources"} {
-		if value, ok := nested.Map(f.live.Object(), "spec")[key]; ok && value != nil {
+		if value, ok := kube.NestedMap(f.live.Object(), "spec")[key]; ok && value != nil {
 			spec[key] = argocd.Copy(map[string]any{key: value})[key]
 		}
 	}

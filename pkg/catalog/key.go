@@ -8,7 +8,7 @@ import (
 
 	"github.com/Masterminds/semver/v3"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/gitref"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
@@ -79,7 +79,7 @@ func (k key) sameRepo(other key) bool {
 
 // takes tells that a chart which was published as other is the one that is wanted.
 func (k key) takes(other key) bool {
-	return k.place == other.place && k.sameRepo(other) && gitref.Same(k.revision, other.revision)
+	return k.place == other.place && k.sameRepo(other) && argo.SameRevision(k.revision, other.revision)
 }
 
 // nearer tells whether a is nearer than b to the key that is wanted, all three of one path or chart. First come those of its repo; then
@@ -108,7 +108,7 @@ func (k key) rank(other key) [7]uint64 {
 	if !k.sameRepo(other) {
 		r[0] = 1
 	}
-	if !gitref.Same(k.revision, other.revision) {
+	if !argo.SameRevision(k.revision, other.revision) {
 		r[1] = 1
 	}
 	has := version(other.revision)
@@ -130,7 +130,7 @@ func distance(a, b uint64) uint64 { return max(a, b) - min(a, b) }
 
 // version reads a whole version, with or without the v of a tag; nil for anything else: 1.2 is a range to Helm and to Argo CD.
 func version(text string) *semver.Version {
-	v, err := semver.StrictNewVersion(strings.TrimPrefix(gitref.Short(text), "v"))
+	v, err := semver.StrictNewVersion(strings.TrimPrefix(argo.ShortRevision(text), "v"))
 	if err != nil {
 		return nil
 	}

@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/shell"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -101,7 +101,7 @@ func (a *applicationFile) unusable(who string) finding.Finding {
 	switch {
 	case errors.Is(a.err, errEmpty):
 		f.Rule, f.Severity, f.Message = RuleShape, finding.Warning, "the file is empty"
-		f.Next = "add the Application, or remove the file: git rm " + shell.Quote(a.path)
+		f.Next = "add the Application, or remove the file: git rm " + phrase.ShellQuote(a.path)
 	case a.object != nil:
 		p := a.mistaken()
 		f.Rule, f.Path, f.Message, f.Next = RuleShape, p.at.String(), p.Message, p.Next

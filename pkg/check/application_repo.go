@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/appspec"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -43,7 +43,7 @@ func (a *applicationFile) undeclared() []placed {
 		tell(keys("metadata", "finalizers"), "Argo CD manages "+strings.Join(hooks, " and ")+" itself; every sync would add it back")
 	}
 	paths := a.app.Annotation(argocd.RefreshPaths)
-	if want := appspec.WatchValueFiles(paths, a.id); a.id != (app.ID{}) && want != paths {
+	if want := argo.WatchValueFiles(paths, a.id); a.id != (app.ID{}) && want != paths {
 		out = append(out, warned(shape(keys("metadata", "annotations", argocd.RefreshPaths),
 			"these paths omit the value files, so Argo CD may miss changes to them", "append "+strings.TrimPrefix(want, paths)))...)
 	}

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/repofiles"
-	"github.com/kubectl-apl/kubectl-apl/internal/shell"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -124,4 +124,6 @@ func (p *placer) move(o *object, want string) string {
 }
 
 // gitMove returns a command to paste. The names can come from a stranger's pull request.
-func gitMove(from, to string) string { return "git mv " + shell.Quote(from) + " " + shell.Quote(to) }
+func gitMove(from, to string) string {
+	return "git mv " + phrase.ShellQuote(from) + " " + phrase.ShellQuote(to)
+}

@@ -1,7 +1,7 @@
 package check
 
 import (
-	"github.com/kubectl-apl/kubectl-apl/internal/helmdiff"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmdiff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
 )

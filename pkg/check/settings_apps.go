@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/appflags"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -19,7 +19,7 @@ import (
 func (r *run) checkAppsFile() []finding.Finding {
 	left := slices.DeleteFunc(slices.Clone(r.settings), func(file string) bool { return !strings.HasPrefix(file, layout.AppsDir+"/") })
 	selected := r.selected.touches(layout.AppsFile)
-	if !selected && !r.selected.touches(left...) && !r.selected.touches(appflags.File) {
+	if !selected && !r.selected.touches(left...) && !r.selected.touches(platform.ClusterFile) {
 		return nil
 	}
 	text, err := r.in.Read(layout.AppsFile)
@@ -61,15 +61,15 @@ func (r *run) appsFindings(list []finding.Finding) []finding.Finding {
 
 // flagConflicts warns of flags that cluster.yaml sets the other way.
 func (r *run) flagConflicts(apps *settings.Apps) (out []finding.Finding) {
-	if !r.has(appflags.File) {
+	if !r.has(platform.ClusterFile) {
 		return nil
 	}
-	cluster, _ := r.settingsDocument(appflags.File) // its own faults are reported with the other settings
+	cluster, _ := r.settingsDocument(platform.ClusterFile) // its own faults are reported with the other settings
 	for _, name := range apps.Names() {
 		for _, flag := range settings.Flags(name) {
 			at := slices.Concat(keys(name), flag)
 			value, _ := apps.Lookup(name, flag)
-			if conflict := appflags.Conflict(cluster, at, value); conflict != "" {
+			if conflict := platform.FlagConflict(cluster, at, value); conflict != "" {
 				file, line, column := apps.Position(name, flag)
 				out = append(out, finding.Finding{Rule: RuleApps, Severity: finding.Warning, File: file, Line: line, Column: column,
 					Path: "apps." + at.String(), Message: fmt.Sprintf("%v here, but %s", value, conflict),

@@ -3,9 +3,9 @@ package compare
 import (
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/mask"
-	"github.com/kubectl-apl/kubectl-apl/internal/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/quantity"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -73,7 +73,7 @@ func (u *user) retyped(path values.Path, told map[string]bool) bool {
 			return false
 		case kindOf(is) == kindOf(mine):
 			continue
-		case kindOf(was) != kindOf(mine) || u.after.judges(at) || quantity.Both(at, mine, is):
+		case kindOf(was) != kindOf(mine) || u.after.judges(at) || kube.BothQuantities(at, mine, is):
 			return false
 		case !told[at.String()]:
 			told[at.String()] = true

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/quantity"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
@@ -214,7 +214,7 @@ func (d *defaults) turned(path values.Path, old, now any) {
 		c.Text = "default changed (hidden, may be a secret)"
 	}
 	is, was := kindOf(now), kindOf(old)
-	if is != was && old != nil && now != nil && d.after.schemas[d.part.String()] == nil && !quantity.Both(path, old, now) {
+	if is != was && old != nil && now != nil && d.after.schemas[d.part.String()] == nil && !kube.BothQuantities(path, old, now) {
 		c.Kind, c.Breaking, c.Unknown = Retyped, true, true
 		c.Text += fmt.Sprintf(", now a %s instead of a %s; may break existing values", is, was)
 		if d.allChecked() && !d.usage.setsOtherType(path, now) {

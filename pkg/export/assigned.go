@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/liveobject"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
@@ -89,7 +89,7 @@ func managedBy(object map[string]any, matches func(entry map[string]any) bool) b
 // withoutInjectedCA drops a caBundle that a controller writes. From git, each sync would put the old CA back after a
 // renewal, and the API server could no longer call the service.
 func withoutInjectedCA(out, object map[string]any) {
-	annotated := liveobject.InjectsCA(at(object, "metadata"))
+	annotated := kube.InjectsCA(at(object, "metadata"))
 	if annotated {
 		drop(at(out, "spec"), "caBundle") // of an APIService
 		drop(at(out, "spec", "conversion", "webhook", "clientConfig"), "caBundle")

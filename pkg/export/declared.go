@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/liveobject"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
@@ -38,7 +38,7 @@ func Declared(object map[string]any, tracking Tracking) map[string]any {
 }
 
 // served tells whether an API server has had the object. What none has had was declared whole.
-func served(object map[string]any) bool { return liveobject.Served(at(object, "metadata")) }
+func served(object map[string]any) bool { return kube.FromCluster(at(object, "metadata")) }
 
 // declaredFinalizers returns those of the list that somebody declared, by what kubectl apply noted or by who owns them. The one by which
 // an Application takes along what it deploys, and a project outlives its Applications, is declared on any: Argo CD adds none by itself.

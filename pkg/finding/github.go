@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
 // maxAnnotations is how many annotations of each severity GitHub shows of a step.

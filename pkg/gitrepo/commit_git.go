@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/gitcmd"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 )
 
 // withGit stages the written files and runs git commit on a copy of the index without the user's staged work. That is

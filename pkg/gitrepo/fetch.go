@@ -15,7 +15,7 @@ import (
 	gogit "github.com/go-git/go-git/v5"
 	"golang.org/x/sync/errgroup"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/gitcmd"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 )
 

@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/gitcmd"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 )
 
 // index is what is staged.

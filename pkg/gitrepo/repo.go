@@ -14,7 +14,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/gitcmd"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gitconfig"
 )

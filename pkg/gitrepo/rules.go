@@ -14,7 +14,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/gitcmd"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gitconfig"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gitmatch"
 )

@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
 )
 
 // await waits until every object of every Application in the plan is adopted. It looks at the objects themselves, and each time

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/nested"
-	"github.com/kubectl-apl/kubectl-apl/internal/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
@@ -30,7 +30,7 @@ func (p *Plan) stepsOf(a *App) (list []step) {
 	if len(bare) > 0 {
 		add(Mark, "set Prune=false,Delete=false on "+named(names(bare)), p.mark(bare))
 	}
-	policy := nested.Map(a.live.Object(), "spec", "syncPolicy")
+	policy := kube.NestedMap(a.live.Object(), "spec", "syncPolicy")
 	if automated := policy["automated"]; automated != nil { // one that is switched off counts too: older versions do not know that
 		add(Hold, "remove spec.syncPolicy.automated", steps.Patch(p.in.Cluster, a.live,
 			cluster.Test(automated, "spec", "syncPolicy", "automated"), cluster.Remove("spec", "syncPolicy", "automated")))

@@ -1,7 +1,7 @@
 package migrate
 
 import (
-	"github.com/kubectl-apl/kubectl-apl/internal/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )

@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/appspec"
-	"github.com/kubectl-apl/kubectl-apl/internal/charset"
-	"github.com/kubectl-apl/kubectl-apl/internal/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -183,7 +183,7 @@ func respelled(there, want []byte) bool {
 	was, _ := values.DecodeObject("", there) // what does not parse equals nothing
 	is, _ := values.DecodeObject("", want)   // as above
 	again, err := values.Marshal(was)
-	return err == nil && charset.SameText(again, there) && values.Equal(appspec.Normalize(was), appspec.Normalize(is))
+	return err == nil && charset.SameText(again, there) && values.Equal(argo.NormalizeSpec(was), argo.NormalizeSpec(is))
 }
 
 // warnOfEdits tells what an Application file in the repo says otherwise than the live Application, and so loses: an edit

@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
-	"github.com/kubectl-apl/kubectl-apl/internal/operator"
-	"github.com/kubectl-apl/kubectl-apl/internal/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/writers"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
@@ -38,7 +38,7 @@ func (p *planner) preflight(ctx context.Context, plan *Plan, decisions []*decisi
 		AppsOnly:        !p.movesArtifacts(plan),
 	})
 	client, _ := p.in.Releases.(*cluster.Client) // nil for recorded Applications
-	for _, f := range writers.Find(ctx, client, moving) {
+	for _, f := range liveapps.OtherWriters(ctx, client, moving) {
 		plan.addPreflight(f)
 	}
 }

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/applied"
-	"github.com/kubectl-apl/kubectl-apl/internal/operator"
-	"github.com/kubectl-apl/kubectl-apl/internal/suggest"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"

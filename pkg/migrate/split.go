@@ -7,9 +7,9 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/rawvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"

@@ -1,7 +1,7 @@
 package preflight
 
 import (
-	"github.com/kubectl-apl/kubectl-apl/internal/gitref"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -41,7 +41,7 @@ func (c *checker) syncs(d argocd.Directory) bool {
 		return false
 	}
 	const head = "HEAD"
-	return gitref.Same(d.Revision, c.ValuesRevision) || d.Revision == head || c.ValuesRevision == head
+	return argo.SameRevision(d.Revision, c.ValuesRevision) || d.Revision == head || c.ValuesRevision == head
 }
 
 func taken(d argocd.Directory, files []string) (n int) {

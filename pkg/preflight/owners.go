@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )

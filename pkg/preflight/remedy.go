@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/nested"
-	"github.com/kubectl-apl/kubectl-apl/internal/shell"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -20,8 +20,8 @@ func (c *checker) stallRemedy() string {
 	const key = "resource.compareoptions"
 	current, ownedByApp := "", false
 	if own, found := argocd.Find(c.Applications, "argocd-argocd"); found {
-		managed, _ := values.DecodeObject("", []byte(nested.String(own.Object(), "spec", "source", "helm", "values")))
-		current = nested.String(managed, "configs", "cm", key)
+		managed, _ := values.DecodeObject("", []byte(kube.NestedString(own.Object(), "spec", "source", "helm", "values")))
+		current = kube.NestedString(managed, "configs", "cm", key)
 		ownedByApp = current != "" || own.HasSources()
 	}
 	unread := c.Cluster == nil || c.Cluster.ArgoCD.CompareOptions == "" && len(c.Cluster.ArgoCD.Unknown) > 0
@@ -35,7 +35,7 @@ func (c *checker) stallRemedy() string {
 	}
 	text, _ := values.Marshal(options) // what was decoded encodes
 	patch := "data: {" + key + ": " + strconv.Quote(strings.TrimSpace(string(text))) + "}"
-	command := "kubectl patch configmap argocd-cm -n " + argocd.Namespace + " --type merge -p " + shell.Quote(patch)
+	command := "kubectl patch configmap argocd-cm -n " + argocd.Namespace + " --type merge -p " + phrase.ShellQuote(patch)
 	if unread {
 		return "if argocd-cm has no " + key + " yet: " + command
 	}

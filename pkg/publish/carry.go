@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/apply"
+	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
@@ -29,7 +29,7 @@ var ErrRefused = errors.New("the plan has errors")
 //
 // Deprecated: Pass Changes to gitrepo.Repo.Check.
 func (p *Plan) Check(ctx context.Context, repo Repo, keep bool) error {
-	r, err := apply.Run(ctx, repo, apply.Plan{Changes: p.Changes(), DryRun: true, NoCommit: keep, Explain: true})
+	r, err := git.Apply(ctx, repo, git.Plan{Changes: p.Changes(), DryRun: true, NoCommit: keep, Explain: true})
 	p.Git = r.Git
 	return err
 }
@@ -43,7 +43,7 @@ func (p *Plan) Carry(ctx context.Context, repo Repo, keep bool) error {
 	if p.Refused() {
 		return ErrRefused
 	}
-	r, err := apply.Run(ctx, repo, apply.Plan{Changes: p.Changes(), Message: p.Message(), NoCommit: keep, Explain: true})
+	r, err := git.Apply(ctx, repo, git.Plan{Changes: p.Changes(), Message: p.Message(), NoCommit: keep, Explain: true})
 	p.Commit, p.Git = r.Commit, r.Git
 	return err
 }

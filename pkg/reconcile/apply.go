@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/applied"
-	"github.com/kubectl-apl/kubectl-apl/internal/apply"
-	"github.com/kubectl-apl/kubectl-apl/internal/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/git"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
@@ -33,7 +33,7 @@ func (p *Plan) Carry(ctx context.Context, repo Repo, keep bool) error {
 	if p.Held() {
 		return ErrHeld
 	}
-	r, err := apply.Run(ctx, repo, apply.Plan{Changes: p.Changes(), Message: p.Message(), NoCommit: keep, Explain: true})
+	r, err := git.Apply(ctx, repo, git.Plan{Changes: p.Changes(), Message: p.Message(), NoCommit: keep, Explain: true})
 	p.Commit, p.Git = r.Commit, r.Git
 	return err
 }

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/charset"
-	"github.com/kubectl-apl/kubectl-apl/internal/gitref"
-	"github.com/kubectl-apl/kubectl-apl/internal/operator"
-	"github.com/kubectl-apl/kubectl-apl/internal/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -177,7 +177,7 @@ func (d *decision) chart() error {
 		d.block(ruleOtherFile, err.Error(), "fix "+d.file.path)
 		return nil
 	}
-	if !gitref.Same(source.TargetRevision, d.version) {
+	if !argo.SameRevision(source.TargetRevision, d.version) {
 		d.inputs = append(d.inputs, valuefile.Inputs{Version: source.TargetRevision}.Changed(valuefile.Inputs{Version: d.version})...)
 	}
 	if anew {

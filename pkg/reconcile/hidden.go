@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/rawvalues"
-	"github.com/kubectl-apl/kubectl-apl/internal/repofiles"
-	"github.com/kubectl-apl/kubectl-apl/internal/shell"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -43,7 +43,7 @@ func (d *decision) reportHidden(old []byte, updated *values.Document) error {
 		path := d.detector.MaskPath(leaf.Path).String()
 		line, column := custom.Position(leaf.Path)
 		d.add(finding.Finding{Rule: ruleHidden, Severity: finding.Warning, File: file, Line: line, Column: column, Path: path,
-			Message: message, Next: "to let it take effect: kubectl apl values " + d.id.String() + " --unset " + shell.Quote(path) + " --write"})
+			Message: message, Next: "to let it take effect: kubectl apl values " + d.id.String() + " --unset " + phrase.ShellQuote(path) + " --write"})
 	}
 	return nil
 }

@@ -3,8 +3,8 @@ package reconcile
 import (
 	"fmt"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/charset"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 )

@@ -4,8 +4,8 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/applied"
-	"github.com/kubectl-apl/kubectl-apl/internal/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"

@@ -11,7 +11,7 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/procgroup"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/procgroup"
 )
 
 const (

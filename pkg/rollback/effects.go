@@ -10,9 +10,9 @@ import (
 
 	"github.com/Masterminds/semver/v3"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/gitref"
-	"github.com/kubectl-apl/kubectl-apl/internal/liveapps"
-	"github.com/kubectl-apl/kubectl-apl/internal/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
@@ -30,10 +30,10 @@ const (
 func (p *Plan) checkChart(a *App, running *argocd.Application) bool {
 	is, errIs := running.ChartSource()
 	will, errWill := a.target.app.ChartSource()
-	if errIs != nil || errWill != nil || gitref.Same(is.TargetRevision, will.TargetRevision) {
+	if errIs != nil || errWill != nil || argo.SameRevision(is.TargetRevision, will.TargetRevision) {
 		return false
 	}
-	from, to := gitref.Short(is.TargetRevision), gitref.Short(will.TargetRevision)
+	from, to := argo.ShortRevision(is.TargetRevision), argo.ShortRevision(will.TargetRevision)
 	message, newer := fmt.Sprintf("the chart would go from %s to %s", from, to), false
 	switch was, now := version(from), version(to); {
 	case was == nil || now == nil:

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/apply"
+	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -89,7 +89,7 @@ func (p *Plan) isThere(path string) (bool, error) {
 // Check returns why the files could not be removed, or nil. It is asked before the first write to the cluster, so that a way
 // back does not end in the middle for a reason that was there before.
 func (p *Plan) Check(ctx context.Context) error {
-	_, err := apply.Run(ctx, p.in.Repo, apply.Plan{Changes: p.changes, DryRun: true, NoCommit: p.options.WorkTree})
+	_, err := git.Apply(ctx, p.in.Repo, git.Plan{Changes: p.changes, DryRun: true, NoCommit: p.options.WorkTree})
 	return err
 }
 

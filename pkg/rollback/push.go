@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/apply"
-	"github.com/kubectl-apl/kubectl-apl/internal/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -52,15 +52,15 @@ func (p *Plan) carryGitFirst(ctx context.Context, said func(a *App, s Step)) err
 
 // push commits the changes, pushes the branch even if there are none, and waits for the root app.
 func (p *Plan) push(ctx context.Context, changes []gitrepo.Change, format string) error {
-	plan := apply.Plan{Changes: changes, Message: p.message(format, changes), Push: true}
+	plan := git.Plan{Changes: changes, Message: p.message(format, changes), Push: true}
 	for i := range p.Apps { // the plan names what these files hold
 		plan.Inputs = append(plan.Inputs, p.Apps[i].paths()...)
 	}
-	r, err := apply.Run(ctx, p.in.Repo, plan)
+	r, err := git.Apply(ctx, p.in.Repo, plan)
 	if r.Commit != "" {
 		p.Commit = r.Commit
 	}
-	if err = apply.Failure(err); err != nil {
+	if err = git.Failure(err); err != nil {
 		return err
 	}
 	return p.in.Await(ctx, p.RootApp, *r.Pushed)

@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/apply"
-	"github.com/kubectl-apl/kubectl-apl/internal/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/git"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -56,10 +56,10 @@ func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, said func(a *Ap
 		return nil
 	}
 	message := p.message(restoredSubject+restoredBody, p.changes)
-	r, err := apply.Run(ctx, p.in.Repo, apply.Plan{Changes: p.changes, Message: message, NoCommit: p.options.WorkTree})
+	r, err := git.Apply(ctx, p.in.Repo, git.Plan{Changes: p.changes, Message: message, NoCommit: p.options.WorkTree})
 	p.Commit = r.Commit
 	p.next()
-	return apply.Failure(err)
+	return git.Failure(err)
 }
 
 // try has the server check every step of an app as if it were the next. A step tests nothing that the one before it makes.

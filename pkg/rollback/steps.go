@@ -10,8 +10,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/nested"
-	"github.com/kubectl-apl/kubectl-apl/internal/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -87,11 +87,11 @@ func (t target) release(live *argocd.Application, annotations []string, label, l
 // wipe them, and with them the history that Argo CD keeps there.
 func (t target) disown(live *argocd.Application) (operations []cluster.Operation) {
 	for i, entry := range entries(live) {
-		if nested.String(entry, "manager") != t.owner.Name || nested.String(entry, "operation") != operationApply || nested.String(entry, "subresource") != "" {
+		if kube.NestedString(entry, "manager") != t.owner.Name || kube.NestedString(entry, "operation") != operationApply || kube.NestedString(entry, "subresource") != "" {
 			continue
 		}
 		for _, field := range []string{"f:operation", "f:status"} {
-			if owned, ok := nested.Map(entry, "fieldsV1")[field]; ok {
+			if owned, ok := kube.NestedMap(entry, "fieldsV1")[field]; ok {
 				at := []string{"metadata", "managedFields", strconv.Itoa(i), "fieldsV1", field}
 				operations = append(operations, cluster.Test(owned, at...), cluster.Remove(at...))
 			}
@@ -121,15 +121,15 @@ func release(annotations []string, label, labelKey, by string, live *argocd.Appl
 // isThere tells whether the live Application holds all that the backup declares, whatever else it holds, and whether the
 // protection is on.
 func (t target) isThere(live *argocd.Application) bool {
-	meta, was := nested.Map(live.Object(), "metadata"), argocd.Copy(nested.Map(t.plain, "metadata"))
-	delete(nested.Map(was, "annotations"), argocd.SyncOptionsAnnotation)
+	meta, was := kube.NestedMap(live.Object(), "metadata"), argocd.Copy(kube.NestedMap(t.plain, "metadata"))
+	delete(kube.NestedMap(was, "annotations"), argocd.SyncOptionsAnnotation)
 	for _, f := range t.app.Finalizers() {
 		if !slices.Contains(live.Finalizers(), f) {
 			return false
 		}
 	}
-	return covers(meaning(live), meaning(t.app)) && covers(nested.Map(meta, "labels"), nested.Map(was, "labels")) &&
-		covers(nested.Map(meta, "annotations"), nested.Map(was, "annotations"))
+	return covers(meaning(live), meaning(t.app)) && covers(kube.NestedMap(meta, "labels"), kube.NestedMap(was, "labels")) &&
+		covers(kube.NestedMap(meta, "annotations"), kube.NestedMap(was, "annotations"))
 }
 
 // covers tells whether a value holds all that is wanted: maps may hold more.
@@ -167,7 +167,7 @@ func (t target) inline(live *argocd.Application, tree map[string]any) steps.Writ
 // has written meanwhile. A dry run takes nothing back, and the controller's writes would only be in its way.
 func (t target) apply(ctx context.Context, live *argocd.Application, tree map[string]any, dryRun bool) (*argocd.Application, error) {
 	object := argocd.Copy(tree)
-	meta := nested.Map(object, "metadata")
+	meta := kube.NestedMap(object, "metadata")
 	meta["uid"] = live.UID()
 	if !dryRun {
 		meta["resourceVersion"] = live.ResourceVersion()
@@ -190,11 +190,11 @@ func (t target) additions(live *argocd.Application, tree map[string]any) []clust
 			}
 		}
 	}
-	set(spec(live), nested.Map(tree, "spec"), "spec")
-	meta, want := nested.Map(live.Object(), "metadata"), nested.Map(tree, "metadata")
+	set(spec(live), kube.NestedMap(tree, "spec"), "spec")
+	meta, want := kube.NestedMap(live.Object(), "metadata"), kube.NestedMap(tree, "metadata")
 	for _, kind := range []string{"labels", "annotations"} {
-		if nested.Map(want, kind) != nil {
-			set(nested.Map(meta, kind), nested.Map(want, kind), "metadata", kind)
+		if kube.NestedMap(want, kind) != nil {
+			set(kube.NestedMap(meta, kind), kube.NestedMap(want, kind), "metadata", kind)
 		}
 	}
 	if !sameSet(live.DeclaredFinalizers(), t.app.Finalizers()) && want["finalizers"] != nil {

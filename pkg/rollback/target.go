@@ -6,9 +6,9 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/appspec"
-	"github.com/kubectl-apl/kubectl-apl/internal/nested"
-	"github.com/kubectl-apl/kubectl-apl/internal/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -45,7 +45,7 @@ func newTarget(e backup.Entry, root string) (target, error) {
 		annotations = map[string]any{}
 	}
 	annotations[argocd.SyncOptionsAnnotation] = a.Protection()
-	nested.Map(protected, "metadata")["annotations"] = annotations
+	kube.NestedMap(protected, "metadata")["annotations"] = annotations
 	t := target{plain: plain, protected: protected, app: a, tracker: e.Application.TrackedBy()}
 	if e.Record != nil {
 		t.tracker = e.Record.TrackedBy
@@ -56,10 +56,10 @@ func newTarget(e backup.Entry, root string) (target, error) {
 	return t, nil
 }
 
-func spec(a *argocd.Application) map[string]any { return nested.Map(a.Object(), "spec") }
+func spec(a *argocd.Application) map[string]any { return kube.NestedMap(a.Object(), "spec") }
 
 func annotationsOf(tree map[string]any) map[string]any {
-	return nested.Map(tree, "metadata", "annotations")
+	return kube.NestedMap(tree, "metadata", "annotations")
 }
 
 // chooseOwner tells which field manager the inline form goes back to, and false when nobody knows: the one that owned
@@ -96,8 +96,8 @@ func rank(m argocd.Manager) int {
 // specOwners are the managers, other than Argo CD itself, that apply a part of the spec.
 func specOwners(a *argocd.Application) (list []argocd.Manager) {
 	for _, e := range entries(a) {
-		m := argocd.Manager{Name: nested.String(e, "manager"), Operation: nested.String(e, "operation")}
-		if m.Operation == operationApply && m.Name != argoManager && nested.Map(e, "fieldsV1", "f:spec") != nil {
+		m := argocd.Manager{Name: kube.NestedString(e, "manager"), Operation: kube.NestedString(e, "operation")}
+		if m.Operation == operationApply && m.Name != argoManager && kube.NestedMap(e, "fieldsV1", "f:spec") != nil {
 			list = append(list, m)
 		}
 	}
@@ -106,7 +106,7 @@ func specOwners(a *argocd.Application) (list []argocd.Manager) {
 
 // entries are those of managedFields.
 func entries(a *argocd.Application) (list []map[string]any) {
-	all, _ := nested.Map(a.Object(), "metadata")["managedFields"].([]any)
+	all, _ := kube.NestedMap(a.Object(), "metadata")["managedFields"].([]any)
 	for _, e := range all {
 		entry, _ := e.(map[string]any)
 		list = append(list, entry)
@@ -122,8 +122,8 @@ func (t target) owns(live *argocd.Application) bool {
 // foreign tells whether an entry of managedFields is there since the migration only: what the root app applied, or what
 // this tool wrote on the way.
 func (t target) foreign(entry map[string]any) bool {
-	name := nested.String(entry, "manager")
-	return nested.String(entry, "subresource") == "" && (name == argoManager || name == steps.Manager) && name != t.owner.Name && !recordsReason(entry)
+	name := kube.NestedString(entry, "manager")
+	return kube.NestedString(entry, "subresource") == "" && (name == argoManager || name == steps.Manager) && name != t.owner.Name && !recordsReason(entry)
 }
 
 // recordsReason tells that an entry of managedFields is about the allow-inline annotation alone: it goes with it.
@@ -141,7 +141,7 @@ const maxPaths = 5
 func (t target) changed(live *argocd.Application) []string {
 	var paths []string
 	add := func(prefix string, is, was map[string]any) {
-		for _, p := range values.Differences(appspec.Normalize(is), appspec.Normalize(was), maxPaths) {
+		for _, p := range values.Differences(argo.NormalizeSpec(is), argo.NormalizeSpec(was), maxPaths) {
 			paths = append(paths, prefix+"."+p.String())
 		}
 	}
@@ -156,17 +156,17 @@ func (t target) changed(live *argocd.Application) []string {
 		if err != nil {
 			return []string{"spec"}
 		}
-		want := maps.Clone(nested.Map(built, "spec"))
+		want := maps.Clone(kube.NestedMap(built, "spec"))
 		if now["source"] != nil { // the leftover of before, or the step inline
 			want["source"] = was["source"]
 		}
 		add("spec", now, want)
 	}
-	meta := nested.Map(live.Object(), "metadata")
+	meta := kube.NestedMap(live.Object(), "metadata")
 	for _, kind := range []string{"labels", "annotations"} {
-		for _, key := range slices.Sorted(maps.Keys(nested.Map(t.plain, "metadata", kind))) {
-			is, there := nested.Map(meta, kind)[key]
-			if there && !values.Equal(is, nested.Map(t.plain, "metadata", kind)[key]) && !t.migrated(key, is) {
+		for _, key := range slices.Sorted(maps.Keys(kube.NestedMap(t.plain, "metadata", kind))) {
+			is, there := kube.NestedMap(meta, kind)[key]
+			if there && !values.Equal(is, kube.NestedMap(t.plain, "metadata", kind)[key]) && !t.migrated(key, is) {
 				paths = append(paths, "metadata."+kind+"["+key+"]")
 			}
 		}
@@ -189,13 +189,13 @@ func (t target) otherChart(live *argocd.Application) (paths []string) {
 func (t target) migrated(key string, value any) bool {
 	if key == argocd.RefreshPaths { // stored Applications can have it empty
 		id, _ := t.app.ID() // only Applications with an identity are in a plan
-		return value == "" || value == appspec.WatchValueFiles(t.app.Annotation(key), id)
+		return value == "" || value == argo.WatchValueFiles(t.app.Annotation(key), id)
 	}
 	return key == argocd.SyncOptionsAnnotation && value == t.app.Protection()
 }
 
 // meaning is the spec in the form in which it is compared.
-func meaning(a *argocd.Application) map[string]any { return appspec.Normalize(spec(a)) }
+func meaning(a *argocd.Application) map[string]any { return argo.NormalizeSpec(spec(a)) }
 
 func sameSet(a, b []string) bool {
 	a, b = slices.Sorted(slices.Values(a)), slices.Sorted(slices.Values(b))

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/appflags"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -104,7 +104,7 @@ func (s *Settings) read(f Flag) Reading {
 	r.Line, r.Column = doc.Position(at)
 	r.State, r.Text = f.judge(value)
 	r.Text += fmt.Sprintf(" at %s:%d", r.File, r.Line)
-	if conflict := appflags.Conflict(s.files[appflags.File], f.Path, value); f.Root == appsKey && conflict != "" {
+	if conflict := platform.FlagConflict(s.files[platform.ClusterFile], f.Path, value); f.Root == appsKey && conflict != "" {
 		r.State, r.Text = On, r.Text+" but "+conflict // nothing is removed while either file has it on
 	}
 	return r
@@ -146,7 +146,7 @@ func (s *Settings) lookup(f Flag) (value any, doc *values.Document, at values.Pa
 		if value, _ = values.Lookup(own.tree, f.Path[1:]); value != nil {
 			return value, own.doc, slices.Concat(own.at, f.Path[1:])
 		}
-		doc, at = s.files[appflags.File], appflags.Path(f.Path)
+		doc, at = s.files[platform.ClusterFile], platform.FlagPath(f.Path)
 	}
 	if doc != nil {
 		value, _ = values.Lookup(doc.Values, at)

@@ -11,7 +11,7 @@ import (
 // Known lists the names of apps whose settings any of the releases reads, sorted; nil stands for the releases that this package knows.
 func Known(releases []app.ID) []string {
 	if releases == nil {
-		releases = platform()
+		releases = platformReleases()
 	}
 	names := map[string]bool{"alertmanager": true, "oauth2-proxy-redis": true}
 	for _, name := range gatedApps() {
@@ -30,8 +30,8 @@ func Former() []string { return []string{"opencost", "promtail", "redis-shared"}
 // Flags lists the paths, below an app's name, of what decides on something as a boolean, sorted.
 func Flags(name string) []values.Path { return flagsOf(name) }
 
-// platform lists the releases that the table of gates knows.
-func platform() []app.ID {
+// platformReleases lists the releases that the table of gates knows.
+func platformReleases() []app.ID {
 	var out []app.ID
 	for _, g := range Gates() {
 		out = append(out, g.ID)

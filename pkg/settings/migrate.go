@@ -27,7 +27,7 @@ func NewPlan(in Input, options Options) (*Plan, error) {
 	p := &planner{in: in, options: options, releases: in.Releases}
 	p.plan = &Plan{APIVersion: APIVersion, Kind: Kind, File: layout.AppsFile, Effect: Same, Apps: []App{}, Removed: []string{}, Findings: []finding.Finding{}}
 	if p.releases == nil {
-		p.releases = platform()
+		p.releases = platformReleases()
 	}
 	if err := p.checkExceptions(); err != nil {
 		return nil, err

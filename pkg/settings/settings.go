@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/appflags"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -43,7 +43,7 @@ func (s *Settings) Add(path string, data []byte) error {
 // file that is missing says nothing: what it would decide is unknown.
 func Read(read func(path string) (data []byte, found bool, err error)) (*Settings, error) {
 	s := New(&Apps{})
-	for _, path := range []string{layout.AppsFile, appflags.File, layout.SettingsFile, layout.AlertsFile, layout.DNSFile} {
+	for _, path := range []string{layout.AppsFile, platform.ClusterFile, layout.SettingsFile, layout.AlertsFile, layout.DNSFile} {
 		data, found, err := read(path)
 		switch {
 		case err != nil:

@@ -3,8 +3,8 @@ package settings
 import (
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )

@@ -8,13 +8,12 @@ import (
 
 	"github.com/Masterminds/semver/v3"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/appgate"
-	"github.com/kubectl-apl/kubectl-apl/internal/applied"
-	"github.com/kubectl-apl/kubectl-apl/internal/appspec"
-	"github.com/kubectl-apl/kubectl-apl/internal/gitref"
-	"github.com/kubectl-apl/kubectl-apl/internal/operator"
-	"github.com/kubectl-apl/kubectl-apl/internal/shell"
-	"github.com/kubectl-apl/kubectl-apl/internal/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appgate"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -58,9 +57,9 @@ func (r *reporter) behind(inGit inventory.App, live *argocd.Application) reason 
 		return reason{otherChart, r.reconcileCommand(), true}
 	default:
 		return reason{otherChart + "; check out apl-core at the new version, reconcile, and push",
-			"kubectl apl reconcile --helmfile apl-core --revision " + shell.Quote(wanted) + r.in.RepoFlags, true}
+			"kubectl apl reconcile --helmfile apl-core --revision " + phrase.ShellQuote(wanted) + r.in.RepoFlags, true}
 	}
-	if paths := live.Annotation(argocd.RefreshPaths); paths != appspec.WatchValueFiles(paths, form.ID) {
+	if paths := live.Annotation(argocd.RefreshPaths); paths != argo.WatchValueFiles(paths, form.ID) {
 		return reason{"annotation " + argocd.RefreshPaths + " can hide edits; add the absolute paths of both value files",
 			edit, true}
 	}
@@ -75,10 +74,10 @@ func valuesDiffer(written applied.Release, inGit inventory.App) bool {
 
 // newer compares two revisions as versions. Branches and commits have no order: there, a counts if it is current.
 func newer(a, b string, current bool) bool {
-	x, errX := semver.NewVersion(gitref.Short(a))
-	y, errY := semver.NewVersion(gitref.Short(b))
+	x, errX := semver.NewVersion(argo.ShortRevision(a))
+	y, errY := semver.NewVersion(argo.ShortRevision(b))
 	if errX != nil || errY != nil {
-		return current && !gitref.Same(a, b)
+		return current && !argo.SameRevision(a, b)
 	}
 	return x.GreaterThan(y)
 }

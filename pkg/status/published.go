@@ -3,7 +3,7 @@ package status
 import (
 	"context"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"

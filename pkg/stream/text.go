@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"unicode/utf8"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 )
 
 // check refuses what parsers read by chance or drop in silence: bytes that are no UTF-8, control characters, and line

@@ -5,7 +5,7 @@ import (
 	"path"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 

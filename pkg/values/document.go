@@ -12,7 +12,7 @@ import (
 
 	yamlv3 "go.yaml.in/yaml/v3"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 )
 
 // MaxSize bounds the text of one document, in bytes. Kubernetes keeps an object under 1.5 MB and Helm a release

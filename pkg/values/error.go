@@ -11,7 +11,7 @@ import (
 
 	yamlv3 "go.yaml.in/yaml/v3"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 )
 
 // Error says what is wrong with a text of values, and where. Line and Column count from 1; 0 means unknown.

@@ -9,7 +9,7 @@ import (
 	yamlv2 "go.yaml.in/yaml/v2"
 	yamlv3 "go.yaml.in/yaml/v3"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 )
 
 // maxDepth bounds recursion into nodes. Helm's parser refuses text nested deeper than 10,000 levels.

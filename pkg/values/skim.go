@@ -7,7 +7,7 @@ import (
 
 	yamlv2 "go.yaml.in/yaml/v2"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 )
 
 // Skim reads a text of values as Parse does, in half the time: it looks for places when it is first asked for one. It is false for a text that it

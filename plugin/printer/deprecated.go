@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/view"
+	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 	"github.com/kubectl-apl/kubectl-apl/pkg/collect"
 	"github.com/kubectl-apl/kubectl-apl/pkg/compare"

@@ -1,4 +1,4 @@
-// Package printer prints results in the formats that programs read. Reports for people are built in internal/view.
+// Package printer prints results in the formats that programs read. Reports for people are built in internal/report/view.
 package printer
 
 import (

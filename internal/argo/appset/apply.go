@@ -1,0 +1,133 @@
+package appset
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+type step = steps.Step[string]
+
+// Step is one write to the cluster.
+type Step struct {
+	Text string `json:"text"`
+	Done bool   `json:"done"`
+
+	write step
+	proof func(context.Context) (waitingFor string, err error)
+}
+
+// Check has the API server try every step, so that the old set is not deleted when the new one would be refused.
+func (p *Plan) Check(ctx context.Context) error {
+	for _, s := range p.Steps {
+		if err := s.write.Do(ctx, true); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Apply does each step, and waits up to timeout for its proof. begin is told of a step before it is written.
+func (p *Plan) Apply(ctx context.Context, timeout time.Duration, begin func(text string)) error {
+	written := 0
+	next := func(ctx context.Context) (*step, error) {
+		if written > 0 {
+			if err := p.Steps[written-1].verify(ctx, timeout); err != nil {
+				return nil, err
+			}
+		}
+		if written == len(p.Steps) {
+			return nil, nil
+		}
+		begin(p.Steps[written].Text)
+		return &p.Steps[written].write, p.checkSets(ctx)
+	}
+	return steps.Runner[string]{Next: next, Done: func(step) { written++ },
+		Object: "applicationsets -n " + p.in.Namespace}.Run(ctx)
+}
+
+func (s *Step) verify(ctx context.Context, timeout time.Duration) (err error) {
+	var waitingFor string
+	s.Done, err = steps.Wait(ctx, timeout, func() (_ bool, err error) {
+		waitingFor, err = s.proof(ctx)
+		return waitingFor == "" && err == nil, err
+	})
+	if s.Done || err != nil {
+		return err
+	}
+	return fmt.Errorf("timed out after %s: %s", timeout, waitingFor)
+}
+
+// checkSets reads both sets again, and fails if the new one is gone or either was recreated.
+func (p *Plan) checkSets(ctx context.Context) error {
+	now := &Plan{Old: p.Old, New: p.New, in: p.in}
+	_, err := now.readSets(ctx)
+	uid := func(set object) string { return kube.NestedString(set, "metadata", "uid") }
+	if err == nil && (now.old != nil && uid(now.old) != uid(p.old) || uid(now.new) != uid(p.new)) {
+		return fmt.Errorf("ApplicationSet %s or %s was recreated", p.Old, p.New)
+	}
+	return err
+}
+
+func (p *Plan) orphan(ctx context.Context, options cluster.WriteOptions) error {
+	if err := p.in.Client.Orphan(ctx, p.old, options); !errors.Is(err, cluster.ErrNotFound) {
+		return err
+	}
+	return nil
+}
+
+// orphaned waits for the garbage collector, which lets the set go only after it has released the Applications.
+func (p *Plan) orphaned(ctx context.Context) (string, error) {
+	if _, err := p.in.Client.Live(ctx, p.old); !errors.Is(err, cluster.ErrNotFound) {
+		return "ApplicationSet " + p.Old + " is still there", err
+	}
+	return "", nil
+}
+
+// reconcile applies the new set, and asks for a refresh: after "already owned" its controller backs off for minutes.
+func (p *Plan) reconcile(ctx context.Context, options cluster.WriteOptions) error {
+	const refresh = "argocd.argoproj.io/application-set-refresh"
+	set := p.in.Manifest
+	if set == nil { // under a manager of its own, so that this takes away no field of an earlier apply
+		options.Manager += "-refresh"
+		metadata := object{"name": p.New, "namespace": p.in.Namespace, "uid": kube.NestedString(p.new, "metadata", "uid")}
+		set = object{"apiVersion": apiVersion, "kind": kind, "metadata": metadata}
+	}
+	set = values.Merge(set, object{"metadata": object{"annotations": object{refresh: "true"}}})
+	_, err := p.in.Client.ServerSideApply(ctx, set, options, true) // the controller takes over spec.generators as it writes
+	return err
+}
+
+func (p *Plan) adopted(ctx context.Context) (string, error) {
+	live, err := p.in.Client.Applications(ctx, cluster.ListOptions{Namespace: p.in.Namespace})
+	if err != nil {
+		return "", err
+	}
+	lost := maps.Clone(p.uids)
+	var waiting []string
+	for _, a := range live {
+		if a.UID() == p.uids[a.Name()] && !a.Deleting() {
+			delete(lost, a.Name())
+			if owner, _ := a.Owner(); owner != p.New {
+				waiting = append(waiting, a.Name())
+			}
+		}
+	}
+	switch {
+	case len(lost) > 0:
+		return "", fmt.Errorf("something has deleted %s; check the workloads", phrase.List(slices.Sorted(maps.Keys(lost)), 5))
+	case len(waiting) > 0:
+		return fmt.Sprintf("%s does not own %s yet; see kubectl describe applicationset %[1]s -n %[3]s",
+			p.New, phrase.List(waiting, 5), p.in.Namespace), nil
+	}
+	return "", nil
+}

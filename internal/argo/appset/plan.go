@@ -1,0 +1,203 @@
+// Package appset moves Applications from one ApplicationSet to another without deleting any. Only one order is safe:
+// delete the old set with --cascade=orphan, then have the new one reconcile. It stores no progress; each run reads it
+// from the cluster.
+package appset
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/environments"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+const (
+	apiVersion = argocd.APIVersion
+	kind       = "ApplicationSet"
+
+	ruleMissing   = "adopt-not-generated"
+	ruleChanges   = "adopt-changes"
+	ruleOwner     = "adopt-owner"
+	ruleUnproven  = "adopt-unproven"
+	ruleValueFile = "adopt-value-file"
+)
+
+// Input names the two sets.
+type Input struct {
+	environments.Renderer // its Repos also serve git generators
+
+	Client    *cluster.Client
+	Namespace string
+	Old, New  string
+	Manifest  map[string]any // of the new set, to be applied; nil if it is live
+
+	AcceptUnreadValues bool // a value file that only the old set reads is a warning
+}
+
+// Plan is the result of chart adopt.
+type Plan struct {
+	APIVersion   string            `json:"apiVersion"`
+	Kind         string            `json:"kind"`
+	Old          string            `json:"old"`
+	New          string            `json:"new"`
+	Applications []string          `json:"applications"` // that change their owner
+	Compared     []Compared        `json:"compared,omitempty"`
+	Steps        []Step            `json:"steps"`
+	Findings     []finding.Finding `json:"findings"`
+
+	in       Input
+	old, new object
+	uids     map[string]string // of Applications
+}
+
+// New reads the cluster, and checks that the new set can take over.
+func New(ctx context.Context, in Input) (*Plan, error) {
+	p := &Plan{APIVersion: migrate.APIVersion, Kind: "AdoptPlan", Old: in.Old, New: in.New, in: in, uids: map[string]string{}}
+	p.Applications, p.Steps, p.Findings = []string{}, []Step{}, []finding.Finding{}
+	names, err := p.readSets(ctx)
+	if err != nil {
+		return nil, err
+	}
+	live, _, err := in.Client.Everywhere(ctx, in.Namespace, nil) // a parent can be in another namespace
+	if err != nil {
+		return nil, err
+	}
+	generated, err := generate(ctx, p.new, in.Repos)
+	if err != nil {
+		p.add(ruleMissing, finding.Error, "", "cannot tell what "+p.New+" generates: "+err.Error(), "correct the set, or adopt by hand")
+		return p, nil //nolint:nilerr // it is a finding
+	}
+	adopted := 0
+	for _, a := range live {
+		next := generated[a.Name()]
+		switch owner, owned := a.Owner(); {
+		case a.Namespace() != in.Namespace || next == nil && owner != p.Old:
+		case owner == p.New:
+			adopted++
+		case next == nil:
+			p.add(ruleMissing, finding.Error, a.Name(), p.New+" does not generate this Application", "add it to "+p.New+" under the same name")
+		case owned && owner != p.Old:
+			p.add(ruleOwner, finding.Warning, a.Name(), "it stays with ApplicationSet "+owner, "adopt from that set too")
+		default:
+			p.Applications, p.uids[a.Name()] = append(p.Applications, a.Name()), a.UID()
+			p.checkChanges(a, next)
+			p.Compared = append(p.Compared, p.compare(ctx, a, next))
+		}
+	}
+	if p.old == nil && adopted+len(p.Applications) == 0 {
+		return nil, p.notFound(p.Old, names)
+	}
+	if p.old != nil {
+		p.checkParents(live)
+		p.Steps = append(p.Steps, Step{Text: "delete ApplicationSet " + p.Old + " with --cascade=orphan",
+			write: step{Name: "orphan", Write: p.orphan}, proof: p.orphaned})
+	}
+	if p.old != nil || len(p.Applications) > 0 {
+		p.Steps = append(p.Steps, Step{Text: "have ApplicationSet " + p.New + " take the Applications",
+			write: step{Name: "adopt", Write: p.reconcile}, proof: p.adopted})
+	}
+	return p, ctx.Err()
+}
+
+// readSets finds both sets, and returns the names of all. The old one is gone in a run that resumes.
+func (p *Plan) readSets(ctx context.Context) (names []string, err error) {
+	if p.new = p.in.Manifest; p.new != nil {
+		manifest := &unstructured.Unstructured{Object: p.new}
+		if manifest.GetKind() != kind || cmp.Or(manifest.GetNamespace(), p.in.Namespace) != p.in.Namespace {
+			return nil, fmt.Errorf("%s is not an ApplicationSet of namespace %s; check the file, and -n", p.New, p.in.Namespace)
+		}
+		manifest.SetNamespace(p.in.Namespace)
+		p.New = manifest.GetName()
+	}
+	sets, err := p.in.Client.Objects(ctx, "argoproj.io", kind, cluster.ListOptions{Namespace: p.in.Namespace})
+	for _, set := range sets {
+		name := kube.NestedString(set, "metadata", "name")
+		switch names = append(names, name); {
+		case name == p.Old:
+			p.old = set
+		case name == p.New && kube.NestedString(set, "metadata", "deletionTimestamp") != "":
+			return nil, fmt.Errorf("ApplicationSet %s is being deleted; wait until it is gone, and create it again", name)
+		case name == p.New && p.new == nil:
+			p.new = set
+		}
+	}
+	switch {
+	case err != nil:
+	case p.Old == p.New:
+		err = errors.New("OLD and NEW have the same name; to change a set in place, just apply it")
+	case p.new == nil:
+		err = p.notFound(p.New, names)
+	}
+	return names, err
+}
+
+func (p *Plan) notFound(name string, known []string) error {
+	return fmt.Errorf("ApplicationSet %q not found in namespace %s%s", name, p.in.Namespace, suggest.Word(name, known))
+}
+
+func (p *Plan) add(rule string, severity finding.Severity, app, message, next string) {
+	p.Findings = append(p.Findings, finding.Finding{Rule: rule, Severity: severity, App: app, Message: message, Next: next})
+}
+
+// checkChanges refuses a change that would create the workloads again, and warns of any other.
+func (p *Plan) checkChanges(live, next *argocd.Application) {
+	target := func(a *argocd.Application) string {
+		where, release := "", a.Name()
+		if a.Remote() {
+			where = " of " + kube.NestedString(a.Object(), "spec", "destination", "server") + kube.NestedString(a.Object(), "spec", "destination", "name")
+		}
+		sources, _, _ := a.Sources() // none, where they cannot be read
+		if i := slices.IndexFunc(sources, argocd.Source.Renders); i >= 0 {
+			release = cmp.Or(kube.NestedString(sources[i].Helm(), "releaseName"), release)
+		}
+		return "release " + release + " in namespace " + a.DestinationNamespace() + argocd.RedactURL(where)
+	}
+	if target(live) != target(next) {
+		p.add(ruleChanges, finding.Error, live.Name(), target(live)+" would become "+target(next), "keep both the same in "+p.New)
+		return
+	}
+	before, after := kube.NestedMap(argo.NormalizeSpec(live.Object()), "spec"), kube.NestedMap(argo.NormalizeSpec(next.Object()), "spec")
+	changed := slices.DeleteFunc(values.Keys(before, after), func(key string) bool { return values.Equal(before[key], after[key]) })
+	if len(changed) > 0 {
+		p.add(ruleChanges, finding.Warning, live.Name(), p.New+" changes spec."+strings.Join(changed, ", spec."), "check that this is intended")
+	}
+}
+
+// checkParents looks for anything else that would delete the old set the plain way, or create it again.
+func (p *Plan) checkParents(live []*argocd.Application) {
+	old := &unstructured.Unstructured{Object: p.old}
+	if old.GetDeletionTimestamp() != nil && slices.Contains(old.GetFinalizers(), "foregroundDeletion") {
+		p.add(ruleOwner, finding.Error, "", p.Old+" is already being deleted with its Applications", "check which Applications are left")
+	}
+	for _, owner := range old.GetOwnerReferences() {
+		p.add(ruleOwner, finding.Error, "", p.Old+" is owned by "+owner.Kind+" "+owner.Name, "release it from that owner first")
+	}
+	tracker, _, _ := strings.Cut(old.GetAnnotations()[argocd.TrackingID], ":")
+	for _, a := range live {
+		lists := slices.ContainsFunc(a.Resources(), func(r argocd.Resource) bool {
+			return r.Kind == kind && r.Name == p.Old && r.Namespace == p.in.Namespace
+		})
+		switch {
+		case !lists && a.Name() != cmp.Or(tracker, old.GetLabels()[argocd.DefaultInstanceLabel]):
+		case a.Automated() || a.Syncing():
+			p.add(ruleOwner, finding.Error, a.Name(), "this Application syncs "+p.Old+", and would prune or recreate it",
+				"turn off its auto-sync first: "+argocd.EndAutomation(a.Namespace(), a.Name()))
+		default:
+			p.add(ruleOwner, finding.Warning, a.Name(), "this Application manages "+p.Old,
+				"after the adoption, remove "+p.Old+" from its source before it syncs again")
+		}
+	}
+}

@@ -1,0 +1,54 @@
+// Package liveapps looks up Applications in a cluster, and the other controllers that write to them.
+package liveapps
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+)
+
+// Getter reads one Application.
+type Getter interface {
+	Application(ctx context.Context, namespace, name string) (*argocd.Application, error)
+}
+
+// Get returns an Application, or nil if there is none or on an error.
+func Get(ctx context.Context, c Getter, namespace, name string) (*argocd.Application, error) {
+	live, err := c.Application(ctx, namespace, name)
+	if errors.Is(err, cluster.ErrNotFound) {
+		return nil, nil
+	}
+	return live, err
+}
+
+// Named reports whether one of names is an app's identity, or the name of its Application.
+func Named(id app.ID, names ...string) bool {
+	return slices.Contains(names, id.String()) || slices.Contains(names, id.Name())
+}
+
+// lister is optional: the released Cluster interfaces of handoff and remove cannot gain a method.
+type lister interface {
+	Applications(ctx context.Context, options cluster.ListOptions) ([]*argocd.Application, error)
+}
+
+// Suggest is suggest.App for the live platform apps. It returns "" if client cannot list Applications.
+func Suggest(ctx context.Context, client any, namespace, typed string) string {
+	l, ok := client.(lister)
+	if !ok {
+		return ""
+	}
+	list, _ := l.Applications(ctx, cluster.ListOptions{Namespace: namespace}) // may be forbidden
+	var known []app.ID
+	for _, a := range list {
+		class, _ := a.Class()
+		if id, err := a.ID(); err == nil && class == argocd.Platform && id.Name() == a.Name() {
+			known = append(known, id)
+		}
+	}
+	return suggest.App(typed, known)
+}

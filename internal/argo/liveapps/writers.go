@@ -1,0 +1,90 @@
+package liveapps
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"path"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
+
+const (
+	writerRule   = "application-writer"
+	updaterGroup = "argocd-image-updater.argoproj.io"
+)
+
+// imageUpdater is the resource by which Argo CD Image Updater 1.x selects Applications. 0.x reads their annotations.
+type imageUpdater struct {
+	Metadata struct{ Name, Namespace string }
+	Spec     struct {
+		Namespace       string // only in early versions
+		ApplicationRefs []struct {
+			NamePattern    string
+			LabelSelectors metav1.LabelSelector
+		}
+	}
+}
+
+func (u imageUpdater) selects(a *argocd.Application) bool {
+	for _, ref := range u.Spec.ApplicationRefs {
+		named, _ := path.Match(ref.NamePattern, a.Name()) // a bad pattern selects nothing
+		selector, err := metav1.LabelSelectorAsSelector(&ref.LabelSelectors)
+		if named && err == nil && selector.Matches(labels.Set(a.Labels())) {
+			return cmp.Or(u.Spec.Namespace, u.Metadata.Namespace) == a.Namespace()
+		}
+	}
+	return false
+}
+
+// OtherWriters warns of each controller that is set up to write to an Application: after the move, it and the root app
+// undo each other. Preflight finds those that already show in managedFields. client is nil without a cluster.
+func OtherWriters(ctx context.Context, client *cluster.Client, applications []*argocd.Application) (out []finding.Finding) {
+	updaters, err := imageUpdaters(ctx, client)
+	if err != nil && !errors.Is(err, cluster.ErrUnserved) {
+		out = append(out, finding.Finding{Rule: writerRule, Severity: finding.Info,
+			Message: "cannot tell whether Argo CD Image Updater writes to these apps: " + err.Error()})
+	}
+	for _, a := range applications {
+		id, _ := a.ID() // one without an identity is blocked, and named in the message
+		warn := func(writer string) {
+			out = append(out, finding.Finding{Rule: writerRule, Severity: finding.Warning, App: id.String(),
+				Message: fmt.Sprintf("%s updates Application %s; after the move, the root app undoes such changes", writer, a.Name()),
+				Next:    "have it write to the app's values.custom.yaml in git, or turn it off for this app"})
+		}
+		if a.Annotation(updaterGroup+"/image-list") != "" {
+			warn("Argo CD Image Updater")
+		}
+		if a.Annotation("kargo.akuity.io/authorized-stage") != "" {
+			warn("Kargo")
+		}
+		for _, u := range updaters {
+			if u.selects(a) {
+				warn("Argo CD Image Updater (ImageUpdater " + u.Metadata.Name + ")")
+			}
+		}
+	}
+	return out
+}
+
+func imageUpdaters(ctx context.Context, client *cluster.Client) (updaters []imageUpdater, err error) {
+	if client == nil {
+		return nil, nil
+	}
+	objects, err := client.Objects(ctx, updaterGroup, "ImageUpdater", cluster.ListOptions{})
+	if err != nil {
+		return nil, err
+	}
+	data, err := json.Marshal(objects)
+	if err == nil {
+		err = json.Unmarshal(data, &updaters)
+	}
+	return updaters, err
+}

@@ -1,0 +1,188 @@
+// Package rootapp makes Argo CD follow a pushed commit, and waits until it has. Left alone, Argo CD keeps using the
+// commit that it last resolved, for about three minutes. The package only requests refreshes: it starts no sync.
+package rootapp
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+)
+
+// ErrTimeout is wrapped when Argo CD has not followed in time. The error says which Application is in which state.
+var ErrTimeout = errors.New("timed out")
+
+// Cluster reads Applications and annotates them.
+type Cluster interface {
+	liveapps.Getter
+	Applications(ctx context.Context, options cluster.ListOptions) ([]*argocd.Application, error)
+	Patch(ctx context.Context, namespace, name string, patch []cluster.Operation, options cluster.WriteOptions) (*argocd.Application, error)
+}
+
+// Repo is the clone that the commit was pushed from.
+type Repo interface {
+	Contains(ctx context.Context, tip, ancestor string) (bool, error)
+	FileAt(ctx context.Context, commit, path string) (data []byte, found bool, err error)
+}
+
+// Push is a pushed commit, and the Argo CD that is to follow it. A later commit of the same branch counts too: the
+// operator and the console push there.
+type Push struct {
+	Cluster   Cluster
+	Repo      Repo
+	Namespace string // of Argo CD
+	RootApp   string
+	Commit    string // a full id
+	// RootOptional ends AwaitRoot if there is no root app, instead of waiting for apl-operator to create it.
+	RootOptional bool
+}
+
+// Progress is told what the wait is for. total is 0 for the root app. nil disables progress reports.
+type Progress func(stage string, done, total int)
+
+// AwaitRoot refreshes the root app, and waits until it has read the commit and runs no sync of an older one. From then
+// on it applies no file that the commit has changed or removed.
+func AwaitRoot(ctx context.Context, push Push, timeout time.Duration, progress Progress) error {
+	w := newWaiter(push, progress)
+	return w.wait(ctx, timeout, w.checkRoot)
+}
+
+// AwaitApps does what AwaitRoot does, and then waits until each named Application has the spec.sources of its file, has
+// read the commit, and is Synced. An app is refreshed only once it has those sources, so that it does not sync new
+// values on its old chart. A name without a file is skipped. The timeout is for all of it.
+func AwaitApps(ctx context.Context, push Push, names []string, timeout time.Duration, progress Progress) error {
+	w := newWaiter(push, progress)
+	return w.wait(ctx, timeout, func(ctx context.Context) (string, error) {
+		if state, err := w.checkRoot(ctx); state != "" || err != nil {
+			return state, err
+		}
+		return w.checkApps(ctx, names)
+	})
+}
+
+const (
+	refreshAnnotation = "argocd.argoproj.io/refresh"
+	// refreshRounds is how many checks pass before a refresh is requested again. One is not always enough: a refresh that
+	// began before the push also removes the annotation.
+	refreshRounds = 10
+)
+
+type waiter struct {
+	Push
+	progress Progress
+
+	root      *argocd.Application // as last read
+	round     int
+	refreshAt map[string]int  // by Application, the first round in which it may be refreshed again
+	contains  map[string]bool // by revision, whether it contains the commit
+}
+
+func newWaiter(push Push, progress Progress) *waiter {
+	if progress == nil {
+		progress = func(string, int, int) {}
+	}
+	return &waiter{Push: push, progress: progress, refreshAt: map[string]int{}, contains: map[string]bool{}}
+}
+
+// wait repeats check, which returns what is still missing, or "" at the end.
+func (w *waiter) wait(ctx context.Context, timeout time.Duration, check func(context.Context) (string, error)) error {
+	var state string
+	done, err := steps.Wait(ctx, timeout, func() (_ bool, err error) {
+		w.round++
+		state, err = check(ctx)
+		return state == "" && err == nil, err
+	})
+	switch {
+	case err != nil:
+		return fmt.Errorf("wait for Argo CD: %w", err)
+	case !done:
+		return fmt.Errorf("%w after %s waiting for Argo CD: %s", ErrTimeout, timeout, state)
+	}
+	return nil
+}
+
+func (w *waiter) checkRoot(ctx context.Context) (state string, err error) {
+	name := "the root app " + w.RootApp
+	defer func() {
+		if state != "" {
+			w.progress("waiting for "+name, 0, 0)
+		}
+	}()
+	switch w.root, err = liveapps.Get(ctx, w.Cluster, w.Namespace, w.RootApp); {
+	case err != nil, w.root == nil && w.RootOptional:
+		return "", err
+	case w.root == nil:
+		return name + " does not exist; a running apl-operator creates it within about five minutes, " +
+			"or else run kubectl apl bootstrap", nil
+	case w.root.Deleting():
+		return name + " is being deleted", nil
+	}
+	if state, err = w.follow(ctx, w.root); state != "" {
+		state = name + " " + state
+	}
+	return state, err
+}
+
+// follow refreshes an Application that has not read the commit, and returns its state. That is "" once it has read the
+// commit and syncs no older one.
+func (w *waiter) follow(ctx context.Context, a *argocd.Application) (state string, err error) {
+	read := revisions(a.Object(), "status", "sync")
+	switch tip, err := w.containing(ctx, read); {
+	case err != nil: // the git server may be one of the apps that restart
+		return "is at a commit that cannot be checked: " + err.Error(), ctx.Err()
+	case tip == "":
+		return w.unread(a), w.refresh(ctx, a)
+	case !a.Syncing():
+		return "", nil
+	}
+	// Argo CD resolves a manual sync's branch name when the sync starts.
+	syncing := revisions(a.Object(), "operation", "sync")
+	if a.Reported().Phase == "Running" {
+		syncing = slices.Concat(syncing, revisions(a.Object(), "status", "operationState", "syncResult"))
+	}
+	if tip, _ := w.containing(ctx, syncing); tip == "" { // a commit that cannot be checked counts as older
+		return "is still syncing an older commit" + because(a), nil
+	}
+	return "", nil
+}
+
+// containing returns the first of the revisions that contains the commit, or "".
+func (w *waiter) containing(ctx context.Context, revisions []string) (string, error) {
+	if slices.Contains(revisions, w.Commit) { // spares a fetch for the revisions of charts
+		return w.Commit, nil
+	}
+	for _, revision := range revisions {
+		contains, known := w.contains[revision]
+		if !known {
+			var err error
+			if contains, err = w.Repo.Contains(ctx, revision, w.Commit); err != nil {
+				return "", err
+			}
+			w.contains[revision] = contains
+		}
+		if contains {
+			return revision, nil
+		}
+	}
+	return "", nil
+}
+
+// refresh has Argo CD resolve an Application's branches again.
+func (w *waiter) refresh(ctx context.Context, a *argocd.Application) error {
+	if a.Annotation(refreshAnnotation) != "" || w.round < w.refreshAt[a.Name()] {
+		return nil
+	}
+	request := steps.Patch(w.Cluster, a, steps.Annotate(a, refreshAnnotation, "normal"))
+	err := request(ctx, cluster.WriteOptions{Manager: steps.Manager})
+	if errors.Is(err, cluster.ErrChanged) || errors.Is(err, cluster.ErrNotFound) {
+		return nil // the next check sees what has become of it
+	}
+	w.refreshAt[a.Name()] = w.round + refreshRounds
+	return err
+}

@@ -1,0 +1,152 @@
+package rootapp_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/rootapp"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// history is a branch with the commits older, pushed and later. Each has another chart revision for the app web.
+type history struct{}
+
+func (history) Contains(_ context.Context, tip, _ string) (bool, error) {
+	if tip == "unreachable" {
+		return false, errors.New("fetch origin/main: connection refused")
+	}
+	return tip == "later", nil
+}
+
+func (history) FileAt(_ context.Context, commit, path string) ([]byte, bool, error) {
+	return []byte("spec: {sources: " + sources(commit) + "}"), strings.HasSuffix(path, "/web.yaml"), nil
+}
+
+func sources(chart string) string {
+	return "[{repoURL: charts, path: web, targetRevision: chart-" + chart + "}, {repoURL: values, ref: values}]"
+}
+
+func root(revision, more string) string {
+	return `{metadata: {name: root}, spec: {sources: [{repoURL: "https://me:otter-umbrella-83@git.test/v", path: env, targetRevision: main}],
+		syncPolicy: {automated: {}}}, status: {sync: {status: Synced, revision: pushed, revisions: [` + revision + `]}}, ` + more + `}`
+}
+
+func web(chart, compared, revision, status string) string {
+	return fmt.Sprintf(`{metadata: {name: web}, spec: {sources: %s}, status: {sync: {status: %s, revisions: [c, %s],
+		comparedTo: {sources: %s}}}}`, sources(chart), status, revision, sources(compared))
+}
+
+// script is a cluster that shows the next of its states each second, and then keeps the last.
+type script struct {
+	states    [][]string
+	start     time.Time
+	refreshed []string // second:name
+}
+
+func (s *script) second() int { return int(time.Since(s.start) / time.Second) }
+
+func (s *script) Applications(context.Context, cluster.ListOptions) (list []*argocd.Application, _ error) {
+	for _, text := range s.states[min(s.second(), len(s.states)-1)] {
+		object, err := values.DecodeObject("state", []byte(strings.ReplaceAll(text, "\t", " ")))
+		if err != nil {
+			return nil, err
+		}
+		object["apiVersion"], object["kind"] = argocd.APIVersion, "Application"
+		a, err := argocd.New(object)
+		if err != nil {
+			return nil, err
+		}
+		list = append(list, a)
+	}
+	return list, nil
+}
+
+func (s *script) Application(ctx context.Context, _, name string) (*argocd.Application, error) {
+	list, err := s.Applications(ctx, cluster.ListOptions{})
+	if i := slices.IndexFunc(list, func(a *argocd.Application) bool { return a.Name() == name }); i >= 0 {
+		return list[i], nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	return nil, cluster.ErrNotFound
+}
+
+func (s *script) Patch(_ context.Context, _, name string, _ []cluster.Operation, _ cluster.WriteOptions) (*argocd.Application, error) {
+	s.refreshed = append(s.refreshed, fmt.Sprintf("%d:%s", s.second(), name))
+	return nil, nil
+}
+
+func TestAwait(t *testing.T) {
+	read := root("pushed", "")
+	broken := strings.Replace(web("pushed", "pushed", "main", "Unknown"), "status: {",
+		"status: {conditions: [{type: ComparisonError, message: 'cannot fetch https://me:otter-umbrella-83@git.test/v'}], ", 1)
+	for name, test := range map[string]struct {
+		reason    string
+		states    [][]string
+		apps      []string // nil waits for the root app alone
+		optional  bool
+		refreshed string
+		says      string // after the timeout; "" if the last state ends the wait
+	}{
+		"Read": {reason: "status.sync.revision does not count with spec.sources",
+			states: [][]string{{root("older", "")}, {read}}, refreshed: "0:root"},
+		"Later": {reason: "a later commit was pushed on top", states: [][]string{{root("later", "")}}},
+		"OlderSync": {reason: "it could still apply the old files", states: [][]string{
+			{root("pushed", "operation: {sync: {revisions: [older]}}")}, {root("pushed", "operation: {sync: {revisions: [pushed]}}")}}},
+		"Created":  {reason: "the operator creates it in its next round", states: [][]string{{}, {}, {read}}},
+		"Missing":  {reason: "nobody creates it", states: [][]string{{}}, says: "the root app root does not exist"},
+		"Optional": {reason: "without a root app nothing applies old files", states: [][]string{{}}, optional: true},
+		"Elsewhere": {reason: "it reads another branch, and is not refreshed every second", states: [][]string{{root("older", "")}},
+			refreshed: "0:root 10:root", says: "git.test/v at main; check that the push went there"},
+		"GitDown": {reason: "a failed fetch is tried again", states: [][]string{{root("unreachable", "")}}, says: "connection refused"},
+		"Order": {reason: "an app is refreshed only when it has its new chart", apps: []string{"web", "no-file"}, states: [][]string{
+			{root("older", ""), web("older", "older", "older", "Synced")},
+			{read, web("older", "older", "older", "Synced")},
+			{read, web("pushed", "older", "older", "Synced")},
+			{read, web("pushed", "older", "pushed", "Synced")},
+			{read, web("pushed", "pushed", "pushed", "OutOfSync")},
+			{read, web("pushed", "pushed", "pushed", "Synced")}}, refreshed: "0:root 2:web"},
+		"LaterFile": {reason: "the root app applies the file of the commit that it has read", apps: []string{"web"},
+			states: [][]string{{root("later", ""), web("later", "later", "later", "Synced")}}},
+		"NotApplied": {reason: "the root app is the cause", apps: []string{"web"}, states: [][]string{{read}},
+			says: "web: its file is not applied yet by the root app root"},
+		"Manual": {reason: "nobody will sync it", apps: []string{"web"}, states: [][]string{{read, web("pushed", "pushed", "pushed", "OutOfSync")}},
+			says: "web: is OutOfSync (auto-sync is off"},
+		"Broken": {reason: "Argo CD's message is passed on without secrets", apps: []string{"web"}, states: [][]string{{read, broken}},
+			refreshed: "0:web 10:web", says: "web: has not read commit pushed (ComparisonError: cannot fetch"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				const timeout = 14500 * time.Millisecond
+				s := &script{states: test.states, start: time.Now()}
+				push := rootapp.Push{Cluster: s, Repo: history{}, RootApp: "root", Commit: "pushed", RootOptional: test.optional}
+				var err error
+				if test.apps == nil {
+					err = rootapp.AwaitRoot(t.Context(), push, timeout, nil)
+				} else {
+					err = rootapp.AwaitApps(t.Context(), push, test.apps, timeout, nil)
+				}
+				switch text := fmt.Sprint(err); {
+				case test.says == "" && (err != nil || s.second() != len(test.states)-1):
+					t.Errorf("%s: ended in state %d of %d: %v", test.reason, s.second()+1, len(test.states), err)
+				case test.says != "" && (!errors.Is(err, rootapp.ErrTimeout) || !strings.Contains(text, test.says) || strings.Contains(text, "otter")):
+					t.Errorf("%s: got %v, want a timeout with %q and no password", test.reason, err, test.says)
+				}
+				if diff := cmp.Diff(test.refreshed, strings.Join(s.refreshed, " ")); diff != "" {
+					t.Errorf("%s: refreshes (-want +got):\n%s", test.reason, diff)
+				}
+			})
+		})
+	}
+}

@@ -1,0 +1,69 @@
+package rootapp
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+)
+
+// revisions returns the revisions at a path of an Application. With spec.sources, even with one, Argo CD fills in
+// revisions, and revision can be left over from spec.source; and the other way round.
+func revisions(object map[string]any, path ...string) (out []string) {
+	at := kube.NestedMap(object, path...)
+	if list, _ := kube.NestedMap(object, "spec")["sources"].([]any); len(list) == 0 {
+		return []string{kube.NestedString(at, "revision")}
+	}
+	list, _ := at["revisions"].([]any)
+	for _, revision := range list {
+		out = append(out, fmt.Sprint(revision))
+	}
+	return out
+}
+
+// unread describes an Application that has not read the commit.
+func (w *waiter) unread(a *argocd.Application) string {
+	state := fmt.Sprintf("has not read commit %.10s", w.Commit)
+	if why := because(a); why != "" {
+		return state + why
+	}
+	if a.Annotation(refreshAnnotation) != "" {
+		return state + " (its refresh is pending; check that argocd-application-controller runs)"
+	}
+	url, revision, ok := a.ValuesSource()
+	if folders := a.Directories(); !ok && len(folders) > 0 {
+		url, revision = folders[0].RepoURL, folders[0].Revision
+	}
+	return fmt.Sprintf("%s (it reads %s at %s; check that the push went there)", state, argocd.RedactURL(url), revision)
+}
+
+// syncState describes an Application that has something left to sync.
+func syncState(a *argocd.Application) string {
+	status := cmp.Or(a.Reported().Sync, "Unknown")
+	switch {
+	case a.Syncing():
+		return "is syncing" + because(a)
+	case status == "OutOfSync" && !a.Automated():
+		return "is OutOfSync (auto-sync is off; sync it)"
+	}
+	return "is " + status + because(a)
+}
+
+// because returns the cause that Argo CD gives, in parentheses and without secrets, or "".
+func because(a *argocd.Application) string {
+	var message string
+	switch said := a.Reported(); {
+	case len(said.Errors) > 0:
+		message = said.Errors[0].Type + ": " + said.Errors[0].Message
+	case said.Phase != "Succeeded":
+		message = said.Message
+	}
+	if strings.TrimSpace(message) == "" {
+		return ""
+	}
+	return " (" + mask.Message(secret.New(), message) + ")"
+}

@@ -1,0 +1,179 @@
+// Package gitcmd runs the git binary: without prompts, under a timeout, and with credentials masked in its errors.
+package gitcmd
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/git/procgroup"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+)
+
+const (
+	timeout    = 10 * time.Minute // hooks can be slow
+	grace      = 3 * time.Second  // for git to remove its locks, and for a hook's children to close our pipes
+	maxOutput  = 256 << 20
+	maxMessage = 2000
+)
+
+// dropped matches the variables that would point git elsewhere, change how it reads paths, or log credentials.
+var dropped = regexp.MustCompile(`^GIT_(DIR|WORK_TREE|INDEX_FILE|COMMON_DIR|PREFIX|\w*OBJECT_DIRECTOR\w+|NAMESPACE|` +
+	`QUARANTINE_PATH|(SHALLOW|GRAFT)_FILE|REPLACE_REF_BASE|\w+_PATHSPECS|REFLOG_ACTION|CONFIG|DEFAULT_HASH|` +
+	`CURL_VERBOSE|TRACE\w*|INTERNAL\w*)=`)
+
+// Git is a way to run git. Its With methods return a changed copy.
+type Git struct {
+	Dir     string
+	Secrets []string // masked in errors
+	Lock    *os.File // inherited, so that git keeps the lock if this process is killed
+
+	path, input string
+	env, config []string
+}
+
+// Find looks for git in a PATH. Relative folders are skipped: a git in the work tree is not the user's.
+func Find(pathList string, environ []string, dir string) Git {
+	g := Git{Dir: dir, env: slices.DeleteFunc(slices.Clone(environ), dropped.MatchString)}
+	for _, folder := range filepath.SplitList(pathList) {
+		if path, err := exec.LookPath(filepath.Join(folder, "git")); err == nil && filepath.IsAbs(folder) {
+			g.path = path
+			break
+		}
+	}
+	return g.WithEnv("GIT_EDITOR=:", "GIT_TERMINAL_PROMPT=0", "GCM_INTERACTIVE=never", "GIT_FLUSH=0")
+}
+
+// Found reports whether there is a binary to run.
+func (g Git) Found() bool { return g.path != "" }
+
+// WithEnv adds NAME=value pairs to the environment.
+func (g Git) WithEnv(pairs ...string) Git {
+	g.env = slices.Concat(g.env, pairs)
+	return g
+}
+
+// WithConfig adds key=value settings.
+func (g Git) WithConfig(pairs ...string) Git {
+	for _, pair := range pairs {
+		g.config = append(slices.Clip(g.config), "-c", pair)
+	}
+	return g
+}
+
+// WithInput sets standard input.
+func (g Git) WithInput(text string) Git {
+	g.input = text
+	return g
+}
+
+// Output returns what git prints, even if it fails. When ctx ends, so do git and all that it started.
+func (g Git) Output(ctx context.Context, args ...string) (string, error) {
+	if !g.Found() {
+		return "", fmt.Errorf("git %s: %w", args[0], exec.ErrNotFound)
+	}
+	ctx, stop := context.WithTimeout(ctx, timeout)
+	defer stop()
+	if args[0] != "commit" { // messages are parsed, but commit hooks need the user's locale
+		g = g.WithEnv("LC_ALL=C", "LANGUAGE=")
+	}
+	// Background maintenance would outlive our temporary files and our lock.
+	g = g.WithConfig("i18n.commitEncoding=UTF-8", "i18n.logOutputEncoding=UTF-8", "gc.auto=0", "maintenance.auto=false")
+	var stdout, stderr limitedBuffer
+	cmd := exec.CommandContext(ctx, g.path, append(g.config, args...)...)
+	cmd.Dir, cmd.Env, cmd.WaitDelay = g.Dir, g.env, grace
+	cmd.Stdin, cmd.Stdout, cmd.Stderr = strings.NewReader(g.input), &stdout, &stderr
+	if g.Lock != nil {
+		cmd.ExtraFiles = []*os.File{g.Lock}
+	}
+	procgroup.Isolate(cmd)
+	err := cmd.Run()
+	if err == nil || errors.Is(err, exec.ErrWaitDelay) {
+		return string(stdout), nil
+	}
+	if ctx.Err() != nil {
+		procgroup.Kill(cmd)
+		err = ctx.Err()
+	}
+	return string(stdout), &Error{Stderr: g.Sanitize(string(stderr)), command: args[0], err: err}
+}
+
+// Run is Output for a command whose output does not matter.
+func (g Git) Run(ctx context.Context, args ...string) error {
+	_, err := g.Output(ctx, args...)
+	return err
+}
+
+// Line returns the one line that git prints, or "" if git answers "none" with exit code 1.
+func (g Git) Line(ctx context.Context, args ...string) (string, error) {
+	out, err := g.Output(ctx, args...)
+	if failed, ok := errors.AsType[*Error](err); ok && ExitCode(err) == 1 && failed.Stderr == "" {
+		return "", nil
+	}
+	return strings.TrimSpace(out), err
+}
+
+// Records feeds git NUL-terminated records and returns those that it prints.
+func (g Git) Records(ctx context.Context, input []string, args ...string) ([]string, error) {
+	out, err := g.WithInput(strings.Join(append(slices.Clip(input), ""), "\x00")).Output(ctx, args...)
+	records := strings.Split(out, "\x00")
+	return records[:len(records)-1], err
+}
+
+var (
+	unprintable = regexp.MustCompile(`[^\PC\r\n]`)
+	lineBreaks  = regexp.MustCompile(`\s*[\r\n]`)
+)
+
+// Sanitize returns the end of a message of git, a hook or a server, without credentials and control characters.
+func (g Git) Sanitize(text string) string {
+	// Far more is masked than shown, so that no credential is cut in two first.
+	text = redact.Text(text[max(0, len(text)-32*maxMessage):], g.Secrets...)
+	text = strings.TrimSpace(lineBreaks.ReplaceAllString(unprintable.ReplaceAllString(text, " "), "\n"))
+	if len(text) > maxMessage {
+		text = "..." + text[len(text)-maxMessage:]
+	}
+	return strings.ToValidUTF8(text, "?")
+}
+
+// Error is a failed run of git.
+type Error struct {
+	Stderr  string // sanitized
+	command string
+	err     error
+}
+
+func (e *Error) Error() string {
+	if errors.Is(e.err, context.DeadlineExceeded) {
+		return "git " + e.command + " timed out"
+	}
+	return fmt.Sprintf("git %s: %s", e.command, cmp.Or(e.Stderr, e.err.Error()))
+}
+
+func (e *Error) Unwrap() error { return e.err }
+
+// ExitCode returns the code that git failed with, or -1 if it succeeded, was killed or did not start.
+func ExitCode(err error) int {
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
+		return exit.ExitCode()
+	}
+	return -1
+}
+
+type limitedBuffer []byte
+
+func (b *limitedBuffer) Write(data []byte) (int, error) {
+	if len(*b)+len(data) > maxOutput {
+		return 0, fmt.Errorf("output exceeds %d bytes", maxOutput)
+	}
+	*b = append(*b, data...)
+	return len(data), nil
+}

@@ -1,0 +1,159 @@
+// Package checkout tells which version a local checkout of charts is at, and reads other revisions from its history.
+package checkout
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"net/url"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"sync"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+)
+
+var commitID = regexp.MustCompile(`^[0-9a-f]{7,64}$`)
+
+// Checkout is a folder that the user named. It is safe for concurrent use, and warns once for each revision.
+type Checkout struct {
+	dir, root string // root is "" unless dir is a clone, or the charts folder of one
+	isValues  bool   // the clone is the values repo, whose files are what the next push deploys
+	git       gitcmd.Git
+	warn      func(format string, args ...any)
+
+	mu    sync.Mutex
+	found map[string]string // folders by revision
+}
+
+// New returns the checkout in dir.
+func New(dir, valuesRepo string, warn func(format string, args ...any)) *Checkout {
+	c := &Checkout{dir: dir, warn: warn, found: map[string]string{}}
+	if _, err := os.Stat(filepath.Join(c.top(), ".git")); err == nil {
+		c.root = c.top()
+	}
+	c.isValues = c.root == absolute(valuesRepo)
+	c.git = gitcmd.Find(os.Getenv("PATH"), os.Environ(), c.root).WithConfig("core.fsmonitor=false").WithEnv("GIT_OPTIONAL_LOCKS=0")
+	return c
+}
+
+func absolute(dir string) string {
+	dir, _ = filepath.Abs(dir)              // "" is no clone
+	target, _ := filepath.EvalSymlinks(dir) // as above
+	return cmp.Or(target, dir)
+}
+
+// top returns the folder that source.path is relative to.
+func (c *Checkout) top() string {
+	dir := absolute(c.dir)
+	if _, err := os.Stat(filepath.Join(dir, ".git")); err != nil && filepath.Base(dir) == "charts" {
+		return filepath.Dir(dir)
+	}
+	return dir
+}
+
+// At returns the folder to read a revision from: the checkout, or else a copy from its history in the cache of store.
+// It warns unless the checkout is that revision, or is a plain folder that names no version.
+func (c *Checkout) At(ctx context.Context, revision string, store *chart.Store) string {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if _, ok := c.found[revision]; !ok {
+		c.found[revision] = c.read(ctx, revision, store)
+	}
+	return c.found[revision]
+}
+
+func (c *Checkout) read(ctx context.Context, revision string, store *chart.Store) string {
+	problem, commit := c.Compare(ctx, revision)
+	if commit != "" {
+		clone := url.URL{Scheme: "file", Path: "/" + strings.TrimPrefix(filepath.ToSlash(c.root), "/")}
+		tree, err := store.Repo(ctx, chart.Source{RepoURL: clone.String(), Revision: commit})
+		if err == nil {
+			c.warn("%s; reading commit %.12s from its history instead", problem, commit)
+			return tree.Dir()
+		}
+		problem += fmt.Sprintf(", which cannot be read from it (%v)", err)
+	}
+	if problem != "" {
+		c.warn("%s; using its files as they are, so results may not hold for %s", problem, argo.ShortRevision(revision))
+	}
+	return c.dir
+}
+
+// Compare says how the checkout differs from a revision, or returns "". commit is that of the revision, if the clone has
+// it and is at another.
+func (c *Checkout) Compare(ctx context.Context, revision string) (problem, commit string) {
+	name, subject := argo.ShortRevision(revision), "the checkout "+c.dir
+	if c.root == "" {
+		return c.comparePackage(name), ""
+	}
+	head, err := c.git.Line(ctx, "rev-parse", "--verify", "HEAD")
+	if err != nil {
+		return fmt.Sprintf("cannot tell whether %s is at %s (%v)", subject, name, err), ""
+	}
+	commit, isBranch := c.resolve(ctx, revision)
+	if c.isValues && isBranch {
+		return "", ""
+	}
+	if commit == head {
+		return c.changes(ctx), ""
+	}
+	at, _ := c.git.Line(ctx, "describe", "--tags", "--always") // fails only where rev-parse does
+	if commit == "" {
+		return fmt.Sprintf("%s is at %s and does not have %s (git fetch --tags)", subject, at, name), ""
+	}
+	return fmt.Sprintf("%s is at %s, not at %s", subject, at, name), commit
+}
+
+// resolve returns the commit of a revision, or "". Argo CD sees the remote's branch, so that comes before the local one.
+func (c *Checkout) resolve(ctx context.Context, revision string) (commit string, isBranch bool) {
+	name := argo.ShortRevision(revision)
+	refs := []string{"refs/tags/" + name, "refs/remotes/origin/" + name, "refs/heads/" + name}
+	switch {
+	case strings.HasPrefix(revision, "refs/heads/"):
+		refs = refs[1:]
+	case name == "HEAD", commitID.MatchString(name), strings.HasPrefix(name, "refs/"):
+		refs = append(refs, name)
+	}
+	for _, ref := range refs {
+		if commit, _ := c.git.Line(ctx, "rev-parse", "-q", "--verify", ref+"^{commit}"); commit != "" { // an invalid name is not found
+			return commit, ref == "HEAD" || ref != name && !strings.HasPrefix(ref, "refs/tags/")
+		}
+	}
+	return "", false
+}
+
+// changes names the tracked files that differ from HEAD. Untracked ones, such as helmfile's output, are expected.
+func (c *Checkout) changes(ctx context.Context) string {
+	files, err := c.git.Records(ctx, nil, "status", "--porcelain", "-z", "--no-renames", "--untracked-files=no")
+	if err != nil {
+		return fmt.Sprintf("cannot tell whether the checkout %s has uncommitted changes (%v)", c.dir, err)
+	}
+	if len(files) == 0 {
+		return ""
+	}
+	for i := range files {
+		files[i] = files[i][len("XY "):]
+	}
+	return fmt.Sprintf("the checkout %s has uncommitted changes in %s", c.dir, phrase.List(files, 2))
+}
+
+// comparePackage is Compare for a download of apl-core, whose package.json has its version, or 0.0.0.
+func (c *Checkout) comparePackage(revision string) string {
+	var manifest struct{ Version string }
+	data, _ := os.ReadFile(filepath.Join(c.top(), "package.json")) // a plain folder of charts has none
+	_ = json.Unmarshal(data, &manifest)                            // which leaves no version
+	switch manifest.Version {
+	case "", strings.TrimPrefix(revision, "v"):
+		return ""
+	case "0.0.0":
+		return fmt.Sprintf("cannot tell whether the checkout %s is at %s: it is not a git clone", c.dir, revision)
+	}
+	return fmt.Sprintf("the checkout %s has version %s in package.json, not %s", c.dir, manifest.Version, revision)
+}

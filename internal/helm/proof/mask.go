@@ -1,0 +1,106 @@
+package proof
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+)
+
+// maxDifferences bounds the differences and the random places that are listed.
+const maxDifferences = 50
+
+// secrets are the literal secrets in the values of both sides.
+func (c Comparison) secrets() secret.Texts {
+	return c.Detector.Texts(append([]map[string]any{c.Before.Values, c.After.Values}, c.Layers...)...)
+}
+
+// show makes differences fit to be seen.
+func (c Comparison) show(differences []manifest.Difference, secrets secret.Texts) []Difference {
+	var out []Difference
+	for i, x := range differences {
+		if i == maxDifferences {
+			out = append(out, Difference{Change: fmt.Sprintf("and %d more", len(differences)-i)})
+			break
+		}
+		shown := Difference{Object: secrets.Hide(x.Object.String()), Source: x.Source, Change: string(x.Change), Path: secrets.Hide(c.where(x))}
+		if x.Change == manifest.Changed {
+			before, after := fromChange(x.Before, x.After)
+			shown.Before, shown.After = c.mask(x, x.Before, before, secrets), c.mask(x, x.After, after, secrets)
+			if shown.Before == redact.Mask || shown.After == redact.Mask {
+				shown.Before, shown.After = redact.Mask, redact.Mask // what one side holds tells of the other
+			}
+		}
+		out = append(out, shown)
+	}
+	return out
+}
+
+func (c Comparison) where(x manifest.Difference) string {
+	if len(x.Path) == 0 {
+		return ""
+	}
+	return c.Detector.MaskPath(x.Path).String()
+}
+
+// fromChange writes two values as JSON, less what they have in common at their beginnings, but for a little: what is shown
+// of long ones is where they differ.
+func fromChange(before, after any) (string, string) {
+	const long, around = 60, 20
+	a, b := phrase.JSON(before), phrase.JSON(after)
+	x, y := []rune(a), []rune(b)
+	same := 0
+	for same < min(len(x), len(y)) && x[same] == y[same] {
+		same++
+	}
+	if len(x) <= long && len(y) <= long || same <= around {
+		return a, b
+	}
+	return "..." + string(x[same-around:]), "..." + string(y[same-around:])
+}
+
+// mask returns what is shown of a field's value, cut off where it is long; "***" where the value is, or may hold, what is
+// secret.
+func (c Comparison) mask(x manifest.Difference, v any, shown string, secrets secret.Texts) string {
+	if x.Secret {
+		return redact.Mask
+	}
+	if v == nil {
+		return ""
+	}
+	tree := v
+	for _, step := range slices.Backward(x.Path) {
+		if step.IsIndex {
+			tree = []any{tree}
+			continue
+		}
+		tree = map[string]any{step.Key: tree}
+	}
+	if root, ok := tree.(map[string]any); ok && len(c.Detector.Scan(root)) > 0 {
+		return redact.Mask
+	}
+	if text, ok := v.(string); ok && len(c.Detector.ScanText(text)) > 0 {
+		return redact.Mask
+	}
+	if secrets.In(v) {
+		return redact.Mask
+	}
+	return phrase.Short(shown)
+}
+
+// random lists where renderings of the same values differ, in the order of noise, which is by object and path.
+func (c Comparison) random(noise []manifest.Difference, secrets secret.Texts) []string {
+	var out []string
+	for _, n := range noise {
+		out = append(out, secrets.Hide(strings.TrimSpace(n.Object.String()+" "+c.where(n))))
+	}
+	out = slices.Compact(out)
+	if more := len(out) - maxDifferences; more > 0 {
+		out = append(out[:maxDifferences], fmt.Sprintf("and %d more", more))
+	}
+	return out
+}

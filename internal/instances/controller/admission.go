@@ -1,0 +1,140 @@
+package controller
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"strings"
+	"time"
+
+	authorizationv1 "k8s.io/api/authorization/v1"
+	utiljson "k8s.io/apimachinery/pkg/util/json"
+	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/instances"
+	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/apps"
+	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/ops"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/check"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Admission checks instances and Operations. It always enforces, whatever the mode of the other webhooks: the
+// controller has more rights than those who write these objects.
+type Admission struct{ apiClient *apiClient }
+
+// Register adds the routes that config/instances names.
+func (a *Admission) Register(mux *http.ServeMux) {
+	mux.Handle("/applicationinstances", webhook(a.instance))
+	mux.Handle("/operations", webhook(a.operation))
+}
+
+// webhook has review check each create, for which old is nil, and each update that changes the spec.
+func webhook[T any](review func(ctx context.Context, request admission.Request, old, updated *T) (instances.Problems, error)) http.Handler {
+	return &admission.Webhook{Handler: admission.HandlerFunc(func(ctx context.Context, request admission.Request) admission.Response {
+		var old *T
+		updated := new(T)
+		err := utiljson.Unmarshal(request.Object.Raw, updated)
+		if len(request.OldObject.Raw) > 0 {
+			if values.Equal(instances.Tree(&request.OldObject)["spec"], instances.Tree(&request.Object)["spec"]) {
+				return admission.Allowed("")
+			}
+			err = cmp.Or(err, utiljson.Unmarshal(request.OldObject.Raw, &old))
+		}
+		if err != nil {
+			return admission.Errored(http.StatusBadRequest, errors.New("cannot decode the object"))
+		}
+		ctx, cancel := context.WithTimeout(ctx, 8*time.Second)
+		defer cancel()
+		problems, err := review(ctx, request, old, updated)
+		if err != nil {
+			return admission.Errored(http.StatusInternalServerError, err)
+		}
+		denial := problems.Errors()
+		return admission.ValidationResponse(denial == "", denial).WithWarnings(problems.Lines(finding.Warning)...)
+	})}
+}
+
+// checkInstance is what admission and the reconciler both demand.
+func (k *apiClient) checkInstance(i *apps.ApplicationInstance) instances.Problems {
+	return append(instances.CheckInstance(i), k.secrets("spec.values.inline", instances.Inline(i.Spec.Values))...)
+}
+
+// secrets bounds the search, which anyone who may write an instance can start. Values beyond the bound are refused.
+func (k *apiClient) secrets(path string, values tree) instances.Problems {
+	if len(values) == 0 {
+		return nil
+	}
+	return instances.Secrets(k.Detector.Limited(4<<20), path, values)
+}
+
+func (a *Admission) instance(ctx context.Context, _ admission.Request, old, i *apps.ApplicationInstance) (p instances.Problems, _ error) {
+	if old != nil {
+		p = instances.CheckInstanceUpdate(old, i)
+	}
+	if p = append(p, a.apiClient.checkInstance(i)...); p.Errors() == "" && i.Spec.Values != nil && i.Spec.Values.Inline != nil {
+		p = append(p, a.vendorSchema(ctx, i)...)
+	}
+	return p, nil
+}
+
+// vendorSchema checks inline values, if exactly this chart has been published. Helm checks them in any case.
+func (a *Admission) vendorSchema(ctx context.Context, i *apps.ApplicationInstance) (p instances.Problems) {
+	c := i.Spec.Chart
+	found, ok := a.apiClient.Catalog().Chart(chart.Source{RepoURL: strings.TrimPrefix(c.URL, "oci://"), Chart: c.Name, Revision: c.Version})
+	if !ok || !found.Exact {
+		return nil
+	}
+	merged, parts, err := found.Chart.Judged(instances.Inline(i.Spec.Values))
+	if p.Refuse(err != nil, "spec.values.inline", fmt.Sprint(err), ""); err != nil {
+		return p
+	}
+	report := a.apiClient.Schemas.ForChart(ctx, check.Schemas(parts), merged)
+	for _, v := range report.Violations {
+		p.Refuse(true, "spec.values.inline."+a.apiClient.Detector.MaskPath(v.Path).String(), v.Message, v.Next)
+	}
+	for _, e := range report.Errors {
+		p.Refuse(true, "spec.chart", e.Error(), e.Next)
+	}
+	return p
+}
+
+func (a *Admission) operation(ctx context.Context, request admission.Request, old, o *ops.Operation) (instances.Problems, error) {
+	params, p := instances.CheckOperation(o)
+	p = append(p, a.apiClient.secrets("spec.parameters.valuesPatch", instances.Tree(params.ValuesPatch))...)
+	var failed error
+	if old != nil {
+		p = append(p, instances.CheckOperationUpdate(old, o)...)
+	} else if p.Errors() == "" {
+		var target *apps.ApplicationInstance
+		target, failed = a.apiClient.target(ctx, o)
+		p = append(p, instances.CheckTarget(o, target)...)
+	}
+	user := request.UserInfo
+	may := func(verb, group, resource, name string) bool {
+		review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{
+			ResourceAttributes: &authorizationv1.ResourceAttributes{Namespace: o.Namespace, Verb: verb, Group: group, Resource: resource, Name: name},
+			User:               user.Username, Groups: user.Groups, UID: user.UID, Extra: map[string]authorizationv1.ExtraValue{},
+		}}
+		for key, value := range user.Extra {
+			review.Spec.Extra[key] = authorizationv1.ExtraValue(value)
+		}
+		failed = cmp.Or(failed, a.apiClient.Create(ctx, review))
+		return review.Status.Allowed
+	}
+	// Whoever changes the command under another's service account needs the right too.
+	if params.ServiceAccountName != instances.DefaultServiceAccount && (old == nil || !instances.SameParameters(old, o)) {
+		p.Refuse(!may("create", "batch", "jobs", ""), "spec.parameters.serviceAccountName",
+			"only someone who may create Jobs in namespace "+o.Namespace+" can choose a service account", "remove it")
+	}
+	if by := o.Spec.Approvals.ApprovedBy; by != "" && (old == nil || old.Spec.Approvals.ApprovedBy != by) {
+		const path = "spec.approvals.approvedBy"
+		p.Refuse(by != user.Username, path, "must be your own user name", "write "+user.Username)
+		p.Refuse(!may("approve", ops.Group, "operations", o.Name), path,
+			"you may not approve operations."+ops.Group+" in namespace "+o.Namespace, "ask an approver")
+	}
+	return p, failed
+}

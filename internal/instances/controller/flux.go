@@ -1,0 +1,105 @@
+package controller
+
+import (
+	"cmp"
+	"context"
+	"regexp"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/apps"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+)
+
+// releaseAccount is the ServiceAccount, in the instance's namespace, with whose rights Flux installs a chart.
+const releaseAccount = "vworkspace-release"
+
+type flux struct{ *apiClient }
+
+func (flux) objects(r apps.Release) []*object {
+	const sources = "source.toolkit.fluxcd.io/v1"
+	return []*object{
+		named("helm.toolkit.fluxcd.io/v2", "HelmRelease", r.Namespace, r.Name),
+		named(sources, "HelmRepository", r.Namespace, r.Name), named(sources, "OCIRepository", r.Namespace, r.Name),
+	}
+}
+
+func (f flux) ensure(ctx context.Context, i *apps.ApplicationInstance) (release, source *object, err error) {
+	const interval = "10m0s" // as Flux writes it back
+	c, v, all := i.Spec.Chart, i.Spec.Values, f.objects(*i.Spec.Release)
+	action := tree{"remediation": tree{"retries": 3}, "disableTakeOwnership": true}
+	spec := tree{"interval": interval, "releaseName": i.Spec.Release.Name, "values": v.Inline, "install": action, "upgrade": action}
+	if !f.ClusterReleases {
+		spec["serviceAccountName"] = releaseAccount
+	}
+	for kind, ref := range map[string]*apps.KeyRef{"Secret": v.SecretRef, "ConfigMap": v.ConfigMapRef} {
+		if ref != nil {
+			spec["valuesFrom"] = []tree{{"kind": kind, "name": ref.Name, "valuesKey": ref.Key}}
+		}
+	}
+	source, unused := withSpec(all[1], tree{"interval": interval, "url": c.URL}), all[2]
+	if c.SourceType == "oci" {
+		source, unused = withSpec(all[2], tree{
+			"interval": interval, "url": strings.TrimSuffix(c.URL, "/") + "/" + c.Name,
+			"ref":           tree{"tag": strings.ReplaceAll(c.Version, "+", "_")}, // as helm push tags it
+			"layerSelector": tree{"mediaType": "application/vnd.cncf.helm.chart.content.v1.tar+gzip", "operation": "copy"},
+		}), all[1]
+		spec["chartRef"] = tree{"kind": source.GetKind(), "name": source.GetName()}
+	} else {
+		ref := tree{"kind": source.GetKind(), "name": source.GetName()}
+		spec["chart"] = tree{"spec": tree{"chart": c.Name, "version": c.Version, "sourceRef": ref}}
+	}
+	if installed, err := f.serves(source); !installed {
+		return nil, nil, cmp.Or(err, blocked("MissingDependencies", "%s %s is not installed; upgrade Flux", source.GetAPIVersion(), source.GetKind()))
+	}
+	if source, err = f.apiClient.ensure(ctx, i, source); err != nil {
+		return nil, nil, err
+	}
+	if release, err = f.apiClient.ensure(ctx, i, withSpec(all[0], spec)); err != nil {
+		if isRefusal(err) && strings.Contains(err.Error(), `unknown field "spec.install.disableTakeOwnership"`) {
+			err = blocked("MissingDependencies", "this Flux cannot be told to leave existing objects alone; upgrade it to 2.5 or later")
+		}
+		return nil, nil, err
+	}
+	unused, err = f.owned(ctx, i, unused) // after a change of sourceType
+	return release, source, cmp.Or(err, f.remove(ctx, unused))
+}
+
+// currentReady returns Ready, unless that is about an earlier spec.
+func currentReady(o *object) metav1.Condition {
+	c := condition(o, ready)
+	if cmp.Or(c.ObservedGeneration, field[int64](o, "status", "observedGeneration")) != o.GetGeneration() {
+		return metav1.Condition{}
+	}
+	return c
+}
+
+// pullFailed tells a chart that cannot be fetched from one that is being fetched. Flux has one reason for both.
+var pullFailed = regexp.MustCompile(`is not ready: .*(failed|error|invalid|found)`)
+
+// notOwned matches Helm's refusal of an existing object: its kind, name and namespace.
+var notOwned = regexp.MustCompile(`(\w+) "([^"]+)" in namespace "([^"]*)" exists and cannot be imported into the current release`)
+
+func (flux) observe(i *apps.ApplicationInstance, release, source *object) (reason, message string) {
+	if c := currentReady(source); c.Status == metav1.ConditionFalse {
+		return chartUnreachable, c.Message
+	}
+	// A new OCI tag changes only the source, so the HelmRelease can be current and still tell of the old version.
+	core := func(version string) string { return strings.TrimPrefix(strings.Split(version, "+")[0], "v") }
+	attempted := field[string](release, "status", "lastAttemptedRevision")
+	switch c := currentReady(release); {
+	case c.Reason == "ArtifactFailed", c.Reason == "SourceNotReady" && pullFailed.MatchString(c.Message):
+		return chartUnreachable, c.Message
+	case c.Reason == "SourceNotReady", c.Reason == "Progressing":
+	case i.Spec.Chart.SourceType == "oci" && attempted != "" && core(attempted) != core(i.Spec.Chart.Version):
+	case c.Status == metav1.ConditionTrue:
+		return releaseReady, c.Message
+	case c.Status == metav1.ConditionFalse:
+		if found := notOwned.FindStringSubmatch(c.Message); found != nil {
+			return objectExists, existsMessage(found[1] + " " + phrase.Join("/", found[3], found[2]))
+		}
+		return releaseFailed, c.Message
+	}
+	return "", ""
+}

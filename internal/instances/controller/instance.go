@@ -1,0 +1,165 @@
+package controller
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/instances"
+	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/apps"
+)
+
+// The conditions of an instance. One of them is true.
+const (
+	ready       = "Ready"
+	reconciling = "Reconciling"
+	degraded    = "Degraded"
+	isBlocked   = "Blocked"
+	deleting    = "Deleting"
+)
+
+// The reasons that an engine gives.
+const (
+	releaseReady     = "HelmReleaseReady"
+	releaseFailed    = "HelmReleaseFailed"
+	chartUnreachable = "ChartUnreachable"
+	objectExists     = "ObjectExists"
+)
+
+// engine turns an instance into the objects of Flux or Argo CD.
+type engine interface {
+	// objects names all that it may create, the release first: they are deleted in this order.
+	objects(release apps.Release) []*object
+	// ensure writes them, and returns the release and the object that it depends on.
+	ensure(ctx context.Context, i *apps.ApplicationInstance) (release, base *object, err error)
+	// observe returns the reason of Ready for the present spec; "" while there is no result yet.
+	observe(i *apps.ApplicationInstance, release, base *object) (reason, message string)
+}
+
+type instanceReconciler struct{ *apiClient }
+
+// state is the condition that is true, and why.
+type state struct{ condition, reason, message string }
+
+// Reconcile implements reconcile.Reconciler.
+func (r instanceReconciler) Reconcile(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
+	i := &apps.ApplicationInstance{}
+	err := r.cache.Get(ctx, request.NamespacedName, i)
+	if err == nil && !i.Placeholder() { // a stale copy could install a release that has just been removed
+		i = &apps.ApplicationInstance{}
+		err = r.Get(ctx, request.NamespacedName, i)
+	}
+	if err == nil && i.DeletionTimestamp == nil {
+		err = r.setFinalizer(ctx, i, apps.Finalizer, !i.Placeholder())
+	}
+	if err != nil {
+		return result(false, err)
+	}
+	before, s := i.DeepCopy(), state{deleting, deleting, "waiting until the release is uninstalled"}
+	if i.DeletionTimestamp == nil {
+		s, err = r.install(ctx, i)
+	} else if gone, err := r.uninstall(ctx, i); err != nil {
+		return result(false, err)
+	} else if gone {
+		return result(false, r.setFinalizer(ctx, i, apps.Finalizer, false))
+	}
+	switch wait, waits := errors.AsType[*blockedError](err); {
+	case waits:
+		s = state{isBlocked, wait.reason, wait.message}
+	case isRefusal(err):
+		s = state{isBlocked, "WriteRefused", err.Error()}
+	case err != nil:
+		return result(false, err)
+	}
+	i.Status.ObservedGeneration = i.Generation
+	r.setConditions(&i.Status.Conditions, i.Generation, []string{ready, reconciling, degraded, isBlocked, deleting}, s.reason, s.message, s.condition)
+	poll := s.condition == isBlocked || s.reason == releaseFailed || s.condition == deleting || i.Spec.Values != nil && i.Spec.Values.ConfigMapRef != nil
+	return result(poll, r.saveStatus(ctx, before, i))
+}
+
+func (r instanceReconciler) install(ctx context.Context, i *apps.ApplicationInstance) (state, error) {
+	if i.Placeholder() {
+		i.Status.HelmReleaseRef, i.Status.LastAppliedChart = nil, nil
+	}
+	switch invalid := r.checkInstance(i).Errors(); {
+	case invalid != "" && i.Spec.Chart == nil && !i.Placeholder():
+		return state{isBlocked, "MissingChartSource", invalid}, nil
+	case invalid != "":
+		return state{isBlocked, "InvalidSpec", invalid}, nil
+	case i.Placeholder():
+		return state{ready, "Placeholder", "a target for Operations, without a release"}, nil
+	}
+	e, err := r.engineOf(ctx, i)
+	if err != nil {
+		return state{}, err
+	}
+	release, base, err := e.ensure(ctx, i)
+	if err != nil {
+		return state{}, err
+	}
+	i.Status.HelmReleaseRef = &apps.Release{Name: release.GetName(), Namespace: release.GetNamespace()}
+	reason, message := e.observe(i, release, base)
+	if reason == objectExists { // its message holds only the names of existing objects
+		return state{isBlocked, reason, message}, nil
+	}
+	if message == "" || i.Spec.Values.SecretRef != nil { // Helm's errors quote values
+		message = "see " + release.GetKind() + " " + client.ObjectKeyFromObject(release).String()
+	}
+	switch {
+	case reason == releaseReady:
+		i.Status.LastAppliedChart = i.Spec.Chart.DeepCopy()
+		return state{ready, reason, message}, nil
+	case reason != "":
+		return state{degraded, reason, message}, nil
+	case i.Status.LastAppliedChart == nil:
+		return state{reconciling, "Installing", message}, nil
+	}
+	return state{reconciling, "Upgrading", message}, nil
+}
+
+// engineOf returns the engine that already has the release, so that installing Flux later makes no second one. A new
+// release takes the engine of the options, or else the first that is installed.
+func (r instanceReconciler) engineOf(ctx context.Context, i *apps.ApplicationInstance) (chosen engine, err error) {
+	for n, e := range r.engines() {
+		release := e.objects(*i.Spec.Release)[0]
+		installed, err := r.serves(release)
+		if err != nil {
+			return nil, err
+		} else if !installed {
+			continue
+		}
+		if live, err := r.owned(ctx, i, release); live != nil || err != nil {
+			return e, err
+		}
+		if chosen == nil && (r.Engine == "" || r.Engine == Engines()[n]) {
+			chosen = e
+		}
+	}
+	if chosen == nil {
+		err = blocked("MissingDependencies", "the CRDs of %s are not installed; install it", cmp.Or(r.Engine, "Flux or Argo CD"))
+	}
+	return chosen, err
+}
+
+// Engines lists the names of the engines, the preferred one first.
+func Engines() []string { return []string{"flux", "argocd"} }
+
+func (r instanceReconciler) engines() []engine { return []engine{flux(r), argo(r)} }
+
+// uninstall deletes one object after the other, each only once the one before it is gone.
+func (r instanceReconciler) uninstall(ctx context.Context, i *apps.ApplicationInstance) (gone bool, err error) {
+	if i.Placeholder() || i.Spec.Release == nil || len(instances.CheckRelease(i)) > 0 { // it was never installed
+		return true, nil
+	}
+	for _, e := range r.engines() {
+		for _, ref := range e.objects(*i.Spec.Release) {
+			if live, err := r.owned(ctx, i, ref); live != nil || err != nil {
+				return false, cmp.Or(err, r.remove(ctx, live))
+			}
+		}
+	}
+	return true, nil
+}

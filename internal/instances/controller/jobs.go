@@ -1,0 +1,136 @@
+package controller
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/instances"
+	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/ops"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+const veleroNamespace = "velero"
+
+// jobRef names the object that does the work of an Operation; nil for an Upgrade.
+func jobRef(o *ops.Operation) *object {
+	name := uniqueName(o.Name, string(o.UID))
+	switch o.Spec.Type {
+	case ops.Upgrade:
+		return nil
+	case ops.Runbook:
+		return named("argoproj.io/v1alpha1", "Workflow", o.Namespace, name)
+	case ops.Backup, ops.Restore:
+		return named("velero.io/v1", o.Spec.Type, veleroNamespace, uniqueName(o.Namespace+"-"+o.Name, string(o.UID)))
+	}
+	return named("batch/v1", "Job", o.Namespace, name)
+}
+
+func (r operationReconciler) buildJob(ctx context.Context, o *ops.Operation, p instances.Parameters) (*object, error) {
+	job := jobRef(o)
+	if installed, err := r.serves(job); !installed {
+		return nil, cmp.Or(err, blocked("DependencyMissing", "%s %s is not installed in this cluster", job.GetAPIVersion(), job.GetKind()))
+	}
+	// A restored Operation has no status, and would run again.
+	velero := tree{
+		"includedNamespaces": []string{o.Namespace}, "includedResources": p.IncludedResources,
+		"excludedResources": append(p.ExcludedResources, "operations."+ops.Group),
+	}
+	switch o.Spec.Type {
+	case ops.Runbook:
+		return withSpec(job, workflowSpec(p)), nil
+	case ops.Backup:
+		velero["ttl"], velero["storageLocation"], velero["snapshotVolumes"] = p.Retention, cmp.Or(p.StorageLocation, "default"), p.SnapshotVolumes
+		return withSpec(job, velero), r.setSnapshotClass(ctx, job, p.SnapshotClassName)
+	case ops.Restore:
+		velero["backupName"], velero["restorePVs"], velero["existingResourcePolicy"] = p.BackupName, p.RestorePVs, p.ExistingResourcePolicy
+		return withSpec(job, velero), r.checkBackup(ctx, o.Namespace, p.BackupName)
+	case ops.Migration:
+		job.SetLabels(map[string]string{ops.Group + "/hook-name": p.HookName})
+	}
+	return withSpec(job, jobSpec(p)), nil
+}
+
+func jobSpec(p instances.Parameters) batchv1.JobSpec {
+	container := corev1.Container{Name: "main", Image: p.Image, Command: p.Command, Args: p.Args}
+	for _, name := range slices.Sorted(maps.Keys(p.Env)) {
+		container.Env = append(container.Env, corev1.EnvVar{Name: name, Value: p.Env[name]})
+	}
+	return batchv1.JobSpec{
+		BackoffLimit:            &p.BackoffLimit, // 0 unless it is set: a command need not be safe to repeat
+		ActiveDeadlineSeconds:   p.ActiveDeadlineSeconds,
+		TTLSecondsAfterFinished: cmp.Or(p.TTLSecondsAfterFinished, new(int32(86400))),
+		Template: corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: noBackup()}, Spec: corev1.PodSpec{
+			RestartPolicy: corev1.RestartPolicyNever, ServiceAccountName: p.ServiceAccountName, Containers: []corev1.Container{container},
+		}},
+	}
+}
+
+func workflowSpec(p instances.Parameters) tree {
+	parameters := []tree{}
+	for _, name := range slices.Sorted(maps.Keys(p.WorkflowTemplateParameters)) {
+		value, isString := p.WorkflowTemplateParameters[name].(string)
+		if !isString {
+			value = phrase.JSON(p.WorkflowTemplateParameters[name])
+		}
+		parameters = append(parameters, tree{"name": name, "value": value})
+	}
+	return tree{
+		"workflowTemplateRef": tree{"name": p.WorkflowTemplate}, "serviceAccountName": p.ServiceAccountName,
+		"arguments": tree{"parameters": parameters}, "podMetadata": tree{"labels": noBackup()},
+	}
+}
+
+// setSnapshotClass names the class as Velero takes it: in an annotation of the Backup, for the class's CSI driver.
+func (r operationReconciler) setSnapshotClass(ctx context.Context, backup *object, name string) error {
+	if name == "" {
+		return nil
+	}
+	class, err := r.find(ctx, named("snapshot.storage.k8s.io/v1", "VolumeSnapshotClass", "", name))
+	if class == nil {
+		return cmp.Or(err, blocked("DependencyMissing", "VolumeSnapshotClass %s not found", name))
+	}
+	backup.SetAnnotations(map[string]string{"velero.io/csi-volumesnapshot-class_" + strings.ToLower(field[string](class, "driver")): name})
+	return nil
+}
+
+// checkBackup gives one answer for a missing Backup and for another tenant's, so that it tells nothing about those.
+func (r operationReconciler) checkBackup(ctx context.Context, namespace, name string) error {
+	backup, err := r.find(ctx, named("velero.io/v1", ops.Backup, veleroNamespace, name))
+	if backup == nil || !values.Equal(field[[]any](backup, "spec", "includedNamespaces"), []any{namespace}) {
+		return cmp.Or(err, blocked("BackupNotFound", "there is no Backup %s of only namespace %s; use status.outputs.backupName of a Backup Operation", name, namespace))
+	}
+	return nil
+}
+
+// observeJob reads a Job by its conditions, and a Workflow, Backup or Restore by its phase.
+func observeJob(job *object) progress {
+	phase := field[string](job, "status", "phase")
+	message := cmp.Or(field[string](job, "status", "message"), field[string](job, "status", "failureReason"))
+	if job.GetKind() == "Job" {
+		for _, kind := range []string{"Complete", "Failed"} {
+			if c := condition(job, kind); c.Status == metav1.ConditionTrue {
+				phase, message = kind, c.Message
+			}
+		}
+	}
+	for _, item := range field[[]any](job, "status", "validationErrors") {
+		message = phrase.Join("; ", message, fmt.Sprint(item))
+	}
+	message = phrase.Join(": ", job.GetKind()+" "+job.GetName(), phase, message)
+	switch phase {
+	case "Complete", "Completed", "Succeeded":
+		return progress{ops.Succeeded, ops.Succeeded, message}
+	case "Failed", "Error", "PartiallyFailed", "FailedValidation":
+		return progress{ops.Failed, phase, message}
+	}
+	return progress{ops.Running, ops.Running, ""}
+}

@@ -1,0 +1,199 @@
+package controller
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime"
+	utiljson "k8s.io/apimachinery/pkg/util/json"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/apps"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+)
+
+// What the controller writes on each object that it creates, beside apps.OwnerLabel. Owner references cannot cross namespaces.
+const (
+	ownerAnnotation = "kubectl-apl/owner"
+	specAnnotation  = "kubectl-apl/spec-hash"
+)
+
+// noBackup keeps an object out of Velero's backups. Restored, a job would run again, and a release would name an owner that is gone.
+func noBackup() labels.Set { return labels.Set{"velero.io/exclude-from-backup": "true"} }
+
+type (
+	object = unstructured.Unstructured
+	tree   = map[string]any
+)
+
+// blockedError is a reason to wait, which becomes the condition Blocked.
+type blockedError struct{ reason, message string }
+
+func (e *blockedError) Error() string { return e.message }
+
+func blocked(reason, format string, args ...any) error {
+	return &blockedError{reason, fmt.Sprintf(format, args...)}
+}
+
+func named(apiVersion, kind, namespace, name string) *object {
+	return &object{Object: tree{"apiVersion": apiVersion, "kind": kind, "metadata": tree{"namespace": namespace, "name": name}}}
+}
+
+// withSpec sets the spec as the API server would return it, without the fields that are not set.
+func withSpec(o *object, spec any) *object {
+	var plain tree
+	_ = utiljson.Unmarshal([]byte(phrase.JSON(spec)), &plain) // it was just encoded
+	maps.DeleteFunc(plain, func(_ string, value any) bool { return value == nil || value == "" })
+	o.Object["spec"] = plain
+	return o
+}
+
+func digest(text string) string { return fmt.Sprintf("%.8x", sha256.Sum256([]byte(text))) }
+
+// uniqueName is a readable name that fits a label, and is another for each identity: a-b/c and a/b-c do not collide.
+func uniqueName(readable, identity string) string {
+	readable = strings.ReplaceAll(readable, ".", "-")
+	return readable[:min(len(readable), 40)] + "-" + digest(identity)
+}
+
+func field[T any](o *object, keys ...string) T { return kube.Nested[T](o.Object, keys...) }
+
+// condition returns a condition of an engine's object; it is empty where there is none.
+func condition(o *object, kind string) (c metav1.Condition) {
+	for _, item := range field[[]any](o, "status", "conditions") {
+		if m, _ := item.(tree); m["type"] == kind {
+			_ = runtime.DefaultUnstructuredConverter.FromUnstructured(m, &c) // what does not fit stays empty
+		}
+	}
+	return c
+}
+
+// setConditions makes the active conditions true and the others false, all for one reason.
+func (k *apiClient) setConditions(list *[]metav1.Condition, generation int64, all []string, reason, message string, active ...string) {
+	for _, kind := range all {
+		c := metav1.Condition{Type: kind, Status: metav1.ConditionFalse, Reason: reason, ObservedGeneration: generation, LastTransitionTime: metav1.NewTime(k.Now())}
+		if slices.Contains(active, kind) {
+			c.Status = metav1.ConditionTrue
+		}
+		if c.Status == metav1.ConditionTrue || kind == ready {
+			c.Message = phrase.Cut(message, 2000)
+		}
+		meta.SetStatusCondition(list, c)
+	}
+}
+
+// serves reports whether the cluster has the kind of an object.
+func (k *apiClient) serves(o *object) (bool, error) {
+	_, err := k.RESTMapper().RESTMapping(o.GroupVersionKind().GroupKind(), o.GroupVersionKind().Version)
+	if meta.IsNoMatchError(err) {
+		return false, nil
+	}
+	return err == nil, err
+}
+
+// find reads the object that has the kind and name of ref. It returns nil where there is none.
+func (k *apiClient) find(ctx context.Context, ref *object) (*object, error) {
+	live := named(ref.GetAPIVersion(), ref.GetKind(), "", "")
+	switch err := k.Get(ctx, client.ObjectKeyFromObject(ref), live); {
+	case apierrors.IsNotFound(err), meta.IsNoMatchError(err):
+		return nil, nil
+	case err != nil:
+		return nil, err
+	}
+	return live, nil
+}
+
+// owned is find for an object that was created for owner. Any other counts as not there, and is never touched.
+func (k *apiClient) owned(ctx context.Context, owner client.Object, ref *object) (*object, error) {
+	live, err := k.find(ctx, ref)
+	if live == nil || live.GetLabels()[apps.OwnerLabel] != string(owner.GetUID()) {
+		return nil, err
+	}
+	return live, k.watch(ref.GroupVersionKind())
+}
+
+// ensure creates an object for owner, or restores its spec. It writes nothing where the spec is right.
+func (k *apiClient) ensure(ctx context.Context, owner client.Object, want *object) (*object, error) {
+	live, err := k.find(ctx, want)
+	if err = cmp.Or(err, k.watch(want.GroupVersionKind())); err != nil {
+		return nil, err
+	}
+	// The hash shows a field that is no longer wanted, which the comparison below takes for a default.
+	marks := labels.Set{ownerAnnotation: client.ObjectKeyFromObject(owner).String(), specAnnotation: digest(phrase.JSON(want.Object["spec"]))}
+	switch {
+	case live == nil:
+		want.SetLabels(labels.Merge(want.GetLabels(), labels.Set{apps.OwnerLabel: string(owner.GetUID())}))
+		want.SetAnnotations(labels.Merge(want.GetAnnotations(), marks))
+		if want.GetNamespace() == owner.GetNamespace() {
+			want.SetLabels(labels.Merge(want.GetLabels(), noBackup()))
+			if err := controllerutil.SetControllerReference(owner, want, k.Scheme(), controllerutil.WithBlockOwnerDeletion(false)); err != nil {
+				return nil, err
+			}
+		}
+		return want, k.Create(ctx, want)
+	case live.GetLabels()[apps.OwnerLabel] != string(owner.GetUID()):
+		return nil, blocked("NameConflict", "%s %s exists and belongs to something else; choose another name", live.GetKind(), client.ObjectKeyFromObject(live))
+	case live.GetAnnotations()[specAnnotation] == marks[specAnnotation] && equality.Semantic.DeepDerivative(want.Object["spec"], live.Object["spec"]):
+		return live, nil
+	}
+	live.SetAnnotations(labels.Merge(live.GetAnnotations(), labels.Merge(want.GetAnnotations(), marks)))
+	live.Object["spec"] = want.Object["spec"]
+	return live, k.Update(ctx, live)
+}
+
+// remove deletes exactly the object that was read, with what it owns.
+func (k *apiClient) remove(ctx context.Context, live *object) error {
+	if live == nil || live.GetDeletionTimestamp() != nil {
+		return nil
+	}
+	background := client.PropagationPolicy(metav1.DeletePropagationBackground) // by default a Job leaves its pods running
+	return client.IgnoreNotFound(k.Delete(ctx, live, client.Preconditions{UID: new(live.GetUID())}, background))
+}
+
+// setFinalizer adds or removes a finalizer. It fails with a conflict if the object has changed since it was read.
+func (k *apiClient) setFinalizer(ctx context.Context, o client.Object, name string, present bool) error {
+	before := o.DeepCopyObject().(client.Object)
+	if present && controllerutil.AddFinalizer(o, name) || !present && controllerutil.RemoveFinalizer(o, name) {
+		return k.Patch(ctx, o, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
+	}
+	return nil
+}
+
+// saveStatus patches the status, if it has changed.
+func (k *apiClient) saveStatus(ctx context.Context, before, after client.Object) error {
+	if equality.Semantic.DeepEqual(before, after) {
+		return nil
+	}
+	return k.Status().Patch(ctx, after, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
+}
+
+// isRefusal tells an answer that a person has to act on from an error that a retry may mend.
+func isRefusal(err error) bool {
+	return apierrors.IsInvalid(err) || apierrors.IsBadRequest(err) || apierrors.IsForbidden(err) || apierrors.IsNotFound(err)
+}
+
+// result ends a reconcile. A conflict only means that a newer object is on its way.
+func result(poll bool, err error) (reconcile.Result, error) {
+	switch {
+	case apierrors.IsConflict(err):
+		return reconcile.Result{RequeueAfter: time.Second}, nil
+	case err == nil && poll:
+		return reconcile.Result{RequeueAfter: recheck}, nil
+	}
+	return reconcile.Result{}, client.IgnoreNotFound(err)
+}

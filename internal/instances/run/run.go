@@ -1,0 +1,171 @@
+// Package run creates an Operation, copies the logs of its pods, and returns its exit code.
+package run
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/kubernetes"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/ops"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+)
+
+const (
+	poll        = 500 * time.Millisecond
+	requestTime = 30 * time.Second
+	// container is what our Jobs and Argo Workflows both call the one that does the work.
+	container = "main"
+)
+
+// Runner runs one Operation.
+type Runner struct {
+	Client         kubernetes.Interface
+	Log            io.Writer         // of the pods
+	Say            func(text string) // progress and warnings
+	StartTimeout   time.Duration     // until a pod of a Job runs, or a Workflow is created
+	RequestTimeout time.Duration     // of each request but the log; 0 is 30 seconds
+
+	operation *ops.Operation
+	followed  map[string]bool // pods
+	said      map[string]bool // reasons to wait
+	exitCode  int
+	waiting   string
+}
+
+func (r *Runner) request(ctx context.Context, verb, name string, body []byte, dryRun bool) error {
+	request := r.Client.Discovery().RESTClient().Verb(verb).Timeout(cmp.Or(r.RequestTimeout, requestTime)).
+		AbsPath("apis", ops.APIVersion, "namespaces", r.operation.Namespace, "operations", name)
+	if body != nil {
+		request.SetHeader("Content-Type", "application/json").Body(body)
+	}
+	if dryRun {
+		request.Param("dryRun", metav1.DryRunAll)
+	}
+	answer := request.Do(ctx)
+	if err := answer.Error(); err != nil || verb == "DELETE" {
+		return err
+	}
+	data, _ := answer.Raw() // the error is checked above
+	r.operation.Status = ops.Status{}
+	return json.Unmarshal(data, r.operation)
+}
+
+// Create creates the Operation, and keeps it up to date from then on. An interrupt does not cut the request short, or
+// the Operation could run without anyone knowing its name.
+func (r *Runner) Create(ctx context.Context, o *ops.Operation, dryRun bool) error {
+	r.operation, r.followed, r.said = o, map[string]bool{}, map[string]bool{}
+	err := r.request(context.WithoutCancel(ctx), "POST", "", []byte(phrase.JSON(o)), dryRun)
+	if apierrors.IsNotFound(err) {
+		return fmt.Errorf("%w; check -n, and that kubectl apl webhook manifests --instances is applied", err)
+	}
+	if errors.Is(err, context.DeadlineExceeded) && !dryRun {
+		return fmt.Errorf("%w; it may have been created: kubectl get operations -n %s", err, o.Namespace)
+	}
+	return err
+}
+
+// Follow waits for the Operation's end, and returns the exit code of its last failed pod, or 1 where none tells. When
+// ctx ends, or nothing starts in time, it deletes the Operation, which stops it.
+func (r *Runner) Follow(ctx context.Context) (exitCode int, err error) {
+	o, late := r.operation, time.After(r.StartTimeout)
+	for {
+		err := r.request(ctx, "GET", o.Name, nil, false)
+		if err == nil {
+			err = r.copyLogs(ctx)
+		}
+		switch {
+		case ctx.Err() != nil:
+			return 0, r.stop(ctx, "interrupted")
+		case apierrors.IsNotFound(err):
+			return 0, fmt.Errorf("operation %s was deleted", o.Name)
+		case err != nil:
+			return 0, fmt.Errorf("%w; it may still be running: kubectl get operation %s -n %s", err, o.Name, o.Namespace)
+		case o.Status.Phase == ops.Succeeded:
+			return 0, nil
+		case o.Finished():
+			return cmp.Or(r.exitCode, 1), nil
+		}
+		select {
+		case <-late:
+			if len(r.followed) == 0 && (o.Spec.Type != ops.Runbook || o.Status.StartedAt == nil) { // a runbook may wait on purpose
+				why := cmp.Or(r.waiting, "check that its service account exists, and kubectl get events -n "+o.Namespace)
+				return 0, r.stop(ctx, fmt.Sprintf("nothing started within %s (%s)", r.StartTimeout, why))
+			}
+		case <-ctx.Done():
+		case <-time.After(poll):
+		}
+	}
+}
+
+func (r *Runner) stop(ctx context.Context, why string) error {
+	name := r.operation.Name
+	if err := r.request(context.WithoutCancel(ctx), "DELETE", name, nil, false); err != nil && !apierrors.IsNotFound(err) {
+		return fmt.Errorf("%s, but operation %s could not be stopped: %w", why, name, err)
+	}
+	return fmt.Errorf("%s; deleted operation %s, which stops it", why, name)
+}
+
+func (r *Runner) waitsFor(reason string) {
+	if r.waiting = reason; !r.said[reason] {
+		r.said[reason] = true
+		r.Say("waiting: " + reason)
+	}
+}
+
+// copyLogs copies the log of each pod that has started, oldest first, to its end.
+func (r *Runner) copyLogs(ctx context.Context) error {
+	ref := r.operation.Status.LogsRef
+	if c := meta.FindStatusCondition(r.operation.Status.Conditions, "Blocked"); c != nil && c.Status == metav1.ConditionTrue {
+		r.waitsFor(c.Message)
+	}
+	if ref == nil {
+		return nil
+	}
+	label := map[string]string{"Job": batchv1.JobNameLabel, "Workflow": "workflows.argoproj.io/workflow"}[ref.Kind]
+	pods := r.Client.CoreV1().Pods(ref.Namespace)
+	bounded, cancel := context.WithTimeout(ctx, cmp.Or(r.RequestTimeout, requestTime))
+	defer cancel()
+	list, err := pods.List(bounded, metav1.ListOptions{LabelSelector: label + "=" + ref.Name})
+	if err != nil {
+		return err
+	}
+	slices.SortStableFunc(list.Items, func(a, b corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
+	for _, pod := range list.Items {
+		i := slices.IndexFunc(pod.Status.ContainerStatuses, func(s corev1.ContainerStatus) bool { return s.Name == container })
+		if i < 0 {
+			r.waitsFor("its pod is pending")
+			continue
+		}
+		state := pod.Status.ContainerStatuses[i].State
+		if state.Terminated != nil {
+			r.exitCode = cmp.Or(int(state.Terminated.ExitCode), r.exitCode)
+		}
+		if state.Waiting != nil {
+			r.waitsFor(state.Waiting.Reason)
+		} else if !r.followed[pod.Name] {
+			r.followed[pod.Name] = true
+			// No timeout: the log lasts as long as the job, which --timeout bounds.
+			log, err := pods.GetLogs(pod.Name, &corev1.PodLogOptions{Container: container, Follow: true}).Stream(ctx)
+			if err == nil {
+				_, err = io.Copy(r.Log, log)
+				err = cmp.Or(err, log.Close())
+			}
+			if err != nil && ctx.Err() == nil {
+				r.Say(fmt.Sprintf("warning: the log of pod %s is incomplete: %v", pod.Name, err))
+			}
+		}
+	}
+	return nil
+}

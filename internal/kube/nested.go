@@ -1,0 +1,19 @@
+// Package kube reads decoded Kubernetes objects: nested fields, metadata and quantities. It needs no cluster.
+package kube
+
+// Nested returns the value that keys lead to, not a copy. It returns the zero value if the field is missing or has
+// another type.
+func Nested[T any](tree any, keys ...string) T {
+	for _, key := range keys {
+		parent, _ := tree.(map[string]any)
+		tree = parent[key]
+	}
+	value, _ := tree.(T)
+	return value
+}
+
+// NestedMap is Nested for a map.
+func NestedMap(tree any, keys ...string) map[string]any { return Nested[map[string]any](tree, keys...) }
+
+// NestedString is Nested for a string.
+func NestedString(tree any, keys ...string) string { return Nested[string](tree, keys...) }

@@ -1,0 +1,44 @@
+package steps
+
+import (
+	"context"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+)
+
+type patcher interface {
+	Patch(context.Context, string, string, []cluster.Operation, cluster.WriteOptions) (*argocd.Application, error)
+}
+
+// Application names an Application as kubectl takes it.
+func Application(namespace, name string) string {
+	return "applications.argoproj.io " + name + " -n " + namespace
+}
+
+// Patch writes a JSON patch to an Application, unless it was recreated since it was read.
+func Patch(c patcher, live *argocd.Application, operations ...cluster.Operation) Write {
+	operations = append([]cluster.Operation{cluster.Test(live.UID(), "metadata", "uid")}, operations...)
+	return func(ctx context.Context, options cluster.WriteOptions) error {
+		_, err := c.Patch(ctx, live.Namespace(), live.Name(), operations, options)
+		return err
+	}
+}
+
+// Annotate sets an annotation, also on an Application that has none yet.
+func Annotate(live *argocd.Application, key, value string) cluster.Operation {
+	if kube.NestedMap(live.Object(), "metadata", "annotations") == nil {
+		return cluster.Add(map[string]any{key: value}, "metadata", "annotations")
+	}
+	return cluster.Add(value, "metadata", "annotations", key)
+}
+
+// Replace changes one of the "labels" or "annotations" if it still has its old value. An empty value removes it.
+func Replace(field, key, old, value string) []cluster.Operation {
+	change := cluster.Add(value, "metadata", field, key)
+	if value == "" {
+		change = cluster.Remove("metadata", field, key)
+	}
+	return []cluster.Operation{cluster.Test(old, "metadata", field, key), change}
+}

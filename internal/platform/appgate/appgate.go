@@ -1,0 +1,78 @@
+// Package appgate tells whether the settings in a values repo enable an app. Unlike pkg/settings it also reads
+// env/apps, which the console edits and the operator reads as long as that folder exists.
+package appgate
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/platform"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Gates are the settings of one state of a repo.
+type Gates struct {
+	settings *settings.Settings
+	read     func(path string) ([]byte, bool, error)
+}
+
+// Read reads the settings with a function such as gitrepo's ReadFile. Files of env/apps are read on demand.
+func Read(read func(path string) (data []byte, found bool, err error)) (Gates, error) {
+	s, err := settings.Read(read)
+	return Gates{s, read}, err
+}
+
+// Gate reports whether a release is enabled, whether the settings say so either way, and by which flags. A release that
+// the table of pkg/settings lacks follows the app of its own name.
+func (g Gates) Gate(id app.ID) (on, known bool, why string) {
+	gate, listed := settings.GateOf(id)
+	verdict, _ := g.settings.Evaluate(id)
+	switch {
+	case !listed:
+		gate.Flags = []settings.Flag{{Root: "apps", Path: values.Path{}.Key(id.Release).Key("enabled")}}
+		verdict.Readings = []settings.Reading{{State: settings.Unknown}}
+	case gate.Always():
+		return true, true, verdict.Why()
+	}
+	texts := map[settings.State][]string{}
+	for i, flag := range gate.Flags {
+		reading := g.envelope(flag, verdict.Readings[i])
+		texts[reading.State] = append(texts[reading.State], reading.Text)
+	}
+	switch {
+	case len(texts[settings.On]) > 0:
+		return true, true, strings.Join(texts[settings.On], ", ")
+	case len(texts[settings.Unknown]) > 0:
+		return false, false, ""
+	}
+	return false, true, strings.Join(texts[settings.Off], ", ")
+}
+
+// envelope returns what env/apps says of a flag, or else the other files' reading. A file that cannot be read makes the
+// flag unknown, so that nothing is removed because of it.
+func (g Gates) envelope(flag settings.Flag, other settings.Reading) settings.Reading {
+	if flag.Root != "apps" || other.State == settings.On && other.File == platform.ClusterFile {
+		return other
+	}
+	file := layout.AppsDir + "/" + flag.Path[0].Key + ".yaml"
+	data, _, readErr := g.read(file)
+	doc, err := values.Parse(file, data)
+	if readErr != nil || err != nil {
+		return settings.Reading{State: settings.Unknown}
+	}
+	at := append(values.Path{}.Key("spec"), flag.Path[1:]...)
+	value, _ := values.Lookup(doc.Values, at)
+	on, isBool := value.(bool)
+	if !isBool {
+		return other
+	}
+	line, _ := doc.Position(at)
+	reading := settings.Reading{State: settings.Off, Text: fmt.Sprintf("%s is %t at %s:%d", flag, on, file, line)}
+	if on {
+		reading.State = settings.On
+	}
+	return reading
+}

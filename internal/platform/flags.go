@@ -1,0 +1,31 @@
+// Package platform reads the app flags in env/settings/cluster.yaml, where upstream plans to keep them
+// (spec.apps.<name>.enabled, apl-core issue 3581). The packages below it read the platform's other inputs.
+package platform
+
+import (
+	"fmt"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// ClusterFile is the platform's file of cluster settings.
+const ClusterFile = "env/settings/cluster.yaml"
+
+// FlagConflict describes where the cluster file contradicts the value that apps.yaml has for a flag, or returns "". The
+// flag's path begins with the app's name. cluster is nil when the repo has no such file.
+func FlagConflict(cluster *values.Document, flag values.Path, value any) string {
+	if cluster == nil || value == nil {
+		return ""
+	}
+	other, _ := values.Lookup(cluster.Values, FlagPath(flag))
+	if on, isBool := other.(bool); isBool && value == !on {
+		line, _ := cluster.Position(FlagPath(flag))
+		return fmt.Sprintf("%t at %s:%d", on, ClusterFile, line)
+	}
+	return ""
+}
+
+// FlagPath returns where the cluster file has a flag.
+func FlagPath(flag values.Path) values.Path {
+	return append(values.Path{}.Key("spec").Key("apps"), flag...)
+}

@@ -1,0 +1,245 @@
+package view
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
+)
+
+// Name is an app's identity, or its Application in brackets where it has none.
+func Name(a migrate.App) string { return cmp.Or(a.App, "("+a.Application+")") }
+
+// Migrate reports a migration plan.
+func (v View) Migrate(plan *migrate.Plan) *report.Report {
+	r, warnings := v.planHead(plan)
+	r.Add(v.apps(plan))
+	changes := report.Table("DIFFERENCES FROM LIVE")
+	for _, a := range plan.Apps {
+		lines := proofLines(a.Proof)
+		if plan.Proof.Mode != migrate.VerifyManifests {
+			lines = nil // the values differ only in the introduced keys
+		}
+		for _, i := range a.Introduced {
+			if v.Wide || i.Effect == migrate.Accepted && a.Action == migrate.Migrate {
+				lines = append(lines, fmt.Sprintf("introduced (%s): %s: %s", i.Effect, i.Path, i.Value))
+			}
+		}
+		for _, line := range lines {
+			changes.Row(Name(a), line)
+		}
+	}
+	r.Add(v.limit(changes))
+	r.Add(v.parts(plan)...)
+	var facts report.Group
+	if v.Wide || plan.Summary.Migrate > 0 && (plan.Refused() || !plan.Held()) {
+		facts = planFacts(plan)
+	} else if plan.Summary.Migrate+plan.Summary.Blocked > 0 {
+		warnings.Lines = managedFrom(plan.ManagedFrom)
+	}
+	r.Add(warnings, facts)
+	if plan.ManagedFrom != "" { // else a program has put the plan together, and it may have no .apl.yaml
+		r.Add(exceptions(plan))
+	}
+	return r
+}
+
+// planHead returns a report with the verdict and the errors; and the warnings, which come last.
+func (v View) planHead(plan *migrate.Plan) (*report.Report, report.Group) {
+	r := &report.Report{Verdict: planVerdict(plan), Failed: plan.Blocked() || plan.Refused()}
+	findings := slices.Concat(plan.Preflight, plan.Findings)
+	// Moving the operator's own Application breaks its upgrades, so that warning stands above everything.
+	if i := slices.IndexFunc(findings, func(f finding.Finding) bool { return f.Rule == "operator-moved" }); i >= 0 {
+		r.Add(report.Group{Findings: []finding.Finding{findings[i]}})
+		findings = slices.Delete(findings, i, i+1)
+	}
+	for _, a := range plan.Apps {
+		for _, f := range about(Name(a), a.Findings) {
+			if f.Rule == "introduced-keys" {
+				f.Message += ": " + v.list(report.Distinct(a.Introduced, func(i migrate.Introduced) string {
+					return i.Path + "=" + i.Value
+				}))
+			}
+			if a.Action != migrate.Skipped && (v.Wide || a.Action != migrate.Blocked || f.Severity != finding.Info) {
+				findings = append(findings, f)
+			}
+		}
+	}
+	if plan.Artifacts != nil {
+		findings = append(findings, artifactFindings(plan.Artifacts)...)
+	}
+	if plan.Settings != nil {
+		findings = append(findings, plan.Settings.Findings...)
+	}
+	errs, rest := splitErrors(findings)
+	r.Add(report.Group{Title: "BLOCKED", Findings: errs})
+	title := "BEFORE YOU PUSH"
+	if plan.Pushed != nil || plan.Summary.Files == 0 {
+		title = "WARNINGS AND NOTES"
+	}
+	return r, report.Group{Title: title, Findings: rest, Brief: true}
+}
+
+func planVerdict(plan *migrate.Plan) string {
+	s := plan.Summary
+	verb := "can move"
+	if plan.Commit != "" {
+		verb = "committed"
+	}
+	text := fmt.Sprintf("%d of %s %s", s.Migrate, finding.Count(s.Migrate+s.Unchanged+s.Blocked, "app"), verb)
+	if s.Migrate+s.Blocked == 0 {
+		text = "No app to move"
+	}
+	if s.Unchanged > 0 {
+		text += fmt.Sprintf(", %d unchanged", s.Unchanged)
+	}
+	if s.Blocked > 0 {
+		text += fmt.Sprintf(", %d blocked", s.Blocked)
+	}
+	if parts := plan.RefusedParts(); len(parts) > 0 {
+		text += ". Refused: " + strings.Join(parts, " and ")
+	}
+	if plan.Refused() {
+		text = "The preflight failed. Otherwise: " + text
+	}
+	results := map[migrate.Result]int{} // of the apps that move; plan.Proof counts blocked ones too
+	for _, a := range plan.Apps {
+		if a.Action == migrate.Migrate && a.Proof != nil {
+			results[a.Proof.Result]++
+		}
+	}
+	proven := fmt.Sprintf("(%d of %d proven equal, Helm %s).", results[migrate.Equal], s.Migrate, plan.Helm)
+	switch {
+	case s.Migrate == 0:
+		return text + "."
+	case results[migrate.Equal] == s.Migrate:
+		return text + ". Nothing that runs changes " + proven
+	case results[migrate.Differs] > 0:
+		return text + ". Accepted keys change " + finding.Count(results[migrate.Differs], "app") + " " + proven
+	}
+	return text + ". What runs may change " + proven
+}
+
+// apps lists the apps with overrides, and counts the others once there are more than a few.
+func (v View) apps(plan *migrate.Plan) report.Group {
+	table := report.Table("", "APP", "ACTION", "DETAILS")
+	var fine, skipped []migrate.App
+	for _, a := range byUrgency(plan.Apps) {
+		custom := ""
+		if len(a.Custom) > 0 {
+			custom = "custom: " + v.list(a.Custom)
+		}
+		switch {
+		case v.Wide:
+			table.Row(Name(a), string(a.Action), phrase.Join("; ", a.Reason, custom))
+		case a.Action == migrate.Skipped:
+			skipped = append(skipped, a)
+		case a.Action == migrate.Migrate && custom != "":
+			table.Row(Name(a), string(a.Action), custom)
+		case a.Action != migrate.Blocked:
+			fine = append(fine, a)
+		}
+	}
+	table = v.limit(table)
+	for _, same := range report.GroupBy(append(fine, skipped...), func(a migrate.App) string { return string(a.Action) }) {
+		details := "-o wide lists them"
+		switch {
+		case len(same) <= report.Few:
+			for _, a := range same {
+				table.Row(Name(a), string(a.Action), a.Reason)
+			}
+			continue
+		case same[0].Action == migrate.Migrate:
+			details = "no overrides; " + details
+		case same[0].Action == migrate.Skipped:
+			details = counts(same, func(a migrate.App) string { return strings.TrimSuffix(commonReason(a.Reason), " app") })
+		}
+		table.Row(finding.Count(len(same), "app"), string(same[0].Action), details)
+	}
+	return table
+}
+
+func byUrgency(apps []migrate.App) []migrate.App {
+	order := []migrate.Action{migrate.Blocked, migrate.Migrate, migrate.Unchanged, migrate.Skipped}
+	return slices.SortedStableFunc(slices.Values(apps), func(a, b migrate.App) int {
+		return slices.Index(order, a.Action) - slices.Index(order, b.Action)
+	})
+}
+
+// proofLines lists what a proof found to differ, and what it could not compare.
+func proofLines(proof *migrate.Proof) (lines []string) {
+	if proof == nil {
+		return nil
+	}
+	for _, d := range proof.Differences {
+		change := phrase.Join(" -> ", d.Before, d.After)
+		if d.Before != "" && d.After == "" {
+			change = "was " + change
+		}
+		lines = append(lines, phrase.Join(": ", phrase.Join(" ", d.Change, d.Object, d.Path), change))
+	}
+	if len(proof.Random) > 0 {
+		lines = append(lines, "not compared, random in each render: "+strings.Join(proof.Random, ", "))
+	}
+	if proof.Left != "" {
+		lines = append(lines, "not compared: "+proof.Left)
+	}
+	return lines
+}
+
+// parts reports what --all adds to the commit.
+func (v View) parts(plan *migrate.Plan) (groups []report.Group) {
+	if plan.Artifacts != nil {
+		groups = append(groups, v.artifactsPart(plan.Artifacts)...)
+	}
+	if plan.Settings != nil {
+		groups = append(groups, report.Group{Title: "SETTINGS", Lines: []string{settingsVerdict(plan.Settings)}})
+		groups = append(groups, v.settingsGroups(plan.Settings)...)
+	}
+	folders := report.Table("APPLICATIONS THAT SYNC THESE FOLDERS")
+	for _, same := range report.GroupBy(plan.GitOps, func(a migrate.GitOpsApp) string { return fmt.Sprint(a.Live) }) {
+		state := "created after the push, by apl-operator or kubectl apl bootstrap"
+		if same[0].Live {
+			state = "live"
+		}
+		folders.Line("%s: %s", state, v.list(report.Distinct(same, func(a migrate.GitOpsApp) string { return a.Name })))
+	}
+	return append(groups, folders)
+}
+
+// managedFrom returns the line that names the source of a plan's releases and managed values, if the plan has one.
+func managedFrom(origin string) []string {
+	switch origin {
+	case "":
+		return nil
+	case applied.Origin(nil):
+		return []string{"Managed values: from helmfile."}
+	}
+	return []string{"Managed values: from the cluster, as apl-operator wrote them to spec.source."}
+}
+
+// planFacts says what the plan and its proof rest on.
+func planFacts(plan *migrate.Plan) report.Group {
+	g, proof := report.Table("BASIS"), plan.Proof
+	g.Lines = managedFrom(plan.ManagedFrom)
+	if repo := plan.ValuesRepo; repo.URL != "" {
+		g.Line("Values repo: %s, revision %s (from %s)", repo.URL, repo.Revision, repo.Source)
+	}
+	g.Line("Root app: %s. %s", plan.RootApp.Name, plan.RootApp.Note)
+	g.Line("Proof (--verify=%s, Helm %s): %d equal, %d different, %d unproven.",
+		proof.Mode, plan.Helm, proof.Equal, proof.Differs, proof.Unproven)
+	if k := proof.Kubernetes; k != nil {
+		versions := cmp.Or(phrase.List(k.APIVersions, 3), "Helm's own")
+		g.Line("Rendered for Kubernetes %s (from %s). API versions: %s.", k.KubeVersion, k.Source, versions)
+	}
+	if proof.ArgoCDHelm != "" {
+		g.Line("Argo CD %s uses Helm %s.", proof.ArgoCD, proof.ArgoCDHelm)
+	}
+	return g
+}

@@ -1,0 +1,61 @@
+package view
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/status"
+)
+
+// Status reports each app's stage, and why some need action.
+func (v View) Status(s *status.Report) *report.Report {
+	waiting := slices.DeleteFunc(slices.Clone(s.Apps), func(a status.App) bool { return !a.Waits })
+	verdict := "No action needed. "
+	if s.Waiting > 0 {
+		verdict = "Action needed for " + finding.Count(len(waiting), "app")
+		if n := s.Waiting - len(waiting); n > 0 {
+			verdict += " and " + finding.Count(n, "platform finding")
+		}
+		verdict += ". "
+	}
+	reasons := report.Group{}
+	for _, same := range report.GroupBy(waiting, func(a status.App) string { return a.Why }) {
+		reasons.Line("%s: %s", v.list(report.Distinct(same, func(a status.App) string { return a.App })), same[0].Why)
+	}
+	verdict += tally(s.Apps, "app", func(a status.App) string { return string(a.Stage) })
+	r := newReport(verdict, s.Findings, reasons, v.Stages(s.Apps))
+	r.Failed, r.Next = s.Waiting > 0, report.Distinct(waiting, func(a status.App) string { return a.Next })
+	if more := len(r.Next) - maxRows; more > 0 && !v.Wide {
+		r.Next = append(r.Next[:maxRows], fmt.Sprintf("and %d more (-o wide lists them)", more))
+	}
+	if !slices.ContainsFunc(s.Apps, func(a status.App) bool { return a.Stage != status.Inline }) {
+		r.Next = append(r.Next, "plan the move: kubectl apl migrate --help")
+	}
+	return r
+}
+
+// Stages is the table of Status, which --watch prints alone.
+func (v View) Stages(apps []status.App) report.Group {
+	table := report.Table("", "APP", "STAGE", "KEYS", "DRIFT", "SYNC", "HEALTH")
+	if v.Wide {
+		table.Header = append(table.Header, "WHY", "NEXT")
+	}
+	count := func(n *int) string {
+		if n == nil {
+			return "-"
+		}
+		return strconv.Itoa(*n)
+	}
+	for _, a := range apps {
+		row := []string{
+			a.App, phrase.Join(" by ", string(a.Stage), a.RevertedBy), count(a.Managed) + "/" + count(a.Custom),
+			count(a.Drift), orDash(a.Sync), orDash(a.Health), orDash(a.Why), orDash(a.Next),
+		}
+		table.Row(row[:len(table.Header)]...)
+	}
+	return table
+}

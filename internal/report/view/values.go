@@ -1,0 +1,87 @@
+package view
+
+import (
+	"fmt"
+	"path"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/check"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
+)
+
+// maxValue bounds what a table shows of a value, in characters.
+const maxValue = 40
+
+// Values reports where each value of an app comes from, and the lines that --set changes.
+func (v View) Values(o *origin.Report) *report.Report {
+	table, removed := report.Table("", "PATH", "VALUE", "FROM"), report.Table("REMOVED BY A NULL")
+	for _, l := range o.Values {
+		table.Row(l.Path, v.value(l.Value), v.history(l))
+	}
+	for _, l := range o.Removed {
+		removed.Line("%s: %s", l.Path, v.history(l))
+	}
+	verdict := o.App + ": showing " + tally(o.Values, "value", func(l origin.Leaf) string { return string(l.Origin.Layer) })
+	var findings []finding.Finding
+	var change report.Group
+	if c := o.Change; c != nil {
+		findings, change.Title = c.Findings, c.File
+		for _, l := range c.Lines {
+			mark := "+"
+			if l.Gone {
+				mark = "-"
+			}
+			change.Diff = append(change.Diff, fmt.Sprintf("%s %3d | %s", mark, l.Number, l.Text))
+		}
+		switch {
+		case c.Refused:
+			verdict = o.App + ": the override is refused."
+		case slices.ContainsFunc(findings, func(f finding.Finding) bool { return f.Rule == check.RuleSchemaMissing }):
+			verdict = o.App + ": the override is accepted, with values that no schema checked."
+		default:
+			verdict = o.App + ": the override is valid."
+		}
+	}
+	return newReport(verdict, findings, change, table, removed,
+		v.keys("CUSTOM KEYS WITHOUT EFFECT", o.Removable), v.keys("CUSTOM KEYS THAT THE CHART DOES NOT HAVE", o.Unknown))
+}
+
+func (v View) keys(title string, keys []origin.Key) report.Group {
+	g := report.Table(title)
+	for _, k := range keys {
+		g.Line("%s: %s: %s", v.Origin(origin.Origin{File: k.File, Line: k.Line}), k.Path, k.Reason)
+	}
+	return g
+}
+
+// history says where a value is set, and what it overrides.
+func (v View) history(l origin.Leaf) string {
+	text := v.Origin(l.Origin)
+	if len(l.Overrides) > 0 {
+		text += ", overrides " + v.value(l.Overrides[0].Value) + " of " + v.Origin(l.Overrides[0].Origin)
+	}
+	return text
+}
+
+// Origin names the layer and the place of a value. Only Wide gives the file's whole path.
+func (v View) Origin(o origin.Origin) string {
+	layer, file := string(o.Layer), o.File
+	if o.Chart != "" {
+		layer = "chart " + o.Chart
+	}
+	if !v.Wide && file != "" {
+		file = path.Base(file)
+	}
+	return phrase.Join(" ", layer, finding.Finding{File: file, Line: o.Line}.Place())
+}
+
+// value returns a value as one line of JSON.
+func (v View) value(value any) string {
+	if v.Wide {
+		return phrase.JSON(value)
+	}
+	return phrase.Cut(phrase.JSON(value), maxValue)
+}

@@ -1,0 +1,104 @@
+// Package view turns the result of each command into a report. It decides what is listed and what is only counted,
+// and knows no flags and no output format.
+package view
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
+
+// View builds reports.
+type View struct {
+	// Wide lists everything, also what is fine.
+	Wide bool
+}
+
+// maxRows bounds a table of things that need no decision.
+const maxRows = 20
+
+// list names the first few, and counts the rest.
+func (v View) list(names []string) string {
+	if v.Wide {
+		return strings.Join(names, ", ")
+	}
+	return phrase.List(names, 3)
+}
+
+// limit keeps the first rows of a table, and counts the rest.
+func (v View) limit(g report.Group) report.Group {
+	if more := len(g.Rows) - maxRows; more > 1 && !v.Wide {
+		g.Rows = append(g.Rows[:maxRows], []string{fmt.Sprintf("+%d more", more), "(-o wide)"})
+	}
+	return g
+}
+
+// tally counts a list by a word: "3 apps: 2 update, 1 blocked."
+func tally[T any](list []T, noun string, word func(T) string) string {
+	return phrase.Join(": ", finding.Count(len(list), noun), counts(list, word)) + "."
+}
+
+// counts is the second half of a tally, most frequent first.
+func counts[T any](list []T, word func(T) string) string {
+	groups := report.GroupBy(list, word)
+	slices.SortStableFunc(groups, func(a, b []T) int { return len(b) - len(a) })
+	var parts []string
+	for _, same := range groups {
+		w := word(same[0])
+		switch w {
+		case "add", "create", "change", "update", "remove", "restore", "take", "mark", "hand-over":
+			w = "to " + strings.ReplaceAll(w, "-", " ")
+		case "left":
+			w = "left alone"
+		}
+		parts = append(parts, fmt.Sprintf("%d %s", len(same), w))
+	}
+	return strings.Join(parts, ", ")
+}
+
+// about returns findings with the name that a report lists them under.
+func about(name string, findings []finding.Finding) []finding.Finding {
+	findings = slices.Clone(findings)
+	for i := range findings {
+		findings[i].App = name
+	}
+	return findings
+}
+
+// splitErrors separates errors from warnings and notes.
+func splitErrors(findings []finding.Finding) (errs, rest []finding.Finding) {
+	for _, f := range findings {
+		if f.Severity == finding.Warning || f.Severity == finding.Info {
+			rest = append(rest, f)
+		} else {
+			errs = append(errs, f)
+		}
+	}
+	return errs, rest
+}
+
+// newReport puts a report in its order: errors, the groups, then warnings and notes.
+func newReport(verdict string, findings []finding.Finding, groups ...report.Group) *report.Report {
+	errs, rest := splitErrors(findings)
+	r := &report.Report{Verdict: verdict, Failed: len(errs) > 0}
+	if r.Failed {
+		r.Verdict = finding.Count(len(errs), "error") + ". " + verdict
+	}
+	r.Add(report.Group{Findings: errs})
+	r.Add(groups...)
+	r.Add(report.Group{Findings: rest})
+	return r
+}
+
+func orDash(text string) string { return cmp.Or(text, "-") }
+
+// commonReason drops the part of a reason that is about one app or object.
+func commonReason(reason string) string {
+	reason, _, _ = strings.Cut(reason, ": ")
+	return reason
+}

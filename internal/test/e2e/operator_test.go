@@ -1,0 +1,197 @@
+//go:build e2e
+
+package e2e
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os/exec"
+	"path"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	corev1 "k8s.io/client-go/applyconfigurations/core/v1"
+	"k8s.io/client-go/dynamic"
+	"k8s.io/client-go/kubernetes"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// The real operator polls every 15 seconds, and makes a round every five minutes.
+const (
+	pollEvery  = time.Second
+	roundEvery = 8 * time.Second
+)
+
+// operator stands in for apl-operator (linode/apl-core at fdaae3a7c, src/cmd/apply-as-apps.ts). It stops while its
+// Deployment is scaled to 0. In place of helmfile, it takes the recorded Applications, with the version of the settings
+// and the resources of env/apps/wiki.yaml.
+type operator struct {
+	client kubernetes.Interface
+	apps   dynamic.ResourceInterface
+	repo   string // the bare values repo
+
+	sync.Mutex // held during a poll and its round
+	releases   []*unstructured.Unstructured
+	seen       string // the last commit that was polled
+	applied    string // the commit of the last round
+	lastRound  time.Time
+}
+
+func (o *operator) run(ctx context.Context, failed func(error)) {
+	for ctx.Err() == nil {
+		if err := o.poll(ctx); err != nil && ctx.Err() == nil {
+			failed(err)
+			return
+		}
+		_ = steps.Sleep(ctx, pollEvery) // the loop ends with ctx
+	}
+}
+
+func (o *operator) poll(ctx context.Context) error {
+	o.Lock()
+	defer o.Unlock()
+	own, err := o.client.AppsV1().Deployments("apl-operator").Get(ctx, "apl-operator", metav1.GetOptions{})
+	if err == nil && *own.Spec.Replicas == 0 {
+		return nil
+	}
+	head, err := o.git(ctx, "rev-parse", "main")
+	if err != nil {
+		return err
+	}
+	due := time.Since(o.lastRound) >= roundEvery
+	if !due && head != o.seen {
+		unskipped, err := o.git(ctx, "rev-list", "--fixed-strings", "--invert-grep", "--grep=[ci skip]", o.seen+".."+head)
+		if err != nil {
+			return err
+		}
+		due = unskipped != ""
+	}
+	if o.seen = head; !due {
+		return nil
+	}
+	err = o.round(ctx, head)
+	o.applied, o.lastRound = head, time.Now()
+	return err
+}
+
+func (o *operator) round(ctx context.Context, commit string) error {
+	settings, err := o.settings(ctx, commit, layout.SettingsFile)
+	if err != nil {
+		return err
+	}
+	tag := kube.NestedString(settings, "version")
+	version := strings.TrimPrefix(tag, "v")
+	status := map[string]string{"status": "deploying", "deployingTag": tag, "deployingVersion": version}
+	if err := o.report(ctx, "apl-operator-begin", status); err != nil {
+		return err
+	}
+	for _, release := range o.releases {
+		if err := o.applyRelease(ctx, commit, tag, release.DeepCopy()); err != nil {
+			return err
+		}
+	}
+	if err := o.applyFolders(ctx, commit); err != nil {
+		return err
+	}
+	return o.report(ctx, "apl-operator-end", map[string]string{"status": "deployed", "version": version})
+}
+
+// report merges keys into the ConfigMap otomi-status. Each manager keeps the keys that the other does not write.
+func (o *operator) report(ctx context.Context, manager string, data map[string]string) error {
+	_, err := o.client.CoreV1().ConfigMaps("otomi").Apply(ctx, corev1.ConfigMap("otomi-status", "otomi").WithData(data),
+		metav1.ApplyOptions{FieldManager: manager, Force: true})
+	return err
+}
+
+func (o *operator) applyRelease(ctx context.Context, commit, tag string, app *unstructured.Unstructured) error {
+	source := kube.NestedMap(app.Object, "spec", "source")
+	helm := kube.NestedMap(source, "helm")
+	settings, err := o.settings(ctx, commit, layout.AppsDir+"/"+kube.NestedString(helm, "releaseName")+".yaml")
+	switch {
+	case err != nil:
+		return err
+	case settings["enabled"] == false:
+		return o.delete(ctx, app.GetName())
+	case app.GetName() == "docs-wiki" && settings["resources"] != nil:
+		recorded, errRead := values.DecodeObject("helm.values", []byte(kube.NestedString(helm, "values")))
+		text, err := values.Marshal(values.Merge(recorded, map[string]any{"resources": settings["resources"]}))
+		if err = errors.Join(errRead, err); err != nil {
+			return err
+		}
+		helm["values"] = string(text)
+	}
+	source["targetRevision"] = "refs/tags/" + tag
+	return o.apply(ctx, app)
+}
+
+// applyFolders applies an Application for each folder of manifests, and deletes those whose folder is gone.
+func (o *operator) applyFolders(ctx context.Context, commit string) error {
+	folders, err := o.git(ctx, "ls-tree", "-d", "--name-only", commit, path.Join(layout.ManifestsDir, "global"), layout.NamespacesDir+"/")
+	if err != nil {
+		return err
+	}
+	var wanted []string
+	for folder := range strings.FieldsSeq(folders) {
+		name, namespace := argocd.FolderAppOf(folder + "/file.yaml")
+		app := argocd.FolderApp{Name: name, Namespace: "argocd", Destination: namespace,
+			RepoURL: "file://" + o.repo, Revision: "refs/heads/main", Path: folder, Automated: true}.Object()
+		policy := kube.NestedMap(app, "spec", "syncPolicy")
+		policy["syncOptions"] = slices.Insert(kube.Nested[[]any](policy, "syncOptions"), 1, any(argocd.StallOption))
+		if err := o.apply(ctx, &unstructured.Unstructured{Object: app}); err != nil {
+			return err
+		}
+		wanted = append(wanted, name)
+	}
+	live, err := o.apps.List(ctx, metav1.ListOptions{LabelSelector: "otomi.io/app=generic-gitops"})
+	if err != nil {
+		return err
+	}
+	for _, app := range live.Items {
+		if name := app.GetName(); strings.HasPrefix(name, "gitops-ns-") && !slices.Contains(wanted, name) {
+			err = errors.Join(err, o.delete(ctx, name))
+		}
+	}
+	return err
+}
+
+func (o *operator) apply(ctx context.Context, app *unstructured.Unstructured) error {
+	_, err := o.apps.Apply(ctx, app.GetName(), app, metav1.ApplyOptions{FieldManager: "apl-operator", Force: true})
+	return err
+}
+
+// delete also deletes the Application's resources, by its finalizer.
+func (o *operator) delete(ctx context.Context, name string) error {
+	if err := o.apps.Delete(ctx, name, metav1.DeleteOptions{}); !apierrors.IsNotFound(err) {
+		return err
+	}
+	return nil
+}
+
+// settings returns the spec of a file of the values repo, or nil if there is no such file.
+func (o *operator) settings(ctx context.Context, commit, file string) (map[string]any, error) {
+	text, err := o.git(ctx, "show", commit+":"+file)
+	if err != nil {
+		return nil, ctx.Err()
+	}
+	object, err := values.DecodeObject(file, []byte(text))
+	return kube.NestedMap(object, "spec"), err
+}
+
+func (o *operator) git(ctx context.Context, args ...string) (string, error) {
+	out, err := exec.CommandContext(ctx, "git", append([]string{"--git-dir", o.repo}, args...)...).Output()
+	if err != nil {
+		return "", fmt.Errorf("git %s: %w", args[0], err)
+	}
+	return strings.TrimSpace(string(out)), nil
+}

@@ -1,0 +1,200 @@
+//go:build e2e
+
+package e2e
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"sync"
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/dynamic"
+	"k8s.io/client-go/restmapper"
+	"sigs.k8s.io/yaml"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+)
+
+// platform is testdata/platform, deployed by Argo CD. The scratch folder has its charts and exports in platform/, and
+// a clone of the values repo in values/.
+type platform struct {
+	*argoCD
+	apps     dynamic.ResourceInterface
+	operator *operator
+}
+
+func startPlatform(t *testing.T) *platform {
+	t.Helper()
+	p := &platform{argoCD: startArgoCD(t)}
+	p.apps = p.Dynamic.Resource(testcluster.Applications()).Namespace("argocd")
+	p.check(os.CopyFS(filepath.Join(p.dir, "platform"), os.DirFS("../../../testdata/platform")))
+	p.check(os.CopyFS(filepath.Join(p.dir, "platform/values-repo"), os.DirFS("testdata/values-repo")))
+	p.run(`mv platform/values-repo values
+		for repo in platform values; do git init -q -b main $repo; git -C $repo add -A; git -C $repo commit -qm Start; done
+		git -C platform tag v6.2.0
+		git init -q --bare -b main values.git; git -C values remote add origin "$PWD/values.git"; git -C values push -qu origin main`)
+	p.Install(t, p.read("../../../testdata/platform/charts/edge-crds/crds/routes.yaml"))
+	p.Install(t, p.read("testdata/externalsecrets.yaml"))
+
+	var list unstructured.UnstructuredList
+	p.check(yaml.Unmarshal(p.read("../../../testdata/platform/live/applications.yaml"), &list))
+	p.operator = &operator{client: p.Client, apps: p.apps, repo: p.dir + "/values.git"}
+	namespaces, byHand := map[string]bool{"otomi": true}, map[string]map[string]string{}
+	for _, item := range list.Items {
+		// One installs a webhook for all objects that no pod would serve; the other belongs to an ApplicationSet.
+		if item.GetName() == "policy-gatehouse" || item.GetName() == "preview-preview-cache" {
+			continue
+		}
+		app := &unstructured.Unstructured{Object: argocd.DeclaredForm(item.Object)}
+		p.set(app, "file://"+p.dir+"/platform", "spec", "source", "repoURL")
+		p.set(app, true, "spec", "syncPolicy", "automated", "selfHeal")
+		byHand[app.GetName()] = app.GetAnnotations() // the operator writes only one
+		app.SetAnnotations(map[string]string{"argocd.argoproj.io/compare-options": "ServerSideDiff=true,IncludeMutationWebhook=true"})
+		p.operator.releases = append(p.operator.releases, app)
+		namespaces[field(app, "spec", "destination", "namespace")] = true
+	}
+	for name := range namespaces {
+		p.Namespace(t, name)
+	}
+	var running sync.WaitGroup
+	t.Cleanup(running.Wait)
+	running.Go(func() { p.operator.run(t.Context(), func(err error) { t.Errorf("apl-operator: %v", err) }) })
+	p.waitForRound()
+	for name, annotations := range byHand {
+		if len(annotations) > 0 {
+			p.patch(name, `{"metadata":{"annotations":`+phrase.JSON(annotations)+`}}`)
+		}
+	}
+	p.waitUntilSynced()
+	return p
+}
+
+// stage runs a subtest on the platform, and ends the test if it fails: the next stage starts where this one ends.
+func (p *platform) stage(name string, run func(*platform)) {
+	parent := p.t
+	passed := parent.Run(name, func(t *testing.T) {
+		p.t = t
+		run(p)
+	})
+	if p.t = parent; !passed {
+		parent.FailNow()
+	}
+}
+
+// waitForRound waits until the operator has made a new round, on the head of the values repo.
+func (p *platform) waitForRound() {
+	p.t.Helper()
+	since := time.Now()
+	head, err := p.operator.git(p.t.Context(), "rev-parse", "main")
+	p.check(err)
+	p.eventually(func() error {
+		p.operator.Lock()
+		defer p.operator.Unlock()
+		if p.operator.applied != head || p.operator.lastRound.Before(since) {
+			return fmt.Errorf("the operator has made no round on %s", head)
+		}
+		return nil
+	})
+}
+
+// console changes the values repo from another clone, as the platform's console does, and waits for the operator.
+func (p *platform) console(change string) {
+	p.t.Helper()
+	p.run("rm -rf console; git clone -q values.git console; cd console\n" + change + "\ngit add -A; git commit -qm 'Change settings'; git push -q")
+	p.waitForRound()
+}
+
+// pauseOperator runs the two commands of the manual, between two rounds.
+func (p *platform) pauseOperator() {
+	p.t.Helper()
+	p.operator.Lock()
+	defer p.operator.Unlock()
+	p.patch(argocd.OperatorApp, `{"spec":{"syncPolicy":{"automated":null}}}`)
+	_, err := p.Client.AppsV1().Deployments("apl-operator").Patch(p.t.Context(), "apl-operator", types.MergePatchType,
+		[]byte(`{"spec":{"replicas":0}}`), metav1.PatchOptions{})
+	p.check(err)
+}
+
+// push pushes the values repo, and saves the three minutes until Argo CD polls it.
+func (p *platform) push() {
+	p.t.Helper()
+	p.run("git -C values push -q")
+	for _, app := range p.list() {
+		p.patch(app.GetName(), `{"metadata":{"annotations":{"argocd.argoproj.io/refresh":"normal"}}}`)
+	}
+}
+
+// waitUntilSynced waits until Argo CD has compared every Application in its present form, and has nothing left to do.
+func (p *platform) waitUntilSynced() {
+	p.t.Helper()
+	p.eventually(func() error {
+		for _, app := range p.list() {
+			busy := app.Object["operation"] != nil || field(&app, "metadata", "annotations", "argocd.argoproj.io/refresh") != ""
+			stale := (field(&app, "spec", "sources") == "") != (field(&app, "status", "sync", "comparedTo", "sources") == "")
+			if status := field(&app, "status", "sync", "status"); busy || stale || status != "Synced" {
+				return fmt.Errorf("%s is %s (busy: %t, stale: %t): %s %s", app.GetName(), status, busy, stale,
+					field(&app, "status", "conditions"), field(&app, "status", "operationState", "message"))
+			}
+		}
+		return nil
+	})
+}
+
+// objects returns every object that an Application deploys, and the Applications, by "Kind namespace/name".
+func (p *platform) objects() map[string]*unstructured.Unstructured {
+	p.t.Helper()
+	groups, err := restmapper.GetAPIGroupResources(p.Client.Discovery())
+	p.check(err)
+	mapper, out := restmapper.NewDiscoveryRESTMapper(groups), map[string]*unstructured.Unstructured{}
+	for _, item := range p.list() {
+		out["Application argocd/"+item.GetName()] = &item
+		app, err := argocd.New(item.Object)
+		p.check(err)
+		for _, r := range app.Resources() {
+			mapping, err := mapper.RESTMapping(schema.GroupKind{Group: r.Group, Kind: r.Kind})
+			p.check(err)
+			object, err := p.Dynamic.Resource(mapping.Resource).Namespace(r.Namespace).Get(p.t.Context(), r.Name, metav1.GetOptions{})
+			p.check(err)
+			out[r.Kind+" "+r.Namespace+"/"+r.Name] = object
+		}
+	}
+	return out
+}
+
+func (p *platform) list() []unstructured.Unstructured {
+	list, err := p.apps.List(p.t.Context(), metav1.ListOptions{})
+	p.check(err)
+	return list.Items
+}
+
+func (p *platform) app(name string) *unstructured.Unstructured {
+	app, err := p.apps.Get(p.t.Context(), name, metav1.GetOptions{})
+	p.check(err)
+	return app
+}
+
+func (p *platform) patch(name, patch string) {
+	p.t.Helper()
+	_, err := p.apps.Patch(p.t.Context(), name, types.MergePatchType, []byte(patch), metav1.PatchOptions{FieldManager: "kubectl-patch"})
+	p.check(err)
+}
+
+func (p *platform) set(object *unstructured.Unstructured, value any, path ...string) {
+	p.check(unstructured.SetNestedField(object.Object, value, path...))
+}
+
+// field prints a field of an object, "" if it is absent.
+func field(object *unstructured.Unstructured, path ...string) string {
+	if value, _, _ := unstructured.NestedFieldNoCopy(object.Object, path...); value != nil {
+		return fmt.Sprint(value)
+	}
+	return ""
+}

@@ -1,0 +1,127 @@
+// Package recording saves what a plan needs of a cluster in a folder, and reads it back: the Applications as kubectl
+// prints them, and beside them the facts about Kubernetes, Argo CD and the operator.
+package recording
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
+)
+
+const (
+	// ApplicationsFile is the name of the file with the Applications.
+	ApplicationsFile = "applications.json"
+	factsFile        = "apl-recording.json"
+)
+
+// Cluster is what a recording has besides the Applications.
+type Cluster struct {
+	Facts        preflight.Facts
+	Capabilities cluster.Capabilities
+	Kinds        []cluster.Kind
+	// Digest is that of ApplicationsFile, which is written last: without it the recording is incomplete.
+	Digest string
+}
+
+// Write saves a recording that only its owner can read, and returns the names of the Applications that have masks.
+func Write(dir string, c Cluster, applications []*argocd.Application, withSecrets bool) (masked []string, err error) {
+	if entries, _ := os.ReadDir(dir); len(entries) > 0 { // any other fault shows when a file is created
+		return nil, fmt.Errorf("%s is not empty; name a new folder", dir)
+	}
+	var text bytes.Buffer
+	encoder, detector := json.NewEncoder(&text), secret.New()
+	encoder.SetIndent("", "  ")
+	for _, a := range applications {
+		object := withoutCopies(a)
+		if !withSecrets {
+			if object = mask.Application(object, detector); mask.In(object) {
+				masked = append(masked, a.Name())
+			}
+		}
+		if err := encoder.Encode(object); err != nil {
+			return nil, fmt.Errorf("encode Application %s: %w", a.Name(), err)
+		}
+	}
+	c.Digest = digest(text.Bytes())
+	redact(c.Facts.ArgoCD.Repositories)
+	for _, project := range c.Facts.Projects.List {
+		redact(project.SourceRepos)
+	}
+	facts, err := json.MarshalIndent(c, "", "  ")
+	if err != nil {
+		return nil, fmt.Errorf("encode %s: %w", factsFile, err)
+	}
+	if err := backup.Create(filepath.Join(dir, factsFile), facts); err != nil {
+		return nil, err
+	}
+	return masked, backup.Create(filepath.Join(dir, ApplicationsFile), text.Bytes())
+}
+
+// withoutCopies drops the places where an Application repeats its values, past ones too: history, messages, and the
+// annotations of tools that applied it.
+func withoutCopies(a *argocd.Application) map[string]any {
+	object := argocd.Copy(a.Object())
+	child := func(parent map[string]any, key string, keep ...string) map[string]any {
+		m, _ := parent[key].(map[string]any)
+		maps.DeleteFunc(m, func(key string, _ any) bool { return len(keep) > 0 && !slices.Contains(keep, key) })
+		return m
+	}
+	child(object, "operation", "initiatedBy")
+	status := child(object, "status", "sync", "health", "resources", "operationState")
+	child(status, "sync", "status", "revision", "revisions")
+	child(status, "health", "status")
+	child(status, "operationState", "phase")
+	annotations := child(child(object, "metadata"), "annotations")
+	for _, key := range a.Records() {
+		if !slices.Contains(argocd.TrackingAnnotations(), key) {
+			annotations[key] = "{}" // that it is there says who applied the Application
+		}
+	}
+	return object
+}
+
+func redact(urls []string) {
+	for i := range urls {
+		urls[i] = argocd.RedactURL(urls[i])
+	}
+}
+
+// digest ignores the line ends that a checkout on Windows adds.
+func digest(text []byte) string {
+	return valuefile.Digest(charset.LF(text))
+}
+
+// Read returns the facts of the first of the paths that is a recording, or nil if none is.
+func Read(paths ...string) (*Cluster, error) {
+	for _, dir := range paths {
+		if _, err := os.Stat(filepath.Join(dir, factsFile)); err != nil {
+			continue
+		}
+		facts, errFacts := os.ReadFile(filepath.Join(dir, factsFile))
+		text, errText := os.ReadFile(filepath.Join(dir, ApplicationsFile))
+		if err := errors.Join(errFacts, errText); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return nil, fmt.Errorf("read the recording: %w", err)
+		}
+		var c Cluster
+		if json.Unmarshal(facts, &c) != nil || c.Digest != digest(text) {
+			return nil, fmt.Errorf("the recording %s is incomplete or was edited; run kubectl apl record again", dir)
+		}
+		return &c, nil
+	}
+	return nil, nil
+}
