@@ -1,7 +1,7 @@
 # How code of kubectl-apl is held to its shape. The version of golangci-lint stands in the Makefile, nowhere else.
 #
 # The import rules ("depguard") are the architecture. Three kinds:
-#   layers        nouns < edges < rules < views < moves (the rest of pkg/) < commands; no import runs upward
+#   layers        nouns < edges < rules < views < moves < workflows < commands; no import runs upward
 #   doors         the one package that may import a heavy dependency
 #   dependencies  what may be imported at all, and what a pure package must not touch
 #
@@ -47,126 +47,106 @@ linters:
     depguard:
       rules:
         # --- Layers ---------------------------------------------------------------------------------------------
-        nouns:
-          list-mode: lax
-          files: ["${config-path}/pkg/{app,finding,config,layout,values,valuefile,schema,secret,manifest,artifact,stream,argocd,settings,submission}/**", "!$test"]
-          deny:
-            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg, desc: &upward "a layer imports itself and the layers below it"}
+        # The rule of a layer keeps the layers below from importing its packages. A new package goes into the deny list
+        # of its layer, and into the layer's folders in no-layer; hack/docs holds both to docs/design/architecture.md.
+        no-layer:
+          list-mode: strict
+          files:
+            - "${config-path}/{cmd,config,internal,pkg,plugin,webhook}/**"
+            - "!$test"
+            - &nouns "!${config-path}/{pkg/app,pkg/argocd,pkg/artifact,pkg/config,pkg/finding,pkg/layout,pkg/manifest,pkg/schema,pkg/secret,pkg/settings,pkg/stream,pkg/submission,pkg/valuefile,pkg/values,internal/argo,internal/helm,internal/helm/valuesinput,internal/instances/api/apps,internal/instances/api/ops,internal/kube,internal/platform,internal/platform/rawvalues,internal/redact,internal/redact/mask,internal/text/charset,internal/text/phrase,internal/text/suggest}/*.go"
+            - &edges "!${config-path}/{pkg/backup,pkg/chart,pkg/cluster,pkg/gitrepo,pkg/gitrepo/internal/gitconfig,pkg/gitrepo/internal/gitmatch,pkg/live,pkg/release,internal/argo/liveapps,internal/git/gitcmd,internal/git/procgroup,internal/helm/checkout,internal/helm/sdk,internal/platform/operator,internal/platform/repofiles,internal/platform/valuesrepo}/*.go"
+            - &rules "!${config-path}/{pkg/admission,pkg/catalog,pkg/check,pkg/inventory,pkg/scan,internal/helm/helmdiff,internal/instances,internal/kube/apicheck,internal/platform/appgate,internal/platform/confignames}/*.go"
+            - &views "!${config-path}/{pkg/compare,pkg/drift,pkg/origin,pkg/preflight,pkg/status,internal/helm/proof,internal/platform/applied}/*.go"
+            - &moves "!${config-path}/{pkg/bootstrap,pkg/collect,pkg/export,pkg/handoff,pkg/handover,pkg/migrate,pkg/publish,pkg/reconcile,pkg/remove,pkg/rollback,internal/argo/appset,internal/argo/rootapp,internal/environments,internal/git,internal/instances/controller,internal/instances/run,internal/kube/steps}/*.go"
+            - &workflows "!${config-path}/{internal/workflow,internal/workflow/recording}/*.go"
+            - &commands "!${config-path}/{internal/report,internal/report/rules,internal/report/view,cmd/apl-webhook,cmd/kubectl-apl,cmd/kubectl-apl/internal/notranslations,config,plugin,plugin/printer,webhook}/*.go"
+            - &tests "!${config-path}/{pkg/gitrepo/internal/gittest,internal/test/e2e,internal/test/testcluster}/*.go"
           allow:
-            - github.com/kubectl-apl/kubectl-apl/pkg/app
-            - github.com/kubectl-apl/kubectl-apl/pkg/argocd
-            - github.com/kubectl-apl/kubectl-apl/pkg/artifact
-            - github.com/kubectl-apl/kubectl-apl/pkg/config
-            - github.com/kubectl-apl/kubectl-apl/pkg/finding
-            - github.com/kubectl-apl/kubectl-apl/pkg/layout
-            - github.com/kubectl-apl/kubectl-apl/pkg/manifest
-            - github.com/kubectl-apl/kubectl-apl/pkg/schema
-            - github.com/kubectl-apl/kubectl-apl/pkg/secret
-            - github.com/kubectl-apl/kubectl-apl/pkg/settings
-            - github.com/kubectl-apl/kubectl-apl/pkg/stream
-            - github.com/kubectl-apl/kubectl-apl/pkg/submission
-            - github.com/kubectl-apl/kubectl-apl/pkg/valuefile
-            - github.com/kubectl-apl/kubectl-apl/pkg/values
+            - give-this-package-a-layer-in-.golangci.yml
         edges:
           list-mode: lax
-          files: ["${config-path}/pkg/{gitrepo,cluster,chart,release,live,backup}/**", "!$test"]
+          files: [&all "${config-path}/{cmd,config,internal,pkg,plugin,webhook}/**", "!$test", *edges, *rules, *views, *moves, *workflows, *commands, *tests]
           deny:
-            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg, desc: *upward}
-          allow:
-            - github.com/kubectl-apl/kubectl-apl/pkg/app
-            - github.com/kubectl-apl/kubectl-apl/pkg/argocd
-            - github.com/kubectl-apl/kubectl-apl/pkg/artifact
-            - github.com/kubectl-apl/kubectl-apl/pkg/backup
-            - github.com/kubectl-apl/kubectl-apl/pkg/chart
-            - github.com/kubectl-apl/kubectl-apl/pkg/cluster
-            - github.com/kubectl-apl/kubectl-apl/pkg/config
-            - github.com/kubectl-apl/kubectl-apl/pkg/finding
-            - github.com/kubectl-apl/kubectl-apl/pkg/gitrepo
-            - github.com/kubectl-apl/kubectl-apl/pkg/layout
-            - github.com/kubectl-apl/kubectl-apl/pkg/live
-            - github.com/kubectl-apl/kubectl-apl/pkg/manifest
-            - github.com/kubectl-apl/kubectl-apl/pkg/release
-            - github.com/kubectl-apl/kubectl-apl/pkg/schema
-            - github.com/kubectl-apl/kubectl-apl/pkg/secret
-            - github.com/kubectl-apl/kubectl-apl/pkg/settings
-            - github.com/kubectl-apl/kubectl-apl/pkg/stream
-            - github.com/kubectl-apl/kubectl-apl/pkg/submission
-            - github.com/kubectl-apl/kubectl-apl/pkg/valuefile
-            - github.com/kubectl-apl/kubectl-apl/pkg/values
+            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/backup$, desc: &upward "a layer imports only itself and the layers below it"}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/chart$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/cluster$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/gitrepo$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gitconfig$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gitmatch$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/live$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/release$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/git/procgroup$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/helm/checkout$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/helm/sdk$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/platform/operator$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/platform/valuesrepo$, desc: *upward}
         rules:
           list-mode: lax
-          files: ["${config-path}/pkg/{check,admission,scan,inventory,catalog}/**", "!$test"]
+          files: [*all, "!$test", *rules, *views, *moves, *workflows, *commands, *tests]
           deny:
-            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg, desc: *upward}
-          allow:
-            - github.com/kubectl-apl/kubectl-apl/pkg/admission
-            - github.com/kubectl-apl/kubectl-apl/pkg/app
-            - github.com/kubectl-apl/kubectl-apl/pkg/argocd
-            - github.com/kubectl-apl/kubectl-apl/pkg/artifact
-            - github.com/kubectl-apl/kubectl-apl/pkg/backup
-            - github.com/kubectl-apl/kubectl-apl/pkg/catalog
-            - github.com/kubectl-apl/kubectl-apl/pkg/chart
-            - github.com/kubectl-apl/kubectl-apl/pkg/check
-            - github.com/kubectl-apl/kubectl-apl/pkg/cluster
-            - github.com/kubectl-apl/kubectl-apl/pkg/config
-            - github.com/kubectl-apl/kubectl-apl/pkg/finding
-            - github.com/kubectl-apl/kubectl-apl/pkg/gitrepo
-            - github.com/kubectl-apl/kubectl-apl/pkg/inventory
-            - github.com/kubectl-apl/kubectl-apl/pkg/layout
-            - github.com/kubectl-apl/kubectl-apl/pkg/live
-            - github.com/kubectl-apl/kubectl-apl/pkg/manifest
-            - github.com/kubectl-apl/kubectl-apl/pkg/release
-            - github.com/kubectl-apl/kubectl-apl/pkg/scan
-            - github.com/kubectl-apl/kubectl-apl/pkg/schema
-            - github.com/kubectl-apl/kubectl-apl/pkg/secret
-            - github.com/kubectl-apl/kubectl-apl/pkg/settings
-            - github.com/kubectl-apl/kubectl-apl/pkg/stream
-            - github.com/kubectl-apl/kubectl-apl/pkg/submission
-            - github.com/kubectl-apl/kubectl-apl/pkg/valuefile
-            - github.com/kubectl-apl/kubectl-apl/pkg/values
+            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/admission$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/catalog$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/check$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/inventory$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/scan$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/helm/helmdiff$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/instances$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/platform/appgate$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/platform/confignames$, desc: *upward}
         views:
           list-mode: lax
-          files: ["${config-path}/pkg/{status,compare,origin,drift,preflight}/**", "!$test"]
+          files: [*all, "!$test", *views, *moves, *workflows, *commands, *tests]
           deny:
-            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg, desc: *upward}
-          allow:
-            - github.com/kubectl-apl/kubectl-apl/pkg/admission
-            - github.com/kubectl-apl/kubectl-apl/pkg/app
-            - github.com/kubectl-apl/kubectl-apl/pkg/argocd
-            - github.com/kubectl-apl/kubectl-apl/pkg/artifact
-            - github.com/kubectl-apl/kubectl-apl/pkg/backup
-            - github.com/kubectl-apl/kubectl-apl/pkg/catalog
-            - github.com/kubectl-apl/kubectl-apl/pkg/chart
-            - github.com/kubectl-apl/kubectl-apl/pkg/check
-            - github.com/kubectl-apl/kubectl-apl/pkg/cluster
-            - github.com/kubectl-apl/kubectl-apl/pkg/compare
-            - github.com/kubectl-apl/kubectl-apl/pkg/config
-            - github.com/kubectl-apl/kubectl-apl/pkg/drift
-            - github.com/kubectl-apl/kubectl-apl/pkg/finding
-            - github.com/kubectl-apl/kubectl-apl/pkg/gitrepo
-            - github.com/kubectl-apl/kubectl-apl/pkg/inventory
-            - github.com/kubectl-apl/kubectl-apl/pkg/layout
-            - github.com/kubectl-apl/kubectl-apl/pkg/live
-            - github.com/kubectl-apl/kubectl-apl/pkg/manifest
-            - github.com/kubectl-apl/kubectl-apl/pkg/origin
-            - github.com/kubectl-apl/kubectl-apl/pkg/preflight
-            - github.com/kubectl-apl/kubectl-apl/pkg/release
-            - github.com/kubectl-apl/kubectl-apl/pkg/scan
-            - github.com/kubectl-apl/kubectl-apl/pkg/schema
-            - github.com/kubectl-apl/kubectl-apl/pkg/secret
-            - github.com/kubectl-apl/kubectl-apl/pkg/settings
-            - github.com/kubectl-apl/kubectl-apl/pkg/status
-            - github.com/kubectl-apl/kubectl-apl/pkg/stream
-            - github.com/kubectl-apl/kubectl-apl/pkg/submission
-            - github.com/kubectl-apl/kubectl-apl/pkg/valuefile
-            - github.com/kubectl-apl/kubectl-apl/pkg/values
+            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/compare$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/drift$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/origin$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/preflight$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/status$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/helm/proof$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/platform/applied$, desc: *upward}
+        moves:
+          list-mode: lax
+          files: [*all, "!$test", *moves, *workflows, *commands, *tests]
+          deny:
+            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/bootstrap$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/collect$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/export$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/handoff$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/handover$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/migrate$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/publish$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/reconcile$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/remove$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/rollback$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/argo/appset$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/argo/rootapp$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/environments$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/git$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/instances/controller$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/instances/run$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/kube/steps$, desc: *upward}
+        workflows:
+          list-mode: lax
+          files: [*all, "!$test", *workflows, *commands, *tests]
+          deny:
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/workflow$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/workflow/recording$, desc: *upward}
         commands:
           list-mode: lax
-          files: ["${config-path}/{internal,pkg}/**", "!$test"]
+          files: [*all, "!$test", *commands, *tests]
           deny:
-            - {pkg: github.com/kubectl-apl/kubectl-apl/config, desc: *upward}
-            - {pkg: github.com/kubectl-apl/kubectl-apl/plugin, desc: *upward}
-            - {pkg: github.com/kubectl-apl/kubectl-apl/webhook, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/report$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/report/rules$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/report/view$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/config$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/plugin$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/plugin/printer$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/webhook$, desc: *upward}
 
         # --- Doors ----------------------------------------------------------------------------------------------
         testcluster:
@@ -195,10 +175,10 @@ linters:
           list-mode: lax
           files:
             - "${config-path}/{cmd,config,internal,pkg,plugin,webhook}/**"
-            - "!${config-path}/{internal/valuesrepo,pkg/config,pkg/secret,pkg/values}/**"
+            - "!${config-path}/{internal/platform/valuesrepo,pkg/config,pkg/secret,pkg/values}/**"
             - "!$test"
           deny:
-            - {pkg: go.yaml.in/yaml, desc: &yaml "YAML is read and written by pkg/values only; pkg/config and pkg/secret read nodes, for places and for embedded documents; internal/valuesrepo reads YAML 1.2"}
+            - {pkg: go.yaml.in/yaml, desc: &yaml "YAML is read and written by pkg/values only; pkg/config and pkg/secret read nodes, for places and for embedded documents; internal/platform/valuesrepo reads YAML 1.2"}
             - {pkg: k8s.io/apimachinery/pkg/util/yaml, desc: *yaml}
             - {pkg: sigs.k8s.io/yaml, desc: *yaml}
         jsonschema:
@@ -237,7 +217,7 @@ linters:
           list-mode: lax
           files:
             - "${config-path}/{cmd/kubectl-apl,config,internal,pkg,plugin/printer}/**"
-            - "!${config-path}/{internal/apicheck,internal/controller,internal/run,pkg/cluster}/**" # apicheck takes the API's types from it
+            - "!${config-path}/{internal/kube/apicheck,internal/instances/controller,internal/instances/run,pkg/cluster}/**" # apicheck takes the API's types from it
             - "!${config-path}/cmd/kubectl-apl/internal/notranslations/**"
           deny:
             - {pkg: k8s.io/cli-runtime, desc: &client "client-go only in pkg/cluster, and in plugin's and webhook's wiring"}
@@ -245,9 +225,9 @@ linters:
             - {pkg: k8s.io/kubectl, desc: *client}
         controller-runtime:
           list-mode: lax
-          files: ["${config-path}/{cmd/kubectl-apl,config,internal,pkg,plugin}/**", "!${config-path}/internal/controller/**", "!$test"]
+          files: ["${config-path}/{cmd/kubectl-apl,config,internal,pkg,plugin}/**", "!${config-path}/internal/instances/controller/**", "!$test"]
           deny:
-            - {pkg: sigs.k8s.io/controller-runtime, desc: "controller-runtime only in webhook and internal/controller"}
+            - {pkg: sigs.k8s.io/controller-runtime, desc: "controller-runtime only in webhook and internal/instances/controller"}
         cobra:
           list-mode: lax
           files: ["${config-path}/{config,internal,pkg,plugin/printer,webhook}/**"]
@@ -351,7 +331,7 @@ linters:
   exclusions:
     warn-unused: false
     rules:
-      - path: ^internal/(e2e|test[a-z]+)/ # harnesses are no part of the product
+      - path: ^internal/test/ # harnesses are no part of the product
         linters: [depguard]
       - path: ^(cmd|hack)/
         linters: [forbidigo]
