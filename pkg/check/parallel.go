@@ -3,31 +3,26 @@ package check
 import (
 	"context"
 	"runtime"
-	"sync"
-	"sync/atomic"
+
+	"golang.org/x/sync/errgroup"
 )
 
-// parallel calls do for 0 to n-1, each once, on as many goroutines as there are processors, and waits for them. It stops early, and
-// returns its error, when ctx ends. What is done at one time is far apart in the order: neighbours may have a chart in common, whose schema
-// judges one after the other.
+// parallel calls do once for each of 0 to n-1, at most GOMAXPROCS at a time, and waits. If ctx ends, it starts no more
+// calls and returns ctx.Err(). Concurrent calls get indexes that are far apart: neighbours often share a chart, and a
+// schema validates one document at a time.
 func parallel(ctx context.Context, n int, do func(i int)) error {
-	var next atomic.Int64
-	var group sync.WaitGroup
 	workers := max(min(n, runtime.GOMAXPROCS(0)), 1)
 	stretch := (n + workers - 1) / workers
-	for range workers {
-		group.Go(func() {
-			for ctx.Err() == nil {
-				turn := int(next.Add(1)) - 1
-				if turn >= workers*stretch {
-					return
-				}
-				if i := turn%workers*stretch + turn/workers; i < n {
-					do(i)
-				}
+	var group errgroup.Group
+	group.SetLimit(workers)
+	for turn := range workers * stretch {
+		group.Go(func() error {
+			if i := turn%workers*stretch + turn/workers; i < n && ctx.Err() == nil {
+				do(i)
 			}
+			return nil
 		})
 	}
-	group.Wait()
+	_ = group.Wait()
 	return ctx.Err()
 }

@@ -7,7 +7,8 @@ import (
 	"runtime"
 	"slices"
 	"strings"
-	"sync"
+
+	"golang.org/x/sync/errgroup"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -169,24 +170,19 @@ func (p *planner) prove(ctx context.Context, decisions []*decision) error {
 			d.Proof = d.proofByValues()
 		}
 	}
-	queue := make(chan *decision)
-	var running sync.WaitGroup
-	for range min(runtime.GOMAXPROCS(0), len(open)) {
-		running.Go(func() {
-			for d := range queue {
-				d.Proof = d.proofByManifests(ctx)
-			}
-		})
-	}
+	var group errgroup.Group
+	group.SetLimit(runtime.GOMAXPROCS(0))
 	for i, d := range open {
 		if ctx.Err() != nil {
 			break
 		}
-		queue <- d
+		group.Go(func() error {
+			d.Proof = d.proofByManifests(ctx)
+			return nil
+		})
 		p.progress("proving", i+1, len(open))
 	}
-	close(queue)
-	running.Wait()
+	_ = group.Wait()
 	if err := ctx.Err(); err != nil {
 		return fmt.Errorf("prove: %w", err)
 	}

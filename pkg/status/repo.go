@@ -3,8 +3,8 @@ package status
 import (
 	"context"
 	"runtime"
-	"sync"
-	"sync/atomic"
+
+	"golang.org/x/sync/errgroup"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -38,16 +38,15 @@ func (r *reporter) read(id app.ID) fromRepo {
 // readAll reads apps of the repo, as many at a time as there are processors: reading YAML takes most of the time of a report.
 func (r *reporter) readAll(ids []app.ID) []fromRepo {
 	out := make([]fromRepo, len(ids))
-	var next atomic.Int64
-	var workers sync.WaitGroup
-	for range min(runtime.GOMAXPROCS(0), len(ids)) {
-		workers.Go(func() {
-			for i := int(next.Add(1)) - 1; i < len(ids); i = int(next.Add(1)) - 1 {
-				out[i] = r.read(ids[i])
-			}
+	var group errgroup.Group
+	group.SetLimit(runtime.GOMAXPROCS(0))
+	for i, id := range ids {
+		group.Go(func() error {
+			out[i] = r.read(id)
+			return nil
 		})
 	}
-	workers.Wait()
+	_ = group.Wait()
 	return out
 }
 

@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"sync"
 	"testing"
 
+	"golang.org/x/sync/errgroup"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -52,29 +52,13 @@ func (c *Cluster) Create(t testing.TB, manager string, objects ...*unstructured.
 		t.Fatal(err)
 	}
 	mapper := restmapper.NewDiscoveryRESTMapper(groups)
-	queue, failed := make(chan *unstructured.Unstructured), make(chan error, loaders)
-	var running sync.WaitGroup
-	for range loaders {
-		running.Go(func() {
-			for object := range queue {
-				if err := c.create(mapper, manager, object); err != nil {
-					select {
-					case failed <- err:
-					default: // one error is enough
-					}
-				}
-			}
-		})
-	}
+	var group errgroup.Group
+	group.SetLimit(loaders)
 	for _, object := range objects {
-		queue <- object
+		group.Go(func() error { return c.create(mapper, manager, object) })
 	}
-	close(queue)
-	running.Wait()
-	select {
-	case err := <-failed:
+	if err := group.Wait(); err != nil {
 		t.Fatal(err)
-	default:
 	}
 }
 
