@@ -1,13 +1,13 @@
 package webhook
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 
 	admissionv1 "k8s.io/api/admission/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
 	"github.com/kubectl-apl/kubectl-apl/pkg/admission"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
@@ -57,10 +57,8 @@ func readApplication(text []byte) (*argocd.Application, error) {
 		if !there {
 			continue
 		}
-		decoder := json.NewDecoder(bytes.NewReader(raw))
-		decoder.UseNumber()
 		var value any
-		if err := decoder.Decode(&value); err != nil {
+		if err := jsonnum.Decode(raw, &value); err != nil {
 			return nil, apierrors.NewBadRequest("the request has no JSON object")
 		}
 		object[key] = value

@@ -1,9 +1,7 @@
 package instances
 
 import (
-	"bytes"
 	"cmp"
-	"encoding/json"
 	"maps"
 	"net/url"
 	"regexp"
@@ -15,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/apps"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -107,9 +106,7 @@ func Inline(v *apps.Values) map[string]any {
 // Tree returns a JSON object with every digit of its numbers; nil for anything else.
 func Tree(raw *runtime.RawExtension) (tree map[string]any) {
 	if raw != nil {
-		decoder := json.NewDecoder(bytes.NewReader(raw.Raw))
-		decoder.UseNumber()
-		_ = decoder.Decode(&tree) // it stays nil
+		_ = jsonnum.Decode(raw.Raw, &tree) // it stays nil
 	}
 	return tree
 }

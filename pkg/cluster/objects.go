@@ -1,12 +1,12 @@
 package cluster
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
 )
 
 // Objects lists the objects of a kind as Applications does, in the version of the kind that the server prefers. Each says its apiVersion
@@ -56,9 +56,7 @@ func itemsOf(body []byte, apiVersion, kindName string) ([]map[string]any, error)
 	var list struct {
 		Items []map[string]any `json:"items"`
 	}
-	decoder := json.NewDecoder(bytes.NewReader(body))
-	decoder.UseNumber()
-	if err := decoder.Decode(&list); err != nil {
+	if err := jsonnum.Decode(body, &list); err != nil {
 		return nil, errors.New("the response is not a resource list")
 	}
 	for i, item := range list.Items {

@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -11,6 +10,8 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
 )
 
 // naming is what of an object says which one it is.
@@ -69,9 +70,7 @@ func (c *Client) Live(ctx context.Context, object map[string]any) (map[string]an
 }
 
 func decodeTree(what call, body []byte) (tree map[string]any, err error) {
-	decoder := json.NewDecoder(bytes.NewReader(body))
-	decoder.UseNumber()
-	if err := decoder.Decode(&tree); err != nil || tree == nil {
+	if err := jsonnum.Decode(body, &tree); err != nil || tree == nil {
 		return nil, fmt.Errorf("%s: the response is not an object", what)
 	}
 	return tree, nil

@@ -13,6 +13,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/watch"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
@@ -101,8 +102,7 @@ func (c *Client) watchOnce(ctx context.Context, path, version string, change fun
 		return version, err
 	}
 	defer stream.Close()
-	decoder := json.NewDecoder(stream)
-	decoder.UseNumber()
+	decoder := jsonnum.NewDecoder(stream)
 	for {
 		var event struct {
 			Type   watch.EventType `json:"type"`

@@ -1,15 +1,14 @@
 package live
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"path"
 	"regexp"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -108,9 +107,7 @@ var exactVersion = regexp.MustCompile(`^v?[0-9]+\.[0-9]+\.[0-9]+([-+][0-9A-Za-z.
 // releaseValues returns a release's user-supplied values, every digit kept; null is none.
 func releaseValues(release cluster.HelmRelease, id app.ID) (*values.Document, error) {
 	var tree map[string]any
-	decoder := json.NewDecoder(bytes.NewReader(release.Config))
-	decoder.UseNumber()
-	if err := decoder.Decode(&tree); err != nil {
+	if err := jsonnum.Decode(release.Config, &tree); err != nil {
 		return nil, fmt.Errorf("the values of Helm release %s are not a map", id)
 	}
 	return values.FromTree(fmt.Sprintf("Secret %s in namespace %s", release.Secret, id.Namespace), tree)

@@ -1,12 +1,13 @@
 package manifest
 
 import (
-	"encoding/json"
 	"fmt"
 	"maps"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
 )
 
 // applier is the name by which Argo CD applies server-side.
@@ -106,10 +107,8 @@ func owned(v any, fields map[string]any, others []map[string]any) any {
 // matches tells whether an element of a set of fields is an item of a list, and the keys by which it is.
 func matches(element string, item any) (keys map[string]any, is bool) {
 	kind, text, _ := strings.Cut(element, ":")
-	decoder := json.NewDecoder(strings.NewReader(text))
-	decoder.UseNumber()
 	var want any
-	if decoder.Decode(&want) != nil {
+	if jsonnum.Decode([]byte(text), &want) != nil {
 		return nil, false // ".", which is the list itself
 	}
 	if kind != "k" {

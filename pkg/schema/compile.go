@@ -11,6 +11,8 @@ import (
 	"strings"
 
 	"github.com/santhosh-tekuri/jsonschema/v5"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
 )
 
 const (
@@ -104,8 +106,7 @@ func (s *Schema) olderDraft(m map[string]any, next string) string {
 
 // decode reads one JSON text as Helm does: numbers keep their digits, nothing may follow.
 func decode(data []byte) (any, error) {
-	d := json.NewDecoder(bytes.NewReader(data))
-	d.UseNumber()
+	d := jsonnum.NewDecoder(bytes.NewReader(data))
 	var doc any
 	if err := d.Decode(&doc); err != nil {
 		if errors.Is(err, io.EOF) {

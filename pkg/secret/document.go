@@ -9,6 +9,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -132,8 +133,7 @@ func parseDocuments(text string) (trees []any, comments string, err error) {
 		return trees, comments, err
 	}
 	// JSON may be indented with tabs, which YAML refuses.
-	decoder := json.NewDecoder(strings.NewReader(text))
-	decoder.UseNumber()
+	decoder := jsonnum.NewDecoder(strings.NewReader(text))
 	var tree any
 	if jsonErr := decoder.Decode(&tree); jsonErr != nil || decoder.More() {
 		return nil, "", err

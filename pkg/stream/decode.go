@@ -2,11 +2,11 @@ package stream
 
 import (
 	"bytes"
-	"encoding/json"
 	"errors"
 	"fmt"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -58,9 +58,7 @@ func (d Document) Decode() (map[string]any, error) {
 	if d.JSON {
 		// YAML's parser would lose the digits of long numbers, and refuse what JSON escapes.
 		var object map[string]any
-		decoder := json.NewDecoder(bytes.NewReader(d.Text))
-		decoder.UseNumber()
-		if err := decoder.Decode(&object); err != nil {
+		if err := jsonnum.Decode(d.Text, &object); err != nil {
 			return nil, d.errorAt(d.Line, 1, "invalid JSON") // not reached: the reader has checked it
 		}
 		return object, nil
