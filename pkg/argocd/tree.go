@@ -3,6 +3,8 @@ package argocd
 import (
 	"encoding/json"
 	"fmt"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
 // field returns the value under key and whether it is there. A null is absent, as it is to Argo CD. A value of another
@@ -33,16 +35,8 @@ func child(m map[string]any, key string) map[string]any {
 
 func typeName(v any) string {
 	switch v.(type) {
-	case map[string]any:
-		return "a map"
-	case []any:
-		return "a list"
-	case string:
-		return "a string"
-	case bool:
-		return "a boolean"
-	case json.Number, float64, int64, int:
-		return "a number"
+	case map[string]any, []any, string, bool, json.Number, float64, int64, int:
+		return phrase.Type(v)
 	}
 	return "another type"
 }

@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"fmt"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
+// Type names, as phrase.Type returns them.
 const (
 	aMap     = "a map"
 	aList    = "a list"
@@ -57,7 +59,7 @@ func wrongTypes(out []placed, v, want any, at values.Path) []placed {
 		}
 		want = aList
 	}
-	got, next := typeOf(v), "fix the type"
+	got, next := phrase.Type(v), "fix the type"
 	if got == want || len(out) == maxFaults {
 		return out
 	}
@@ -65,20 +67,4 @@ func wrongTypes(out []placed, v, want any, at values.Path) []placed {
 		next = "put it in quotes"
 	}
 	return append(out, found(at, RuleShape, fmt.Sprintf("expected %s, but got %s", want, got), next))
-}
-
-func typeOf(v any) string {
-	switch v.(type) {
-	case nil:
-		return "null"
-	case map[string]any:
-		return aMap
-	case []any:
-		return aList
-	case string:
-		return aText
-	case bool:
-		return aBoolean
-	}
-	return "a number"
 }

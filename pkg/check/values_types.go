@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -27,7 +28,7 @@ func (l *keyFindings) types(tree map[string]any, at known, parent values.Path) {
 		}
 		value, def, path := tree[key], below.defaults[0], parent.Key(key)
 		_, described := at.schema.Key(key)
-		switch got, want := typeOf(value), typeOf(def); {
+		switch got, want := phrase.Type(value), phrase.Type(def); {
 		case got == want:
 			m, _ := value.(map[string]any)
 			l.types(m, below, path)

@@ -235,18 +235,4 @@ func (d *defaults) show(path values.Path, v any) string {
 	return phrase.Value(v)
 }
 
-func kindOf(v any) string {
-	switch v.(type) {
-	case nil:
-		return "null"
-	case bool:
-		return "boolean"
-	case string:
-		return "string"
-	case []any:
-		return "list"
-	case map[string]any:
-		return "map"
-	}
-	return "number"
-}
+func kindOf(v any) string { return strings.TrimPrefix(phrase.Type(v), "a ") }

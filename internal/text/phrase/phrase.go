@@ -52,6 +52,23 @@ func Short(text string) string {
 // Value is JSON, cut by Short.
 func Value(value any) string { return Short(JSON(value)) }
 
+// Type names the type of a decoded YAML or JSON value, such as "a map" or "null". Unlisted Go types count as numbers.
+func Type(value any) string {
+	switch value.(type) {
+	case nil:
+		return "null"
+	case map[string]any:
+		return "a map"
+	case []any:
+		return "a list"
+	case string:
+		return "a string"
+	case bool:
+		return "a boolean"
+	}
+	return "a number"
+}
+
 // Printable quotes text with line breaks, control characters or invalid UTF-8, for a commit message: git refuses some
 // of those, and a terminal obeys others.
 func Printable(text string) string {
