@@ -5,8 +5,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 )
 
-// FromRegistry returns the gate that a release registry is: it knows every app, and has those on that it would install. name is
-// how the registry is called. One without any release is not that of a platform, and says nothing.
+// FromRegistry returns a Gate that reports an app as enabled if the registry would install its release. An unlisted app
+// is disabled. If the registry is empty, every app is unknown. name names the registry in messages.
 func FromRegistry(registry *release.Registry, name string) Gate {
 	return func(id app.ID) (on, known bool, why string) {
 		r, listed := registry.Get(id)
@@ -22,12 +22,12 @@ func FromRegistry(registry *release.Registry, name string) Gate {
 	}
 }
 
-// Committed returns the gate that settings are in HEAD, where they differ from those of the work tree: what was switched off and not
-// committed is still on for everybody else.
+// Committed returns a Gate for the apps that are enabled in HEAD but not in the work tree: the platform does not see an
+// uncommitted change. It reports every other app as unknown.
 func Committed(work, head Gate) Gate {
 	return func(id app.ID) (on, known bool, why string) {
 		if on, known, _ := work(id); on && known {
-			return false, false, "" // which is told already
+			return false, false, "" // the work tree's gate reports it already
 		}
 		on, known, why = head(id)
 		if !on || !known {

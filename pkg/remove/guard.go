@@ -15,11 +15,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// guard finds who would make the Application anew, and what would hold its deletion up. Of one that is on its way out
-// already, the former is told and stops nothing.
+// checkPreconditions adds findings for anything that would recreate the Application or block its deletion. If the
+// Application is already being deleted, only checkPlatformApp can block the plan.
 func (p *Plan) guard(ctx context.Context) error {
 	if !p.ours() {
-		return nil // nothing else counts
+		return nil
 	}
 	severity := finding.Error
 	if p.live.Deleting() {
@@ -46,7 +46,7 @@ func (p *Plan) guard(ctx context.Context) error {
 	return p.project(ctx, severity)
 }
 
-// ours refuses what is not for this tool to remove.
+// checkPlatformApp reports whether the Application is the requested platform app, and adds an error if not.
 func (p *Plan) ours() bool {
 	class, reason := p.live.Class()
 	id, err := p.live.ID()
@@ -69,7 +69,7 @@ func (p *Plan) ours() bool {
 	return false
 }
 
-// inGit finds the Application file where somebody would take it from.
+// checkGit adds a finding if the Application file is still in the work tree, in HEAD or on the remote branch.
 func (p *Plan) inGit(ctx context.Context, severity finding.Severity) error {
 	path := layout.Application{Name: p.name}.Path()
 	_, work, err := p.in.Repo.ReadFile(path)
@@ -109,7 +109,7 @@ func (p *Plan) inGit(ctx context.Context, severity finding.Severity) error {
 	return nil
 }
 
-// gates asks whether the platform has the app switched on, and tells whether anything is known.
+// checkGates adds a finding for each gate that has the app enabled. It reports whether any gate covers the app.
 func (p *Plan) gates(severity finding.Severity) (known bool) {
 	for _, gate := range p.in.Gates {
 		on, ok, why := gate(p.id)
@@ -121,7 +121,7 @@ func (p *Plan) gates(severity finding.Severity) (known bool) {
 	return known
 }
 
-// parents looks at the Applications that sync this one: the root app, and whichever it is that has synced it.
+// checkParents checks that neither the root app nor the Application that tracks this one would recreate it.
 func (p *Plan) parents(ctx context.Context, severity finding.Severity) error {
 	names := []string{p.options.RootApp}
 	if by := p.live.TrackedBy(); by != "" && by != p.options.RootApp {
@@ -151,8 +151,8 @@ func (p *Plan) parents(ctx context.Context, severity finding.Severity) error {
 	return nil
 }
 
-// operator tells what the platform's operator makes of the removal. It makes the Applications of all releases that are
-// installed, about every five minutes.
+// checkOperator adds a finding if apl-operator is active. The operator applies the Applications of all installed
+// releases about every five minutes.
 func (p *Plan) operator(ctx context.Context, severity finding.Severity, gated bool) error {
 	o, err := operator.Read(ctx, p.in.Cluster, p.in.Namespace)
 	if err != nil || !o.Active {
@@ -173,7 +173,8 @@ func (p *Plan) operator(ctx context.Context, severity finding.Severity, gated bo
 	return nil
 }
 
-// writers names who else has written the spec, and so may apply the whole again: a person's file, a pipeline, another tool.
+// checkFieldManagers warns about unknown field managers of the spec, such as a pipeline. They may apply the Application
+// again.
 func (p *Plan) writers() {
 	known := []string{steps.Manager, "apl-operator", "argocd-controller", "argocd-application-controller", "argocd-server", "kubectl-edit", "kubectl-patch"}
 	var names []string
@@ -189,7 +190,7 @@ func (p *Plan) writers() {
 	}
 }
 
-// data tells of what is lost for good.
+// checkDataLoss warns if the deletion loses data, or if the Application's resources are unknown.
 func (p *Plan) data() {
 	if len(p.Data) > 0 {
 		p.add(finding.Warning, RuleData, "deleting the listed resources loses data or dependent resources",
@@ -201,7 +202,7 @@ func (p *Plan) data() {
 	}
 }
 
-// project demands the AppProject: without it Argo CD deletes nothing, and the Application hangs.
+// checkProject requires the AppProject to exist. Without it, Argo CD deletes nothing and the deletion hangs.
 func (p *Plan) project(ctx context.Context, severity finding.Severity) error {
 	projects, err := p.in.Cluster.Projects(ctx, p.in.Namespace)
 	if err != nil {

@@ -16,7 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// The rules of findings.
+// Rule IDs of the findings in a Plan.
 const (
 	RuleNotPlatform = "remove-not-platform"
 	RuleOtherApp    = "remove-other-app"
@@ -35,14 +35,14 @@ const (
 	RuleUnknown     = "remove-unknown"
 )
 
-// ErrApp is wrapped for an APP that is neither an identity nor an app name.
+// ErrApp means that Options.App is neither namespace/releaseName nor a valid Application name.
 var ErrApp = errors.New("invalid app name")
 
-// ErrNamespace is wrapped for a namespace in which there are no apps of the platform: none would look as if it were gone.
+// ErrNamespace means that Input.Namespace is not argocd.Namespace. Any app would seem to be deleted already there.
 var ErrNamespace = errors.New("the platform's Applications are in namespace " + argocd.Namespace)
 
-// New looks at the Application, at what goes with it, and at who would make it anew, and plans. It writes nothing. The error is for
-// an APP that is none, and for a repo or a cluster that cannot be read.
+// New plans the removal of an app and writes nothing. Failed preconditions are findings of the plan. New returns an
+// error if the name or the namespace is invalid, or if the repo or the cluster cannot be read.
 func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	options.RootApp = cmp.Or(options.RootApp, argocd.RootApp)
 	p := &Plan{
@@ -66,7 +66,6 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	return p, nil
 }
 
-// choose reads the APP.
 func (p *Plan) choose() error {
 	p.App, p.name = p.options.App, p.options.App
 	if strings.Contains(p.options.App, "/") {
@@ -83,7 +82,7 @@ func (p *Plan) choose() error {
 	return nil
 }
 
-// warnUnknown warns of a name that may be mistyped. An app that was migrated and removed still has its value files.
+// warnUnknown warns that the name may be mistyped, unless the app has value files: those remain after a removal.
 func (p *Plan) warnUnknown(ctx context.Context) error {
 	checkRepo := p.id != (app.ID{}) && p.in.Repo != nil
 	if checkRepo {
@@ -103,7 +102,7 @@ func (p *Plan) warnUnknown(ctx context.Context) error {
 	return nil
 }
 
-// decide says what is to be done with the Application, as it is now.
+// decide sets the plan's action, findings and steps from p.live.
 func (p *Plan) decide(ctx context.Context) error {
 	p.Findings = []finding.Finding{}
 	if p.live == nil {
@@ -139,7 +138,7 @@ func (p *Plan) decide(ctx context.Context) error {
 	return nil
 }
 
-// resources counts what the Application deploys, and names what holds data.
+// countResources fills p.Resources and p.Data from the Application's status.
 func (p *Plan) resources() {
 	counts := map[string]int{}
 	p.Data = []Resource{}
@@ -161,8 +160,8 @@ func (p *Plan) resources() {
 
 func kindName(ref argocd.ObjectRef) string { return strings.TrimSuffix(ref.Kind+"."+ref.Group, ".") }
 
-// losesData tells the objects whose deletion loses data, or takes objects of others along. A StatefulSet is none: the
-// claims that it makes stay. Nor is a CustomResourceDefinition: Argo CD deletes none with an Application (its shouldBeDeleted).
+// losesData reports whether deleting an object loses data or deletes other objects. StatefulSets do not count, because
+// their claims stay. Nor do CRDs: Argo CD never deletes them with an Application (see its shouldBeDeleted).
 func losesData(ref argocd.ObjectRef) bool {
 	kind := artifact.GroupKind{Group: ref.Group, Kind: ref.Kind}
 	return kind.HoldsData() && kind != artifact.CRDKind() || kind == artifact.GroupKind{Group: "argoproj.io", Kind: "Application"}

@@ -9,8 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
-// prepare returns what has to be written before the Application may be deleted, and says so; nothing where it is as it must
-// be.
+// prepare returns the patch that must precede the deletion, and its description. Both are empty if none is needed.
 func (p *Plan) prepare(live *argocd.Application) (operations []cluster.Operation, text string) {
 	var texts []string
 	finalizers, cascading := live.Finalizers(), live.CascadeFinalizers()
@@ -23,7 +22,7 @@ func (p *Plan) prepare(live *argocd.Application) (operations []cluster.Operation
 		operations = append(operations, cluster.Test(finalizers, "metadata", "finalizers"), cluster.Add(left, "metadata", "finalizers"))
 		return operations, "remove the resource finalizers"
 	case live.Deleting():
-		return nil, "" // a finalizer cannot be added any more
+		return nil, "" // the API server accepts no new finalizers now
 	}
 	if value := live.Annotation(argocd.SyncOptionsAnnotation); live.Protected() {
 		texts = append(texts, "remove the protection")
@@ -40,13 +39,12 @@ func (p *Plan) prepare(live *argocd.Application) (operations []cluster.Operation
 	return operations, strings.Join(texts, ", ")
 }
 
-// ofArgoCD tells the finalizers on which Argo CD acts: what deletes, and hooks that run after it.
+// isArgoCDFinalizer matches the finalizers that make Argo CD delete resources or run post-delete hooks.
 func ofArgoCD(finalizer string) bool {
 	name, _, _ := strings.Cut(finalizer, "/")
 	return strings.HasSuffix(name, ".argocd.argoproj.io")
 }
 
-// protects tells the sync options of the protection.
 func protects(option string) bool {
 	key, _, _ := strings.Cut(option, "=")
 	return key == "Prune" || key == "Delete"

@@ -1,17 +1,16 @@
-// Package remove owns the end of an app: it deletes the app's Application, with what that deploys or without. It decides;
-// cluster, git and the gates of the platform are what it is given. It removes no file, and switches nothing off: both come
-// first, or what is deleted comes back.
+// Package remove deletes the Application of a platform app, with or without its resources. It neither removes the
+// Application file nor disables the app. The user must do both first, or the Application is recreated.
 //
-// An Application that this tool wrote is protected: it outlives its file and its root app, so that a revert deletes no platform.
-// To remove it is therefore an act of its own, and has this order:
+// A migrated Application is protected by the sync options Prune=false,Delete=false, so that a git revert cannot delete
+// the platform. Deleting its file or its root app therefore leaves it in place. A removal takes these steps:
 //
-//  1. look: nobody who would make it anew has it any more: git, the gate of the app, the root app, the operator.
-//  2. prepare: the protection goes, and the finalizer is there by which Argo CD deletes what the Application deploys. With
-//     orphan it is the finalizers that go, and the protection stays.
-//  3. delete: the very Application that was looked at, by uid and resourceVersion.
-//  4. wait until it is gone, and say what holds it up where it does not go.
+//  1. check: git, the platform settings, the root app and apl-operator would not recreate the Application.
+//  2. prepare: remove the protection, and add the finalizer that makes Argo CD delete the resources. With
+//     Options.Orphan, remove Argo CD's finalizers instead and keep the protection.
+//  3. delete: delete the Application, with its uid and resourceVersion as preconditions.
+//  4. wait: poll until the Application is gone. On a timeout, report what blocks the deletion.
 //
-// A run that was interrupted is continued by the next.
+// Running it again completes an interrupted removal.
 package remove
 
 import (
@@ -25,7 +24,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 )
 
-// Cluster reads and deletes Applications, and reads what they deploy. Its errors are those of package cluster.
+// Cluster reads, patches and deletes Applications, and reads their resources. It returns the errors of package cluster.
 type Cluster interface {
 	Application(ctx context.Context, namespace, name string) (*argocd.Application, error)
 	Patch(ctx context.Context, namespace, name string, patch []cluster.Operation, options cluster.WriteOptions) (*argocd.Application, error)
@@ -35,42 +34,43 @@ type Cluster interface {
 	Projects(ctx context.Context, namespace string) (cluster.Projects, error)
 }
 
-// Repo is the values repo: its work tree, its HEAD, and what its remote had when it was last seen.
+// Repo reads the values repo: its work tree, its HEAD, and its remote branch as last fetched.
 type Repo interface {
 	ReadFile(path string) (data []byte, found bool, err error)
 	HeadFile(path string) (data []byte, found bool, err error)
 	TrackedFiles(ctx context.Context, folder string) (files []string, known bool, err error)
 }
 
-// Gate tells whether the platform has an app switched on, and what says so. known is false for an app that nothing is known of.
+// Gate reports whether an app is enabled in the platform. why describes the source of the answer, for messages. known
+// is false if the gate has no information about the app.
 type Gate func(id app.ID) (on, known bool, why string)
 
-// Input is what a plan is made from.
+// Input holds the dependencies of a plan.
 type Input struct {
 	Cluster Cluster
 	Repo    Repo
-	// Gates are asked one after the other: one that says on is enough. None is fine.
+	// Gates may be empty. The removal is blocked if any gate reports the app as enabled.
 	Gates []Gate
-	// Namespace is that of Argo CD.
+	// Namespace is Argo CD's namespace. It must be argocd.Namespace.
 	Namespace string
 }
 
-// Options are what the user chose.
+// Options configure a removal.
 type Options struct {
-	// App is the app's identity, or its app name.
+	// App is namespace/releaseName or the name of the Application.
 	App string
-	// RootApp reconciles the Application files; argocd.RootApp where it is "".
+	// RootApp is the Application that syncs the Application files. It defaults to argocd.RootApp.
 	RootApp string
-	// Orphan leaves what the Application deploys where it is.
+	// Orphan keeps the Application's resources in the cluster.
 	Orphan bool
-	// AcceptOperator goes on although the platform's operator may make the Application anew.
+	// AcceptOperator allows the removal even though apl-operator may recreate the Application.
 	AcceptOperator bool
 }
 
-// ErrRefused says that the Application must not be removed now, and so that nothing was done.
+// ErrRefused means that a precondition failed and nothing was changed.
 var ErrRefused = errors.New("the removal is blocked")
 
-// APIVersion and Kind name the shape of a Plan in JSON and YAML.
+// APIVersion and Kind identify a Plan in JSON and YAML output.
 const (
 	APIVersion = "kubectl-apl/v1"
 	Kind       = "RemovePlan"
@@ -79,21 +79,21 @@ const (
 // Action is what a plan does with the Application.
 type Action string
 
-// The actions.
+// The actions of a Plan.
 const (
-	// Remove deletes it with what it deploys.
+	// Remove deletes the Application and its resources.
 	Remove Action = "remove"
-	// Orphan deletes it and leaves what it deploys.
+	// Orphan deletes the Application and keeps its resources.
 	Orphan Action = "orphan"
-	// Going says that it is on its way out already: it is waited for.
+	// Going means that the Application is already being deleted, so Carry only waits.
 	Going Action = "going"
-	// Gone says that there is no such Application.
+	// Gone means that the Application does not exist.
 	Gone Action = "gone"
-	// Refused says that it must not be removed now; the findings say why.
+	// Refused means that a precondition failed. The findings give the reasons.
 	Refused Action = "refused"
 )
 
-// Plan says what is to be done, and what goes with it.
+// Plan describes the removal of one Application. Carry updates it with the outcome.
 type Plan struct {
 	APIVersion  string `json:"apiVersion"`
 	Kind        string `json:"kind"`
@@ -101,26 +101,26 @@ type Plan struct {
 	Application string `json:"application"`
 	Action      Action `json:"action"`
 	Reason      string `json:"reason"`
-	// Resources count what the Application deploys, by kind, as of its last comparison with git.
+	// Resources counts the Application's resources by kind, as of Argo CD's last comparison with git.
 	Resources []Count `json:"resources"`
-	// Data are those of them whose loss loses data.
+	// Data lists the resources whose deletion loses data or deletes other objects.
 	Data []Resource `json:"data"`
-	// Steps are those that are left to do, or were done by this run.
+	// Steps lists the pending steps and the steps that this run completed.
 	Steps    []Step            `json:"steps"`
 	Findings []finding.Finding `json:"findings"`
-	// Left is what was still there when the time to wait was over.
+	// Left lists the resources that still existed after the deletion or the timeout.
 	Left []Resource `json:"left"`
-	// DryRun is client or server when nothing was written; "" otherwise.
+	// DryRun is "client" or "server" after a dry run, and empty otherwise.
 	DryRun cluster.DryRun `json:"dryRun,omitempty"`
 
 	in      Input
 	options Options
 	name    string
-	id      app.ID // zero where only a name is known
+	id      app.ID // zero if only the Application's name is known
 	live    *argocd.Application
 }
 
-// Count is how many objects of a kind there are.
+// Count is the number of resources of one kind.
 type Count struct {
 	Kind  string `json:"kind"`
 	Count int    `json:"count"`
@@ -131,11 +131,11 @@ type Resource struct {
 	Kind      string `json:"kind"`
 	Namespace string `json:"namespace,omitempty"`
 	Name      string `json:"name"`
-	// Note says what holds the object.
+	// Note explains why the object still exists. It is set only in Plan.Left.
 	Note string `json:"note,omitempty"`
 }
 
-// Step is one thing that is done.
+// Step is one step of a removal.
 type Step struct {
 	Name StepName `json:"name"`
 	Text string   `json:"text"`
@@ -145,17 +145,17 @@ type Step struct {
 // StepName names a step.
 type StepName string
 
-// The steps, in their order.
+// The steps, in the order in which they run.
 const (
 	Prepare StepName = "prepare"
 	Delete  StepName = "delete"
 	Wait    StepName = "wait"
 )
 
-// Refused tells whether something stands against the removal.
+// Refused reports whether a finding blocks the removal.
 func (p *Plan) Refused() bool { return preflight.Stops(p.Findings) }
 
-// Writes tells whether carrying it out would write.
+// Writes reports whether Carry would change the cluster.
 func (p *Plan) Writes() bool { return p.Action == Remove || p.Action == Orphan }
 
 func (p *Plan) add(severity finding.Severity, rule, message, next string) {

@@ -16,9 +16,11 @@ import (
 
 type step = steps.Step[StepName]
 
-// Carry does what the plan says and waits, no longer than timeout, until the Application is gone; 0 waits for nothing. said is
-// told of each step that was done. A plan that is refused does nothing and returns ErrRefused, also where that is so by now;
-// the errors of waiting are ErrStuck and ErrAnew. ErrChanged of package cluster says that it is not what the plan was made of.
+// Carry applies the plan and waits up to timeout for the Application to disappear. With a timeout of 0, it checks once
+// and does not wait. The callback, which may be nil, is called after each completed step.
+//
+// Carry checks the preconditions again before it writes, and returns ErrRefused if one fails. It returns an error that
+// wraps cluster.ErrChanged if the Application changed since New, ErrAnew if it was recreated, or ErrStuck on a timeout.
 func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, timeout time.Duration, said func(Step)) error {
 	if dryRun != cluster.DryRunNone {
 		p.DryRun = dryRun
@@ -35,7 +37,8 @@ func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, timeout time.Du
 		if err := p.again(ctx); err != nil {
 			return err
 		}
-		// Before the protection goes: without it the root app would prune what nobody was allowed to delete.
+		// Check that we may delete the Application before we remove its protection. Otherwise the root app would prune an
+		// Application that the user has no permission to delete.
 		if err := p.delete(ctx, true, func(StepName) {}); err != nil {
 			return err
 		}
@@ -46,7 +49,7 @@ func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, timeout time.Du
 	return p.wait(ctx, timeout, said)
 }
 
-// again looks once more, since a person may have thought about it for long.
+// recheck reads the Application and plans again, because the user may have taken a long time to confirm.
 func (p *Plan) again(ctx context.Context) error {
 	now, err := liveapps.Get(ctx, p.in.Cluster, p.in.Namespace, p.name)
 	if now == nil {
@@ -74,12 +77,12 @@ func (p *Plan) again(ctx context.Context) error {
 	return nil
 }
 
-// same tells whether what was read now is the Application that was shown, as far as anybody declares it.
+// unchanged reports whether now has the same uid and declared form as the Application in the plan.
 func (p *Plan) same(now *argocd.Application) bool {
 	return now.UID() == p.live.UID() && values.Equal(now.Declared(), p.live.Declared())
 }
 
-// try has the server check each write, as if it were the next.
+// serverDryRun sends each write as a server-side dry run against the current state.
 func (p *Plan) try(ctx context.Context) error {
 	if operations, _ := p.prepare(p.live); len(operations) > 0 {
 		prepare := step{Name: Prepare, Write: steps.Patch(p.in.Cluster, p.live, operations...)}
@@ -91,16 +94,16 @@ func (p *Plan) try(ctx context.Context) error {
 	return p.delete(ctx, true, func(name StepName) { p.done(name, nil) })
 }
 
-// delete prepares and deletes the Application, as long as it is the one that was shown. A dry run only asks the server
-// whether it would delete it.
+// delete prepares and deletes the Application, unless it changed since it was planned. A dry run skips the preparation
+// and only has the server check the deletion.
 func (p *Plan) delete(ctx context.Context, dryRun bool, done func(StepName)) error {
 	var last StepName
 	next := func(ctx context.Context) (*step, error) {
 		switch last {
-		case Prepare: // at once, on the version that the patch returned: Argo CD puts its hook finalizers back
+		case Prepare: // delete the patched version at once, before Argo CD restores its hook finalizers
 			last = ""
 			return p.deleteStep(p.live), nil
-		case Delete: // wait verifies it
+		case Delete: // wait verifies the deletion
 			return nil, nil
 		}
 		live, err := liveapps.Get(ctx, p.in.Cluster, p.in.Namespace, p.name)
@@ -130,7 +133,7 @@ func (p *Plan) deleteStep(live *argocd.Application) *step {
 	}}
 }
 
-// patch changes the very version that was read, so that the result can count as what was shown.
+// patch tests the resourceVersion, so that the patched Application can replace p.live without hiding another change.
 func (p *Plan) patch(live *argocd.Application, operations []cluster.Operation) steps.Write {
 	operations = slices.Insert(operations, 0, cluster.Test(live.UID(), "metadata", "uid"),
 		cluster.Test(live.ResourceVersion(), "metadata", "resourceVersion"))
@@ -141,7 +144,7 @@ func (p *Plan) patch(live *argocd.Application, operations []cluster.Operation) s
 	}
 }
 
-// done marks a step, and tells of it once.
+// markDone marks a step as done and calls onStep, at most once per step.
 func (p *Plan) done(name StepName, said func(Step)) {
 	for i := range p.Steps {
 		if s := &p.Steps[i]; s.Name == name && !s.Done {

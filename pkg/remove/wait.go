@@ -17,16 +17,16 @@ import (
 )
 
 var (
-	// ErrStuck is wrapped where the Application is still there when the time to wait is over. The plan says what is left.
+	// ErrStuck means that the Application still exists after the timeout. Plan.Left lists its remaining resources.
 	ErrStuck = errors.New("still not deleted")
-	// ErrAnew is wrapped where somebody has made the Application anew.
+	// ErrAnew means that the Application was recreated during the removal.
 	ErrAnew = errors.New("the Application was recreated")
 )
 
-// maxLooked bounds how many of its objects are looked for where it does not go.
+// maxChecked limits how many resources findRemaining reads.
 const maxLooked = 200
 
-// wait looks until the Application is gone.
+// wait polls until the Application is gone or the timeout expires.
 func (p *Plan) wait(ctx context.Context, timeout time.Duration, said func(Step)) error {
 	gone, err := steps.Wait(ctx, timeout, func() (bool, error) {
 		live, err := liveapps.Get(ctx, p.in.Cluster, p.in.Namespace, p.name)
@@ -49,7 +49,7 @@ func (p *Plan) wait(ctx context.Context, timeout time.Duration, said func(Step))
 	return cmp.Or(p.stuck(ctx, p.live), fmt.Errorf("remove %s: %w after %s; rerun to keep waiting", p.App, ErrStuck, timeout))
 }
 
-// anew says who made the Application again.
+// recreatedError names the field managers of the recreated Application.
 func (p *Plan) anew(live *argocd.Application) error {
 	var by []string
 	for _, m := range live.FieldManagers("spec") {
@@ -58,8 +58,8 @@ func (p *Plan) anew(live *argocd.Application) error {
 	return fmt.Errorf("remove %s: deleted, but %w: %s", p.App, ErrAnew, strings.Join(by, ", "))
 }
 
-// left tells what of the Application's objects is still there although it is gone: what is protected itself, what others hold,
-// and what other Applications deploy as well.
+// warnRemaining warns about resources that outlived the Application. They may be protected, held by a finalizer, or
+// shared with another Application.
 func (p *Plan) left(ctx context.Context) error {
 	if p.options.Orphan {
 		return nil
@@ -74,7 +74,7 @@ func (p *Plan) left(ctx context.Context) error {
 	return nil
 }
 
-// look finds those of a list of objects that are there.
+// findRemaining adds the resources that still exist to p.Left.
 func (p *Plan) look(ctx context.Context, looked []argocd.Resource) error {
 	if p.live.Remote() {
 		p.add(finding.Warning, RuleUnseen, "resources not checked: the app deploys to another cluster", "")
@@ -100,7 +100,7 @@ func (p *Plan) look(ctx context.Context, looked []argocd.Resource) error {
 	return nil
 }
 
-// stuck finds what holds the Application up.
+// explainTimeout adds a warning that names what blocks the deletion.
 func (p *Plan) stuck(ctx context.Context, live *argocd.Application) error {
 	if err := p.look(ctx, live.Resources()); err != nil {
 		return err
@@ -125,7 +125,7 @@ func (p *Plan) stuck(ctx context.Context, live *argocd.Application) error {
 	return nil
 }
 
-// declaration names an object of a status.
+// objectStub returns the apiVersion, kind and name of a status entry, in the form that Cluster.Live takes.
 func declaration(r argocd.Resource) map[string]any {
 	version := r.Version
 	if r.Group != "" {
@@ -138,7 +138,7 @@ func declaration(r argocd.Resource) map[string]any {
 	return map[string]any{"apiVersion": version, "kind": r.Kind, "metadata": metadata}
 }
 
-// holds says what holds an object, by its metadata alone.
+// remainingReason explains from an object's metadata why the object still exists.
 func holds(object map[string]any) string {
 	metadata, _ := object["metadata"].(map[string]any)
 	annotations, _ := metadata["annotations"].(map[string]any)
