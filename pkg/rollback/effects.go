@@ -25,8 +25,8 @@ const (
 	ruleSource = "rollback-source"
 )
 
-// checkChart refuses a chart revision that is not known to be at least as new as the one that runs: an older chart may
-// not read the data of a newer one. It reports whether the revisions differ.
+// checkChart refuses a chart revision that may be older than the running one, because an older chart may not be able to
+// read the data of a newer one. It reports whether the revisions differ.
 func (p *Plan) checkChart(a *App, running *argocd.Application) bool {
 	is, errIs := running.ChartSource()
 	will, errWill := a.target.app.ChartSource()
@@ -55,7 +55,8 @@ func (p *Plan) checkChart(a *App, running *argocd.Application) bool {
 	return true
 }
 
-// version returns nil for a branch, a range or a commit. A short commit id can be all digits.
+// parseVersion returns nil for a branch, a range or a commit. It requires a "v" or a dot, because a short commit ID can
+// be all digits.
 func version(revision string) *semver.Version {
 	if !strings.HasPrefix(revision, "v") && !strings.Contains(revision, ".") {
 		return nil
@@ -93,8 +94,8 @@ func (p *Plan) checkValues(ctx context.Context, a *App) error {
 	return nil
 }
 
-// changedKeys compares the value files of HEAD with the inline values, and sorts the differences by the file that has
-// the last word on them.
+// changedKeys returns the keys that differ between the value files in HEAD and the inline values. A key counts as
+// custom if the custom file sets it, and as managed otherwise.
 func (p *Plan) changedKeys(ctx context.Context, a *App) (custom, managed []string, err error) {
 	var files []map[string]any
 	for _, path := range a.paths()[1:] {
@@ -123,7 +124,7 @@ func (p *Plan) changedKeys(ctx context.Context, a *App) (custom, managed []strin
 	}
 	for _, path := range values.Differences(values.Merge(files[0], files[1]), inline.Values, math.MaxInt) {
 		i := slices.IndexFunc(overrides, func(leaf values.Leaf) bool {
-			_, emptyMap := leaf.Value.(map[string]any) // it overrides nothing below it
+			_, emptyMap := leaf.Value.(map[string]any) // an empty map overrides no nested keys
 			return path.HasPrefix(leaf.Path) && !emptyMap || leaf.Path.HasPrefix(path)
 		})
 		if i < 0 {

@@ -13,13 +13,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// paths are the files of an app, the Application file first: without it nobody reads the others.
+// paths returns the app's files: the Application file, then the managed and the custom value file.
 func (a *App) paths() []string {
 	return []string{layout.ApplicationFile(a.id), layout.ManagedFile(a.id), layout.CustomFile(a.id)}
 }
 
-// filesChanged refuses an app whose value files say something else by now than what the migration wrote: that is what runs,
-// and the inline values of the backup do not have it. One that is restored has files to lose as well.
+// checkValueFiles refuses an app whose value files changed since the migration, because the backup's inline values lack
+// those changes. It also checks apps that are already restored: their files are about to be deleted.
 func (p *Plan) filesChanged(a *App) error {
 	if p.in.Repo == nil || a.Action == Refused || p.withoutBackup() {
 		return nil
@@ -48,7 +48,7 @@ func (p *Plan) filesChanged(a *App) error {
 	return nil
 }
 
-// files plans the removal of the files of all apps that are put back.
+// planFileRemoval plans to delete the files of every app that is not refused.
 func (p *Plan) files() error {
 	if p.in.Repo == nil {
 		return nil
@@ -86,8 +86,8 @@ func (p *Plan) isThere(path string) (bool, error) {
 	return found, nil
 }
 
-// Check returns why the files could not be removed, or nil. It is asked before the first write to the cluster, so that a way
-// back does not end in the middle for a reason that was there before.
+// Check returns an error if the files cannot be removed from the repo. Carry calls it before the first write to the
+// cluster, so that such a problem does not stop a rollback halfway.
 func (p *Plan) Check(ctx context.Context) error {
 	_, err := git.Apply(ctx, p.in.Repo, git.Plan{Changes: p.changes, DryRun: true, NoCommit: p.options.WorkTree})
 	return err
@@ -98,7 +98,7 @@ const (
 	restoredBody    = "\n\nWritten by kubectl apl rollback. The live Applications have their inline values again, and no longer read\nthese files.\n\n"
 )
 
-// message returns a commit message: format with the number of apps whose files change, and then their names.
+// commitMessage fills format with the number of apps whose files change, and appends their names.
 func (p *Plan) message(format string, changes []gitrepo.Change) string {
 	var apps []string
 	for i := range p.Apps {

@@ -12,12 +12,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// guard refuses a rollback that would be reverted at once: the root app auto-syncs the app's files, is syncing now,
-// or apl-operator would turn its auto-sync back on.
+// checkPreconditions refuses a rollback that would be reverted at once: the root app auto-syncs the app's files, is
+// syncing now, or apl-operator would turn its auto-sync back on.
 //
-// An operator that runs is no harm otherwise: what it applies is the inline form, and what a platform wants that goes back
-// to it. It harms as long as the root app has the files, since it applies the root app too, automation and all, in each of its
-// rounds. So once the files are gone from git it may run.
+// In every round, apl-operator applies the root app with auto-sync enabled. That matters only while the files are in
+// git. Otherwise the operator may keep running, because it applies the same inline form that the rollback restores.
 func (p *Plan) guard(ctx context.Context, a *App) error {
 	if a.Action == Refused || a.Action == Restored && !p.pushes() {
 		return nil
@@ -54,8 +53,8 @@ func (p *Plan) guard(ctx context.Context, a *App) error {
 	return err
 }
 
-// inGit tells whether the root app would apply the file of an app, by what it last found in git. One that has found nothing
-// yet is asked of the values repo instead, and without one it is taken for granted.
+// inGit reports whether the root app found the app's file in git at its last comparison. If there was no comparison
+// yet, inGit checks HEAD of the values repo. Without a repo, it assumes that the file exists.
 func (p *Plan) inGit(root *argocd.Application, a *App) (bool, error) {
 	if root != nil {
 		if c := root.Child(p.in.Namespace, a.Application); c.Listed || root.Compared() {
@@ -87,7 +86,7 @@ func (p *Plan) guardRoot(a *App, root *argocd.Application, inGit bool) {
 	}
 }
 
-// operatorMakes tells whether the root app is one that the platform's operator applies in each of its rounds.
+// operatorManages reports whether apl-operator applies the root app in every round.
 func (p *Plan) operatorMakes(root *argocd.Application) bool {
 	if root == nil {
 		return strings.HasPrefix(p.RootApp, "gitops-ns-")

@@ -11,16 +11,16 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
 )
 
-// inlineReason is the value of the allow-inline annotation. It also marks an Application whose last step is still to do.
+// inlineReason is the value of the allow-inline annotation. It also marks a rollback whose last step is pending.
 const inlineReason = "kubectl apl rollback"
 
 var errNotLive = errors.New("no such platform app in the cluster")
 
-// withoutBackup reports whether the apps go back to the spec.source that the operator keeps writing.
+// withoutBackup reports whether the apps are rolled back to the spec.source that apl-operator keeps writing.
 func (p *Plan) withoutBackup() bool { return len(p.in.Entries) == 0 && p.in.Live != nil }
 
-// candidates returns the entries of the backup. Without one, it returns the live Applications that are named, or else
-// those that are moved or on their way back.
+// candidates returns the entries of the backup. Without a backup, it returns live Applications: all of them if
+// Options.Apps is set, otherwise those that are migrated, are partly rolled back, or still have files in HEAD.
 func (p *Plan) candidates() ([]backup.Entry, error) {
 	if !p.withoutBackup() {
 		return p.in.Entries, nil
@@ -28,7 +28,7 @@ func (p *Plan) candidates() ([]backup.Entry, error) {
 	var entries []backup.Entry
 	for _, live := range p.in.Live {
 		id, err := live.ID()
-		if err != nil || id.Name() != live.Name() { // the files of that identity belong to another Application
+		if err != nil || id.Name() != live.Name() { // the files of this app ID belong to another Application
 			continue
 		}
 		_, moved := live.InNewForm()
@@ -47,8 +47,8 @@ func (p *Plan) candidates() ([]backup.Entry, error) {
 	return entries, nil
 }
 
-// inlineEntry returns what a backup of a live Application would be, had it never moved: the same without spec.sources,
-// the protection and the root app's label. It is made anew before each step, so that it follows the operator.
+// inlineEntry builds a backup entry from a live Application by removing spec.sources, the protection and the root app's
+// label. It is called again before each step, to pick up changes by apl-operator.
 func (p *Plan) inlineEntry(live *argocd.Application) (backup.Entry, error) {
 	object := argocd.Copy(live.Object())
 	delete(kube.NestedMap(object, "spec"), "sources")

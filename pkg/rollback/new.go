@@ -17,7 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// The rules by which an app is refused, or a person is told something.
+// Rule IDs of the findings in a Plan.
 const (
 	RuleGone     = "rollback-gone"
 	RuleDeleting = "rollback-deleting"
@@ -31,9 +31,8 @@ const (
 	RuleAnew     = "rollback-recreated"
 )
 
-// New looks at every Application of the backup that is wanted and at what would undo the way back, and plans. It writes
-// nothing. It returns an error for what makes the whole plan impossible: an APP that the backup lacks, a cluster that
-// cannot be read.
+// New plans the rollback of the selected apps and writes nothing. An app that cannot be rolled back gets the action
+// Refused. New returns an error if it cannot plan at all, for example for an unknown app or an unreadable cluster.
 func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	p := &Plan{APIVersion: APIVersion, Kind: Kind, Apps: []App{}, Files: []string{}, Next: []string{}, in: in, options: options}
 	if err := p.choose(); err != nil {
@@ -72,7 +71,7 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	return p, nil
 }
 
-// choose takes the platform's Applications of the backup, or those of them that are named.
+// selectApps fills p.Apps with the platform Applications among the candidates, filtered by Options.Apps.
 func (p *Plan) choose() error {
 	var known []app.ID
 	seen := map[app.ID]bool{}
@@ -83,7 +82,7 @@ func (p *Plan) choose() error {
 	for _, e := range entries {
 		id, err := e.Application.ID()
 		if class, _ := e.Application.Class(); err != nil || class != argocd.Platform {
-			continue // a stream of all Applications is a backup too
+			continue // a backup may be a dump of all Applications
 		}
 		known = append(known, id)
 		if len(p.options.Apps) > 0 && !liveapps.Named(id, p.options.Apps...) {
@@ -111,7 +110,7 @@ func (p *Plan) choose() error {
 	return nil
 }
 
-// rootApp returns the Application that was to take over, as the backup has it unless a person says otherwise.
+// rootApp returns the root app's name: from the options, else from the backup, else the default.
 func (p *Plan) rootApp() (string, error) {
 	if p.options.RootApp != "" {
 		return p.options.RootApp, nil
@@ -129,7 +128,7 @@ func (p *Plan) rootApp() (string, error) {
 	return cmp.Or(strings.Join(recorded, ""), argocd.RootApp), nil
 }
 
-// look decides about one app, as its live Application is now.
+// planApp reads the live Application of one app and plans its rollback.
 func (p *Plan) look(ctx context.Context, a *App) error {
 	live, err := p.in.Cluster.Application(ctx, p.in.Namespace, a.Application)
 	if errors.Is(err, cluster.ErrNotFound) {
@@ -151,7 +150,7 @@ func (p *Plan) look(ctx context.Context, a *App) error {
 	return p.filesChanged(a)
 }
 
-// decide says what is to be done with a live Application.
+// decide sets the app's action, findings and steps from its live Application.
 func (p *Plan) decide(a *App, live *argocd.Application) (err error) {
 	a.Findings, a.Steps, a.Action, a.Reason, a.live = []finding.Finding{}, []Step{}, "", "", live
 	if p.withoutBackup() {
@@ -205,7 +204,7 @@ func (p *Plan) decide(a *App, live *argocd.Application) (err error) {
 	case !p.withoutBackup():
 		p.lost(a, t.changed(live), RuleChanged, "the live Application changed since the migration: ",
 			"copy the changes to the backup, or discard them with --force")
-	case !otherRevision: // another version may have its chart in another folder
+	case !otherRevision: // another revision may keep its chart in another folder
 		p.lost(a, t.otherChart(live), RuleChanged, "spec.sources renders another chart than spec.source: ",
 			"undo that in the Application's file, or discard it with --force")
 	}
@@ -221,8 +220,8 @@ func (p *Plan) decide(a *App, live *argocd.Application) (err error) {
 	return nil
 }
 
-// another refuses an Application that is not the one of the backup. That of another cluster has the same name, the same form in
-// git, and mostly other values.
+// refuseOtherUID refuses an Application whose uid differs from the backup, unless Force is set. The backup may come
+// from another cluster, where the same app has the same name and migrated form but usually other values.
 func (p *Plan) another(a *App) {
 	const message = "the live Application's uid differs from the backup"
 	if p.options.Force {
@@ -232,12 +231,12 @@ func (p *Plan) another(a *App) {
 	a.refuse(RuleAnew, message, "check --context; if the Application was recreated, pass --force")
 }
 
-// trackedBy tells whether what tracks a live Application is the root app.
+// trackedByRoot reports whether the tracker by is the root app, also if by is only an instance label's value.
 func trackedBy(live *argocd.Application, by, root string) bool {
 	return by == root || live.TrackedBy() == "" && argocd.LabelNames(by, root)
 }
 
-// lost refuses what would be lost, unless it is given up.
+// refuseLoss refuses an app because the changes at places would be lost. With Force, it only warns.
 func (p *Plan) lost(a *App, places []string, rule, message, next string) {
 	if len(places) == 0 {
 		return
@@ -255,7 +254,7 @@ func (a *App) add(f finding.Finding) {
 	a.Findings = append(a.Findings, f)
 }
 
-// refuse records why an app must not be put back. The first reason is the one that a table shows.
+// refuse adds an error and marks the app as refused. The first error becomes the app's Reason.
 func (a *App) refuse(rule, message, next string) {
 	a.add(finding.Finding{Rule: rule, Severity: finding.Error, Message: message, Next: next})
 	if a.Action != Refused {

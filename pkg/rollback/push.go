@@ -19,11 +19,11 @@ import (
 // and apl-operator deletes it.
 const keepFile = layout.ApplicationsDir + "/.gitkeep"
 
-// pushes reports whether git goes first.
+// pushes reports whether the file removal is pushed before the cluster is changed.
 func (p *Plan) pushes() bool { return p.in.Await != nil }
 
-// carryGitFirst removes the Application files, restores the apps once the root app has read that, and then removes the
-// value files. They go last so that Argo CD can render every app wherever the run stops.
+// applyGitFirst removes the Application files, waits until the root app has read that commit, and restores the apps. It
+// removes the value files last, so that Argo CD can render every app even if the run is interrupted.
 func (p *Plan) carryGitFirst(ctx context.Context, said func(a *App, s Step)) error {
 	var applications, valueFiles []gitrepo.Change
 	for _, change := range p.changes {
@@ -39,7 +39,7 @@ func (p *Plan) carryGitFirst(ctx context.Context, said func(a *App, s Step)) err
 		return err
 	}
 	p.rootHasRead = true
-	for i := range p.Apps { // also those that were inline: the root app may have applied their files since
+	for i := range p.Apps { // including apps that were inline: the root app may have applied their files since
 		if err := p.restore(ctx, &p.Apps[i], said); err != nil {
 			return fmt.Errorf("roll back %s: %w", p.Apps[i].App, err)
 		}
@@ -53,7 +53,7 @@ func (p *Plan) carryGitFirst(ctx context.Context, said func(a *App, s Step)) err
 // push commits the changes, pushes the branch even if there are none, and waits for the root app.
 func (p *Plan) push(ctx context.Context, changes []gitrepo.Change, format string) error {
 	plan := git.Plan{Changes: changes, Message: p.message(format, changes), Push: true}
-	for i := range p.Apps { // the plan names what these files hold
+	for i := range p.Apps { // the plan's findings depend on these files
 		plan.Inputs = append(plan.Inputs, p.Apps[i].paths()...)
 	}
 	r, err := git.Apply(ctx, p.in.Repo, plan)
@@ -87,7 +87,8 @@ func (p *Plan) keepFolder(ctx context.Context) error {
 	return nil
 }
 
-// guardPush is guard for git first. The root app and the operator may run: neither applies a file that is gone.
+// checkGitFirst checks the preconditions of a rollback that pushes first. The root app and apl-operator may keep
+// running, because neither applies a deleted file.
 func (p *Plan) guardPush(a *App, root *argocd.Application, inGit bool) error {
 	if p.rootHasRead {
 		if inGit {
@@ -102,7 +103,7 @@ func (p *Plan) guardPush(a *App, root *argocd.Application, inGit bool) error {
 	}
 	_, _, by := a.target.tracked(a.live, p.label)
 	unprotected := by != "" && !a.live.Protected()
-	object, _ := values.DecodeObject(name, text) // the root app applies no file that it cannot read
+	object, _ := values.DecodeObject(name, text) // the root app does not apply an invalid file
 	if file, err := argocd.New(object); found && err == nil && !file.Protected() {
 		unprotected = true
 	}

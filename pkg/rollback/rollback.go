@@ -1,25 +1,23 @@
-// Package rollback restores the inline values of migrated Applications, from a backup or from the spec.source that
-// apl-operator keeps writing, and removes their files from the values repo. It deletes and creates no Application, and
-// lets Argo CD see no state in which it would.
+// Package rollback restores the inline values of migrated Applications and removes their files from the values repo.
+// The values come from a backup, or from the spec.source that apl-operator keeps writing. A rollback never deletes or
+// creates an Application, and never causes Argo CD to do so.
 //
-// With Input.Await, git goes first and nothing has to be paused. Without it, the cluster goes first, and the root app's
-// auto-sync must be off until it has read the commit.
+// With Input.Await, the removal of the files is pushed first, and nothing has to be paused. Without it, the cluster is
+// changed first, and the root app's auto-sync must stay off until the root app has read the commit.
 //
-// An Application that was moved is owned by a root app, which syncs its file, and reads its values from git. Going back
-// has this order, and each step leaves a state that is safe to stop in:
+// A migrated Application is synced by a root app and reads its values from git. It is restored in these steps, and it
+// is safe to stop after any of them:
 //
-//  1. protect: the annotation Prune=false,Delete=false is on; it is put on where somebody took it off.
-//  2. release: what records that the root app synced it goes, with a test that the protection is on. From here on
-//     the root app does not count it as its own: neither pruning nor deleting the root app reaches it.
-//  3. inline: spec.source, and whatever else the backup declares, comes back beside spec.sources, by the field manager that
-//     owned it. Argo CD reads spec.sources as long as they are there, so that nothing that runs changes.
-//  4. switch: spec.sources goes, in one patch that tests that they are those which were read. This is the one step that
-//     changes what Argo CD renders, and it renders what it did before the migration. The patch says in an annotation that it is
-//     meant so, for apl-webhook.
-//  5. unprotect: the annotation of step 1 becomes what it was in the backup, and that of step 4 goes. Nothing owns the
-//     Application by now.
+//  1. protect: set the sync options Prune=false,Delete=false if they are missing.
+//  2. release: remove the root app's tracking annotations and label, provided that the protection is still set.
+//     Pruning or deleting the root app no longer affects the Application.
+//  3. inline: restore spec.source and the other fields of the backup, as their original field manager. Nothing is
+//     redeployed, because Argo CD ignores spec.source while spec.sources exists.
+//  4. switch: remove spec.sources, provided that it is unchanged. Only this step changes what Argo CD renders. The
+//     same patch sets the allow-inline annotation, so that apl-webhook admits it.
+//  5. unprotect: restore the sync options of the backup, and remove the allow-inline annotation.
 //
-// Each step is done or not as the live Application shows, so that a run that was interrupted is continued by the next.
+// The pending steps are derived from the live Application, so running it again completes an interrupted rollback.
 package rollback
 
 import (
@@ -35,7 +33,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
-// Cluster reads and writes Applications. Its errors are those of package cluster.
+// Cluster reads and writes Applications. It returns the errors of package cluster.
 type Cluster interface {
 	Application(ctx context.Context, namespace, name string) (*argocd.Application, error)
 	Patch(ctx context.Context, namespace, name string, patch []cluster.Operation, options cluster.WriteOptions) (*argocd.Application, error)
@@ -44,7 +42,7 @@ type Cluster interface {
 	Operator(ctx context.Context) (cluster.Operator, error)
 }
 
-// Repo is the values repo. Its errors are those of package gitrepo.
+// Repo reads and changes the values repo. It returns the errors of package gitrepo.
 type Repo interface {
 	ReadFile(path string) (data []byte, found bool, err error)
 	HeadFile(path string) (data []byte, found bool, err error)
@@ -52,46 +50,46 @@ type Repo interface {
 	Land(ctx context.Context, changes []gitrepo.Change, message string, keep bool) (hash string, err error)
 }
 
-// Input is what a plan is made from.
+// Input holds the backup and the dependencies of a plan.
 type Input struct {
 	Entries []backup.Entry
 	Cluster Cluster
-	// Repo is nil when the values repo is to be left alone.
+	// Repo is the values repo. If it is nil, no files are removed.
 	Repo Repo
-	// Namespace is that of Argo CD.
+	// Namespace is Argo CD's namespace.
 	Namespace string
-	// Live are the Applications of Namespace. They are used if there are no Entries: each goes back to its own spec.source.
+	// Live lists the Applications in Namespace. If Entries is empty, each is rolled back to its own spec.source.
 	Live []*argocd.Application
-	// Await makes Carry push. It is called after each push, and returns once the root app has read the commit and syncs no
-	// older one. Repo must then be a *gitrepo.Repo.
+	// Await, if set, makes Carry push, and requires Repo to be a *gitrepo.Repo. It is called after each push. It must
+	// block until the root app has read the commit and is not syncing an older one.
 	Await func(ctx context.Context, rootApp string, pushed gitrepo.Pushed) error
 }
 
-// Options are what the user chose.
+// Options configure a rollback.
 type Options struct {
-	// Apps are the apps to put back, as identities or app names; none means all of the backup.
+	// Apps selects apps by namespace/releaseName or by Application name. If it is empty, all apps are rolled back.
 	Apps []string
-	// RootApp overrides what the backup says.
+	// RootApp overrides the root app recorded in the backup.
 	RootApp string
-	// Manager overrides the field manager that the inline form is given back to.
+	// Manager overrides the field manager that restores spec.source.
 	Manager string
-	// Force puts apps back that were changed since the migration: those changes are lost.
+	// Force also rolls back apps that changed since the migration, and discards those changes.
 	Force bool
 	// Downgrade names the apps that may go back to an older chart than the one that runs. Force does not allow that.
 	Downgrade []string
-	// AcceptOperator goes on although nobody can tell whether the platform's operator runs.
+	// AcceptOperator allows the rollback even though it is unknown whether apl-operator is running.
 	AcceptOperator bool
-	// WorkTree leaves the removal of the files in the work tree (--no-commit).
+	// WorkTree deletes the files in the work tree without committing (--no-commit).
 	WorkTree bool
 }
 
-// ErrApp is wrapped for an APP that the backup does not hold.
+// ErrApp means that the backup lacks a requested app, or has no platform apps at all.
 var ErrApp = errors.New("not found in the backup")
 
-// ErrRefused says that some app must not be put back, and so that nothing was done.
+// ErrRefused means that a precondition failed for at least one app.
 var ErrRefused = errors.New("apps are blocked")
 
-// APIVersion and Kind name the shape of a Plan in JSON and YAML.
+// APIVersion and Kind identify a Plan in JSON and YAML output.
 const (
 	APIVersion = "kubectl-apl/v1"
 	Kind       = "RollbackPlan"
@@ -100,31 +98,31 @@ const (
 // Action is what a plan does with an Application.
 type Action string
 
-// The actions.
+// The actions of an App.
 const (
-	// Restore: some steps are to be done.
+	// Restore means that the Application has pending steps.
 	Restore Action = "restore"
-	// Restored: it is as it was in the backup; its files may still be there.
+	// Restored means that the Application is inline again. Its files may still be in git.
 	Restored Action = "restored"
-	// Refused: it must not be put back; its findings say why.
+	// Refused means that a precondition failed. The findings give the reasons.
 	Refused Action = "refused"
 )
 
-// Plan says for each Application of a backup what is to be done. It holds no value of any app.
+// Plan describes the rollback of each selected Application. Its exported fields contain no Helm values.
 type Plan struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`
 	// RootApp is the Application that syncs the Application files.
 	RootApp string `json:"rootApp"`
-	// Apps are in the order of their identities.
+	// Apps is sorted by app ID.
 	Apps []App `json:"apps"`
-	// Files are those that are removed from the values repo.
+	// Files lists the paths to remove from the values repo.
 	Files []string `json:"files"`
-	// Commit is the commit that removed them; "" when there is none.
+	// Commit is the hash of the last commit that Carry made, or empty.
 	Commit string `json:"commit,omitempty"`
-	// Next is what is left for a person to do.
+	// Next lists the remaining steps for the user.
 	Next []string `json:"next"`
-	// DryRun is client or server when nothing was written; "" otherwise.
+	// DryRun is "client" or "server" after a dry run, and empty otherwise.
 	DryRun cluster.DryRun `json:"dryRun,omitempty"`
 
 	in      Input
@@ -135,15 +133,15 @@ type Plan struct {
 	rootHasRead bool // the root app has read the commit that removes the Application files
 }
 
-// App is the part of a plan that is about one Application.
+// App is the plan for one Application.
 type App struct {
 	App         string `json:"app"`
 	Application string `json:"application"`
 	Action      Action `json:"action"`
 	Reason      string `json:"reason"`
-	// Manager is the field manager that the inline form goes back to.
+	// Manager is the field manager that restores spec.source.
 	Manager string `json:"manager,omitempty"`
-	// Steps are those that are left to do, or were done by this run.
+	// Steps lists the pending steps and the steps that this run completed.
 	Steps    []Step            `json:"steps"`
 	Findings []finding.Finding `json:"findings"`
 
@@ -157,14 +155,14 @@ type App struct {
 type Step struct {
 	Name StepName `json:"name"`
 	Text string   `json:"text"`
-	// Done tells that this run did it, or that the server would take it (dry run on the server).
+	// Done is true if this run completed the step, or if the step passed a server-side dry run.
 	Done bool `json:"done"`
 }
 
 // StepName names a step.
 type StepName string
 
-// The steps, in their order.
+// The steps, in the order in which they run.
 const (
 	Protect   StepName = "protect"
 	Release   StepName = "release"
@@ -173,12 +171,12 @@ const (
 	Unprotect StepName = "unprotect"
 )
 
-// Refused tells whether some app is refused: then nothing is done.
+// Refused reports whether any app is refused. Carry then changes nothing.
 func (p *Plan) Refused() bool {
 	return slices.ContainsFunc(p.Apps, func(a App) bool { return a.Action == Refused })
 }
 
-// Pending tells how many Applications are still to be put back.
+// Pending returns the number of Applications that have pending steps.
 func (p *Plan) Pending() (n int) {
 	for i := range p.Apps {
 		if p.Apps[i].Action == Restore {

@@ -14,13 +14,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// ErrNotDone is wrapped for an Application that does not become what it is to be.
+// ErrNotDone means that an Application still has pending steps after repeated writes.
 var ErrNotDone = errors.New("the Application keeps changing")
 
-// Carry does what the plan says, app by app, and then removes the files; with Input.Await, the Application files go
-// first. said is told of each step that was done. A plan with a
-// refused app does nothing and returns ErrRefused; an error ends it before the next write, and the plan then says what was
-// done: the next run goes on from there.
+// Carry restores the apps one by one and then removes their files. With Input.Await, it removes the Application files
+// first. The callback is called after each completed step, and must not be nil.
+//
+// If any app is refused, Carry changes nothing and returns ErrRefused. It stops at the first error. The plan then shows
+// the completed steps, and the next run continues from there.
 func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, said func(a *App, s Step)) error {
 	if dryRun != cluster.DryRunNone {
 		p.DryRun = dryRun
@@ -62,7 +63,7 @@ func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, said func(a *Ap
 	return git.Failure(err)
 }
 
-// try has the server check every step of an app as if it were the next. A step tests nothing that the one before it makes.
+// serverDryRun sends each pending step as a server-side dry run. No step tests the result of an earlier one.
 func (p *Plan) try(ctx context.Context, a *App) error {
 	live, err := p.in.Cluster.Application(ctx, p.in.Namespace, a.Application)
 	if err != nil {
@@ -79,7 +80,7 @@ func (p *Plan) try(ctx context.Context, a *App) error {
 	return nil
 }
 
-// restore does the steps of one app.
+// restore runs the steps of one app, and checks the preconditions again before each step.
 func (p *Plan) restore(ctx context.Context, a *App, said func(a *App, s Step)) error {
 	var before *argocd.Application
 	done, planned := []Step{}, a.Findings
@@ -116,8 +117,8 @@ func (p *Plan) restore(ctx context.Context, a *App, said func(a *App, s Step)) e
 		Object: steps.Application(p.in.Namespace, a.Application), Unfinished: ErrNotDone}.Run(ctx)
 }
 
-// next says what is left for a person. Argo CD keeps the commit that it last resolved, so a push alone is not enough: a
-// root app whose auto-sync returns too early applies the removed files again.
+// setNext lists the user's remaining steps. A push alone is not enough, because Argo CD caches the commit that it last
+// resolved. If auto-sync is turned on too early, the root app applies the removed files again.
 func (p *Plan) next() {
 	const byPush = "and wait until the root app has read it: run the same command with --push"
 	switch {

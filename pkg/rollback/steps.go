@@ -19,8 +19,7 @@ import (
 
 type step = steps.Step[StepName]
 
-// pending returns the steps that are left, by what the live Application shows. Only the first of them is to be done before
-// it is looked at again.
+// pending returns the remaining steps for a live Application. Run only the first, then read the Application again.
 func (t target) pending(live *argocd.Application, labelKey string) (list []step) {
 	add := func(name StepName, text string, write steps.Write) {
 		list = append(list, step{Name: name, Text: text, Write: write})
@@ -40,7 +39,8 @@ func (t target) pending(live *argocd.Application, labelKey string) (list []step)
 	operations, text := t.switchOver(live)
 	back := live.HasSources() && !t.app.HasSources()
 	if back {
-		// The webhook needs the reason in the same patch. The last step removes it, or the app could go back again later.
+		// The webhook needs the annotation in the same patch. The last step removes it, or it would permit another switch to
+		// inline values later.
 		operations = append(operations, steps.Annotate(live, argocd.AllowInlineAnnotation, inlineReason))
 	}
 	if len(operations) > 0 {
@@ -56,7 +56,7 @@ func (t target) pending(live *argocd.Application, labelKey string) (list []step)
 	return list
 }
 
-// protect puts the protection on. A test on all annotations stands for one on a value that may not be there.
+// protect sets the protection. It tests all annotations, because the sync options annotation may be absent.
 func (t target) protect(live *argocd.Application) (operations []cluster.Operation) {
 	if annotations := annotationsOf(live.Object()); annotations != nil {
 		operations = append(operations, cluster.Test(annotations, "metadata", "annotations"))
@@ -64,8 +64,8 @@ func (t target) protect(live *argocd.Application) (operations []cluster.Operatio
 	return append(operations, steps.Annotate(live, argocd.SyncOptionsAnnotation, live.Protection()))
 }
 
-// release takes away what records who synced the Application. The first test demands that the protection is on at that very
-// moment: whatever Argo CD is about to do, it does not delete.
+// release removes the tracking annotations and label. The patch first tests that the protection is still set, so that
+// Argo CD cannot delete the Application at this moment.
 func (t target) release(live *argocd.Application, annotations []string, label, labelKey string) []cluster.Operation {
 	var operations []cluster.Operation
 	if len(annotations) > 0 || label != "" {
@@ -83,8 +83,8 @@ func (t target) release(live *argocd.Application, annotations []string, label, l
 	return append(operations, steps.Replace("labels", labelKey, label, t.app.Label(labelKey))...)
 }
 
-// disown takes status and operation out of what the owner is recorded to have applied. An apply of the declared form would
-// wipe them, and with them the history that Argo CD keeps there.
+// disown removes status and operation from the owner's managedFields entry. Otherwise applying the declared form would
+// delete both fields, and with them Argo CD's history.
 func (t target) disown(live *argocd.Application) (operations []cluster.Operation) {
 	for i, entry := range entries(live) {
 		if kube.NestedString(entry, "manager") != t.owner.Name || kube.NestedString(entry, "operation") != operationApply || kube.NestedString(entry, "subresource") != "" {
@@ -118,8 +118,8 @@ func release(annotations []string, label, labelKey, by string, live *argocd.Appl
 	return text
 }
 
-// isThere tells whether the live Application holds all that the backup declares, whatever else it holds, and whether the
-// protection is on.
+// hasBackupFields reports whether the live Application has every field of the backup. It ignores extra fields and the
+// sync options annotation.
 func (t target) isThere(live *argocd.Application) bool {
 	meta, was := kube.NestedMap(live.Object(), "metadata"), argocd.Copy(kube.NestedMap(t.plain, "metadata"))
 	delete(kube.NestedMap(was, "annotations"), argocd.SyncOptionsAnnotation)
@@ -132,7 +132,7 @@ func (t target) isThere(live *argocd.Application) bool {
 		covers(kube.NestedMap(meta, "annotations"), kube.NestedMap(was, "annotations"))
 }
 
-// covers tells whether a value holds all that is wanted: maps may hold more.
+// covers reports whether is equals want, ignoring extra keys in maps.
 func covers(is, want any) bool {
 	wanted, ok := want.(map[string]any)
 	if !ok {
@@ -150,8 +150,7 @@ func covers(is, want any) bool {
 	return true
 }
 
-// inline gives an owner its form back. One that applies does so again; for one that once changed something, the same is
-// written as that manager.
+// inline writes tree as the original field manager, using that manager's original operation: apply or patch.
 func (t target) inline(live *argocd.Application, tree map[string]any) steps.Write {
 	return func(ctx context.Context, options cluster.WriteOptions) error {
 		options.Manager = t.owner.Name
@@ -163,8 +162,8 @@ func (t target) inline(live *argocd.Application, tree map[string]any) steps.Writ
 	}
 }
 
-// apply has the owner apply a tree to the very object that was looked at, as it was then: an apply takes back whatever somebody
-// has written meanwhile. A dry run takes nothing back, and the controller's writes would only be in its way.
+// apply applies tree as the owner. It sets the uid and resourceVersion, because an apply would overwrite concurrent
+// changes. A dry run omits the resourceVersion: it overwrites nothing, and would only conflict with status updates.
 func (t target) apply(ctx context.Context, live *argocd.Application, tree map[string]any, dryRun bool) (*argocd.Application, error) {
 	object := argocd.Copy(tree)
 	meta := kube.NestedMap(object, "metadata")
@@ -175,8 +174,8 @@ func (t target) apply(ctx context.Context, live *argocd.Application, tree map[st
 	return t.cluster.Apply(ctx, object, cluster.WriteOptions{Manager: t.owner.Name, DryRun: dryRun})
 }
 
-// additions set all of a tree that a live Application lacks or has otherwise. They take nothing away but what stands inside
-// of spec.source.
+// additions returns a patch that sets each field of tree that is missing or different in the live Application. It
+// removes no top-level field of the spec, but replaces a differing one, such as spec.source, as a whole.
 func (t target) additions(live *argocd.Application, tree map[string]any) []cluster.Operation {
 	var operations []cluster.Operation
 	set := func(is, want map[string]any, path ...string) {
@@ -203,8 +202,8 @@ func (t target) additions(live *argocd.Application, tree map[string]any) []clust
 	return operations
 }
 
-// switchOver takes away what the backup does not have: spec.sources first of all, and what the migration has left in the
-// records of who owns what. All of it is one patch: Argo CD sees the new form, or the old one.
+// switchOver removes the spec fields that the backup lacks, above all spec.sources, and the managedFields entries left
+// by the migration. It uses a single patch, so that Argo CD never sees a mix of both forms.
 func (t target) switchOver(live *argocd.Application) (operations []cluster.Operation, text string) {
 	is, was := spec(live), spec(t.app)
 	means, meant := meaning(live), meaning(t.app)
@@ -217,7 +216,7 @@ func (t target) switchOver(live *argocd.Application) (operations []cluster.Opera
 		}
 	}
 	for _, key := range slices.Sorted(maps.Keys(was)) {
-		// The step before leaves a difference only where somebody else owns what is inside too.
+		// After the inline step, a field differs only if another manager also owns part of it.
 		if was[key] != nil && !values.Equal(means[key], meant[key]) {
 			operations = append(operations, cluster.Add(was[key], "spec", key))
 			other = append(other, "spec."+key)
@@ -238,14 +237,14 @@ func (t target) switchOver(live *argocd.Application) (operations []cluster.Opera
 	return append(operations, records...), text
 }
 
-// takeRecords takes entries of managedFields away: of fields that are gone, or that the owner of before owns too. Without
-// them nothing that the root app once applied keeps a field alive that the owner drops.
+// dropMigrationManagers removes the managedFields entries left by the migration. Their fields are gone, or the original
+// manager owns them too. The entries would keep a field alive after the original manager drops it.
 func (t target) takeRecords(live *argocd.Application) (operations []cluster.Operation) {
 	all := entries(live)
 	if !slices.ContainsFunc(all, func(e map[string]any) bool { return !t.foreign(e) }) {
-		return nil // a server that is left without any record restores them
+		return nil // the API server restores managedFields if a patch removes every entry
 	}
-	for i, entry := range slices.Backward(all) { // from the end: the indexes before it stay
+	for i, entry := range slices.Backward(all) { // backwards, so that earlier indexes stay valid
 		if t.foreign(entry) {
 			at := []string{"metadata", "managedFields", strconv.Itoa(i)}
 			operations = append(operations, cluster.Test(entry, at...), cluster.Remove(at...))
@@ -254,8 +253,8 @@ func (t target) takeRecords(live *argocd.Application) (operations []cluster.Oper
 	return operations
 }
 
-// unprotect gives the annotation its value back. The owner applies its own form; where another manager owns the annotation
-// too, and it stays, it is written. The reason for the way back goes as well.
+// unprotect restores the sync options annotation of the backup and removes the allow-inline annotation. It first
+// applies the backup as the owner. If the sync options remain because another manager shares them, it patches them.
 func (t target) unprotect(live *argocd.Application) steps.Write {
 	is, was := live.Annotation(argocd.SyncOptionsAnnotation), t.app.Annotation(argocd.SyncOptionsAnnotation)
 	return func(ctx context.Context, options cluster.WriteOptions) error {
@@ -282,7 +281,7 @@ func (t target) unprotect(live *argocd.Application) steps.Write {
 	}
 }
 
-// verify looks at an Application that has no step left, once more and as a whole.
+// verify checks that an Application without pending steps matches the backup.
 func (t target) verify(live *argocd.Application, labelKey string, before *argocd.Application) error {
 	annotations, label, _ := t.tracked(live, labelKey)
 	switch {

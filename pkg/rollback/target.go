@@ -15,20 +15,20 @@ import (
 )
 
 const (
-	// argoManager is the field manager under which Argo CD applies what an Application syncs.
+	// argoManager is the field manager that Argo CD uses to apply the resources of an Application.
 	argoManager = "argocd-controller"
 
 	operationApply = "Apply"
 )
 
-// target is what an Application is to be again.
+// target is the state to which an Application is restored.
 type target struct {
-	// plain is the declared form of the backup, protected the same with the protection on.
+	// plain is the declared form of the backup. protected is the same with Prune=false,Delete=false.
 	plain, protected map[string]any
-	app              *argocd.Application // plain
+	app              *argocd.Application // plain, parsed
 	owner            argocd.Manager
-	// tracker is the Application that synced this one before. It may go on; where it is the root app, it may not, since its
-	// file goes.
+	// tracker is the Application that synced this one before the migration, and may keep doing so. It is empty if that was
+	// the root app, because the rollback removes the Application file.
 	tracker string
 	cluster Cluster
 }
@@ -62,9 +62,9 @@ func annotationsOf(tree map[string]any) map[string]any {
 	return kube.NestedMap(tree, "metadata", "annotations")
 }
 
-// chooseOwner tells which field manager the inline form goes back to, and false when nobody knows: the one that owned
-// spec.source when the backup was made, or else the one that owns the leftover spec.source, or the rest of the spec, now.
-// Whoever applies is chosen before those that changed something once.
+// chooseOwner returns the field manager that restores spec.source, or false if it is unknown. It tries the owners of
+// spec.source in the backup, then those of the live spec.source, then those of the rest of the live spec. It prefers
+// managers whose operation is Apply.
 func chooseOwner(e backup.Entry, live *argocd.Application, override string) (argocd.Manager, bool) {
 	if override != "" {
 		return argocd.Manager{Name: override, Operation: operationApply}, true
@@ -93,7 +93,7 @@ func rank(m argocd.Manager) int {
 	return 2
 }
 
-// specOwners are the managers, other than Argo CD itself, that apply a part of the spec.
+// specOwners returns the field managers, other than Argo CD, that apply a part of the spec.
 func specOwners(a *argocd.Application) (list []argocd.Manager) {
 	for _, e := range entries(a) {
 		m := argocd.Manager{Name: kube.NestedString(e, "manager"), Operation: kube.NestedString(e, "operation")}
@@ -104,7 +104,6 @@ func specOwners(a *argocd.Application) (list []argocd.Manager) {
 	return list
 }
 
-// entries are those of managedFields.
 func entries(a *argocd.Application) (list []map[string]any) {
 	all, _ := kube.NestedMap(a.Object(), "metadata")["managedFields"].([]any)
 	for _, e := range all {
@@ -114,30 +113,30 @@ func entries(a *argocd.Application) (list []map[string]any) {
 	return list
 }
 
-// owns tells whether the manager owns spec.source, as it did. One that once changed something has nothing to come back for.
+// ownsSource reports whether the owner owns spec.source again. It is always true for an owner that does not use Apply.
 func (t target) owns(live *argocd.Application) bool {
 	return t.owner.Operation != operationApply || slices.Contains(live.SourceOwners(), t.owner)
 }
 
-// foreign tells whether an entry of managedFields is there since the migration only: what the root app applied, or what
-// this tool wrote on the way.
+// fromMigration reports whether a managedFields entry was added by the root app or by kubectl apl.
 func (t target) foreign(entry map[string]any) bool {
 	name := kube.NestedString(entry, "manager")
 	return kube.NestedString(entry, "subresource") == "" && (name == argoManager || name == steps.Manager) && name != t.owner.Name && !recordsReason(entry)
 }
 
-// recordsReason tells that an entry of managedFields is about the allow-inline annotation alone: it goes with it.
+// onlyAllowInline reports whether a managedFields entry owns only the allow-inline annotation. Such an entry disappears
+// together with the annotation.
 func recordsReason(entry map[string]any) bool {
 	return values.Equal(entry["fieldsV1"], map[string]any{
 		"f:metadata": map[string]any{"f:annotations": map[string]any{"f:" + argocd.AllowInlineAnnotation: map[string]any{}}},
 	})
 }
 
-// maxPaths bounds how many differences are named.
+// maxPaths limits how many differences a finding lists.
 const maxPaths = 5
 
-// changed returns the paths at which a live Application is neither in the form that the migration gave it nor in that of the
-// backup, nor on the way back: what somebody has changed since. Values are not shown.
+// changed returns the paths that were edited since the migration: the live Application matches neither the migrated
+// form, nor the backup, nor a state between two rollback steps. It never returns values.
 func (t target) changed(live *argocd.Application) []string {
 	var paths []string
 	add := func(prefix string, is, was map[string]any) {
@@ -157,7 +156,7 @@ func (t target) changed(live *argocd.Application) []string {
 			return []string{"spec"}
 		}
 		want := maps.Clone(kube.NestedMap(built, "spec"))
-		if now["source"] != nil { // the leftover of before, or the step inline
+		if now["source"] != nil { // left over from before the migration, or written by the inline step
 			want["source"] = was["source"]
 		}
 		add("spec", now, want)
@@ -177,7 +176,7 @@ func (t target) changed(live *argocd.Application) []string {
 	return paths
 }
 
-// otherChart returns the fields in which a live Application names or renders its chart differently, values aside.
+// otherChart returns the paths at which the live chart source differs from the backup's, ignoring values.
 func (t target) otherChart(live *argocd.Application) (paths []string) {
 	for _, p := range values.Differences(live.Rendered(), t.app.Rendered(), maxPaths) {
 		paths = append(paths, p.String())
@@ -187,14 +186,13 @@ func (t target) otherChart(live *argocd.Application) (paths []string) {
 
 // migrated reports whether an annotation has the value that the migration gave it.
 func (t target) migrated(key string, value any) bool {
-	if key == argocd.RefreshPaths { // stored Applications can have it empty
-		id, _ := t.app.ID() // only Applications with an identity are in a plan
+	if key == argocd.RefreshPaths { // stored Applications can have an empty value
+		id, _ := t.app.ID() // every Application in a plan has a valid ID
 		return value == "" || value == argo.WatchValueFiles(t.app.Annotation(key), id)
 	}
 	return key == argocd.SyncOptionsAnnotation && value == t.app.Protection()
 }
 
-// meaning is the spec in the form in which it is compared.
 func meaning(a *argocd.Application) map[string]any { return argo.NormalizeSpec(spec(a)) }
 
 func sameSet(a, b []string) bool {
@@ -202,8 +200,8 @@ func sameSet(a, b []string) bool {
 	return slices.Equal(a, b)
 }
 
-// tracked returns what records that another Application has synced this one since: annotations, and the instance label where it
-// is not the backup's own.
+// tracked returns the tracking annotations and the instance label that a parent Application added since the backup, and
+// that parent's name.
 func (t target) tracked(live *argocd.Application, labelKey string) (annotations []string, label, by string) {
 	if by := live.TrackedBy(); by != "" && by == t.tracker {
 		return nil, "", ""
@@ -219,8 +217,8 @@ func (t target) tracked(live *argocd.Application, labelKey string) (annotations 
 	return annotations, label, cmp.Or(live.TrackedBy(), label)
 }
 
-// otherForm tells whether what kubectl apply has left is of the form in git: whoever applies next would take it for what
-// was there.
+// lastAppliedIsMigrated reports whether the last-applied-configuration annotation has spec.sources. The next kubectl
+// apply would use it as the previous state.
 func otherForm(live *argocd.Application) bool {
 	var object struct {
 		Spec struct {
