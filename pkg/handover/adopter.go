@@ -12,8 +12,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// checkAdopters looks at the Applications that are to own the objects: each has to be there, to sync the files, and to know
-// them. One that does not know them yet is waited for.
+// checkAdopters checks that each adopting Application exists, syncs the objects' files and has read them. Files that it
+// has not read yet only cause a warning, because the handover waits for them.
 func (p *Plan) checkAdopters(ctx context.Context, a *App) error {
 	for _, name := range adopters(a.with(Waiting, Adopted)) {
 		live, err := p.in.Cluster.Application(ctx, p.in.Namespace, name)
@@ -30,7 +30,7 @@ func (p *Plan) checkAdopters(ctx context.Context, a *App) error {
 	return nil
 }
 
-// adopters returns the Applications that are to own some objects, sorted.
+// adopters returns the sorted names of the Applications that adopt the objects.
 func adopters(objects []*Object) (names []string) {
 	for _, o := range objects {
 		names = append(names, o.Adopter)
@@ -39,7 +39,7 @@ func adopters(objects []*Object) (names []string) {
 	return slices.Compact(names)
 }
 
-// filesOf returns the files that an Application is to sync, sorted.
+// filesOf returns the sorted paths of the files that an adopting Application must sync.
 func (a *App) filesOf(adopter string) (files []string) {
 	for _, o := range a.Objects {
 		if o.Adopter == adopter {
@@ -69,7 +69,7 @@ func (p *Plan) checkAdopter(a *App, live *argocd.Application) {
 	for _, r := range live.Resources() {
 		listed[r.ObjectRef] = r
 		global := r.ObjectRef
-		global.Namespace = "" // a status can name a namespace for what is in none
+		global.Namespace = "" // the status can list a cluster-scoped object with a namespace
 		if _, ok := listed[global]; !ok {
 			listed[global] = r
 		}
@@ -104,7 +104,7 @@ func (p *Plan) checkAdopter(a *App, live *argocd.Application) {
 	}
 }
 
-// notSynced returns those of some files that no folder of an Application takes, at the branch that they were pushed to.
+// notSynced returns the files that an Application does not sync from the upstream branch.
 func (p *Plan) notSynced(live *argocd.Application, files []string) (left []string) {
 	for _, f := range files {
 		takes := func(d argocd.Directory) bool {
@@ -117,7 +117,7 @@ func (p *Plan) notSynced(live *argocd.Application, files []string) (left []strin
 	return left
 }
 
-// refresh is the command that has Argo CD compare an Application with git.
+// refreshCommand returns the kubectl command that makes Argo CD compare an Application with git.
 func refresh(namespace, name string) string {
 	return fmt.Sprintf("kubectl annotate applications.argoproj.io %s -n %s argocd.argoproj.io/refresh=normal --overwrite", name, namespace)
 }

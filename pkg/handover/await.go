@@ -7,8 +7,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
 )
 
-// await waits until every object of every Application in the plan is adopted. It looks at the objects themselves, and each time
-// at the operator. What was put back meanwhile, such as an Application's automation, is taken away again.
+// await polls until every object in the plan is adopted. Each round checks that apl-operator is still paused, and
+// repeats a Mark or Hold step that was undone in the meantime.
 func (p *Plan) await(ctx context.Context, said func(a *App, s Step)) error {
 	ends := p.options.Now().Add(p.options.Timeout)
 	syncs := syncer{in: p.in, refreshed: map[string]bool{}, synced: map[string]bool{}}
@@ -42,8 +42,8 @@ func (p *Plan) await(ctx context.Context, said func(a *App, s Step)) error {
 	}
 }
 
-// adopted looks at each Application that waits for something, and counts: the objects that have a file, and those of them that are
-// not adopted. late are the Applications that still wait.
+// pollAdoption rereads each Application that is at the Adopt step. total counts the objects that have a file, left
+// counts the objects that are not adopted yet, and late lists the Applications that are still waiting.
 func (p *Plan) adopted(ctx context.Context, said func(a *App, s Step)) (total, left int, late []*App, err error) {
 	err = p.each(func(a *App) error {
 		if waited := a.pending[0]; waited.Name == Adopt {
@@ -65,7 +65,7 @@ func (p *Plan) adopted(ctx context.Context, said func(a *App, s Step)) (total, l
 	return total, left, late, err
 }
 
-// late says of every Application what was waited for in vain.
+// timeoutError adds a finding for everything that the apps still wait for, and returns a wrapped ErrNotAdopted.
 func (p *Plan) late(apps []*App) error {
 	var waiting []string
 	for _, a := range apps {

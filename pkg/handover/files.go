@@ -15,27 +15,26 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// inventory is what the values repo holds of objects, as HEAD has it.
+// inventory indexes the manifests in HEAD of the values repo.
 type inventory struct {
 	byRef map[argocd.ObjectRef][]file
-	// broken says, by adopter, where its folder cannot be read: Argo CD then syncs nothing of it.
+	// broken maps an adopter to the first invalid file in its folder. Argo CD syncs nothing from such a folder.
 	broken map[string]string
-	// unpushed are the paths that the upstream does not have as HEAD has them.
+	// unpushed holds the paths that differ between HEAD and the upstream branch.
 	unpushed map[string]bool
 	upstream gitrepo.Upstream
 }
 
-// file is where an object stands.
+// file is the manifest file that defines an object.
 type file struct {
 	path string
 	// adopter is the Application that syncs the folder.
 	adopter string
 }
 
-// errPull is returned where the upstream knows files that the clone does not.
 var errPull = errors.New("the upstream has files missing from HEAD")
 
-// readInventory reads all manifests of HEAD, and asks the upstream whether it has them.
+// readInventory reads all manifests in HEAD and compares them with the upstream branch.
 func readInventory(ctx context.Context, repo Repo) (*inventory, error) {
 	v := &inventory{byRef: map[argocd.ObjectRef][]file{}, broken: map[string]string{}, unpushed: map[string]bool{}}
 	paths, err := repo.HeadFiles(ctx, layout.ManifestsDir)
@@ -76,7 +75,7 @@ func (v *inventory) read(repo Repo, p string) error {
 	switch {
 	case err != nil:
 		return err
-	case !found: // it was listed, so that HEAD has moved
+	case !found: // the file was just listed, so HEAD has moved
 		return fmt.Errorf("read %s: %w", p, gitrepo.ErrChanged)
 	}
 	stream, err := artifact.Read(bytes.NewReader(data))
@@ -90,10 +89,10 @@ func (v *inventory) read(repo Repo, p string) error {
 	}
 	for _, o := range stream.Objects {
 		if o.Generated {
-			continue // it has another name in the cluster each time
+			continue // its name in the cluster is generated
 		}
 		v.add(o.ID, file{p, adopter})
-		if o.ID.Namespace == "" && namespace != "" { // Argo CD gives it that of the Application, unless its kind has none
+		if o.ID.Namespace == "" && namespace != "" { // Argo CD defaults to the destination namespace for namespaced kinds
 			within := o.ID
 			within.Namespace = namespace
 			v.add(within, file{p, adopter})
@@ -108,5 +107,5 @@ func (v *inventory) add(ref argocd.ObjectRef, f file) {
 	}
 }
 
-// refs returns what the values repo holds, in no order.
+// refs returns all objects in the inventory, in no particular order.
 func (v *inventory) refs() []argocd.ObjectRef { return slices.Collect(maps.Keys(v.byRef)) }

@@ -9,9 +9,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// guard returns ErrRefused, and adds the finding, unless the platform's operator is known to be paused. In each of its rounds
-// it applies every Application, the old ones with their automation too: then both would take the objects from each other. What
-// counts is its Deployment, since that is what writes.
+// checkOperator adds a finding and returns ErrRefused if apl-operator may be running, judging by its Deployment. Every
+// round of the operator restores auto-sync on the old Applications, which then fight the new ones over the objects.
 func (p *Plan) guard(ctx context.Context) error {
 	o, err := operator.Read(ctx, p.in.Cluster, p.in.Namespace)
 	if err != nil {

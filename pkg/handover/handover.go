@@ -1,22 +1,21 @@
-// Package handover owns the move of objects from the Applications of -artifacts releases to those that sync the values repo: it
-// says for each such Application what is left to do, and does it step by step. It decides; cluster and git are what it is given.
-// It writes no file, renders nothing, and deletes no object of any kind but the old Applications themselves.
+// Package handover moves objects from the Applications of -artifacts releases to the Applications that sync the values
+// repo. It writes no files, renders no charts, and deletes nothing but the old Applications.
 //
-// Argo CD knows by a mark on the object whose it is, and whoever owns one deletes it along with itself. With two owners that both
-// sync by themselves objects were deleted and made anew (docs/design/argocd.md). So the order is this, and each step leaves a state that is
-// safe to stop in:
+// Argo CD records an object's owner in a tracking label or annotation, and deletes the object with that owner. If two
+// Applications auto-sync the same object, it can be deleted and recreated (see docs/design/argocd.md). A handover
+// avoids that with these steps, and it is safe to stop after any of them:
 //
-//  1. mark: what git does not hold (plain Secrets, objects of teams) gets Prune=false,Delete=false: nobody takes it over, and
-//     nobody deletes it.
-//  2. hold: spec.syncPolicy.automated of the old Application goes. From here on it takes nothing back. This comes before the
-//     files are pushed: a folder's Application can sync within seconds.
-//  3. adopt: the Application of each file's folder syncs the object, so that the mark on it names that. That sync is
-//     requested once Argo CD has read the files, and waited for by looking at the objects themselves.
-//  4. release: the finalizer of the old Application goes, by which its deletion would delete what it owns.
-//  5. delete: the old Application goes, if it is still the one that was looked at.
+//  1. mark: set Prune=false,Delete=false on the objects that are not in git, such as plain Secrets and team objects.
+//     They are neither adopted nor deleted.
+//  2. hold: remove spec.syncPolicy.automated from the old Application, so that it cannot reclaim objects. This must
+//     happen before the files are pushed, because the new Application can sync them within seconds.
+//  3. adopt: once Argo CD has read the files, request a sync of the Application of each file's folder (the adopter).
+//     Then wait until the adopter tracks each object.
+//  4. release: remove the finalizer that would delete the old Application's resources with it.
+//  5. delete: delete the old Application, unless it changed since it was read.
 //
-// Steps 4 and 5 begin when no object of any Application in the plan is left to be adopted. Each step is done or not as the
-// cluster shows, so that a run that was interrupted is continued by the next.
+// Steps 4 and 5 start only when every object in the plan is adopted. The pending steps are derived from the cluster, so
+// running it again completes an interrupted handover.
 package handover
 
 import (
@@ -34,7 +33,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 )
 
-// Cluster reads and writes Applications, and the metadata of objects. Its errors are those of package cluster.
+// Cluster reads and writes Applications and the metadata of objects. It returns the errors of package cluster.
 type Cluster interface {
 	Application(ctx context.Context, namespace, name string) (*argocd.Application, error)
 	Patch(ctx context.Context, namespace, name string, patch []cluster.Operation, options cluster.WriteOptions) (*argocd.Application, error)
@@ -46,49 +45,49 @@ type Cluster interface {
 	Operator(ctx context.Context) (cluster.Operator, error)
 }
 
-// Repo is the values repo. Its errors are those of package gitrepo.
+// Repo reads the values repo. It returns the errors of package gitrepo.
 type Repo interface {
 	HeadFiles(ctx context.Context, dir string) ([]string, error)
 	HeadFile(path string) (data []byte, found bool, err error)
 	Unpushed(ctx context.Context, dir string) (paths []string, to gitrepo.Upstream, err error)
 }
 
-// Input is what a plan is made from.
+// Input holds the data and the dependencies of a plan.
 type Input struct {
-	// Applications are all that are live in Namespace.
+	// Applications lists all live Applications in Namespace.
 	Applications []*argocd.Application
 	Registry     *release.Registry
 	Config       *config.Config
 	Cluster      Cluster
 	Repo         Repo
-	// Namespace is that of Argo CD.
+	// Namespace is Argo CD's namespace.
 	Namespace string
 }
 
-// Options are what the user chose.
+// Options configure a handover.
 type Options struct {
-	// Apps are the apps to hand over, as identities or app names; none means all -artifacts releases.
+	// Apps selects apps by namespace/releaseName or by Application name. The default is all -artifacts releases.
 	Apps []string
-	// HoldOnly ends the run once the old Applications are held, which is all that is done before the push.
+	// HoldOnly stops after the Hold step, which is the last step before the files are pushed.
 	HoldOnly bool
-	// Timeout bounds how long objects are waited for, Poll is the time between two looks at them.
+	// Timeout limits the wait for adoption. Poll is the interval between two checks.
 	Timeout, Poll time.Duration
-	// Now is the clock.
+	// Now returns the current time. Carry needs it to wait for adoption.
 	Now func() time.Time
-	// Progress is told how many objects are adopted; nil is fine.
+	// Progress, if not nil, is called during the wait with the number of adopted objects.
 	Progress func(stage string, done, total int)
 }
 
 var (
-	// ErrApp is wrapped for an APP that is no -artifacts release.
+	// ErrApp means that a requested app is not an -artifacts release.
 	ErrApp = errors.New("not an -artifacts release")
-	// ErrRefused says that something stands against the next step. Nothing was done since.
+	// ErrRefused means that a precondition of the next step failed. Earlier steps may have completed.
 	ErrRefused = errors.New("the handover is blocked")
-	// ErrNotAdopted says that some object was not adopted in time, so that no Application was deleted.
+	// ErrNotAdopted means that an object was not adopted in time, so the old Application was not deleted.
 	ErrNotAdopted = errors.New("not all resources were adopted")
 )
 
-// APIVersion and Kind name the shape of a Plan in JSON and YAML.
+// APIVersion and Kind identify a Plan in JSON and YAML output.
 const (
 	APIVersion = "kubectl-apl/v1"
 	Kind       = "HandoverPlan"
@@ -97,75 +96,74 @@ const (
 // Action is what a plan does with an Application.
 type Action string
 
-// The actions.
+// The actions of an App.
 const (
-	// HandOver: some steps are to be done.
+	// HandOver means that the Application has pending steps.
 	HandOver Action = "hand-over"
-	// Done: the Application is gone.
+	// Done means that the old Application is gone, or is being deleted without its resources.
 	Done Action = "done"
-	// Skipped: it is left alone.
+	// Skipped means that the repo's configuration excludes the app.
 	Skipped Action = "skipped"
-	// Refused: its findings say why nothing may be done.
+	// Refused means that a precondition failed. The findings give the reasons.
 	Refused Action = "refused"
 )
 
-// Plan says for each Application what is to be done. It holds no value of any object.
+// Plan describes the handover of each selected Application. It contains no data of any object.
 type Plan struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`
-	// Tracking is how Argo CD tells whose an object is; empty where there is nothing to do.
+	// Tracking is Argo CD's resource tracking method. It is zero if there is nothing to hand over.
 	Tracking argocd.Tracking `json:"tracking,omitzero"`
-	// Apps are in the order of their identities.
+	// Apps is sorted by app ID.
 	Apps []App `json:"apps"`
-	// Findings are about the cluster as a whole. One of severity error stands against the plan.
+	// Findings apply to the whole plan. An error among them blocks it.
 	Findings []finding.Finding `json:"findings"`
-	// Next is what is left for a person to know or to do.
+	// Next lists the remaining steps for the user.
 	Next []string `json:"next"`
-	// DryRun is client or server when nothing was written; "" otherwise.
+	// DryRun is "client" or "server" after a dry run, and empty otherwise.
 	DryRun cluster.DryRun `json:"dryRun,omitempty"`
 
 	in      Input
 	options Options
 	files   *inventory
-	tracked map[string][]argocd.ObjectRef // by Application, what the cluster has marked as its
+	tracked map[string][]argocd.ObjectRef // the objects that each Application tracks in the cluster
 }
 
-// App is the part of a plan that is about one Application.
+// App is the plan for one Application.
 type App struct {
 	App         string `json:"app"`
 	Application string `json:"application"`
 	Action      Action `json:"action"`
 	Reason      string `json:"reason"`
-	// Objects are what the Application has, sorted.
+	// Objects lists the Application's objects, sorted by namespace, kind and name.
 	Objects []Object `json:"objects"`
-	// Steps are those that are left to do, or were done by this run.
+	// Steps lists the pending steps and the steps that this run completed.
 	Steps    []Step            `json:"steps"`
 	Findings []finding.Finding `json:"findings"`
 
 	id      app.ID
-	live    *argocd.Application // as it was last read
+	live    *argocd.Application // as last read
 	done    []Step
 	pending []step
-	// early are findings that stand against waiting for the objects, and not against the steps before: files that are not pushed, an
-	// Application that is not there. Before a push the old Application has to be held, or both take the
-	// objects from each other.
+	// adoptBlockers are errors that block the Adopt step but not the steps before it: unpushed files or a missing adopter.
+	// Hold must be able to run before the push, or both Applications would fight over the objects.
 	early []finding.Finding
 }
 
-// State is how far an object is.
+// State is the progress of an object's handover.
 type State string
 
-// The states.
+// The states of an Object.
 const (
-	// Adopted: the Application of its file's folder owns it.
+	// Adopted means that the Application of the file's folder tracks the object.
 	Adopted State = "adopted"
-	// Waiting: it has a file, and that Application does not own it yet.
+	// Waiting means that the object has a file but is not adopted yet.
 	Waiting State = "waiting"
-	// Kept: it has no file. It stays, marked, when its Application goes.
+	// Kept means that the object has no file. It is protected, and stays when the old Application is deleted.
 	Kept State = "kept"
-	// Other: it has no file, and belongs to an Application that is none of this run's business.
+	// Other means that the object has no file and that another Application tracks it.
 	Other State = "other"
-	// Gone: the old Application lists it, and the cluster does not have it.
+	// Gone means that the old Application lists the object, but it does not exist in the cluster.
 	Gone State = "gone"
 )
 
@@ -176,17 +174,17 @@ type Object struct {
 	Namespace string `json:"namespace,omitempty"`
 	Name      string `json:"name"`
 	State     State  `json:"state"`
-	// Owner is the Application that owns it now, Adopter the one that is to; "" for none.
+	// Owner is the Application that tracks the object now, and Adopter is the one that should. Either may be empty.
 	Owner   string `json:"owner,omitempty"`
 	Adopter string `json:"adopter,omitempty"`
-	// File is the path of its file in the values repo.
+	// File is the path of the object's manifest in the values repo.
 	File string `json:"file,omitempty"`
-	// Why says why it is kept, or what it waits for.
+	// Why explains why the object is not adopted.
 	Why string `json:"why,omitempty"`
 
 	ref    argocd.ObjectRef
 	meta   cluster.Metadata
-	listed *argocd.ObjectRef // as the adopter's status names it; nil until Argo CD has read its file
+	listed *argocd.ObjectRef // its entry in the adopter's status; nil until Argo CD has read its file
 }
 
 // String returns "Kind namespace/name".
@@ -197,18 +195,18 @@ func (o Object) String() string {
 	return o.Kind + " " + o.Namespace + "/" + o.Name
 }
 
-// Step is one step of an Application.
+// Step is one step of an Application's handover.
 type Step struct {
 	Name StepName `json:"name"`
 	Text string   `json:"text"`
-	// Done tells that this run did it, or that the server would take it (dry run on the server).
+	// Done is true if this run completed the step, or if the step passed a server-side dry run.
 	Done bool `json:"done"`
 }
 
 // StepName names a step.
 type StepName string
 
-// The steps, in their order.
+// The steps, in the order in which they run.
 const (
 	Mark    StepName = "mark"
 	Hold    StepName = "hold"
@@ -217,7 +215,7 @@ const (
 	Delete  StepName = "delete"
 )
 
-// Order says what a hand-over does, a sentence for each step.
+// Order returns a one-line description of each step, in order.
 func Order() []string {
 	return []string{
 		"mark resources that are not in git with Prune=false,Delete=false",
@@ -228,12 +226,12 @@ func Order() []string {
 	}
 }
 
-// Refused tells whether something stands against the plan: then nothing is done.
+// Refused reports whether the plan has an error or a refused app. Carry then changes nothing.
 func (p *Plan) Refused() bool {
 	return finding.HasError(p.Findings) || slices.ContainsFunc(p.Apps, func(a App) bool { return a.Action == Refused })
 }
 
-// Pending tells how many Applications are still to be handed over.
+// Pending returns the number of Applications that have pending steps.
 func (p *Plan) Pending() (n int) {
 	for i := range p.Apps {
 		if p.Apps[i].Action == HandOver {
@@ -243,7 +241,7 @@ func (p *Plan) Pending() (n int) {
 	return n
 }
 
-// Begun tells whether this run has written something.
+// Begun reports whether this run has completed a step.
 func (p *Plan) Begun() bool {
 	return slices.ContainsFunc(p.Apps, func(a App) bool { return len(a.done) > 0 })
 }

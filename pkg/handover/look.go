@@ -14,7 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// look reads an Application and each of its objects, and decides anew what is left to do.
+// planApp reads an Application and its objects, and recomputes the app's action, findings and pending steps.
 func (p *Plan) look(ctx context.Context, a *App) error {
 	a.Findings, a.early, a.pending = []finding.Finding{}, nil, nil
 	live, err := p.in.Cluster.Application(ctx, p.in.Namespace, a.Application)
@@ -55,7 +55,7 @@ func (a *App) gone(reason string) {
 	}
 }
 
-// checkOld refuses an Application that somebody makes, or that is taking its objects along.
+// checkOld refuses an old Application that its parent would recreate, or that is being deleted with its resources.
 func (p *Plan) checkOld(a *App) {
 	live := a.live
 	annotations := map[string]string{}
@@ -81,7 +81,7 @@ func (p *Plan) checkOld(a *App) {
 	}
 }
 
-// lookAtObjects reads what the status lists, and what was found to be marked as the Application's.
+// readObjects fills a.Objects with the objects that the Application's status lists or that scanTracked found.
 func (p *Plan) lookAtObjects(ctx context.Context, a *App) error {
 	var refs []argocd.ObjectRef
 	for _, r := range a.live.Resources() {
@@ -99,7 +99,7 @@ func (p *Plan) lookAtObjects(ctx context.Context, a *App) error {
 		case err != nil:
 			return fmt.Errorf("read the resources of %s: %w", a.App, err)
 		default:
-			o.ref, o.meta = meta.ObjectRef, meta // a status can name a namespace for what is in none
+			o.ref, o.meta = meta.ObjectRef, meta // the status can list a cluster-scoped object with a namespace
 		}
 		if seen[o.ref] {
 			continue
@@ -120,7 +120,7 @@ func compareObjects(x, y Object) int {
 	return cmp.Or(cmp.Compare(x.Namespace, y.Namespace), cmp.Compare(x.Kind, y.Kind), cmp.Compare(x.Name, y.Name), cmp.Compare(x.Group, y.Group))
 }
 
-// judge says how far an object is.
+// classify sets the state of an existing object, with its owner, adopter and file.
 func (p *Plan) judge(a *App, o *Object) {
 	o.Owner = p.Tracking.Owner(o.meta.Labels, o.meta.Annotations)
 	files := p.files.byRef[o.ref]
@@ -154,7 +154,7 @@ func (p *Plan) judge(a *App, o *Object) {
 	}
 }
 
-// with returns the objects in any of the states.
+// objectsIn returns the objects that are in any of the states.
 func (a *App) with(states ...State) (list []*Object) {
 	for i := range a.Objects {
 		if slices.Contains(states, a.Objects[i].State) {
@@ -171,7 +171,7 @@ func names(list []*Object) (out []string) {
 	return out
 }
 
-// tell says what a person should know of objects that nobody takes over.
+// checkObjects adds findings for objects that have no file, no longer exist, or whose file is not pushed.
 func (p *Plan) tell(a *App) {
 	const write = "run kubectl apl artifacts, push, and retry"
 	var unfiled []*Object

@@ -18,7 +18,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// The rules by which a hand-over is refused, or a person is told something.
+// Rule IDs of the findings in a Plan.
 const (
 	RuleOperator   = "handover-operator"
 	RuleOwned      = "handover-owned"
@@ -34,9 +34,9 @@ const (
 	RuleStatus     = "handover-status"
 )
 
-// New looks at the -artifacts Applications that are wanted, at each object that they have, at the files of the values repo and at
-// what would undo the hand-over, and plans. It writes nothing. It returns an error for what makes the whole plan impossible: an
-// APP that is no -artifacts release, a cluster or a repo that cannot be read, a remote that cannot be asked.
+// New plans the handover of the selected -artifacts Applications and writes nothing. Failed preconditions are findings
+// of the plan. New returns an error if a requested app is not an -artifacts release, if HEAD lacks manifests of the
+// upstream branch, or if the cluster, the repo or its remote cannot be read.
 func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	p := &Plan{APIVersion: APIVersion, Kind: Kind, Apps: []App{}, Findings: []finding.Finding{}, Next: []string{}, in: in, options: options}
 	if err := p.choose(); err != nil {
@@ -71,8 +71,8 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	return p, nil
 }
 
-// hinder refuses Applications whose objects it makes no sense to wait for. While some Application is still to be marked or held it only
-// tells of them: that comes first, of all.
+// reportAdoptBlockers refuses the apps whose objects cannot be adopted yet. While any app still needs Mark or Hold, it
+// only warns, so that those steps can run first.
 func (p *Plan) hinder() {
 	holding := slices.ContainsFunc(p.Apps, func(a App) bool { return a.Action == HandOver && rank(a.pending[0].Name) <= rank(Hold) })
 	for i := range p.Apps {
@@ -91,7 +91,7 @@ func (p *Plan) hinder() {
 	}
 }
 
-// stop refuses, once all are held, Applications that wait for what only a person does: a push, or an Application that is made.
+// refuseBlocked runs after the Hold steps. It refuses the apps that need the user to push or to create an adopter.
 func (p *Plan) stop() error {
 	var stopped []string
 	for i := range p.Apps {
@@ -109,7 +109,7 @@ func (p *Plan) stop() error {
 	return fmt.Errorf("%w by pending steps for %s; the old Applications are held", ErrRefused, named(stopped))
 }
 
-// choose takes the live Applications of -artifacts releases, or those of them that are named.
+// selectApps fills p.Apps with the Applications of -artifacts releases, filtered by Options.Apps.
 func (p *Plan) choose() error {
 	all := len(p.options.Apps) == 0
 	wanted := func(id app.ID) bool { return all || liveapps.Named(id, p.options.Apps...) }
@@ -154,8 +154,8 @@ func (p *Plan) add(id app.ID, application string, action Action, reason string) 
 		Objects: []Object{}, Steps: []Step{}, Findings: []finding.Finding{}, id: id})
 }
 
-// scan finds all objects that are marked as those of an Application in the plan, of each kind that such an Application or the
-// values repo has. The status of an Application is as old as its last comparison.
+// scanTracked finds the objects that the plan's Applications track, because their status may be out of date. It lists
+// every kind that appears in such a status or in the values repo.
 func (p *Plan) scan(ctx context.Context) error {
 	type kind struct{ group, name string }
 	kinds := map[kind]bool{}
@@ -181,7 +181,7 @@ func (p *Plan) scan(ctx context.Context) error {
 		}
 		for _, m := range list {
 			for i := range p.Apps {
-				// What has an owner in the cluster comes and goes with that, and Argo CD does not count it.
+				// Argo CD does not count an object with an owner reference: its owner creates and deletes it.
 				if a := &p.Apps[i]; !m.Owned && a.Action == HandOver && p.Tracking.Owns(a.Application, m.Labels, m.Annotations) {
 					p.tracked[a.Application] = append(p.tracked[a.Application], m.ObjectRef)
 				}
@@ -191,7 +191,7 @@ func (p *Plan) scan(ctx context.Context) error {
 	return nil
 }
 
-// next says what is left for a person.
+// setNext lists the user's remaining steps.
 func (p *Plan) next() {
 	p.Next = []string{}
 	if len(p.Apps) == 0 || p.Refused() {
@@ -208,7 +208,7 @@ func (a *App) finding(severity finding.Severity, rule, next, message string) fin
 	return finding.Finding{Rule: rule, Severity: severity, App: a.App, Message: message, Next: next}
 }
 
-// refuse records why nothing may be done with an Application. The first reason is the one that a table shows.
+// refuse adds an error and marks the app as refused. The first error becomes the app's Reason.
 func (a *App) refuse(rule, message, next string) {
 	a.add(finding.Error, rule, next, "%s", message)
 	if a.Action != Refused {
@@ -216,10 +216,9 @@ func (a *App) refuse(rule, message, next string) {
 	}
 }
 
-// maxNamed bounds how many objects or files a message names.
+// maxNamed limits how many objects or files a message lists.
 const maxNamed = 5
 
-// named lists some names, and counts the rest.
 func named(names []string) string { return phrase.List(names, maxNamed) }
 
 var _ Cluster = (*cluster.Client)(nil)

@@ -12,19 +12,18 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// ErrNotDone is wrapped for an Application that does not become what it is to be.
+// ErrNotDone means that an Application still has pending steps after repeated writes.
 var ErrNotDone = errors.New("the Application keeps changing")
 
-// ErrLost is wrapped where an object went although nothing that was done here deletes it.
+// ErrLost means that an object was deleted or recreated after its old Application was removed.
 var ErrLost = errors.New("a resource was deleted or recreated")
 
-// Carry does what the plan says. said is told of each step that was done. First nothing of any Application that could hold up
-// the others is deleted: all are marked and held, all objects are waited for, and only then the Applications go, one after the
-// other.
+// Carry applies the plan. It marks and holds all Applications, waits until all objects are adopted, and only then
+// deletes the Applications one by one. The callback is called after each completed step, and must not be nil.
 //
-// A plan that is refused does nothing, and returns ErrRefused; so does one against which something comes to stand meanwhile.
-// ErrNotAdopted says that the wait was in vain; the findings name the objects. Whatever ends it, the plan says what was done,
-// and the next run goes on from there.
+// Carry returns ErrRefused if the plan is refused, or if a precondition fails during the run. It returns ErrNotAdopted
+// if the wait fails; the findings then name the objects. After any error, the plan shows the completed steps, and the
+// next run continues from there.
 func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, said func(a *App, s Step)) error {
 	if dryRun != cluster.DryRunNone {
 		p.DryRun = dryRun
@@ -46,7 +45,7 @@ func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, said func(a *Ap
 	if err := p.await(ctx, said); err != nil {
 		return err
 	}
-	if p.Pending() > 0 { // what came to be marked meanwhile counts too
+	if p.Pending() > 0 { // include objects that became tracked during the wait
 		if err := p.scan(ctx); err != nil {
 			return err
 		}
@@ -59,7 +58,7 @@ func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, said func(a *Ap
 	return err
 }
 
-// each does the same with every Application that is to be handed over.
+// eachPending calls do for every app whose action is HandOver, and stops at the first error.
 func (p *Plan) each(do func(a *App) error) error {
 	for i := range p.Apps {
 		a := &p.Apps[i]
@@ -73,8 +72,7 @@ func (p *Plan) each(do func(a *App) error) error {
 	return nil
 }
 
-// try has the server check every write of an Application as if it were the next. A step tests nothing that the one before it
-// makes.
+// serverDryRun sends each pending write as a server-side dry run. No step tests the result of an earlier one.
 func (p *Plan) try(ctx context.Context, a *App) error {
 	for i, s := range a.pending {
 		if s.Write == nil {
@@ -88,7 +86,7 @@ func (p *Plan) try(ctx context.Context, a *App) error {
 	return nil
 }
 
-// advance does the steps of an Application up to and including last.
+// advance runs the steps of an Application up to and including last.
 func (p *Plan) advance(ctx context.Context, a *App, last StepName, said func(a *App, s Step)) error {
 	next := func(ctx context.Context) (*step, error) {
 		switch err := p.look(ctx, a); {
@@ -109,7 +107,7 @@ func (p *Plan) advance(ctx context.Context, a *App, last StepName, said func(a *
 		Object: steps.Application(p.in.Namespace, a.Application), Unfinished: ErrNotDone}.Run(ctx)
 }
 
-// did records a step that was done: the plan says so also when the next look fails.
+// markDone records a completed step at once, so that the plan shows it even if the next read fails.
 func (p *Plan) did(a *App, s step, said func(a *App, s Step)) {
 	step := Step{Name: s.Name, Text: s.Text, Done: true}
 	left := slices.DeleteFunc(a.Steps, func(other Step) bool { return other.Done || other.Name == s.Name })
@@ -122,7 +120,7 @@ func rank(name StepName) int {
 	return slices.Index([]StepName{Mark, Hold, Adopt, Release, Delete}, name)
 }
 
-// ready looks once more whether an Application may go: after the wait, and before any other goes.
+// checkDeletable rereads an app after the wait, before any Application is deleted, and checks that it is ready.
 func (p *Plan) ready(ctx context.Context, a *App) error {
 	if err := p.look(ctx, a); err != nil {
 		return err
@@ -136,7 +134,7 @@ func (p *Plan) ready(ctx context.Context, a *App) error {
 	return nil
 }
 
-// notAdopted says that an Application may not go, and why.
+// notAdopted adds the findings of addNotAdopted and returns a wrapped ErrNotAdopted.
 func (p *Plan) notAdopted(a *App) error {
 	p.addNotAdopted(a)
 	if waiting := a.with(Waiting); len(waiting) > 0 {
@@ -145,7 +143,7 @@ func (p *Plan) notAdopted(a *App) error {
 	return fmt.Errorf("%w: the Application changed or started syncing", ErrNotAdopted)
 }
 
-// addNotAdopted says what an Application waits for.
+// addNotAdopted adds an error for each waiting object, and for a running sync of the old Application.
 func (p *Plan) addNotAdopted(a *App) {
 	for _, o := range a.with(Waiting) {
 		a.add(finding.Error, RuleNotAdopted, fmt.Sprintf("see why it does not sync: kubectl get applications.argoproj.io %s -n %s -o yaml", o.Adopter, p.in.Namespace),
@@ -157,7 +155,7 @@ func (p *Plan) addNotAdopted(a *App) {
 	}
 }
 
-// verify looks, after an Application went, whether all that it had is still there.
+// verify checks that the objects of a deleted Application still exist, with the same uid.
 func (p *Plan) verify(ctx context.Context, a *App) error {
 	if len(a.done) == 0 {
 		return nil

@@ -12,11 +12,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
-// step has no Write if it is Adopt, which is waited for.
+// step is a step of the runner. The Adopt step has no Write, because it only waits.
 type step = steps.Step[StepName]
 
-// stepsOf returns the steps that are left, by what the cluster shows. Only the first of them is to be done before it is looked
-// at again.
+// pendingSteps returns the remaining steps for an app. Run only the first, then read the cluster again.
 func (p *Plan) stepsOf(a *App) (list []step) {
 	add := func(name StepName, text string, write steps.Write) {
 		list = append(list, step{Name: name, Text: text, Write: write})
@@ -31,7 +30,7 @@ func (p *Plan) stepsOf(a *App) (list []step) {
 		add(Mark, "set Prune=false,Delete=false on "+named(names(bare)), p.mark(bare))
 	}
 	policy := kube.NestedMap(a.live.Object(), "spec", "syncPolicy")
-	if automated := policy["automated"]; automated != nil { // one that is switched off counts too: older versions do not know that
+	if automated := policy["automated"]; automated != nil { // even with enabled: false, which older Argo CD ignores
 		add(Hold, "remove spec.syncPolicy.automated", steps.Patch(p.in.Cluster, a.live,
 			cluster.Test(automated, "spec", "syncPolicy", "automated"), cluster.Remove("spec", "syncPolicy", "automated")))
 	}
@@ -48,7 +47,7 @@ func (p *Plan) stepsOf(a *App) (list []step) {
 	return list
 }
 
-// awaited says what has to come by itself before the Application may go, "" for nothing.
+// waitCondition describes what the Adopt step waits for. It returns "" if there is nothing to wait for.
 func (a *App) awaited() string {
 	var parts []string
 	waiting := a.with(Waiting)
@@ -63,8 +62,7 @@ func (a *App) awaited() string {
 	return strings.Join(parts, ", and ")
 }
 
-// dropFinalizers takes the finalizers away that delete objects, while nothing syncs the Application by itself: what was tested on the
-// whole of syncPolicy was without automation.
+// dropFinalizers removes the cascade finalizers. It tests the whole syncPolicy, so it fails if auto-sync is back on.
 func (p *Plan) dropFinalizers(live *argocd.Application, policy map[string]any) steps.Write {
 	var operations []cluster.Operation
 	if policy != nil {
@@ -81,7 +79,7 @@ func (p *Plan) dropFinalizers(live *argocd.Application, policy map[string]any) s
 	return steps.Patch(p.in.Cluster, live, operations...)
 }
 
-// mark protects objects. A test on all annotations stands for one on a value that may not be there.
+// mark sets Prune=false,Delete=false. It tests all annotations, because the sync options annotation may be absent.
 func (p *Plan) mark(objects []*Object) steps.Write {
 	return func(ctx context.Context, options cluster.WriteOptions) error {
 		for _, o := range objects {

@@ -12,19 +12,19 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
-// syncer has folder Applications adopt objects. With ServerSideDiff=true a foreign tracking id is no difference to
-// Argo CD: the Application is Synced, and adopts nothing until a sync is requested.
+// syncer makes the adopters sync the objects. With ServerSideDiff=true, Argo CD ignores another Application's tracking
+// ID in its diff. The adopter then counts as Synced, and adopts nothing until a sync is requested.
 type syncer struct {
 	in                Input
-	refreshed, synced map[string]bool // by Application; each is requested once in a run
+	refreshed, synced map[string]bool // by Application name; each is requested once per run
 }
 
-// request takes the next step for each Application that objects wait for, and returns what the wait is for. The error
-// wraps ErrNotAdopted when a requested sync has failed.
+// request asks each adopter of a waiting object to refresh or to sync, and returns a progress message. The error wraps
+// ErrNotAdopted if a requested sync has failed.
 func (s *syncer) request(ctx context.Context, old []*App) (stage string, err error) {
 	waiting := map[string][]*Object{}
 	for _, a := range old {
-		if a.live.Syncing() { // it could take back what is adopted now
+		if a.live.Syncing() { // its sync could reclaim the adopted objects
 			return "waiting for the sync of " + a.Application + " to end", nil
 		}
 		for _, o := range a.with(Waiting) {
@@ -44,14 +44,14 @@ func (s *syncer) request(ctx context.Context, old []*App) (stage string, err err
 		default:
 			err = s.once(ctx, s.synced, live, syncOperation(live, waiting[name]))
 		}
-		if err != nil && !errors.Is(err, cluster.ErrChanged) && !errors.Is(err, cluster.ErrNotFound) { // tried again
+		if err != nil && !errors.Is(err, cluster.ErrChanged) && !errors.Is(err, cluster.ErrNotFound) { // retried later
 			return "", err
 		}
 	}
 	return stage, nil
 }
 
-// once patches an Application unless that was done before. It tests the resourceVersion, so that it replaces no
+// once patches an Application at most once per run. It tests the resourceVersion, so that it cannot replace an
 // operation that started since the Application was read.
 func (s *syncer) once(ctx context.Context, done map[string]bool, live *argocd.Application, op cluster.Operation) error {
 	if done[live.Name()] {
@@ -70,8 +70,8 @@ func syncOperation(live *argocd.Application, objects []*Object) cluster.Operatio
 		r := o.listed
 		resources = append(resources, map[string]string{"group": r.Group, "kind": r.Kind, "namespace": r.Namespace, "name": r.Name})
 	}
-	// An operation does not inherit the options of the sync policy. RespectIgnoreDifferences would keep the old tracking
-	// id; the others would skip the objects, or recreate them.
+	// An operation does not inherit the sync policy's options, so copy them, with four exceptions.
+	// RespectIgnoreDifferences would keep the old tracking ID. The others would skip or recreate the objects.
 	options := slices.DeleteFunc(append([]string{}, live.PolicyOptions()...), func(option string) bool {
 		return slices.Contains([]string{"RespectIgnoreDifferences=true", "ApplyOutOfSyncOnly=true", "Replace=true", "Force=true"}, option)
 	})
