@@ -15,7 +15,7 @@ func (p *Plan) prepare(live *argocd.Application) (operations []cluster.Operation
 	finalizers, cascading := live.Finalizers(), live.CascadeFinalizers()
 	switch {
 	case p.options.Orphan:
-		left := slices.DeleteFunc(slices.Clone(finalizers), ofArgoCD)
+		left := slices.DeleteFunc(slices.Clone(finalizers), isArgoCDFinalizer)
 		if len(left) == len(finalizers) {
 			return nil, ""
 		}
@@ -26,7 +26,7 @@ func (p *Plan) prepare(live *argocd.Application) (operations []cluster.Operation
 	}
 	if value := live.Annotation(argocd.SyncOptionsAnnotation); live.Protected() {
 		texts = append(texts, "remove the protection")
-		rest := strings.Join(slices.DeleteFunc(live.SyncOptions(), protects), ",")
+		rest := strings.Join(slices.DeleteFunc(live.SyncOptions(), isProtectionOption), ",")
 		operations = steps.Replace("annotations", argocd.SyncOptionsAnnotation, value, rest)
 	}
 	if len(cascading) == 0 {
@@ -40,12 +40,12 @@ func (p *Plan) prepare(live *argocd.Application) (operations []cluster.Operation
 }
 
 // isArgoCDFinalizer matches the finalizers that make Argo CD delete resources or run post-delete hooks.
-func ofArgoCD(finalizer string) bool {
+func isArgoCDFinalizer(finalizer string) bool {
 	name, _, _ := strings.Cut(finalizer, "/")
 	return strings.HasSuffix(name, ".argocd.argoproj.io")
 }
 
-func protects(option string) bool {
+func isProtectionOption(option string) bool {
 	key, _, _ := strings.Cut(option, "=")
 	return key == "Prune" || key == "Delete"
 }

@@ -24,33 +24,33 @@ var (
 )
 
 // maxChecked limits how many resources findRemaining reads.
-const maxLooked = 200
+const maxChecked = 200
 
 // wait polls until the Application is gone or the timeout expires.
-func (p *Plan) wait(ctx context.Context, timeout time.Duration, said func(Step)) error {
+func (p *Plan) wait(ctx context.Context, timeout time.Duration, onStep func(Step)) error {
 	gone, err := steps.Wait(ctx, timeout, func() (bool, error) {
 		live, err := liveapps.Get(ctx, p.in.Cluster, p.in.Namespace, p.name)
 		switch {
 		case err != nil:
 			return false, fmt.Errorf("wait until %s is gone: %w; rerun to keep waiting", p.App, err)
 		case live != nil && live.UID() != p.live.UID():
-			return false, p.anew(live)
+			return false, p.recreatedError(live)
 		}
 		p.live = cmp.Or(live, p.live)
 		return live == nil, nil
 	})
 	switch {
 	case gone:
-		p.done(Wait, said)
-		return p.left(ctx)
+		p.markDone(Wait, onStep)
+		return p.warnRemaining(ctx)
 	case err != nil, timeout == 0:
 		return err
 	}
-	return cmp.Or(p.stuck(ctx, p.live), fmt.Errorf("remove %s: %w after %s; rerun to keep waiting", p.App, ErrStuck, timeout))
+	return cmp.Or(p.explainTimeout(ctx, p.live), fmt.Errorf("remove %s: %w after %s; rerun to keep waiting", p.App, ErrStuck, timeout))
 }
 
 // recreatedError names the field managers of the recreated Application.
-func (p *Plan) anew(live *argocd.Application) error {
+func (p *Plan) recreatedError(live *argocd.Application) error {
 	var by []string
 	for _, m := range live.FieldManagers("spec") {
 		by = append(by, m.Name)
@@ -60,11 +60,11 @@ func (p *Plan) anew(live *argocd.Application) error {
 
 // warnRemaining warns about resources that outlived the Application. They may be protected, held by a finalizer, or
 // shared with another Application.
-func (p *Plan) left(ctx context.Context) error {
+func (p *Plan) warnRemaining(ctx context.Context) error {
 	if p.options.Orphan {
 		return nil
 	}
-	if err := p.look(ctx, p.live.Resources()); err != nil {
+	if err := p.findRemaining(ctx, p.live.Resources()); err != nil {
 		return fmt.Errorf("deleted, but cannot check for remaining resources: %w", err)
 	}
 	if len(p.Left) > 0 {
@@ -75,34 +75,34 @@ func (p *Plan) left(ctx context.Context) error {
 }
 
 // findRemaining adds the resources that still exist to p.Left.
-func (p *Plan) look(ctx context.Context, looked []argocd.Resource) error {
+func (p *Plan) findRemaining(ctx context.Context, resources []argocd.Resource) error {
 	if p.live.Remote() {
 		p.add(finding.Warning, RuleUnseen, "resources not checked: the app deploys to another cluster", "")
 		return nil
 	}
-	unseen, more := 0, len(looked)-maxLooked
-	for _, r := range looked[:min(len(looked), maxLooked)] {
-		object, err := p.in.Cluster.Live(ctx, declaration(r))
+	unchecked, more := 0, len(resources)-maxChecked
+	for _, r := range resources[:min(len(resources), maxChecked)] {
+		object, err := p.in.Cluster.Live(ctx, objectStub(r))
 		switch {
 		case errors.Is(err, cluster.ErrNotFound), errors.Is(err, cluster.ErrUnserved):
 		case ctx.Err() != nil:
 			return ctx.Err()
 		case err != nil:
-			unseen++
+			unchecked++
 		default:
-			p.Left = append(p.Left, Resource{Kind: kindName(r.ObjectRef), Namespace: r.Namespace, Name: r.Name, Note: holds(object)})
+			p.Left = append(p.Left, Resource{Kind: kindName(r.ObjectRef), Namespace: r.Namespace, Name: r.Name, Note: remainingReason(object)})
 		}
 	}
-	if unseen += max(more, 0); unseen > 0 {
-		p.add(finding.Warning, RuleUnseen, fmt.Sprintf("cannot check %d of its resources: unreadable or too many", unseen),
+	if unchecked += max(more, 0); unchecked > 0 {
+		p.add(finding.Warning, RuleUnseen, fmt.Sprintf("cannot check %d of its resources: unreadable or too many", unchecked),
 			"")
 	}
 	return nil
 }
 
 // explainTimeout adds a warning that names what blocks the deletion.
-func (p *Plan) stuck(ctx context.Context, live *argocd.Application) error {
-	if err := p.look(ctx, live.Resources()); err != nil {
+func (p *Plan) explainTimeout(ctx context.Context, live *argocd.Application) error {
+	if err := p.findRemaining(ctx, live.Resources()); err != nil {
 		return err
 	}
 	projects, err := p.in.Cluster.Projects(ctx, p.in.Namespace)
@@ -110,7 +110,7 @@ func (p *Plan) stuck(ctx context.Context, live *argocd.Application) error {
 		return err
 	}
 	switch held := strings.Join(live.Finalizers(), ", "); {
-	case missing(projects, live.Project()):
+	case projectMissing(projects, live.Project()):
 		p.add(finding.Warning, RuleStuck, "AppProject "+live.Project()+" not found, so the deletion hangs",
 			"recreate it to let Argo CD continue")
 	case !live.Deleting():
@@ -126,7 +126,7 @@ func (p *Plan) stuck(ctx context.Context, live *argocd.Application) error {
 }
 
 // objectStub returns the apiVersion, kind and name of a status entry, in the form that Cluster.Live takes.
-func declaration(r argocd.Resource) map[string]any {
+func objectStub(r argocd.Resource) map[string]any {
 	version := r.Version
 	if r.Group != "" {
 		version = r.Group + "/" + r.Version
@@ -139,7 +139,7 @@ func declaration(r argocd.Resource) map[string]any {
 }
 
 // remainingReason explains from an object's metadata why the object still exists.
-func holds(object map[string]any) string {
+func remainingReason(object map[string]any) string {
 	metadata, _ := object["metadata"].(map[string]any)
 	annotations, _ := metadata["annotations"].(map[string]any)
 	options, _ := annotations[argocd.SyncOptionsAnnotation].(string)

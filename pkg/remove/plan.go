@@ -52,7 +52,7 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	if in.Namespace != argocd.Namespace {
 		return nil, fmt.Errorf("invalid namespace %s: %w; omit --namespace", in.Namespace, ErrNamespace)
 	}
-	if err := p.choose(); err != nil {
+	if err := p.parseApp(); err != nil {
 		return nil, err
 	}
 	live, err := liveapps.Get(ctx, in.Cluster, in.Namespace, p.name)
@@ -66,7 +66,7 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	return p, nil
 }
 
-func (p *Plan) choose() error {
+func (p *Plan) parseApp() error {
 	p.App, p.name = p.options.App, p.options.App
 	if strings.Contains(p.options.App, "/") {
 		id, err := app.Parse(p.options.App)
@@ -87,11 +87,11 @@ func (p *Plan) warnUnknown(ctx context.Context) error {
 	checkRepo := p.id != (app.ID{}) && p.in.Repo != nil
 	if checkRepo {
 		for _, path := range []string{layout.ManagedFile(p.id), layout.CustomFile(p.id)} {
-			_, here, err := p.in.Repo.ReadFile(path)
+			_, found, err := p.in.Repo.ReadFile(path)
 			if err != nil {
 				return fmt.Errorf("read %s: %w", path, err)
 			}
-			if here {
+			if found {
 				return nil
 			}
 		}
@@ -110,9 +110,9 @@ func (p *Plan) decide(ctx context.Context) error {
 		if err := p.warnUnknown(ctx); err != nil {
 			return err
 		}
-		return p.inGit(ctx, finding.Warning)
+		return p.checkGit(ctx, finding.Warning)
 	}
-	p.resources()
+	p.countResources()
 	p.Action, p.Reason = Remove, "delete with its resources"
 	switch {
 	case p.options.Orphan:
@@ -120,7 +120,7 @@ func (p *Plan) decide(ctx context.Context) error {
 	case p.live.Deleting():
 		p.Action, p.Reason = Going, "already being deleted"
 	}
-	if err := p.guard(ctx); err != nil {
+	if err := p.checkPreconditions(ctx); err != nil {
 		return err
 	}
 	if at := slices.IndexFunc(p.Findings, func(f finding.Finding) bool { return f.Severity == finding.Error }); at >= 0 {
@@ -139,7 +139,7 @@ func (p *Plan) decide(ctx context.Context) error {
 }
 
 // countResources fills p.Resources and p.Data from the Application's status.
-func (p *Plan) resources() {
+func (p *Plan) countResources() {
 	counts := map[string]int{}
 	p.Data = []Resource{}
 	for _, r := range p.live.Resources() {

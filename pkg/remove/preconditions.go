@@ -17,37 +17,37 @@ import (
 
 // checkPreconditions adds findings for anything that would recreate the Application or block its deletion. If the
 // Application is already being deleted, only checkPlatformApp can block the plan.
-func (p *Plan) guard(ctx context.Context) error {
-	if !p.ours() {
+func (p *Plan) checkPreconditions(ctx context.Context) error {
+	if !p.checkPlatformApp() {
 		return nil
 	}
 	severity := finding.Error
 	if p.live.Deleting() {
 		severity = finding.Warning
 	}
-	if err := p.inGit(ctx, severity); err != nil {
+	if err := p.checkGit(ctx, severity); err != nil {
 		return err
 	}
-	known := p.gates(severity)
-	if err := p.parents(ctx, severity); err != nil {
+	known := p.checkGates(severity)
+	if err := p.checkParents(ctx, severity); err != nil {
 		return err
 	}
-	if err := p.operator(ctx, severity, known); err != nil {
+	if err := p.checkOperator(ctx, severity, known); err != nil {
 		return err
 	}
-	p.writers()
+	p.checkFieldManagers()
 	if p.options.Orphan {
 		return nil
 	}
 	if p.live.DestinationNamespace() == p.in.Namespace && p.live.Release() == "argocd" {
 		p.add(severity, RuleItself, "Argo CD cannot delete itself", "pass --orphan, then delete its resources yourself")
 	}
-	p.data()
-	return p.project(ctx, severity)
+	p.checkDataLoss()
+	return p.checkProject(ctx, severity)
 }
 
 // checkPlatformApp reports whether the Application is the requested platform app, and adds an error if not.
-func (p *Plan) ours() bool {
+func (p *Plan) checkPlatformApp() bool {
 	class, reason := p.live.Class()
 	id, err := p.live.ID()
 	owner, owned := p.live.Owner()
@@ -70,7 +70,7 @@ func (p *Plan) ours() bool {
 }
 
 // checkGit adds a finding if the Application file is still in the work tree, in HEAD or on the remote branch.
-func (p *Plan) inGit(ctx context.Context, severity finding.Severity) error {
+func (p *Plan) checkGit(ctx context.Context, severity finding.Severity) error {
 	path := layout.Application{Name: p.name}.Path()
 	_, work, err := p.in.Repo.ReadFile(path)
 	if err != nil {
@@ -110,7 +110,7 @@ func (p *Plan) inGit(ctx context.Context, severity finding.Severity) error {
 }
 
 // checkGates adds a finding for each gate that has the app enabled. It reports whether any gate covers the app.
-func (p *Plan) gates(severity finding.Severity) (known bool) {
+func (p *Plan) checkGates(severity finding.Severity) (known bool) {
 	for _, gate := range p.in.Gates {
 		on, ok, why := gate(p.id)
 		known = known || ok
@@ -122,7 +122,7 @@ func (p *Plan) gates(severity finding.Severity) (known bool) {
 }
 
 // checkParents checks that neither the root app nor the Application that tracks this one would recreate it.
-func (p *Plan) parents(ctx context.Context, severity finding.Severity) error {
+func (p *Plan) checkParents(ctx context.Context, severity finding.Severity) error {
 	names := []string{p.options.RootApp}
 	if by := p.live.TrackedBy(); by != "" && by != p.options.RootApp {
 		names = append(names, by)
@@ -153,7 +153,7 @@ func (p *Plan) parents(ctx context.Context, severity finding.Severity) error {
 
 // checkOperator adds a finding if apl-operator is active. The operator applies the Applications of all installed
 // releases about every five minutes.
-func (p *Plan) operator(ctx context.Context, severity finding.Severity, gated bool) error {
+func (p *Plan) checkOperator(ctx context.Context, severity finding.Severity, gated bool) error {
 	o, err := operator.Read(ctx, p.in.Cluster, p.in.Namespace)
 	if err != nil || !o.Active {
 		return err
@@ -175,7 +175,7 @@ func (p *Plan) operator(ctx context.Context, severity finding.Severity, gated bo
 
 // checkFieldManagers warns about unknown field managers of the spec, such as a pipeline. They may apply the Application
 // again.
-func (p *Plan) writers() {
+func (p *Plan) checkFieldManagers() {
 	known := []string{steps.Manager, "apl-operator", "argocd-controller", "argocd-application-controller", "argocd-server", "kubectl-edit", "kubectl-patch"}
 	var names []string
 	for _, m := range p.live.FieldManagers("spec") {
@@ -191,7 +191,7 @@ func (p *Plan) writers() {
 }
 
 // checkDataLoss warns if the deletion loses data, or if the Application's resources are unknown.
-func (p *Plan) data() {
+func (p *Plan) checkDataLoss() {
 	if len(p.Data) > 0 {
 		p.add(finding.Warning, RuleData, "deleting the listed resources loses data or dependent resources",
 			"back them up, or keep them with --orphan")
@@ -203,7 +203,7 @@ func (p *Plan) data() {
 }
 
 // checkProject requires the AppProject to exist. Without it, Argo CD deletes nothing and the deletion hangs.
-func (p *Plan) project(ctx context.Context, severity finding.Severity) error {
+func (p *Plan) checkProject(ctx context.Context, severity finding.Severity) error {
 	projects, err := p.in.Cluster.Projects(ctx, p.in.Namespace)
 	if err != nil {
 		return err
@@ -211,13 +211,13 @@ func (p *Plan) project(ctx context.Context, severity finding.Severity) error {
 	if projects.Unknown != "" {
 		p.add(finding.Warning, RuleUnseen, "cannot check that AppProject "+p.live.Project()+" exists: "+projects.Unknown, "")
 	}
-	if missing(projects, p.live.Project()) {
+	if projectMissing(projects, p.live.Project()) {
 		p.add(severity, RuleProject, "AppProject "+p.live.Project()+" not found, so the deletion would hang",
 			"recreate it, or keep the resources with --orphan")
 	}
 	return nil
 }
 
-func missing(projects cluster.Projects, name string) bool {
+func projectMissing(projects cluster.Projects, name string) bool {
 	return projects.Unknown == "" && !slices.ContainsFunc(projects.List, func(p argocd.Project) bool { return p.Name == name })
 }

@@ -17,11 +17,11 @@ import (
 type step = steps.Step[StepName]
 
 // Carry applies the plan and waits up to timeout for the Application to disappear. With a timeout of 0, it checks once
-// and does not wait. The callback, which may be nil, is called after each completed step.
+// and does not wait. onStep, which may be nil, is called after each completed step.
 //
 // Carry checks the preconditions again before it writes, and returns ErrRefused if one fails. It returns an error that
 // wraps cluster.ErrChanged if the Application changed since New, ErrAnew if it was recreated, or ErrStuck on a timeout.
-func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, timeout time.Duration, said func(Step)) error {
+func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, timeout time.Duration, onStep func(Step)) error {
 	if dryRun != cluster.DryRunNone {
 		p.DryRun = dryRun
 	}
@@ -31,10 +31,10 @@ func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, timeout time.Du
 	case p.Action == Gone, dryRun == cluster.DryRunClient:
 		return nil
 	case dryRun == cluster.DryRunServer:
-		return p.try(ctx)
+		return p.serverDryRun(ctx)
 	}
 	if p.Writes() {
-		if err := p.again(ctx); err != nil {
+		if err := p.recheck(ctx); err != nil {
 			return err
 		}
 		// Check that we may delete the Application before we remove its protection. Otherwise the root app would prune an
@@ -42,20 +42,20 @@ func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, timeout time.Du
 		if err := p.delete(ctx, true, func(StepName) {}); err != nil {
 			return err
 		}
-		if err := p.delete(ctx, false, func(name StepName) { p.done(name, said) }); err != nil {
+		if err := p.delete(ctx, false, func(name StepName) { p.markDone(name, onStep) }); err != nil {
 			return err
 		}
 	}
-	return p.wait(ctx, timeout, said)
+	return p.wait(ctx, timeout, onStep)
 }
 
 // recheck reads the Application and plans again, because the user may have taken a long time to confirm.
-func (p *Plan) again(ctx context.Context) error {
+func (p *Plan) recheck(ctx context.Context) error {
 	now, err := liveapps.Get(ctx, p.in.Cluster, p.in.Namespace, p.name)
 	if now == nil {
 		return err
 	}
-	if !p.same(now) {
+	if !p.unchanged(now) {
 		return fmt.Errorf("remove %s: %w since it was shown; run again", p.App, cluster.ErrChanged)
 	}
 	shown, data := p.live, p.Data
@@ -78,20 +78,20 @@ func (p *Plan) again(ctx context.Context) error {
 }
 
 // unchanged reports whether now has the same uid and declared form as the Application in the plan.
-func (p *Plan) same(now *argocd.Application) bool {
+func (p *Plan) unchanged(now *argocd.Application) bool {
 	return now.UID() == p.live.UID() && values.Equal(now.Declared(), p.live.Declared())
 }
 
 // serverDryRun sends each write as a server-side dry run against the current state.
-func (p *Plan) try(ctx context.Context) error {
+func (p *Plan) serverDryRun(ctx context.Context) error {
 	if operations, _ := p.prepare(p.live); len(operations) > 0 {
 		prepare := step{Name: Prepare, Write: steps.Patch(p.in.Cluster, p.live, operations...)}
 		if err := prepare.Do(ctx, true); err != nil {
 			return err
 		}
-		p.done(Prepare, nil)
+		p.markDone(Prepare, nil)
 	}
-	return p.delete(ctx, true, func(name StepName) { p.done(name, nil) })
+	return p.delete(ctx, true, func(name StepName) { p.markDone(name, nil) })
 }
 
 // delete prepares and deletes the Application, unless it changed since it was planned. A dry run skips the preparation
@@ -112,7 +112,7 @@ func (p *Plan) delete(ctx context.Context, dryRun bool, done func(StepName)) err
 			return nil, err
 		case live.UID() != p.live.UID():
 			return nil, fmt.Errorf("delete %s: %w", p.App, ErrAnew)
-		case !live.Deleting() && !p.same(live):
+		case !live.Deleting() && !p.unchanged(live):
 			return nil, fmt.Errorf("delete %s: %w since it was shown; run again", p.App, cluster.ErrChanged)
 		}
 		if operations, _ := p.prepare(live); len(operations) > 0 && !dryRun {
@@ -145,11 +145,11 @@ func (p *Plan) patch(live *argocd.Application, operations []cluster.Operation) s
 }
 
 // markDone marks a step as done and calls onStep, at most once per step.
-func (p *Plan) done(name StepName, said func(Step)) {
+func (p *Plan) markDone(name StepName, onStep func(Step)) {
 	for i := range p.Steps {
 		if s := &p.Steps[i]; s.Name == name && !s.Done {
-			if s.Done = true; said != nil {
-				said(*s)
+			if s.Done = true; onStep != nil {
+				onStep(*s)
 			}
 		}
 	}
