@@ -20,7 +20,7 @@ func (a *App) paths() []string {
 
 // checkValueFiles refuses an app whose value files changed since the migration, because the backup's inline values lack
 // those changes. It also checks apps that are already restored: their files are about to be deleted.
-func (p *Plan) filesChanged(a *App) error {
+func (p *Plan) checkValueFiles(a *App) error {
 	if p.in.Repo == nil || a.Action == Refused || p.withoutBackup() {
 		return nil
 	}
@@ -42,14 +42,14 @@ func (p *Plan) filesChanged(a *App) error {
 			changed = append(changed, path)
 		}
 	}
-	p.lost(a, changed, RuleFiles, "changed in git since the migration: ",
+	p.refuseLoss(a, changed, RuleFiles, "changed in git since the migration: ",
 		"copy the changes to the backup's inline values, or discard them with --force")
-	p.lost(a, unknown, RuleFiles, "may have changed since the migration: ", "check git log, then pass --force")
+	p.refuseLoss(a, unknown, RuleFiles, "may have changed since the migration: ", "check git log, then pass --force")
 	return nil
 }
 
 // planFileRemoval plans to delete the files of every app that is not refused.
-func (p *Plan) files() error {
+func (p *Plan) planFileRemoval() error {
 	if p.in.Repo == nil {
 		return nil
 	}
@@ -59,11 +59,11 @@ func (p *Plan) files() error {
 			continue
 		}
 		for _, path := range a.paths() {
-			there, err := p.isThere(path)
+			exists, err := p.fileExists(path)
 			if err != nil {
 				return err
 			}
-			if there {
+			if exists {
 				p.Files = append(p.Files, path)
 				p.changes = append(p.changes, gitrepo.Change{Path: path, Delete: true})
 			}
@@ -72,7 +72,7 @@ func (p *Plan) files() error {
 	return nil
 }
 
-func (p *Plan) isThere(path string) (bool, error) {
+func (p *Plan) fileExists(path string) (bool, error) {
 	_, found, err := p.in.Repo.ReadFile(path)
 	if err != nil {
 		return false, fmt.Errorf("read %s: %w", path, err)
@@ -99,7 +99,7 @@ const (
 )
 
 // commitMessage fills format with the number of apps whose files change, and appends their names.
-func (p *Plan) message(format string, changes []gitrepo.Change) string {
+func (p *Plan) commitMessage(format string, changes []gitrepo.Change) string {
 	var apps []string
 	for i := range p.Apps {
 		paths := p.Apps[i].paths()

@@ -24,7 +24,7 @@ func (p *Plan) pushes() bool { return p.in.Await != nil }
 
 // applyGitFirst removes the Application files, waits until the root app has read that commit, and restores the apps. It
 // removes the value files last, so that Argo CD can render every app even if the run is interrupted.
-func (p *Plan) carryGitFirst(ctx context.Context, said func(a *App, s Step)) error {
+func (p *Plan) applyGitFirst(ctx context.Context, onStep func(a *App, s Step)) error {
 	var applications, valueFiles []gitrepo.Change
 	for _, change := range p.changes {
 		if strings.HasPrefix(change.Path, layout.ApplicationsDir+"/") {
@@ -40,7 +40,7 @@ func (p *Plan) carryGitFirst(ctx context.Context, said func(a *App, s Step)) err
 	}
 	p.rootHasRead = true
 	for i := range p.Apps { // including apps that were inline: the root app may have applied their files since
-		if err := p.restore(ctx, &p.Apps[i], said); err != nil {
+		if err := p.restore(ctx, &p.Apps[i], onStep); err != nil {
 			return fmt.Errorf("roll back %s: %w", p.Apps[i].App, err)
 		}
 	}
@@ -52,7 +52,7 @@ func (p *Plan) carryGitFirst(ctx context.Context, said func(a *App, s Step)) err
 
 // push commits the changes, pushes the branch even if there are none, and waits for the root app.
 func (p *Plan) push(ctx context.Context, changes []gitrepo.Change, format string) error {
-	plan := git.Plan{Changes: changes, Message: p.message(format, changes), Push: true}
+	plan := git.Plan{Changes: changes, Message: p.commitMessage(format, changes), Push: true}
 	for i := range p.Apps { // the plan's findings depend on these files
 		plan.Inputs = append(plan.Inputs, p.Apps[i].paths()...)
 	}
@@ -89,7 +89,7 @@ func (p *Plan) keepFolder(ctx context.Context) error {
 
 // checkGitFirst checks the preconditions of a rollback that pushes first. The root app and apl-operator may keep
 // running, because neither applies a deleted file.
-func (p *Plan) guardPush(a *App, root *argocd.Application, inGit bool) error {
+func (p *Plan) checkGitFirst(a *App, root *argocd.Application, inGit bool) error {
 	if p.rootHasRead {
 		if inGit {
 			a.refuse(RuleRootApp, "the root app "+p.RootApp+" still finds the Application in git", "run git pull, and look for a second file that defines it")

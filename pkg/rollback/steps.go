@@ -29,16 +29,16 @@ func (t target) pending(live *argocd.Application, labelKey string) (list []step)
 	if isTracked && !live.Protected() {
 		add(Protect, "set "+live.Protection()+" to prevent pruning", steps.Patch(t.cluster, live, t.protect(live)...))
 	}
-	if disown := t.disown(live); isTracked || otherForm(live) || len(disown) > 0 {
+	if disown := t.disown(live); isTracked || lastAppliedIsMigrated(live) || len(disown) > 0 {
 		operations := append(t.release(live, annotations, label, labelKey), disown...)
-		add(Release, release(annotations, label, labelKey, by, live), steps.Patch(t.cluster, live, operations...))
+		add(Release, releaseText(annotations, label, labelKey, by, live), steps.Patch(t.cluster, live, operations...))
 	}
-	if !t.isThere(live) || !t.owns(live) {
+	if !t.hasBackupFields(live) || !t.ownsSource(live) {
 		add(Inline, "restore spec.source as field manager "+t.owner.Name, t.inline(live, t.protected))
 	}
 	operations, text := t.switchOver(live)
-	back := live.HasSources() && !t.app.HasSources()
-	if back {
+	toInline := live.HasSources() && !t.app.HasSources()
+	if toInline {
 		// The webhook needs the annotation in the same patch. The last step removes it, or it would permit another switch to
 		// inline values later.
 		operations = append(operations, steps.Annotate(live, argocd.AllowInlineAnnotation, inlineReason))
@@ -47,7 +47,7 @@ func (t target) pending(live *argocd.Application, labelKey string) (list []step)
 		add(Switch, text, steps.Patch(t.cluster, live, operations...))
 	}
 	is, was := live.Annotation(argocd.SyncOptionsAnnotation), t.app.Annotation(argocd.SyncOptionsAnnotation)
-	switch allowed := back || live.Annotation(argocd.AllowInlineAnnotation) != ""; {
+	switch allowed := toInline || live.Annotation(argocd.AllowInlineAnnotation) != ""; {
 	case is != was:
 		add(Unprotect, "restore annotation "+argocd.SyncOptionsAnnotation+" to "+cmp.Or(was, "none"), t.unprotect(live))
 	case allowed:
@@ -71,7 +71,7 @@ func (t target) release(live *argocd.Application, annotations []string, label, l
 	if len(annotations) > 0 || label != "" {
 		operations = append(operations, cluster.Test(live.Annotation(argocd.SyncOptionsAnnotation), "metadata", "annotations", argocd.SyncOptionsAnnotation))
 	}
-	if otherForm(live) {
+	if lastAppliedIsMigrated(live) {
 		annotations = append(slices.Clone(annotations), argocd.LastApplied)
 	}
 	for _, key := range annotations {
@@ -86,7 +86,7 @@ func (t target) release(live *argocd.Application, annotations []string, label, l
 // disown removes status and operation from the owner's managedFields entry. Otherwise applying the declared form would
 // delete both fields, and with them Argo CD's history.
 func (t target) disown(live *argocd.Application) (operations []cluster.Operation) {
-	for i, entry := range entries(live) {
+	for i, entry := range managedFields(live) {
 		if kube.NestedString(entry, "manager") != t.owner.Name || kube.NestedString(entry, "operation") != operationApply || kube.NestedString(entry, "subresource") != "" {
 			continue
 		}
@@ -100,12 +100,12 @@ func (t target) disown(live *argocd.Application) (operations []cluster.Operation
 	return operations
 }
 
-func release(annotations []string, label, labelKey, by string, live *argocd.Application) string {
+func releaseText(annotations []string, label, labelKey, by string, live *argocd.Application) string {
 	what := slices.Clone(annotations)
 	if label != "" {
 		what = append(what, "label "+labelKey)
 	}
-	if otherForm(live) {
+	if lastAppliedIsMigrated(live) {
 		what = append(what, argocd.LastApplied)
 	}
 	if len(what) == 0 {
@@ -120,7 +120,7 @@ func release(annotations []string, label, labelKey, by string, live *argocd.Appl
 
 // hasBackupFields reports whether the live Application has every field of the backup. It ignores extra fields and the
 // sync options annotation.
-func (t target) isThere(live *argocd.Application) bool {
+func (t target) hasBackupFields(live *argocd.Application) bool {
 	meta, was := kube.NestedMap(live.Object(), "metadata"), argocd.Copy(kube.NestedMap(t.plain, "metadata"))
 	delete(kube.NestedMap(was, "annotations"), argocd.SyncOptionsAnnotation)
 	for _, f := range t.app.Finalizers() {
@@ -128,22 +128,22 @@ func (t target) isThere(live *argocd.Application) bool {
 			return false
 		}
 	}
-	return covers(meaning(live), meaning(t.app)) && covers(kube.NestedMap(meta, "labels"), kube.NestedMap(was, "labels")) &&
+	return covers(normalizedSpec(live), normalizedSpec(t.app)) && covers(kube.NestedMap(meta, "labels"), kube.NestedMap(was, "labels")) &&
 		covers(kube.NestedMap(meta, "annotations"), kube.NestedMap(was, "annotations"))
 }
 
-// covers reports whether is equals want, ignoring extra keys in maps.
-func covers(is, want any) bool {
-	wanted, ok := want.(map[string]any)
+// covers reports whether got equals want, ignoring extra keys in maps.
+func covers(got, want any) bool {
+	wantMap, ok := want.(map[string]any)
 	if !ok {
-		return values.Equal(is, want)
+		return values.Equal(got, want)
 	}
-	there, ok := is.(map[string]any)
+	gotMap, ok := got.(map[string]any)
 	if !ok {
 		return false
 	}
-	for key, value := range wanted {
-		if !covers(there[key], value) {
+	for key, value := range wantMap {
+		if !covers(gotMap[key], value) {
 			return false
 		}
 	}
@@ -206,7 +206,7 @@ func (t target) additions(live *argocd.Application, tree map[string]any) []clust
 // by the migration. It uses a single patch, so that Argo CD never sees a mix of both forms.
 func (t target) switchOver(live *argocd.Application) (operations []cluster.Operation, text string) {
 	is, was := spec(live), spec(t.app)
-	means, meant := meaning(live), meaning(t.app)
+	liveSpec, backupSpec := normalizedSpec(live), normalizedSpec(t.app)
 	var gone, other []string
 	for _, key := range slices.Sorted(maps.Keys(is)) {
 		at := []string{"spec", key}
@@ -217,7 +217,7 @@ func (t target) switchOver(live *argocd.Application) (operations []cluster.Opera
 	}
 	for _, key := range slices.Sorted(maps.Keys(was)) {
 		// After the inline step, a field differs only if another manager also owns part of it.
-		if was[key] != nil && !values.Equal(means[key], meant[key]) {
+		if was[key] != nil && !values.Equal(liveSpec[key], backupSpec[key]) {
 			operations = append(operations, cluster.Add(was[key], "spec", key))
 			other = append(other, "spec."+key)
 		}
@@ -225,7 +225,7 @@ func (t target) switchOver(live *argocd.Application) (operations []cluster.Opera
 	if _, ok := is["source"]; ok && len(operations) > 0 && !slices.Contains(other, "spec.source") {
 		operations = append([]cluster.Operation{cluster.Test(is["source"], "spec", "source")}, operations...)
 	}
-	records := t.takeRecords(live)
+	records := t.dropMigrationManagers(live)
 	switch {
 	case len(gone) > 0:
 		text = "remove " + strings.Join(gone, ", ") + " so that Argo CD reads spec.source"
@@ -239,13 +239,13 @@ func (t target) switchOver(live *argocd.Application) (operations []cluster.Opera
 
 // dropMigrationManagers removes the managedFields entries left by the migration. Their fields are gone, or the original
 // manager owns them too. The entries would keep a field alive after the original manager drops it.
-func (t target) takeRecords(live *argocd.Application) (operations []cluster.Operation) {
-	all := entries(live)
-	if !slices.ContainsFunc(all, func(e map[string]any) bool { return !t.foreign(e) }) {
+func (t target) dropMigrationManagers(live *argocd.Application) (operations []cluster.Operation) {
+	all := managedFields(live)
+	if !slices.ContainsFunc(all, func(e map[string]any) bool { return !t.fromMigration(e) }) {
 		return nil // the API server restores managedFields if a patch removes every entry
 	}
 	for i, entry := range slices.Backward(all) { // backwards, so that earlier indexes stay valid
-		if t.foreign(entry) {
+		if t.fromMigration(entry) {
 			at := []string{"metadata", "managedFields", strconv.Itoa(i)}
 			operations = append(operations, cluster.Test(entry, at...), cluster.Remove(at...))
 		}
@@ -289,13 +289,13 @@ func (t target) verify(live *argocd.Application, labelKey string, before *argocd
 		return fmt.Errorf("it was recreated: uid is %s, was %s", live.UID(), before.UID())
 	case live.Deleting():
 		return errors.New("it is being deleted")
-	case !values.Equal(meaning(live), meaning(t.app)):
+	case !values.Equal(normalizedSpec(live), normalizedSpec(t.app)):
 		return errors.New("its spec differs from the backup")
 	case len(annotations) > 0 || label != "":
 		return errors.New("it is tracked again")
 	case !sameSet(live.DeclaredFinalizers(), t.app.Finalizers()):
 		return errors.New("its finalizers differ from the backup")
-	case otherForm(live):
+	case lastAppliedIsMigrated(live):
 		return errors.New("annotation " + argocd.LastApplied + " still has the migrated spec")
 	}
 	return nil

@@ -95,7 +95,7 @@ func rank(m argocd.Manager) int {
 
 // specOwners returns the field managers, other than Argo CD, that apply a part of the spec.
 func specOwners(a *argocd.Application) (list []argocd.Manager) {
-	for _, e := range entries(a) {
+	for _, e := range managedFields(a) {
 		m := argocd.Manager{Name: kube.NestedString(e, "manager"), Operation: kube.NestedString(e, "operation")}
 		if m.Operation == operationApply && m.Name != argoManager && kube.NestedMap(e, "fieldsV1", "f:spec") != nil {
 			list = append(list, m)
@@ -104,7 +104,7 @@ func specOwners(a *argocd.Application) (list []argocd.Manager) {
 	return list
 }
 
-func entries(a *argocd.Application) (list []map[string]any) {
+func managedFields(a *argocd.Application) (list []map[string]any) {
 	all, _ := kube.NestedMap(a.Object(), "metadata")["managedFields"].([]any)
 	for _, e := range all {
 		entry, _ := e.(map[string]any)
@@ -114,19 +114,19 @@ func entries(a *argocd.Application) (list []map[string]any) {
 }
 
 // ownsSource reports whether the owner owns spec.source again. It is always true for an owner that does not use Apply.
-func (t target) owns(live *argocd.Application) bool {
+func (t target) ownsSource(live *argocd.Application) bool {
 	return t.owner.Operation != operationApply || slices.Contains(live.SourceOwners(), t.owner)
 }
 
 // fromMigration reports whether a managedFields entry was added by the root app or by kubectl apl.
-func (t target) foreign(entry map[string]any) bool {
+func (t target) fromMigration(entry map[string]any) bool {
 	name := kube.NestedString(entry, "manager")
-	return kube.NestedString(entry, "subresource") == "" && (name == argoManager || name == steps.Manager) && name != t.owner.Name && !recordsReason(entry)
+	return kube.NestedString(entry, "subresource") == "" && (name == argoManager || name == steps.Manager) && name != t.owner.Name && !onlyAllowInline(entry)
 }
 
 // onlyAllowInline reports whether a managedFields entry owns only the allow-inline annotation. Such an entry disappears
 // together with the annotation.
-func recordsReason(entry map[string]any) bool {
+func onlyAllowInline(entry map[string]any) bool {
 	return values.Equal(entry["fieldsV1"], map[string]any{
 		"f:metadata": map[string]any{"f:annotations": map[string]any{"f:" + argocd.AllowInlineAnnotation: map[string]any{}}},
 	})
@@ -164,8 +164,8 @@ func (t target) changed(live *argocd.Application) []string {
 	meta := kube.NestedMap(live.Object(), "metadata")
 	for _, kind := range []string{"labels", "annotations"} {
 		for _, key := range slices.Sorted(maps.Keys(kube.NestedMap(t.plain, "metadata", kind))) {
-			is, there := kube.NestedMap(meta, kind)[key]
-			if there && !values.Equal(is, kube.NestedMap(t.plain, "metadata", kind)[key]) && !t.migrated(key, is) {
+			is, found := kube.NestedMap(meta, kind)[key]
+			if found && !values.Equal(is, kube.NestedMap(t.plain, "metadata", kind)[key]) && !t.migrated(key, is) {
 				paths = append(paths, "metadata."+kind+"["+key+"]")
 			}
 		}
@@ -193,7 +193,7 @@ func (t target) migrated(key string, value any) bool {
 	return key == argocd.SyncOptionsAnnotation && value == t.app.Protection()
 }
 
-func meaning(a *argocd.Application) map[string]any { return argo.NormalizeSpec(spec(a)) }
+func normalizedSpec(a *argocd.Application) map[string]any { return argo.NormalizeSpec(spec(a)) }
 
 func sameSet(a, b []string) bool {
 	a, b = slices.Sorted(slices.Values(a)), slices.Sorted(slices.Values(b))
@@ -219,7 +219,7 @@ func (t target) tracked(live *argocd.Application, labelKey string) (annotations 
 
 // lastAppliedIsMigrated reports whether the last-applied-configuration annotation has spec.sources. The next kubectl
 // apply would use it as the previous state.
-func otherForm(live *argocd.Application) bool {
+func lastAppliedIsMigrated(live *argocd.Application) bool {
 	var object struct {
 		Spec struct {
 			Sources []any `json:"sources"`

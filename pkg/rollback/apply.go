@@ -18,11 +18,11 @@ import (
 var ErrNotDone = errors.New("the Application keeps changing")
 
 // Carry restores the apps one by one and then removes their files. With Input.Await, it removes the Application files
-// first. The callback is called after each completed step, and must not be nil.
+// first. onStep is called after each completed step, and must not be nil.
 //
 // If any app is refused, Carry changes nothing and returns ErrRefused. It stops at the first error. The plan then shows
 // the completed steps, and the next run continues from there.
-func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, said func(a *App, s Step)) error {
+func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, onStep func(a *App, s Step)) error {
 	if dryRun != cluster.DryRunNone {
 		p.DryRun = dryRun
 	}
@@ -36,7 +36,7 @@ func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, said func(a *Ap
 		return err
 	}
 	if p.pushes() && dryRun == cluster.DryRunNone {
-		return p.carryGitFirst(ctx, said)
+		return p.applyGitFirst(ctx, onStep)
 	}
 	for i := range p.Apps {
 		a := &p.Apps[i]
@@ -45,9 +45,9 @@ func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, said func(a *Ap
 		}
 		var err error
 		if dryRun == cluster.DryRunServer {
-			err = p.try(ctx, a)
+			err = p.serverDryRun(ctx, a)
 		} else {
-			err = p.restore(ctx, a, said)
+			err = p.restore(ctx, a, onStep)
 		}
 		if err != nil {
 			return fmt.Errorf("roll back %s: %w", a.App, err)
@@ -56,15 +56,15 @@ func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, said func(a *Ap
 	if dryRun != cluster.DryRunNone {
 		return nil
 	}
-	message := p.message(restoredSubject+restoredBody, p.changes)
+	message := p.commitMessage(restoredSubject+restoredBody, p.changes)
 	r, err := git.Apply(ctx, p.in.Repo, git.Plan{Changes: p.changes, Message: message, NoCommit: p.options.WorkTree})
 	p.Commit = r.Commit
-	p.next()
+	p.setNext()
 	return git.Failure(err)
 }
 
 // serverDryRun sends each pending step as a server-side dry run. No step tests the result of an earlier one.
-func (p *Plan) try(ctx context.Context, a *App) error {
+func (p *Plan) serverDryRun(ctx context.Context, a *App) error {
 	live, err := p.in.Cluster.Application(ctx, p.in.Namespace, a.Application)
 	if err != nil {
 		return err
@@ -81,7 +81,7 @@ func (p *Plan) try(ctx context.Context, a *App) error {
 }
 
 // restore runs the steps of one app, and checks the preconditions again before each step.
-func (p *Plan) restore(ctx context.Context, a *App, said func(a *App, s Step)) error {
+func (p *Plan) restore(ctx context.Context, a *App, onStep func(a *App, s Step)) error {
 	var before *argocd.Application
 	done, planned := []Step{}, a.Findings
 	next := func(ctx context.Context) (*step, error) {
@@ -91,7 +91,7 @@ func (p *Plan) restore(ctx context.Context, a *App, said func(a *App, s Step)) e
 		}
 		before = cmp.Or(before, live)
 		if err = p.decide(a, live); err == nil {
-			err = p.guard(ctx, a)
+			err = p.checkPreconditions(ctx, a)
 		}
 		a.Steps = append(slices.Clone(done), a.Steps...)
 		switch {
@@ -111,7 +111,7 @@ func (p *Plan) restore(ctx context.Context, a *App, said func(a *App, s Step)) e
 		s := &a.Steps[len(done)]
 		s.Done = true
 		done = append(done, *s)
-		said(a, *s)
+		onStep(a, *s)
 	}
 	return steps.Runner[StepName]{Next: next, Done: record,
 		Object: steps.Application(p.in.Namespace, a.Application), Unfinished: ErrNotDone}.Run(ctx)
@@ -119,7 +119,7 @@ func (p *Plan) restore(ctx context.Context, a *App, said func(a *App, s Step)) e
 
 // setNext lists the user's remaining steps. A push alone is not enough, because Argo CD caches the commit that it last
 // resolved. If auto-sync is turned on too early, the root app applies the removed files again.
-func (p *Plan) next() {
+func (p *Plan) setNext() {
 	const byPush = "and wait until the root app has read it: run the same command with --push"
 	switch {
 	case p.in.Repo == nil:

@@ -28,14 +28,14 @@ const (
 // checkChart refuses a chart revision that may be older than the running one, because an older chart may not be able to
 // read the data of a newer one. It reports whether the revisions differ.
 func (p *Plan) checkChart(a *App, running *argocd.Application) bool {
-	is, errIs := running.ChartSource()
-	will, errWill := a.target.app.ChartSource()
-	if errIs != nil || errWill != nil || argo.SameRevision(is.TargetRevision, will.TargetRevision) {
+	current, errCurrent := running.ChartSource()
+	wanted, errWanted := a.target.app.ChartSource()
+	if errCurrent != nil || errWanted != nil || argo.SameRevision(current.TargetRevision, wanted.TargetRevision) {
 		return false
 	}
-	from, to := argo.ShortRevision(is.TargetRevision), argo.ShortRevision(will.TargetRevision)
+	from, to := argo.ShortRevision(current.TargetRevision), argo.ShortRevision(wanted.TargetRevision)
 	message, newer := fmt.Sprintf("the chart would go from %s to %s", from, to), false
-	switch was, now := version(from), version(to); {
+	switch was, now := parseVersion(from), parseVersion(to); {
 	case was == nil || now == nil:
 		message += ", which may be older"
 	case now.LessThan(was):
@@ -57,7 +57,7 @@ func (p *Plan) checkChart(a *App, running *argocd.Application) bool {
 
 // parseVersion returns nil for a branch, a range or a commit. It requires a "v" or a dot, because a short commit ID can
 // be all digits.
-func version(revision string) *semver.Version {
+func parseVersion(revision string) *semver.Version {
 	if !strings.HasPrefix(revision, "v") && !strings.Contains(revision, ".") {
 		return nil
 	}
@@ -85,7 +85,7 @@ func (p *Plan) checkValues(ctx context.Context, a *App) error {
 	if p.withoutBackup() {
 		operator, err := p.in.Cluster.Operator(ctx)
 		if err != nil || !operator.Running() {
-			p.lost(a, []string{keys}, ruleSource, "spec.source may be older than git, as apl-operator is not seen running; they differ in ",
+			p.refuseLoss(a, []string{keys}, ruleSource, "spec.source may be older than git, as apl-operator is not seen running; they differ in ",
 				"resume it and wait for a round, pass a backup as -f, or use spec.source as it is with --force")
 			return err
 		}

@@ -17,7 +17,7 @@ import (
 //
 // In every round, apl-operator applies the root app with auto-sync enabled. That matters only while the files are in
 // git. Otherwise the operator may keep running, because it applies the same inline form that the rollback restores.
-func (p *Plan) guard(ctx context.Context, a *App) error {
+func (p *Plan) checkPreconditions(ctx context.Context, a *App) error {
 	if a.Action == Refused || a.Action == Restored && !p.pushes() {
 		return nil
 	}
@@ -30,12 +30,12 @@ func (p *Plan) guard(ctx context.Context, a *App) error {
 		return err
 	}
 	if p.pushes() {
-		return p.guardPush(a, root, inGit)
+		return p.checkGitFirst(a, root, inGit)
 	}
 	if root != nil {
-		p.guardRoot(a, root, inGit)
+		p.checkRootApp(a, root, inGit)
 	}
-	if !inGit || !p.operatorMakes(root) {
+	if !inGit || !p.operatorManages(root) {
 		return nil
 	}
 	o, err := operator.Read(ctx, p.in.Cluster, p.in.Namespace)
@@ -72,7 +72,7 @@ func (p *Plan) inGit(root *argocd.Application, a *App) (bool, error) {
 	return found, nil
 }
 
-func (p *Plan) guardRoot(a *App, root *argocd.Application, inGit bool) {
+func (p *Plan) checkRootApp(a *App, root *argocd.Application, inGit bool) {
 	name := root.Name()
 	switch {
 	case root.Deleting():
@@ -87,7 +87,7 @@ func (p *Plan) guardRoot(a *App, root *argocd.Application, inGit bool) {
 }
 
 // operatorManages reports whether apl-operator applies the root app in every round.
-func (p *Plan) operatorMakes(root *argocd.Application) bool {
+func (p *Plan) operatorManages(root *argocd.Application) bool {
 	if root == nil {
 		return strings.HasPrefix(p.RootApp, "gitops-ns-")
 	}

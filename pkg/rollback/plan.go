@@ -35,7 +35,7 @@ const (
 // Refused. New returns an error if it cannot plan at all, for example for an unknown app or an unreadable cluster.
 func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	p := &Plan{APIVersion: APIVersion, Kind: Kind, Apps: []App{}, Files: []string{}, Next: []string{}, in: in, options: options}
-	if err := p.choose(); err != nil {
+	if err := p.selectApps(); err != nil {
 		return nil, err
 	}
 	var err error
@@ -52,14 +52,14 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 		if err := ctx.Err(); err != nil {
 			return nil, fmt.Errorf("plan: %w", err)
 		}
-		if err := p.look(ctx, &p.Apps[i]); err != nil {
+		if err := p.planApp(ctx, &p.Apps[i]); err != nil {
 			return nil, err
 		}
-		if err := p.guard(ctx, &p.Apps[i]); err != nil {
+		if err := p.checkPreconditions(ctx, &p.Apps[i]); err != nil {
 			return nil, err
 		}
 	}
-	if err := p.files(); err != nil {
+	if err := p.planFileRemoval(); err != nil {
 		return nil, err
 	}
 	if p.pushes() {
@@ -67,12 +67,12 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 			return nil, err
 		}
 	}
-	p.next()
+	p.setNext()
 	return p, nil
 }
 
 // selectApps fills p.Apps with the platform Applications among the candidates, filtered by Options.Apps.
-func (p *Plan) choose() error {
+func (p *Plan) selectApps() error {
 	var known []app.ID
 	seen := map[app.ID]bool{}
 	entries, err := p.candidates()
@@ -129,7 +129,7 @@ func (p *Plan) rootApp() (string, error) {
 }
 
 // planApp reads the live Application of one app and plans its rollback.
-func (p *Plan) look(ctx context.Context, a *App) error {
+func (p *Plan) planApp(ctx context.Context, a *App) error {
 	live, err := p.in.Cluster.Application(ctx, p.in.Namespace, a.Application)
 	if errors.Is(err, cluster.ErrNotFound) {
 		a.refuse(RuleGone, "Application not found in the cluster",
@@ -147,7 +147,7 @@ func (p *Plan) look(ctx context.Context, a *App) error {
 			return err
 		}
 	}
-	return p.filesChanged(a)
+	return p.checkValueFiles(a)
 }
 
 // decide sets the app's action, findings and steps from its live Application.
@@ -189,23 +189,23 @@ func (p *Plan) decide(a *App, live *argocd.Application) (err error) {
 	t.owner, t.cluster = owner, p.in.Cluster
 	a.target, a.Manager = t, owner.Name
 	if was := a.entry.UID(); was != "" && was != live.UID() {
-		p.another(a)
+		p.refuseOtherUID(a)
 	}
 	steps := t.pending(live, p.label)
 	for _, s := range steps {
 		a.Steps = append(a.Steps, Step{Name: s.Name, Text: s.Text})
 	}
-	if _, _, by := t.tracked(live, p.label); by != "" && !trackedBy(live, by, p.RootApp) {
+	if _, _, by := t.tracked(live, p.label); by != "" && !trackedByRoot(live, by, p.RootApp) {
 		a.refuse(RuleTracked, fmt.Sprintf("Application %s syncs it, not the root app %s", by, p.RootApp),
 			"pass --root-app="+by+" if that is the root app")
 		return nil
 	}
 	switch otherRevision := p.checkChart(a, live); {
 	case !p.withoutBackup():
-		p.lost(a, t.changed(live), RuleChanged, "the live Application changed since the migration: ",
+		p.refuseLoss(a, t.changed(live), RuleChanged, "the live Application changed since the migration: ",
 			"copy the changes to the backup, or discard them with --force")
 	case !otherRevision: // another revision may keep its chart in another folder
-		p.lost(a, t.otherChart(live), RuleChanged, "spec.sources renders another chart than spec.source: ",
+		p.refuseLoss(a, t.otherChart(live), RuleChanged, "spec.sources renders another chart than spec.source: ",
 			"undo that in the Application's file, or discard it with --force")
 	}
 	switch {
@@ -222,7 +222,7 @@ func (p *Plan) decide(a *App, live *argocd.Application) (err error) {
 
 // refuseOtherUID refuses an Application whose uid differs from the backup, unless Force is set. The backup may come
 // from another cluster, where the same app has the same name and migrated form but usually other values.
-func (p *Plan) another(a *App) {
+func (p *Plan) refuseOtherUID(a *App) {
 	const message = "the live Application's uid differs from the backup"
 	if p.options.Force {
 		a.add(finding.Finding{Rule: RuleAnew, Severity: finding.Warning, Message: message + " (--force)"})
@@ -232,12 +232,12 @@ func (p *Plan) another(a *App) {
 }
 
 // trackedByRoot reports whether the tracker by is the root app, also if by is only an instance label's value.
-func trackedBy(live *argocd.Application, by, root string) bool {
+func trackedByRoot(live *argocd.Application, by, root string) bool {
 	return by == root || live.TrackedBy() == "" && argocd.LabelNames(by, root)
 }
 
 // refuseLoss refuses an app because the changes at places would be lost. With Force, it only warns.
-func (p *Plan) lost(a *App, places []string, rule, message, next string) {
+func (p *Plan) refuseLoss(a *App, places []string, rule, message, next string) {
 	if len(places) == 0 {
 		return
 	}
