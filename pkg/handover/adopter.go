@@ -15,11 +15,11 @@ import (
 // checkAdopters checks that each adopting Application exists, syncs the objects' files and has read them. Files that it
 // has not read yet only cause a warning, because the handover waits for them.
 func (p *Plan) checkAdopters(ctx context.Context, a *App) error {
-	for _, name := range adopters(a.with(Waiting, Adopted)) {
+	for _, name := range adopters(a.objectsIn(Waiting, Adopted)) {
 		live, err := p.in.Cluster.Application(ctx, p.in.Namespace, name)
 		if errors.Is(err, cluster.ErrNotFound) {
-			a.early = append(a.early, a.finding(finding.Error, RuleMissing, "push the files, then run kubectl apl bootstrap",
-				fmt.Sprintf("Application %s not found; it must sync %s", name, named(a.filesOf(name)))))
+			a.adoptBlockers = append(a.adoptBlockers, a.finding(finding.Error, RuleMissing, "push the files, then run kubectl apl bootstrap",
+				fmt.Sprintf("Application %s not found; it must sync %s", name, shortList(a.filesOf(name)))))
 			continue
 		}
 		if err != nil {
@@ -62,7 +62,7 @@ func (p *Plan) checkAdopter(a *App, live *argocd.Application) {
 		a.refuse(RuleUnreadable, "an invalid file stops the folder from syncing: "+problem, "fix the file and push")
 	}
 	if left := p.notSynced(live, a.filesOf(name)); len(left) > 0 {
-		a.refuse(RuleAdopter, fmt.Sprintf("Application %s does not sync %s of branch %s", name, named(left), p.files.upstream.Branch),
+		a.refuse(RuleAdopter, fmt.Sprintf("Application %s does not sync %s of branch %s", name, shortList(left), p.files.upstream.Branch),
 			"check its path, branch, recurse, include and exclude, or run kubectl apl bootstrap")
 	}
 	listed := map[argocd.ObjectRef]argocd.Resource{}
@@ -75,7 +75,7 @@ func (p *Plan) checkAdopter(a *App, live *argocd.Application) {
 		}
 	}
 	var unknown, dropped []string
-	for _, o := range a.with(Waiting, Adopted) {
+	for _, o := range a.objectsIn(Waiting, Adopted) {
 		if o.Adopter != name {
 			continue
 		}
@@ -91,8 +91,8 @@ func (p *Plan) checkAdopter(a *App, live *argocd.Application) {
 	}
 	slices.Sort(dropped)
 	if len(dropped) > 0 {
-		a.refuse(RuleAdopter, fmt.Sprintf("Application %s would prune resources missing from git: %s", name, named(dropped)),
-			"push their files, then refresh: "+refresh(p.in.Namespace, name))
+		a.refuse(RuleAdopter, fmt.Sprintf("Application %s would prune resources missing from git: %s", name, shortList(dropped)),
+			"push their files, then refresh: "+refreshCommand(p.in.Namespace, name))
 	}
 	switch {
 	case len(unknown) == 0:
@@ -100,7 +100,7 @@ func (p *Plan) checkAdopter(a *App, live *argocd.Application) {
 		a.add(finding.Warning, RuleAdopter, see, "Application %s has not been compared with git", name)
 	default:
 		a.add(finding.Warning, RuleAdopter, "push; the handover waits until Argo CD has read them",
-			"Application %s has not read the files of %s yet", name, named(unknown))
+			"Application %s has not read the files of %s yet", name, shortList(unknown))
 	}
 }
 
@@ -118,6 +118,6 @@ func (p *Plan) notSynced(live *argocd.Application, files []string) (left []strin
 }
 
 // refreshCommand returns the kubectl command that makes Argo CD compare an Application with git.
-func refresh(namespace, name string) string {
+func refreshCommand(namespace, name string) string {
 	return fmt.Sprintf("kubectl annotate applications.argoproj.io %s -n %s argocd.argoproj.io/refresh=normal --overwrite", name, namespace)
 }

@@ -9,21 +9,21 @@ import (
 
 // await polls until every object in the plan is adopted. Each round checks that apl-operator is still paused, and
 // repeats a Mark or Hold step that was undone in the meantime.
-func (p *Plan) await(ctx context.Context, said func(a *App, s Step)) error {
-	ends := p.options.Now().Add(p.options.Timeout)
+func (p *Plan) await(ctx context.Context, onStep func(a *App, s Step)) error {
+	deadline := p.options.Now().Add(p.options.Timeout)
 	syncs := syncer{in: p.in, refreshed: map[string]bool{}, synced: map[string]bool{}}
 	for {
-		total, left, late, err := p.adopted(ctx, said)
+		total, left, late, err := p.pollAdoption(ctx, onStep)
 		if err != nil {
 			return err
 		}
 		if len(late) == 0 {
 			return nil
 		}
-		if !p.options.Now().Before(ends) {
-			return p.late(late)
+		if !p.options.Now().Before(deadline) {
+			return p.timeoutError(late)
 		}
-		if err := p.guard(ctx); err != nil {
+		if err := p.checkOperator(ctx); err != nil {
 			return err
 		}
 		stage, err := syncs.request(ctx, late)
@@ -36,7 +36,7 @@ func (p *Plan) await(ctx context.Context, said func(a *App, s Step)) error {
 		if p.options.Progress != nil {
 			p.options.Progress(stage, total-left, total)
 		}
-		if err := steps.Sleep(ctx, min(p.options.Poll, max(ends.Sub(p.options.Now()), 0))); err != nil {
+		if err := steps.Sleep(ctx, min(p.options.Poll, max(deadline.Sub(p.options.Now()), 0))); err != nil {
 			return err
 		}
 	}
@@ -44,10 +44,10 @@ func (p *Plan) await(ctx context.Context, said func(a *App, s Step)) error {
 
 // pollAdoption rereads each Application that is at the Adopt step. total counts the objects that have a file, left
 // counts the objects that are not adopted yet, and late lists the Applications that are still waiting.
-func (p *Plan) adopted(ctx context.Context, said func(a *App, s Step)) (total, left int, late []*App, err error) {
-	err = p.each(func(a *App) error {
+func (p *Plan) pollAdoption(ctx context.Context, onStep func(a *App, s Step)) (total, left int, late []*App, err error) {
+	err = p.eachPending(func(a *App) error {
 		if waited := a.pending[0]; waited.Name == Adopt {
-			if err := p.advance(ctx, a, Hold, said); err != nil {
+			if err := p.advance(ctx, a, Hold, onStep); err != nil {
 				return err
 			}
 			switch {
@@ -55,26 +55,26 @@ func (p *Plan) adopted(ctx context.Context, said func(a *App, s Step)) (total, l
 			case a.pending[0].Name == Adopt:
 				late = append(late, a)
 			default:
-				p.did(a, waited, said)
+				p.markDone(a, waited, onStep)
 			}
 		}
-		n := len(a.with(Waiting))
-		total, left = total+n+len(a.with(Adopted)), left+n
+		n := len(a.objectsIn(Waiting))
+		total, left = total+n+len(a.objectsIn(Adopted)), left+n
 		return nil
 	})
 	return total, left, late, err
 }
 
 // timeoutError adds a finding for everything that the apps still wait for, and returns a wrapped ErrNotAdopted.
-func (p *Plan) late(apps []*App) error {
+func (p *Plan) timeoutError(apps []*App) error {
 	var waiting []string
 	for _, a := range apps {
 		p.addNotAdopted(a)
-		waiting = append(waiting, names(a.with(Waiting))...)
+		waiting = append(waiting, names(a.objectsIn(Waiting))...)
 	}
 	if len(waiting) == 0 {
 		return fmt.Errorf("%w within %s; nothing was deleted: %s is still syncing",
 			ErrNotAdopted, p.options.Timeout, apps[0].App)
 	}
-	return fmt.Errorf("%w within %s; nothing was deleted: %s", ErrNotAdopted, p.options.Timeout, named(waiting))
+	return fmt.Errorf("%w within %s; nothing was deleted: %s", ErrNotAdopted, p.options.Timeout, shortList(waiting))
 }

@@ -147,7 +147,7 @@ type App struct {
 	pending []step
 	// adoptBlockers are errors that block the Adopt step but not the steps before it: unpushed files or a missing adopter.
 	// Hold must be able to run before the push, or both Applications would fight over the objects.
-	early []finding.Finding
+	adoptBlockers []finding.Finding
 }
 
 // State is the progress of an object's handover.

@@ -16,25 +16,25 @@ import (
 type step = steps.Step[StepName]
 
 // pendingSteps returns the remaining steps for an app. Run only the first, then read the cluster again.
-func (p *Plan) stepsOf(a *App) (list []step) {
+func (p *Plan) pendingSteps(a *App) (list []step) {
 	add := func(name StepName, text string, write steps.Write) {
 		list = append(list, step{Name: name, Text: text, Write: write})
 	}
-	var bare []*Object
-	for _, o := range a.with(Kept) {
+	var unprotected []*Object
+	for _, o := range a.objectsIn(Kept) {
 		if _, done := argocd.ProtectObject(o.meta.Annotations[argocd.SyncOptionsAnnotation]); !done {
-			bare = append(bare, o)
+			unprotected = append(unprotected, o)
 		}
 	}
-	if len(bare) > 0 {
-		add(Mark, "set Prune=false,Delete=false on "+named(names(bare)), p.mark(bare))
+	if len(unprotected) > 0 {
+		add(Mark, "set Prune=false,Delete=false on "+shortList(names(unprotected)), p.mark(unprotected))
 	}
 	policy := kube.NestedMap(a.live.Object(), "spec", "syncPolicy")
 	if automated := policy["automated"]; automated != nil { // even with enabled: false, which older Argo CD ignores
 		add(Hold, "remove spec.syncPolicy.automated", steps.Patch(p.in.Cluster, a.live,
 			cluster.Test(automated, "spec", "syncPolicy", "automated"), cluster.Remove("spec", "syncPolicy", "automated")))
 	}
-	if text := a.awaited(); text != "" {
+	if text := a.waitCondition(); text != "" {
 		add(Adopt, "wait until "+text, nil)
 	}
 	if cascade := a.live.CascadeFinalizers(); len(cascade) > 0 {
@@ -48,9 +48,9 @@ func (p *Plan) stepsOf(a *App) (list []step) {
 }
 
 // waitCondition describes what the Adopt step waits for. It returns "" if there is nothing to wait for.
-func (a *App) awaited() string {
+func (a *App) waitCondition() string {
 	var parts []string
-	waiting := a.with(Waiting)
+	waiting := a.objectsIn(Waiting)
 	if len(waiting) == 1 {
 		parts = append(parts, "1 object is tracked by "+waiting[0].Adopter)
 	} else if len(waiting) > 1 {

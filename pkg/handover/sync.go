@@ -27,7 +27,7 @@ func (s *syncer) request(ctx context.Context, old []*App) (stage string, err err
 		if a.live.Syncing() { // its sync could reclaim the adopted objects
 			return "waiting for the sync of " + a.Application + " to end", nil
 		}
-		for _, o := range a.with(Waiting) {
+		for _, o := range a.objectsIn(Waiting) {
 			waiting[o.Adopter] = append(waiting[o.Adopter], o)
 		}
 	}

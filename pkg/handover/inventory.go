@@ -32,7 +32,7 @@ type file struct {
 	adopter string
 }
 
-var errPull = errors.New("the upstream has files missing from HEAD")
+var errBehindUpstream = errors.New("the upstream has files missing from HEAD")
 
 // readInventory reads all manifests in HEAD and compares them with the upstream branch.
 func readInventory(ctx context.Context, repo Repo) (*inventory, error) {
@@ -60,7 +60,7 @@ func readInventory(ctx context.Context, repo Repo) (*inventory, error) {
 		}
 	}
 	if len(theirs) > 0 {
-		return nil, fmt.Errorf("%w: %s; pull from %s, or push their removal", errPull, named(theirs), to)
+		return nil, fmt.Errorf("%w: %s; pull from %s, or push their removal", errBehindUpstream, shortList(theirs), to)
 	}
 	v.upstream = to
 	return v, nil

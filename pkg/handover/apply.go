@@ -19,12 +19,12 @@ var ErrNotDone = errors.New("the Application keeps changing")
 var ErrLost = errors.New("a resource was deleted or recreated")
 
 // Carry applies the plan. It marks and holds all Applications, waits until all objects are adopted, and only then
-// deletes the Applications one by one. The callback is called after each completed step, and must not be nil.
+// deletes the Applications one by one. onStep is called after each completed step, and must not be nil.
 //
 // Carry returns ErrRefused if the plan is refused, or if a precondition fails during the run. It returns ErrNotAdopted
 // if the wait fails; the findings then name the objects. After any error, the plan shows the completed steps, and the
 // next run continues from there.
-func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, said func(a *App, s Step)) error {
+func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, onStep func(a *App, s Step)) error {
 	if dryRun != cluster.DryRunNone {
 		p.DryRun = dryRun
 	}
@@ -34,32 +34,32 @@ func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, said func(a *Ap
 	case dryRun == cluster.DryRunClient:
 		return nil
 	case dryRun == cluster.DryRunServer:
-		return p.each(func(a *App) error { return p.try(ctx, a) })
+		return p.eachPending(func(a *App) error { return p.serverDryRun(ctx, a) })
 	}
-	if err := p.each(func(a *App) error { return p.advance(ctx, a, Hold, said) }); err != nil || p.options.HoldOnly {
+	if err := p.eachPending(func(a *App) error { return p.advance(ctx, a, Hold, onStep) }); err != nil || p.options.HoldOnly {
 		return err
 	}
-	if err := p.stop(); err != nil {
+	if err := p.refuseBlocked(); err != nil {
 		return err
 	}
-	if err := p.await(ctx, said); err != nil {
+	if err := p.await(ctx, onStep); err != nil {
 		return err
 	}
 	if p.Pending() > 0 { // include objects that became tracked during the wait
-		if err := p.scan(ctx); err != nil {
+		if err := p.scanTracked(ctx); err != nil {
 			return err
 		}
 	}
-	if err := p.each(func(a *App) error { return p.ready(ctx, a) }); err != nil {
+	if err := p.eachPending(func(a *App) error { return p.checkDeletable(ctx, a) }); err != nil {
 		return err
 	}
-	err := p.each(func(a *App) error { return p.advance(ctx, a, Delete, said) })
-	p.next()
+	err := p.eachPending(func(a *App) error { return p.advance(ctx, a, Delete, onStep) })
+	p.setNext()
 	return err
 }
 
 // eachPending calls do for every app whose action is HandOver, and stops at the first error.
-func (p *Plan) each(do func(a *App) error) error {
+func (p *Plan) eachPending(do func(a *App) error) error {
 	for i := range p.Apps {
 		a := &p.Apps[i]
 		if a.Action != HandOver {
@@ -73,7 +73,7 @@ func (p *Plan) each(do func(a *App) error) error {
 }
 
 // serverDryRun sends each pending write as a server-side dry run. No step tests the result of an earlier one.
-func (p *Plan) try(ctx context.Context, a *App) error {
+func (p *Plan) serverDryRun(ctx context.Context, a *App) error {
 	for i, s := range a.pending {
 		if s.Write == nil {
 			continue
@@ -87,9 +87,9 @@ func (p *Plan) try(ctx context.Context, a *App) error {
 }
 
 // advance runs the steps of an Application up to and including last.
-func (p *Plan) advance(ctx context.Context, a *App, last StepName, said func(a *App, s Step)) error {
+func (p *Plan) advance(ctx context.Context, a *App, last StepName, onStep func(a *App, s Step)) error {
 	next := func(ctx context.Context) (*step, error) {
-		switch err := p.look(ctx, a); {
+		switch err := p.planApp(ctx, a); {
 		case err != nil:
 			return nil, err
 		case a.Action == Refused:
@@ -101,19 +101,19 @@ func (p *Plan) advance(ctx context.Context, a *App, last StepName, said func(a *
 		case a.pending[0].Name == Adopt:
 			return nil, p.notAdopted(a)
 		}
-		return &a.pending[0], p.guard(ctx)
+		return &a.pending[0], p.checkOperator(ctx)
 	}
-	return steps.Runner[StepName]{Next: next, Done: func(s step) { p.did(a, s, said) },
+	return steps.Runner[StepName]{Next: next, Done: func(s step) { p.markDone(a, s, onStep) },
 		Object: steps.Application(p.in.Namespace, a.Application), Unfinished: ErrNotDone}.Run(ctx)
 }
 
 // markDone records a completed step at once, so that the plan shows it even if the next read fails.
-func (p *Plan) did(a *App, s step, said func(a *App, s Step)) {
+func (p *Plan) markDone(a *App, s step, onStep func(a *App, s Step)) {
 	step := Step{Name: s.Name, Text: s.Text, Done: true}
 	left := slices.DeleteFunc(a.Steps, func(other Step) bool { return other.Done || other.Name == s.Name })
 	a.done = append(a.done, step)
 	a.Steps = slices.Concat(a.done, left)
-	said(a, step)
+	onStep(a, step)
 }
 
 func rank(name StepName) int {
@@ -121,8 +121,8 @@ func rank(name StepName) int {
 }
 
 // checkDeletable rereads an app after the wait, before any Application is deleted, and checks that it is ready.
-func (p *Plan) ready(ctx context.Context, a *App) error {
-	if err := p.look(ctx, a); err != nil {
+func (p *Plan) checkDeletable(ctx context.Context, a *App) error {
+	if err := p.planApp(ctx, a); err != nil {
 		return err
 	}
 	switch {
@@ -137,15 +137,15 @@ func (p *Plan) ready(ctx context.Context, a *App) error {
 // notAdopted adds the findings of addNotAdopted and returns a wrapped ErrNotAdopted.
 func (p *Plan) notAdopted(a *App) error {
 	p.addNotAdopted(a)
-	if waiting := a.with(Waiting); len(waiting) > 0 {
-		return fmt.Errorf("%w: %s", ErrNotAdopted, named(names(waiting)))
+	if waiting := a.objectsIn(Waiting); len(waiting) > 0 {
+		return fmt.Errorf("%w: %s", ErrNotAdopted, shortList(names(waiting)))
 	}
 	return fmt.Errorf("%w: the Application changed or started syncing", ErrNotAdopted)
 }
 
 // addNotAdopted adds an error for each waiting object, and for a running sync of the old Application.
 func (p *Plan) addNotAdopted(a *App) {
-	for _, o := range a.with(Waiting) {
+	for _, o := range a.objectsIn(Waiting) {
 		a.add(finding.Error, RuleNotAdopted, fmt.Sprintf("see why it does not sync: kubectl get applications.argoproj.io %s -n %s -o yaml", o.Adopter, p.in.Namespace),
 			"%s is not tracked by %s: %s", o, o.Adopter, o.Why)
 	}

@@ -11,7 +11,7 @@ import (
 
 // checkOperator adds a finding and returns ErrRefused if apl-operator may be running, judging by its Deployment. Every
 // round of the operator restores auto-sync on the old Applications, which then fight the new ones over the objects.
-func (p *Plan) guard(ctx context.Context) error {
+func (p *Plan) checkOperator(ctx context.Context) error {
 	o, err := operator.Read(ctx, p.in.Cluster, p.in.Namespace)
 	if err != nil {
 		return err

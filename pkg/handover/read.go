@@ -15,11 +15,11 @@ import (
 )
 
 // planApp reads an Application and its objects, and recomputes the app's action, findings and pending steps.
-func (p *Plan) look(ctx context.Context, a *App) error {
-	a.Findings, a.early, a.pending = []finding.Finding{}, nil, nil
+func (p *Plan) planApp(ctx context.Context, a *App) error {
+	a.Findings, a.adoptBlockers, a.pending = []finding.Finding{}, nil, nil
 	live, err := p.in.Cluster.Application(ctx, p.in.Namespace, a.Application)
 	if errors.Is(err, cluster.ErrNotFound) {
-		a.gone("the Application is gone")
+		a.markGone("the Application is gone")
 		return nil
 	}
 	if err != nil {
@@ -27,18 +27,18 @@ func (p *Plan) look(ctx context.Context, a *App) error {
 	}
 	a.live = live
 	if live.Deleting() && len(live.CascadeFinalizers()) == 0 {
-		a.gone("the Application is being deleted; its resources stay")
+		a.markGone("the Application is being deleted; its resources stay")
 		return nil
 	}
 	a.Action, a.Reason = HandOver, ""
 	p.checkOld(a)
-	if err := p.lookAtObjects(ctx, a); err != nil {
+	if err := p.readObjects(ctx, a); err != nil {
 		return err
 	}
 	if err := p.checkAdopters(ctx, a); err != nil {
 		return err
 	}
-	if a.pending = p.stepsOf(a); a.Action == HandOver {
+	if a.pending = p.pendingSteps(a); a.Action == HandOver {
 		a.Reason = a.summary()
 	}
 	a.Steps = slices.Clone(a.done)
@@ -48,7 +48,7 @@ func (p *Plan) look(ctx context.Context, a *App) error {
 	return nil
 }
 
-func (a *App) gone(reason string) {
+func (a *App) markGone(reason string) {
 	a.Action, a.Reason, a.Steps = Done, reason, slices.Clone(a.done)
 	if len(a.done) > 0 {
 		a.Reason = "handed over: " + a.summary()
@@ -82,7 +82,7 @@ func (p *Plan) checkOld(a *App) {
 }
 
 // readObjects fills a.Objects with the objects that the Application's status lists or that scanTracked found.
-func (p *Plan) lookAtObjects(ctx context.Context, a *App) error {
+func (p *Plan) readObjects(ctx context.Context, a *App) error {
 	var refs []argocd.ObjectRef
 	for _, r := range a.live.Resources() {
 		refs = append(refs, r.ObjectRef)
@@ -107,12 +107,12 @@ func (p *Plan) lookAtObjects(ctx context.Context, a *App) error {
 		seen[o.ref] = true
 		o.Group, o.Kind, o.Namespace, o.Name = o.ref.Group, o.ref.Kind, o.ref.Namespace, o.ref.Name
 		if o.State != Gone {
-			p.judge(a, &o)
+			p.classify(a, &o)
 		}
 		a.Objects = append(a.Objects, o)
 	}
 	slices.SortFunc(a.Objects, compareObjects)
-	p.tell(a)
+	p.checkObjects(a)
 	return nil
 }
 
@@ -121,7 +121,7 @@ func compareObjects(x, y Object) int {
 }
 
 // classify sets the state of an existing object, with its owner, adopter and file.
-func (p *Plan) judge(a *App, o *Object) {
+func (p *Plan) classify(a *App, o *Object) {
 	o.Owner = p.Tracking.Owner(o.meta.Labels, o.meta.Annotations)
 	files := p.files.byRef[o.ref]
 	if len(files) == 0 {
@@ -155,7 +155,7 @@ func (p *Plan) judge(a *App, o *Object) {
 }
 
 // objectsIn returns the objects that are in any of the states.
-func (a *App) with(states ...State) (list []*Object) {
+func (a *App) objectsIn(states ...State) (list []*Object) {
 	for i := range a.Objects {
 		if slices.Contains(states, a.Objects[i].State) {
 			list = append(list, &a.Objects[i])
@@ -172,11 +172,11 @@ func names(list []*Object) (out []string) {
 }
 
 // checkObjects adds findings for objects that have no file, no longer exist, or whose file is not pushed.
-func (p *Plan) tell(a *App) {
+func (p *Plan) checkObjects(a *App) {
 	const write = "run kubectl apl artifacts, push, and retry"
 	var unfiled []*Object
-	filed := len(a.with(Adopted)) + len(a.with(Waiting))
-	for _, o := range a.with(Kept) {
+	filed := len(a.objectsIn(Adopted)) + len(a.objectsIn(Waiting))
+	for _, o := range a.objectsIn(Kept) {
 		if !(o.ref.Group == "" && o.ref.Kind == "Secret") && !app.IsTeam(o.ref.Namespace) {
 			unfiled = append(unfiled, o)
 		}
@@ -184,24 +184,24 @@ func (p *Plan) tell(a *App) {
 	switch {
 	case len(unfiled) == 0:
 	case filed == 0:
-		a.refuse(RuleNoFile, fmt.Sprintf("none of its resources has a file in the values repo: %s", named(names(unfiled))),
+		a.refuse(RuleNoFile, fmt.Sprintf("none of its resources has a file in the values repo: %s", shortList(names(unfiled))),
 			write)
 	default:
 		a.add(finding.Warning, RuleNoFile, "to manage them in git, "+write,
-			"resources without a file stay but are no longer managed: %s", named(names(unfiled)))
+			"resources without a file stay but are no longer managed: %s", shortList(names(unfiled)))
 	}
-	if gone := a.with(Gone); len(gone) > 0 {
-		a.add(finding.Info, RuleGone, "", "listed in the Application's status but not found: %s", named(names(gone)))
+	if gone := a.objectsIn(Gone); len(gone) > 0 {
+		a.add(finding.Info, RuleGone, "", "listed in the Application's status but not found: %s", shortList(names(gone)))
 	}
 	var unpushed []string
-	for _, o := range a.with(Waiting, Adopted) {
+	for _, o := range a.objectsIn(Waiting, Adopted) {
 		if p.files.unpushed[o.File] && !slices.Contains(unpushed, o.File) {
 			unpushed = append(unpushed, o.File)
 		}
 	}
 	if slices.Sort(unpushed); len(unpushed) > 0 {
-		a.early = append(a.early, a.finding(finding.Error, RuleUnpushed, "run git push and retry",
-			fmt.Sprintf("not pushed to %s: %s", p.files.upstream, named(unpushed))))
+		a.adoptBlockers = append(a.adoptBlockers, a.finding(finding.Error, RuleUnpushed, "run git push and retry",
+			fmt.Sprintf("not pushed to %s: %s", p.files.upstream, shortList(unpushed))))
 	}
 }
 
@@ -209,7 +209,7 @@ func (p *Plan) tell(a *App) {
 func (a *App) summary() string {
 	var parts []string
 	for _, state := range []State{Adopted, Waiting, Kept, Other, Gone} {
-		if n := len(a.with(state)); n > 0 {
+		if n := len(a.objectsIn(state)); n > 0 {
 			parts = append(parts, fmt.Sprintf("%d %s", n, state))
 		}
 	}

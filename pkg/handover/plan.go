@@ -39,7 +39,7 @@ const (
 // upstream branch, or if the cluster, the repo or its remote cannot be read.
 func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	p := &Plan{APIVersion: APIVersion, Kind: Kind, Apps: []App{}, Findings: []finding.Finding{}, Next: []string{}, in: in, options: options}
-	if err := p.choose(); err != nil {
+	if err := p.selectApps(); err != nil {
 		return nil, err
 	}
 	if p.Pending() == 0 {
@@ -53,34 +53,34 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	if p.files, err = readInventory(ctx, in.Repo); err != nil {
 		return nil, err
 	}
-	if err := p.scan(ctx); err != nil {
+	if err := p.scanTracked(ctx); err != nil {
 		return nil, err
 	}
-	if err := p.each(func(a *App) error { return p.look(ctx, a) }); err != nil {
+	if err := p.eachPending(func(a *App) error { return p.planApp(ctx, a) }); err != nil {
 		return nil, err
 	}
 	if !options.HoldOnly {
-		p.hinder()
+		p.reportAdoptBlockers()
 	}
 	if p.Pending() > 0 {
-		if err := p.guard(ctx); err != nil && !errors.Is(err, ErrRefused) {
+		if err := p.checkOperator(ctx); err != nil && !errors.Is(err, ErrRefused) {
 			return nil, err
 		}
 	}
-	p.next()
+	p.setNext()
 	return p, nil
 }
 
 // reportAdoptBlockers refuses the apps whose objects cannot be adopted yet. While any app still needs Mark or Hold, it
 // only warns, so that those steps can run first.
-func (p *Plan) hinder() {
+func (p *Plan) reportAdoptBlockers() {
 	holding := slices.ContainsFunc(p.Apps, func(a App) bool { return a.Action == HandOver && rank(a.pending[0].Name) <= rank(Hold) })
 	for i := range p.Apps {
 		a := &p.Apps[i]
 		if a.Action != HandOver {
 			continue
 		}
-		for _, f := range a.early {
+		for _, f := range a.adoptBlockers {
 			if holding {
 				f.Severity, f.Message = finding.Warning, f.Message+"; the old Application is marked and held first"
 				a.Findings = append(a.Findings, f)
@@ -92,11 +92,11 @@ func (p *Plan) hinder() {
 }
 
 // refuseBlocked runs after the Hold steps. It refuses the apps that need the user to push or to create an adopter.
-func (p *Plan) stop() error {
+func (p *Plan) refuseBlocked() error {
 	var stopped []string
 	for i := range p.Apps {
 		a := &p.Apps[i]
-		for _, f := range a.early {
+		for _, f := range a.adoptBlockers {
 			a.refuse(f.Rule, f.Message, f.Next)
 		}
 		if a.Action == Refused {
@@ -106,11 +106,11 @@ func (p *Plan) stop() error {
 	if len(stopped) == 0 {
 		return nil
 	}
-	return fmt.Errorf("%w by pending steps for %s; the old Applications are held", ErrRefused, named(stopped))
+	return fmt.Errorf("%w by pending steps for %s; the old Applications are held", ErrRefused, shortList(stopped))
 }
 
 // selectApps fills p.Apps with the Applications of -artifacts releases, filtered by Options.Apps.
-func (p *Plan) choose() error {
+func (p *Plan) selectApps() error {
 	all := len(p.options.Apps) == 0
 	wanted := func(id app.ID) bool { return all || liveapps.Named(id, p.options.Apps...) }
 	live := map[app.ID]bool{}
@@ -156,7 +156,7 @@ func (p *Plan) add(id app.ID, application string, action Action, reason string) 
 
 // scanTracked finds the objects that the plan's Applications track, because their status may be out of date. It lists
 // every kind that appears in such a status or in the values repo.
-func (p *Plan) scan(ctx context.Context) error {
+func (p *Plan) scanTracked(ctx context.Context) error {
 	type kind struct{ group, name string }
 	kinds := map[kind]bool{}
 	for _, ref := range p.files.refs() {
@@ -192,7 +192,7 @@ func (p *Plan) scan(ctx context.Context) error {
 }
 
 // setNext lists the user's remaining steps.
-func (p *Plan) next() {
+func (p *Plan) setNext() {
 	p.Next = []string{}
 	if len(p.Apps) == 0 || p.Refused() {
 		return
@@ -219,6 +219,6 @@ func (a *App) refuse(rule, message, next string) {
 // maxNamed limits how many objects or files a message lists.
 const maxNamed = 5
 
-func named(names []string) string { return phrase.List(names, maxNamed) }
+func shortList(names []string) string { return phrase.List(names, maxNamed) }
 
 var _ Cluster = (*cluster.Client)(nil)
