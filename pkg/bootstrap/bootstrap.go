@@ -1,10 +1,9 @@
-// Package bootstrap owns the first step of a platform that lives in git: the Applications by which Argo CD reads the values
-// repo, and the objects that have to be there before it can. It decides what is to be applied, and applies it server-side;
-// cluster and git are what it is given. It deletes nothing, and points no Application that is there at another place.
+// Package bootstrap creates the Argo CD Applications that sync the values repo, and the objects that must exist first.
+// It uses server-side apply, deletes nothing, and never changes the source of an existing Application.
 //
-// What it makes is what the platform's operator makes: gitops-global for the objects of the cluster, gitops-ns-NAME
-// for the folder of each namespace, and the root app for that of the Application files. An Application that already says
-// what it is to say is left alone, whoever owns it, so that a second run writes nothing.
+// It creates the same Applications as apl-operator: gitops-global for cluster-scoped objects, gitops-ns-NAME for each
+// namespace folder, and the root app for the Application files. An Application that is up to date is not written,
+// regardless of its field managers, so a second run changes nothing.
 package bootstrap
 
 import (
@@ -18,7 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 )
 
-// Manager is the field manager that what is applied belongs to.
+// Manager is the field manager used for server-side apply.
 const Manager = steps.Manager
 
 // Cluster reads and applies objects of any kind. Its errors are those of package cluster.
@@ -27,60 +26,60 @@ type Cluster interface {
 	ServerSideApply(ctx context.Context, object map[string]any, options cluster.WriteOptions, force bool) (map[string]any, error)
 }
 
-// Repo is the values repo: what its HEAD has, and what its remote had when it was last seen.
+// Repo reads the values repo at HEAD and at its remote-tracking branch.
 type Repo interface {
 	HeadFile(path string) (data []byte, found bool, err error)
 	HeadFiles(ctx context.Context, folder string) ([]string, error)
 	TrackedFiles(ctx context.Context, folder string) (files []string, known bool, err error)
 }
 
-// Input is what a plan is made from.
+// Input holds the cluster state and the dependencies that New needs.
 type Input struct {
-	// Applications are those of all namespaces; Unseen says why some could not be read, "" when all are there.
+	// Applications lists the Applications in all namespaces. If the list is incomplete, Unseen gives the reason.
 	Applications []*argocd.Application
 	Unseen       string
-	// Facts are what the cluster tells of Argo CD and the platform's operator.
+	// Facts describes Argo CD and apl-operator in the cluster.
 	Facts   preflight.Facts
 	Cluster Cluster
 	Repo    Repo
-	// Namespace is that of Argo CD.
+	// Namespace is the namespace of Argo CD.
 	Namespace string
 }
 
-// Sync says whether Argo CD is to sync what is applied by itself.
+// Sync selects whether the Applications use automated sync.
 type Sync string
 
-// The ways to sync.
+// Values of Sync.
 const (
-	// SyncKeep leaves an Application that is there as it is, and lets a new one sync by itself.
+	// SyncKeep keeps the sync mode of existing Applications and enables auto-sync for new ones.
 	SyncKeep Sync = ""
-	// SyncAuto turns automation on.
+	// SyncAuto enables auto-sync.
 	SyncAuto Sync = "auto"
-	// SyncManual leaves automation off, for a first sync that a person has looked at.
+	// SyncManual disables auto-sync, so that the user can review the first sync.
 	SyncManual Sync = "manual"
 )
 
-// Options are what the user chose.
+// Options configures New.
 type Options struct {
-	// RootApp is the Application of the folder of the Application files; argocd.RootApp where it is "".
+	// RootApp names the Application that syncs the Application files. It defaults to argocd.RootApp.
 	RootApp string
 	Sync    Sync
-	// ValuesRepoURL and ValuesRevision override what the live gitops Applications say.
+	// ValuesRepoURL and ValuesRevision override the repo and revision of the live gitops Applications.
 	ValuesRepoURL, ValuesRevision string
-	// Force takes fields from the managers that own them.
+	// Force takes over fields that other field managers own.
 	Force bool
-	// AcceptOperator lets the platform's operator run although it undoes what is applied.
+	// AcceptOperator proceeds even though apl-operator is running and will revert the changes.
 	AcceptOperator bool
 	DryRun         cluster.DryRun
 }
 
-// ErrRefused says that something stands against the plan, and so that nothing was done.
+// ErrRefused is returned by Carry if the plan has errors. Nothing was written.
 var ErrRefused = errors.New("the plan has errors")
 
-// ErrRootApp is wrapped for a name that no root app can have.
+// ErrRootApp is wrapped in the error for an invalid or reserved root app name.
 var ErrRootApp = errors.New("invalid root app name")
 
-// APIVersion and Kind name the shape of a Plan in JSON and YAML.
+// APIVersion and Kind identify a Plan in JSON and YAML output.
 const (
 	APIVersion = "kubectl-apl/v1"
 	Kind       = "BootstrapPlan"
@@ -89,65 +88,66 @@ const (
 // Action is what a plan does with an object.
 type Action string
 
-// The actions.
+// Values of Action.
 const (
-	// Create makes an object that is not there.
+	// Create creates a missing object.
 	Create Action = "create"
-	// Change applies fields that differ.
+	// Change updates an object whose fields differ.
 	Change Action = "change"
-	// Unchanged leaves an object alone that says all it is to say.
+	// Unchanged means that the object is up to date.
 	Unchanged Action = "unchanged"
-	// Left leaves alone what is not for bootstrap to make or to take away; Reason says why.
+	// Left means that bootstrap must not create or change the object. Object.Reason explains why.
 	Left Action = "left"
 )
 
-// Plan says for each object what is to be done.
+// Plan lists the action for each object.
 type Plan struct {
 	APIVersion string     `json:"apiVersion"`
 	Kind       string     `json:"kind"`
 	ValuesRepo ValuesRepo `json:"valuesRepo"`
 	RootApp    string     `json:"rootApp"`
-	// Objects are in the order in which they are applied: the root app comes last, when what it rests on is there.
+	// Objects lists the objects in the order in which they are applied. The root app comes last, after its prerequisites.
 	Objects  []Object          `json:"objects"`
 	Findings []finding.Finding `json:"findings"`
-	// DryRun is client or server when nothing was written; "" otherwise.
+	// DryRun is "client" or "server" for a dry run, and empty otherwise.
 	DryRun cluster.DryRun `json:"dryRun,omitempty"`
 
 	in      Input
 	options Options
-	around  []finding.Finding // what the preflight of a move finds
+	around  []finding.Finding // the result of preflight.Check
 }
 
 // ValuesRepo is the repo that the Applications read.
 type ValuesRepo struct {
 	URL      string `json:"url"`
 	Revision string `json:"revision"`
-	// Source says who names it.
+	// Source describes where URL and Revision came from.
 	Source string `json:"source"`
 }
 
-// Object is the part of a plan that is about one object.
+// Object is the plan for one Kubernetes object.
 type Object struct {
 	Kind      string `json:"kind"`
 	Namespace string `json:"namespace,omitempty"`
 	Name      string `json:"name"`
-	// From is the folder that an Application applies, or the file that the object was taken from.
+	// From is the folder that an Application syncs, or the file that another object was read or built from.
 	From   string `json:"from,omitempty"`
 	Action Action `json:"action"`
 	Reason string `json:"reason"`
-	// Changes are the fields that differ.
+	// Changes lists the paths of the fields that differ.
 	Changes []string `json:"changes,omitempty"`
-	// Sync is auto or manual for an Application.
+	// Sync is SyncAuto or SyncManual. It is only set for Applications.
 	Sync Sync `json:"sync,omitempty"`
-	// Done tells that it was applied, or that the server would take it (dry run on the server).
+	// Done is true if the object was applied, or if it passed a server-side dry run.
 	Done bool `json:"done"`
 
 	want     map[string]any
-	app      *folderApp // nil for another object
-	takeOver bool       // the apply takes syncOptions from the platform's operator
+	app      *folderApp // nil unless the object is an Application
+	takeOver bool       // force the apply, to take syncOptions from apl-operator
 }
 
-// Declared returns the objects as they are declared, in their order: what a run applies, and what needs no change.
+// Declared returns copies of the desired objects in apply order. It includes unchanged objects and omits those whose
+// action is Left.
 func (p *Plan) Declared() []map[string]any {
 	var out []map[string]any
 	for i := range p.Objects {
@@ -158,10 +158,10 @@ func (p *Plan) Declared() []map[string]any {
 	return out
 }
 
-// Refused tells whether something stands against the plan: then nothing is done.
+// Refused reports whether the plan has errors. A refused plan cannot be applied.
 func (p *Plan) Refused() bool { return preflight.Stops(p.Findings) }
 
-// Pending tells how many objects differ from what they are to be.
+// Pending returns the number of objects to create or change.
 func (p *Plan) Pending() (n int) {
 	for i := range p.Objects {
 		if p.Objects[i].pending() {

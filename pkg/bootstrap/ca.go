@@ -14,16 +14,16 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// The platform's custom root CA. With one, every certificate rests on two objects that have to be there before Argo CD is: an
-// ExternalSecret, which brings certificate and key together in a Secret, and the ClusterIssuer that reads that (apl-core's
-// cert-manager-artifacts; seed 000, Phase 1).
+// With a custom root CA, every certificate depends on two objects that must exist before Argo CD does: an
+// ExternalSecret that combines certificate and key in a Secret, and the ClusterIssuer that reads this Secret. See
+// apl-core's cert-manager-artifacts.
 const (
 	customCA     = "custom-ca"
 	certManager  = "cert-manager"
 	customRootCA = "customRootCA"
 )
 
-// customCA plans the objects of a custom root CA, where the settings have one.
+// customCA adds the objects of the custom root CA to the plan, if the settings define one.
 func (p *Plan) customCA(ctx context.Context) error {
 	setting, err := p.customRootCA()
 	if err != nil || setting.pem == "" {
@@ -47,15 +47,14 @@ func (p *Plan) customCA(ctx context.Context) error {
 	return nil
 }
 
-// setting is where a custom root CA stands.
+// setting is the custom root CA and its location in the values repo.
 type setting struct {
 	file string
 	path values.Path
 	pem  string
 }
 
-// customRootCA reads the setting: from env/settings/apps.yaml, or, on a platform that does not have that yet, from the app's
-// envelope.
+// customRootCA reads the CA from env/settings/apps.yaml. If it is not set there, it reads env/apps/cert-manager.yaml.
 func (p *Plan) customRootCA() (setting, error) {
 	app := values.Path{}.Key("apps").Key(certManager)
 	for _, s := range []setting{
@@ -87,15 +86,16 @@ func (p *Plan) customRootCA() (setting, error) {
 	return setting{}, nil
 }
 
-// checkCertificates says what is wrong with a text that is to hold certificates and nothing else. It quotes nothing of it. A decoder
-// of PEM skips what stands before a block, and a block that it cannot read: a key could stand there.
+// checkCertificates returns "" if text holds only PEM certificates, and otherwise describes the problem without quoting
+// the text. It checks for text that pem.Decode would skip, before a block or in a malformed one, because that text
+// could be a private key.
 func checkCertificates(text string) string {
 	const begin = "-----BEGIN "
 	rest := strings.TrimSpace(text)
 	if !strings.Contains(rest, begin) {
 		return "is not a PEM certificate"
 	}
-	for rest != "" { // each round takes one block
+	for rest != "" { // one block per iteration
 		switch {
 		case !strings.HasPrefix(rest, begin):
 			return "contains data other than certificates"
@@ -115,7 +115,7 @@ func checkCertificates(text string) string {
 	return ""
 }
 
-// compare decides about an object that is no Application.
+// compare sets the action for an object other than an Application by comparing it with the live object.
 func (p *Plan) compare(ctx context.Context, o *Object) error {
 	live, err := p.in.Cluster.Live(ctx, o.want)
 	switch {

@@ -10,7 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// fromRepo returns the object as the values repo has it, or else as it was built.
+// fromRepo returns the object's manifest from HEAD if there is one, and the built object otherwise.
 func (p *Plan) fromRepo(built map[string]any, builtFrom string) (Object, error) {
 	metadata := built["metadata"].(map[string]any)
 	namespace, _ := metadata["namespace"].(string)
@@ -34,7 +34,7 @@ func (p *Plan) fromRepo(built map[string]any, builtFrom string) (Object, error) 
 			p.add(finding.Finding{Rule: RuleCustomCA, Severity: finding.Error, File: file, App: customCA,
 				Message: fmt.Sprintf("expected %s %s of group %s in this file", o.Kind, customCA, group), Next: "fix or remove it"})
 		}
-		delete(tree, "status") // a controller's
+		delete(tree, "status") // only controllers write status
 		for _, hit := range secret.New().Scan(tree) {
 			if f := hit.Finding(); f.Severity == finding.Error {
 				f.File, f.App = file, customCA
@@ -47,7 +47,7 @@ func (p *Plan) fromRepo(built map[string]any, builtFrom string) (Object, error) 
 	return o, nil
 }
 
-// names tells whether a tree is the object of an id.
+// matchesID reports whether the manifest has the group, kind, namespace and name of id.
 func names(tree map[string]any, id layout.ObjectID) bool {
 	version, _ := tree["apiVersion"].(string)
 	metadata, _ := tree["metadata"].(map[string]any)
@@ -55,7 +55,7 @@ func names(tree map[string]any, id layout.ObjectID) bool {
 	return strings.HasPrefix(version, id.Group+"/") && tree["kind"] == id.Kind && metadata["name"] == id.Name && namespace == id.Namespace
 }
 
-// customCASecret is the ExternalSecret as the platform writes it. It holds the certificate, and a reference to the key.
+// customCASecret builds the platform's ExternalSecret, which holds the certificate and a reference to the key.
 func customCASecret(certificate string) map[string]any {
 	const key = "customRootCAKey"
 	return map[string]any{
@@ -80,7 +80,7 @@ func customCASecret(certificate string) map[string]any {
 	}
 }
 
-// customCAIssuer is the ClusterIssuer as the platform writes it.
+// customCAIssuer builds the platform's ClusterIssuer.
 func customCAIssuer() map[string]any {
 	return map[string]any{
 		"apiVersion": "cert-manager.io/v1",

@@ -10,12 +10,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
-// ErrNotKept is wrapped for an object that is not as it was applied.
+// ErrNotKept is wrapped in the error for an object that the API server stored differently than it was applied.
 var ErrNotKept = errors.New("the result differs from what was applied")
 
-// Carry applies what differs, one object after the other, and tells said of each. A plan against which something stands does
-// nothing and returns ErrRefused; a dry run does nothing more than New did. An error ends it before the next write, and the plan
-// then says what was done: the next run goes on from there.
+// Carry applies the pending objects in order and calls applied after each one. It returns ErrRefused if the plan has
+// errors, and does nothing for a dry run. It stops at the first error; Object.Done then shows which objects were
+// applied, and a new run continues with the rest.
 func (p *Plan) Carry(ctx context.Context, said func(o *Object)) error {
 	if p.Refused() {
 		return ErrRefused
@@ -37,7 +37,7 @@ func (p *Plan) Carry(ctx context.Context, said func(o *Object)) error {
 			return fmt.Errorf("apply %s %s: %w: %s; check mutating webhooks and policies",
 				o.Kind, o.Name, ErrNotKept, strings.Join(left, ", "))
 		}
-		if o.Sync == SyncManual && automated(got) { // applying takes away only what the server keeps as ours
+		if o.Sync == SyncManual && automated(got) { // an apply removes only fields that we alone own
 			return fmt.Errorf("apply %s %s: %w: auto-sync is still on; turn it off: %s",
 				o.Kind, o.Name, ErrNotKept, argocd.EndAutomation(o.Namespace, o.Name))
 		}

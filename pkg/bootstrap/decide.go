@@ -13,7 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// decide says what is to be done with an Application.
+// planApplication returns the action and the desired state for an Application.
 func (p *Plan) decide(f *folderApp) Object {
 	o := Object{Kind: "Application", Namespace: f.Namespace, Name: f.Name, From: f.Path, app: f}
 	switch {
@@ -49,9 +49,9 @@ func (p *Plan) decide(f *folderApp) Object {
 	return o
 }
 
-// samePlace tells whether a live Application applies the very folder that it is to apply. One that applies another is never
-// pointed here: what it applies now would be pruned. A root app of a person's own may be any that applies the Application
-// files.
+// checkSource reports whether the live Application syncs exactly the desired folder. If not, it sets the action to
+// Left, because changing the source would prune the current resources. That is an error, except for a custom root app
+// that already syncs the Application files.
 func (p *Plan) samePlace(o *Object, f *folderApp) bool {
 	directories, want := f.live.Directories(), f.Directory()
 	if len(directories) == 1 && len(f.live.RepoURLs()) == 1 {
@@ -86,8 +86,8 @@ func (p *Plan) samePlace(o *Object, f *folderApp) bool {
 	return false
 }
 
-// adapt returns what a live Application is to declare: the operator's form, with what people have chosen kept. Sources and
-// their spelling stay, further sync options do, and so does the way to sync unless the user says otherwise.
+// adapt returns the desired state of an existing Application: apl-operator's spec plus the user's choices. It keeps the
+// sources as written and any extra sync options. It also keeps the sync mode, unless Options.Sync is set.
 func (p *Plan) adapt(o *Object, f *folderApp) map[string]any {
 	want := f.Object()
 	spec := want["spec"].(map[string]any)
@@ -116,7 +116,7 @@ func (p *Plan) adapt(o *Object, f *folderApp) map[string]any {
 		}
 	default:
 		if o.Sync = SyncManual; automation != nil && !f.live.Automated() {
-			policy["automated"] = automation // there, and turned off
+			policy["automated"] = automation // keep the block, which has enabled: false
 		}
 		if p.options.Sync == SyncKeep {
 			p.add(finding.Finding{Rule: RuleManual, Severity: finding.Info, App: f.Name,
@@ -127,7 +127,7 @@ func (p *Plan) adapt(o *Object, f *folderApp) map[string]any {
 	return want
 }
 
-// othersAutomate returns the managers beside this tool that have an Application sync by itself.
+// automationManagers returns the field managers of spec.syncPolicy.automated, other than Manager.
 func (p *Plan) othersAutomate(live *argocd.Application) (names []string) {
 	for _, m := range live.FieldManagers("spec", "syncPolicy", "automated") {
 		if m.Name != Manager && !slices.Contains(names, m.Name) {
@@ -137,14 +137,14 @@ func (p *Plan) othersAutomate(live *argocd.Application) (names []string) {
 	return names
 }
 
-// turnsOff tells that applying want ends the automation of a live Application.
+// disablesAutoSync reports whether applying want removes spec.syncPolicy.automated from the live Application.
 func (p *Plan) turnsOff(f *folderApp, want map[string]any) bool {
 	policy := want["spec"].(map[string]any)["syncPolicy"].(map[string]any)
 	return policy["automated"] == nil && f.live.Automation() != nil && len(p.othersAutomate(f.live)) == 0
 }
 
-// options joins the sync options that are wanted to those that are there. The one that can stop a root app is taken off where
-// it can; elsewhere it does no harm.
+// mergeSyncOptions adds the wanted sync options to the live ones. It drops argocd.StallOption only if stalls is true,
+// because the option is otherwise harmless.
 func options(wanted []any, live []string, stalls bool) []any {
 	out := []any{}
 	for _, option := range live {

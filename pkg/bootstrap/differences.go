@@ -7,27 +7,26 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// differences returns the paths at which a live object is not as it is declared. What is not declared may be anything: it
-// is other people's.
+// differences returns the paths at which live differs from want. Fields that want does not set are ignored.
 func differences(want, live map[string]any) []string {
 	var out []string
 	for _, key := range slices.Sorted(maps.Keys(want)) {
 		if key == "apiVersion" || key == "kind" {
-			continue // the server may answer in another version of them
+			continue // the server may respond with another API version
 		}
 		out = append(out, differ(want[key], live[key], values.Path{}.Key(key))...)
 	}
 	return out
 }
 
-// finalizers is a set: others may have added some.
+// finalizers is the path of a list that is compared as a set, because controllers add their own entries.
 const finalizers = "metadata.finalizers"
 
 func differ(want, live any, at values.Path) []string {
 	switch w := want.(type) {
 	case map[string]any:
 		l, ok := live.(map[string]any)
-		if !ok && (len(w) > 0 || at[0].Key != "metadata") { // an empty map says something, but of labels and annotations
+		if !ok && (len(w) > 0 || at[0].Key != "metadata") { // an empty map is significant, except in metadata
 			return []string{at.String()}
 		}
 		var out []string
@@ -56,7 +55,7 @@ func differ(want, live any, at values.Path) []string {
 	return nil
 }
 
-// differInOrder compares lists item by item: a server adds defaults to items, too.
+// differInOrder compares lists item by item, because the server also adds defaults inside items.
 func differInOrder(want, live []any, isList bool, at values.Path) []string {
 	if !isList || len(want) != len(live) {
 		return []string{at.String()}

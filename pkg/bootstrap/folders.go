@@ -12,18 +12,18 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// folderApp is an Application that is wanted, or one that is left alone with a reason.
+// folderApp is the desired Application for one folder. If skipReason is set, the Application is not applied.
 type folderApp struct {
 	argocd.FolderApp
-	live *argocd.Application // nil where there is none
+	live *argocd.Application // nil if the Application does not exist
 	left string
 	root bool
 }
 
-// rootFolder is the folder that the root app applies: all of namespace argocd, as the operator has it.
+// rootFolder returns the folder that the root app syncs. As with apl-operator, it is the whole argocd namespace folder.
 func rootFolder() string { return path.Dir(layout.ApplicationsDir) }
 
-// folders returns the Applications that the files of HEAD want, in the order in which they are applied.
+// folders returns the Applications for the folders in HEAD, in apply order.
 func (p *Plan) folders(files []string) []*folderApp {
 	var out []*folderApp
 	add := func(name, folder, destination, left string) *folderApp {
@@ -44,7 +44,7 @@ func (p *Plan) folders(files []string) []*folderApp {
 		folder, namespace := layout.NamespacesDir+"/"+name, name
 		switch decoded, ok := layout.DecodeName(name); {
 		case folder == rootFolder():
-			continue // that of the root app
+			continue // the root app is added last
 		case app.IsTeam(name):
 			add(argocd.NamespaceApp(name), folder, namespace, "team folder")
 			continue
@@ -78,7 +78,7 @@ func below(files []string, folder string) bool {
 	return slices.ContainsFunc(files, func(file string) bool { return strings.HasPrefix(file, folder+"/") })
 }
 
-// subfolders returns the names of the folders in a folder, sorted.
+// subfolders returns the sorted names of the direct subfolders of folder.
 func subfolders(files []string, folder string) []string {
 	var out []string
 	for _, file := range files {

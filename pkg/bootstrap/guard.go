@@ -15,7 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 )
 
-// guard finds what stands against the plan, and what will act on it.
+// checkPreconditions adds findings for anything that blocks the plan or would interfere with its result.
 func (p *Plan) guard(ctx context.Context, files []string) error {
 	for i := range p.Objects {
 		if o := &p.Objects[i]; o.app != nil && o.app.left == "" {
@@ -36,8 +36,8 @@ func (p *Plan) guard(ctx context.Context, files []string) error {
 	return p.notPushed(ctx, files)
 }
 
-// overlaps finds live Applications that apply what an Application is to apply: two owners of one object take it from each
-// other.
+// overlaps adds an error for each other Application that syncs the same files as f. Two Applications that own one
+// object keep taking it from each other.
 func (p *Plan) overlaps(f *folderApp, files []string) {
 	for _, other := range p.in.Applications {
 		if other.Name() == f.Name && other.Namespace() == f.Namespace {
@@ -59,13 +59,13 @@ func (p *Plan) overlaps(f *folderApp, files []string) {
 	}
 }
 
-// takes tells whether some file of a folder is applied by both, where patterns decide.
+// shareFile reports whether both directories select one of the files, given their include and exclude patterns.
 func takes(d, folder argocd.Directory, files []string) bool {
 	return slices.ContainsFunc(files, func(file string) bool { return d.Takes(file) && folder.Takes(file) })
 }
 
-// operator tells what the platform's operator makes of the plan. It applies the gitops apps of the folders that its checkout has,
-// automation and all: what is synced by hand would not stay so.
+// operator adds findings if apl-operator would revert the plan. The operator reapplies the gitops Applications for the
+// folders in its checkout with auto-sync enabled, so manual sync would not last.
 func (p *Plan) operator() {
 	o := operator.Check(p.in.Facts.Operator, p.in.Applications...)
 	writes := slices.ContainsFunc(p.Objects, func(o Object) bool { return o.app != nil && o.pending() })
@@ -89,7 +89,7 @@ func (p *Plan) operator() {
 	}
 }
 
-// project looks at the AppProject of the Applications.
+// project checks that the default AppProject exists and permits the values repo.
 func (p *Plan) project() {
 	const name = "default"
 	projects := p.in.Facts.Projects
@@ -112,8 +112,8 @@ func (p *Plan) project() {
 	}
 }
 
-// preflight adds what the preflight of a move finds that holds here too: the version of Argo CD, whether it can read the repo,
-// what could not be looked at, and whether a root app that stays as it is can stall.
+// preflight adds the preflight findings that also apply to bootstrap: the Argo CD version, access to the values repo,
+// checks that could not run, and the stall warning if the plan does not change the root app.
 func (p *Plan) preflight() {
 	rules := []string{preflight.RuleVersion, preflight.RuleRepo, preflight.RuleUnknown}
 	for i := range p.Objects {
@@ -128,12 +128,12 @@ func (p *Plan) preflight() {
 	}
 }
 
-// stalls tells that the root app as it is live can stop: it has the option that does that, and argocd-cm does not prevent it.
+// stalls reports whether the live root app can stop syncing: it has argocd.StallOption and argocd-cm has no workaround.
 func (p *Plan) stalls() bool {
 	return slices.ContainsFunc(p.around, func(f finding.Finding) bool { return f.Rule == preflight.RuleRootStalls })
 }
 
-// notPushed tells of folders that HEAD has and the remote, as it was last seen, has not: Argo CD reads the remote.
+// notPushed warns about folders that are in HEAD but not in the remote-tracking branch. Argo CD reads the remote.
 func (p *Plan) notPushed(ctx context.Context, files []string) error {
 	var folders []string
 	for i := range p.Objects {

@@ -15,7 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 )
 
-// The rules of findings, beside those of the preflight.
+// Rule IDs of this package's findings. A plan can also contain findings from package preflight.
 const (
 	RuleSettings  = "bootstrap-settings"
 	RuleFolder    = "bootstrap-folder"
@@ -31,9 +31,9 @@ const (
 	RuleUnseen    = "bootstrap-unseen"
 )
 
-// New looks at the values repo and at the cluster, and plans. It writes nothing; unless it is a dry run of the client, it has
-// the server check each write. What stands against the plan is told in its findings. The error is for what makes a
-// plan impossible: a values repo that nobody names, a repo or a cluster that cannot be read.
+// New plans the bootstrap and writes nothing. Unless this is a client dry run or the plan already has errors, it tests
+// each write with a server-side dry run. Problems that block the plan are reported as findings. New returns an error if
+// the root app name is invalid, the values repo URL is unknown, or the repo or the cluster cannot be read.
 func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	options.RootApp = cmp.Or(options.RootApp, argocd.RootApp)
 	p := &Plan{APIVersion: APIVersion, Kind: Kind, RootApp: options.RootApp, Objects: []Object{}, Findings: []finding.Finding{}, in: in, options: options}
@@ -76,7 +76,7 @@ func weight(s finding.Severity) int {
 	return slices.Index([]finding.Severity{finding.Error, finding.Warning, finding.Info}, s)
 }
 
-// checkRootApp refuses a root app that is called as the Application of another folder is: one of both would take the other's place.
+// checkRootApp rejects an invalid root app name, and a name that would collide with another folder's Application.
 func (p *Plan) checkRootApp() error {
 	if _, ok := layout.Parse(layout.Application{Name: p.RootApp}.Path()); !ok {
 		return fmt.Errorf("%q: %w", p.RootApp, ErrRootApp)
@@ -88,7 +88,7 @@ func (p *Plan) checkRootApp() error {
 	return nil
 }
 
-// valuesRepo decides by which URL and revision Argo CD is to read the values repo.
+// valuesRepo chooses the URL and revision at which Argo CD reads the values repo.
 func (p *Plan) valuesRepo() error {
 	data, found, err := p.in.Repo.HeadFile(layout.SettingsFile)
 	if err != nil {
@@ -117,7 +117,7 @@ func (p *Plan) valuesRepo() error {
 	return nil
 }
 
-// probe has the server check each write, so that a conflict with the fourth object is known before the first is written.
+// probe dry-runs each write on the server, so that all conflicts are found before the first object is written.
 func (p *Plan) probe(ctx context.Context) error {
 	for i := range p.Objects {
 		o := &p.Objects[i]
@@ -144,7 +144,7 @@ func (p *Plan) probe(ctx context.Context) error {
 	return nil
 }
 
-// conflict tells of fields that belong to others.
+// conflict adds a finding for each field that another field manager owns.
 func (p *Plan) conflict(o *Object, conflict *cluster.ConflictError) {
 	for _, c := range conflict.Conflicts {
 		f := finding.Finding{
@@ -163,7 +163,7 @@ func (p *Plan) conflict(o *Object, conflict *cluster.ConflictError) {
 		case p.options.Force:
 			f.Severity, f.Next = finding.Warning, ""
 			f.Message += "; taken over (--force-conflicts)"
-		case syncOptions && c.Manager == preflight.OperatorManager: // no person chose these; any other conflict refuses the plan
+		case syncOptions && c.Manager == preflight.OperatorManager: // not set by a user, so safe to take over
 			o.takeOver = true
 			f.Severity, f.Next = finding.Warning, "keep apl-operator paused, or it restores its options"
 			f.Message += "; bootstrap takes it over"

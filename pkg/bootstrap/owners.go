@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// twoOwners looks at objects of a folder that other Applications sync by themselves, from wherever: as soon as the Application of the
-// folder does too, both delete them and make them anew.
+// twoOwners adds an error for each auto-syncing Application, whatever its source, that manages objects in f's folder.
+// Once f auto-syncs too, the two Applications would delete and recreate these objects.
 func (p *Plan) twoOwners(f *folderApp, files []string) {
 	for _, other := range p.in.Applications {
 		if other.Name() == f.Name && other.Namespace() == f.Namespace || !other.Automated() {
@@ -37,8 +37,8 @@ func (p *Plan) twoOwners(f *folderApp, files []string) {
 	}
 }
 
-// ofGroup tells whether a file of HEAD holds an object of a group: kinds of two groups can have one name. A file that cannot be read
-// may hold any.
+// hasGroup reports whether the object in a file of HEAD belongs to the API group. Kinds in different groups can share a
+// name. It returns true if the file cannot be read.
 func (p *Plan) ofGroup(file, group string) bool {
 	data, found, err := p.in.Repo.HeadFile(file)
 	if err != nil || !found {

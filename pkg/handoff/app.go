@@ -13,7 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 )
 
-// sourceField is what git supersedes in an Application.
+// sourceField holds an Application's inline values, which the value files in git replace.
 const sourceField = "spec.source"
 
 func oneApp(ctx context.Context, p *Plan, rest string) (Object, error) {
@@ -24,13 +24,14 @@ func oneApp(ctx context.Context, p *Plan, rest string) (Object, error) {
 	return application(p.options.Namespace, id.Name()), nil
 }
 
-// dropSource drops the source that Argo CD ignores beside spec.sources, and that would count again without them. By a patch: the API
-// server would keep source: null, and the next server-side apply fail.
+// dropSource removes spec.source. Argo CD ignores the field while spec.sources is set, but would use it again if
+// spec.sources were removed. It must be removed with a JSON patch: the API server would store "source: null", and the
+// next server-side apply would fail.
 func dropSource(p *Plan) (change, string) {
 	c := change{keys: []string{"spec", "source"}}
 	a, err := argocd.New(p.live)
 	if err != nil {
-		return c, "" // check says so
+		return c, "" // checkApp returns this error
 	}
 	source, _ := lookup(p.live, c.keys)
 	if _, moved := a.InNewForm(); moved && source == nil {
@@ -74,8 +75,8 @@ func checkApp(ctx context.Context, p *Plan) error {
 	return p.operator(ctx)
 }
 
-// operator refuses what the platform's operator would revert within minutes: it applies the whole Application again, server-side and
-// with force.
+// checkOperator adds an error if apl-operator would revert the handoff. Every few minutes, the operator reapplies the
+// whole Application with a forced server-side apply.
 func (p *Plan) operator(ctx context.Context) error {
 	if !slices.ContainsFunc(p.Managers, func(m preflight.Writer) bool { return m.Name == preflight.OperatorManager }) {
 		return nil

@@ -24,12 +24,12 @@ func rootApp(_ context.Context, p *Plan, _ string) (Object, error) {
 	return application(p.options.Namespace, p.options.RootApp), nil
 }
 
-// automate has the root app sync by itself: in the way that it says already where that is only switched off, or else as the platform's
-// operator has it.
+// automate enables auto-sync for the root app. If an automated policy exists but is disabled, it enables that policy.
+// Otherwise it sets the policy that apl-operator uses.
 func automate(p *Plan) (change, string) {
 	root, err := argocd.New(p.live)
 	if err != nil {
-		return change{}, "" // check says so
+		return change{}, "" // checkRootApp returns this error
 	}
 	keys := []string{"spec", "syncPolicy", "automated"}
 	if root.Automated() {
@@ -41,7 +41,7 @@ func automate(p *Plan) (change, string) {
 	return change{keys: keys, value: argocd.FolderApp{Destination: root.DestinationNamespace()}.Automation()}, ""
 }
 
-// checkRootApp looks at what the first sync of its own would do.
+// checkRootApp checks that the root app's first automated sync is safe.
 func checkRootApp(ctx context.Context, p *Plan) error {
 	root, err := argocd.New(p.live)
 	if err != nil {
@@ -78,8 +78,8 @@ func checkRootApp(ctx context.Context, p *Plan) error {
 	return err
 }
 
-// prunes refuses a root app that would delete objects as soon as it syncs by itself: those that git no longer has. Applications that are
-// protected outlive that.
+// checkPrune adds an error if the first automated sync would prune objects that are no longer in git. It ignores
+// protected Applications, which survive a prune.
 func (p *Plan) prunes(ctx context.Context, root *argocd.Application) error {
 	automated, _ := p.change.value.(map[string]any)
 	if automated == nil {

@@ -9,11 +9,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// maxTries bounds how often a patch is sent to an object whose status others write meanwhile: Argo CD does so every few seconds.
+// maxTries limits the attempts to patch an object. Argo CD updates status every few seconds, which causes conflicts.
 const maxTries = 10
 
-// Carry changes the field. A plan that is refused changes nothing, and returns ErrRefused. What somebody else writes to the status
-// meanwhile does not stop it; what they write to anything else does: the error wraps cluster.ErrChanged.
+// Carry applies the patch. If the plan is refused, it changes nothing and returns ErrRefused. It retries after a
+// concurrent update of the object's status. If the spec, labels or annotations changed, or the object was replaced, it
+// returns an error that wraps cluster.ErrChanged.
 func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun) error {
 	if dryRun != cluster.DryRunNone {
 		p.DryRun = dryRun
@@ -44,7 +45,7 @@ func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun) error {
 	return fmt.Errorf("%s %s: %w %d times; try again later", p.Object.Kind, p.Object.Name, cluster.ErrChanged, maxTries)
 }
 
-// written looks whether the server has done it: it drops a field that the kind does not have, without a word.
+// verify checks that the patch took effect. The API server silently drops fields that the kind does not define.
 func (p *Plan) written(live map[string]any) error {
 	_, there := lookup(live, p.change.keys)
 	if has := there == len(p.change.keys); has != (p.change.value != nil) {
@@ -54,7 +55,7 @@ func (p *Plan) written(live map[string]any) error {
 	return nil
 }
 
-// declared is what of an object a plan rests on: all but what controllers report, and what the server counts.
+// declared returns the fields that the plan depends on. It omits status and counters such as resourceVersion.
 func declared(object map[string]any) map[string]any {
 	metadata, _ := object["metadata"].(map[string]any)
 	return map[string]any{"spec": object["spec"], "uid": metadata["uid"], "deletionTimestamp": metadata["deletionTimestamp"],

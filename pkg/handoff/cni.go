@@ -10,15 +10,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
-// What Ichor calls its clusters (its API, ichor.maesh.dev/v1alpha1).
+// Names from Ichor's cluster API, ichor.maesh.dev/v1alpha1.
 const (
 	ichorGroup       = "ichor.maesh.dev"
 	talosClusterKind = "TalosCluster"
-	// automatic is the value of spec.cni.handover for which Ichor's controller waits.
+	// automatic is the value of spec.cni.handover that Ichor's controller waits for.
 	automatic = "automatic"
 )
 
-// talosCluster finds the TalosCluster that is meant. A name without its namespace is looked for in all.
+// talosCluster resolves Options.TalosCluster. A name without a namespace is searched for in all namespaces.
 func talosCluster(ctx context.Context, p *Plan, _ string) (Object, error) {
 	o := Object{Kind: talosClusterKind, apiVersion: ichorGroup + "/v1alpha1", resource: "talosclusters." + ichorGroup}
 	namespace, name, both := strings.Cut(p.options.TalosCluster, "/")

@@ -6,19 +6,19 @@ import (
 	"strings"
 )
 
-// component is a row of the table: one field of one object.
+// component defines a handoff, which changes one field of one object.
 type component struct {
-	// name is what a person types; a part in angle brackets is theirs to fill in. What says what the hand-off does.
+	// name is the command argument, with placeholders in angle brackets. description is shown to the user.
 	name, what string
-	// object finds the object. rest is what was typed behind the slash.
+	// object finds the object to patch. rest is the part of the argument after the first slash.
 	object func(ctx context.Context, p *Plan, rest string) (Object, error)
-	// change says what becomes of the field, once the object was read. done says why nothing has to.
+	// change returns the change for the live object. If no change is needed, done gives the reason.
 	change func(p *Plan) (c change, done string)
-	// check finds what stands against it.
+	// check adds findings for anything that blocks the handoff.
 	check func(ctx context.Context, p *Plan) error
 }
 
-// components is the table. A further component is a further row.
+// components returns the supported handoffs. To support another one, add a row.
 func components() []component {
 	return []component{
 		{"apps", "turn on auto-sync for the root app (spec.syncPolicy.automated)", rootApp, automate, checkRootApp},
@@ -27,10 +27,10 @@ func components() []component {
 	}
 }
 
-// Component is what a person can name.
+// Component is the name and description of a component that can be handed off.
 type Component struct{ Name, What string }
 
-// Components lists the components, for people.
+// Components returns the supported components, for use in help text.
 func Components() []Component {
 	var out []Component
 	for _, c := range components() {
@@ -39,7 +39,7 @@ func Components() []Component {
 	return out
 }
 
-// find returns the row of what was typed, and what of it stands behind the first slash.
+// find returns the component that the argument names, and the part of the argument after the first slash.
 func find(typed string) (component, string, error) {
 	name, rest, more := strings.Cut(typed, "/")
 	var known []string

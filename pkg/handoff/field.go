@@ -6,18 +6,17 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
-// change is what becomes of one field.
+// change sets or removes one field.
 type change struct {
-	// keys lead to the field.
+	// keys is the path of the field.
 	keys []string
-	// value is what it is to be; nil drops it.
+	// value is the new value, or nil to remove the field.
 	value any
 }
 
-// field returns the path of what changes.
 func (c change) field() string { return strings.Join(c.keys, ".") }
 
-// lookup returns what stands under some keys, and how many of them are there.
+// lookup returns the value at keys, and the number of leading keys that exist.
 func lookup(object map[string]any, keys []string) (value any, there int) {
 	value = object
 	for i, key := range keys {
@@ -31,8 +30,8 @@ func lookup(object map[string]any, keys []string) (value any, there int) {
 	return value, len(keys)
 }
 
-// patches returns the patch that makes the change to an object, and the one that takes it back. The first tests the version that the
-// object was read in: whatever somebody has written since stops it. A field whose parents are missing comes with them, and goes with them.
+// patches returns the JSON patch for the change, and its inverse. The patch tests resourceVersion, so it fails after
+// any concurrent write. It creates missing parents of the field, and the inverse removes them.
 func (c change) patches(object map[string]any) (patch, inverse []cluster.Operation) {
 	version, _ := lookup(object, []string{"metadata", "resourceVersion"})
 	patch = []cluster.Operation{cluster.Test(version, "metadata", "resourceVersion")}

@@ -1,8 +1,8 @@
-// Package handoff hands a component of the platform over to git: it sets or drops one field of one object, and nothing else. Whatever
-// follows is done by whoever watches that field. Before, it tells who would put the old value back, and by which patch a person does.
+// Package handoff hands a platform component over to git by setting or removing one field of one object. The controller
+// that watches the field does the rest. Components lists the supported components.
 //
-// Which components there are, and the field of each, says the table of components. The package refuses to know how a plan is shown, and
-// where an inverse patch that holds secrets is kept.
+// A plan names the field managers that would restore the old value, and includes an inverse patch to undo the handoff.
+// The caller displays the plan, and stores the inverse patch in a file if it cannot be shown.
 package handoff
 
 import (
@@ -15,10 +15,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 )
 
-// Manager is the field manager of what is set here. It is one of its own, so that managedFields show the one field.
+// Manager is the field manager for handoffs. It has its own name, so that its managedFields entry lists only one field.
 const Manager = "kubectl-apl-handoff"
 
-// Cluster is what a hand-off reads, and the object that it writes.
+// Cluster is the cluster access that a handoff needs. *cluster.Client implements it.
 type Cluster interface {
 	Live(ctx context.Context, object map[string]any) (map[string]any, error)
 	PatchObject(ctx context.Context, object map[string]any, patch []cluster.Operation, options cluster.WriteOptions) (map[string]any, error)
@@ -28,30 +28,30 @@ type Cluster interface {
 	Operator(ctx context.Context) (cluster.Operator, error)
 }
 
-// Options are what the user chose.
+// Options configures New.
 type Options struct {
-	// Component is one of the table, as it is typed.
+	// Component names the component to hand off, such as "apps" or "app/gitea/gitea". See Components.
 	Component string
-	// Namespace is that of Argo CD, RootApp the Application that reconciles the Application files.
+	// Namespace is the namespace of Argo CD. RootApp names the Application that syncs the Application files.
 	Namespace, RootApp string
-	// TalosCluster is the name of one, or namespace/name.
+	// TalosCluster selects the TalosCluster for the cni component, as "name" or "namespace/name".
 	TalosCluster string
-	// Flags are those that reach the cluster, as " --context x": commands that are shown end with them.
+	// Flags holds the connection flags to append to the undo command, such as " --context x".
 	Flags string
-	// AcceptOperator goes on although the platform's operator puts the old value back.
+	// AcceptOperator proceeds even though apl-operator will restore the old value.
 	AcceptOperator bool
 }
 
 var (
-	// ErrUnknown is wrapped for a component that is none. The error lists those that there are.
+	// ErrUnknown is wrapped in the error for an unknown component. That error lists the valid components.
 	ErrUnknown = errors.New("no such component")
-	// ErrRefused says that something stands against the hand-off, and that nothing was written.
+	// ErrRefused is returned by Carry if the plan has errors. Nothing was written.
 	ErrRefused = errors.New("the handoff is blocked")
-	// ErrNoField says that the API server has dropped the field: the kind no longer has it.
+	// ErrNoField means that the API server dropped the field, because the kind no longer defines it.
 	ErrNoField = errors.New("the API server ignored the unknown field")
 )
 
-// The rules of findings.
+// Rule IDs of this package's findings.
 const (
 	RuleManager     = "handoff-manager"
 	RuleOperator    = "handoff-operator"
@@ -64,7 +64,7 @@ const (
 	RuleNoted       = "handoff-noted-source"
 )
 
-// APIVersion and Kind name the shape of a Plan in JSON and YAML.
+// APIVersion and Kind identify a Plan in JSON and YAML output.
 const (
 	APIVersion = "kubectl-apl/v1"
 	Kind       = "HandoffPlan"
@@ -73,34 +73,34 @@ const (
 // Action is what a plan does.
 type Action string
 
-// The actions.
+// Values of Action.
 const (
 	// Patch changes the field.
 	Patch Action = "patch"
-	// Done says that the component is handed off already.
+	// Done means that the component is already handed off.
 	Done Action = "done"
-	// Refused says that it must not be now; the findings say why.
+	// Refused means that the plan has errors. See Plan.Findings.
 	Refused Action = "refused"
 )
 
-// Plan says what is to be done with the one field.
+// Plan describes the change to one field of one object.
 type Plan struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`
 	Component  string `json:"component"`
 	Object     Object `json:"object"`
-	// Field is the path of the field, as spec.source.
+	// Field is the path of the field, such as spec.source.
 	Field  string `json:"field"`
 	Action Action `json:"action"`
 	Reason string `json:"reason"`
-	// Patch is what is written; it holds no value of the user's.
+	// Patch is the JSON patch to apply. It contains no user values.
 	Patch []cluster.Operation `json:"patch"`
-	// Inverse puts the object back as it was.
+	// Inverse undoes Patch.
 	Inverse Inverse `json:"inverse"`
-	// Managers own the field today.
+	// Managers lists the field managers that currently own the field.
 	Managers []preflight.Writer `json:"managers"`
 	Findings []finding.Finding  `json:"findings"`
-	// Written tells that the field is changed. DryRun is client or server when nothing was written; "" otherwise.
+	// Written is true once the field has been changed. DryRun is "client" or "server" for a dry run, and empty otherwise.
 	Written bool           `json:"written"`
 	DryRun  cluster.DryRun `json:"dryRun,omitempty"`
 
@@ -110,7 +110,7 @@ type Plan struct {
 	change  change
 }
 
-// Object names the object.
+// Object identifies the object to patch.
 type Object struct {
 	Kind      string `json:"kind"`
 	Namespace string `json:"namespace"`
@@ -119,13 +119,14 @@ type Object struct {
 	apiVersion, resource string
 }
 
-// Inverse is the patch that puts the old value back.
+// Inverse describes the patch that restores the old value.
 type Inverse struct {
-	// Command is the patch as a command to paste; "" where it must not be shown, or is too long for one.
+	// Command is a kubectl command that applies the patch. If the patch contains secrets or is too long to paste, Command
+	// is empty until Plan.Kept names a patch file.
 	Command string `json:"command,omitempty"`
-	// File is where it was written to then.
+	// File is the location of the patch file, if there is one. See Plan.Kept.
 	File string `json:"file,omitempty"`
-	// Secret tells that the old value holds secret material.
+	// Secret is true if the old value contains secrets.
 	Secret bool `json:"secret"`
 
 	patch []byte
@@ -135,7 +136,7 @@ func (p *Plan) add(severity finding.Severity, rule, message, next string) {
 	p.Findings = append(p.Findings, finding.Finding{Rule: rule, Severity: severity, Path: p.Field, Message: message, Next: next})
 }
 
-// Refused tells whether something stands against the hand-off.
+// Refused reports whether the plan has errors.
 func (p *Plan) Refused() bool { return finding.HasError(p.Findings) }
 
 var _ Cluster = (*cluster.Client)(nil)

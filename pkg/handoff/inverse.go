@@ -12,17 +12,17 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
-// maxCommand bounds a command that is printed: a terminal takes no longer line that is pasted, where nothing reads it key by key.
+// maxCommand limits the size of a patch in a printed command. A terminal in canonical mode truncates longer lines.
 const maxCommand = 4000
 
-// invert says how a person applies the inverse patch. Live values can be secrets: those are never shown.
+// invert builds the Inverse from its patch. It omits the command if the patch contains secrets or is too long.
 func (p *Plan) invert(patch []cluster.Operation) (i Inverse, err error) {
 	if i.patch, err = encode(patch); err != nil {
 		return Inverse{}, err
 	}
 	for _, o := range patch {
 		for _, hit := range secret.New().Scan(map[string]any{p.change.keys[len(p.change.keys)-1]: o.Value}) {
-			i.Secret = i.Secret || hit.Severity != finding.Info // which is a placeholder
+			i.Secret = i.Secret || hit.Severity != finding.Info // an Info hit is only a placeholder
 		}
 	}
 	if !i.Secret && len(i.patch) < maxCommand {
@@ -31,12 +31,13 @@ func (p *Plan) invert(patch []cluster.Operation) (i Inverse, err error) {
 	return i, nil
 }
 
-// patch is the command that patches the object, less the patch.
+// patchCommand returns the kubectl patch command for the object, without the patch argument.
 func (o Object) patch() string {
 	return fmt.Sprintf("kubectl patch %s %s -n %s --type json", o.resource, o.Name, o.Namespace)
 }
 
-// Hidden returns the inverse patch where a file has to keep it, to be written before anything is changed; nil where the plan shows it.
+// Hidden returns the inverse patch if it cannot be shown as a command, and nil otherwise. The caller must save the
+// patch to a file before it calls Carry.
 func (p *Plan) Hidden() []byte {
 	if p.Action != Patch || p.Inverse.Command != "" {
 		return nil
@@ -44,7 +45,8 @@ func (p *Plan) Hidden() []byte {
 	return append(slices.Clone(p.Inverse.patch), '\n')
 }
 
-// Kept says which file holds the inverse patch, and how a shell has to be told its name. Without the latter it is the folder that would hold it.
+// Kept records that the inverse patch is saved in file, and sets Inverse.Command to use it. quoted is the file name
+// quoted for a shell. If quoted is empty, file is the folder that would hold the patch, and no command is set.
 func (p *Plan) Kept(file, quoted string) {
 	p.Inverse.File = file
 	if quoted == "" {
@@ -53,9 +55,9 @@ func (p *Plan) Kept(file, quoted string) {
 	p.Inverse.Command = p.Object.patch() + " --patch-file " + quoted + p.options.Flags
 }
 
-// encode writes a patch as JSON that stands between single quotes in a shell, and that kubectl patch reads as the same: it takes a list for
-// YAML, which knows no control characters as such and no characters in two halves. So quotes and all but ASCII are spelled out as far as one
-// \u does it, which also has a terminal show them.
+// encode returns the patch as JSON that is safe inside single quotes in a shell. kubectl patch parses a JSON list as
+// YAML, which allows neither raw control characters nor surrogate pairs. encode therefore escapes "'", "#" and U+007F
+// to U+FFFF as \uXXXX, and leaves higher code points as they are.
 func encode(patch []cluster.Operation) ([]byte, error) {
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)

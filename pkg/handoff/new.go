@@ -15,8 +15,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 )
 
-// New reads the object of a component, and plans what becomes of its field. It writes nothing. The error wraps ErrUnknown for a component
-// that is none, and cluster.ErrNotFound where the object is not there.
+// New reads the component's object and plans the change to its field. It writes nothing. The error wraps ErrUnknown for
+// an unknown component, and cluster.ErrNotFound if the object does not exist.
 func New(ctx context.Context, in Cluster, options Options) (*Plan, error) {
 	row, rest, err := find(options.Component)
 	if err != nil {
@@ -52,7 +52,7 @@ func New(ctx context.Context, in Cluster, options Options) (*Plan, error) {
 	return p, nil
 }
 
-// read reads the object.
+// read fetches the live object, and adds a next step to common errors.
 func (p *Plan) read(ctx context.Context) (err error) {
 	p.live, err = p.in.Live(ctx, p.Object.tree())
 	switch {
@@ -71,7 +71,7 @@ func (o Object) tree() map[string]any {
 	return map[string]any{"apiVersion": o.apiVersion, "kind": o.Kind, "metadata": map[string]any{"namespace": o.Namespace, "name": o.Name}}
 }
 
-// plan makes the two patches of the object as it was read.
+// plan computes the patch and its inverse from the live object.
 func (p *Plan) plan() (err error) {
 	patch, inverse := p.change.patches(p.live)
 	if p.Inverse, err = p.invert(inverse); err != nil {
@@ -85,11 +85,12 @@ func (p *Plan) plan() (err error) {
 	return nil
 }
 
-// managers names those that own the field, and warns of the ones that write again. The platform's operator is looked at by itself.
+// managers records the field's managers and warns about any that would revert the change. apl-operator is checked
+// separately.
 func (p *Plan) managers() {
 	owners := argocd.FieldManagers(p.live, p.change.keys...)
 	if a, err := argocd.New(p.live); err == nil && p.Field == sourceField {
-		owners = a.SourceOwners() // which knows what kubectl apply notes, too
+		owners = a.SourceOwners() // also covers the last-applied annotation
 	}
 	for _, m := range owners {
 		w := preflight.WriterOf(m)

@@ -10,14 +10,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// firstMinor is the minor version of Argo CD 2 that brought spec.sources with $ref value files.
+// firstMinor is the first minor version of Argo CD 2 that supports spec.sources with $ref value files.
 const firstMinor = 6
 
-// version demands an Argo CD that knows several sources. An older one drops spec.sources as a field that it does not know,
-// and so the values with it.
+// version checks that Argo CD supports spec.sources. Older versions drop the unknown field, and the values with it.
 func (c *checker) version() {
 	if c.Cluster == nil || c.Cluster.ArgoCD.Version == "" {
-		return // the reader says why it could not tell
+		return // reportUnchecked gives the reason
 	}
 	version := c.Cluster.ArgoCD.Version
 	major, minor, ok := parseVersion(version)
@@ -30,7 +29,7 @@ func (c *checker) version() {
 	}
 }
 
-// parseVersion reads the first two numbers of v3.2.11 or 2.6.0-rc1.
+// parseVersion returns the major and minor numbers of a version such as v3.2.11 or 2.6.0-rc1.
 func parseVersion(text string) (major, minor int, ok bool) {
 	first, rest, _ := strings.Cut(strings.TrimPrefix(text, "v"), ".")
 	second, _, _ := strings.Cut(rest, ".")
@@ -42,9 +41,9 @@ func parseVersion(text string) (major, minor int, ok bool) {
 	return major, minor, err == nil
 }
 
-// rootApp looks for the two options that together stop a root app: RespectIgnoreDifferences makes it write
-// the stale status of its children back, and its server-side diff then fails. Measured: it stopped in six of six rounds
-// with both, in none without the first, and in none when argocd-cm tells Argo CD not to ignore status.
+// rootApp warns if the root app combines RespectIgnoreDifferences with ServerSideDiff. The first option makes it write
+// back the stale status of its child Applications, and the server-side diff then fails. In tests it stalled in six of
+// six runs with both options, and never without the first or when argocd-cm made Argo CD compare status.
 func (c *checker) rootApp() {
 	root, live := argocd.Find(c.Applications, c.RootApp)
 	will := "has"
@@ -71,7 +70,7 @@ func (c *checker) rootApp() {
 
 const compareOptions = "argocd.argoproj.io/compare-options"
 
-// sibling is one of the apps that the operator has made for a folder of the values repo: the next one looks like it.
+// sibling returns a gitops-ns-* Application, or nil. apl-operator will create the root app with the same options.
 func (c *checker) sibling() *argocd.Application {
 	i := slices.IndexFunc(c.Applications, func(a *argocd.Application) bool {
 		return a.Namespace() == argocd.Namespace && strings.HasPrefix(a.Name(), "gitops-ns-")
@@ -82,14 +81,14 @@ func (c *checker) sibling() *argocd.Application {
 	return c.Applications[i]
 }
 
-// hasOption looks for one of a list with commas.
+// hasOption reports whether the comma-separated list contains option.
 func hasOption(list, option string) bool {
 	return slices.ContainsFunc(strings.Split(list, ","), func(o string) bool { return strings.TrimSpace(o) == option })
 }
 
-// keepsStatus tells whether argocd-cm's resource.compareoptions let Argo CD compare the status of Applications (its
-// GetResourceOverrides): "none" and two spellings of it do, and "crd" ignores that of CustomResourceDefinitions alone. What
-// cannot be read counts as unset, which ignores all.
+// keepsStatus reports whether resource.compareoptions in argocd-cm makes Argo CD compare the status of Applications
+// (see GetResourceOverrides in Argo CD). "none" and its synonyms do, and so does "crd", which ignores only the status
+// of CRDs. Invalid options count as unset, and by default Argo CD ignores all status fields.
 func keepsStatus(options string) bool {
 	tree, err := values.DecodeObject("resource.compareoptions", []byte(options))
 	if err != nil {

@@ -10,13 +10,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// whatItDoes is what a running operator does to what a push hands over: it builds every Application from the platform's
-// values and applies it server-side with force, in rounds (apl-core, src/cmd/apply-as-apps.ts).
+// operatorEffect describes how a running operator interferes with a push. It periodically rebuilds every Application
+// from the platform's values and force-applies it server-side (apl-core, src/cmd/apply-as-apps.ts).
 const whatItDoes = "overwrites the Applications about every five minutes"
 
-// operator checks the platform's operator. Apps move while it runs: it writes spec.source, and git writes spec.sources.
-// Artifacts do not, because it would keep their old Applications syncing the same resources. So a push of artifacts
-// needs a paused operator, or --accept-operator.
+// operator checks apl-operator. Apps can migrate while it runs, because it writes spec.source and git sets
+// spec.sources. Artifacts cannot, because it would keep their old Applications syncing the same resources. Pushing
+// artifacts therefore requires a paused operator or --accept-operator.
 func (c *checker) operator() {
 	if c.AppsOnly && (c.Cluster == nil || c.Cluster.Operator.Running()) {
 		return
@@ -46,7 +46,7 @@ func (c *checker) operator() {
 			"%s", o.Message(""))
 	case o.Unknown != "":
 		if severity == finding.Info {
-			severity = finding.Warning // what nobody saw is not counted as fine
+			severity = finding.Warning // a check that could not run has not passed
 		}
 		c.add(severity, RuleOperatorBlind, "ask an admin to check, and pause it before you push: "+o.Pause+accept,
 			"%s", o.Message(""))
@@ -72,8 +72,8 @@ func (c *checker) rootIsLive() bool {
 	return live
 }
 
-// newApp says what app a push makes the operator make: one for each folder under env/manifests/namespaces, which recurses,
-// prunes and heals itself. This plan writes one such folder, that of the Applications.
+// newApp reports that apl-operator will create an Application after the push. The operator creates one, with recurse,
+// prune and self-heal, for each folder in env/manifests/namespaces, and the plan writes the argocd folder.
 func (c *checker) newApp() {
 	const made = "gitops-ns-argocd"
 	if _, live := argocd.Find(c.Applications, made); live || c.Cluster != nil && !c.Cluster.Operator.Found && c.Cluster.Operator.Unknown == "" {

@@ -7,10 +7,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// overlaps finds Applications that would apply what the plan writes for the root app to apply: two owners of one object warn
-// on both and take it from each other. Value files are worse off still: Argo CD lets a file alone that is no
-// object, unless it holds the words apiVersion, kind and metadata; then it applies it, or fails altogether
-// (getObjsFromYAMLOrJSON of its repo server).
+// overlaps reports Applications that would sync the planned files. An Application file must be synced only by the root
+// app, because two owners both show warnings and keep taking the object from each other. A value file should not be
+// synced at all: if it contains the words apiVersion, kind and metadata, Argo CD applies it or fails the whole sync
+// (getObjsFromYAMLOrJSON in the repo server).
 func (c *checker) overlaps() {
 	applications, values := c.files()
 	for _, a := range c.Applications {
@@ -34,8 +34,7 @@ func (c *checker) overlaps() {
 	}
 }
 
-// syncs tells whether a directory is one of the values repo, as it is to be. A revision that is spelled otherwise is another
-// branch, unless one of the two is HEAD.
+// inValuesRepo reports whether d is in the values repo at the planned revision. HEAD matches any revision.
 func (c *checker) syncs(d argocd.Directory) bool {
 	if !argocd.SameRepo(d.RepoURL, c.ValuesRepoURL) {
 		return false

@@ -10,8 +10,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// owners says who has written spec.source, and so may write it again, summarised over all apps: one line for each field
-// manager. Where managedFields were not recorded, the annotation that kubectl apply leaves tells of it alone.
+// owners adds one finding for each field manager that owns spec.source of a migrating app and so may write it again.
+// Without managedFields, the only evidence is the last-applied annotation of kubectl apply.
 func (c *checker) owners() {
 	apps := map[argocd.Manager][]*argocd.Application{}
 	for _, a := range c.Moving {
@@ -29,13 +29,13 @@ func (c *checker) owners() {
 				"%s own spec.source of some apps", finding.Count(len(managers)-i, "more field manager"))
 			return
 		}
-		if m.Name != OperatorManager || !c.AppsOnly { // what it writes there is the input of reconcile
+		if m.Name != OperatorManager || !c.AppsOnly { // the operator's spec.source is the input of reconcile
 			c.owner(m, apps[m])
 		}
 	}
 }
 
-// maxManagers bounds how many field managers have a line: a name can hold a version, or anything at all.
+// maxManagers limits the number of field managers reported. Their names are arbitrary and can include versions.
 const maxManagers = 10
 
 func (c *checker) owner(m argocd.Manager, apps []*argocd.Application) {
@@ -57,7 +57,7 @@ func (c *checker) owner(m argocd.Manager, apps []*argocd.Application) {
 	c.add(severity, RuleSourceOwner, next, "%s%s owns spec.source of %s: %s", m.Name, operation, named(names), k.means)
 }
 
-// parents names the Applications that sync the given ones, from their tracking ids. The root app is none: it is to.
+// parents lists the Applications that sync apps, according to the tracking IDs. It omits the root app.
 func (c *checker) parents(apps []*argocd.Application) string {
 	var names []string
 	for _, a := range apps {
@@ -68,7 +68,7 @@ func (c *checker) parents(apps []*argocd.Application) string {
 	return named(names)
 }
 
-// unowned counts the moving Applications of which nobody can tell who owns spec.source.
+// withoutManagedFields counts the migrating Applications that have no managedFields.
 func (c *checker) unowned() (n int) {
 	for _, a := range c.Moving {
 		if !a.HasManagedFields() {
@@ -78,40 +78,41 @@ func (c *checker) unowned() (n int) {
 	return n
 }
 
-// kind is what a field manager stands for.
+// behavior describes how a field manager treats a field that it owns, and how to stop it.
 type kind struct {
 	severity    finding.Severity
 	means, next string
 }
 
-// argoManager is the name under which Argo CD applies what an Application syncs (ArgoCDSSAManager).
+// argoManager is the field manager that Argo CD uses when it syncs resources (ArgoCDSSAManager).
 const argoManager = "argocd-controller"
 
-// OperatorManager is the field manager of the platform's operator.
+// OperatorManager is the field manager of apl-operator.
 const OperatorManager = operator.Manager
 
-// Writer says what the manager of a field will do with it.
+// Writer describes a field manager and whether it will write a field again.
 type Writer struct {
 	argocd.Manager
-	// Again tells that it writes the field again, so that what others make of it does not last.
+	// Again is true if the manager is expected to write the field again, which reverts changes by others.
 	Again bool `json:"again"`
-	// Means says who that is and when it writes, Next what ends that; "" where nothing does.
+	// Means explains which program the manager is and when it writes. Next explains how to stop it, and may be empty.
 	Means string `json:"means"`
 	Next  string `json:"next,omitempty"`
 }
 
-// WriterOf tells what a manager will do with a field that it owns, by the names that programs give themselves.
+// WriterOf describes a field manager, based on the names that well-known programs use. An unknown manager is assumed to
+// write the field again.
 func WriterOf(m argocd.Manager) Writer {
 	k := kindOf(m, "")
 	return Writer{Manager: m, Again: k.means != once, Means: k.means, Next: k.next}
 }
 
-// once is what is said of a manager that writes nothing again.
+// oneTimeChange is the description of a manager that does not write the field again.
 const once = "a one-time change"
 
-// kindOf tells what a manager will do, by the names that programs give themselves. A program that writes again puts
-// spec.source back; that is harmless as long as it leaves spec.sources alone, which an update of the whole object does not: keep
-// says so, and is "" for another field.
+// behaviorOf looks up a field manager by name. Restoring spec.source is harmless as long as spec.sources is untouched.
+// The suffix keep explains this in the message, and is empty for other fields. It is not appended for managers that
+// replace the whole object.
 func kindOf(m argocd.Manager, keep string) kind {
 	image := keep
 	if keep != "" {

@@ -1,9 +1,9 @@
-// Package preflight owns the checks that are about the cluster and the plan as a whole rather than about one app: who would
-// undo the move, who else syncs what it writes, and whether Argo CD can carry it. It takes what was read and returns
-// findings. It refuses to know how a cluster is asked, what values mean, and how a plan is made.
+// Package preflight checks that a cluster is ready for a migration plan as a whole. It looks for controllers that would
+// revert the migration, Applications that sync the same files, and unsuitable Argo CD versions and settings. It does no
+// I/O: the caller reads the cluster, and Check returns findings.
 //
-// Its rules come from what Argo CD, Kubernetes and the platform's operator were seen to do (docs/design/argocd.md), and from Argo CD's
-// source where a rule says so.
+// The rules are based on the observed behavior of Argo CD, Kubernetes and apl-operator (docs/design/argocd.md), or on
+// Argo CD's source code where a rule cites it.
 package preflight
 
 import (
@@ -19,32 +19,32 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// Facts are what a living cluster tells.
+// Facts holds the state of Argo CD, apl-operator and the AppProjects in a cluster.
 type Facts struct {
 	ArgoCD   cluster.ArgoCD
 	Operator cluster.Operator
 	Projects cluster.Projects
 }
 
-// Input is what the checks look at.
+// Input holds the cluster state and the plan to check.
 type Input struct {
-	// Cluster is nil when no cluster was asked.
+	// Cluster is nil if no cluster was read.
 	Cluster *Facts
-	// Applications are all that were read, Moving those of them that the plan is about.
+	// Applications lists all Applications that were read. Moving is the subset that the plan migrates.
 	Applications, Moving []*argocd.Application
-	// ValuesRepoURL and ValuesRevision are what written Applications refer to as $values.
+	// ValuesRepoURL and ValuesRevision identify the $values source of the migrated Applications.
 	ValuesRepoURL, ValuesRevision string
-	// RootApp is the name of the Application that will reconcile the Application files; OperatorMakesIt tells that the
-	// platform's operator makes it once its folder is pushed.
+	// RootApp names the Application that will sync the Application files. OperatorMakesIt is true if apl-operator creates
+	// it once its folder is pushed.
 	RootApp         string
 	OperatorMakesIt bool
-	// Push tells that the run pushes what it commits, AcceptOperator that it may do so while the operator runs.
+	// Push is true if the commit will be pushed. AcceptOperator allows the push while apl-operator is running.
 	Push, AcceptOperator bool
-	// AppsOnly says that no artifacts move, so that the operator can keep running.
+	// AppsOnly is true if the plan migrates no artifacts, so apl-operator can keep running.
 	AppsOnly bool
 }
 
-// The rules.
+// Rule IDs of this package's findings.
 const (
 	RuleUnknown       = "preflight-unknown"
 	RuleOperator      = "operator-running"
@@ -62,8 +62,8 @@ const (
 	RuleNewApp        = "push-makes-app"
 )
 
-// Check looks at everything, and returns what it found, worst first. A finding of severity error stands against the whole
-// plan: nothing may be written before it is solved.
+// Check runs all checks and returns the findings, most severe first. An error finding blocks the whole plan: the caller
+// must not write anything.
 func Check(in Input) []finding.Finding {
 	c := &checker{Input: in}
 	c.operator()
@@ -79,7 +79,7 @@ func Check(in Input) []finding.Finding {
 	return c.findings
 }
 
-// Stops tells whether some finding stands against the plan.
+// Stops reports whether findings contains an error, which blocks the plan.
 func Stops(findings []finding.Finding) bool {
 	return finding.HasError(findings)
 }
@@ -98,7 +98,7 @@ func (c *checker) add(severity finding.Severity, rule, next, format string, args
 	c.findings = append(c.findings, finding.Finding{Rule: rule, Severity: severity, Message: fmt.Sprintf(format, args...), Next: next})
 }
 
-// ids are the identities of what moves; an Application without one is blocked for that, and writes nothing.
+// ids returns the IDs of the migrating Applications. It skips those without an ID, for which the plan writes no files.
 func (c *checker) ids() []app.ID {
 	var out []app.ID
 	for _, a := range c.Moving {
@@ -109,7 +109,7 @@ func (c *checker) ids() []app.ID {
 	return out
 }
 
-// unknown says in one line what could not be looked at.
+// reportUnchecked adds findings for the checks that could not run.
 func (c *checker) unknown() {
 	if c.Cluster == nil {
 		what := "apl-operator, Argo CD's version, settings, repositories and AppProjects"
@@ -129,15 +129,15 @@ func (c *checker) unknown() {
 	}
 }
 
-// maxNamed bounds how many apps a message names.
+// maxNamed limits the number of apps listed in a message.
 const maxNamed = 3
 
-// named lists some names, and counts the rest.
+// nameList formats up to maxNamed sorted, unique names, followed by a count of the rest.
 func named(names []string) string {
 	return phrase.List(slices.Compact(slices.Sorted(slices.Values(names))), maxNamed)
 }
 
-// label names an Application as a plan does.
+// label returns the app ID of an Application, or its name if it has no ID.
 func label(a *argocd.Application) string {
 	if id, err := a.ID(); err == nil {
 		return id.String()
@@ -145,7 +145,7 @@ func label(a *argocd.Application) string {
 	return a.Name()
 }
 
-// files are the files of what moves.
+// files returns the paths of the Application files and value files that the plan writes.
 func (c *checker) files() (applications, values []string) {
 	for _, id := range c.ids() {
 		applications = append(applications, layout.ApplicationFile(id))

@@ -14,8 +14,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// stallRemedy returns the command that sets ignoreResourceStatusField in argocd-cm, and keeps the other compare options.
-// Where the platform's argocd app sets that key, it would revert a patch, so the command sets an override instead.
+// stallRemedy returns a command that sets ignoreResourceStatusField in argocd-cm and keeps the other compare options.
+// If the platform's argocd app manages that key, it would revert a patch, so the command sets a custom value instead.
 func (c *checker) stallRemedy() string {
 	const key = "resource.compareoptions"
 	current, ownedByApp := "", false
@@ -28,12 +28,12 @@ func (c *checker) stallRemedy() string {
 	if !unread {
 		current = c.Cluster.ArgoCD.CompareOptions
 	}
-	options, _ := values.DecodeObject(key, []byte(current)) // Argo CD cannot use options that do not parse either
+	options, _ := values.DecodeObject(key, []byte(current)) // Argo CD also ignores options that do not parse
 	options = values.Merge(options, map[string]any{"ignoreResourceStatusField": "none"})
 	if ownedByApp {
 		return "after the move: kubectl apl values argocd/argocd --fetch --write --set-string " + setOptions(options)
 	}
-	text, _ := values.Marshal(options) // what was decoded encodes
+	text, _ := values.Marshal(options) // decoded values always encode
 	patch := "data: {" + key + ": " + strconv.Quote(strings.TrimSpace(string(text))) + "}"
 	command := "kubectl patch configmap argocd-cm -n " + argocd.Namespace + " --type merge -p " + phrase.ShellQuote(patch)
 	if unread {
@@ -42,11 +42,11 @@ func (c *checker) stallRemedy() string {
 	return command
 }
 
-// plainOption matches what Argo CD's compare options look like. Other text must not reach a shell.
+// plainOption matches a well-formed compare option. Other text must not be put into a shell command.
 var plainOption = regexp.MustCompile(`^\w+: \w+$`)
 
-// setOptions returns the argument of --set-string. It is a YAML flow mapping in double quotes, so that it means the same
-// wherever a report wraps it.
+// setOptions returns the argument of --set-string. It is a YAML flow mapping in double quotes, so that line wrapping in
+// a report does not change its meaning.
 func setOptions(options map[string]any) string {
 	var list []string
 	for _, name := range slices.Sorted(maps.Keys(options)) {

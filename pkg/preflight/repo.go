@@ -8,8 +8,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// valuesRepo looks whether Argo CD can be expected to read the values repo: it knows the URL, or a template for its
-// credentials (its longest prefix, in getRepositoryCredentialIndex), or some Application reads it today.
+// valuesRepo warns if Argo CD may lack credentials for the values repo. It passes if an Application already uses the
+// repo, or if a registered repository or credential template is a prefix of the URL (as in Argo CD's
+// getRepositoryCredentialIndex).
 func (c *checker) valuesRepo() {
 	if c.Cluster == nil || c.isRead() {
 		return
@@ -25,15 +26,15 @@ func (c *checker) valuesRepo() {
 		"repository %s is not registered in Argo CD, so apps may stop syncing", argocd.RedactURL(c.ValuesRepoURL))
 }
 
-// isRead tells whether a live Application has the values repo among its sources.
+// valuesRepoInUse reports whether a live Application has the values repo among its sources.
 func (c *checker) isRead() bool {
 	return slices.ContainsFunc(c.Applications, func(a *argocd.Application) bool {
 		return slices.ContainsFunc(a.RepoURLs(), func(url string) bool { return argocd.SameRepo(url, c.ValuesRepoURL) })
 	})
 }
 
-// projects demands of the AppProject of each app that it permits the values repo: Argo CD checks each source, one that is
-// only referred to as well, and answers with InvalidSpecError.
+// projects checks that each app's AppProject permits the values repo. Argo CD checks every source, including one that
+// is only a $ref, and reports InvalidSpecError otherwise.
 func (c *checker) projects() {
 	if c.Cluster == nil || c.Cluster.Projects.Unknown != "" {
 		return
@@ -60,7 +61,7 @@ func (c *checker) projects() {
 	}
 }
 
-// windows tells of times at which Argo CD syncs nothing by itself. What was pushed meanwhile is not always synced when they are over.
+// windows reports sync windows, which can block auto-sync. A push in that time is not always synced afterwards.
 func (c *checker) windows(project argocd.Project, members []string) {
 	severity := finding.Info
 	if c.Push {

@@ -10,32 +10,32 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// The keys that mean something to the platform wherever it reads an app's settings.
+// Keys that the platform interprets in the settings of every app.
 const (
 	appsKey    = "apps"
 	enabledKey = "enabled"
 	rawKey     = "_rawValues"
 )
 
-// namePattern is that of an app: a key that stands in paths of the platform's templates, and a file of env/apps.
+// namePattern matches an app name. The name is used as a key in the platform's templates and as a file name.
 var namePattern = regexp.MustCompile(`^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$`)
 
-// Apps holds the settings of the platform's apps by name. The zero Apps has none.
+// Apps holds the settings of the platform's apps by name. The zero value has no apps.
 type Apps struct {
 	apps map[string]located
 }
 
-// located is an app's settings, and the document and place that they stand at.
+// located holds the settings of one app, with their source document and their path in it.
 type located struct {
 	tree map[string]any
 	doc  *values.Document
 	at   values.Path
 }
 
-// Error is returned for an apps.yaml that cannot be used. It holds all that is wrong, sorted by place.
+// Error is returned for an invalid apps.yaml. It lists every problem, sorted by position.
 type Error struct{ Findings []finding.Finding }
 
-// Error writes a line for each finding: file:line:column: what; what to do next.
+// Error returns one line per finding, in the form "file:line:column: message; next step".
 func (e *Error) Error() string {
 	lines := make([]string, 0, len(e.Findings))
 	for _, f := range e.Findings {
@@ -45,9 +45,9 @@ func (e *Error) Error() string {
 	return strings.Join(lines, "\n")
 }
 
-// Parse reads env/settings/apps.yaml: a map apps, and in it a map of settings for each app, of any shape, in which the
-// flags that the platform's gates read are true or false. name is how errors name the file. An empty file has no apps.
-// It returns an *Error with all that is wrong.
+// Parse parses env/settings/apps.yaml, whose key "apps" maps app names to settings. The settings can have any shape,
+// but install flags must be booleans and _rawValues is not allowed. An empty file has no apps. For an invalid file,
+// Parse returns an *Error that uses name as the file name.
 func Parse(name string, data []byte) (*Apps, error) {
 	doc, err := values.Parse(name, data)
 	if err != nil {
@@ -62,7 +62,7 @@ func Parse(name string, data []byte) (*Apps, error) {
 	return apps, nil
 }
 
-// reader collects what is wrong with a document.
+// reader validates a document and collects findings.
 type reader struct {
 	doc      *values.Document
 	findings []finding.Finding
@@ -74,18 +74,18 @@ func (r *reader) add(rule string, path values.Path, message, next string) {
 		Line: line, Column: column, Path: path.String(), Message: message, Next: next})
 }
 
-// unknown adds a finding about a key that can be anything, even a secret: it is named by its place alone.
+// addWithoutPath adds a finding for an unknown key. It omits the path, because the key could be a secret.
 func (r *reader) unknown(rule string, path values.Path, message, next string) {
 	r.add(rule, path, message, next)
 	r.findings[len(r.findings)-1].Path = ""
 }
 
-// warnings refuses what Helm's parser passes over in silence, since something would be lost.
+// warnings turns parser warnings, such as duplicate keys, into errors. Helm's parser would silently lose data there.
 func (r *reader) warnings() {
 	for _, w := range r.doc.Warnings {
 		f := finding.Finding{Rule: "settings-parse", Severity: finding.Error, File: r.doc.Name,
 			Line: w.Line, Column: w.Column, Message: w.Message, Next: "keep one of the two"}
-		if w.Line == 0 { // it is about the look of all of it
+		if w.Line == 0 { // the warning applies to the whole document
 			f.Next = "simplify the YAML"
 		}
 		r.findings = append(r.findings, f)
@@ -124,7 +124,7 @@ func (r *reader) file() *Apps {
 	return out
 }
 
-// flags demands that the flags of an app that gates read are booleans: what is none would be on or off by chance.
+// checkFlags requires an app's install flags to be booleans. Another type could switch a release on or off by accident.
 func (r *reader) flags(name string, tree map[string]any, at values.Path) {
 	for _, flag := range flagsOf(name) {
 		switch v, ok := values.Lookup(tree, flag); {
@@ -140,8 +140,7 @@ func (r *reader) flags(name string, tree map[string]any, at values.Path) {
 // Names returns the names of the apps, sorted.
 func (a *Apps) Names() []string { return slices.Sorted(maps.Keys(a.apps)) }
 
-// Lookup returns a setting of an app at a path below its name, and whether it is stated. What is not stated has the
-// platform's default.
+// Lookup returns the named app's setting at path, and whether it is set. If it is not, the platform's default applies.
 func (a *Apps) Lookup(name string, path values.Path) (any, bool) {
 	app, ok := a.apps[name]
 	if !ok {
@@ -150,8 +149,8 @@ func (a *Apps) Lookup(name string, path values.Path) (any, bool) {
 	return values.Lookup(app.tree, path)
 }
 
-// Position returns the file, and the line and column from 1, of a setting, or of the deepest place on the way to it. It
-// returns "" and zeros for an app that has no settings.
+// Position returns the file and the 1-based line and column of a setting, or of its nearest existing parent. It returns
+// zero values if there is no app of that name.
 func (a *Apps) Position(name string, path values.Path) (file string, line, column int) {
 	app, ok := a.apps[name]
 	if !ok {
@@ -161,7 +160,8 @@ func (a *Apps) Position(name string, path values.Path) (file string, line, colum
 	return app.doc.Name, line, column
 }
 
-// Tree returns what the file would hold: a map apps. It shares what Lookup returns and is not to be changed.
+// Tree returns the content of apps.yaml as a map with the single key "apps". The result shares data with a and must not
+// be modified.
 func (a *Apps) Tree() map[string]any {
 	list := map[string]any{}
 	for name, app := range a.apps {

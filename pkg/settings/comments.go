@@ -6,9 +6,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// comments compares the envelope's comments with those of the text that was made of its spec. It returns the ones that stand
-// outside of spec, which go above the app, and the ones inside that the text lacks: those of what was left out, such as
-// _rawValues, and all of a text that had to be written anew.
+// comments returns the envelope's comments that are missing from text, the app's entry in apps.yaml. Comments outside
+// spec are returned in above, to be written above the entry. Comments inside spec are lost: they belong to omitted keys
+// such as _rawValues, or the entry had to be re-encoded.
 func (e *envelope) comments(text string) (above []string, lost []lostComment) {
 	has := map[string]int{}
 	for line := range strings.Lines(text) {
@@ -36,7 +36,7 @@ func (e *envelope) comments(text string) (above []string, lost []lostComment) {
 	return above, lost
 }
 
-// specLines returns the first line of spec, and the first that belongs to a key behind it.
+// specLines returns the line of the spec key and the line of the next top-level key.
 func (e *envelope) specLines() (from, to int) {
 	const end = 1 << 30
 	from, to = end, end

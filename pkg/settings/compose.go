@@ -10,7 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// kept returns what of an app's spec goes to apps.yaml: all but _rawValues, or, with flagsOnly, its flags alone.
+// kept returns the part of the spec that goes into apps.yaml: everything except _rawValues, or only the flags.
 func (e *envelope) kept(flagsOnly bool) map[string]any {
 	if flagsOnly {
 		return flagsIn(e.name, e.spec)
@@ -23,7 +23,7 @@ func (e *envelope) kept(flagsOnly bool) map[string]any {
 	return out
 }
 
-// flagsIn returns the flags of an app: what gates read, and each boolean that is called enabled, at any depth of maps.
+// flagsIn returns an app's flags: the settings that gates read, and every boolean named "enabled" in nested maps.
 func flagsIn(name string, spec map[string]any) map[string]any {
 	out := enabledIn(spec)
 	for _, path := range flagsOf(name) {
@@ -54,7 +54,7 @@ func enabledIn(tree map[string]any) map[string]any {
 	return out
 }
 
-// without returns what tree has and kept, a part of it, has not.
+// without returns tree minus the keys of kept, recursively. kept must be a subset of tree.
 func without(tree, kept map[string]any) map[string]any {
 	out := map[string]any{}
 	for key, value := range tree {
@@ -73,21 +73,22 @@ func without(tree, kept map[string]any) map[string]any {
 	return out
 }
 
-// composed is the text of apps.yaml, and what of the envelopes' comments it could not keep.
+// composed is a generated apps.yaml without its header.
 type composed struct {
 	body []byte
-	tree map[string]any // of the apps
+	tree map[string]any // settings by app name
 	lost []lostComment
 }
 
-// lostComment is a comment of an envelope that has no place in the text.
+// lostComment is the position of an envelope's comment that is missing from apps.yaml.
 type lostComment struct {
 	file string
 	line int
 }
 
-// compose writes the settings of all apps as one text, each app's as people wrote it: comments, quotes, order. What does
-// not read back as it was is written anew, without its comments. An app without settings stays, with none.
+// compose generates the body of apps.yaml, preserving each app's comments, quotes and key order. Text that does not
+// parse back to the same values is re-encoded without comments. An app without settings gets an empty map, or is
+// omitted if flagsOnly is set.
 func compose(list []*envelope, flagsOnly bool) (*composed, error) {
 	c := &composed{tree: map[string]any{}}
 	indent := indentation(list)
@@ -114,7 +115,7 @@ func compose(list []*envelope, flagsOnly bool) (*composed, error) {
 	if err == nil && len(doc.Warnings) == 0 && values.Equal(doc.Values, map[string]any{appsKey: c.tree}) {
 		return c, nil
 	}
-	// The texts do not stand together as they stand alone, or an anchor has come apart.
+	// The entries parse differently once joined, or an anchor broke. Re-encode the whole file.
 	if c.body, err = values.Marshal(map[string]any{appsKey: c.tree}); err != nil {
 		return nil, fmt.Errorf("write %s: %w", layout.AppsFile, err)
 	}
@@ -126,7 +127,7 @@ func compose(list []*envelope, flagsOnly bool) (*composed, error) {
 	return c, nil
 }
 
-// block writes one app as an entry of apps, and tells which comments of the envelope it lacks.
+// entry returns the app's entry in apps.yaml, and the envelope's comments that the entry lacks.
 func (e *envelope) block(kept map[string]any, indent string) (string, []lostComment, error) {
 	text, ok := e.cut(kept, indent)
 	if !ok {
@@ -144,7 +145,7 @@ func (e *envelope) block(kept map[string]any, indent string) (string, []lostComm
 	return b.String() + text, lost, nil
 }
 
-// cut takes the app's settings out of the envelope's own text. It returns false where they do not read back.
+// cut extracts the kept settings from the envelope's text. It returns false if the result does not parse back to kept.
 func (e *envelope) cut(kept map[string]any, indent string) (string, bool) {
 	reads := func(text string) bool {
 		doc, err := values.Parse(e.file, []byte(text))
@@ -174,7 +175,7 @@ func (e *envelope) cut(kept map[string]any, indent string) (string, bool) {
 	return text, reads(text)
 }
 
-// indentation returns that of the first app that has one: moved as a whole, all lines then stand as in the envelopes.
+// indentation returns the indentation of the first spec that uses two or four spaces. The default is two.
 func indentation(list []*envelope) string {
 	for _, e := range list {
 		for _, key := range slices.Sorted(maps.Keys(e.spec)) {
@@ -186,7 +187,7 @@ func indentation(list []*envelope) string {
 	return "  "
 }
 
-// indented moves lines to the right, empty ones apart. All lines move alike, so that block scalars keep their content.
+// indented prefixes every non-empty line with indent. All lines shift equally, so block scalars keep their content.
 func indented(text, indent string) string {
 	var b strings.Builder
 	for line := range strings.Lines(text) {

@@ -13,16 +13,16 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// envelopeKind is what the platform calls an app's settings in env/apps.
+// envelopeKind is the kind of the objects in env/apps.
 const envelopeKind = "AplApp"
 
-// File is a file of env/apps. Path is relative to the values repo's root.
+// File is a file in env/apps. Path is relative to the root of the values repo.
 type File struct {
 	Path string
 	Data []byte
 }
 
-// envelope is a file of env/apps that was read.
+// envelope is a parsed file of env/apps: an AplApp object that holds one app's settings in its spec.
 type envelope struct {
 	name string
 	file string
@@ -30,7 +30,7 @@ type envelope struct {
 	spec map[string]any
 }
 
-// parseFinding is the finding for a text that values.Parse refuses.
+// parseFinding converts an error from values.Parse to a finding.
 func parseFinding(file string, err error) finding.Finding {
 	f := finding.Finding{Rule: "settings-parse", Severity: finding.Error, File: file, Message: err.Error(), Next: "fix the YAML"}
 	var parse *values.Error
@@ -40,8 +40,8 @@ func parseFinding(file string, err error) finding.Finding {
 	return f
 }
 
-// readEnvelopes reads the files of env/apps, sorted by app. What is wrong with any is a finding; of two files for one app
-// both are named, and the first counts, so that the rest can be looked at too.
+// readEnvelopes parses the files of env/apps and returns them sorted by app name, with a finding for each problem. If
+// two files define the same app, it reports both and uses the first, so that the remaining checks can run.
 func readEnvelopes(files []File) ([]*envelope, []finding.Finding) {
 	var out []*envelope
 	var findings []finding.Finding
@@ -73,20 +73,20 @@ func readEnvelopes(files []File) ([]*envelope, []finding.Finding) {
 	return out, findings
 }
 
-// SecretFile tells the files in which the platform keeps secrets: encrypted by SOPS, and the same decrypted, by their
-// names.
+// SecretFile reports whether the file name marks a platform secrets file: SOPS-encrypted (secrets.*) or decrypted
+// (*.dec).
 func SecretFile(file string) bool {
 	name := strings.ToLower(path.Base(file))
 	return strings.HasPrefix(name, "secrets.") || strings.HasSuffix(name, ".dec")
 }
 
-// isEnvelope tells whether a file of env/apps is read.
+// isEnvelope reports whether file is a YAML file directly in env/apps and not a secrets file.
 func isEnvelope(file string) bool {
 	ext := strings.ToLower(path.Ext(file))
 	return !SecretFile(file) && path.Dir(file) == layout.AppsDir && (ext == ".yaml" || ext == ".yml")
 }
 
-// refuseName returns the finding for a file that cannot be read for what it is, by its name alone.
+// checkFileName returns a finding and true if the name marks a secrets file or a YAML file that the platform ignores.
 func refuseName(file string) (finding.Finding, bool) {
 	f := finding.Finding{Severity: finding.Error, File: file}
 	switch {
@@ -108,7 +108,7 @@ func refuseName(file string) (finding.Finding, bool) {
 	return f, true
 }
 
-// readEnvelope reads one file. It returns nil where no app can be told.
+// readEnvelope parses one file. The envelope is nil if the YAML, the kind or the app name is invalid.
 func readEnvelope(file File) (*envelope, []finding.Finding) {
 	doc, err := values.Parse(file.Path, file.Data)
 	if err != nil {
@@ -135,7 +135,7 @@ func readEnvelope(file File) (*envelope, []finding.Finding) {
 	return e, r.findings
 }
 
-// envelopeKeys finds what an envelope holds besides kind, name and spec: apps.yaml has no place for it.
+// checkEnvelopeKeys reports unknown top-level keys, and metadata other than the name. apps.yaml cannot store them.
 func (r *reader) envelopeKeys() {
 	for _, key := range slices.Sorted(maps.Keys(r.doc.Values)) {
 		if !slices.Contains([]string{"apiVersion", "kind", "metadata", "spec", "status"}, key) {
@@ -152,7 +152,7 @@ func (r *reader) envelopeKeys() {
 	}
 }
 
-// name returns the app's name, "" for none. It has to be the file's, since the platform finds an app by both.
+// name returns metadata.name, or "" if it is invalid. It must match the file name, because the platform uses both.
 func (r *reader) name(file string) string {
 	at := values.Path{}.Key("metadata").Key("name")
 	value, _ := values.Lookup(r.doc.Values, at)
@@ -168,8 +168,8 @@ func (r *reader) name(file string) string {
 	return name
 }
 
-// FromEnvApps returns the settings that env/apps holds, _rawValues apart, with their places there; and what is wrong with the
-// files. It is what apps.yaml is made from.
+// FromEnvApps returns the settings in the files of env/apps, without _rawValues, and a finding for each problem.
+// Positions in the result refer to those files.
 func FromEnvApps(files []File) (*Apps, []finding.Finding) {
 	list, findings := readEnvelopes(files)
 	out := &Apps{apps: map[string]located{}}

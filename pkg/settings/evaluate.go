@@ -10,34 +10,34 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// State says whether a release, or one flag of its gate, is on.
+// State is the state of a release or of one install flag.
 type State string
 
-// The states. Unknown is what no settings state: the platform's default counts, which the values repo does not hold.
+// Values of State. Unknown means that the values repo has no usable value, so the platform's default may apply.
 const (
 	On      State = "on"
 	Off     State = "off"
 	Unknown State = "unknown"
 )
 
-// Reading is what the settings say of one flag.
+// Reading is the state of one flag and the position of its value.
 type Reading struct {
 	Flag   string `json:"flag"`
 	State  State  `json:"state"`
-	File   string `json:"file,omitempty"` // where it stands, or should
+	File   string `json:"file,omitempty"` // the file that sets the flag, or that should set it
 	Line   int    `json:"line,omitempty"`
 	Column int    `json:"column,omitempty"`
 	Text   string `json:"text"` // "apps.gitea.enabled is false at env/settings/apps.yaml:12"
 }
 
-// Verdict says whether a release is there, and by which flags.
+// Verdict is the state of a release, with the readings of the flags that gate it.
 type Verdict struct {
 	State    State     `json:"state"`
 	Gate     string    `json:"gate"`
 	Readings []Reading `json:"readings,omitempty"`
 }
 
-// Why names the flags that decide, in words.
+// Why describes the flags that determined the state. It returns "always installed" for a release without flags.
 func (v Verdict) Why() string {
 	var texts []string
 	for _, r := range v.Readings {
@@ -51,8 +51,8 @@ func (v Verdict) Why() string {
 	return strings.Join(texts, ", ")
 }
 
-// Evaluate says whether the settings have a release: on when any flag of its gate is on or it has none, off when all are
-// off, else unknown. It returns false for a release that the platform does not have, such as one of a team.
+// Evaluate returns the state of a release: On if its gate has no flags or any flag is on, Off if all flags are off, and
+// Unknown otherwise. It returns false if id is not a platform release, such as a team's release.
 func (s *Settings) Evaluate(id app.ID) (Verdict, bool) {
 	gate, ok := gateIn(s.gates(), id)
 	if !ok {
@@ -61,8 +61,8 @@ func (s *Settings) Evaluate(id app.ID) (Verdict, bool) {
 	return s.verdict(gate), true
 }
 
-// Gate is Evaluate in the form that a reconcile asks by: on, whether that is known, and the flags in words. What is unknown,
-// and a release that the platform does not have, is not known.
+// Gate returns the result of Evaluate in the form of reconcile.Gate: whether the release is on, whether its state is
+// known, and the reason. known is also false if id is not a platform release.
 func (s *Settings) Gate(id app.ID) (on, known bool, why string) {
 	v, ok := s.Evaluate(id)
 	if !ok {
@@ -92,7 +92,6 @@ func (s *Settings) verdict(gate Gate) Verdict {
 	return v
 }
 
-// read reads one flag.
 func (s *Settings) read(f Flag) Reading {
 	r := Reading{Flag: f.String(), State: Unknown, File: f.file()}
 	value, doc, at := s.lookup(f)
@@ -105,12 +104,12 @@ func (s *Settings) read(f Flag) Reading {
 	r.State, r.Text = f.judge(value)
 	r.Text += fmt.Sprintf(" at %s:%d", r.File, r.Line)
 	if conflict := platform.FlagConflict(s.files[platform.ClusterFile], f.Path, value); f.Root == appsKey && conflict != "" {
-		r.State, r.Text = On, r.Text+" but "+conflict // nothing is removed while either file has it on
+		r.State, r.Text = On, r.Text+" but "+conflict // never remove a release that either file enables
 	}
 	return r
 }
 
-// judge reads the value of a flag.
+// interpret returns the flag's state for a value, and a description of it.
 func (f Flag) judge(value any) (State, string) {
 	name := f.String()
 	if f.Item == "" {
@@ -126,7 +125,7 @@ func (f Flag) judge(value any) (State, string) {
 	var held bool
 	switch x := value.(type) {
 	case []any:
-		held = slices.Contains(x, any(f.Item)) // items that are no text are another type, which is never equal
+		held = slices.Contains(x, any(f.Item)) // items that are not strings never match
 	case map[string]any:
 		_, held = x[f.Item]
 	default:
@@ -138,7 +137,7 @@ func (f Flag) judge(value any) (State, string) {
 	return Off, name + " is absent"
 }
 
-// lookup returns the value of a flag, nil if it is not set, and where it stands.
+// lookup returns a flag's value and location. The value is nil if unset. App flags fall back to the cluster file.
 func (s *Settings) lookup(f Flag) (value any, doc *values.Document, at values.Path) {
 	doc, at = s.files[f.file()], append(values.Path{}.Key("spec"), f.Path...)
 	if f.Root == appsKey {

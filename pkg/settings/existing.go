@@ -14,8 +14,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// The header of apps.yaml. Its digest is of what env/apps said when the file was made: the text of the body as it was
-// composed then. So a later run knows of each of the two whether it was edited since.
+// The header of apps.yaml records the digest of the body that was generated from env/apps. A later run compares the
+// digest with the current body and with a regenerated body to detect which side was edited.
 const (
 	headerIntro  = "# The apps of the platform: what is on, and their settings. Yours to edit: kubectl apl keeps what you write.\n"
 	digestIntro  = "# Made from env/apps, whose sha256 was "
@@ -23,24 +23,24 @@ const (
 )
 
 func digest(body []byte) string {
-	sum := sha256.Sum256(charset.LF(body)) // a checkout can bring CRs
+	sum := sha256.Sum256(charset.LF(body)) // a checkout can have CRLF line endings
 	return hex.EncodeToString(sum[:])
 }
 
-// stamped returns a body below a header.
+// withHeader returns body below a default header that records the digest sum.
 func stamped(body []byte, of string) []byte {
 	return append([]byte(headerIntro+digestIntro+of+"\n"), body...)
 }
 
-// header is what stands above the body of apps.yaml: of is the digest, "" for a file that has none, and own tells that a person has
-// written something there.
+// header is the parsed header of apps.yaml. sum is the recorded digest, or "" if the file has none. edited is true if
+// the lines above the digest differ from the default.
 type header struct {
-	above string // the lines before that of the digest
+	above string // the lines above the digest line
 	of    string
 	own   bool
 }
 
-// stamp returns a body below the header, with another digest.
+// prepend returns body below this header, with the digest replaced by sum.
 func (h header) stamp(body []byte, of string) []byte {
 	if h.of == "" {
 		return stamped(body, of)
@@ -48,7 +48,7 @@ func (h header) stamp(body []byte, of string) []byte {
 	return append([]byte(h.above+digestIntro+of+"\n"), body...)
 }
 
-// unstamped cuts the header off a file.
+// splitHeader splits apps.yaml into body and header. Without a digest line, the whole file is the body.
 func unstamped(data []byte) (body []byte, h header) {
 	rest := string(data)
 	for line := range strings.Lines(rest) {
@@ -66,9 +66,9 @@ func unstamped(data []byte) (body []byte, h header) {
 	return data, header{}
 }
 
-// decide says what becomes of apps.yaml, and returns what it is to hold. A person's edit is never overwritten, unless a
-// side is preferred: where only one of the two was edited since the file was made, that one counts; where both were, or
-// nobody can tell, and they differ, that is an error for each place.
+// planFile sets the plan's effect on apps.yaml and returns the file's new content. If only one of apps.yaml and
+// env/apps was edited since the last run, that side wins. If both were, or the digest is missing, each difference is an
+// error unless Options.Prefer selects a side.
 func (p *planner) decide(c *composed, there []byte, found bool) ([]byte, error) {
 	plan := p.plan
 	fresh := stamped(c.body, digest(c.body))
@@ -105,7 +105,7 @@ func (p *planner) decide(c *composed, there []byte, found bool) ([]byte, error) 
 	}
 	want := map[string]any{appsKey: c.tree}
 	switch {
-	case !edited && p.options.Prefer != AppsYAML: // the findings say it
+	case !edited && p.options.Prefer != AppsYAML: // checkMissingEnvelopes has added the error
 		return there, nil
 	case values.Equal(now.Tree(), want):
 		return write(Same, "matches "+layout.AppsDir+" except for formatting", there)
@@ -120,7 +120,8 @@ func (p *planner) decide(c *composed, there []byte, found bool) ([]byte, error) 
 	return there, nil
 }
 
-// left plans to commit an apps.yaml that an earlier run has left in the work tree. It returns Same where HEAD has it.
+// planUncommitted plans to commit an apps.yaml that an earlier run left in the work tree. It returns Same if HEAD
+// already has the file, or if Input.Head is nil.
 func (p *planner) left(there []byte) (Effect, error) {
 	if p.in.Head == nil {
 		return Same, nil
@@ -140,13 +141,13 @@ func (p *planner) left(there []byte) (Effect, error) {
 	return p.plan.Effect, nil
 }
 
-// gone adds an error for the apps of apps.yaml that have no envelope, unless it is preferred, and reports whether there are any. The file could have been made
-// from an env/apps that is removed by now, of which one file came back: made anew, apps.yaml would lose all others, and the
-// platform would switch them off.
+// checkMissingEnvelopes reports whether apps.yaml has apps without a file in env/apps, and adds an error for them
+// unless apps.yaml is preferred. This happens if env/apps was removed and one file came back. Regenerating apps.yaml
+// would then drop all other apps, and the platform would disable them.
 func (p *planner) gone(there []byte) bool {
 	now, err := Parse(layout.AppsFile, there)
 	if err != nil {
-		return false // it is as it was made, so that it can be read
+		return false // not expected: the file is unedited since it was generated
 	}
 	var names []string
 	first := finding.Finding{}
@@ -171,7 +172,7 @@ func (p *planner) gone(there []byte) bool {
 	return true
 }
 
-// conflicts adds an error for each place at which apps.yaml and env/apps differ.
+// conflicts adds an error for each path at which apps.yaml and env/apps differ, up to maxConflicts.
 func (p *planner) conflicts(now *Apps, c *composed, stamped bool) {
 	why := "both were edited since the last migration"
 	if !stamped {
@@ -197,7 +198,7 @@ func (p *planner) conflicts(now *Apps, c *composed, stamped bool) {
 	}
 }
 
-// shownAt shows the value at a path, or that there is none.
+// displayValue returns the masked value at path, or "not set".
 func shownAt(s *shower, tree map[string]any, path values.Path) string {
 	value, ok := values.Lookup(tree, path)
 	if !ok {
@@ -207,7 +208,7 @@ func shownAt(s *shower, tree map[string]any, path values.Path) string {
 	return shown
 }
 
-// placeIn names where env/apps says what stands at a path of apps.yaml.
+// envelopePosition returns the file and line in env/apps that correspond to a path in apps.yaml.
 func (p *planner) placeIn(path values.Path) string {
 	e := p.envelopeOf(path)
 	if e == nil {
@@ -217,7 +218,7 @@ func (p *planner) placeIn(path values.Path) string {
 	return fmt.Sprintf("%s:%d", e.file, line)
 }
 
-// envelopeOf returns the envelope of the app that a path of apps.yaml leads to, or nil.
+// envelopeOf returns the envelope of the app that a path in apps.yaml belongs to, or nil.
 func (p *planner) envelopeOf(path values.Path) *envelope {
 	for _, e := range p.envelopes {
 		if len(path) > 1 && e.name == path[1].Key {

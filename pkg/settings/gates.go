@@ -9,15 +9,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Flag is one setting that a gate reads. Root says of which settings it is one: apps, otomi, alerts or dns.
+// Flag is a setting that switches releases on or off. Root is its top-level key: apps, otomi, alerts or dns.
 type Flag struct {
 	Root string
-	Path values.Path // below Root
-	// Item is what the list at Path has to hold, or the map a key of, for the flag to be on; "" for a boolean.
+	Path values.Path // relative to Root
+	// Item is the list element or map key at Path that turns the flag on. It is empty for a boolean flag.
 	Item string
 }
 
-// String writes the flag as messages do: apps.gitea.enabled, or "msteams in alerts.receivers".
+// String returns the flag as it appears in messages: "apps.gitea.enabled" or "msteams in alerts.receivers".
 func (f Flag) String() string {
 	text := append(values.Path{}.Key(f.Root), f.Path...).String()
 	if f.Item != "" {
@@ -26,7 +26,7 @@ func (f Flag) String() string {
 	return text
 }
 
-// file is where the flag stands.
+// file returns the settings file that holds the flag.
 func (f Flag) file() string {
 	switch f.Root {
 	case "otomi":
@@ -39,16 +39,16 @@ func (f Flag) file() string {
 	return layout.AppsFile
 }
 
-// Gate says by which flags a release is there: by any of them; without flags it always is.
+// Gate is the install condition of a release. The release is installed if any flag is on, or if there are no flags.
 type Gate struct {
 	ID    app.ID
 	Flags []Flag
 }
 
-// Always reports whether nothing switches the release off.
+// Always reports whether the release is installed unconditionally.
 func (g Gate) Always() bool { return len(g.Flags) == 0 }
 
-// String names the flags in words: "apps.otel.enabled or apps.loki.enabled"; "no gate" where there is none.
+// String returns the condition, such as "apps.otel.enabled or apps.loki.enabled", or "no gate" if there are no flags.
 func (g Gate) String() string {
 	if g.Always() {
 		return "no gate"
@@ -60,12 +60,12 @@ func (g Gate) String() string {
 	return strings.Join(words, " or ")
 }
 
-// GateOf returns the gate of a release, and whether the platform has such a release. Releases of teams are none.
+// GateOf returns the gate of a release. It returns false if id is not a platform release, such as a team's release.
 func GateOf(id app.ID) (Gate, bool) {
 	return gateIn(Gates(), id)
 }
 
-// gateIn returns the gate of a release from a list as Gates makes it.
+// gateIn finds the gate of a release in a list that is sorted by ID.
 func gateIn(list []Gate, id app.ID) (Gate, bool) {
 	i, ok := slices.BinarySearchFunc(list, id, func(g Gate, id app.ID) int { return app.Compare(g.ID, id) })
 	if !ok {
@@ -74,9 +74,9 @@ func gateIn(list []Gate, id app.ID) (Gate, bool) {
 	return list[i], true
 }
 
-// Gates lists the platform's releases with their gates, sorted by identity. It is what the installed expressions of the
-// platform's helmfile say (apl-core, helmfile.d), written down: those of a platform of another version can differ, and
-// then its registry, which helmfile computes, is right.
+// Gates returns the gates of all platform releases, sorted by ID. They are transcribed from the "installed" expressions
+// in apl-core's helmfile.d. Other platform versions can differ; the release registry that helmfile computes is then
+// authoritative.
 func Gates() []Gate {
 	var out []Gate
 	for _, row := range gateTable() {
@@ -89,13 +89,13 @@ func Gates() []Gate {
 	return out
 }
 
-// gateRow is a gate that releases share.
+// gateRow lists the releases that share one install condition.
 type gateRow struct {
 	flags    []Flag
 	releases string // namespace/releaseName, separated by white space
 }
 
-// on is the flag of an app: enabled, or the key path that is given.
+// appFlag returns the flag apps.NAME.enabled, or apps.NAME.KEYS if keys are given.
 func on(name string, keys ...string) Flag {
 	path := values.Path{}.Key(name)
 	for _, key := range keys {
@@ -154,8 +154,8 @@ func gateTable() []gateRow {
 	}
 }
 
-// flagsOf lists the paths, below the app's name, of what decides on something as a boolean: enabled, the flags of gates, and
-// two that templates of the platform read without being called enabled.
+// flagsOf returns the sorted paths of an app's boolean flags, relative to the app. They are "enabled", the flags that
+// gates read, and two more that the platform's templates read.
 func flagsOf(name string) []values.Path {
 	out := []values.Path{values.Path{}.Key(enabledKey)}
 	add := func(path values.Path) {

@@ -8,7 +8,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Known lists the names of apps whose settings any of the releases reads, sorted; nil stands for the releases that this package knows.
+// Known returns the sorted names of the apps whose settings at least one of the releases reads. If releases is nil, it
+// uses the releases listed by Gates.
 func Known(releases []app.ID) []string {
 	if releases == nil {
 		releases = platformReleases()
@@ -24,13 +25,12 @@ func Known(releases []app.ID) []string {
 	return slices.Sorted(maps.Keys(names))
 }
 
-// Former lists apps that the platform has had, so that repos still hold settings of theirs, which no release reads any more.
+// Former returns the apps that were removed from the platform. Values repos may still hold settings for them.
 func Former() []string { return []string{"opencost", "promtail", "redis-shared"} }
 
-// Flags lists the paths, below an app's name, of what decides on something as a boolean, sorted.
+// Flags returns the sorted paths of the named app's boolean flags, relative to the app.
 func Flags(name string) []values.Path { return flagsOf(name) }
 
-// platformReleases lists the releases that the table of gates knows.
 func platformReleases() []app.ID {
 	var out []app.ID
 	for _, g := range Gates() {

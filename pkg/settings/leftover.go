@@ -5,19 +5,19 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Leftover is what env/apps says beside an apps.yaml that was made from it.
+// Leftover is the result of comparing apps.yaml with an env/apps folder that still exists after the migration.
 type Leftover struct {
-	// Differences are the paths at which the two say different things, from the root of apps.yaml; none where they say the same, or where
-	// apps.yaml holds the flags alone and these are the same.
+	// Differences lists the paths at which the two differ, relative to the root of apps.yaml. It is empty if they match,
+	// or if apps.yaml holds only flags and these match.
 	Differences []values.Path
-	// Edited tells that apps.yaml is not what was made from env/apps, Changed that env/apps is not what apps.yaml was made from.
-	// Both are set where nothing tells.
+	// Edited is true if apps.yaml was edited since it was generated. Changed is true if env/apps changed since then. Both
+	// are true if the header of apps.yaml has no digest.
 	Edited, Changed bool
 	envelopes       []*envelope
 }
 
-// CompareLeftover compares apps.yaml, whose text is given too, with the files of env/apps. ok is false where one of these cannot be used,
-// so that what they say is not known. At most limit differences are listed.
+// CompareLeftover compares apps.yaml, given both parsed and as text, with the files of env/apps. It lists at most limit
+// differences. ok is false if one of the files is invalid.
 func CompareLeftover(apps *Apps, text []byte, files []File, limit int) (l *Leftover, ok bool) {
 	list, findings := readEnvelopes(files)
 	if finding.HasError(findings) {
@@ -39,7 +39,7 @@ func CompareLeftover(apps *Apps, text []byte, files []File, limit int) (l *Lefto
 	return l, true
 }
 
-// Position returns the place in env/apps at which a difference stands, or should; "" where the app has no file there.
+// Position returns the position in env/apps for a path in apps.yaml. file is empty if the app has no file there.
 func (l *Leftover) Position(at values.Path) (file string, line, column int) {
 	for _, e := range l.envelopes {
 		if len(at) > 1 && at[1].Key == e.name {
@@ -50,5 +50,5 @@ func (l *Leftover) Position(at values.Path) (file string, line, column int) {
 	return "", 0, 0
 }
 
-// Empty tells that env/apps holds no app.
+// Empty reports whether env/apps has no apps.
 func (l *Leftover) Empty() bool { return len(l.envelopes) == 0 }

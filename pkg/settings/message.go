@@ -9,18 +9,18 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// maxNamed bounds how many values of an app the commit's message lists; the plan has all.
+// maxNamed limits the raw values listed per app in the commit message. The plan lists all of them.
 const maxNamed = 10
 
-// Message returns the commit's message: what is done, and what of each app lives on elsewhere or nowhere, without values of
-// secrets.
+// Message returns the commit message: the subject, a line naming the command, and the body. Secrets are masked.
 func (p *Plan) Message() string {
 	var b strings.Builder
 	b.WriteString(p.Subject() + "\n\nWritten by kubectl apl settings migrate from " + layout.AppsDir + ".\n" + p.Body())
 	return b.String()
 }
 
-// Body returns the lines of the message that say what of each app lives on elsewhere or nowhere.
+// Body returns the details of the commit message: whether env/apps is removed, where each app's _rawValues are kept,
+// and which secrets were accepted.
 func (p *Plan) Body() string {
 	var b strings.Builder
 	if len(p.Removed) > 0 {
@@ -49,7 +49,7 @@ func (p *Plan) Body() string {
 	return b.String()
 }
 
-// Subject returns the first line of the message.
+// Subject returns the first line of the commit message.
 func (p *Plan) Subject() string {
 	apps := finding.Count(len(p.Apps), "app")
 	switch {
@@ -61,7 +61,7 @@ func (p *Plan) Subject() string {
 	return "Remove the settings of " + apps + " from " + layout.AppsDir
 }
 
-// home says in words where the _rawValues of an app live on.
+// rawDestination describes where the app's _rawValues are kept after the migration.
 func (a App) home() string {
 	r := a.Raw[0]
 	switch {

@@ -11,7 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// planner makes one plan.
+// planner holds the state of one call to NewPlan.
 type planner struct {
 	in        Input
 	options   Options
@@ -20,9 +20,9 @@ type planner struct {
 	plan      *Plan
 }
 
-// NewPlan plans to gather env/apps in env/settings/apps.yaml. It writes nothing. What is wrong with the settings is in the
-// plan's findings. It returns ErrNoApps where there is nothing to plan with, and an error for what cannot be read, and for an
-// exception whose rule does not exist.
+// NewPlan plans the migration of env/apps to env/settings/apps.yaml and writes nothing. Invalid settings are reported
+// in the plan's findings. It returns an error if a file cannot be read or an exception names an unknown rule, and
+// ErrNoApps if there are neither app files nor an apps.yaml.
 func NewPlan(in Input, options Options) (*Plan, error) {
 	p := &planner{in: in, options: options, releases: in.Releases}
 	p.plan = &Plan{APIVersion: APIVersion, Kind: Kind, File: layout.AppsFile, Effect: Same, Apps: []App{}, Removed: []string{}, Findings: []finding.Finding{}}
@@ -81,7 +81,7 @@ func (p *planner) make() error {
 	return p.scan(data)
 }
 
-// app adds what there is to say of an app.
+// addApp adds an app's summary and findings to the plan.
 func (p *planner) app(e *envelope) error {
 	kept := e.kept(p.options.FlagsOnly)
 	a := App{Name: e.name, File: e.file, Flags: []FlagValue{}, Releases: []string{}}
@@ -116,7 +116,7 @@ func (p *planner) app(e *envelope) error {
 	return nil
 }
 
-// dropped lists what flags-only leaves out, _rawValues apart.
+// dropped lists the settings that Options.FlagsOnly omits, excluding _rawValues.
 func (p *planner) dropped(e *envelope, kept map[string]any) []Dropped {
 	full := e.kept(false)
 	show := p.shower(map[string]any{e.name: full})
@@ -133,7 +133,7 @@ func (p *planner) dropped(e *envelope, kept map[string]any) []Dropped {
 	return out
 }
 
-// lostComments tells where comments stand that apps.yaml does not have.
+// lostComments adds a finding for each envelope that has comments missing from apps.yaml.
 func (p *planner) lostComments(c *composed) {
 	lines := map[string][]string{}
 	for _, l := range c.lost {

@@ -12,100 +12,100 @@ import (
 // ErrNoApps is returned for a values repo that has neither env/apps nor env/settings/apps.yaml.
 var ErrNoApps = errors.New("the values repo has neither files in " + layout.AppsDir + " nor " + layout.AppsFile)
 
-// Input is what a plan is made from.
+// Input holds the files and dependencies that NewPlan needs.
 type Input struct {
-	// Files are all files below env/apps. The content counts of .yaml and .yml files that stand in the folder itself, and
-	// hold no secrets by their name.
+	// Files lists every file under env/apps. Data is only needed for .yaml and .yml files that are directly in the folder
+	// and are not secrets files (see SecretFile).
 	Files []File
 	// Read reads a file of the values repo.
 	Read func(path string) (data []byte, found bool, err error)
-	// Head reads a file of the commit that HEAD names; nil where no commit is wanted.
+	// Head reads a file from the HEAD commit. It is nil if the plan will not be committed.
 	Head func(path string) (data []byte, found bool, err error)
-	// Releases are those of the platform's registry, teams' apart; nil for the ones that this package knows.
+	// Releases lists the platform's releases, without team releases. Nil means the releases listed by Gates.
 	Releases []app.ID
 	Secrets  Secrets
-	// Exceptions accept secrets in env/settings/apps.yaml.
+	// Exceptions lists the secrets that are allowed in env/settings/apps.yaml.
 	Exceptions []Exception
 }
 
-// Exception is an entry of .apl.yaml that accepts the findings of a rule at a path of apps.yaml. Line and Column say where
-// the entry stands.
+// Exception is an entry of .apl.yaml that accepts a rule's findings at one path of apps.yaml. Line and Column give the
+// entry's position in .apl.yaml.
 type Exception struct {
 	Path, Rule, Reason string
 	Line, Column       int
 }
 
-// Side says which of the two counts where both apps.yaml and env/apps were edited since the one was made from the other.
+// Side selects whether apps.yaml or env/apps wins if both were edited since the last migration.
 type Side string
 
-// The sides. Neither refuses to decide.
+// Values of Side. With Neither, conflicts are errors.
 const (
 	Neither  Side = "none"
 	EnvApps  Side = "env-apps"
 	AppsYAML Side = "apps-yaml"
 )
 
-// Sides lists the sides, the default first.
+// Sides returns the values of Side, with the default first.
 func Sides() []string { return []string{string(Neither), string(EnvApps), string(AppsYAML)} }
 
-// Options say how to migrate.
+// Options configures NewPlan.
 type Options struct {
-	FlagsOnly     bool // keep flags alone
+	FlagsOnly     bool // migrate only the boolean flags
 	RemoveEnvApps bool
-	// PlatformReads is a person's word that the platform's version reads apps.yaml. No version is known to this package to do
-	// so, whatever env/settings says of the platform's version: until one is, nothing else can be that knowledge.
+	// PlatformReads is the user's confirmation that the platform reads apps.yaml; RemoveEnvApps requires it. It cannot be
+	// derived from the platform version, because no version is known to read the file.
 	PlatformReads bool
 	Prefer        Side
 }
 
-// Effect says what becomes of a file.
+// Effect is the change that a plan makes to apps.yaml.
 type Effect string
 
-// The effects.
+// Values of Effect.
 const (
 	Create Effect = "create"
 	Update Effect = "update"
 	Same   Effect = "same"
-	// Refused is that of a plan which an error stands against: nothing is written.
+	// Refused means that the plan has errors and writes nothing.
 	Refused Effect = "refused"
 )
 
-// FlagValue is a flag of an app and its path below the app.
+// FlagValue is the value of a flag. Path is relative to the app.
 type FlagValue struct {
 	Path  string `json:"path"`
 	Value bool   `json:"value"`
 }
 
-// App is what the plan says of an app of env/apps.
+// App summarizes the migration of one app in env/apps.
 type App struct {
 	Name     string      `json:"name"`
 	File     string      `json:"file"`
 	Flags    []FlagValue `json:"flags"`
-	Settings int         `json:"settings"`          // how many values go to apps.yaml, flags too
-	Raw      []Raw       `json:"raw,omitempty"`     // what does not, and where it lives on
-	Dropped  []Dropped   `json:"dropped,omitempty"` // what flags-only leaves out
-	Releases []string    `json:"releases"`          // those that read its settings
+	Settings int         `json:"settings"`          // number of values in apps.yaml, including flags
+	Raw      []Raw       `json:"raw,omitempty"`     // _rawValues, which are not migrated
+	Dropped  []Dropped   `json:"dropped,omitempty"` // settings that Options.FlagsOnly omits
+	Releases []string    `json:"releases"`          // releases that read the app's settings
 }
 
-// Dropped is a setting that does not go to apps.yaml.
+// Dropped is a setting that is omitted from apps.yaml.
 type Dropped struct {
 	Path  string `json:"path"`
 	Value string `json:"value"`
 }
 
-// Platform is what the values repo says of the platform's version.
+// Platform is the platform version recorded in the values repo.
 type Platform struct {
 	Version     string `json:"version,omitempty"`
 	SpecVersion string `json:"specVersion,omitempty"`
 }
 
-// APIVersion and Kind name the shape of a Plan in JSON and YAML.
+// APIVersion and Kind identify a Plan in JSON and YAML output.
 const (
 	APIVersion = "kubectl-apl/v1"
 	Kind       = "SettingsPlan"
 )
 
-// Plan is what a migration of the settings would do, or has done.
+// Plan describes a migration of env/apps to apps.yaml.
 type Plan struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`
@@ -115,26 +115,26 @@ type Plan struct {
 	Reason   string            `json:"reason"`
 	Platform Platform          `json:"platform"`
 	Apps     []App             `json:"apps"`
-	Removed  []string          `json:"removed"` // files of env/apps that go
+	Removed  []string          `json:"removed"` // files of env/apps to delete
 	Findings []finding.Finding `json:"findings"`
-	// Commit is the id of the commit that was made. The caller sets it.
+	// Commit is the ID of the resulting commit. The caller sets it.
 	Commit string `json:"commit,omitempty"`
 
 	changes  []Change
 	accepted []string
 }
 
-// Change is a file to write, or to delete.
+// Change is a file to write or delete.
 type Change struct {
 	Path   string
 	Data   []byte
 	Delete bool
 }
 
-// Changes returns what is to be written, all of it together; nothing for a plan that is refused.
+// Changes returns the file changes, which must be applied together. It returns nil if the plan is refused.
 func (p *Plan) Changes() []Change { return slices.Clone(p.changes) }
 
-// Refused reports whether an error stands against the plan, so that nothing is written.
+// Refused reports whether the plan has errors. A refused plan has no changes.
 func (p *Plan) Refused() bool {
 	return finding.HasError(p.Findings)
 }

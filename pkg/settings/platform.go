@@ -12,7 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// releasesOf returns those of the releases that read an app's settings.
+// releasesOf filters releases down to those that read the named app's settings.
 func releasesOf(name string, releases []app.ID) []app.ID {
 	var out []app.ID
 	add := func(id app.ID) {
@@ -35,7 +35,7 @@ func releasesOf(name string, releases []app.ID) []app.ID {
 			}
 		}
 	}
-	switch name { // read by releases of another name, which no flag of theirs gates
+	switch name { // apps whose release has another name and is not gated by their flags
 	case "istio":
 		add(app.ID{Namespace: "istio-system", Release: "istiod"})
 	case "cnpg":
@@ -47,7 +47,7 @@ func releasesOf(name string, releases []app.ID) []app.ID {
 	return out
 }
 
-// readPlatform reads what the values repo says of the platform's version. Settings that cannot be read say nothing here.
+// readPlatform reads the platform version from the values repo. It skips files that are missing or invalid YAML.
 func (p *planner) readPlatform() error {
 	for _, from := range []struct {
 		file, key string

@@ -12,31 +12,31 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// RawState says what has become of a value of _rawValues.
+// RawState describes whether a value from _rawValues has reached its release's value files.
 type RawState string
 
-// The states of a raw value.
+// Values of RawState.
 const (
-	RawKept     RawState = "kept"      // the release's custom file holds it
-	RawDiffers  RawState = "differs"   // its value files hold another value there, or none any more, which is newer
-	RawPending  RawState = "pending"   // the release has not been moved to value files yet
-	RawNoEffect RawState = "no effect" // the platform never put it anywhere
-	RawUnknown  RawState = "unknown"   // it is not known where the platform puts it
+	RawKept     RawState = "kept"      // the release's custom file has the value
+	RawDiffers  RawState = "differs"   // the value files, which are newer, changed or removed it
+	RawPending  RawState = "pending"   // the release has no value files yet
+	RawNoEffect RawState = "no effect" // the platform never passed the value to a release
+	RawUnknown  RawState = "unknown"   // the release that gets the value is unknown
 )
 
-// Raw is one value of _rawValues, which apps.yaml has no place for: what it is, and where it lives on.
+// Raw describes one value from _rawValues. Such values belong in a release's custom file, not in apps.yaml.
 type Raw struct {
-	Path  string   `json:"path"`  // below _rawValues
-	Value string   `json:"value"` // on one line, *** where it is secret
+	Path  string   `json:"path"`  // relative to _rawValues
+	Value string   `json:"value"` // on one line; "***" for a secret
 	State RawState `json:"state"`
-	App   string   `json:"app,omitempty"`    // the release that it goes to
-	File  string   `json:"file,omitempty"`   // its custom file
-	There string   `json:"there,omitempty"`  // the path in that file
-	Line  int      `json:"line,omitempty"`   // where it stands in the envelope
-	Col   int      `json:"column,omitempty"` // the same
+	App   string   `json:"app,omitempty"`    // the release that gets the value
+	File  string   `json:"file,omitempty"`   // the release's custom file
+	There string   `json:"there,omitempty"`  // the value's path in File
+	Line  int      `json:"line,omitempty"`   // line in the env/apps file
+	Col   int      `json:"column,omitempty"` // column in the env/apps file
 }
 
-// raws lists what stands below _rawValues of an app, and warns of what is not in git elsewhere.
+// rawValues lists an app's _rawValues, with a finding if the release's custom file does not preserve them.
 func (p *planner) raws(e *envelope) ([]Raw, []finding.Finding, error) {
 	at := values.Path{}.Key("spec").Key(rawKey)
 	value, ok := values.Lookup(e.doc.Values, at)
@@ -52,7 +52,7 @@ func (p *planner) raws(e *envelope) ([]Raw, []finding.Finding, error) {
 			return nil, nil, err
 		}
 	}
-	show := p.shower(map[string]any{e.name: value}) // which can be a list or text, too
+	show := p.shower(map[string]any{e.name: value}) // value can also be a list or a string
 	var out []Raw
 	for _, leaf := range values.Leaves(value, nil) {
 		r := Raw{State: RawUnknown}
@@ -77,14 +77,14 @@ func rawState(merged, custom map[string]any, leaf values.Leaf) RawState {
 	case merged == nil:
 		return RawPending
 	case !rawvalues.Has(merged, leaf):
-		return RawDiffers // or taken out since
+		return RawDiffers // changed or removed since the migration
 	case !rawvalues.Has(custom, leaf):
 		return rawvalues.ManagedOnly
 	}
 	return RawKept
 }
 
-// valueFiles returns the values of both files of a release, and of its custom file; nil if it has not been moved.
+// valueFiles returns a release's merged values and its custom values. Both are nil if the release is not migrated.
 func (p *planner) valueFiles(id app.ID) (merged, custom map[string]any, err error) {
 	for _, path := range []string{layout.ManagedFile(id), layout.CustomFile(id)} {
 		data, found, err := p.in.Read(path)

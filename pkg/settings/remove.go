@@ -9,8 +9,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// remove plans the removal of env/apps, where it is asked for and safe: a platform that reads env/apps alone falls back to
-// its defaults, which say enabled: false for most apps, and its operator then deletes them.
+// remove plans the removal of env/apps if it is requested and safe. A platform that reads only env/apps would fall back
+// to its defaults, which disable most apps, and apl-operator would then delete them.
 func (p *planner) remove() {
 	if !p.options.RemoveEnvApps {
 		return
@@ -35,7 +35,7 @@ func (p *planner) remove() {
 	}
 }
 
-// words names the version of a platform, or nothing.
+// versionSuffix returns the platform version in parentheses, for use in a message, or "" if it is unknown.
 func (p Platform) words() string {
 	var parts []string
 	if p.Version != "" {
@@ -50,7 +50,7 @@ func (p Platform) words() string {
 	return " (" + strings.Join(parts, ", ") + ")"
 }
 
-// wouldGo names the apps that are on by env/apps.
+// enabledSuffix returns a message suffix that lists the apps enabled in env/apps, or "" if there are none.
 func (p *planner) wouldGo() string {
 	var names []string
 	for _, e := range p.envelopes {

@@ -11,7 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// checkExceptions returns an error for exceptions whose rule does not exist: they would never accept anything.
+// checkExceptions returns an error for each exception that names an unknown rule and so could never match.
 func (p *planner) checkExceptions() error {
 	var problems []error
 	for _, e := range p.in.Exceptions {
@@ -23,8 +23,8 @@ func (p *planner) checkExceptions() error {
 	return errors.Join(problems...)
 }
 
-// scan looks for secrets in what apps.yaml is to hold, comments too, and names them where they can be taken out: in
-// env/apps, or in apps.yaml itself where that is what counts.
+// scan searches the new apps.yaml for secrets, including its comments. Findings point to the file that the user must
+// fix: the source in env/apps if apps.yaml is generated, and apps.yaml otherwise.
 func (p *planner) scan(data []byte) error {
 	doc, err := values.Parse(layout.AppsFile, data)
 	if err != nil {
@@ -65,12 +65,12 @@ func (p *planner) scan(data []byte) error {
 	return nil
 }
 
-// fromEnvelopes reports whether apps.yaml is to be made from env/apps, so that places there are the ones to repair.
+// fromEnvelopes reports whether this plan generates apps.yaml from env/apps.
 func (p *planner) fromEnvelopes() bool {
 	return p.plan.Effect == Create || p.plan.Effect == Update && p.options.Prefer != AppsYAML
 }
 
-// atSource moves a finding about a comment to the line of the envelope that the comment came from.
+// moveToEnvelope points a finding in a comment to the line in env/apps that the comment came from.
 func (p *planner) atSource(f *finding.Finding, doc *values.Document) {
 	lines := strings.Split(doc.Text(), "\n")
 	if !p.fromEnvelopes() || f.Line < 1 || f.Line > len(lines) {
@@ -87,7 +87,8 @@ func (p *planner) atSource(f *finding.Finding, doc *values.Document) {
 	}
 }
 
-// excepted tells whether .apl.yaml accepts a finding, and says so in its place: what goes to git nevertheless is shown.
+// excepted reports whether .apl.yaml accepts f. The first use of an exception adds an info finding, so that the user
+// sees which secrets are committed.
 func (p *planner) excepted(f finding.Finding, used []bool) bool {
 	for i, e := range p.in.Exceptions {
 		if e.Rule != f.Rule || e.Path != cmp.Or(f.Path, ".") {
@@ -104,7 +105,7 @@ func (p *planner) excepted(f finding.Finding, used []bool) bool {
 	return false
 }
 
-// idle warns of exceptions that accept nothing: what they were made for is gone, or they are misspelt.
+// warnUnused warns about exceptions that match nothing. They are obsolete or misspelled.
 func (p *planner) idle(used []bool) {
 	for i, e := range p.in.Exceptions {
 		if !used[i] {

@@ -12,9 +12,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Schema returns the JSON schema (draft 07) of env/settings/apps.yaml. It accepts what Parse accepts: the flags of gates are
-// booleans, there is no _rawValues, and all else has any shape. Editors complete by it, and say which releases a flag
-// switches. It is made from the table of gates; docs/schema/apps.schema.json is a copy.
+// Schema returns the JSON schema (draft 07) of env/settings/apps.yaml, for use in editors. It accepts the same files as
+// Parse, and the description of each flag lists the releases that the flag switches. docs/schema/apps.schema.json is a
+// copy.
 func Schema() ([]byte, error) {
 	named := map[string]any{}
 	for _, name := range gatedApps() {
@@ -44,10 +44,10 @@ func Schema() ([]byte, error) {
 	return b.Bytes(), nil
 }
 
-// orNull is the type of what may be left empty, which says nothing.
+// orNull returns a schema type that also allows null, which means unset.
 func orNull(kind string) []string { return []string{kind, "null"} }
 
-// gatedApps lists the apps of which the table of gates knows a flag, and those with flags besides.
+// gatedApps returns the sorted names of the apps that have a flag in the gate table or in flagsOf.
 func gatedApps() []string {
 	names := map[string]bool{"cnpg": true}
 	for _, row := range gateTable() {
@@ -60,7 +60,7 @@ func gatedApps() []string {
 	return slices.Sorted(maps.Keys(names))
 }
 
-// appSchema is the schema of an app's settings; name is "" for an app that the table does not know.
+// appSchema returns the schema of an app's settings. An empty name gives the schema for apps that are not in gatedApps.
 func appSchema(name string) map[string]any {
 	properties := map[string]any{rawKey: map[string]any{
 		"description": "It has no effect here: put values of a chart in the custom file of the release.", "not": map[string]any{},
@@ -81,7 +81,7 @@ func appSchema(name string) map[string]any {
 	return map[string]any{"type": orNull("object"), "properties": properties}
 }
 
-// switches says which releases a flag switches.
+// describeFlag returns the schema description of a flag, which lists the releases that it switches.
 func switches(name string, path values.Path) string {
 	if name == "" {
 		return ""

@@ -1,6 +1,8 @@
-// Package settings owns env/settings/apps.yaml, which says what of the platform is on: it reads the file, makes it from
-// the envelopes of env/apps, and knows by which flags a release comes and goes. It refuses to know where files are, what
-// a secret looks like, and what runs in a cluster.
+// Package settings reads and generates env/settings/apps.yaml, the file that enables and configures the platform's
+// apps.
+//
+// Parse and Read load the settings, Settings.Evaluate reports whether they enable a release, and NewPlan migrates the
+// per-app files in env/apps to apps.yaml. The caller provides file access and secret detection.
 package settings
 
 import (
@@ -12,15 +14,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Settings is what decides whether a release is there: the apps, and the settings files that some gates read besides.
+// Settings holds the inputs of the release gates: the apps' settings, and the other settings files that gates read.
 type Settings struct {
 	Apps  *Apps
 	files map[string]*values.Document
-	gates func() []Gate // the table, made once
+	gates func() []Gate // Gates, computed once
 }
 
-// New returns the settings that consist of the apps alone. Gates that read other files are unknown until Add brings them.
-// nil is no apps.
+// New returns Settings that hold only apps, which may be nil. Flags in other files are Unknown until Add loads the
+// file.
 func New(apps *Apps) *Settings {
 	if apps == nil {
 		apps = &Apps{}
@@ -28,8 +30,8 @@ func New(apps *Apps) *Settings {
 	return &Settings{Apps: apps, files: map[string]*values.Document{}, gates: sync.OnceValue(Gates)}
 }
 
-// Add reads a settings file, an envelope as the platform writes them: kind, metadata, and the settings below spec. It
-// returns an error with the place for text that is no YAML.
+// Add loads a platform settings file, which has kind, metadata and the settings under spec. For invalid YAML, it
+// returns an error with the position.
 func (s *Settings) Add(path string, data []byte) error {
 	doc, err := values.Parse(path, data)
 	if err != nil {
@@ -39,8 +41,8 @@ func (s *Settings) Add(path string, data []byte) error {
 	return nil
 }
 
-// Read reads env/settings/apps.yaml and the settings files that gates need, by a function such as gitrepo's ReadFile. A
-// file that is missing says nothing: what it would decide is unknown.
+// Read loads env/settings/apps.yaml and the other files that gates need, using a function such as gitrepo's ReadFile. A
+// missing file is not an error, but the flags that it would set are Unknown.
 func Read(read func(path string) (data []byte, found bool, err error)) (*Settings, error) {
 	s := New(&Apps{})
 	for _, path := range []string{layout.AppsFile, platform.ClusterFile, layout.SettingsFile, layout.AlertsFile, layout.DNSFile} {

@@ -9,23 +9,23 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Secrets finds secret material, and says which rules there are. pkg/secret does, behind a few lines of wiring.
+// Secrets detects secrets. It is usually a thin adapter around package secret.
 type Secrets interface {
-	// Tree searches a tree of values. Paths are from its root; a key that is a secret itself stands in them as "***".
+	// Tree scans a tree of values. Paths are relative to its root, and a key that is itself a secret appears as "***".
 	Tree(tree any) []Hit
-	// Text searches text that is no values, such as a comment. The findings have the line of the text, from 1.
+	// Text scans plain text, such as a comment. Line numbers in the findings start at 1.
 	Text(text string) []Hit
-	// Knows reports whether there is such a rule.
+	// Knows reports whether the rule exists.
 	Knows(rule string) bool
 }
 
-// Hit is secret material that was found: where in a tree, and the finding about it, which lacks file and position.
+// Hit is a detected secret. Its Finding has no file or position yet.
 type Hit struct {
 	Path    values.Path
 	Finding finding.Finding
 }
 
-// shower shows places and values of one tree without its secrets.
+// masker formats the paths and values of one tree for display, with secrets masked.
 type shower struct {
 	secrets Secrets
 	hits    []Hit
@@ -35,7 +35,7 @@ func (p *planner) shower(tree map[string]any) *shower {
 	return &shower{secrets: p.in.Secrets, hits: p.in.Secrets.Tree(tree)}
 }
 
-// path masks the keys that are secrets themselves, as hits do.
+// path masks the keys that are themselves secrets, as in Hit.Path.
 func (s *shower) path(path values.Path) values.Path {
 	out := slices.Clone(path)
 	for i, step := range out {
@@ -46,7 +46,7 @@ func (s *shower) path(path values.Path) values.Path {
 	return out
 }
 
-// leaf returns a place and its value as they can be shown. root is the key of the tree that the leaf's path begins below.
+// leaf returns the masked path and value of a leaf. The leaf's path is relative to the top-level key root.
 func (s *shower) leaf(root string, leaf values.Leaf) (path, value string) {
 	at := s.path(leaf.Path)
 	full := append(values.Path{}.Key(root), at...)
