@@ -1,5 +1,5 @@
-// Package config owns what apl-webhook is installed by: a kustomize tree, for kubectl apply -k, and the same objects as one stream, printed by the
-// program that holds the tree. It knows no cluster.
+// Package config embeds the kustomize tree that installs apl-webhook, and renders it as a YAML stream. The same tree
+// can be applied directly with kubectl apply -k.
 package config
 
 import (
@@ -19,30 +19,31 @@ import (
 //go:embed base cert-manager default instances mode policy
 var tree embed.FS
 
-// Modes are what becomes of violations, in the order in which each is a step back from the one before. The first is the default.
+// Modes returns the webhook's enforcement modes, from strictest to most lenient. The first is the default.
 func Modes() []string { return []string{"enforce", "warn", "audit"} }
 
-// Options are what can be chosen of the manifests. The zero Options are config/default as it stands.
+// Options customizes the manifests. The zero value renders config/default unchanged.
 type Options struct {
-	Helm  string // the webhook's --helm: auto (also ""), 3 or 4
-	Mode  string // one of Modes; "" is the first
-	Image string // of the webhook, with its registry and tag; "" keeps the name in the tree
-	// CertManager has cert-manager keep the certificate (config/cert-manager), and not the webhook itself.
+	Helm  string // the webhook's --helm flag: auto (or ""), 3 or 4
+	Mode  string // one of Modes; "" means enforce
+	Image string // the webhook image with registry and tag; "" keeps the default
+	// CertManager lets cert-manager issue the serving certificate (config/cert-manager) instead of the webhook.
 	CertManager bool
-	// Policy chooses the ValidatingAdmissionPolicy alone (config/policy), which needs no webhook: neither Image nor CertManager go with it.
+	// Policy renders only the ValidatingAdmissionPolicy (config/policy), which needs no webhook. It cannot be combined
+	// with Image, CertManager or Instances.
 	Policy bool
-	// Instances adds ApplicationInstance and Operation (config/instances). It does not go with Policy.
+	// Instances adds support for ApplicationInstance and Operation (config/instances).
 	Instances bool
 }
 
-// ErrOptions is wrapped by Manifests for Options that cannot be.
+// ErrOptions is wrapped in the error that Manifests returns for invalid Options.
 var ErrOptions = errors.New("invalid options")
 
-// image is as much of an image's name as keeps what is no name out: the container runtime knows the rest.
+// image is a loose check of an image reference. The container runtime does the full validation.
 var image = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._/:@-]*$`)
 
-// Manifests returns the objects as a YAML stream, in an order in which kubectl apply takes them. It is what kustomize builds of the folder that the
-// Options choose, with the mode's component. The error wraps ErrOptions.
+// Manifests runs kustomize on the tree that o selects, and returns the objects as a YAML stream in apply order. For
+// invalid options, the error wraps ErrOptions.
 func Manifests(o Options) ([]byte, error) {
 	kustomization, err := o.kustomization()
 	if err != nil {
@@ -66,7 +67,7 @@ func Manifests(o Options) ([]byte, error) {
 		return nil, fmt.Errorf("select the webhook manifests: %w", err)
 	}
 	options := krusty.MakeDefaultOptions()
-	options.Reorder = krusty.ReorderOptionLegacy // as kubectl apply -k: namespaces first, webhooks last
+	options.Reorder = krusty.ReorderOptionLegacy // the order of kubectl apply -k: namespaces first, webhooks last
 	objects, err := krusty.MakeKustomizer(options).Run(files, "/chosen")
 	if err != nil {
 		return nil, fmt.Errorf("build the webhook manifests: %w", err)
@@ -78,7 +79,7 @@ func Manifests(o Options) ([]byte, error) {
 	return out, nil
 }
 
-// kustomization returns the file by which a person would choose the same.
+// kustomization returns the kustomization.yaml that implements the options.
 func (o Options) kustomization() ([]byte, error) {
 	type renamed struct {
 		Name    string `json:"name"`
@@ -123,5 +124,5 @@ func (o Options) kustomization() ([]byte, error) {
 		}
 		file.Images = []renamed{{Name: "apl-webhook", NewName: o.Image}}
 	}
-	return json.Marshal(file) // which is YAML
+	return json.Marshal(file) // JSON is valid YAML
 }

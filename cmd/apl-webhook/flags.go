@@ -6,7 +6,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/webhook"
 )
 
-// flagsOf returns the flags that fill in options; their defaults are what stands there.
+// newFlagSet returns flags that are bound to the fields of o. The current field values provide the defaults.
 func flagsOf(o *webhook.Options) (flags *pflag.FlagSet, showVersion *bool) {
 	flags = pflag.NewFlagSet("apl-webhook", pflag.ContinueOnError)
 	flags.SortFlags = false
@@ -29,7 +29,7 @@ func flagsOf(o *webhook.Options) (flags *pflag.FlagSet, showVersion *bool) {
 	return flags, flags.Bool("version", false, "print the version and exit")
 }
 
-// word adds a flag of a named string type.
+// stringVar adds a flag for a variable of a named string type.
 func word[T ~string](flags *pflag.FlagSet, value *T, name, usage string) {
 	flags.Var(text[T]{value}, name, usage)
 }

@@ -1,5 +1,5 @@
-// Command apl-webhook is the admission server of kubectl-apl: it refuses custom values that a chart's schema refuses, and Applications that break the
-// order of value files. This file only hands flags, signals and the clock to package webhook.
+// Command apl-webhook is the admission webhook of kubectl-apl. It rejects custom values that violate a chart's schema,
+// and Applications that list their value files in the wrong order. Package webhook implements it.
 package main
 
 import (
@@ -20,19 +20,19 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/webhook"
 )
 
-// version is set by the build (-ldflags -X); go install takes it from the module instead.
+// version is set with -ldflags -X. If it is empty, as after go install, the module version is used.
 var version string
 
-// namespaceFile tells a pod its namespace.
+// namespaceFile contains the namespace of the current pod.
 const namespaceFile = "/var/run/secrets/kubernetes.io/serviceaccount/namespace"
 
 func main() { os.Exit(run(os.Args[1:], os.Stdout, os.Stderr)) }
 
-// run returns the exit code: 0 when it was told to stop, 1 when it could not start or go on, 2 for flags that it does not have.
+// run returns the exit code: 0 after a shutdown signal, 1 if the server fails, and 2 for invalid arguments.
 func run(args []string, out, errOut io.Writer) int {
 	options := webhook.DefaultOptions()
 	options.Version = binaryVersion()
-	if namespace, err := os.ReadFile(namespaceFile); err == nil { // elsewhere than in a pod there is none
+	if namespace, err := os.ReadFile(namespaceFile); err == nil { // the file exists only in a pod
 		options.Namespace = strings.TrimSpace(string(namespace))
 	}
 	flags, showVersion := flagsOf(&options)
@@ -52,7 +52,7 @@ func run(args []string, out, errOut io.Writer) int {
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	context.AfterFunc(ctx, stop) // a second signal ends the process at once
+	context.AfterFunc(ctx, stop) // a second signal kills the process immediately
 	if err := serve(ctx, options, errOut); err != nil {
 		return 1
 	}

@@ -1,5 +1,5 @@
-// Command kubectl-apl is the kubectl plugin `kubectl apl`: it moves an Akamai App Platform to a git layout in which
-// every app is a file. This file only hands the process to package plugin.
+// Command kubectl-apl is the kubectl plugin "kubectl apl". It migrates an Akamai App Platform to a git layout in which
+// every app is a file. Package plugin implements the commands.
 package main
 
 import (
@@ -17,7 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
 
-// version is set by the build (-ldflags -X); go install takes it from the module instead.
+// version is set with -ldflags -X. If it is empty, as after go install, the module version is used.
 var version string
 
 func main() { os.Exit(run()) }
@@ -25,9 +25,9 @@ func main() { os.Exit(run()) }
 func run() int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	context.AfterFunc(ctx, stop)      // a second signal ends the process as it would any other
-	klog.SetLogger(logr.Discard())    // client-go returns as an error what it logs
-	build, _ := debug.ReadBuildInfo() // without it, less is known
+	context.AfterFunc(ctx, stop)      // a second signal kills the process immediately
+	klog.SetLogger(logr.Discard())    // client-go also returns the errors that it logs
+	build, _ := debug.ReadBuildInfo() // nil if the binary has no build info
 	return plugin.Main(ctx, plugin.Arguments(os.Args),
 		plugin.Streams{In: os.Stdin, Out: os.Stdout, ErrOut: os.Stderr},
 		plugin.Env{Lookup: os.LookupEnv, Now: time.Now, Version: binaryVersion(build), Build: build})

@@ -44,11 +44,11 @@ func writeCommands(dir string) error {
 	return writeTree(root, dir)
 }
 
-// inherited is the section about flags that a command has from above it: those of the connection to a cluster.
+// inherited matches the section that lists a command's inherited flags, which are the cluster connection flags.
 var inherited = regexp.MustCompile("(?s)### Options inherited from parent commands\n\n```\n.*?\n```\n\n")
 
 func writeTree(cmd *cobra.Command, dir string) error {
-	cmd.DisableAutoGenTag = true // the same commands write the same bytes
+	cmd.DisableAutoGenTag = true // omit the date, so that the output is reproducible
 	var b strings.Builder
 	if err := doc.GenMarkdown(cmd, &b); err != nil {
 		return fmt.Errorf("write the reference of %s: %w", cmd.CommandPath(), err)

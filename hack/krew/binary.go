@@ -12,24 +12,24 @@ import (
 	"time"
 )
 
-// release is what all binaries of one share.
+// release is the build metadata that all binaries of a release must share.
 type release struct {
 	module, version string
-	time            time.Time // of the commit
+	time            time.Time // commit time
 }
 
-// String names it in errors.
+// String returns the version, for error messages.
 func (r release) String() string { return r.version }
 
 // binary is a program that was built for one platform.
 type binary struct {
 	release
 	path     string
-	Binary   string // its name in the archive
+	Binary   string // file name in the archive
 	OS, Arch string
 }
 
-// readBinaries finds the binaries below a folder, sorted by platform, and reads what the linker wrote into them.
+// readBinaries finds the binaries below dir, sorted by platform, and reads their build info.
 func readBinaries(dir string) ([]binary, error) {
 	paths, err := filepath.Glob(filepath.Join(dir, "*", "*", "kubectl-apl*"))
 	if err != nil || len(paths) == 0 {
@@ -62,7 +62,7 @@ type file struct {
 	data []byte
 }
 
-// tarball packs files in their order, with one time for all, and without a word about who packs them.
+// tarball returns a reproducible .tar.gz of the files: in the given order, with a fixed mtime and no owner.
 func tarball(at time.Time, files ...file) ([]byte, error) {
 	var packed bytes.Buffer
 	zipped := gzip.NewWriter(&packed)

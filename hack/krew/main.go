@@ -1,8 +1,8 @@
-// Command krew packs built binaries of kubectl apl for krew: an archive for each platform, checksums.txt, and the plugin's manifest.
-// Usage: go run ./hack/krew BINARIES DIR, from the root of the repository
+// Command krew packages kubectl-apl binaries for krew. It writes an archive per platform, checksums.txt and the plugin
+// manifest. Usage, from the root of the repository: go run ./hack/krew BINARIES DIR
 //
-// BINARIES holds <os>/<arch>/kubectl-apl[.exe]. What version they are, of which commit, and where their releases are to be found, the
-// binaries say themselves: so the same commit makes the same bytes, whoever packs them and whenever.
+// BINARIES holds <os>/<arch>/kubectl-apl[.exe]. The version, the commit time and the download URL come from the build
+// info of the binaries, so the output for a commit is reproducible.
 package main
 
 import (
@@ -15,7 +15,7 @@ import (
 	"text/template"
 )
 
-// manifest is the template of the plugin's manifest. krew wants the file to have the plugin's name.
+// manifest is the template of the plugin manifest. krew requires the file to be named after the plugin.
 const manifest = "krew/apl.yaml"
 
 func main() {
@@ -29,7 +29,7 @@ func main() {
 	}
 }
 
-// archive is what the manifest says of one.
+// archive holds the manifest template's data for one archive.
 type archive struct {
 	binary
 	Name   string
@@ -78,7 +78,6 @@ func pack(from, dir string) error {
 	return fill(filepath.Join(dir, filepath.Base(manifest)), data)
 }
 
-// fill writes the manifest.
 func fill(path string, data any) error {
 	text, err := template.ParseFiles(manifest)
 	if err != nil {

@@ -1,5 +1,5 @@
-// Command schema writes the JSON schemas of docs/schema, for editors and other readers, from the code that reads or writes what they
-// describe. Usage: go run ./hack/schema DIR
+// Command schema generates the JSON schemas in docs/schema from the code that reads or writes those formats.
+// Usage: go run ./hack/schema DIR
 package main
 
 //go:generate go run . ../../docs/schema
@@ -26,7 +26,7 @@ func main() {
 	}
 }
 
-// schema is a file of docs/schema, and what makes it.
+// schema is a file in docs/schema and the function that generates it.
 type schema struct {
 	file string
 	text func() ([]byte, error)

@@ -13,12 +13,11 @@ import (
 	"unicode/utf8"
 )
 
-// Change is a file as it is to be. Path is relative to the work tree's root, with forward slashes. No Data is an empty
-// file.
+// Change is the desired state of one file. Path is relative to the work tree's root. Nil Data writes an empty file.
 type Change struct {
 	Path string
 	Data []byte
-	// Delete takes the file away, and the folders that are empty then. Data counts for nothing.
+	// Delete removes the file and any parent folders that become empty. Data is ignored.
 	Delete bool
 }
 
@@ -26,7 +25,7 @@ func (c Change) equal(other Change) bool {
 	return c.Delete == other.Delete && (c.Delete || bytes.Equal(c.Data, other.Data))
 }
 
-// digest returns the SHA-256 of the content, or "" for no file.
+// digest returns the SHA-256 of the content, or "" for a deletion.
 func (c Change) digest() string {
 	if c.Delete {
 		return ""
@@ -36,7 +35,7 @@ func (c Change) digest() string {
 
 const maxPath = 4096 // PATH_MAX on Linux
 
-// sorted returns the changes by path, or ErrUnsafePath if they cannot all be written.
+// sortChanges returns the changes sorted by path, or ErrUnsafePath if a path is invalid or two paths collide.
 func sorted(changes []Change) ([]Change, error) {
 	list := slices.SortedFunc(slices.Values(changes), func(a, b Change) int { return strings.Compare(a.Path, b.Path) })
 	files := make(map[string]bool, len(list))
@@ -57,7 +56,7 @@ func sorted(changes []Change) ([]Change, error) {
 	return list, nil
 }
 
-// steers reports whether git reads rules from a file. Those must not change along with the files they apply to.
+// isRuleFile reports whether git reads rules from p. Rules must not change in the same commit as the files they affect.
 func steers(p string) bool {
 	return slices.Contains([]string{attributesFile, ignoreFile, ".gitmodules"}, plainName(path.Base(p)))
 }
@@ -81,8 +80,8 @@ func checkPath(p string) error {
 
 func isDotGit(name string) bool { return slices.Contains([]string{dotGit, "git~1"}, plainName(name)) }
 
-// plainName returns the name that a careless file system would take part for: HFS+ drops some characters, NTFS trailing
-// dots, spaces and streams, and both ignore case (git's path.c, verify_dotfile, is_hfs_dotgit and is_ntfs_dotgit).
+// canonicalName returns the name that a file system may treat part as. HFS+ ignores some characters, NTFS ignores
+// trailing dots, spaces and streams, and both ignore case (git's verify_dotfile, is_hfs_dotgit and is_ntfs_dotgit).
 func plainName(part string) string {
 	part = strings.Map(func(r rune) rune {
 		switch {
@@ -98,7 +97,7 @@ func plainName(part string) string {
 // parent returns the folder of a path, or "." at the root.
 func parent(p string) string { return cmp.Or(p[:max(0, strings.LastIndexByte(p, '/'))], ".") }
 
-// foldersOf returns all folders above some paths, including the root.
+// foldersOf returns all parent folders of the paths, including the root.
 func foldersOf(paths []string) folders {
 	dirs := folders{}
 	for _, p := range paths {
@@ -109,7 +108,7 @@ func foldersOf(paths []string) folders {
 	return dirs
 }
 
-// within reports whether p is one of the paths, or below one.
+// within reports whether p equals one of the paths or is below one of them.
 func within(p string, paths []string) bool {
 	return slices.ContainsFunc(paths, func(other string) bool { return p == other || strings.HasPrefix(p, other+"/") })
 }

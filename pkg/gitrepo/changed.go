@@ -16,11 +16,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 )
 
-// ErrRevision means that a revision names no commit that this clone has, or none that HEAD has history in common with.
+// ErrRevision means that a revision is invalid, is missing from this clone, or has no common ancestor with HEAD.
 var ErrRevision = errors.New("cannot compare the revision with HEAD")
 
-// ChangedSince returns the files at or below the given paths in which the work tree differs from the merge base of
-// HEAD and a revision, sorted. Uncommitted and ignored files count, line endings do not. It returns ErrRevision.
+// ChangedSince returns the sorted files under paths that differ between the work tree and the merge base of HEAD and
+// revision. It includes uncommitted and ignored files, and ignores line endings. A bad revision returns ErrRevision.
 func (r *Repo) ChangedSince(ctx context.Context, revision string, paths ...string) ([]string, error) {
 	candidates := listing{}
 	for _, path := range paths {
@@ -70,7 +70,7 @@ func (r *Repo) mergeBase(ctx context.Context, revision string) (base string, err
 	case !r.git.Found():
 		commit, base, err = r.mergeBaseWithGoGit(revision, head.Commit)
 	default:
-		if commit, _ = r.git.Line(ctx, "rev-parse", "-q", "--verify", revision+"^{commit}"); commit != "" { // see below
+		if commit, _ = r.git.Line(ctx, "rev-parse", "-q", "--verify", revision+"^{commit}"); commit != "" { // checked below
 			base, err = r.git.Line(ctx, "merge-base", commit, head.Commit)
 		}
 	}
@@ -90,14 +90,14 @@ func (r *Repo) mergeBaseWithGoGit(revision, head string) (commit, base string, e
 	repo := &gogit.Repository{Storer: r.objects[0]}
 	id, err := repo.ResolveRevision(plumbing.Revision(revision))
 	if err != nil {
-		return "", "", nil //nolint:nilerr // go-git's errors do not tell a missing revision from a malformed one
+		return "", "", nil //nolint:nilerr // go-git does not distinguish a missing revision from a malformed one
 	}
 	theirs, errTheirs := repo.CommitObject(*id)
 	ours, err := repo.CommitObject(plumbing.NewHash(head))
 	if err = cmp.Or(errTheirs, err); err != nil {
 		return "", "", err
 	}
-	if bases, _ := ours.MergeBase(theirs); len(bases) > 0 { // it fails in a shallow clone
+	if bases, _ := ours.MergeBase(theirs); len(bases) > 0 { // MergeBase fails in a shallow clone
 		base = bases[0].Hash.String()
 	}
 	return id.String(), base, nil

@@ -12,7 +12,8 @@ import (
 	"github.com/go-git/go-git/v5/plumbing/filemode"
 )
 
-// Land is Save or, with keep, Check and Write. It returns the commit's id, or "" with keep and for no changes.
+// Land commits the changes with Save and returns the commit ID. If keep is true, it only writes them to the work tree,
+// using Check and Write. The ID is empty if keep is true or there are no changes.
 func (r *Repo) Land(ctx context.Context, changes []Change, message string, keep bool) (hash string, err error) {
 	if len(changes) == 0 {
 		return "", nil
@@ -35,16 +36,16 @@ func (r *Repo) Land(ctx context.Context, changes []Change, message string, keep 
 
 // Commit commits changes that Write has written.
 //
-// Deprecated: use Save, which leaves written files alone.
+// Deprecated: use Save, which does not rewrite files that are up to date.
 func (r *Repo) Commit(ctx context.Context, changes []Change, message string) (hash string, err error) {
 	return r.Save(ctx, changes, message)
 }
 
-// Save writes the changes, commits exactly them on the current branch, and returns the commit's id. What else is
-// staged stays staged. If the commit fails, the files and their index entries are restored; an error that comes with
-// an id means that the commit stands. A killed run leaves planned files uncommitted, and the same call completes it.
+// Save writes the changes, commits only them on the current branch, and returns the commit ID. Other staged changes
+// stay staged. If the commit fails, Save restores the files and their index entries. If it returns both an ID and an
+// error, the commit was made. A killed run leaves the files uncommitted; repeating the call completes it.
 //
-// Before it writes, it returns ErrUnsafePath, a RefusedError for what Ready and Dirty find, or ErrNothingToCommit.
+// Before it writes, Save can return ErrUnsafePath, ErrNothingToCommit, or a *RefusedError (see Ready and Dirty).
 func (r *Repo) Save(ctx context.Context, changes []Change, message string) (hash string, err error) {
 	if message = strings.TrimSpace(message); message == "" {
 		return "", errors.New("the message is empty")
@@ -67,15 +68,15 @@ func (r *Repo) Save(ctx context.Context, changes []Change, message string) (hash
 	return hash, err
 }
 
-// commit is one run of Save.
+// commit holds the state of one call to Save.
 type commit struct {
 	*review
 	message string
-	id      string // once the commit stands
-	warning error  // about a commit that stands
+	id      string // set once the commit is made
+	warning error  // an error that occurred although the commit was made
 }
 
-// run changes the work tree, the index and then the branch, so that a kill leaves nothing but planned files.
+// run updates the work tree, the index and the branch in that order, so a kill leaves only the planned files changed.
 func (c *commit) run(ctx context.Context, w *writer) error {
 	if err := c.refusedOrDirty(ctx); err != nil {
 		return err
@@ -118,8 +119,8 @@ func (c *commit) unstage(ctx context.Context) error {
 	return c.setIndex(ctx, c.git, before)
 }
 
-// entries returns the targets' blobs as they are staged and as they are committed: a change of mode that the user has
-// not staged or committed stays so.
+// entries returns the index entries and the commit entries for the targets' blobs. Each keeps its current file mode, so
+// that a user's unstaged or uncommitted mode change is not committed.
 func (c *commit) entries(blobs listing) (staged, planned listing) {
 	staged, planned = listing{}, listing{}
 	for _, t := range c.targets {

@@ -13,8 +13,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 )
 
-// withGit stages the written files and runs git commit on a copy of the index without the user's staged work. That is
-// what git add and git commit --only do, but they take quadratic time on many paths.
+// withGit stages the written files and runs git commit on a copy of the index that omits the user's staged changes. git
+// add and git commit --only have the same effect, but take quadratic time for many paths.
 func (c *commit) withGit(ctx context.Context, w *writer) error {
 	staged, planned, err := c.stage(ctx)
 	if err != nil {
@@ -32,7 +32,7 @@ func (c *commit) withGit(ctx context.Context, w *writer) error {
 	if err != nil || now == c.head {
 		return cmp.Or(err, c.rejected(failed), errors.New("git commit succeeded but created no commit"))
 	}
-	c.id = now.Commit // also if git was stopped in a post-commit hook
+	c.id = now.Commit // the commit exists even if git was killed in a post-commit hook
 	if c.warning = c.verify(context.WithoutCancel(ctx), tree, planned, gitcmd.ExitCode(failed) > 0); c.id == "" {
 		return c.warning
 	}
@@ -45,7 +45,7 @@ func (c *commit) stage(ctx context.Context) (all, planned listing, err error) {
 	required := map[string]bool{"": true}
 	for _, t := range c.targets {
 		if driver := c.converted[t.Path].driver; !required[driver] && !t.Delete {
-			required[driver] = true // or git stores plaintext when the filter fails
+			required[driver] = true // otherwise git stores plaintext if the filter fails
 			git = git.WithConfig("filter." + driver + ".required=true")
 		}
 	}
@@ -70,8 +70,8 @@ func (c *commit) stage(ctx context.Context) (all, planned listing, err error) {
 	return now.files.with(staged), planned, c.setIndex(ctx, c.git, staged)
 }
 
-// packBlobs stores the files of a large plan as one pack, which spares git a file for each object. Filtered files are
-// left out: their plaintext must not be stored.
+// packBlobs stores the files of a large plan in one pack, so that git need not create a file per object. It skips
+// filtered files, whose plaintext must not be stored.
 func (c *commit) packBlobs(ctx context.Context) error {
 	if len(c.targets) < 1000 {
 		return nil
@@ -85,13 +85,13 @@ func (c *commit) packBlobs(ctx context.Context) error {
 	return c.git.WithInput(stream.String()).Run(ctx, "fast-import", "--quiet", "--depth=0")
 }
 
-// writeTree changes a copy of the index, and returns a git that uses the copy, and its tree.
+// writeTree applies changed to a copy of the index. It returns a Git that uses the copy, and the ID of the copy's tree.
 func (r *Repo) writeTree(ctx context.Context, changed listing) (git gitcmd.Git, tree string, err error) {
 	scratch := r.private("index")
 	git = r.git.WithEnv("GIT_INDEX_FILE=" + scratch)
 	info, errStat := os.Stat(r.indexPath())
 	data, err := os.ReadFile(r.indexPath())
-	if err = cmp.Or(errStat, err); err == nil { // by the time of the index, git knows which files to compare again
+	if err = cmp.Or(errStat, err); err == nil { // keep the mtime, which git uses to detect racy edits
 		err = cmp.Or(os.WriteFile(scratch, data, 0o600), os.Chtimes(scratch, time.Time{}, info.ModTime()))
 	}
 	if err = cmp.Or(ignoreMissing(err), r.setIndex(ctx, git, changed)); err == nil {
@@ -100,7 +100,7 @@ func (r *Repo) writeTree(ctx context.Context, changed listing) (git gitcmd.Git, 
 	return git, tree, err
 }
 
-// rejected turns a refusal by git, a hook or a filter into ErrRejected.
+// rejected wraps a failure of git, a hook or a filter in ErrRejected, or in ErrLocked for a lock conflict.
 func (c *commit) rejected(err error) error {
 	failed, ok := errors.AsType[*gitcmd.Error](err)
 	if !ok || gitcmd.ExitCode(err) < 0 {
@@ -113,8 +113,8 @@ func (c *commit) rejected(err error) error {
 	return fmt.Errorf("%w%s; fix the error, or use --no-commit and commit with git:\n%s", ErrRejected, why, failed.Stderr)
 }
 
-// verify checks that the new HEAD is the planned tree on top of the old HEAD, and clears c.id if our commit does not
-// stand. It undoes a commit that a hook has changed, since those bytes were never proven, but never another's commit.
+// verify checks that the new HEAD is the planned tree on top of the old HEAD, and clears c.id if our commit is not on
+// the branch. It undoes our commit if a hook changed its verified content, but never undoes another process's commit.
 func (c *commit) verify(ctx context.Context, tree string, planned listing, refused bool) error {
 	got, err := c.describe(ctx, c.id, "%T", "%P", "%ct")
 	if err != nil || got[0] == tree && got[1] == c.head.Commit {
@@ -132,13 +132,13 @@ func (c *commit) verify(ctx context.Context, tree string, planned listing, refus
 	case ours && previous == c.head.Commit:
 		const format = "%w: a hook modified %s; stop it from changing the commit, or use --no-commit"
 		return c.undo(ctx, previous, fmt.Errorf(format, ErrRejected, listSome(wrong.paths())))
-	case ours && got[0] == tree && !maps.Equal(before.with(planned), files): // it reverts a commit that came first
+	case ours && got[0] == tree && !maps.Equal(before.with(planned), files): // ours would revert a concurrent commit
 		return c.undo(ctx, previous, errHeadMoved)
 	case !ours && len(lost) == len(planned):
 		c.id = ""
 		return errHeadMoved
 	}
-	// The index follows what a post-commit hook has committed from the copy.
+	// A post-commit hook committed from the index copy, so update the real index to match.
 	maps.DeleteFunc(wrong, func(path string, _ entry) bool { return refused || c.index.files[path] != c.committed[path] })
 	if err := c.setIndex(ctx, c.git, wrong); err != nil {
 		return fmt.Errorf("%w (commit %s); run git reset: %w", ErrIndexStale, c.id, err)
@@ -160,7 +160,7 @@ func (c *commit) undo(ctx context.Context, previous string, cause error) error {
 	return cause
 }
 
-// describe returns a value for each placeholder of git log.
+// logFields returns the value of each git log format placeholder for a commit.
 func (r *Repo) describe(ctx context.Context, commit string, placeholders ...string) ([]string, error) {
 	format := "--format=" + strings.Join(placeholders, "%x00")
 	values, err := r.git.Records(ctx, nil, "log", "-1", "-z", "--no-show-signature", "--date=raw", format, commit, "--")

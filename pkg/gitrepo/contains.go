@@ -5,8 +5,8 @@ import (
 	"fmt"
 )
 
-// Contains reports whether the commit tip is ancestor or descends from it. Both are full ids. If the clone lacks tip, it
-// fetches the upstream branch first, and changes no local branch; a tip that the upstream lacks too contains nothing.
+// Contains reports whether tip equals ancestor or descends from it. Both are full commit IDs. If the clone lacks tip,
+// Contains fetches the upstream branch without changing local branches, and returns false if tip is still missing.
 func (r *Repo) Contains(ctx context.Context, tip, ancestor string) (bool, error) {
 	if tip == ancestor || !objectID.MatchString(tip) {
 		return tip == ancestor, nil
@@ -24,7 +24,6 @@ func (r *Repo) Contains(ctx context.Context, tip, ancestor string) (bool, error)
 	return base == ancestor, err
 }
 
-// fetchUpstream fetches the objects of the upstream branch.
 func (r *Repo) fetchUpstream(ctx context.Context) error {
 	from, err := r.Upstream()
 	if err != nil {

@@ -12,8 +12,8 @@ import (
 
 const dotGit = ".git"
 
-// discover walks up from dir to its work tree, as git does: a .git folder that is no repository is skipped, and a
-// .git file points to the repository.
+// discover walks up from dir to the root of its work tree. Like git, it skips a .git folder that is not a repository,
+// and follows a .git file to the repository.
 func (r *Repo) discover(dir string) error {
 	start, err := filepath.Abs(dir)
 	if err == nil {
@@ -42,9 +42,9 @@ func (r *Repo) discover(dir string) error {
 	}
 }
 
-// checkLocation refuses a work tree for which git would use another repository or index than the one found.
+// checkLocation returns an error if git would use a different repository or index than discover found.
 func (r *Repo) checkLocation() error {
-	// A copy shares HEAD and the index with the original, whose next commit would delete our files.
+	// A copied linked worktree shares HEAD and the index with the original, whose next commit would delete our files.
 	if original := readPointer(r.gitDir, "gitdir"); exists(original) && !sameFile(filepath.Dir(original), r.root) {
 		return unsupported("a copy of the linked worktree "+filepath.Dir(original),
 			"use the original, or run git worktree add")
@@ -54,7 +54,7 @@ func (r *Repo) checkLocation() error {
 		"GIT_INDEX_FILE":       {r.indexPath(), r.private("index")},
 		"GIT_OBJECT_DIRECTORY": {resolve(r.commonDir, "objects")}, "GIT_ALTERNATE_OBJECT_DIRECTORIES": nil,
 	}
-	cwd, _ := os.Getwd() // without it, a relative path is refused
+	cwd, _ := os.Getwd() // on failure, relative paths are rejected
 	for _, name := range slices.Sorted(maps.Keys(allowed)) {
 		if value := r.env.Or(name, ""); value != "" && !slices.Contains(allowed[name], resolve(cwd, value)) {
 			return unsupported("the environment variable "+name, "unset it")
@@ -63,7 +63,7 @@ func (r *Repo) checkLocation() error {
 	return nil
 }
 
-// commonDirOf returns the folder with the objects and branches of gitDir, or "" if gitDir is no repository.
+// commonDirOf returns the folder with the objects and branches of gitDir, or "" if gitDir is not a repository.
 func commonDirOf(gitDir string) string {
 	common := cmp.Or(readPointer(gitDir, "commondir"), gitDir)
 	if exists(gitDir+"/HEAD") && isDir(common+"/objects") && isDir(common+"/refs") {
@@ -72,7 +72,7 @@ func commonDirOf(gitDir string) string {
 	return ""
 }
 
-// readPointer returns the path that a one-line file in dir holds, or "".
+// readPointer returns the path stored in a one-line file in dir, or "" if the file cannot be read.
 func readPointer(dir, name string) string {
 	data, err := os.ReadFile(filepath.Join(dir, name))
 	if err != nil {
@@ -81,7 +81,7 @@ func readPointer(dir, name string) string {
 	return resolve(dir, strings.TrimPrefix(strings.TrimRight(string(data), "\r\n"), "gitdir: "))
 }
 
-// resolve makes a path absolute and, if it exists, free of symbolic links.
+// resolve makes path absolute, relative to dir, and resolves symbolic links if the path exists.
 func resolve(dir, path string) string {
 	if !filepath.IsAbs(path) {
 		path = filepath.Join(dir, path)

@@ -7,68 +7,68 @@ import (
 	"strings"
 )
 
-// Outcomes that callers branch on. What wraps them says where, and the next step to take.
+// Sentinel errors, for use with errors.Is. The errors that wrap them add the location and the next step.
 var (
-	// ErrNotRepository means that no work tree holds the folder.
+	// ErrNotRepository means that the folder is not in a git repository.
 	ErrNotRepository = errors.New("not a git repository")
-	// ErrBare means that the folder lies in a repository that has no work tree, or in a .git folder.
+	// ErrBare means that the folder is in a bare repository or in a .git folder.
 	ErrBare = errors.New("not in a work tree")
-	// ErrUnsupported means that the repository uses a feature which this package would get wrong.
+	// ErrUnsupported means that the repository uses a feature that this package does not support.
 	ErrUnsupported = errors.New("not supported")
-	// ErrUnsafePath means that a path is malformed, leaves the work tree, is git's own, or passes a symbolic link.
+	// ErrUnsafePath means that a path is malformed, is outside the work tree, belongs to git, or has a symbolic link.
 	ErrUnsafePath = errors.New("unsafe path")
-	// ErrLocked means that another process is at work in the repo, and did not finish in time.
+	// ErrLocked means that another process holds a lock in the repository and did not release it in time.
 	ErrLocked = errors.New("the repo is locked")
-	// ErrDirty means that writing a path would lose what is not committed.
+	// ErrDirty means that a write would overwrite uncommitted changes.
 	ErrDirty = errors.New("uncommitted changes")
-	// ErrChanged means that a file, HEAD or the branch changed while we were at work.
+	// ErrChanged means that a file, HEAD or the branch was modified concurrently.
 	ErrChanged = errors.New("modified concurrently")
-	// ErrNothingToCommit means that HEAD holds all changes already.
+	// ErrNothingToCommit means that HEAD already contains all changes.
 	ErrNothingToCommit = errors.New("nothing to commit")
-	// ErrNoIdentity means that git knows no author or committer.
+	// ErrNoIdentity means that no author or committer is configured.
 	ErrNoIdentity = errors.New("no identity")
-	// ErrDetachedHead means that HEAD names no branch, so that a commit would be lost.
+	// ErrDetachedHead means that HEAD is not on a branch, so a commit could be lost.
 	ErrDetachedHead = errors.New("detached HEAD")
-	// ErrInProgress means that a merge, rebase or the like is not finished.
+	// ErrInProgress means that a merge, rebase or similar operation is unfinished.
 	ErrInProgress = errors.New("operation in progress")
-	// ErrUnmerged means that the index holds conflicts.
+	// ErrUnmerged means that the index has merge conflicts.
 	ErrUnmerged = errors.New("unmerged paths")
 	// ErrIgnored means that git ignores an untracked path.
 	ErrIgnored = errors.New("ignored path")
-	// ErrConverted means that git would not commit the bytes as they are: a filter, an encoding, line ends.
+	// ErrConverted means that git would alter the file on commit, because of a filter, an encoding or line endings.
 	ErrConverted = errors.New("converted path")
-	// ErrNotAFile means that HEAD or the index holds something else at a path or in its way: a folder, a submodule, a link.
+	// ErrNotAFile means that a path collides with a folder, submodule, link or other file in HEAD or the index.
 	ErrNotAFile = errors.New("not a file")
-	// ErrHooks means that hooks would run on git commit.
+	// ErrHooks means that hooks must run, which requires the git binary.
 	ErrHooks = errors.New("hooks are installed")
-	// ErrSigning means that commits must be signed.
+	// ErrSigning means that commits must be signed, which requires the git binary.
 	ErrSigning = errors.New("commits must be signed")
-	// ErrFilterMissing is an ErrConverted for which git is no help: the filter is not set up, and git would commit plain text.
+	// ErrFilterMissing means that a file's filter is not set up, so git would commit plaintext. It wraps ErrConverted.
 	ErrFilterMissing = fmt.Errorf("%w: its filter is not set up", ErrConverted)
-	// ErrNotTrusted means that the repository is another user's, and git would not touch it.
+	// ErrNotTrusted means that git rejects the repository because another user owns it.
 	ErrNotTrusted = errors.New("another user's repository")
-	// ErrRejected means that git would not make the commit: a hook said no, or signing failed.
+	// ErrRejected means that git commit failed, for example because of a hook or a signing error.
 	ErrRejected = errors.New("git commit failed")
-	// ErrNoUpstream means that the branch says of no remote branch that it belongs to it.
+	// ErrNoUpstream means that the branch has no upstream, or that git push would not push to it.
 	ErrNoUpstream = errors.New("no upstream")
-	// ErrNotPushed means that the remote does not have the commit, which stands in this repo.
+	// ErrNotPushed means that the push failed. The commit remains in the local repository.
 	ErrNotPushed = errors.New("not pushed")
-	// ErrIndexStale means that the commit was made but the index could not follow.
+	// ErrIndexStale means that the commit was made, but the index could not be updated.
 	ErrIndexStale = errors.New("committed, but the index is not up to date")
 )
 
-// Next steps.
+// Next steps that several error messages share.
 const (
 	useGit      = "put git on the PATH, or use --no-commit and commit with git"
 	useWorkTree = "use a clone that has a work tree"
 	trustRepo   = "run this as that user, or run git config --global --add safe.directory "
 )
 
-// Refusal is one reason why nothing is written or committed.
+// Refusal is one reason why changes cannot be written or committed.
 type Refusal struct {
 	Err  error  // one of the sentinel errors
-	Path string // the path that it is about, or "" for the repository
-	Why  string // the cause, and where it stands
+	Path string // the affected path, or "" for the whole repository
+	Why  string // the cause, with the location of any rule or setting involved
 	Next string // the next step to take
 }
 
@@ -85,7 +85,7 @@ func (f Refusal) String() string {
 	return b.String()
 }
 
-// RefusedError lists every reason at once, those of the repository first, then by path.
+// RefusedError lists all refusals: first those for the whole repository, then those for single paths.
 type RefusedError struct{ Refusals []Refusal }
 
 const shownRefusals = 10
@@ -112,7 +112,7 @@ func (e *RefusedError) Unwrap() []error {
 	return all
 }
 
-// refused returns nil when there is no refusal.
+// refused returns a *RefusedError, or nil if refusals is empty.
 func refused(refusals []Refusal) error {
 	if len(refusals) == 0 {
 		return nil

@@ -24,7 +24,7 @@ import (
 // withGoGit commits without a git binary. go-git's own commit would take the whole index and ignore git's locks.
 func (c *commit) withGoGit(ctx context.Context) error {
 	w := &objectWriter{repo: c.Repo}
-	w.syncs.SetLimit(16) // a file system flushes its journal once for all that wait
+	w.syncs.SetLimit(16) // concurrent fsync calls share one journal flush
 	blobs := listing{}
 	for _, t := range c.targets {
 		if !t.Delete && ctx.Err() == nil {
@@ -65,7 +65,7 @@ func (c *commit) withGoGit(ctx context.Context) error {
 	return err
 }
 
-// objectWriter stores objects durably, since a branch must not outlive them in a crash. It keeps its first error.
+// objectWriter writes and fsyncs objects, so that a branch is still valid after a crash. It keeps its first error.
 type objectWriter struct {
 	repo  *Repo
 	syncs errgroup.Group
@@ -101,7 +101,7 @@ func (w *objectWriter) tree(files listing) plumbing.Hash {
 	return w.put((&object.Tree{Entries: entries}).Encode)
 }
 
-// syncFile makes a file's content durable. Windows flushes only what is open for writing, which objects cannot be.
+// syncFile fsyncs a file. It skips Windows, where fsync needs write access and object files are read-only.
 func syncFile(path string) error {
 	if runtime.GOOS == "windows" {
 		return nil
@@ -113,7 +113,7 @@ func syncFile(path string) error {
 	return errors.Join(f.Sync(), f.Close())
 }
 
-// refPath returns the file of a branch, or of HEAD for "". With dir "logs" it is that of the reflog.
+// refPath returns the file of a branch, or of HEAD if branch is empty. If dir is "logs", it returns the reflog file.
 func (r *Repo) refPath(dir, branch string) string {
 	if branch == "" {
 		return filepath.Join(r.gitDir, dir, "HEAD")
@@ -131,7 +131,7 @@ func (c *commit) appendReflogs(id string) error {
 		if !c.enabled("core.logallrefupdates") && !exists(log) {
 			continue
 		}
-		_ = os.MkdirAll(filepath.Dir(log), 0o777) // opening the file reports a failure
+		_ = os.MkdirAll(filepath.Dir(log), 0o777) // OpenFile reports any failure
 		f, err := os.OpenFile(log, os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0o666)
 		if err != nil {
 			return err
@@ -144,8 +144,8 @@ func (c *commit) appendReflogs(id string) error {
 	return nil
 }
 
-// replaceLocked replaces a file of git's by git's protocol: create file.lock, fill it, rename it. Where possible the
-// lock is a hard link to a file in our own folder, by which the run after a kill knows that it may remove it.
+// replaceLocked replaces a file in .git using git's lock protocol: create file.lock, write it, rename it. If possible,
+// the lock is a hard link into the scratch folder, so that recover can recognize and remove it after a kill.
 func (r *Repo) replaceLocked(ctx context.Context, file string, content func() ([]byte, error)) error {
 	lock, own := file+lockSuffix, r.private("lock-"+rand.Text())
 	if err := cmp.Or(os.MkdirAll(filepath.Dir(file), 0o777), os.WriteFile(own, nil, 0o666)); err != nil {
@@ -165,7 +165,7 @@ func (r *Repo) replaceLocked(ctx context.Context, file string, content func() ([
 		return err
 	}
 	if isDir(file) {
-		_ = os.Remove(file) // left by deleted branches below this name; if it is not empty, the rename fails
+		_ = os.Remove(file) // an empty folder left by deleted branches; a non-empty one fails the rename
 	}
 	data, err := content()
 	if err = cmp.Or(err, os.WriteFile(lock, data, 0o666), syncFile(lock), r.step("replace")); err == nil {

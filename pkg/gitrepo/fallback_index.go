@@ -41,7 +41,7 @@ const (
 
 var errIndexKind = errors.New("split index, sparse index or unknown index format")
 
-// size is the length of the entry in the file, where Extended is optional.
+// size returns the encoded size of the entry without its path. The Extended field is optional.
 func (e indexEntry) size() int {
 	if e.Flags&flagExtended != 0 {
 		return 64
@@ -49,10 +49,10 @@ func (e indexEntry) size() int {
 	return 62
 }
 
-// padding is the number of zeros after the path, before version 4.
+// padding returns the number of NUL bytes after the path in index versions before 4.
 func (e indexEntry) padding(path string) int { return 8 - (e.size()+len(path))%8 }
 
-// describes reports whether a file is unchanged since git recorded it.
+// matchesStat reports whether a file still has the size and mtime that git recorded.
 func (e indexEntry) describes(info fs.FileInfo) bool {
 	return int64(e.Size) == info.Size() && info.ModTime().Equal(time.Unix(int64(e.Mtime[0]), int64(e.Mtime[1])))
 }
@@ -81,7 +81,7 @@ func readIndexFile(file string) (map[string]indexEntry, error) {
 		_, errEntry := binary.Decode(rest.Bytes(), binary.BigEndian, &e)
 		rest.Next(e.size())
 		strip := int64(len(path))
-		if version == 4 { // paths share their beginning
+		if version == 4 { // paths are prefix-compressed
 			strip, err = gitbinary.ReadVariableWidthInt(rest)
 		}
 		suffix, errPath := rest.ReadString(0)
@@ -95,11 +95,11 @@ func readIndexFile(file string) (map[string]indexEntry, error) {
 			e.Extended = 0
 		}
 		if int64(e.Mtime[0]) >= info.ModTime().Unix() {
-			e.Size = 0 // an edit in the same tick would be invisible, so make git compare the content
+			e.Size = 0 // an edit in the same second could keep the mtime, so make git compare the content
 		}
 		entries[path] = e
 	}
-	for rest.Len() >= 8 { // extensions named in capitals are optional
+	for rest.Len() >= 8 { // an extension is optional if its name starts with a capital letter
 		header := rest.Next(8)
 		if header[0] < 'A' || header[0] > 'Z' {
 			return nil, errIndexKind
@@ -109,7 +109,7 @@ func readIndexFile(file string) (map[string]indexEntry, error) {
 	return entries, nil
 }
 
-// editIndex returns an index file with some entries changed, in version 3 and without optional extensions.
+// editIndex returns the content of the index file with changed applied, as version 3 without extensions.
 func editIndex(file string, changed listing) ([]byte, error) {
 	entries, err := readIndexFile(file)
 	if err != nil {

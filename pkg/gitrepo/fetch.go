@@ -25,28 +25,28 @@ const (
 	maxCheckout = 1 << 30 // bytes unpacked
 )
 
-// ErrNoRevision means that the remote has no such branch, tag or commit. It is an fs.ErrNotExist too.
+// ErrNoRevision means that the remote has no such branch, tag or commit. It also matches fs.ErrNotExist.
 var ErrNoRevision error = &remoteError{text: "the repo has no such branch, tag or commit", err: fs.ErrNotExist}
 
-// Remotes reads other repositories into plain folders, with the user's git settings: credentials, insteadOf, proxy, CA
-// and SSH. Without a git binary it uses insteadOf, the URL's credentials and ssh-agent. It never prompts.
+// Remotes fetches remote repositories into plain folders, and never prompts. It uses the user's git settings for
+// credentials, insteadOf, proxy, CA and SSH. Without git, it uses only insteadOf, URL credentials and ssh-agent.
 type Remotes struct {
 	options []Option
 	limit   int64
 }
 
-// RemotesOption changes how remotes are read.
+// RemotesOption configures NewRemotes.
 type RemotesOption func(*Remotes)
 
-// WithRemotesEnviron gives git this environment; os.Environ is the default.
+// WithRemotesEnviron sets the environment for git. The default is os.Environ.
 func WithRemotesEnviron(environ []string) RemotesOption {
 	return func(f *Remotes) { f.options = []Option{WithEnviron(environ)} }
 }
 
-// WithFetchLimit bounds what a fetch downloads, in bytes; 1 GiB is the default.
+// WithFetchLimit limits the download size of a fetch, in bytes. The default is 1 GiB.
 func WithFetchLimit(limit int64) RemotesOption { return func(f *Remotes) { f.limit = limit } }
 
-// NewRemotes returns a reader of remotes.
+// NewRemotes returns a Remotes with the given options.
 func NewRemotes(options ...RemotesOption) *Remotes {
 	f := &Remotes{limit: maxFetch}
 	for _, option := range options {
@@ -55,8 +55,8 @@ func NewRemotes(options ...RemotesOption) *Remotes {
 	return f
 }
 
-// Resolve returns the commit of a revision as Argo CD reads a targetRevision: HEAD (also ""), a branch, a tag, a
-// version range (its highest tag), or a full commit id, which needs no request. Anything else is ErrNoRevision.
+// Resolve returns the commit ID for an Argo CD targetRevision: HEAD (or ""), a branch, a tag, a version range (its
+// highest tag), or a full commit ID, which is returned without a request. Other revisions return ErrNoRevision.
 func (f *Remotes) Resolve(ctx context.Context, url, revision string) (commit string, err error) {
 	if objectID.MatchString(revision) {
 		return revision, nil
@@ -68,9 +68,9 @@ func (f *Remotes) Resolve(ctx context.Context, url, revision string) (commit str
 	return commit, err
 }
 
-// Fetch writes the tree of a revision into the empty folder dir and returns its commit. History is fetched only if
-// the server insists. Submodules are left out, and no filter runs. Like Argo CD, it refuses a tree with a path or
-// symbolic link that leaves it. After an error, discard dir.
+// Fetch writes the tree of a revision into the empty folder dir and returns the commit ID. It fetches history only if
+// the server cannot send a single commit. It skips submodules and runs no filters. Like Argo CD, it rejects paths and
+// symbolic links that lead outside the tree. After an error, the caller must discard dir.
 func (f *Remotes) Fetch(ctx context.Context, url, revision, dir string) (commit string, err error) {
 	bare, err := os.MkdirTemp(filepath.Dir(filepath.Clean(dir)), ".fetch-")
 	if err != nil {
@@ -95,11 +95,11 @@ func (f *Remotes) Fetch(ctx context.Context, url, revision, dir string) (commit 
 	return commit, nil
 }
 
-// remoteURL matches the URLs that are fetched. None is an option or names a transport that runs a command ("ext::").
+// remoteURL matches the supported URLs. It excludes text that git would parse as an option or run as a command (ext::).
 var remoteURL = regexp.MustCompile(
 	`^((https?|ssh|git)://[^/\pC-]|file:///|[\w.][\w.-]*@[A-Za-z0-9.][A-Za-z0-9.-]*:[^\pC-])\PC*$`)
 
-// connect calls do with a repository in gitDir that has the user's settings, and with the remote to pass to it.
+// connect calls do with a Repo in gitDir that has the user's git settings, and with the remote URL to use.
 func (f *Remotes) connect(ctx context.Context, address, gitDir string, do func(context.Context, *Repo, string) error) error {
 	if !remoteURL.MatchString(address) {
 		return errors.New("unsupported URL; use https, http, ssh, git, file or user@host:path")
@@ -107,7 +107,7 @@ func (f *Remotes) connect(ctx context.Context, address, gitDir string, do func(c
 	ctx, stop := context.WithTimeout(ctx, fetchTime)
 	defer stop()
 	r := newRepo(f.options...)
-	if r.git.Run(ctx, "version") != nil { // such as the placeholder of macOS
+	if r.git.Run(ctx, "version") != nil { // for example, the git stub on macOS
 		r.git = gitcmd.Git{}
 	}
 	r.objects = openObjects(gitDir)
@@ -116,7 +116,7 @@ func (f *Remotes) connect(ctx context.Context, address, gitDir string, do func(c
 	if err := r.loadConfig(ctx, ""); err != nil {
 		return err
 	}
-	// Go reads these variables, as for every other download, but git may not.
+	// Go honors these variables for all other downloads, but git may not.
 	for key, variable := range map[string]string{"http.sslcainfo": "SSL_CERT_FILE", "http.sslcapath": "SSL_CERT_DIR"} {
 		if path := r.env.Or(variable, ""); exists(path) && r.config.Get(key).Key == "" {
 			r.git = r.git.WithConfig(key + "=" + path)
@@ -133,8 +133,8 @@ func (f *Remotes) connect(ctx context.Context, address, gitDir string, do func(c
 	return nil
 }
 
-// hidePassword moves the password of an HTTP URL into git's environment. In the URL it would show in the process list,
-// and git would save it over the user's own in their credential helper.
+// hidePassword moves the password of an HTTP URL into git's environment. In the URL, it would show in the process list,
+// and git would overwrite the user's stored credentials with it.
 func hidePassword(git gitcmd.Git, address string) (gitcmd.Git, string) {
 	u, err := url.Parse(address)
 	if err != nil || !strings.HasPrefix(u.Scheme, "http") || u.User == nil {
@@ -143,16 +143,16 @@ func hidePassword(git gitcmd.Git, address string) (gitcmd.Git, string) {
 	password, explicit := u.User.Password()
 	login := "username=" + u.User.Username() + "\npassword=" + password
 	if strings.Count(login, "\n") > 1 || strings.Contains(u.Host, "=") {
-		return git, address // git rejects it
+		return git, address // git rejects such a URL
 	}
-	if explicit { // a name alone is looked up in the user's helpers first, and then tried as a token
+	if explicit { // without a password, the user's helpers run first; then the name is tried as a token
 		git, u.User = git.WithConfig("credential.helper="), nil
 	}
 	helper := "credential." + u.Scheme + "://" + u.Host + `.helper=!f() { printf '%s\n' "$APL_GIT_LOGIN"; }; f`
 	return git.WithEnv("APL_GIT_LOGIN=" + login).WithConfig(helper), u.String()
 }
 
-// limitSize runs download, and stops it once dir holds more than limit bytes: git has no such bound.
+// limitSize runs download and cancels it once the packs in dir exceed limit bytes. git has no such limit.
 func limitSize(ctx context.Context, dir string, limit int64, download func(context.Context) error) error {
 	ctx, stop := context.WithCancel(ctx)
 	var group errgroup.Group
@@ -168,7 +168,7 @@ func limitSize(ctx context.Context, dir string, limit int64, download func(conte
 		case <-time.After(50 * time.Millisecond):
 		}
 		size = 0
-		packs, _ := os.ReadDir(filepath.Join(dir, "objects", "pack")) // none yet
+		packs, _ := os.ReadDir(filepath.Join(dir, "objects", "pack")) // the folder may not exist yet
 		for _, pack := range packs {
 			if info, err := pack.Info(); err == nil {
 				size += info.Size()

@@ -14,14 +14,14 @@ import (
 	"github.com/go-git/go-git/v5/plumbing/object"
 )
 
-// abbreviated is what Argo CD takes for the beginning of a commit id.
+// abbreviated matches the revisions that Argo CD treats as abbreviated commit IDs.
 var abbreviated = regexp.MustCompile(`^[0-9a-f]{7,39}$`)
 
-// fetchRevision fetches the commit of a revision. Only an id, or a name that the remote lists, is passed to git.
+// fetchRevision fetches a revision and returns its commit. It passes git only a commit ID or a ref of the remote.
 func (r *Repo) fetchRevision(ctx context.Context, remote, revision string) (commit string, err error) {
 	wanted := revision
 	if objectID.MatchString(revision) {
-		if err = r.fetch(ctx, remote, 1, revision+":"+fetchedRef); err != nil { // not every server sends single commits
+		if err = r.fetch(ctx, remote, 1, revision+":"+fetchedRef); err != nil { // some servers refuse a fetch by ID
 			err = r.fetch(ctx, remote, 0, "+refs/heads/*:refs/heads/*", "+refs/tags/*:refs/tags/*")
 		}
 	} else if revision, _, err = r.resolveRemote(ctx, remote, revision); err == nil {
@@ -43,7 +43,7 @@ func (r *Repo) fetchRevision(ctx context.Context, remote, revision string) (comm
 	return id.String(), nil
 }
 
-// resolveRemote picks a remote's ref as Argo CD does, but refuses a branch and a tag of one name that differ.
+// resolveRemote picks a ref as Argo CD does, but fails if a branch and a tag share the name and differ.
 func (r *Repo) resolveRemote(ctx context.Context, remote, revision string) (ref, commit string, err error) {
 	ids, err := r.listRemote(ctx, remote)
 	if err != nil {
@@ -65,7 +65,7 @@ func (r *Repo) resolveRemote(ctx context.Context, remote, revision string) (ref,
 	return "", "", ErrNoRevision
 }
 
-// highestTag returns the highest tag in a version range, or "". A single version is a tag's name, not a range.
+// highestTag returns the highest tag in a version range, or "". An exact version is a tag name, not a range.
 func highestTag(revision string, ids map[string]string) (highest string) {
 	_, notVersion := semver.NewVersion(revision)
 	wanted, err := semver.NewConstraint(revision)
@@ -73,7 +73,7 @@ func highestTag(revision string, ids map[string]string) (highest string) {
 		return ""
 	}
 	var best *semver.Version
-	for _, name := range slices.Sorted(maps.Keys(ids)) { // of 1.0.0 and v1.0.0, the first wins
+	for _, name := range slices.Sorted(maps.Keys(ids)) { // sorted, so that 1.0.0 wins over v1.0.0
 		tag, isTag := strings.CutPrefix(name, "refs/tags/")
 		if v, err := semver.NewVersion(tag); isTag && err == nil && wanted.Check(v) && (best == nil || v.GreaterThan(best)) {
 			best, highest = v, tag

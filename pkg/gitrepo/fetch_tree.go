@@ -16,8 +16,7 @@ import (
 
 var errUnsafeTree = errors.New("the tree is not safe to check out")
 
-// checkout writes a commit's files as they are stored. git checkout would apply the user's autocrlf and filters, which
-// Argo CD does not have.
+// checkout writes a commit's files unconverted. Unlike Argo CD, git checkout would apply the user's filters and CRLF.
 func checkout(ctx context.Context, store objectStore, commit, dir string) error {
 	files, err := store.list(commit, maxListed)
 	if err != nil {
@@ -48,7 +47,7 @@ func writeFiles(ctx context.Context, files listing, dir string, read func(path s
 		case err != nil:
 		case size > maxCheckout:
 			return fmt.Errorf("the checkout is larger than %d MiB", maxCheckout>>20)
-		case exists(filepath.Join(dir, name)): // under another spelling
+		case exists(filepath.Join(dir, name)): // a case-insensitive name collision
 			err = fs.ErrExist
 		case e.mode == filemode.Symlink:
 			err = root.Symlink(filepath.FromSlash(string(data)), name)
@@ -59,7 +58,7 @@ func writeFiles(ctx context.Context, files listing, dir string, read func(path s
 			return fmt.Errorf("write %q: %w", name, err)
 		}
 	}
-	for _, name := range paths { // only now, since a link can lead through another
+	for _, name := range paths { // check links last, because one link can point through another
 		if _, err := root.Stat(name); ignoreMissing(err) != nil {
 			return fmt.Errorf("%w: symbolic link %q points outside the repo", errUnsafeTree, name)
 		}

@@ -10,15 +10,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gitconfig"
 )
 
-// harmlessExtension matches the repository extensions that make no difference to go-git.
+// harmlessExtension matches the repository extensions that do not affect go-git.
 var harmlessExtension = regexp.MustCompile(
 	`^extensions\.(noop|noop-v1|preciousobjects|relativeworktrees|worktreeconfig|objectformat|refstorage)$`)
 
-// checkFormat refuses a repository that would be misread, and returns its own configuration files.
+// checkFormat returns the repository's config files, or an error if its format is unsupported.
 func (r *Repo) checkFormat() (files []string, err error) {
 	files = []string{filepath.Join(r.commonDir, "config")}
 	own, err := gitconfig.ReadFile(files[0])
-	if r.gitDir != r.commonDir { // these are about the main work tree
+	if r.gitDir != r.commonDir { // these settings apply only to the main work tree
 		own = append(own, gitconfig.Entry{Key: "core.bare"}, gitconfig.Entry{Key: "core.worktree"})
 	}
 	if own.Bool("extensions.worktreeconfig") {
@@ -46,7 +46,7 @@ func (r *Repo) checkFormat() (files []string, err error) {
 	return files, err
 }
 
-// featureOf names a feature of a repository that go-git lacks, or returns "".
+// unsupportedFeature returns a feature of the repository that go-git lacks, or "".
 func featureOf(own gitconfig.Config) string {
 	version := own.Get("core.repositoryformatversion").Value
 	for _, e := range own {

@@ -16,17 +16,17 @@ import (
 	"github.com/go-git/go-git/v5/plumbing"
 )
 
-// Head is what HEAD names.
+// Head is the branch and commit that HEAD points to.
 type Head struct {
 	Branch string // short name, like "main"; "" when HEAD is detached
-	Commit string // its id; "" when the branch has no commit yet
+	Commit string // commit ID; "" when the branch has no commits yet
 }
 
 const branchPrefix = "refs/heads/"
 
 var objectID = regexp.MustCompile(`^([0-9a-f]{40}|[0-9a-f]{64})$`)
 
-// Head returns what HEAD names now.
+// Head reads the current HEAD.
 func (r *Repo) Head() (Head, error) {
 	data, err := os.ReadFile(filepath.Join(r.gitDir, "HEAD"))
 	name := strings.TrimSpace(strings.TrimPrefix(string(data), "ref:"))
@@ -52,8 +52,8 @@ func (r *Repo) usesReftable() bool { return r.feature != "" && isDir(r.commonDir
 
 func isRef(name string) bool { return plumbing.ReferenceName(name).Validate() == nil }
 
-// readRef returns the commit of a ref, or "" if there is none. go-git takes the empty file that a crash can leave for
-// a branch without commits, and we would start a new history on it.
+// readRef returns the commit of a ref, or "" if the ref does not exist. It rejects an empty ref file, which a crash can
+// leave. go-git would treat it as a branch without commits, and the next commit would start a new history.
 func (r *Repo) readRef(name string) (string, error) {
 	if r.usesReftable() {
 		return r.git.Line(context.Background(), "rev-parse", "-q", "--verify", name)

@@ -9,25 +9,25 @@ import (
 	"time"
 )
 
-// Person is who did something, and when.
+// Person is the author or committer of a commit, with a timestamp.
 type Person struct {
 	Name, Email string
 	When        time.Time
 }
 
-// Identity is who a commit is by.
+// Identity holds the author and committer of a commit.
 type Identity struct{ Author, Committer Person }
 
 func (p Person) date() string { return fmt.Sprintf("%d %s", p.When.Unix(), p.When.Format("-0700")) }
 
-// environ returns the variables that make git use the person as AUTHOR or COMMITTER.
+// environ returns the git environment variables that set p for a role, "AUTHOR" or "COMMITTER".
 func (p Person) environ(role string) []string {
 	prefix := "GIT_" + role
 	return []string{prefix + "_NAME=" + p.Name, prefix + "_EMAIL=" + p.Email, prefix + "_DATE=@" + p.date()}
 }
 
-// Identity returns the author and committer of a commit made now, looked up in git's order (git-commit(1), "Commit
-// information"). Where git would make up a name from the system's accounts, it returns ErrNoIdentity.
+// Identity returns the author and committer for a new commit, using git's lookup order (git-commit(1), "Commit
+// information"). It returns ErrNoIdentity in the cases where git would guess from the system account.
 func (r *Repo) Identity() (Identity, error) {
 	now := r.now()
 	author, errAuthor := r.person("author", now)
@@ -35,7 +35,7 @@ func (r *Repo) Identity() (Identity, error) {
 	return Identity{Author: author, Committer: committer}, cmp.Or(errAuthor, err)
 }
 
-// crud is what git drops from names and addresses.
+// crud matches the characters that git strips from names and email addresses.
 var crud = regexp.MustCompile(`^[\x00- ,:;<>"\\']+|[\x00- ,:;<>"\\']+$|[\x00\n<>]`)
 
 func (r *Repo) person(role string, now time.Time) (p Person, err error) {
@@ -56,7 +56,7 @@ func (r *Repo) person(role string, now time.Time) (p Person, err error) {
 	if p.Name, _ = lookup("name", ""); p.Name == "" {
 		return p, missing("name")
 	}
-	if p.Email, set = lookup("email", r.env.Or("EMAIL", "")); !set { // git accepts an empty one
+	if p.Email, set = lookup("email", r.env.Or("EMAIL", "")); !set { // git accepts an empty email
 		return p, missing("email")
 	}
 	if p.When, set = parseDate(strings.TrimSpace(r.env.Or(variable("date"), "")), now); !set {
@@ -68,10 +68,10 @@ func (r *Repo) person(role string, now time.Time) (p Person, err error) {
 
 var unixDate = regexp.MustCompile(`^(?:@(\d{1,12})|(\d{9,12}))(?: +([+-]\d{4}))?$`)
 
-// parseDate reads the forms of git-commit(1), "Date formats". No text means now, and no zone means that of now.
+// parseDate parses the "Date formats" of git-commit(1). Empty text returns now, and the zone defaults to now's zone.
 func parseDate(text string, now time.Time) (time.Time, bool) {
 	if m := unixDate.FindStringSubmatch(text); m != nil {
-		seconds, _ := strconv.ParseInt(m[1]+m[2], 10, 64) // digits
+		seconds, _ := strconv.ParseInt(m[1]+m[2], 10, 64) // the pattern matches only digits
 		when := time.Unix(seconds, 0).In(now.Location())
 		zone, err := time.ParseInLocation("-0700", cmp.Or(m[3], when.Format("-0700")), time.UTC)
 		return when.In(zone.Location()), err == nil

@@ -9,12 +9,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 )
 
-// index is what is staged.
+// index is the parsed git index.
 type index struct {
 	files listing
-	// The paths with conflicts, with skip-worktree and with assume-unchanged.
+	// The sets of paths that have conflicts, the skip-worktree flag and the assume-unchanged flag.
 	unmerged, skipped, assumed map[string]bool
-	raw                        map[string]indexEntry // only without git
+	raw                        map[string]indexEntry // set only if there is no git binary
 }
 
 func (r *Repo) indexPath() string { return filepath.Join(r.gitDir, "index") }
@@ -47,7 +47,7 @@ func (r *Repo) readIndex(ctx context.Context) (x index, err error) {
 	return x, err
 }
 
-// setIndex replaces or removes entries in the index that git uses, and leaves the others alone.
+// setIndex replaces or removes the given entries in the index that the git argument uses.
 func (r *Repo) setIndex(ctx context.Context, git gitcmd.Git, entries listing) error {
 	if !git.Found() && len(entries) > 0 {
 		return r.replaceLocked(ctx, r.indexPath(), func() ([]byte, error) { return editIndex(r.indexPath(), entries) })
@@ -66,7 +66,7 @@ func (r *Repo) setIndex(ctx context.Context, git gitcmd.Git, entries listing) er
 	return r.updateIndex(ctx, git, added, "--index-info")
 }
 
-// updateIndex runs git update-index on records. It waits for the lock, which any editor's git status takes briefly.
+// updateIndex runs git update-index on records. It waits for index.lock, which an editor's git status holds briefly.
 func (r *Repo) updateIndex(ctx context.Context, git gitcmd.Git, records []string, flags ...string) error {
 	if len(records) == 0 {
 		return nil

@@ -14,12 +14,12 @@ const (
 	lockFileName = "kubectl-apl" + lockSuffix
 )
 
-// private returns a path in the scratch folder, which exists while the lock is held and after a kill.
+// scratchPath returns a path in the scratch folder. The folder exists while the lock is held, and after a kill.
 func (r *Repo) private(name string) string { return filepath.Join(r.gitDir, "kubectl-apl", name) }
 
-// Lock keeps other runs of this tool out of the work tree until release is called or the process dies. It waits as
-// long as WithLockWait says and then returns ErrLocked. Write, Save and Push lock by themselves; Lock is for a caller
-// that reads first.
+// Lock locks the work tree against other kubectl-apl processes until release is called or the process exits. It returns
+// ErrLocked after the WithLockWait timeout. Write, Save and Push take the lock themselves; call Lock to also cover the
+// reads that precede them.
 func (r *Repo) Lock(ctx context.Context) (release func() error, err error) {
 	if r.locked {
 		return nil, fmt.Errorf("%w: by this process", ErrLocked)
@@ -51,11 +51,11 @@ func (r *Repo) Lock(ctx context.Context) (release func() error, err error) {
 }
 
 type heldLock struct {
-	file    *os.File // for git to inherit; nil on systems without flock
+	file    *os.File // inherited by git; nil on systems without flock
 	release func() error
 }
 
-// exclusive calls do under the lock, which this Repo may hold already.
+// withLock calls do while holding the lock. It takes the lock unless this Repo already holds it.
 func (r *Repo) exclusive(ctx context.Context, do func() error) error {
 	if r.locked {
 		return do()
@@ -67,7 +67,7 @@ func (r *Repo) exclusive(ctx context.Context, do func() error) error {
 	return errors.Join(do(), release())
 }
 
-// whileLocked repeats try while it returns ErrLocked, until the time is up.
+// retryLocked repeats try while it returns ErrLocked, until the lock timeout expires.
 func (r *Repo) whileLocked(ctx context.Context, try func() error) error {
 	for timeout := time.After(r.wait); ctx.Err() == nil; {
 		err := try()

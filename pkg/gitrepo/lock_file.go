@@ -12,13 +12,12 @@ import (
 
 const staleLockAdvice = "wait for it, or remove %s if the process is gone"
 
-// tryLock takes the lock, or returns who holds it. Where the kernel offers no lock that ends with its process, the file
-// itself is the lock. One that a dead process left is never removed here: another process may be about to do the same, and
-// would then remove a living one.
+// tryLock takes the lock, or returns the PID of its holder. Without flock, the file's existence is the lock. A stale
+// file is never removed here: if two processes did so at once, one could remove the other's new lock.
 func tryLock(path string) (held *heldLock, holder string, err error) {
 	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
 	if errors.Is(err, fs.ErrExist) {
-		text, _ := os.ReadFile(path) // only for the message
+		text, _ := os.ReadFile(path) // used only in the error message
 		return nil, strings.TrimSpace(string(text)), nil
 	}
 	if err != nil {

@@ -13,14 +13,14 @@ import (
 
 const staleLockAdvice = "wait for it or stop it (see %s)"
 
-// tryLock takes the lock, or returns who holds it. The file stays when the lock is released: to remove it would let two
-// processes lock two files of that name. The kernel releases the lock of a process that dies, once whatever it handed the
-// file to (git, see call) has ended too.
+// tryLock takes the lock, or returns the PID of its holder. The file is never removed, because two processes could then
+// lock different files of the same name. If this process dies, the kernel releases the lock once the git processes that
+// inherited the file have exited too.
 func tryLock(path string) (held *heldLock, holder string, err error) {
-	f, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o666) // less the umask, as git does
+	f, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o666) // reduced by the umask, as in git
 	mine := err == nil
 	if errors.Is(err, fs.ErrPermission) {
-		// Another user's, in a repository that is shared: it can be locked all the same.
+		// In a shared repository, another user may own the file. flock also works on a read-only file.
 		if other, failed := os.Open(path); failed == nil {
 			f, err = other, nil
 		}
@@ -30,7 +30,7 @@ func tryLock(path string) (held *heldLock, holder string, err error) {
 	}
 	if err = flock(f, syscall.LOCK_EX|syscall.LOCK_NB); errors.Is(err, syscall.EWOULDBLOCK) {
 		text := make([]byte, 20)
-		n, _ := f.ReadAt(text, 0) // only for the message
+		n, _ := f.ReadAt(text, 0) // used only in the error message
 		return nil, strings.TrimSpace(string(text[:n])), f.Close()
 	}
 	if err != nil {
@@ -45,14 +45,14 @@ func tryLock(path string) (held *heldLock, holder string, err error) {
 		}
 	}
 	return &heldLock{file: f, release: func() error {
-		// A process that a hook left in the background may still have the file open: closing it would not be enough.
+		// Unlock explicitly, because a background process started by a hook may still have the file open.
 		return errors.Join(flock(f, syscall.LOCK_UN), f.Close())
 	}}, "", nil
 }
 
 func flock(f *os.File, how int) error {
 	for {
-		if err := syscall.Flock(int(f.Fd()), how); !errors.Is(err, syscall.EINTR) { // a signal is the only reason to try again at once
+		if err := syscall.Flock(int(f.Fd()), how); !errors.Is(err, syscall.EINTR) { // retry only after a signal
 			return err
 		}
 	}

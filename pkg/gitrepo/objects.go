@@ -19,7 +19,7 @@ import (
 	"github.com/go-git/go-git/v5/storage/filesystem"
 )
 
-// entry is what a commit or the index has at a path. The zero entry is no file.
+// entry is the mode and object ID at a path in a commit or the index. The zero value means that the path is absent.
 type entry struct {
 	mode filemode.FileMode
 	id   string
@@ -44,7 +44,7 @@ func (e entry) kind() string {
 	return "file"
 }
 
-// is reports whether the entry's blob is exactly data.
+// hasContent reports whether the entry's blob is exactly data.
 func (e entry) is(data []byte) bool {
 	sum := sha1.New()
 	if len(e.id) == 2*sha256.Size {
@@ -55,10 +55,10 @@ func (e entry) is(data []byte) bool {
 	return hex.EncodeToString(sum.Sum(nil)) == e.id
 }
 
-// listing holds entries by path, without folders.
+// listing maps paths to entries. It contains no folders.
 type listing map[string]entry
 
-// diff returns the entries that turn l into other; a zero one removes its path.
+// diff returns the entries that turn l into other. A zero entry removes its path.
 func (l listing) diff(other listing) listing {
 	changed := listing{}
 	for _, side := range []listing{l, other} {
@@ -81,7 +81,7 @@ func (l listing) with(changed listing) listing {
 
 func (l listing) paths() []string { return slices.Sorted(maps.Keys(l)) }
 
-// objectStore is a repository's objects, followed by those it borrows. go-git misreads relative alternates.
+// objectStore is a repository's object storage, followed by its alternates. go-git misreads relative alternates.
 type objectStore []*filesystem.Storage
 
 func openObjects(gitDir string) (store objectStore) {
@@ -122,7 +122,7 @@ func (s objectStore) blob(id string) ([]byte, error) {
 	return []byte(text), err
 }
 
-// list returns the entries of a commit, unless it has more than limit files and folders.
+// list returns the entries of a commit, or an error if it has more than limit files and folders.
 func (s objectStore) list(id string, limit int) (listing, error) {
 	var commit object.Commit
 	if err := s.decode(id, &commit); err != nil {

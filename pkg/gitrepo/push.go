@@ -13,26 +13,26 @@ import (
 	"github.com/go-git/go-git/v5/config"
 )
 
-// pushTime bounds each exchange with a remote.
+// pushTime is the timeout for each operation on the upstream remote.
 const pushTime = 2 * time.Minute
 
-// Pushed is what a push has done.
+// Pushed is the result of Push.
 type Pushed struct {
 	Upstream
-	// Commit is what the remote branch has now. It is another than the one that was to be pushed when Onto is set.
+	// Commit is the pushed commit. It differs from the requested commit if Onto is set.
 	Commit string
-	// Onto is the commit of the remote on top of which ours was made anew; "" when that was not needed.
+	// Onto is the remote commit that the local commit was rebased onto, or "" if no rebase was needed.
 	Onto string
-	// Already tells that the remote had the commit.
+	// Already is true if the remote already had the commit.
 	Already bool
 }
 
-// Push pushes a commit of the current branch, or HEAD for "", to the upstream, fast-forward only.
+// Push pushes a commit of the current branch to the upstream, fast-forward only. An empty commit means HEAD.
 //
-// If the remote has moved on without touching the commit's files or inputs (files or folders), the commit is
-// recreated on top and pushed, once, and the branch, the index and the work tree follow. That needs the git binary.
+// If the remote has new commits that touch neither the commit's files nor inputs (files or folders), Push rebases the
+// commit once, pushes it, and updates the branch, the index and the work tree. Rebasing requires the git binary.
 //
-// It returns the errors of Upstream, or ErrNotPushed with the cause and the next step. No error holds a credential.
+// It returns the errors of Upstream, or ErrNotPushed with the cause and the next step. Errors contain no credentials.
 func (r *Repo) Push(ctx context.Context, commit string, inputs []string) (pushed Pushed, err error) {
 	p := &push{repo: r, next: "fix the cause, then run git push or retry"}
 	err = r.exclusive(ctx, func() (err error) {
@@ -63,12 +63,12 @@ func (r *Repo) Push(ctx context.Context, commit string, inputs []string) (pushed
 	return p.Pushed, err
 }
 
-// push is one run of Push.
+// push holds the state of one call to Push.
 type push struct {
 	Pushed
 	repo *Repo
 	head Head
-	next string // the advice if it fails now
+	next string // the next step to suggest if the current stage fails
 }
 
 const pullFirst = "run git pull --rebase, review the changes and retry"
@@ -98,13 +98,13 @@ func (p *push) withGit(ctx context.Context, commit string) error {
 	if len(p.repo.pushURLs(p.remote)) > 1 {
 		p.next = "one of the URLs may have it, so do not undo it; " + p.next
 	}
-	if hook, _, _ := strings.Cut("\n"+report, "\nTo "); strings.TrimSpace(hook) != "" { // pre-push shares git's stdout
+	if hook, _, _ := strings.Cut("\n"+report, "\nTo "); strings.TrimSpace(hook) != "" { // pre-push hook output
 		return fmt.Errorf("%s\n%w", p.repo.git.Sanitize(hook), err)
 	}
 	return err
 }
 
-// withGoGit authenticates with the URL's credentials or with ssh-agent.
+// withGoGit pushes without a git binary. It authenticates with the URL's credentials or with ssh-agent.
 func (p *push) withGoGit(ctx context.Context) error {
 	if hooks := p.repo.hooks("pre-push"); len(hooks) > 0 {
 		p.next = "put git on the PATH, or push from elsewhere"

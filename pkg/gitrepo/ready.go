@@ -18,7 +18,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gitconfig"
 )
 
-// Ready returns a RefusedError with every obstacle to a commit of the changes, except for what Dirty reports.
+// Ready returns a *RefusedError if the changes cannot be committed. It does not check for uncommitted work; see Dirty.
 func (r *Repo) Ready(ctx context.Context, changes []Change) error {
 	v, err := r.review(ctx, changes)
 	if err != nil {
@@ -27,8 +27,8 @@ func (r *Repo) Ready(ctx context.Context, changes []Change) error {
 	return refused(v.refusals)
 }
 
-// Delegates returns why a commit of the changes needs the git binary: hooks, signing, filters, or the repository's
-// format. It returns nothing if go-git could make the commit too, or if there is no git.
+// Delegates returns the reasons why committing the changes needs the git binary: hooks, signing, filters, or the
+// repository format. It returns nil if go-git could make the commit too, or if there is no git binary.
 func (r *Repo) Delegates(ctx context.Context, changes []Change) ([]string, error) {
 	v, err := r.review(ctx, changes)
 	if err != nil {
@@ -37,7 +37,7 @@ func (r *Repo) Delegates(ctx context.Context, changes []Change) ([]string, error
 	return v.needsGit, nil
 }
 
-// Check returns why Land would refuse the changes, as a RefusedError. It writes nothing.
+// Check returns a *RefusedError if Land would refuse the changes. It writes nothing.
 func (r *Repo) Check(ctx context.Context, changes []Change, keep bool) error {
 	if len(changes) == 0 {
 		return nil
@@ -46,13 +46,13 @@ func (r *Repo) Check(ctx context.Context, changes []Change, keep bool) error {
 	if err != nil {
 		return err
 	}
-	if keep { // the user's own commit would lack an ignored file, and Argo CD fails on a missing value file
+	if keep { // still refuse ignored files: the user's commit would omit them, and Argo CD fails on a missing value file
 		v.refusals = slices.DeleteFunc(v.refusals, func(f Refusal) bool { return !errors.Is(f.Err, ErrIgnored) })
 	}
 	return v.refusedOrDirty(ctx)
 }
 
-// review is a state and the obstacles to committing its changes.
+// review adds the results of the commit precondition checks to a state.
 type review struct {
 	*state
 	identity Identity
@@ -103,7 +103,7 @@ func (v *review) checkRepo() (err error) {
 	} {
 		id := ""
 		if v.usesReftable() && strings.HasSuffix(op.file, "_HEAD") {
-			id, _ = v.readRef(op.file) // the commit reports a broken git
+			id, _ = v.readRef(op.file) // if git is broken, the commit reports it
 		}
 		if id != "" || exists(filepath.Join(v.gitDir, op.file)) {
 			v.refuse(ErrInProgress, "", op.what+" is in progress", op.next)
@@ -139,7 +139,7 @@ func (r *Repo) commitHooks() []string {
 	return r.hooks("pre-commit", "prepare-commit-msg", "commit-msg", "post-commit", "reference-transaction")
 }
 
-// hooks returns the hooks that git would run on some events: executable files, and those of the configuration.
+// hooks returns the hooks that git would run for the events: executable hook files and hooks from the git config.
 func (r *Repo) hooks(events ...string) (found []string) {
 	dir := r.pathSetting("core.hookspath", filepath.Join(r.commonDir, "hooks"))
 	for _, event := range events {
@@ -156,10 +156,10 @@ func (r *Repo) hooks(events ...string) (found []string) {
 	return found
 }
 
-// enabled reads a setting that is true by default.
+// enabled returns a boolean setting that defaults to true.
 func (r *Repo) enabled(key string) bool { return r.config.Get(key).Key == "" || r.config.Bool(key) }
 
-// checkRuleFiles refuses rules behind a symbolic link: git skips them, and with them their filters.
+// checkRuleFiles rejects a symlinked .gitattributes or .gitignore. git ignores such a file, including its filters.
 func (v *review) checkRuleFiles() error {
 	for dir := range foldersOf(v.paths(nil)) {
 		for _, name := range []string{attributesFile, ignoreFile} {
@@ -200,7 +200,7 @@ func (v *review) checkPaths(ctx context.Context) error {
 	return err
 }
 
-// collisions returns a function that says what HEAD or the index has in the way of a file, or "".
+// collisions returns a function that describes the entry in HEAD or the index that collides with a path, or returns "".
 func (v *review) collisions() func(path string) string {
 	tracked := slices.AppendSeq(slices.Collect(maps.Keys(v.committed)), maps.Keys(v.index.files))
 	dirs, spellings := foldersOf(tracked), map[string]string{}

@@ -9,10 +9,10 @@ import (
 	"slices"
 )
 
-// fetchedRef holds a fetched commit. FETCH_HEAD could be overwritten by any other fetch.
+// fetchedRef is the temporary ref for a fetched commit. A concurrent fetch could overwrite FETCH_HEAD.
 const fetchedRef = "refs/kubectl-apl/upstream"
 
-// rebase recreates our commit on top of the remote's and pushes it. Nothing changes here until the remote has it.
+// rebase recreates our commit on top of the remote branch and pushes it. The local branch moves only after the push.
 func (p *push) rebase(ctx context.Context, inputs []string) error {
 	git, always := p.repo.git, context.WithoutCancel(ctx)
 	fetching, stop := context.WithTimeout(ctx, pushTime)
@@ -32,7 +32,7 @@ func (p *push) rebase(ctx context.Context, inputs []string) error {
 	if err != nil {
 		return err
 	}
-	_ = git.Run(ctx, "update-index", "-q", "--refresh") // it fails if any file is modified
+	_ = git.Run(ctx, "update-index", "-q", "--refresh") // fails if any file is modified
 	if err := git.Run(ctx, "read-tree", "-m", "-u", "--dry-run", p.Commit, commit); err != nil {
 		p.next = "commit or stash your changes, then run git pull --rebase"
 		return fmt.Errorf("cannot check out the remote's new commits: %w", err)
@@ -49,7 +49,7 @@ func (p *push) rebase(ctx context.Context, inputs []string) error {
 	return nil
 }
 
-// recreate returns our commit on top of theirs, or theirs if it has our changes already. Hooks have run on the original.
+// recreate returns our commit rebased onto theirs, or theirs if it already has our changes. Hooks are not run again.
 func (p *push) recreate(ctx context.Context, base, theirs string, inputs []string) (string, error) {
 	r := p.repo
 	original, err := r.describe(ctx, p.Commit, "%P", "GIT_AUTHOR_NAME=%an", "GIT_AUTHOR_EMAIL=%ae",
@@ -87,7 +87,7 @@ func (p *push) recreate(ctx context.Context, base, theirs string, inputs []strin
 	return git.WithEnv(people...).WithInput(message).Line(ctx, args...)
 }
 
-// conflicts returns those of their changes that differ from ours, are in their way, or touch inputs or git's rules.
+// conflicts returns the paths changed in theirs that collide with ours, or that are inputs or git rule files.
 func conflicts(ours, theirs listing, inputs []string) []string {
 	ourFolders := foldersOf(ours.paths())
 	return slices.DeleteFunc(theirs.paths(), func(path string) bool {
@@ -100,7 +100,7 @@ func conflicts(ours, theirs listing, inputs []string) []string {
 	})
 }
 
-// checkOut moves the work tree, the index and the branch to the pushed commit. Uncommitted work stays.
+// checkOut moves the work tree, the index and the branch to the pushed commit. It keeps uncommitted changes.
 func (p *push) checkOut(ctx context.Context) error {
 	git, from := p.repo.git, p.head.Commit
 	if err := git.Run(ctx, "read-tree", "-m", "-u", from, p.Commit); err != nil {

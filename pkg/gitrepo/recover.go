@@ -10,23 +10,23 @@ import (
 	"os"
 )
 
-// journal is what the first release recorded before it wrote files. It is only read now.
+// journal is the undo log that the first release of kubectl-apl wrote before changing files. It is no longer written.
 type journal struct {
 	Version int
 	Branch  string
-	Commit  bool     // a commit was to follow
-	Folders []string // to be created
+	Commit  bool     // the run intended to commit
+	Folders []string // folders that the run intended to create
 	Files   []struct {
 		Path        string
 		New         string // SHA-256 of the planned content
-		Gone        bool   // to be deleted
-		Same, There bool   // it had the planned content already; it existed
+		Gone        bool   // the run intended to delete the file
+		Same, There bool   // Same: it already had the planned content; There: it existed
 		Old         []byte
 		Mode        fs.FileMode
 	}
 }
 
-// recoverAtOpen cleans up after a killed run. It waits for a live one only if that keeps a journal.
+// recoverAtOpen cleans up after a killed run. It waits for the lock only if there is a journal to replay.
 func (r *Repo) recoverAtOpen(ctx context.Context) error {
 	if exists(r.private("journal")) {
 		return r.exclusive(ctx, func() error { return nil })
@@ -34,12 +34,12 @@ func (r *Repo) recoverAtOpen(ctx context.Context) error {
 	if exists(r.private("")) {
 		impatient := *r
 		impatient.wait = 0
-		_ = impatient.exclusive(ctx, func() error { return nil }) // leftovers do not hinder reading
+		_ = impatient.exclusive(ctx, func() error { return nil }) // leftover files do not affect reads
 	}
 	return nil
 }
 
-// recover removes the locks and scratch files of a killed run. It can be killed itself at any point.
+// recover removes the locks and scratch files of a killed run. It is safe to kill at any point.
 func (r *Repo) recover(ctx context.Context) error {
 	leftovers, err := os.ReadDir(r.private(""))
 	if err != nil {
@@ -83,15 +83,15 @@ func readJournal(path string) (j journal, err error) {
 	return j, err
 }
 
-// replay stages the journal's files that were committed and restores the others, whose old content may exist nowhere
-// else. A file that was edited since is left alone.
+// replay stages the journal's files that were committed, and restores the others, whose old content may exist only in
+// the journal. It skips files that were edited since.
 func (r *Repo) replay(ctx context.Context, w *writer, j journal, head Head) error {
 	committed, errTree := r.tree(ctx, head.Commit)
 	x, err := r.readIndex(ctx)
 	if err = cmp.Or(errTree, err); err != nil {
 		return err
 	}
-	// That release moved the branch before the index, and kept this file until the index had followed.
+	// The first release updated the branch before the index, and kept lock-index until the index was updated.
 	indexBehind := j.Commit && exists(r.private("lock-index"))
 	stage, swept := listing{}, folders{}
 	w.sync = true
@@ -99,14 +99,14 @@ func (r *Repo) replay(ctx context.Context, w *writer, j journal, head Head) erro
 		planned := func(c Change) bool { return c.Delete == f.Gone && (f.Gone || c.digest() == f.New) }
 		now, _, errRead := r.read(folders{}, f.Path)
 		if errors.Is(errRead, ErrUnsafePath) {
-			continue // the user has put something else there
+			continue // the user replaced the file with a link or folder
 		}
 		w.sweep(swept, parent(f.Path))
 		data, found, err := r.HeadFile(f.Path)
 		switch err = cmp.Or(errRead, err); {
 		case err != nil:
 		case planned(Change{Data: data, Delete: !found}):
-			if indexBehind && (now.Delete || !x.files[f.Path].is(now.Data)) { // a staged edit stays
+			if indexBehind && (now.Delete || !x.files[f.Path].is(now.Data)) { // keep a staged edit
 				stage[f.Path] = committed[f.Path]
 			}
 		case planned(now) && !f.Same:

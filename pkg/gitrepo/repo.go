@@ -1,8 +1,8 @@
-// Package gitrepo reads a git work tree, commits exactly the planned files or nothing, pushes, and fetches other
-// repositories. It knows nothing of apps, values or Argo CD, and is the only importer of go-git.
+// Package gitrepo reads a git work tree, commits exactly the given files, pushes, and fetches remote repositories. It
+// is the only package that imports go-git.
 //
-// The git binary commits, fetches and pushes. Without one, go-git does so in plain repositories and refuses the rest;
-// see docs/design/git.md. Paths are relative to the root of the work tree, with forward slashes.
+// It uses the git binary to commit, fetch and push. Without one, it uses go-git and refuses repositories that go-git
+// cannot handle; see docs/design/git.md. Paths are relative to the root of the work tree, with forward slashes.
 package gitrepo
 
 import (
@@ -34,26 +34,26 @@ type Repo struct {
 
 	git       gitcmd.Git
 	config    gitconfig.Config
-	feature   string // why only the git binary can read this repository, if so
-	untrusted bool   // git refuses it as another user's
+	feature   string // a repository feature that requires the git binary, or ""
+	untrusted bool   // git rejects the repository because another user owns it
 	locked    bool
 	objects   objectStore
 	commits   map[string]*snapshot
-	seen      map[string]string // what ReadFile found, by path
+	seen      map[string]string // digests of the files that ReadFile returned, by path
 
 	// step is called before each change on disk, so that tests can fail or kill a run there.
 	step func(name string) error
 }
 
-// Option changes how a repo is opened.
+// Option configures Open.
 type Option func(*Repo)
 
-// WithEnv takes environment variables from lookup; os.LookupEnv is the default.
+// WithEnv sets the function that looks up environment variables. The default is os.LookupEnv.
 func WithEnv(lookup func(name string) (string, bool)) Option {
 	return func(r *Repo) { r.env = lookup }
 }
 
-// WithEnviron gives git this environment, and takes environment variables from it; os.Environ is the default.
+// WithEnviron sets the environment for git and for variable lookups. The default is os.Environ.
 func WithEnviron(environ []string) Option {
 	return func(r *Repo) {
 		r.environ = environ
@@ -68,17 +68,17 @@ func WithEnviron(environ []string) Option {
 	}
 }
 
-// WithoutGit never runs the git binary, as if there were none.
+// WithoutGit disables the git binary, as if it were not installed.
 func WithoutGit() Option {
 	return func(r *Repo) { r.withoutGit = true }
 }
 
-// WithDetached lets Save and Commit commit on a detached HEAD, which no branch keeps.
+// WithDetached allows Save and Commit on a detached HEAD. The commit is then not on any branch.
 func WithDetached() Option {
 	return func(r *Repo) { r.detached = true }
 }
 
-// WithLockWait bounds how long to wait for another process that is at work in the repo; ten seconds is the default.
+// WithLockWait sets how long to wait for a lock that another process holds. The default is ten seconds.
 func WithLockWait(wait time.Duration) Option {
 	return func(r *Repo) { r.wait = wait }
 }
@@ -97,11 +97,11 @@ func newRepo(options ...Option) *Repo {
 	return r
 }
 
-// gitEnviron lets WithEnv decide on the variables by which git finds its configuration.
+// gitEnviron returns the environment for git. The variables that locate git's config are taken from r.env.
 func (r *Repo) gitEnviron() []string {
 	names := []string{"HOME", "XDG_CONFIG_HOME", "GIT_ATTR_NOSYSTEM", "GIT_CONFIG_NOSYSTEM", "GIT_CONFIG_SYSTEM",
 		"GIT_CONFIG_GLOBAL", "GIT_CONFIG_PARAMETERS", "GIT_CONFIG_COUNT"}
-	count, _ := strconv.ParseUint(r.env.Or("GIT_CONFIG_COUNT", ""), 10, 10) // git reports a bad one
+	count, _ := strconv.ParseUint(r.env.Or("GIT_CONFIG_COUNT", ""), 10, 10) // git reports an invalid count
 	for i := range count {
 		names = append(names, fmt.Sprint("GIT_CONFIG_KEY_", i), fmt.Sprint("GIT_CONFIG_VALUE_", i))
 	}
@@ -115,8 +115,8 @@ func (r *Repo) gitEnviron() []string {
 	return environ
 }
 
-// Open opens the work tree that holds dir, and cleans up after a killed run. It returns ErrNotRepository, ErrBare,
-// ErrLocked, or ErrUnsupported with the name of a feature that cannot be read. now is the clock that dates commits.
+// Open opens the work tree that contains dir, and cleans up after a killed run. now provides commit timestamps. Errors
+// can wrap ErrNotRepository, ErrBare, ErrLocked, or ErrUnsupported with the name of the feature.
 func Open(dir string, now func() time.Time, options ...Option) (*Repo, error) {
 	r := newRepo(options...)
 	r.now = now
@@ -131,7 +131,7 @@ func (r *Repo) open(ctx context.Context, dir string) error {
 		return err
 	}
 	r.git.Dir, r.objects = r.root, openObjects(r.commonDir)
-	if err := r.git.Run(ctx, "rev-parse", "--git-dir"); err != nil { // a git that does not work here counts as none
+	if err := r.git.Run(ctx, "rev-parse", "--git-dir"); err != nil { // treat a failing git as not installed
 		r.git, r.untrusted = gitcmd.Git{}, strings.Contains(err.Error(), "safe.directory")
 	}
 	configFiles, err := r.checkFormat()
@@ -148,7 +148,7 @@ func (r *Repo) open(ctx context.Context, dir string) error {
 	return r.recoverAtOpen(ctx)
 }
 
-// loadConfig reads git's settings, and learns from them which credentials to mask.
+// loadConfig reads the git config, and registers the credentials in it for masking.
 func (r *Repo) loadConfig(ctx context.Context, branch string, files ...string) error {
 	records, err := r.git.Records(ctx, nil, "config", "--list", "--show-origin", "-z")
 	for ; len(records) >= 2; records = records[2:] {
@@ -167,11 +167,11 @@ func (r *Repo) loadConfig(ctx context.Context, branch string, files ...string) e
 	return err
 }
 
-// Root returns the work tree's root, an absolute path in which symbolic links are resolved.
+// Root returns the absolute path of the work tree's root, with symbolic links resolved.
 func (r *Repo) Root() string { return r.root }
 
-// Prefix returns the folder that was opened, relative to the root with forward slashes; "" for the root itself.
+// Prefix returns the opened folder relative to the root, with forward slashes. It returns "" for the root itself.
 func (r *Repo) Prefix() string { return r.prefix }
 
-// RedactURL returns text with the credentials of the URLs in it replaced.
+// RedactURL masks the credentials of all URLs in text.
 func RedactURL(text string) string { return redact.Text(text) }

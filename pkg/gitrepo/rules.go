@@ -24,7 +24,7 @@ const (
 	ignoreFile     = ".gitignore"
 )
 
-// ignored returns, for each of the paths that git ignores, the rule and its place.
+// ignored maps each path that git ignores to the matching rule and its location.
 func (r *Repo) ignored(ctx context.Context, paths []string) (map[string]string, error) {
 	found := map[string]string{}
 	if !r.git.Found() {
@@ -53,18 +53,18 @@ func (r *Repo) ignored(ctx context.Context, paths []string) (map[string]string, 
 	return found, nil
 }
 
-// conversion is what git does to a file between the work tree and a commit.
+// conversion describes how git converts a file between the work tree and a commit.
 type conversion struct {
-	why      string // the attribute or setting; "" if git does nothing
-	onlyCRLF bool   // a file with LF is left alone
-	filtered bool   // more than line endings change
+	why      string // the attribute or setting that causes it; "" if there is no conversion
+	onlyCRLF bool   // only content with CRLF is changed
+	filtered bool   // the conversion changes more than line endings
 	driver   string // the filter's name
-	encoding string // of the work tree, from which git recodes to UTF-8
+	encoding string // working-tree-encoding, which git converts to UTF-8
 }
 
 var asciiSuperset = regexp.MustCompile(`(?i)^(latin.*|iso.?8859.*|(cp|windows-)125\d)$`)
 
-// garbles reports whether git would commit other characters, because it reads our UTF-8 as another encoding.
+// garbles reports whether git would corrupt the UTF-8 data by decoding it as c.encoding.
 func (c conversion) garbles(data []byte) bool {
 	if c.encoding == "" {
 		return false
@@ -114,7 +114,7 @@ func conversionOf(a map[string]gitmatch.Attribute, autoCRLF, eol gitconfig.Entry
 	setting := func(e gitconfig.Entry) string { return fmt.Sprintf("%s=%s (%s)", e.Key, e.Value, e.Origin) }
 	text := "text"
 	if !is(text, "set", "unset", "auto", "input") {
-		text = "crlf" // its old name
+		text = "crlf" // the old name of the text attribute
 	}
 	switch {
 	case !is("filter", "", "set", "unset"):
@@ -139,12 +139,12 @@ func conversionOf(a map[string]gitmatch.Attribute, autoCRLF, eol gitconfig.Entry
 	return conversion{why: attribute(text), onlyCRLF: strings.EqualFold(eol.Value, "lf") || runtime.GOOS != "windows"}
 }
 
-// ruleReader reads ignore or attributes files where there is no git to ask. It keeps its first error.
+// ruleReader reads ignore or attributes files when there is no git binary. It keeps its first error.
 type ruleReader struct {
 	gitmatch.Syntax
 	repo    *Repo
 	name    string
-	staged  listing // stands in for a file that the work tree lacks
+	staged  listing // fallback for a rule file that is missing from the work tree
 	folders map[string][]gitmatch.Rule
 	err     error
 }
@@ -164,7 +164,7 @@ func (rr *ruleReader) user(key, name string) []gitmatch.Rule {
 	return rr.file(rr.repo.pathSetting(key, rr.repo.env.UserFile(name)))
 }
 
-// folder returns the rules of a folder, after those of the folders above it.
+// folder returns the rules that apply in dir, with those of parent folders first.
 func (rr *ruleReader) folder(dir string) []gitmatch.Rule {
 	rules, ok := rr.folders[dir]
 	if ok {
@@ -185,7 +185,7 @@ func (rr *ruleReader) folder(dir string) []gitmatch.Rule {
 	return rr.folders[dir]
 }
 
-// pathSetting returns the path that a setting names, or fallback if it is not set.
+// pathSetting resolves the path in a git setting, using fallback if the setting is absent.
 func (r *Repo) pathSetting(key, fallback string) string {
 	if e := r.config.Get(key); e.Key != "" {
 		fallback = e.Value

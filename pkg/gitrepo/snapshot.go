@@ -12,16 +12,16 @@ import (
 	"github.com/go-git/go-git/v5/plumbing/object"
 )
 
-// ErrNoCommit means that the clone does not have a commit.
+// ErrNoCommit means that the requested commit is not in the clone.
 var ErrNoCommit = errors.New("commit not found in this clone")
 
-// snapshot caches what was read of a commit, since a plan asks for thousands of files one by one.
+// snapshot caches the listing of a commit, because a plan reads thousands of files one by one.
 type snapshot struct {
 	files       listing
 	conversions map[string]conversion // read on first use
 }
 
-// tree lists a commit; "" is a branch without commits. The result must not be changed.
+// tree returns the files of a commit, or an empty listing for "". The result is cached and must not be modified.
 func (r *Repo) tree(ctx context.Context, commit string) (files listing, err error) {
 	const maxCached, maxEntries = 32, 10_000_000
 	files = listing{}
@@ -61,8 +61,8 @@ func (r *Repo) hasCommit(ctx context.Context, id string) bool {
 		r.git.Run(ctx, "cat-file", "-e", id+"^{commit}") == nil
 }
 
-// HeadFile returns a file of HEAD as its filter, if any, would write it to the work tree. Symbolic links are followed
-// within the commit, as Argo CD follows them to a value file.
+// HeadFile returns the content of a file in HEAD, after applying its smudge filter, if any. It follows symbolic links
+// within the commit, as Argo CD does for value files.
 func (r *Repo) HeadFile(path string) (data []byte, found bool, err error) {
 	head, err := r.Head()
 	if err = cmp.Or(checkPath(path), err); err != nil || head.Commit == "" {
@@ -71,7 +71,7 @@ func (r *Repo) HeadFile(path string) (data []byte, found bool, err error) {
 	return r.FileAt(context.Background(), head.Commit, path)
 }
 
-// FileAt is HeadFile for a commit given by its full id. It returns ErrNoCommit if the clone lacks that commit.
+// FileAt is like HeadFile, but reads the commit with the given full ID. It returns ErrNoCommit if the clone lacks it.
 func (r *Repo) FileAt(ctx context.Context, commit, path string) (data []byte, found bool, err error) {
 	if err := checkPath(path); err != nil {
 		return nil, false, err
@@ -96,7 +96,7 @@ func (r *Repo) FileAt(ctx context.Context, commit, path string) (data []byte, fo
 	return data, err == nil, err
 }
 
-// followLinks returns the path in a listing that a path leads to, or "" if a link is absolute or they nest too deep.
+// followLinks resolves symbolic links in name. It returns "" if a link is absolute or the links nest too deeply.
 func (r *Repo) followLinks(ctx context.Context, files listing, name string) (string, error) {
 	const maxLinks = 10 // as in Argo CD
 	for range maxLinks + 1 {
@@ -116,7 +116,7 @@ func (r *Repo) followLinks(ctx context.Context, files listing, name string) (str
 	return "", nil
 }
 
-// readBlob starts a process only for a filter, or for an object that go-git cannot read.
+// readBlob returns a blob's content. It runs git only to apply a filter, or if go-git cannot read the object.
 func (r *Repo) readBlob(ctx context.Context, path, id string, filtered bool) ([]byte, error) {
 	args := []string{"cat-file", "blob", id}
 	if filtered {
@@ -128,7 +128,7 @@ func (r *Repo) readBlob(ctx context.Context, path, id string, filtered bool) ([]
 	return []byte(text), err
 }
 
-// HeadFiles returns the files of HEAD below a folder, sorted, without symbolic links and submodules. "." is the root.
+// HeadFiles returns the sorted regular files of HEAD below dir. Use "." for the root.
 func (r *Repo) HeadFiles(ctx context.Context, dir string) ([]string, error) {
 	head, err := r.Head()
 	if err != nil {

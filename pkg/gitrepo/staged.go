@@ -12,9 +12,9 @@ import (
 	"github.com/go-git/go-git/v5/plumbing/filemode"
 )
 
-// CheckoutStaged copies into an empty folder what git commit would commit at the root and below the given folders, or
-// all of it if there is a symbolic link among those. It returns all paths that differ from HEAD, or from the merge base
-// with since if that is given, sorted. indexFile is the GIT_INDEX_FILE of a hook; "" is the work tree's own index.
+// CheckoutStaged copies the staged files at the root and below folders into the empty folder dir. If one of them is a
+// symbolic link, it copies all staged files. It returns the sorted paths of all staged files that differ from HEAD, or
+// from the merge base with since if it is set. indexFile is a hook's GIT_INDEX_FILE, or "" for the default index.
 func (r *Repo) CheckoutStaged(ctx context.Context, indexFile, dir, since string, folders ...string) (changed []string, err error) {
 	staged, err := r.staged(ctx, resolve(r.root, cmp.Or(indexFile, r.indexPath())))
 	if err != nil {
@@ -42,7 +42,7 @@ func (r *Repo) CheckoutStaged(ctx context.Context, indexFile, dir, since string,
 	})
 }
 
-// staged lists an index without the paths of git add --intent-to-add, which are not committed.
+// staged lists the files of an index. Like git commit, it omits paths added with git add --intent-to-add.
 func (r *Repo) staged(ctx context.Context, indexFile string) (listing, error) {
 	if r.git.Found() {
 		tree, err := r.git.WithEnv("GIT_INDEX_FILE="+indexFile).Line(ctx, "write-tree")

@@ -10,7 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 )
 
-// state is what HEAD, the index and the work tree hold at the paths of some changes.
+// state is a snapshot of HEAD, the index and the work tree, read for a set of changes.
 type state struct {
 	*Repo
 	head      Head
@@ -43,7 +43,7 @@ func (r *Repo) readState(ctx context.Context, changes []Change) (s *state, err e
 	return s, reads.Wait()
 }
 
-// paths returns the paths of the targets that match; nil matches all.
+// paths returns the paths of the targets for which match is true, or of all targets if match is nil.
 func (s *state) paths(match func(target) bool) (paths []string) {
 	for _, t := range s.targets {
 		if match == nil || match(t) {
@@ -55,7 +55,7 @@ func (s *state) paths(match func(target) bool) (paths []string) {
 
 func (s *state) isNew(t target) bool { return !t.Delete && s.index.files[t.Path].id == "" }
 
-// staged returns the index entry of a path. The empty one that git add -N makes counts as none.
+// staged returns the index entry of a path. It treats the empty entry from git add -N as absent.
 func (s *state) staged(path string) entry {
 	if e := s.index.files[path]; s.committed[path].id != "" || !e.is(nil) {
 		return e
@@ -63,7 +63,7 @@ func (s *state) staged(path string) entry {
 	return entry{}
 }
 
-// holds reports whether an entry is what git makes of a file. If a filter fails, it is not.
+// matches reports whether e is the blob that git would store for file. It returns false if a filter fails.
 func (s *state) holds(ctx context.Context, e entry, file Change) bool {
 	switch c := s.converted[file.Path]; {
 	case file.Delete || e.id == "":
@@ -73,7 +73,7 @@ func (s *state) holds(ctx context.Context, e entry, file Change) bool {
 	case !c.filtered:
 		return c.why != "" && e.is(charset.LF(file.Data))
 	}
-	// An encrypting filter may clean the same text differently each time, and others have no smudge command.
+	// Try both directions: an encrypting clean filter may not be deterministic, and some filters cannot smudge.
 	if data, err := s.readBlob(ctx, file.Path, e.id, true); err == nil && bytes.Equal(data, file.Data) {
 		return true
 	}
@@ -81,8 +81,8 @@ func (s *state) holds(ctx context.Context, e entry, file Change) bool {
 	return err == nil && id == e.id
 }
 
-// Dirty returns, sorted, the paths at which the changes would overwrite uncommitted work: the work tree or the index
-// holds neither HEAD's file nor the planned one. Deleted and untracked files count; saving with CRLF does not.
+// Dirty returns the sorted paths at which the changes would overwrite uncommitted work: the work tree or the index
+// matches neither HEAD nor the change. Deleted and untracked files are dirty; a change of line endings is not.
 func (r *Repo) Dirty(ctx context.Context, changes []Change) ([]string, error) {
 	s, err := r.readState(ctx, changes)
 	if err != nil {
@@ -98,12 +98,12 @@ func (s *state) dirty(ctx context.Context) []string {
 		case s.index.unmerged[t.Path]:
 			return true
 		case staged.id != committed.id && !s.holds(ctx, staged, t.Change):
-			return !t.equal(t.old) || !s.holds(ctx, committed, t.Change) // unless the path is left alone
+			return !t.equal(t.old) || !s.holds(ctx, committed, t.Change) // clean only if the change is a no-op
 		case t.old.Delete:
 			return !t.Delete && committed.id != ""
 		case !t.Delete && charset.SameText(t.old.Data, t.Data), committed.is(charset.LF(t.old.Data)):
 			return false
-		case s.converted[t.Path].filtered && s.index.raw[t.Path].describes(t.info): // no git here to run the filter
+		case s.converted[t.Path].filtered && s.index.raw[t.Path].describes(t.info): // no git to run the filter
 			return false
 		}
 		return !s.holds(ctx, committed, t.old)

@@ -8,11 +8,11 @@ import (
 	"strconv"
 )
 
-// ErrBehind means that the remote branch names a commit that this clone does not have.
+// ErrBehind means that the remote branch points to a commit that this clone does not have.
 var ErrBehind = errors.New("the clone is behind its upstream")
 
-// Unpushed asks the remote, and returns the files below a folder in which the upstream differs from HEAD, sorted. It
-// returns the errors of Upstream, and ErrBehind. It fetches nothing.
+// Unpushed returns the sorted files below dir that differ between HEAD and the upstream. It queries the remote, but
+// fetches nothing. It returns the errors of Upstream, or ErrBehind if the clone lacks the remote's commit.
 func (r *Repo) Unpushed(ctx context.Context, dir string) (paths []string, to Upstream, err error) {
 	head, errHead := r.Head()
 	to, err = r.upstream()
@@ -38,15 +38,15 @@ func (r *Repo) Unpushed(ctx context.Context, dir string) (paths []string, to Ups
 	return ours.diff(theirs).paths(), to, cmp.Or(errOurs, err)
 }
 
-// TrackedFiles is HeadFiles for the upstream as of the last fetch or push. known is false if there is no such commit.
+// TrackedFiles is like HeadFiles, but lists the remote-tracking branch. known is false if there is no such branch.
 func (r *Repo) TrackedFiles(ctx context.Context, dir string) (files []string, known bool, err error) {
 	commit, errRef := r.tracked()
 	found, err := r.filesBelow(ctx, commit, dir)
 	return found.paths(), commit != "" && err == nil, cmp.Or(errRef, err)
 }
 
-// Tracked returns the upstream's commit as of the last fetch or push, and whether HEAD contains it. The commit is ""
-// if there is none, or if it takes a git binary to tell.
+// Tracked returns the commit of the remote-tracking branch, and whether HEAD contains it. commit is empty if there is
+// no such branch, or if it differs from HEAD and there is no git binary.
 func (r *Repo) Tracked(ctx context.Context) (commit string, merged bool, err error) {
 	head, errHead := r.Head()
 	commit, err = r.tracked()
@@ -60,7 +60,7 @@ func (r *Repo) Tracked(ctx context.Context) (commit string, merged bool, err err
 	return commit, base == commit, err
 }
 
-// Ahead returns how many commits a push would send, as of the last fetch or push; 0 if that is unknown.
+// Ahead returns the number of commits in HEAD that the remote-tracking branch lacks, or 0 if that is unknown.
 func (r *Repo) Ahead(ctx context.Context) (int, error) {
 	theirs, err := r.tracked()
 	if err != nil || theirs == "" || !r.git.Found() {

@@ -17,7 +17,7 @@ func (r *Repo) goGitRemote(address string) *gogit.Remote {
 	return gogit.NewRemote(r.objects[0], &config.RemoteConfig{Name: "origin", URLs: []string{address}})
 }
 
-// listRemote returns the ids of a remote's refs by name. An annotated tag stands for its commit.
+// listRemote returns the object IDs of a remote's refs by name. Annotated tags are resolved to their commits.
 func (r *Repo) listRemote(ctx context.Context, remote string) (map[string]string, error) {
 	ids := map[string]string{}
 	out, err := r.git.Output(ctx, "ls-remote", "--", remote)
@@ -47,7 +47,7 @@ func (r *Repo) listRemote(ctx context.Context, remote string) (map[string]string
 	return ids, err
 }
 
-// fetch fetches refspecs with depth commits of history, or with all of it for 0.
+// fetch fetches refspecs with the given history depth. A depth of 0 fetches the full history.
 func (r *Repo) fetch(ctx context.Context, remote string, depth int, specs ...string) error {
 	if r.git.Found() {
 		args := []string{"fetch", "--quiet", "--no-tags", "--no-recurse-submodules"}
@@ -82,7 +82,7 @@ func (r *Repo) masked(err error) error {
 	return &remoteError{text, err}
 }
 
-// remoteError answers errors.Is for an error that it does not hand out, since that may hold credentials.
+// remoteError supports errors.Is for an underlying error but does not unwrap it, because it may contain credentials.
 type remoteError struct {
 	text string
 	err  error

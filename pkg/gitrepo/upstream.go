@@ -8,15 +8,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gitconfig"
 )
 
-// Upstream is the remote branch that the branch of HEAD belongs to.
+// Upstream is the remote branch that the current branch tracks.
 type Upstream struct {
-	Remote string // its name, or its URL without credentials
+	Remote string // remote name, or its URL without credentials
 	Branch string // short name
-	URL    string // where a push goes, without credentials
-	remote string // as the configuration has it
+	URL    string // push URL, without credentials
+	remote string // as written in the git config, with any credentials
 }
 
-// String returns the branch and the remote for a person.
+// String returns "remote/branch" for display, followed by the URL if it differs from Remote.
 func (u Upstream) String() string {
 	if u.URL == "" || u.URL == u.Remote {
 		return u.Remote + "/" + u.Branch
@@ -24,8 +24,8 @@ func (u Upstream) String() string {
 	return fmt.Sprintf("%s/%s (%s)", u.Remote, u.Branch, u.URL)
 }
 
-// Upstream returns where Push pushes to, like git push with push.default=upstream. It works offline. It returns
-// ErrDetachedHead, or ErrNoUpstream if there is none or git push would go elsewhere.
+// Upstream returns the target of Push, like git push with push.default=upstream. It works offline. It returns
+// ErrDetachedHead, or ErrNoUpstream if the branch has no upstream or git push would push elsewhere.
 func (r *Repo) Upstream() (Upstream, error) {
 	u, err := r.upstream()
 	if err != nil {
@@ -39,8 +39,8 @@ func (r *Repo) Upstream() (Upstream, error) {
 	return u, err
 }
 
-// redirect returns the setting of a remote by which git push would not push a branch to its upstream, or would mirror
-// the clone. Refspecs are read as git-push(1) describes them.
+// pushOverride returns the remote setting, if any, that makes git push mirror the clone or not push branch to its
+// upstream. Refspecs are interpreted as in git-push(1).
 func (r *Repo) redirect(u Upstream, branch string) (setting gitconfig.Entry, found bool) {
 	if mirror := r.config.Get("remote." + u.remote + ".mirror"); gitconfig.IsTrue(mirror.Value) {
 		return mirror, true
@@ -65,7 +65,7 @@ func (r *Repo) redirect(u Upstream, branch string) (setting gitconfig.Entry, fou
 	return setting, setting.Key != "" && !reaches
 }
 
-// matchBranch reports whether one side of a refspec names a branch, and returns what its * stands for.
+// matchBranch reports whether one side of a refspec matches branch, and returns the text that its * matched.
 func matchBranch(pattern, branch string) (star string, ok bool) {
 	prefix, suffix, glob := strings.Cut(pattern, "*")
 	if !glob {
@@ -76,7 +76,7 @@ func matchBranch(pattern, branch string) (star string, ok bool) {
 	return star, begins && ends
 }
 
-// upstream is Upstream for reading: commits that go through review still arrive there.
+// upstream is Upstream without the pushOverride check, for reads. Commits pushed for review still reach the upstream.
 func (r *Repo) upstream() (Upstream, error) {
 	head, err := r.Head()
 	if err != nil || head.Branch == "" {
@@ -103,7 +103,7 @@ func (r *Repo) upstream() (Upstream, error) {
 	return u, nil
 }
 
-// pushURLs returns where git push to a remote goes (git-config(1), remote.<name>.pushurl, url.<base>.pushInsteadOf).
+// pushURLs returns a remote's push URLs (git-config(1), remote.<name>.pushurl, url.<base>.pushInsteadOf).
 func (r *Repo) pushURLs(remote string) []string {
 	all := func(name string, settings ...string) (urls []string) {
 		for of, e := range r.config.Each("remote", name) {
@@ -125,7 +125,7 @@ func (r *Repo) pushURLs(remote string) []string {
 	return urls
 }
 
-// rewriteURL applies the longest match of the first of the url.<base> settings that has one.
+// rewriteURL applies url.<base>.<setting> to address. It uses the longest match of the first setting that matches.
 func (r *Repo) rewriteURL(address string, settings ...string) string {
 	for _, setting := range settings {
 		longest, rewritten := 0, ""

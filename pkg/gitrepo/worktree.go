@@ -16,17 +16,17 @@ const (
 	maxListed = 200_000
 )
 
-// target is a change together with what the work tree has at its path.
+// target is a change together with the current file at its path in the work tree.
 type target struct {
 	Change
 	old  Change
-	info fs.FileInfo // of old; nil if there is no file
+	info fs.FileInfo // describes old; nil if the file does not exist
 }
 
-// folders remembers which folders of the work tree exist.
+// folders is a set of folder paths. As a cache, it maps a folder to false if the folder does not exist.
 type folders map[string]bool
 
-// readTargets validates the changes and reads what is at their paths. The result is sorted by path.
+// readTargets validates the changes and reads the current files at their paths. The result is sorted by path.
 func (r *Repo) readTargets(ctx context.Context, changes []Change) ([]target, error) {
 	list, err := sorted(changes)
 	targets, known := make([]target, len(list)), folders{}
@@ -40,7 +40,7 @@ func (r *Repo) readTargets(ctx context.Context, changes []Change) ([]target, err
 	return targets, err
 }
 
-// read returns a file as the change that would restore it. It follows no symbolic link.
+// read returns a file as the Change that would restore it. It does not follow symbolic links.
 func (r *Repo) read(known folders, path string) (Change, fs.FileInfo, error) {
 	missing := Change{Path: path, Delete: true}
 	if there, err := r.folderExists(known, parent(path)); !there {
@@ -76,7 +76,7 @@ func (r *Repo) folderExists(known folders, dir string) (bool, error) {
 	return info != nil, err
 }
 
-// lstat returns nil if nothing is at a path, and ErrUnsafePath if something of another kind is.
+// lstat returns nil if the path does not exist, and ErrUnsafePath if it is not of the expected kind.
 func (r *Repo) lstat(path, kind string, isKind func(fs.FileMode) bool) (fs.FileInfo, error) {
 	info, err := os.Lstat(filepath.Join(r.root, path))
 	switch {
@@ -92,8 +92,8 @@ func (r *Repo) lstat(path, kind string, isKind func(fs.FileMode) bool) (fs.FileI
 	return info, nil
 }
 
-// ReadFile returns a file of the work tree. It returns ErrUnsafePath for a path that is malformed, is no file, or
-// passes a symbolic link. Save, Commit and Write refuse to replace a file that has changed since it was read.
+// ReadFile returns a file of the work tree. It returns ErrUnsafePath if the path is malformed, is not a regular file,
+// or has a symbolic link. Save, Commit and Write refuse to replace a file that changed after ReadFile read it.
 func (r *Repo) ReadFile(path string) (data []byte, found bool, err error) {
 	if err := checkPath(path); err != nil {
 		return nil, false, err
@@ -105,8 +105,8 @@ func (r *Repo) ReadFile(path string) (data []byte, found bool, err error) {
 	return file.Data, !file.Delete, err
 }
 
-// List returns the files of the work tree below a folder, at any depth, sorted; none if there is no such folder.
-// Symbolic links are listed, though ReadFile refuses them. It returns ErrUnsafePath for a malformed path.
+// List returns the sorted files of the work tree below folder, recursively, or nil if the folder does not exist. It
+// includes symbolic links, although ReadFile rejects them. It returns ErrUnsafePath for a malformed path.
 func (r *Repo) List(folder string) (paths []string, err error) {
 	if err := checkPath(folder); err != nil {
 		return nil, err

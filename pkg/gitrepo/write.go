@@ -20,11 +20,11 @@ import (
 // tempName matches the files that writer.put has not renamed yet.
 var tempName = regexp.MustCompile(`^\.kubectl-apl-[A-Z2-7]{26}\.tmp$`)
 
-// Write writes each file by a rename, and restores all of them on an error. A file that is up to date is not touched,
-// and a replaced one keeps its mode. A killed run leaves some files written; the same call completes it.
+// Write writes each file atomically, and restores all of them after an error. It skips files that are up to date, and
+// keeps the mode of replaced files. A killed run leaves some files written; repeating the call completes it.
 //
-// It returns ErrUnsafePath before anything is written, and ErrChanged if a file changes meanwhile. It overwrites
-// uncommitted work: see Dirty.
+// It returns ErrUnsafePath before writing anything, and ErrChanged if a file is modified concurrently. It overwrites
+// uncommitted changes; see Dirty.
 func (r *Repo) Write(ctx context.Context, changes []Change) error {
 	return r.exclusive(ctx, func() error {
 		targets, err := r.readTargets(ctx, changes)
@@ -44,11 +44,11 @@ type writer struct {
 	root    *os.Root
 	mutex   sync.Mutex
 	written []target
-	sync    bool // flush a file before it replaces one, since no commit will hold its content
-	hooked  bool // hooks have run, so a change to a written file is not the user's work
+	sync    bool // fsync before replacing a file, because its content will not be committed
+	hooked  bool // hooks have run, so changes to written files are not the user's edits
 }
 
-// withWriter restores what do has written if it fails.
+// withWriter calls do with a writer, and restores the written files if do fails.
 func (r *Repo) withWriter(do func(*writer) error) error {
 	root, err := os.OpenRoot(r.root)
 	if err != nil {
@@ -111,7 +111,7 @@ func (w *writer) write(ctx context.Context, targets []target) error {
 	if err := group.Wait(); err != nil {
 		return err
 	}
-	return w.place(ctx, removals) // last, since they remove empty folders
+	return w.place(ctx, removals) // last, because removals prune empty folders
 }
 
 func (w *writer) place(ctx context.Context, targets []target) error {
@@ -140,7 +140,7 @@ func unchanged(before, now fs.FileInfo) bool {
 	return os.SameFile(before, now) && before.Size() == now.Size() && before.ModTime().Equal(now.ModTime())
 }
 
-// put replaces or removes one file. A zero perm is that of a new file.
+// put replaces or removes one file. A zero perm selects the default mode for new files.
 func (w *writer) put(c Change, perm fs.FileMode) error {
 	if c.Delete {
 		defer w.prune(parent(c.Path))
@@ -164,7 +164,7 @@ func (w *writer) put(c Change, perm fs.FileMode) error {
 		return err
 	}
 	if _, err = f.Write(c.Data); perm != 0 {
-		err = cmp.Or(err, f.Chmod(perm)) // despite the umask
+		err = cmp.Or(err, f.Chmod(perm)) // override the umask
 		if w.sync {
 			err = cmp.Or(err, f.Sync())
 		}
@@ -178,7 +178,7 @@ func (w *writer) put(c Change, perm fs.FileMode) error {
 	return nil
 }
 
-// prune removes a folder and those above it while they are empty, as git does.
+// prune removes dir and its parents while they are empty, as git does.
 func (w *writer) prune(dir string) {
 	for ; dir != "."; dir = parent(dir) {
 		if info, err := w.root.Lstat(dir); err == nil && (!info.IsDir() || w.root.Remove(dir) != nil) {
@@ -187,7 +187,7 @@ func (w *writer) prune(dir string) {
 	}
 }
 
-// sweep removes the temporary files of a killed run from a folder, which the next git add -A would commit.
+// removeTempFiles deletes a killed run's temporary files from dir, so that git add -A does not commit them.
 func (w *writer) sweep(done folders, dir string) {
 	if done[dir] {
 		return
@@ -196,7 +196,7 @@ func (w *writer) sweep(done folders, dir string) {
 	entries, _ := os.ReadDir(filepath.Join(w.repo.root, dir)) // it may not exist yet
 	for _, e := range entries {
 		if e.Type().IsRegular() && tempName.MatchString(e.Name()) {
-			_ = w.root.Remove(path.Join(dir, e.Name())) // writing to the folder reports the cause
+			_ = w.root.Remove(path.Join(dir, e.Name())) // the next write to the folder reports any failure
 		}
 	}
 }

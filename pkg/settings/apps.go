@@ -160,8 +160,7 @@ func (a *Apps) Position(name string, path values.Path) (file string, line, colum
 	return app.doc.Name, line, column
 }
 
-// Tree returns the content of apps.yaml as a map with the single key "apps". The result shares data with a and must not
-// be modified.
+// Tree returns the content of apps.yaml as a map with the single key "apps". The caller must not modify the result.
 func (a *Apps) Tree() map[string]any {
 	list := map[string]any{}
 	for name, app := range a.apps {

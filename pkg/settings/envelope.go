@@ -73,8 +73,7 @@ func readEnvelopes(files []File) ([]*envelope, []finding.Finding) {
 	return out, findings
 }
 
-// SecretFile reports whether the file name marks a platform secrets file: SOPS-encrypted (secrets.*) or decrypted
-// (*.dec).
+// SecretFile reports whether file is a platform secrets file: SOPS-encrypted (secrets.*) or decrypted (*.dec).
 func SecretFile(file string) bool {
 	name := strings.ToLower(path.Base(file))
 	return strings.HasPrefix(name, "secrets.") || strings.HasSuffix(name, ".dec")

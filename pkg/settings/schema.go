@@ -13,8 +13,7 @@ import (
 )
 
 // Schema returns the JSON schema (draft 07) of env/settings/apps.yaml, for use in editors. It accepts the same files as
-// Parse, and the description of each flag lists the releases that the flag switches. docs/schema/apps.schema.json is a
-// copy.
+// Parse, and each flag's description lists the releases that it switches. docs/schema/apps.schema.json is a copy.
 func Schema() ([]byte, error) {
 	named := map[string]any{}
 	for _, name := range gatedApps() {

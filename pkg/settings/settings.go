@@ -1,5 +1,4 @@
-// Package settings reads and generates env/settings/apps.yaml, the file that enables and configures the platform's
-// apps.
+// Package settings reads and generates env/settings/apps.yaml, which enables and configures the platform's apps.
 //
 // Parse and Read load the settings, Settings.Evaluate reports whether they enable a release, and NewPlan migrates the
 // per-app files in env/apps to apps.yaml. The caller provides file access and secret detection.
@@ -21,8 +20,7 @@ type Settings struct {
 	gates func() []Gate // Gates, computed once
 }
 
-// New returns Settings that hold only apps, which may be nil. Flags in other files are Unknown until Add loads the
-// file.
+// New returns Settings that hold only apps, which may be nil. Flags in other files are Unknown until Add loads them.
 func New(apps *Apps) *Settings {
 	if apps == nil {
 		apps = &Apps{}

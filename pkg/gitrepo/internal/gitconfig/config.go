@@ -1,5 +1,5 @@
-// Package gitconfig holds git's settings, and reads them where there is no git binary to ask. go-git's reader follows
-// no includes and rejects valid files. No error quotes a value, since it may be a credential.
+// Package gitconfig represents git's config, and reads it when there is no git binary. go-git's reader ignores includes
+// and rejects some valid files. Errors never quote a value, because it may be a credential.
 package gitconfig
 
 import (
@@ -14,7 +14,7 @@ type Entry struct{ Key, Value, Origin string }
 // Config lists settings in the order in which git reads them; the last one wins.
 type Config []Entry
 
-// Get returns the setting of a key, or the zero Entry.
+// Get returns the last entry for key, or the zero Entry.
 func (c Config) Get(key string) Entry {
 	for _, e := range slices.Backward(c) {
 		if e.Key == key {
@@ -27,7 +27,7 @@ func (c Config) Get(key string) Entry {
 // Bool reports whether a key is set to anything but false.
 func (c Config) Bool(key string) bool { return IsTrue(c.Get(key).Value) }
 
-// IsTrue reports whether a value is none of git's spellings of false.
+// IsTrue reports whether value is anything other than one of git's spellings of false.
 func IsTrue(value string) bool {
 	return !slices.Contains([]string{"", "false", "no", "off", "0"}, strings.ToLower(value))
 }

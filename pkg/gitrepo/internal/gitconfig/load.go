@@ -29,7 +29,7 @@ func (env Env) UserFile(name string) string {
 	return cmp.Or(env.Or("XDG_CONFIG_HOME", ""), "~/.config") + "/git/" + name
 }
 
-// Path resolves a path setting: "~" is a home folder, and a relative path starts at dir. It returns "" for no path.
+// Path resolves a path setting. It expands a leading "~" and joins a relative path to dir. An empty path returns "".
 func (env Env) Path(dir, path string) string {
 	if rest, ok := strings.CutPrefix(path, "~"); ok {
 		var name string
@@ -47,8 +47,8 @@ func (env Env) Path(dir, path string) string {
 	return filepath.Join(dir, path)
 }
 
-// Load reads the system's and the user's files, the given ones of a repository, and the environment. gitDir and
-// branch decide on includeIf.
+// Load reads the system config, the user config, repoFiles and the environment, in that order. gitDir and branch are
+// used to evaluate includeIf conditions.
 func Load(env Env, gitDir, branch string, repoFiles ...string) (Config, error) {
 	files := []string{env.UserFile("config"), "~/.gitconfig"}
 	if global, ok := env("GIT_CONFIG_GLOBAL"); ok {
@@ -59,7 +59,7 @@ func Load(env Env, gitDir, branch string, repoFiles ...string) (Config, error) {
 	}
 	variables, err := env.settings()
 	l := loader{env: env, gitDir: filepath.ToSlash(gitDir), branch: branch}
-	for range 2 { // a condition on remote URLs also sees those of later files
+	for range 2 { // two passes, because includeIf.hasconfig also matches remote URLs from later files
 		l.previous, l.all = l.all, nil
 		for _, file := range append(files, repoFiles...) {
 			err = cmp.Or(err, l.file(env.Path(".", file), 0))
@@ -107,7 +107,7 @@ func (l *loader) includes(section, dir string) bool {
 	switch kind {
 	case "includeif.gitdir", "includeif.gitdir/i":
 		if start, rest, _ := strings.Cut(pattern, "/"); start == "." || strings.HasPrefix(start, "~") {
-			base, _ := filepath.EvalSymlinks(l.env.Path(dir, start+"/.")) // a missing folder holds no repository
+			base, _ := filepath.EvalSymlinks(l.env.Path(dir, start+"/.")) // a missing folder cannot contain the repository
 			pattern = filepath.ToSlash(filepath.Join(base, rest))
 		} else if !filepath.IsAbs(pattern) {
 			pattern = "**/" + pattern
@@ -126,13 +126,13 @@ func (l *loader) includes(section, dir string) bool {
 }
 
 var (
-	// parameter is one setting of git -c as git hands it on: 'key'='value', 'key'= or 'key=value'.
+	// parameter matches one git -c setting in GIT_CONFIG_PARAMETERS: 'key'='value', 'key'= or 'key=value'.
 	parameter = regexp.MustCompile(`'([^'=]+)(?:('='|=)((?:[^']|'\\['!]')*))?'=?\s*`)
-	// caseless matches the section and the name of a key.
+	// caseless matches the case-insensitive parts of a key: its section and its name.
 	caseless = regexp.MustCompile(`^[^.]*|[^.]*$`)
 )
 
-// settings returns what GIT_CONFIG_COUNT and GIT_CONFIG_PARAMETERS set.
+// settings returns the entries from GIT_CONFIG_COUNT and GIT_CONFIG_PARAMETERS.
 func (env Env) settings() (entries Config, err error) {
 	add := func(key, value string) {
 		entries = append(entries, Entry{caseless.ReplaceAllStringFunc(key, strings.ToLower), value, "the environment"})

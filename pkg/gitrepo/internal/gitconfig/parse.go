@@ -11,7 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 )
 
-// ErrSyntax is wrapped with the place of a setting that git would reject.
+// ErrSyntax means that git would reject a setting. The wrapping error gives its location.
 var ErrSyntax = errors.New("bad git config")
 
 // The grammar of git-config(1), "Syntax".
@@ -29,7 +29,7 @@ var (
 	escaped   = regexp.MustCompile(`\\(.)`)
 )
 
-// ReadFile returns the settings of one file without following includes. A missing file has none.
+// ReadFile returns the settings of one file without following includes. A missing file is not an error.
 func ReadFile(path string) (Config, error) {
 	data, err := os.ReadFile(path)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {

@@ -10,7 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 )
 
-// Rule is a line of an ignore or attributes file. In a list of rules, a later one wins.
+// Rule is a line of an ignore or attributes file. Later rules override earlier ones.
 type Rule struct {
 	Origin  string // file:line
 	Pattern string
@@ -25,7 +25,7 @@ var (
 	attributesLine = regexp.MustCompile(`^\s*("(?:\\.|[^"\\])*"|[^\s#]\S*)((?:\s+[-!]?[\w.][\w.-]*(?:=\S*)?)*)\s*$`)
 )
 
-// Syntax says how a file of rules is read.
+// Syntax configures Parse. Attributes selects .gitattributes syntax instead of .gitignore syntax.
 type Syntax struct{ Attributes, IgnoreCase bool }
 
 // Parse returns the rules of a file that applies below dir, which is empty or ends in a slash.
@@ -57,7 +57,7 @@ func (r Rule) matches(path string, isDir bool) bool {
 	return below && (isDir || !strings.HasSuffix(r.Pattern, "/")) && r.match.MatchString(rest)
 }
 
-// Ignored returns the rule that ignores a file, or a folder above it.
+// Ignored returns the rule that ignores path or one of its parent folders, if there is one.
 func Ignored(rules []Rule, path string) (Rule, bool) {
 	parts := strings.Split(path, "/")
 	for i := range parts {
@@ -74,7 +74,7 @@ func Ignored(rules []Rule, path string) (Rule, bool) {
 	return Rule{}, false
 }
 
-// Attribute is a value as git check-attr prints it, or "" if unspecified, and the place of its rule if that is known.
+// Attribute is a value as git check-attr prints it ("" if unspecified), and the location of its rule if known.
 type Attribute struct{ Value, Origin string }
 
 // Attributes returns the attributes of a file by name.

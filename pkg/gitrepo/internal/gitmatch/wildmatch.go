@@ -1,5 +1,5 @@
-// Package gitmatch evaluates .gitignore and .gitattributes where there is no git binary to ask. go-git's matchers lack
-// [!a], character classes and backtracking over "**", and a missed filter attribute would commit plaintext.
+// Package gitmatch evaluates .gitignore and .gitattributes when there is no git binary. go-git's matchers lack [!a],
+// character classes and backtracking over "**", and a missed filter attribute would commit plaintext.
 package gitmatch
 
 import (
@@ -13,11 +13,11 @@ import (
 
 var (
 	token   = regexp.MustCompile(`(?s)^(\*\*+/?|\[[!^]?|\\?.)`)
-	member  = regexp.MustCompile(`(?s)^(?:(\[:[^\]]*:\])|\\?(.)(?:-(\\.|[^\]]))?)`) // of a class: a name or a range
+	member  = regexp.MustCompile(`(?s)^(?:(\[:[^\]]*:\])|\\?(.)(?:-(\\.|[^\]]))?)`) // a named class, character or range
 	nothing = regexp.MustCompile(`[^\s\S]`)
 )
 
-// Compile translates a pattern of gitignore(5) into an expression for a whole path. A malformed one matches nothing.
+// Compile converts a gitignore(5) pattern to a regexp for a whole path. A malformed pattern matches nothing.
 func Compile(pattern string, ignoreCase bool) *regexp.Regexp {
 	expr, previous := "^", "/"
 	if ignoreCase {
@@ -36,7 +36,7 @@ func Compile(pattern string, ignoreCase bool) *regexp.Regexp {
 			expr += "[^/]*" + strings.TrimLeft(t, "*")
 		case t == "?":
 			expr += "[^/]"
-		case t == `\`, ignoreCase && t[0] == '\\' && t != strings.ToLower(t): // git folds no escaped letter
+		case t == `\`, ignoreCase && t[0] == '\\' && t != strings.ToLower(t): // git does not case-fold escaped letters
 			return nothing
 		case t[0] == '[':
 			var members string
@@ -50,9 +50,9 @@ func Compile(pattern string, ignoreCase bool) *regexp.Regexp {
 	return cmp.Or(compiled, nothing)
 }
 
-// class translates what follows an opening bracket, and returns the rest of the pattern.
+// class converts the bracket expression that follows "[", and returns the rest of the pattern.
 func class(pattern string, negated, ignoreCase bool) (expr, rest string) {
-	var in [utf8.RuneSelf + 1]bool // the last stands for all that is not ASCII
+	var in [utf8.RuneSelf + 1]bool // the last element represents all non-ASCII characters
 	for first := true; first || !strings.HasPrefix(pattern, "]"); first = false {
 		m := member.FindStringSubmatch(pattern)
 		if m == nil {

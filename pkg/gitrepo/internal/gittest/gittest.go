@@ -1,5 +1,4 @@
-// Package gittest owns the git binary as tests use it: as an oracle, and to make repositories that people make. It knows
-// nothing of the packages under test.
+// Package gittest runs the git binary in tests, to create repositories and to compare results with real git.
 package gittest
 
 import (
@@ -12,19 +11,19 @@ import (
 	"strings"
 )
 
-// T is what a test and a rapid check have in common.
+// T is the common subset of *testing.T and *rapid.T.
 type T interface {
 	Helper()
 	Fatalf(format string, args ...any)
 }
 
-// Dirs is a T that has folders to give away, as *testing.T.
+// Dirs is a T that can create temporary folders, such as *testing.T.
 type Dirs interface {
 	T
 	TempDir() string
 }
 
-// Repo is a folder in which git runs, cut off from the configuration of the machine.
+// Repo is a test repository, isolated from the machine's git config.
 type Repo struct {
 	Dir string
 	Env map[string]string
@@ -44,7 +43,7 @@ func New(t Dirs, initOptions ...string) Repo {
 		"GIT_COMMITTER_NAME":  "Cid Committer",
 		"GIT_COMMITTER_EMAIL": "cid@example.com",
 	}}
-	// A folder of its own, so that what an older git makes of XDG does not come in.
+	// Keep the repository apart from HOME, so that git's user files are not in the work tree.
 	if err := os.Mkdir(r.Dir, 0o755); err != nil {
 		t.Fatalf("make repo: %v", err)
 	}
@@ -67,7 +66,7 @@ func (r Repo) Environ() []string {
 	return list
 }
 
-// Git runs git and returns what it prints; it must succeed.
+// Git runs git and returns its stdout. It fails the test on an error.
 func (r Repo) Git(t T, args ...string) string {
 	t.Helper()
 	out, err := r.Try(nil, args...)
@@ -77,7 +76,7 @@ func (r Repo) Git(t T, args ...string) string {
 	return out
 }
 
-// Try runs git with an input and returns what it prints.
+// Try runs git with input as stdin and returns its stdout.
 func (r Repo) Try(input []byte, args ...string) (string, error) {
 	cmd := exec.CommandContext(context.Background(), "git", args...)
 	cmd.Dir = r.Dir
@@ -92,7 +91,7 @@ func (r Repo) Try(input []byte, args ...string) (string, error) {
 	return string(out), nil
 }
 
-// Write writes a file of the work tree, and the folders above it.
+// Write writes a file in the work tree, creating its parent folders.
 func (r Repo) Write(t T, path, data string) {
 	t.Helper()
 	full := filepath.Join(r.Dir, filepath.FromSlash(path))
@@ -104,7 +103,7 @@ func (r Repo) Write(t T, path, data string) {
 	}
 }
 
-// Read returns a file of the work tree; "<none>" when there is none.
+// Read returns a file of the work tree, or "<none>" if it does not exist.
 func (r Repo) Read(t T, path string) string {
 	t.Helper()
 	data, err := os.ReadFile(filepath.Join(r.Dir, filepath.FromSlash(path)))
