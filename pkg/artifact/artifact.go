@@ -1,5 +1,6 @@
-// Package artifact owns the way from a stream of rendered objects to the text of one file each. It knows what an object is, where
-// it lives, and what has to be true of it in git, and nothing of charts, clusters and disks: it takes and returns values.
+// Package artifact splits a stream of rendered Kubernetes objects into one YAML document per object and prepares each
+// for git: it sets the namespace, protects data from pruning and rejects Secrets. It does not render charts or access
+// clusters or files.
 package artifact
 
 import (
@@ -15,45 +16,46 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Object is one object of a stream.
+// Object is one Kubernetes object of a stream.
 type Object struct {
-	// ID is what the object says of itself: Namespace is "" where it names none.
+	// ID identifies the object. ID.Namespace is empty if the object has no metadata.namespace.
 	ID layout.ObjectID
-	// Version is that of the group's API.
+	// Version is the API version without the group, such as v1.
 	Version string
-	// Generated tells that the API server would make up the name. ID.Name is metadata.generateName and a hash of the object: it
-	// is the same for the same object, and another for each other one.
+	// Generated is true if the object has only metadata.generateName. ID.Name is then that prefix plus a hash of the
+	// object, so equal objects get the same name.
 	Generated bool
-	// Line is where the object's document begins in the stream, from 1.
+	// Line is the 1-based line at which the object starts in the stream.
 	Line int
-	// Text is the object as YAML: its own text with its comments, also of an item of a list as kubectl writes lists, or else
-	// written anew.
+	// Text is the object as YAML. It is the original text with its comments if the object is a whole YAML document or an
+	// item of a kubectl-style list. Otherwise it is re-encoded.
 	Text []byte
 
-	indent    int      // how far Text is indented in the stream
-	rewritten bool     // Text was written anew, so that its lines are not those of the stream
-	plain     bool     // see there
-	words     []string // keys whose words were put in quotes
+	indent    int      // indentation of Text in the stream
+	rewritten bool     // Text was re-encoded, so its lines do not match the stream's
+	plain     bool     // the result of splittable for Text
+	words     []string // keys whose boolean-like values were quoted
 }
 
-// Problem is a document, or an item of a list, that is no object. It quotes no value.
+// Problem describes a document or list item that is not a valid object. Message never quotes a value.
 type Problem struct {
 	Line    int
 	Message string
 }
 
-// Stream is what Read found.
+// Stream is the result of Read.
 type Stream struct {
-	// Objects are in the order of the stream, lists taken apart.
+	// Objects are in stream order, with lists expanded into their items.
 	Objects []Object
-	// Empty counts the documents that hold nothing, lists of nothing among them.
+	// Empty is the number of empty documents, including empty lists.
 	Empty int
-	// Problems are in the order of the stream. One bad document hides no other.
+	// Problems are in stream order. Reading continues after an invalid document.
 	Problems []Problem
 }
 
-// Read reads a stream of YAML or JSON documents, which are read one by one: an anchor of one is unknown to the next. Lists are
-// taken apart, of any kind, as kubectl does. The error is that of r.
+// Read reads a stream of YAML or JSON documents and expands lists of any kind, as kubectl does. Each document is parsed
+// separately, so anchors do not cross documents. Invalid documents are recorded in Problems; Read returns an error only
+// if reading from r fails.
 func Read(r io.Reader) (*Stream, error) {
 	s := &Stream{}
 	documents := stream.New("", r, values.MaxSize)
@@ -74,7 +76,7 @@ func Read(r io.Reader) (*Stream, error) {
 	}
 }
 
-// problem notes what is wrong with a document, by the *values.Error in it.
+// addProblem records err if it wraps a *values.Error.
 func (s *Stream) problem(err error) {
 	var at *values.Error
 	if errors.As(err, &at) {
@@ -93,7 +95,7 @@ func (s *Stream) document(d stream.Document) {
 		return
 	}
 	items, found := &cutter{text: d.Text, line: d.Line}, len(s.Objects)+len(s.Problems)
-	_ = d.Objects(tree, func(item stream.Item) error { // neither returns an error
+	_ = d.Objects(tree, func(item stream.Item) error { // both callbacks always return nil
 		if err := s.object(d, item, items); err != nil {
 			s.Problems = append(s.Problems, Problem{Line: item.Line, Message: err.Error()})
 		}
@@ -107,10 +109,9 @@ func (s *Stream) document(d stream.Document) {
 	}
 }
 
-// object adds an object.
 func (s *Stream) object(d stream.Document, item stream.Item, items *cutter) (err error) {
 	o := Object{Line: item.Line}
-	var own []byte // nil for an item of a list, and for JSON
+	var own []byte // nil for list items and JSON
 	if item.Whole && !d.JSON {
 		own, o.words = quoteWords(d.Own(), item.Object)
 	}
@@ -132,7 +133,8 @@ func (s *Stream) object(d stream.Document, item stream.Item, items *cutter) (err
 	return nil
 }
 
-// text returns the text of an object: its document's, or what an item says in its list's; else it is written anew.
+// text returns the original text of the object's document or list item if it is usable, and otherwise re-encodes the
+// object.
 func (o *Object) text(d stream.Document, own []byte, item stream.Item, items *cutter) ([]byte, error) {
 	if own != nil {
 		if !parted(own) {
@@ -152,11 +154,11 @@ func (o *Object) text(d stream.Document, own []byte, item stream.Item, items *cu
 	return text, nil
 }
 
-// generated makes a name in place of the one that the API server would make up.
+// hashedName returns metadata.generateName followed by a short hash of the object.
 func generated(tree map[string]any) (string, error) {
 	metadata, _ := tree["metadata"].(map[string]any)
 	prefix, _ := metadata["generateName"].(string)
-	encoded, err := json.Marshal(tree) // sorts its keys
+	encoded, err := json.Marshal(tree) // sorts keys, so the hash is stable
 	if err != nil {
 		return "", errors.New("the resource is not valid JSON")
 	}

@@ -1,7 +1,7 @@
 package artifact
 
-// BuiltIn returns the kinds that Kubernetes itself serves, true for those whose objects live in namespaces. A test compares them
-// with what a real API server says of itself.
+// BuiltIn returns the kinds built into Kubernetes, mapped to true if they are namespaced. A test compares the table
+// with the discovery data of a real API server.
 func BuiltIn() map[GroupKind]bool {
 	return table([]row{
 		{"", "Binding ConfigMap Endpoints Event LimitRange PersistentVolumeClaim Pod PodTemplate ReplicationController ResourceQuota Secret Service ServiceAccount",

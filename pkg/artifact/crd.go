@@ -7,14 +7,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// CRDKind is the kind of an object that defines a kind.
+// CRDKind returns the group and kind of CustomResourceDefinition.
 func CRDKind() GroupKind { return GroupKind{"apiextensions.k8s.io", "CustomResourceDefinition"} }
 
-// errContradicts is wrapped where two CustomResourceDefinitions say different things of a kind.
 var errContradicts = errors.New("conflicting CustomResourceDefinitions")
 
-// Define takes the kind of an object that is a CustomResourceDefinition; another object says nothing. The error is for a
-// definition that does not say which kind it defines and where its objects live, or that contradicts an earlier one.
+// Define records the scope of the kind that a CustomResourceDefinition defines, and ignores other objects. It returns
+// an error if the definition lacks a group, kind or scope, or conflicts with an earlier one.
 func (s *Scopes) Define(o Object) error {
 	if o.Kind() != CRDKind() {
 		return nil
@@ -30,7 +29,7 @@ func (s *Scopes) Define(o Object) error {
 	return s.DefineKind(kind, namespaced)
 }
 
-// DefineKind takes a kind that is defined. The error is for one that an earlier definition contradicts.
+// DefineKind records the scope of a kind. It returns an error if an earlier definition has the other scope.
 func (s *Scopes) DefineKind(kind GroupKind, namespaced bool) error {
 	if before, ok := s.defined[kind]; ok && before != namespaced {
 		return fmt.Errorf("%w: %s is both namespaced and cluster-scoped", errContradicts, kind)

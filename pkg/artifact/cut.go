@@ -7,18 +7,18 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// itemIndent is how far the text of a list's item is indented: by the "- " that it begins with.
+// itemIndent is the width of the "- " that starts a list item.
 const itemIndent = 2
 
-// cutter takes the items of a list out of its text, with their comments, where the list is written as kubectl writes it: each item
-// begins a line with "- ". It goes through the text once.
+// cutter extracts the text of list items, with their comments, in a single pass. It supports only kubectl's list style,
+// in which each item starts with "- " in the first column.
 type cutter struct {
-	text    []byte // what is left of it
-	line    int    // of the stream, at which text begins
-	waiting []byte // comments that stand above the next item
+	text    []byte // the unread text
+	line    int    // stream line at which text starts
+	waiting []byte // comment lines above the next item
 }
 
-// cut returns the text of the item that begins at a line, and whether it says what the item is. Items are asked for in their order.
+// cut returns the text of an item and reports whether it decodes to item.Object. Items must be cut in order.
 func (c *cutter) cut(item stream.Item) ([]byte, bool) {
 	var out bytes.Buffer
 	for len(c.text) > 0 && c.line < item.Line {
@@ -44,7 +44,7 @@ func (c *cutter) cut(item stream.Item) ([]byte, bool) {
 	return verified(out.Bytes(), item.Object)
 }
 
-// keep remembers a comment that begins its line, and forgets all before a line that is none.
+// keep collects an unindented comment line. Any other line discards the comments collected so far.
 func (c *cutter) keep(line []byte) {
 	if line[0] != '#' {
 		c.waiting = nil
@@ -60,7 +60,7 @@ func (c *cutter) peek() []byte {
 	return c.text
 }
 
-// next takes a line, with LF at its end.
+// next consumes and returns a line, converting CRLF to LF.
 func (c *cutter) next() []byte {
 	line := c.peek()
 	c.text = c.text[len(line):]
@@ -71,7 +71,7 @@ func (c *cutter) next() []byte {
 	return line
 }
 
-// verified returns a text if it reads as an object does.
+// verified returns text and reports whether it decodes to object.
 func verified(text []byte, object map[string]any) ([]byte, bool) {
 	got, err := values.DecodeObject("", text)
 	return text, err == nil && values.Equal(got, object)

@@ -9,19 +9,19 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// change sets the text at a path of an object, or takes away what is there. The path begins with metadata.
+// change sets or removes a string field of an object. The path starts with "metadata".
 type change struct {
 	path   []string
 	value  string
 	remove bool
 }
 
-// edit makes changes in the object's text. It changes lines where it can, and shows by reading the result that nothing else has
-// changed; else the object is written anew, without its comments.
+// edit applies changes to the object's text. It edits single lines if it can verify that nothing else changes.
+// Otherwise it re-encodes the object, which loses the comments.
 func (o Object) edit(changes ...change) (Object, error) {
 	if o.plain {
 		from, to := section(o.Text, "metadata")
-		anchored := bytes.IndexByte(o.Text[from:to], '&') >= 0 // what refers to it would change too
+		anchored := bytes.IndexByte(o.Text[from:to], '&') >= 0 // aliases of an anchor would change too
 		if text, ok := edited(o.Text[from:to], changes); ok && !anchored {
 			o.Text = slices.Concat(o.Text[:from], text, o.Text[to:])
 			return o, nil
@@ -45,7 +45,7 @@ func (o Object) edit(changes ...change) (Object, error) {
 	return o, nil
 }
 
-// edited returns a text with the changes, and whether it says what they come to, and nothing else.
+// edited returns text with the changes applied, and reports whether the result decodes to the expected object.
 func edited(text []byte, changes []change) ([]byte, bool) {
 	want, err := values.DecodeObject("", text)
 	if err != nil || want == nil {
@@ -54,7 +54,7 @@ func edited(text []byte, changes []change) ([]byte, bool) {
 	for _, c := range changes {
 		c.apply(want)
 	}
-	for _, quoted := range []bool{false, true} { // what is to be text can be something else without quotes
+	for _, quoted := range []bool{false, true} { // unquoted, a string may parse as another type
 		out := string(text)
 		for _, c := range changes {
 			var ok bool
@@ -69,7 +69,6 @@ func edited(text []byte, changes []change) ([]byte, bool) {
 	return nil, false
 }
 
-// apply makes the change in a tree.
 func (c change) apply(tree map[string]any) {
 	for _, key := range c.path[:len(c.path)-1] {
 		child, ok := tree[key].(map[string]any)
@@ -87,8 +86,8 @@ func (c change) apply(tree map[string]any) {
 	tree[last] = c.value
 }
 
-// write makes the change in a text: in the block that the keys of the path lead to, or in braces, where the last of them has
-// its map in such. It knows indentation and nothing of YAML besides: whether the result is right is for edited to see.
+// write applies the change to YAML text, in a block mapping or a flow mapping. It relies on indentation instead of
+// parsing the YAML, so the caller must verify the result.
 func (c change) write(text string, quoted bool) (string, bool) {
 	scalar := c.value
 	if quoted {

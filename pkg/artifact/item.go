@@ -7,58 +7,58 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// Source is what was rendered of one release, or what somebody gave in its place.
+// Source holds the objects of one release, either rendered from its chart or supplied by the user.
 type Source struct {
-	// Release is the release. Release.Release is "" where nobody says it; each object's labels then may.
+	// Release identifies the release. If Release.Release is empty, the name is taken from each object's labels.
 	Release app.ID
-	// Name is how findings name the stream: a file, or standard input.
+	// Name is the stream's name in findings: a file name or standard input.
 	Name   string
 	Stream *Stream
 }
 
-// Scanner looks for secret material in the text of an object, whose place is as Object.Place writes it. The findings have Line and
-// Column in the text from 1, 0 where unknown, and no File, but for those that point at something else than the object; and
-// never a value.
+// Scanner searches the text of an object for secrets. place has the format of Object.Place. In the findings, Line and
+// Column are 1-based positions in text, or 0 if unknown. File is empty unless a finding refers to something other than
+// the object. Findings must not contain values.
 type Scanner interface {
 	Scan(release app.ID, place string, text []byte) []finding.Finding
 }
 
-// Rules are what Items decides by.
+// Rules configures Items.
 type Rules struct {
 	Scopes *Scopes
-	// Protect is ProtectData where it is "".
+	// Protect defaults to ProtectData.
 	Protect Protection
-	// Scanner is asked about every object but Secrets, which are judged by what they are; nil asks nobody.
+	// Scanner scans each object for secrets; nil disables scanning. Secrets with data are rejected without a scan.
 	Scanner Scanner
-	// Live is asked about objects that come from a cluster; nil keeps them as they are.
+	// Live cleans objects that were read from a cluster. If it is nil, they are kept unchanged.
 	Live Live
 }
 
-// Item is an object, and what becomes of it.
+// Item is an object prepared for git, with the findings about it.
 type Item struct {
-	// From is the index of its Source among those that were given.
+	// From is the index of the item's Source in the slice passed to Items.
 	From int
-	// Release is that of its Source, the name from the object's labels where that has none.
+	// Release is the Source's release. A missing release name is taken from the object's labels.
 	Release app.ID
 	// Source is the name of the stream.
 	Source string
-	// Object has its namespace and its protection in its text. That of a Secret with data has no text.
+	// Object is the object with its namespace and sync options set. Its Text is nil for a Secret with data.
 	Object Object
-	// Left is why the object is left out of git; "" for one that goes there.
+	// Left is the reason why the object is left out of git, or empty if it is included.
 	Left string
-	// Protected tells that the object outlives its file.
+	// Protected is true if Argo CD keeps the object when its file is removed.
 	Protected bool
-	// Owner is the release that the object's labels name, "" for none.
+	// Owner is the release name in the object's labels, if any.
 	Owner string
-	// Findings are about this object. One of severity error stands against the whole.
+	// Findings are the findings for this object. A finding of severity error blocks the whole plan.
 	Findings []finding.Finding
 }
 
-// Items decides about the objects of all sources, in their order: whether each may be in git, in which namespace it lives, and
-// what is to be known of it. Where an object lives is looked up once all CustomResourceDefinitions of all sources
-// are known. The findings it returns besides are about documents that hold no object.
+// Items prepares the objects of all sources for git, in order. For each object it determines the namespace, decides
+// whether the object may be committed, and collects findings. A CustomResourceDefinition in any source applies to the
+// objects of all sources. others holds the findings for documents that are not valid objects.
 //
-// It takes the streams over: their objects are gone afterwards, so that no text is held twice.
+// Items clears Stream.Objects in each source, so that no text is held twice.
 func Items(sources []Source, rules Rules) (items []Item, others []finding.Finding) {
 	count := 0
 	for _, s := range sources {
@@ -92,8 +92,8 @@ type placer struct {
 	places map[string]*Item
 }
 
-// once finds the object a second time: two documents that are one object would be one file. Kinds of a group that differ in
-// case alone count as one.
+// checkDuplicate adds an error if the same object occurred earlier, because both would be written to one file. Kinds
+// are compared case-insensitively.
 func (p *placer) once(i *Item) {
 	key := foldKind(i.Object.ID)
 	first, twice := p.places[key]
@@ -105,7 +105,6 @@ func (p *placer) once(i *Item) {
 		"remove one of the two at its source")
 }
 
-// of names a release in a sentence.
 func of(id app.ID) string {
 	if id.Release == "" {
 		return ""

@@ -1,8 +1,7 @@
 package artifact
 
-// known returns the kinds that the platform's components define, and some that stand beside them on many clusters, as their
-// CustomResourceDefinitions have them; true for those whose objects live in namespaces. Kinds of other components come with
-// --crds or from a cluster.
+// platformKinds returns the custom kinds of the platform's components and of other common add-ons, mapped to true if
+// they are namespaced. The scopes of other kinds come from --crds or from a cluster.
 func known() map[GroupKind]bool {
 	return table([]row{
 		{"acme.cert-manager.io", "Challenge Order", ""},

@@ -5,7 +5,8 @@ import (
 	"strings"
 )
 
-// insert puts lines with the keys of a path, one below the other, into a block; behind name and namespace, where people look for it.
+// insert adds the nested keys of path to the block lines[from:to]. It puts them after namespace or name, where readers
+// expect them.
 func insert(lines []string, from, to, indent int, path []string, scalar string) string {
 	for _, key := range []string{"namespace", "name"} {
 		if at := keyAt(lines[from:to], indent, key); at >= 0 && (from+at+1 == to || indentOf(lines[from+at+1]) <= indent) {
@@ -24,7 +25,7 @@ func insert(lines []string, from, to, indent int, path []string, scalar string) 
 	return strings.Join(slices.Insert(lines, from, b.String()), "")
 }
 
-// inBraces puts the keys of a path into the map whose brace a line opens first.
+// inBraces adds the nested keys of path to the first flow mapping that opens on line.
 func inBraces(line string, path []string, scalar string) string {
 	brace := strings.IndexByte(line, '{') + 1
 	comma := ", "
@@ -37,15 +38,15 @@ func inBraces(line string, path []string, scalar string) string {
 	return line[:brace] + path[0] + ": " + scalar + comma + line[brace:]
 }
 
-// keyAt returns the line of a key at an indentation, -1 when there is none.
+// keyAt returns the index of the line that has key at the given indentation, or -1.
 func keyAt(lines []string, indent int, key string) int {
 	return slices.IndexFunc(lines, func(line string) bool {
 		return indentOf(line) == indent && strings.HasPrefix(line[indent:], key+":")
 	})
 }
 
-// block returns which lines, between two of them, are indented deeper than indent, and how deep the first is; -1 when there is
-// none.
+// block returns the range and the indentation of the nested block that starts at from: the lines before to that are
+// indented more than indent. deeper is -1 if there are no such lines.
 func block(lines []string, from, to, indent int) (first, end, deeper int) {
 	deeper = -1
 	for first, end = from, from; end < to; end++ {
@@ -62,7 +63,7 @@ func block(lines []string, from, to, indent int) (first, end, deeper int) {
 	return first, end, deeper
 }
 
-// indentOf returns how many spaces a line begins with, -1 for one that is blank or a comment.
+// indentOf returns the number of leading spaces, or -1 for a blank line or a comment.
 func indentOf(line string) int {
 	rest := strings.TrimLeft(line, " ")
 	if strings.TrimSpace(rest) == "" || rest[0] == '#' {

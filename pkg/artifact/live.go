@@ -8,11 +8,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Live returns what somebody declared of an object that comes from a cluster, or why nobody did: then it is left out of git.
+// Live returns the declared form of an object read from a cluster. If the object should be left out of git, for example
+// because a controller created it, Live returns the reason in left.
 type Live func(object map[string]any) (declared map[string]any, left string)
 
-// declare writes an object from a cluster anew, as it was declared, or leaves it out. It returns the metadata that it has then. A Secret is judged by
-// all that was given: a note of the data that it had refuses it.
+// declare replaces an object read from a cluster with its declared form and returns the new metadata, or sets i.Left.
+// It does not change Secrets, so that the check for secret data sees the original object.
 func (p *placer) declare(i *Item, metadata map[string]any) (map[string]any, error) {
 	injected := kube.InjectsCA(metadata) && bytes.Contains(i.Object.Text, []byte("caBundle"))
 	if p.Live == nil || !kube.FromCluster(metadata) && !injected || i.Object.Kind() == (GroupKind{"", "Secret"}) {

@@ -6,7 +6,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
 
-// The labels that the chart raw puts on every object of a release. They name the release without its namespace.
+// The raw chart puts these labels on every object. They contain the release name but not its namespace.
 const (
 	instanceLabel  = "app.kubernetes.io/instance"
 	managedByLabel = "app.kubernetes.io/managed-by"
@@ -14,7 +14,7 @@ const (
 	rawPrefix      = "raw-"
 )
 
-// Owner returns the name of the release whose chart raw rendered the object, as its labels tell; "" where they do not.
+// Owner returns the release name from the labels that the raw chart sets, or "" if the object lacks them.
 func (o Object) Owner() (string, error) {
 	metadata, err := o.metadata()
 	if err != nil {
@@ -31,7 +31,7 @@ func owner(metadata map[string]any) string {
 	return labels[instanceLabel]
 }
 
-// texts returns the texts of a map, less what is none.
+// stringMap returns the entries of the map v that have string values.
 func texts(v any) map[string]string {
 	tree, _ := v.(map[string]any)
 	out := make(map[string]string, len(tree))
@@ -43,13 +43,14 @@ func texts(v any) map[string]string {
 	return out
 }
 
-// Kind returns the object's kind, whatever its version.
+// Kind returns the object's group and kind.
 func (o Object) Kind() GroupKind { return GroupKind{o.ID.Group, o.ID.Kind} }
 
-// Place names the object as findings and .apl.yaml do: Kind/namespace/name or Kind/name, the kind with its group.
+// Place returns the object's name as used in findings and .apl.yaml: Kind.group/namespace/name, or Kind.group/name if
+// it has no namespace.
 func (o Object) Place() string { return PlaceOf(o.ID) }
 
-// appOf names a release, as far as it is known.
+// appOf returns id as a string, or "" if the release name is unknown.
 func appOf(id app.ID) string {
 	if id.Release == "" {
 		return ""

@@ -11,15 +11,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// maxObject is what etcd takes for one object, in bytes (its --max-request-bytes).
+// maxObject is etcd's default size limit for an object, in bytes (--max-request-bytes).
 const maxObject = 3 << 19
 
-// foldKind names an object whatever the case of its kind.
+// foldKind returns a key for id that ignores the case of the kind.
 func foldKind(id layout.ObjectID) string {
 	return strings.Join([]string{id.Group, strings.ToLower(id.Kind), id.Namespace, id.Name}, "/")
 }
 
-// place decides about one object.
+// prepare checks one object and sets its namespace and sync options.
 func (p *placer) place(i *Item) {
 	metadata, err := i.Object.metadata()
 	if err != nil {
@@ -72,13 +72,13 @@ func (p *placer) place(i *Item) {
 	p.write(i, changes)
 }
 
-// wanted tells whether objects of a kind are to be protected.
 func (p *placer) wanted(kind GroupKind) bool {
 	_, holds := p.data[kind]
 	return p.Protect == ProtectAll || p.Protect != ProtectNone && holds
 }
 
-// home decides in which namespace the object lives, and how its text has to change for that.
+// resolveNamespace sets the object's namespace and returns the matching changes to its text. If the namespace cannot be
+// determined, it adds an error finding and returns false.
 func (p *placer) home(i *Item) (changes []change, ok bool) {
 	kind := i.Object.Kind()
 	namespaced, known := p.Scopes.Namespaced(kind)
@@ -104,7 +104,7 @@ func (p *placer) home(i *Item) (changes []change, ok bool) {
 	return nil, true
 }
 
-// write makes the changes in the object's text. Its namespace comes last, so that it stands right behind the name.
+// write applies changes to the object's text. The namespace is inserted last, so that it directly follows the name.
 func (p *placer) write(i *Item, changes []change) {
 	if len(changes) == 2 {
 		changes[0], changes[1] = changes[1], changes[0]
@@ -119,13 +119,12 @@ func (p *placer) write(i *Item, changes []change) {
 	}
 }
 
-// hasData reports whether a Secret has any.
 func hasData(o Object) (bool, error) {
 	tree, err := values.DecodeObject("", o.Text)
 	return len(SecretData(tree)) > 0, err
 }
 
-// scan has the object's text looked at as it was given, where lines are those of the stream.
+// scan searches the object for secrets. It runs before the text is edited, so that positions map to the stream.
 func (p *placer) scan(i *Item) {
 	if p.Scanner == nil {
 		return
@@ -144,7 +143,7 @@ func (p *placer) scan(i *Item) {
 	}
 }
 
-// isTest tells that an object is there for helm test alone.
+// isTest reports whether the annotations mark an object that only helm test uses.
 func isTest(annotations map[string]string) bool {
 	events := annotations["helm.sh/hook"]
 	for event := range strings.SplitSeq(events, ",") {
@@ -155,10 +154,10 @@ func isTest(annotations map[string]string) bool {
 	return annotations["argocd.argoproj.io/hook"] == ""
 }
 
-// remark notes what a person should know of the object.
+// addWarnings warns about hooks, quoted names, generated names and oversized objects.
 func (i *Item) remark(annotations map[string]string) {
 	for _, key := range []string{"helm.sh/hook", "argocd.argoproj.io/hook"} {
-		if annotations[key] != "" && annotations[key] != "crd-install" { // which is none to Argo CD
+		if annotations[key] != "" && annotations[key] != "crd-install" { // not a hook in Argo CD
 			i.note(finding.Warning, ruleHook, fmt.Sprintf("hook (annotation %s): Argo CD recreates it on every sync of the folder", key),
 				"to make it permanent, remove the annotation at its source")
 		}

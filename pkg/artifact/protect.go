@@ -7,27 +7,26 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// Protection says which objects keep what they hold when their file vanishes from git, or the Application that syncs it:
-// they get the sync options Prune=false and Delete=false.
+// Protection selects the objects that get the sync options Prune=false and Delete=false. Argo CD keeps such an object
+// when its file or its Application is deleted.
 type Protection string
 
 // The values of Protection.
 const (
-	// ProtectData protects the kinds whose loss loses data.
+	// ProtectData protects the kinds whose deletion loses data.
 	ProtectData Protection = "data"
 	ProtectAll  Protection = "all"
 	ProtectNone Protection = "none"
 )
 
 const (
-	// syncOptions is the annotation that says what Argo CD does with an object.
 	syncOptions                 = "argocd.argoproj.io/sync-options"
 	protectPrune, protectDelete = "Prune=false", "Delete=false"
 )
 
-// holdsData returns the kinds whose objects hold data, or the objects of others that would go with them: a
-// CustomResourceDefinition all of its kind, a Namespace all in it, and an AppProject leaves its Applications hanging in
-// Terminating.
+// holdsData returns the kinds whose deletion loses data or harms other objects, mapped to true if they are namespaced.
+// Deleting a CustomResourceDefinition deletes all objects of its kind, deleting a Namespace deletes its contents, and
+// deleting an AppProject leaves its Applications stuck in Terminating.
 func holdsData() map[GroupKind]bool {
 	return table([]row{
 		{"", "PersistentVolumeClaim", "Namespace PersistentVolume"},
@@ -55,10 +54,10 @@ func holdsData() map[GroupKind]bool {
 	})
 }
 
-// HoldsData reports whether the loss of an object of the kind loses data, or takes objects of others along.
+// HoldsData reports whether deleting an object of this kind loses data or harms other objects.
 func (k GroupKind) HoldsData() bool { return holdsData()[k] }
 
-// protected tells whether sync options protect an object from both ways to go.
+// protected reports whether the sync options disable both pruning and deletion.
 func protected(options string) bool {
 	found := map[string]bool{}
 	for option := range strings.SplitSeq(options, ",") {
@@ -67,8 +66,8 @@ func protected(options string) bool {
 	return found[protectPrune] && found[protectDelete]
 }
 
-// protect joins the protection to the object's own sync options. Options that say something else about pruning and deleting are
-// replaced: Argo CD reads the first of several. All others stay.
+// protect returns the change that adds Prune=false and Delete=false to the object's sync options. It replaces other
+// Prune and Delete options, because Argo CD uses the first of each, and keeps the rest.
 func (i *Item) protect(own string) change {
 	var kept []string
 	for option := range strings.SplitSeq(own, ",") {
@@ -88,7 +87,7 @@ func (i *Item) protect(own string) change {
 	return change{path: []string{"metadata", "annotations", syncOptions}, value: strings.Join(append(kept, protectPrune, protectDelete), ",")}
 }
 
-// Protected tells whether the object outlives its file, as its own sync options say.
+// Protected reports whether the object has the sync options Prune=false and Delete=false.
 func (o Object) Protected() (bool, error) {
 	metadata, err := o.metadata()
 	return protected(texts(metadata["annotations"])[syncOptions]), err

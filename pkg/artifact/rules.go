@@ -2,11 +2,10 @@ package artifact
 
 import "github.com/kubectl-apl/kubectl-apl/pkg/finding"
 
-// RuleSecret is a Secret with data, which git never holds. An exception of .apl.yaml with this rule does not let it
-// in: it leaves the Secret out of git, on purpose.
+// RuleSecret is the rule that rejects a Secret with data. An exception for this rule in .apl.yaml leaves the Secret out
+// of git; it never allows the Secret to be committed.
 const RuleSecret = "artifact-secret"
 
-// The other rules that objects are held to.
 const (
 	ruleDocument    = "artifact-document"
 	ruleUnknownKind = "artifact-unknown-kind"
@@ -24,13 +23,13 @@ const (
 	ruleLive        = "artifact-live"
 )
 
-// note makes a finding about the item's object, at the line where that begins.
+// addFinding adds a finding at the first line of the item's object.
 func (i *Item) note(severity finding.Severity, rule, message, next string) {
 	i.Findings = append(i.Findings, finding.Finding{Rule: rule, Severity: severity, App: appOf(i.Release), File: i.Source, Line: i.Object.Line,
 		Path: i.Object.Place(), Message: message, Next: next})
 }
 
-// Failed tells that a finding of severity error stands against the object.
+// Failed reports whether the item has a finding of severity error.
 func (i *Item) Failed() bool {
 	return finding.HasError(i.Findings)
 }

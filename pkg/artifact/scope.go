@@ -2,10 +2,10 @@ package artifact
 
 import "strings"
 
-// GroupKind is a kind of objects, whatever its version. Group is "" for the core group.
+// GroupKind identifies a kind, regardless of version. Group is empty for the core group.
 type GroupKind struct{ Group, Kind string }
 
-// String writes the kind as kubectl does: Kind.group, Kind alone for the core group.
+// String formats the kind as kubectl does: Kind.group, or only Kind for the core group.
 func (k GroupKind) String() string {
 	if k.Group == "" {
 		return k.Kind
@@ -13,15 +13,15 @@ func (k GroupKind) String() string {
 	return k.Kind + "." + k.Group
 }
 
-// Scopes tells of kinds whether their objects live in namespaces. Who is asked, in this order: what the cluster serves, the
-// CustomResourceDefinitions that were given, Kubernetes' own API, and the kinds that the platform brings. What none of them
-// knows is unknown: a kind of the same name in another group says nothing about it.
+// Scopes records which kinds are namespaced. It consults, in order: the kinds that the cluster serves, the
+// CustomResourceDefinitions passed to Define, the built-in kinds, and the platform's kinds. Both group and kind must
+// match.
 type Scopes struct {
 	served, defined, own map[GroupKind]bool
 }
 
-// NewScopes returns the scopes of Kubernetes' own kinds and of the platform's. served is what a cluster serves, true for a kind
-// whose objects live in namespaces; nil where no cluster was asked.
+// NewScopes returns Scopes that contain the built-in kinds and the platform's kinds. served maps each kind that a
+// cluster serves to whether it is namespaced; it may be nil.
 func NewScopes(served map[GroupKind]bool) *Scopes {
 	s := &Scopes{served: served, defined: map[GroupKind]bool{}, own: map[GroupKind]bool{}}
 	for kind, namespaced := range known() {
@@ -33,7 +33,7 @@ func NewScopes(served map[GroupKind]bool) *Scopes {
 	return s
 }
 
-// Namespaced tells whether objects of a kind live in namespaces; ok is false for a kind that nobody knows.
+// Namespaced reports whether a kind is namespaced. ok is false if the kind is unknown.
 func (s *Scopes) Namespaced(kind GroupKind) (namespaced, ok bool) {
 	for _, from := range []map[GroupKind]bool{s.served, s.defined, s.own} {
 		if namespaced, ok := from[kind]; ok {
@@ -43,7 +43,7 @@ func (s *Scopes) Namespaced(kind GroupKind) (namespaced, ok bool) {
 	return false, false
 }
 
-// row is a group in a table of kinds; names are separated by spaces.
+// row lists the namespaced and cluster-scoped kinds of one API group, separated by spaces.
 type row struct{ group, namespaced, cluster string }
 
 func table(rows []row) map[GroupKind]bool {

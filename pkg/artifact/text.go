@@ -7,12 +7,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// plain tells that the lines of a text that begin with a key are those of its tree's top-level keys, and that nothing but
-// comments and list items begins a line besides. The tree's keys then are exactly there: they all stand in one column, and a line
-// within a quoted text that looks like a key would be one too many. So what stands between two of those lines is one
-// key and its value, which can be read and changed alone.
+// splittable reports whether text can be split by lines into its top-level keys, so that each key can be decoded and
+// edited alone. This holds if every unindented line is a comment, a list item or a key of tree, and each key occurs
+// exactly once. A line inside a quoted string that looks like a key fails this test.
 func plain(text []byte, tree map[string]any) bool {
-	for _, other := range []string{"\r", "\u0085", "\u2028", "\u2029"} { // which end lines too, for YAML
+	for _, other := range []string{"\r", "\u0085", "\u2028", "\u2029"} { // also line breaks in YAML
 		if bytes.Contains(text, []byte(other)) {
 			return false
 		}
@@ -33,7 +32,7 @@ func plain(text []byte, tree map[string]any) bool {
 	if seen != len(tree) {
 		return false
 	}
-	// As many lines as keys, each of which is one: none stands twice.
+	// The counts match, but one key could be repeated and another missing.
 	unique := make(map[string]bool, seen)
 	for line := range bytes.Lines(text) {
 		if key, ok := lineKey(line); ok {
@@ -43,13 +42,14 @@ func plain(text []byte, tree map[string]any) bool {
 	return len(unique) == seen
 }
 
-// parted tells whether a line of a text begins with three dashes. kubectl and Argo CD part documents there whatever stands behind
-// them, as in a certificate that a quoted text has at the line's start; one file that Argo CD cannot read stops all of its folder.
+// hasSeparator reports whether a line of text starts with "---". kubectl and Argo CD treat any such line as a document
+// separator, even a certificate header in a quoted string. One unreadable file stops Argo CD from syncing the whole
+// folder.
 func parted(text []byte) bool {
 	return bytes.HasPrefix(text, []byte("---")) || bytes.Contains(text, []byte("\n---"))
 }
 
-// lineKey returns the key that a line begins with, at its first column.
+// lineKey returns the mapping key that starts in the first column of line.
 func lineKey(line []byte) (key string, ok bool) {
 	end := bytes.IndexByte(line, ':')
 	if end <= 0 || end+1 < len(line) && !strings.ContainsRune(" \n", rune(line[end+1])) {
@@ -63,7 +63,7 @@ func lineKey(line []byte) (key string, ok bool) {
 	return string(line[:end]), true
 }
 
-// section returns where a top-level key and its value stand in a plain text.
+// section returns the byte range of a top-level key and its value in a splittable text.
 func section(text []byte, key string) (from, to int) {
 	at, found := 0, false
 	for line := range bytes.Lines(text) {
@@ -82,21 +82,21 @@ func section(text []byte, key string) (from, to int) {
 	return from, len(text)
 }
 
-// metadata reads the object's metadata; alone, where its text lets it.
+// metadata decodes the object's metadata, without the rest of the object if possible.
 func (o Object) metadata() (map[string]any, error) {
 	if o.plain {
 		from, to := section(o.Text, "metadata")
 		if tree, err := values.DecodeObject("", o.Text[from:to]); err == nil {
 			metadata, _ := tree["metadata"].(map[string]any)
 			return metadata, nil
-		} // else it has an alias whose anchor stands elsewhere
+		} // otherwise it has an alias of an anchor outside metadata
 	}
 	tree, err := values.DecodeObject("", o.Text)
 	metadata, _ := tree["metadata"].(map[string]any)
 	return metadata, err
 }
 
-// lineOf returns the line of the stream at which a line of the object's text stands, both from 1.
+// lineOf converts a 1-based line of the object's text to a line of the stream.
 func (o Object) lineOf(line int) int {
 	if o.rewritten || line <= 0 {
 		return o.Line

@@ -11,19 +11,19 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Identity is what names an object, as the object itself says it.
+// Identity holds the fields that identify an object.
 type Identity struct {
-	// ID has the Namespace "" where the object names none, and the Name "" where it is Generated.
+	// ID has an empty Namespace if the object sets none, and an empty Name if Generated is true.
 	ID layout.ObjectID
-	// Version is that of the group's API.
+	// Version is the API version without the group, such as v1.
 	Version string
-	// Generated tells that the API server would make up the name.
+	// Generated is true if the object has metadata.generateName and no metadata.name.
 	Generated bool
 }
 
-// IdentityError is returned for what has no identity.
+// IdentityError is the error that Identify returns for an invalid object.
 type IdentityError struct {
-	// At is the key that is wrong, in the object; where one is missing, it is the path that the key would have.
+	// At is the path of the invalid or missing field.
 	At      values.Path
 	Message string
 }
@@ -39,8 +39,8 @@ func identityError(at, format string, args ...any) error {
 	return &IdentityError{At: path, Message: fmt.Sprintf(format, args...)}
 }
 
-// Identify reads what names an object, as a parser gives it. The error is an *IdentityError, also for what Argo CD cannot mark as an Application's: of
-// a folder with one such object it syncs nothing.
+// Identify returns the identity of a decoded object, or an *IdentityError. It also rejects labels and annotations that
+// are not strings: Argo CD cannot add its tracking metadata to such an object, and then syncs nothing in the folder.
 func Identify(tree map[string]any) (id Identity, err error) {
 	apiVersion, ok := tree["apiVersion"].(string)
 	if !ok || apiVersion == "" {
@@ -77,7 +77,7 @@ func Identify(tree map[string]any) (id Identity, err error) {
 	for _, field := range []string{"annotations", "labels"} {
 		tags, _ := metadata[field].(map[string]any)
 		for _, key := range slices.Sorted(maps.Keys(tags)) {
-			if _, ok := tags[key].(string); ok || tags[key] == nil && field == "labels" { // an empty label, to an API server
+			if _, ok := tags[key].(string); ok || tags[key] == nil && field == "labels" { // the API server reads null as ""
 				continue
 			}
 			return id, &IdentityError{At: values.Path{}.Key("metadata").Key(field).Key(key),
@@ -87,13 +87,13 @@ func Identify(tree map[string]any) (id Identity, err error) {
 	return id, nil
 }
 
-// OwnerOf is Object.Owner for an object as a parser gives it.
+// OwnerOf is like Object.Owner for a decoded object.
 func OwnerOf(tree map[string]any) string {
 	metadata, _ := tree["metadata"].(map[string]any)
 	return owner(metadata)
 }
 
-// PlaceOf is Object.Place for an object of that name.
+// PlaceOf formats id as Object.Place does.
 func PlaceOf(id layout.ObjectID) string {
 	kind := GroupKind{id.Group, id.Kind}
 	if id.Namespace == "" {
@@ -102,8 +102,8 @@ func PlaceOf(id layout.ObjectID) string {
 	return fmt.Sprintf("%s/%s/%s", kind, id.Namespace, id.Name)
 }
 
-// SecretData returns the top-level keys under which a Secret holds data, sorted; none for one without, and for every other kind. Where
-// a field is none of a Secret's, such as the binaryData of a ConfigMap, nobody knows what it holds: it is data, unless it is an empty map.
+// SecretData returns the sorted top-level keys under which a Secret holds data, or nil for other kinds. A field that
+// Secrets do not define, such as binaryData, counts as data unless it is null or an empty map.
 func SecretData(tree map[string]any) (keys []string) {
 	if version, _ := tree["apiVersion"].(string); tree["kind"] != "Secret" || strings.Contains(version, "/") {
 		return nil
@@ -125,7 +125,7 @@ func SecretData(tree map[string]any) (keys []string) {
 	return keys
 }
 
-// Definition returns the kind that a CustomResourceDefinition defines, and whether its objects live in namespaces.
+// Definition returns the kind that a CustomResourceDefinition defines and whether it is namespaced.
 func Definition(tree map[string]any) (kind GroupKind, namespaced bool, err error) {
 	spec, _ := tree["spec"].(map[string]any)
 	names, _ := spec["names"].(map[string]any)

@@ -8,12 +8,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// word is a plain scalar that YAML 1.1 reads as true or false: y, n, on, off and the like.
+// word matches an unquoted word after a key, such as y, n, on or off, which YAML 1.1 reads as a boolean.
 var word = regexp.MustCompile(`^:[ \t]+([A-Za-z]+)(?:[ \t\r\n,}#]|$)`)
 
-// quoteWords puts metadata.name and metadata.namespace in quotes where they are words that YAML reads as true or false (case C7): no
-// name is either, so that there is but one thing which can be meant. It changes tree accordingly, and returns the text and the
-// keys; none where there is nothing to quote, or it cannot be done so that nothing else changes.
+// quoteWords quotes metadata.name and metadata.namespace if YAML parsed them as booleans, since a name is always a
+// string. It updates tree and returns the new text and the quoted keys. It changes nothing if quoting would also alter
+// another part of the object.
 func quoteWords(text []byte, tree map[string]any) (quoted []byte, keys []string) {
 	metadata, _ := tree["metadata"].(map[string]any)
 	quoted = text
@@ -29,14 +29,14 @@ func quoteWords(text []byte, tree map[string]any) (quoted []byte, keys []string)
 	}
 	if again, err := values.DecodeObject("", quoted); err != nil || !values.Equal(again, tree) {
 		for key, value := range was {
-			metadata[key] = value // it is refused as it is
+			metadata[key] = value // restore the boolean, which Identify rejects
 		}
 		return text, nil
 	}
 	return quoted, keys
 }
 
-// quoteWord quotes the scalar of one key of metadata. It returns the text as it is where it finds none.
+// quoteWord quotes the value of one metadata key. It returns text unchanged if it cannot find the value.
 func quoteWord(text []byte, key string) (plain string, quoted []byte) {
 	doc, err := values.Parse("", text)
 	if err != nil {

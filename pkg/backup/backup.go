@@ -1,6 +1,5 @@
-// Package backup owns the file that a migration leaves so that there is a way back: the declared form of each Application
-// that it supersedes, as it was, and what an Application does not tell and a way back needs. It writes and reads that
-// file, and refuses to know how a migration is made or undone.
+// Package backup reads and writes the backup file of a migration. The file holds the declared form of each Application
+// before the migration, plus a Record with the other data that a rollback needs.
 package backup
 
 import (
@@ -17,45 +16,45 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Annotation holds a Record as JSON, on each Application of a backup. As an annotation it goes through kubectl: the file stays
-// one of Applications and nothing else, which kubectl get, diff and apply read too.
+// Annotation is the key of the annotation that holds a Record as JSON. Using an annotation keeps the backup a plain
+// stream of Applications, which kubectl get, diff and apply can read.
 const Annotation = argocd.BackupAnnotation
 
-// ErrCutOff is wrapped where the end of a backup is missing. A block of values that was cut off is YAML still.
+// ErrCutOff reports that a backup lacks its last line. A truncated block of values is often still valid YAML.
 var ErrCutOff = errors.New("the backup is truncated")
 
-// A backup ends with endLine, which its head, by wholeLine, promises.
+// A backup whose header contains wholeLine must end with endLine.
 const (
 	endLine   = "# End of the backup."
 	wholeLine = "# It is whole if it ends with: " + endLine
 )
 
-// ErrRecord is wrapped where what stands in the annotation is no Record.
+// ErrRecord reports that Annotation does not contain a valid Record.
 var ErrRecord = errors.New("the annotation " + Annotation + " was not written by kubectl apl")
 
-// Record is what a way back needs and an Application does not tell.
+// Record holds the data that a rollback needs in addition to the declared Application.
 type Record struct {
-	// UID is that of the live Application, "" where it was not recorded.
+	// UID is the UID of the live Application, or empty if it was not recorded.
 	UID string `json:"uid,omitempty"`
-	// SourceOwners are the field managers that owned spec.source, as the server recorded them; none where that is not known.
+	// SourceOwners are the field managers that owned spec.source, or empty if they are unknown.
 	SourceOwners []argocd.Manager `json:"sourceOwners,omitempty"`
-	// TrackedBy is the Application that synced this one before, "" for none.
+	// TrackedBy names the Application that synced this one before the migration, if any.
 	TrackedBy string `json:"trackedBy,omitempty"`
-	// RootApp is the Application that was to take over.
+	// RootApp names the Application that syncs this one after the migration.
 	RootApp string `json:"rootApp,omitempty"`
-	// Files are the app's value files, by path in the values repo, and the Digest of what the migration wrote there.
+	// Files maps the repo path of each value file that the migration wrote to its Digest.
 	Files map[string]string `json:"files,omitempty"`
 }
 
 // Entry is one Application of a backup.
 type Entry struct {
-	// Application is as it was read; its declared form is what the backup keeps.
+	// Application is the Application as it was read. The backup stores only its declared form.
 	Application *argocd.Application
-	// Record is nil for an Application of a file that no migration wrote.
+	// Record is nil if the file was not written by a migration.
 	Record *Record
 }
 
-// UID returns that of the live Application that the entry was made of, "" where nobody has recorded it.
+// UID returns the UID of the live Application that was backed up, or "" if it was not recorded.
 func (e Entry) UID() string {
 	if e.Record != nil && e.Record.UID != "" {
 		return e.Record.UID
@@ -63,8 +62,8 @@ func (e Entry) UID() string {
 	return e.Application.UID()
 }
 
-// Encode returns the file: a comment that says what it is and how to use it, and a YAML document for each entry. written is
-// when, version what wrote it. The file holds live values, secrets too.
+// Encode returns a backup file: a header comment with instructions, then one YAML document per entry. The header
+// records the time written and the program's version. The result contains live values, including secrets.
 func Encode(entries []Entry, written time.Time, version string) ([]byte, error) {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, `# Written by kubectl apl %s on %s, before it moved what is below to git.
@@ -102,7 +101,7 @@ func Encode(entries []Entry, written time.Time, version string) ([]byte, error) 
 	return b.Bytes(), nil
 }
 
-// readsBack demands that a document means what it was made of. A way back that cannot be trusted is none.
+// verifyRoundTrip returns an error unless document decodes to object.
 func readsBack(object map[string]any, document []byte) error {
 	again, err := values.DecodeObject("backup", document)
 	if err != nil {
@@ -114,8 +113,8 @@ func readsBack(object map[string]any, document []byte) error {
 	return nil
 }
 
-// Decode reads a backup, or any stream of Applications. name is how errors name it. It returns the errors of argocd.Read, and
-// ones that wrap ErrRecord and ErrCutOff.
+// Decode reads a backup, or any stream of Applications. name identifies the stream in errors. An error either comes
+// from argocd.Read or wraps ErrRecord or ErrCutOff.
 func Decode(name string, r io.Reader) ([]Entry, error) {
 	var entries []Entry
 	ends := &ending{}
@@ -136,13 +135,13 @@ func Decode(name string, r io.Reader) ([]Entry, error) {
 	return entries, err
 }
 
-// ending sees a stream go by, and whether each backup in it has its end.
+// endDetector is an io.Writer that detects a stream whose last backup lacks its end line.
 type ending struct {
-	line []byte // so far, and no more of it than tells the lines apart
+	line []byte // start of the current line, enough to recognize the markers
 	open bool
 }
 
-// Write takes the next part of the stream. It cannot fail.
+// Write scans the next part of the stream. It never fails.
 func (e *ending) Write(data []byte) (int, error) {
 	for _, c := range data {
 		switch {
@@ -170,8 +169,8 @@ func (e *ending) missing() bool {
 	return e.open
 }
 
-// Digest tells two files of values apart by what they mean; by their bytes where they mean nothing. Comments and layout do
-// not count.
+// Digest returns a SHA-256 digest of the values in a file, ignoring comments and formatting. If the file cannot be
+// parsed, the digest covers its raw bytes.
 func Digest(path string, data []byte) string {
 	if tree, err := values.DecodeObject(path, data); err == nil {
 		if bytes.Contains(data, []byte("\n---")) { // Helm 4 reads overrides in a later document too

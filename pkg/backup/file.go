@@ -18,13 +18,13 @@ const (
 	folderMode = 0o700
 )
 
-// ErrInRepo is wrapped by Outside for a place that git could commit.
+// ErrInRepo reports that a backup path is inside the values repo. Outside returns errors that wrap it.
 var ErrInRepo = errors.New("backups contain secrets and must be outside the values repo")
 
-// Folder returns where backups go unless a person says otherwise: below the user's state folder, as the XDG base directory
-// specification has it. The error says that there is none.
+// Folder returns the default backup folder, inside the user's XDG state directory. lookup reads environment variables.
+// Folder returns an error if they specify neither a state directory nor a home directory.
 func Folder(lookup func(string) (string, bool)) (string, error) {
-	if dir, _ := lookup("XDG_STATE_HOME"); filepath.IsAbs(dir) { // a relative one is to be ignored, says the specification
+	if dir, _ := lookup("XDG_STATE_HOME"); filepath.IsAbs(dir) { // the XDG spec ignores relative paths
 		return filepath.Join(dir, "kubectl-apl", "backups"), nil
 	}
 	if home, _ := lookup("HOME"); filepath.IsAbs(home) {
@@ -36,16 +36,16 @@ func Folder(lookup func(string) (string, bool)) (string, error) {
 	return "", errors.New("no backup folder; set XDG_STATE_HOME or HOME, or use --backup=FILE")
 }
 
-// Name returns the name of a backup of a values repo: the repo's folder, when, and what tells two backups of one second
-// apart. It sorts by time.
+// Name returns a file name for a backup: the repo's folder name, the time, and a short hash that distinguishes backups
+// made in the same second. The names for one repo sort by time.
 func Name(repo string, written time.Time, data []byte) string {
 	sum := sha256.Sum256(data)
 	const short = 4
 	return fmt.Sprintf("%s-%s-%s.yaml", filepath.Base(repo), written.UTC().Format("20060102T150405Z"), hex.EncodeToString(sum[:short]))
 }
 
-// Outside demands that a file would lie outside a folder, whatever symbolic links its path passes. Folders that are not there
-// yet count as they are written. The error wraps ErrInRepo.
+// Outside returns an error that wraps ErrInRepo if path is inside root after resolving symbolic links. The path does
+// not have to exist.
 func Outside(path, root string) error {
 	real, err := resolve(path)
 	if err != nil {
@@ -60,13 +60,13 @@ func Outside(path, root string) error {
 	return nil
 }
 
-// resolve follows the symbolic links of a path as far as it is there.
+// resolve makes path absolute and resolves the symbolic links in the part of it that exists.
 func resolve(path string) (string, error) {
 	path, err := filepath.Abs(path)
 	if err != nil {
 		return "", fmt.Errorf("find %s: %w", path, err)
 	}
-	for at, rest := path, ""; ; at, rest = filepath.Dir(at), filepath.Join(filepath.Base(at), rest) { // ends at the root, which is there
+	for at, rest := path, ""; ; at, rest = filepath.Dir(at), filepath.Join(filepath.Base(at), rest) { // ends at the root
 		real, err := filepath.EvalSymlinks(at)
 		switch {
 		case err == nil:
@@ -80,7 +80,7 @@ func resolve(path string) (string, error) {
 	}
 }
 
-// WorkTree returns the root of the git work tree that a file would lie in, "" when there is none.
+// WorkTree returns the root of the git work tree that contains path, or "" if there is none.
 func WorkTree(path string) (string, error) {
 	real, err := resolve(path)
 	if err != nil {
@@ -96,8 +96,8 @@ func WorkTree(path string) (string, error) {
 	}
 }
 
-// Create writes a new file, durably and all at once, that nobody else may read, and the folders above it. It never writes over
-// a file: the error wraps fs.ErrExist then.
+// Create writes a new file atomically and durably, with mode 0600, and creates its parent folders. If the file already
+// exists, Create returns an error that wraps fs.ErrExist.
 func Create(path string, data []byte) (err error) {
 	dir := filepath.Dir(path)
 	if err := os.MkdirAll(dir, folderMode); err != nil {
@@ -121,7 +121,7 @@ func Create(path string, data []byte) (err error) {
 	if err := place(temp, path); err != nil {
 		return err
 	}
-	if f, err := os.Open(dir); err == nil { // not every file system can make a name durable
+	if f, err := os.Open(dir); err == nil { // best effort: some file systems cannot sync a directory
 		_ = f.Sync()
 		_ = f.Close()
 	}
@@ -140,8 +140,8 @@ func writeFile(path string, data []byte) error {
 	return errors.Join(err, f.Close())
 }
 
-// place gives a file its name, unless another has it: a link fails then, where a rename would not. Where there are no links
-// the name is taken first.
+// linkExclusive makes temp available as path, and fails if path exists. It uses a hard link, because a rename would
+// overwrite. On file systems without links, it reserves path with O_EXCL and then renames.
 func place(temp, path string) error {
 	err := os.Link(temp, path)
 	if err == nil || errors.Is(err, fs.ErrExist) {

@@ -9,9 +9,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
-// withoutAssigned takes out of the declared form of one of Kubernetes' own kinds what the API server or a controller has chosen for the object in this
-// cluster: another one refuses it, or binds the object to what is not there, and in git it is a difference as soon as it changes. What somebody has chosen
-// himself stays, as far as the object tells.
+// withoutAssigned removes from out the fields of built-in kinds that the API server or a controller assigned to object.
+// Another cluster would reject them or bind the object to something that does not exist, and in git they would cause
+// drift. Fields that a user set are kept, where the object shows this.
 func withoutAssigned(out, object map[string]any) {
 	metadata, spec := at(out, "metadata"), at(out, "spec")
 	if managedBy(object, func(m map[string]any) bool {
@@ -20,14 +20,14 @@ func withoutAssigned(out, object map[string]any) {
 		drop(spec, "replicas")
 	}
 	switch text(object, "apiVersion") + " " + text(object, "kind") {
-	case "autoscaling/v1 HorizontalPodAutoscaler": // this version has no fields for that part of the status
+	case "autoscaling/v1 HorizontalPodAutoscaler": // v1 stores this status in annotations
 		dropFrom(metadata, "annotations", "autoscaling.alpha.kubernetes.io/conditions", "autoscaling.alpha.kubernetes.io/current-metrics")
 	case "rbac.authorization.k8s.io/v1 ClusterRole":
 		if out["aggregationRule"] != nil {
 			drop(out, "rules")
 		}
 	case "v1 Service":
-		// A port of the nodes stays: what is outside of the cluster knows it.
+		// Node ports are kept, because clients outside the cluster depend on them.
 		if text(spec, "clusterIP") != "None" && !chosen(object, "clusterIP") && !chosen(object, "clusterIPs") {
 			drop(spec, "clusterIP", "clusterIPs")
 		}
@@ -69,9 +69,10 @@ func withoutAssigned(out, object map[string]any) {
 	}
 }
 
-// chosen tells whether somebody has set a field of the spec: kubectl apply has noted it, or a manager owns it. What the API server chooses is nobody's.
+// setByUser reports whether a spec field is in the last-applied annotation or has a field manager. Fields that the API
+// server assigns have no manager.
 func chosen(object map[string]any, field string) bool {
-	if noted := at(applied(object), "spec")[field]; noted != nil && noted != "" { // which leaves the choice to the API server
+	if noted := at(applied(object), "spec")[field]; noted != nil && noted != "" { // "" lets the API server choose
 		return true
 	}
 	return managedBy(object, func(m map[string]any) bool { return at(m, "fieldsV1", "f:spec")["f:"+field] != nil })
@@ -91,13 +92,13 @@ func managedBy(object map[string]any, matches func(entry map[string]any) bool) b
 func withoutInjectedCA(out, object map[string]any) {
 	annotated := kube.InjectsCA(at(object, "metadata"))
 	if annotated {
-		drop(at(out, "spec"), "caBundle") // of an APIService
+		drop(at(out, "spec"), "caBundle") // APIService
 		drop(at(out, "spec", "conversion", "webhook", "clientConfig"), "caBundle")
 	}
 	webhooks, _ := out["webhooks"].([]any)
 	for _, w := range webhooks {
 		webhook, _ := w.(map[string]any)
-		// An operator that patches in its own CA owns that field, and not the address beside it.
+		// An operator that injects its CA manages only caBundle, and no other field of clientConfig.
 		patched := managedBy(object, func(m map[string]any) bool {
 			owned := at(m, "fieldsV1", "f:webhooks", `k:{"name":"`+text(webhook, "name")+`"}`, "f:clientConfig")
 			return len(owned) == 1 && owned["f:caBundle"] != nil && !strings.HasPrefix(text(m, "manager"), "kubectl")
@@ -108,10 +109,10 @@ func withoutInjectedCA(out, object map[string]any) {
 	}
 }
 
-// applied returns what kubectl apply has noted of an object, nil for nothing.
+// lastApplied decodes kubectl's last-applied annotation. It returns nil if there is none.
 func applied(object map[string]any) map[string]any {
 	var out map[string]any
-	_ = json.Unmarshal([]byte(text(at(object, "metadata", "annotations"), argocd.LastApplied)), &out) // what is no JSON declares nothing
+	_ = json.Unmarshal([]byte(text(at(object, "metadata", "annotations"), argocd.LastApplied)), &out) // invalid JSON is ignored
 	return out
 }
 
@@ -121,7 +122,7 @@ func drop(m map[string]any, keys ...string) {
 	}
 }
 
-// dropFrom drops keys of a map under a key, and the map with its last one.
+// dropFrom deletes keys from the map m[under], and deletes that map if it becomes empty.
 func dropFrom(m map[string]any, under string, keys ...string) {
 	if inner := at(m, under); len(inner) > 0 {
 		if drop(inner, keys...); len(inner) == 0 {

@@ -8,12 +8,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
-// Declared returns the declared form of an object of any kind: argocd.DeclaredForm, less what a controller has added to its metadata
-// and what API types leave in those of the templates in it. Nothing is left out for being empty. The tree shares nothing with the object,
-// and is its own declared form.
+// Declared returns the declared form of an object of any kind, as a deep copy. Empty fields are kept, and calling
+// Declared on the result changes nothing.
 //
-// Of its finalizers those stay that somebody declared; the instance label goes where it names the Application that tracks the object, as do Flux's. Of Kubernetes' own kinds
-// withoutAssigned takes more.
+// In addition to the fields that argocd.DeclaredForm removes, it removes finalizers added by controllers, the tracking
+// labels of Argo CD and Flux, injected CA bundles, null creation timestamps in templates, and fields of built-in kinds
+// that the cluster assigned.
 func Declared(object map[string]any, tracking Tracking) map[string]any {
 	out := argocd.DeclaredForm(object)
 	metadata := at(out, "metadata")
@@ -37,12 +37,12 @@ func Declared(object map[string]any, tracking Tracking) map[string]any {
 	return out
 }
 
-// served tells whether an API server has had the object. What none has had was declared whole.
+// served reports whether the object was read from an API server. In other objects, every field counts as declared.
 func served(object map[string]any) bool { return kube.FromCluster(at(object, "metadata")) }
 
-// declaredFinalizers returns those of the list that somebody declared, by what kubectl apply noted or by who owns them. The one by which
-// an Application takes along what it deploys, and a project outlives its Applications, is declared on any: Argo CD adds none by itself.
-// An object that no server has seen holds declared ones only.
+// declaredFinalizers returns the finalizers in list that were applied, according to the last-applied annotation or
+// managedFields. Argo CD's resources finalizer is always kept on Argo CD objects, because Argo CD never adds it itself.
+// All finalizers are kept if the object was not read from a cluster.
 func declaredFinalizers(object map[string]any, list []any) []any {
 	if !served(object) {
 		return list
@@ -63,8 +63,8 @@ func declaredFinalizers(object map[string]any, list []any) []any {
 	})
 }
 
-// cleanTemplates drops creationTimestamp: null from the metadata of the object templates in a spec, where Go's API types write it. Such a
-// key elsewhere, and all that Helm is given, is somebody's data.
+// cleanTemplates removes the "creationTimestamp: null" that Go API types write into the metadata of templates in a
+// spec. The same key elsewhere, or in Helm values, is user data and is kept.
 func cleanTemplates(value any) {
 	switch x := value.(type) {
 	case []any:
@@ -84,7 +84,7 @@ func cleanTemplates(value any) {
 	}
 }
 
-// isTemplate tells by its key whether a field holds a template of objects, or a list of them: template, jobTemplate, volumeClaimTemplates.
+// isTemplate reports whether key names one or more object templates, such as jobTemplate or volumeClaimTemplates.
 func isTemplate(key string) bool {
 	key = strings.TrimSuffix(strings.ToLower(key), "s")
 	return strings.HasSuffix(key, "template")

@@ -1,5 +1,5 @@
-// Package export owns the way of live objects back to files: which kinds are exported, what of an object was declared, and what may be
-// written where. It reads the cluster and what is there already through what it is given; it writes nothing itself, and knows no flags.
+// Package export plans the export of live objects to YAML files. It selects objects from an allow-list of kinds,
+// reduces them to their declared form, and checks that they are safe to write. The caller writes the files.
 package export
 
 import (
@@ -16,116 +16,118 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
-// APIVersion and PlanKind name the shape of a Plan in JSON and YAML. A field keeps its name and meaning within a version; new ones can
-// come.
+// APIVersion and PlanKind identify the JSON and YAML format of a Plan. Within a version, fields may be added but keep
+// their names and meanings.
 const (
 	APIVersion = "kubectl-apl/v1"
 	PlanKind   = "ExportPlan"
 )
 
-// The rules of an export. What is found in an object by itself has the rules of pkg/secret, and in a values repo those of pkg/check.
+// The rule IDs of export findings. A plan can also contain findings with the rules of pkg/secret and, for a values
+// repo, of pkg/check.
 const (
-	// RuleFile: the file of an object is there, says something else, and is not what an export wrote.
+	// RuleFile reports an existing file that differs from the object and was written or edited outside export.
 	RuleFile = "export-file-edited"
-	// RuleGone: an earlier export wrote a file of an object that the cluster no longer has.
+	// RuleGone reports an exported file whose object no longer exists in the cluster.
 	RuleGone = "export-object-gone"
-	// RuleObject: an object cannot be written as text that says the same, or shares its file with another one.
+	// RuleObject reports an object that cannot be encoded, or an Application that was requested by name but is not
+	// exportable.
 	RuleObject = "export-object"
-	// RuleTracked: something else keeps an object as it is.
+	// RuleTracked reports an object that an Argo CD Application or Flux already manages.
 	RuleTracked = "export-tracked"
-	// RuleUnknown: whether something does cannot be told.
+	// RuleUnknown reports that Argo CD's tracking settings could not be read.
 	RuleUnknown = "export-tracking-unknown"
 )
 
-// Cluster is the living cluster; cluster.Client is one.
+// Cluster reads live objects. cluster.Client implements it.
 type Cluster interface {
 	Objects(ctx context.Context, group, kind string, options cluster.ListOptions) ([]map[string]any, error)
 	DeclaredTracking(ctx context.Context, namespace string) (argocd.Tracking, error)
 }
 
-// Files are those that are there already: of a folder, or of a values repo.
+// Files reads the existing files of the target folder or values repo.
 type Files interface {
 	ReadFile(path string) (data []byte, found bool, err error)
 }
 
-// Input is what a plan is made from.
+// Input holds the dependencies of New.
 type Input struct {
 	Cluster Cluster
 	// ArgoCD is the namespace of Argo CD and of its objects.
 	ArgoCD string
-	// Files is where files are to go; nil for standard output, which has none.
+	// Files is the target of the export, or nil when exporting to standard output.
 	Files Files
-	// Paths are the files that are there, those at least that an export can have written.
+	// Paths lists the existing files. It must include every file that an earlier export may have written.
 	Paths []string
-	// Repo is the values repo that the files become part of, nil for none: what validate refuses is not written there.
+	// Repo is the target values repo, if any. Objects that would fail validation there are refused.
 	Repo *check.Input
-	// Config is the .apl.yaml whose exceptions count; nil says nothing.
+	// Config is the .apl.yaml whose exceptions apply. It may be nil.
 	Config *config.Config
 	// Detector finds secret material.
 	Detector *secret.Detector
-	// Progress is told how many objects of a kind are read; nil is fine.
+	// Progress is called with the number of objects of a kind read so far. It may be nil.
 	Progress func(what string, done, all int)
 }
 
-// Selection says what is exported.
+// Selection selects the objects to export.
 type Selection struct {
 	Kinds []Kind
-	// Named tells that a person named the kinds: one that the cluster does not serve is an error then.
+	// Named is true if the user listed the kinds. A kind that the cluster does not serve is then an error.
 	Named bool
-	// Apps are the apps whose Applications are wanted, by identity or by the name of the Application; none are all.
+	// Apps selects Applications by namespace/releaseName or by Application name. Empty selects all.
 	Apps []string
-	// TalosCluster is the cluster of profile ichor, Namespace where it is. "" is the only one that there is.
+	// TalosCluster and Namespace select the TalosCluster for the ichor profile. They may be empty if there is only one.
 	TalosCluster, Namespace string
 }
 
-// Action is what becomes of an object.
+// Action is what the export does with an object.
 type Action string
 
 // The actions.
 const (
-	// Written: to standard output.
+	// Written means that the object is printed to standard output.
 	Written Action = "written"
-	// Add, Change and Unchanged: its file.
+	// Add, Change and Unchanged describe the effect on the object's file.
 	Add       Action = "add"
 	Change    Action = "change"
 	Unchanged Action = "unchanged"
-	// Skipped: it is not for this export; Reason says why.
+	// Skipped means that the object is deliberately left out. Object.Reason explains why.
 	Skipped Action = "skipped"
-	// Refused: it cannot be exported; a finding says why.
+	// Refused means that the object cannot be exported. Its findings explain why.
 	Refused Action = "refused"
 )
 
-// Object is a live object, and what becomes of it.
+// Object is the plan's entry for one live object.
 type Object struct {
-	// Object names it: Kind.group/namespace/name.
+	// Object is the object's name, as Kind.group/namespace/name.
 	Object string `json:"object"`
 	Action Action `json:"action"`
-	// File is its path in a folder or a values repo.
+	// File is the object's path in the target folder or values repo.
 	File   string `json:"file,omitempty"`
 	Reason string `json:"reason,omitempty"`
-	// Findings are about this object, sorted by place.
+	// Findings are the findings for this object.
 	Findings []finding.Finding `json:"findings"`
 
-	tree map[string]any // the declared form, nil where it is not exported
-	body []byte         // the same as YAML
+	tree map[string]any // the declared form; nil if not exported
+	body []byte         // tree as YAML
 }
 
-// Plan says what becomes of each object. It holds no secret's value but for those that are no secret to anybody (see pkg/secret).
+// Plan lists the action for each object. It contains no secret values, except publicly known ones (see pkg/secret).
 type Plan struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`
 	// Objects are in the order of Kinds, then by namespace and name.
 	Objects []*Object `json:"objects"`
-	// NotServed are kinds that the cluster does not have.
+	// NotServed lists the selected kinds that the cluster does not serve.
 	NotServed []string `json:"notServed,omitempty"`
-	// Findings are about no single object.
+	// Findings holds the findings that do not belong to an entry of Objects.
 	Findings []finding.Finding `json:"findings"`
 	Summary  Summary           `json:"summary"`
-	// Commit is the commit that was made, "" for none.
+	// Commit is the hash of the resulting commit, if one was made.
 	Commit string `json:"commit,omitempty"`
 }
 
-// Summary counts the objects.
+// Summary counts the objects by action.
 type Summary struct {
 	Exported  int `json:"exported"` // written, add, change and unchanged
 	Add       int `json:"add"`
@@ -135,10 +137,10 @@ type Summary struct {
 	Refused   int `json:"refused"`
 }
 
-// Refused tells whether an object cannot be exported. The others are all the same.
+// Refused reports whether any object was refused. The other objects are still exported.
 func (p *Plan) Refused() bool { return p.Summary.Refused > 0 }
 
-// Trees returns the declared forms of all that is exported, in their order. They are not to be changed.
+// Trees returns the declared forms of the exported objects, in order. The caller must not modify them.
 func (p *Plan) Trees() []map[string]any {
 	var out []map[string]any
 	for _, o := range p.Objects {
@@ -149,7 +151,7 @@ func (p *Plan) Trees() []map[string]any {
 	return out
 }
 
-// Bodies returns the same as YAML, a document each.
+// Bodies returns one YAML document for each exported object, in order.
 func (p *Plan) Bodies() [][]byte {
 	var out [][]byte
 	for _, o := range p.Objects {
@@ -160,7 +162,7 @@ func (p *Plan) Bodies() [][]byte {
 	return out
 }
 
-// Message returns the message of the commit.
+// Message returns the commit message.
 func (p *Plan) Message() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "Export %s from the cluster\n\nWritten by kubectl apl export, as they are declared there.\n\n", finding.Count(p.Summary.Add+p.Summary.Change, "object"))
@@ -172,7 +174,7 @@ func (p *Plan) Message() string {
 	return b.String()
 }
 
-// Changes returns the files that are to be written.
+// Changes returns the files to write.
 func (p *Plan) Changes() []gitrepo.Change {
 	var out []gitrepo.Change
 	for _, o := range p.Objects {

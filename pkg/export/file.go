@@ -12,11 +12,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// ErrSecret is returned for an object that is a Secret, or holds one.
+// ErrSecret is returned for an object that is or contains a Secret.
 var ErrSecret = errors.New("resources that are or contain a Secret are never exported")
 
-// encode writes a declared form as YAML, the same bytes for the same tree. It returns ErrSecret for a Secret and for what holds one with
-// data, wherever it came from and whatever anybody accepts: the list of kinds has none, and here is who does not trust it.
+// encode returns tree as deterministic YAML. It returns ErrSecret if tree is or contains a Secret, regardless of any
+// exception. This is a second guard: the allow-list of kinds already excludes Secrets.
 func encode(tree map[string]any) ([]byte, error) {
 	if holdsSecret(tree) {
 		return nil, ErrSecret
@@ -28,7 +28,7 @@ func encode(tree map[string]any) ([]byte, error) {
 	return body, nil
 }
 
-// holdsSecret tells whether a tree is a Secret, or has one with data in it.
+// holdsSecret reports whether value is or contains a Secret that has metadata or data.
 func holdsSecret(value any) bool {
 	switch x := value.(type) {
 	case map[string]any:
@@ -51,15 +51,15 @@ func holdsSecret(value any) bool {
 	return false
 }
 
-// headline opens each file, by which the next export knows that nobody has edited it.
+// headline starts each exported file. The digest that follows it lets the next export detect edits.
 const headline = "# Exported by kubectl apl from the cluster. sha256 of the rest: "
 
-// file composes the text of a file.
+// file returns body with the headline and digest prepended.
 func file(body []byte) []byte {
 	return append([]byte(headline+valuefile.Digest(body)+"\n"), body...)
 }
 
-// untouched tells whether a file is what an export wrote. The CRs that a checkout adds on some systems are no edit.
+// untouched reports whether text is an unedited export. It ignores CRLF line endings, which a checkout may add.
 func untouched(text []byte) bool {
 	text = charset.LF(text)
 	line, rest, _ := bytes.Cut(text, []byte("\n"))
@@ -67,7 +67,7 @@ func untouched(text []byte) bool {
 	return ours && string(digest) == valuefile.Digest(rest)
 }
 
-// says tells whether a file holds one object alone, and that is the tree.
+// decodesTo reports whether text holds exactly one object and that object equals tree.
 func says(text []byte, tree map[string]any) bool {
 	held, err := values.DecodeObject("", text)
 	if err != nil || !values.Equal(held, tree) {

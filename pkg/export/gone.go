@@ -11,8 +11,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// gone warns of each file that an export wrote of an object which the cluster no longer has: whoever applies the files brings it back. The files stay,
-// since a cluster that is the wrong one has none of the objects. Who names apps is told of those alone.
+// warnDeleted warns about each exported file whose object no longer exists, because applying the file would recreate
+// the object. The files are kept: the user may be connected to the wrong cluster. The check is skipped if apps were
+// selected by name.
 func (p *planner) gone(objects []object) error {
 	if len(p.wanted.Apps) > 0 {
 		return nil
@@ -34,7 +35,7 @@ func (p *planner) gone(objects []object) error {
 		}
 		tree, err := values.DecodeObject(path, text)
 		if err != nil {
-			continue // no export wrote it, whatever it says
+			continue // export did not write this file, despite its headline
 		}
 		for _, kind := range p.wanted.Kinds {
 			o, err := newObject(kind, tree)
@@ -50,7 +51,7 @@ func (p *planner) gone(objects []object) error {
 	return nil
 }
 
-// at tells whether the objects of the kind have their files where a path leads.
+// storedAt reports whether path is a location for files of this kind.
 func (k Kind) at(path string) bool {
 	place, _ := layout.Parse(path)
 	switch p := place.(type) {

@@ -9,14 +9,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
-// Profile names kinds that belong together.
+// Profile names a set of kinds that are exported together.
 type Profile string
 
 // The profiles.
 const (
-	// Platform is what the platform's Argo CD is told.
+	// Platform covers the platform's Argo CD objects and ApplicationInstances.
 	Platform Profile = "platform"
-	// Ichor is what makes a cluster of Talos machines (seed 003).
+	// Ichor covers the Ichor objects that define a Talos cluster.
 	Ichor Profile = "ichor"
 )
 
@@ -30,19 +30,18 @@ const (
 	kindTalosCluster = "TalosCluster"
 )
 
-// Kind is a row of the allow-list: a kind that can be exported, and what selects its objects.
+// Kind is an entry in the allow-list of exportable kinds.
 type Kind struct {
 	Group, Kind string
 	Profile     Profile
-	// wanted tells whether an object is among what was asked for; nil takes all.
+	// wanted reports whether an object matches the selection. nil matches all objects.
 	wanted func(object, Selection) bool
-	// passOver says why an object is left alone all the same, "" for one that is exported; nil leaves none.
+	// skipReason returns why a selected object is skipped, or "" to export it. nil skips nothing.
 	passOver func(object) string
 }
 
-// Kinds is the allow-list, in the order in which objects are written: a project before the Applications in it. What does not stand here
-// is never read, Secrets least of all: there is no list of what to leave out, which somebody would have to keep complete. The file of an
-// object is pkg/layout's to say.
+// Kinds returns the allow-list in the order in which objects are written: projects come before their Applications.
+// Other kinds, in particular Secrets, are never read, so there is no deny-list to keep complete.
 func Kinds() []Kind {
 	return []Kind{
 		{argoGroup, "AppProject", Platform, nil, project},
@@ -57,17 +56,17 @@ func Kinds() []Kind {
 	}
 }
 
-// String writes the kind as kubectl does.
+// String formats the kind as kubectl does: Kind.group.
 func (k Kind) String() string { return k.Kind + "." + k.Group }
 
-// called tells whether a person means the kind by a name: Kind, kind or kinds, with or without the group, as kubectl takes them.
+// matches reports whether name refers to the kind. As in kubectl, case, plural and group suffix are optional.
 func (k Kind) called(name string) bool {
 	name, group, grouped := strings.Cut(strings.ToLower(name), ".")
 	kind := strings.ToLower(k.Kind)
 	return (!grouped || group == k.Group) && slices.Contains([]string{kind, kind + "s", kind + "es"}, name)
 }
 
-// ParseKinds returns the kinds of a profile, or those of them that are named, in the order of Kinds.
+// ParseKinds returns the named kinds of a profile, or all its kinds if names is empty, in the order of Kinds.
 func ParseKinds(profile Profile, names []string) ([]Kind, error) {
 	if !slices.Contains(Profiles(), string(profile)) {
 		return nil, fmt.Errorf("unknown profile %q; use one of %s", profile, strings.Join(Profiles(), ", "))
@@ -98,7 +97,7 @@ func ParseKinds(profile Profile, names []string) ([]Kind, error) {
 	return slices.DeleteFunc(own, func(k Kind) bool { return !wanted[k.String()] }), nil
 }
 
-// application leaves alone what is not the platform's.
+// skipApplication skips Applications that do not belong to the platform.
 func application(o object) string {
 	if class, why := o.app.Class(); class != argocd.Platform {
 		return why
@@ -106,7 +105,6 @@ func application(o object) string {
 	return ""
 }
 
-// project leaves alone those of teams.
 func project(o object) string {
 	if app.IsTeam(o.id.Name) {
 		return "team project"
@@ -114,7 +112,6 @@ func project(o object) string {
 	return ""
 }
 
-// applicationSet leaves alone those that make Applications of teams.
 func applicationSet(o object) string {
 	made := at(o.tree, "spec", "template", "spec")
 	for _, name := range []string{o.id.Name, text(made, "project"), text(at(made, "destination"), "namespace")} {
@@ -125,7 +122,7 @@ func applicationSet(o object) string {
 	return ""
 }
 
-// named takes the Applications that were named, by identity or by their own name; all where none was.
+// named reports whether s.Apps is empty or lists the Application, by app ID or by name.
 func named(o object, s Selection) bool {
 	return len(s.Apps) == 0 || slices.Contains(s.Apps, o.id.Name) || slices.Contains(s.Apps, o.name())
 }
@@ -134,13 +131,13 @@ func talosCluster(o object, s Selection) bool {
 	return o.id.Name == s.TalosCluster && o.id.Namespace == s.Namespace
 }
 
-// ofTalosCluster takes what belongs to the cluster, which is in its own namespace.
+// ofTalosCluster reports whether o refers to the selected TalosCluster and is in the same namespace.
 func ofTalosCluster(o object, s Selection) bool {
 	return text(at(o.tree, "spec", "clusterRef"), "name") == s.TalosCluster && o.id.Namespace == s.Namespace
 }
 
-// talosMachine leaves alone a machine that is not approved: it is a candidate that was found, and nobody's decision
-// (TalosMachineSpec.IsApproved of ichor).
+// skipTalosMachine skips unapproved machines, which were only discovered and not declared by a user. See
+// TalosMachineSpec.IsApproved in Ichor.
 func talosMachine(o object) string {
 	if text(at(o.tree, "spec"), "approvalState") != "approved" {
 		return "not approved"

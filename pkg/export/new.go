@@ -15,9 +15,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
 )
 
-// New reads the objects that are wanted, and decides what becomes of each. An object that cannot be exported is refused, and hides no
-// other. The error is for a list that cannot be had in full, a name that fits nothing, and a file that cannot be read: nothing is to be
-// written then.
+// New reads the selected objects and plans their export. An object that cannot be exported is marked Refused and does
+// not affect the others. New returns an error if a list is incomplete, a name matches nothing, or a file cannot be
+// read.
 func New(ctx context.Context, in Input, wanted Selection) (*Plan, error) {
 	if in.Config == nil {
 		in.Config = &config.Config{}
@@ -69,10 +69,10 @@ type planner struct {
 	scanner  *scan.Scanner
 	tracking Tracking
 	plan     *Plan
-	unread   string // the kind that may not be listed, whose objects are not known to be gone
+	unread   string // kind whose listing was forbidden; its objects may still exist
 }
 
-// fits returns an error for a name that fits no Application.
+// checkAppNames returns an error if a selected name matches no Application.
 func (p *planner) fits(objects []object) error {
 	var known []app.ID
 	for _, o := range objects {
@@ -92,7 +92,7 @@ func (p *planner) fits(objects []object) error {
 	return nil
 }
 
-// paths returns the file of each object: an Application's in the folder of Applications.
+// paths returns the file path of each object. Applications of apps go in the Applications folder.
 func paths(objects []object) []string {
 	ids := make([]layout.ObjectID, len(objects))
 	for i, o := range objects {
@@ -110,13 +110,13 @@ func paths(objects []object) []string {
 	return out
 }
 
-// decide decides about an object. The error is for a file that cannot be read.
+// planObject adds o to the plan and chooses its action. It returns an error only if a file cannot be read.
 func (p *planner) decide(o object, path string) error {
 	out := &Object{Object: o.place(), Findings: []finding.Finding{}}
 	p.plan.Objects = append(p.plan.Objects, out)
 	switch out.Reason = p.passOver(o); {
 	case out.Reason == "":
-	case len(p.wanted.Apps) > 0 && o.app != nil: // by name, so that silence would be no answer
+	case len(p.wanted.Apps) > 0 && o.app != nil: // requested by name, so do not skip it silently
 		out.refuse(finding.Finding{Rule: RuleObject, App: o.name(), Message: out.Reason,
 			Next: "omit it, or print it with kubectl get"})
 		return nil
@@ -150,7 +150,7 @@ func (p *planner) decide(o object, path string) error {
 	return p.place(o, out)
 }
 
-// passOver says why an object is skipped, "" for one that is not.
+// skipReason returns why o is skipped, including exclusions in .apl.yaml, or "" to export it.
 func (p *planner) passOver(o object) string {
 	if why := o.passOver(); why != "" || o.app == nil {
 		return why
@@ -163,7 +163,7 @@ func (p *planner) passOver(o object) string {
 	return ""
 }
 
-// refuse notes why an object cannot be exported; the first finding is the reason.
+// refuse marks the object as refused and adds the findings as errors. The first finding becomes the Reason.
 func (o *Object) refuse(found ...finding.Finding) {
 	o.Action, o.Reason, o.tree, o.body = Refused, found[0].Message, nil, nil
 	for _, f := range found {
@@ -172,14 +172,14 @@ func (o *Object) refuse(found ...finding.Finding) {
 	}
 }
 
-// search looks for secrets in all of an object's text, and refuses one that holds some. It does so wherever the object goes: who knows where
-// it goes from there. .apl.yaml has a say in its own repo alone.
+// scanSecrets refuses an object that contains secrets. It runs for every target, even standard output, because the
+// output may be stored anywhere. The exceptions in .apl.yaml apply only to its own repo.
 func (p *planner) search(o object, out *Object, tree map[string]any, body []byte) {
 	var found []finding.Finding
 	if o.app != nil {
 		id, err := o.app.ID()
 		if err != nil {
-			id = app.ID{} // no exception is about it
+			id = app.ID{} // matches no exception
 		}
 		found = p.scanner.Object(id, out.File, tree)
 	} else {
@@ -205,8 +205,8 @@ func (p *planner) search(o object, out *Object, tree map[string]any, body []byte
 	}
 }
 
-// warn tells once of each object that something else keeps: of one that is exported since whoever applies the file takes it from there, and
-// of one that is not since git has it after all.
+// warnTracked warns about each object that Argo CD or Flux already manages. Applying an exported object would conflict
+// with that manager, and an object that is not exported can be found in the manager's source.
 func (p *planner) warn(objects []object) {
 	for i, o := range objects {
 		out := p.plan.Objects[i]

@@ -10,12 +10,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// object is a live object, as the API server has it.
+// object is a live object as the API server returned it.
 type object struct {
 	kind Kind
 	tree map[string]any
 	id   layout.ObjectID
-	// app is the Application that it is; nil for objects of other kinds.
+	// app is nil unless the object is an Application.
 	app *argocd.Application
 }
 
@@ -24,7 +24,7 @@ func newObject(kind Kind, tree map[string]any) (object, error) {
 	o := object{kind: kind, tree: tree, id: layout.ObjectID{Group: kind.Group, Kind: kind.Kind, Namespace: text(metadata, "namespace"), Name: text(metadata, "name")}}
 	group, _, _ := strings.Cut(text(tree, "apiVersion"), "/")
 	if group != kind.Group || text(tree, "kind") != kind.Kind || o.id.Name == "" {
-		// A server that answers with something else than it was asked for is not to be trusted with the rest.
+		// Fail the whole list: a server that returns the wrong kind cannot be trusted.
 		return o, fmt.Errorf("the list of %s contains unexpected %s.%s %q", kind, text(tree, "kind"), group, o.id.Name)
 	}
 	if kind.Kind != argocd.Kind || kind.Group != argoGroup {
@@ -37,10 +37,10 @@ func newObject(kind Kind, tree map[string]any) (object, error) {
 	return o, nil
 }
 
-// place names the object as findings and .apl.yaml do.
+// place returns the object's name as used in findings and .apl.yaml.
 func (o object) place() string { return artifact.PlaceOf(o.id) }
 
-// name is how .apl.yaml and findings call the app of an Application, "" for other objects.
+// name returns an Application's app as named in findings and .apl.yaml, or "" for other kinds.
 func (o object) name() string {
 	if o.app == nil {
 		return ""
@@ -51,7 +51,6 @@ func (o object) name() string {
 	return o.app.Name()
 }
 
-// passOver says why an object is not exported, "" for one that is.
 func (o object) passOver() string {
 	if o.kind.passOver != nil {
 		if why := o.kind.passOver(o); why != "" {
@@ -61,8 +60,8 @@ func (o object) passOver() string {
 	return Undeclared(o.tree)
 }
 
-// Undeclared says why an object of any kind is nobody's declaration: a controller made it and will make it again, or it is on its way out. It is ""
-// for others.
+// Undeclared returns the reason why an object of any kind does not belong in git: it is being deleted, or a controller
+// created it and would recreate it. It returns "" for all other objects.
 func Undeclared(object map[string]any) string {
 	metadata := at(object, "metadata")
 	if text(metadata, "deletionTimestamp") != "" {
@@ -81,8 +80,9 @@ func Undeclared(object map[string]any) string {
 	return byItself(object)
 }
 
-// byItself says which of Kubernetes' own controllers makes an object that names no owner, "" for none. In git it would stand against that controller,
-// and in another cluster be wrong: pods trust no API server but that of an old certificate.
+// createdByCluster returns a reason if the object is one that controllers create without an owner reference. In git it
+// would conflict with the controller, and in another cluster it would be wrong: with a copied kube-root-ca.crt, for
+// example, pods would not trust the API server.
 func byItself(object map[string]any) string {
 	metadata := at(object, "metadata")
 	switch text(object, "apiVersion") + " " + text(object, "kind") + " " + text(metadata, "name") {
@@ -91,7 +91,7 @@ func byItself(object map[string]any) string {
 	case "v1 ConfigMap istio-ca-root-cert":
 		return "created by istiod in each namespace"
 	case "v1 ServiceAccount default":
-		if object["imagePullSecrets"] == nil && object["automountServiceAccountToken"] == nil && metadata["annotations"] == nil { // else somebody has set it up
+		if object["imagePullSecrets"] == nil && object["automountServiceAccountToken"] == nil && metadata["annotations"] == nil { // not customized
 			return "created by Kubernetes in each namespace"
 		}
 	case "v1 Service kubernetes":
@@ -109,7 +109,7 @@ func byItself(object map[string]any) string {
 	return ""
 }
 
-// at returns the map that keys lead to, nil where there is none.
+// at returns the nested map at keys, or nil.
 func at(tree map[string]any, keys ...string) map[string]any {
 	for _, key := range keys {
 		tree, _ = tree[key].(map[string]any)
@@ -117,7 +117,7 @@ func at(tree map[string]any, keys ...string) map[string]any {
 	return tree
 }
 
-// text returns the text under a key, "" where there is none.
+// text returns the string at key, or "".
 func text(tree map[string]any, key string) string {
 	s, _ := tree[key].(string)
 	return s

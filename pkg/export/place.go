@@ -14,8 +14,8 @@ import (
 // committing is implemented by Files whose changes will be committed. The released Files cannot gain a method.
 type committing interface{ Uncommitted(path string) bool }
 
-// place compares an object with the file that is there. A file is written over only if an export wrote it and nobody has edited it since:
-// what people wrote, and what migrate did, is the later word. The error is for a file that cannot be read.
+// compareFile sets the action by comparing the object with its existing file. Only an unedited export may be
+// overwritten: files written by users or by migrate take precedence. It returns an error if the file cannot be read.
 func (p *planner) place(o object, out *Object) error {
 	there, found, err := p.in.Files.ReadFile(out.File)
 	switch {
@@ -38,15 +38,15 @@ func (p *planner) place(o object, out *Object) error {
 	return nil
 }
 
-// inline returns what validate says of an Application that holds its values itself. It is asked before the file is looked at: where the
-// app was moved, the file must not get its old form back.
+// checkInline returns the validation findings for an Application with inline values. It runs before compareFile, so
+// that a migrated app's file is never reverted to inline values.
 func (p *planner) inline(o object, file string, tree map[string]any) []finding.Finding {
 	if p.in.Repo == nil || o.app == nil {
 		return nil
 	}
 	a, err := argocd.New(tree)
 	if err != nil {
-		return nil // which newObject has seen
+		return nil // newObject has already parsed it
 	}
 	found := slices.DeleteFunc(check.Application(a), func(f finding.Finding) bool { return f.Rule != check.RuleInline })
 	for i := range found {
@@ -55,7 +55,7 @@ func (p *planner) inline(o object, file string, tree map[string]any) []finding.F
 	return found
 }
 
-// validate refuses what would make the values repo one that validate refuses: it is asked of the repo as it would be.
+// validate validates the values repo with the planned files added, and refuses the objects that cause errors.
 func (p *planner) validate(ctx context.Context) error {
 	if p.in.Repo == nil {
 		return nil
@@ -93,7 +93,7 @@ func (p *planner) validate(ctx context.Context) error {
 			continue
 		}
 		for path, o := range written {
-			if f.File == path || f.File != "" && strings.Contains(f.Message, path) { // an object that another file holds too is told of that one
+			if f.File == path || f.File != "" && strings.Contains(f.Message, path) { // a duplicate is reported on the other file
 				against[o] = append(against[o], f)
 			}
 		}

@@ -14,7 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// read reads all objects of the kinds that are wanted, in the order in which they are written. It reads all or fails.
+// read returns all objects of the selected kinds in output order. It never returns a partial list of a kind.
 func (p *planner) read(ctx context.Context) ([]object, error) {
 	var out []object
 	served := false
@@ -23,7 +23,7 @@ func (p *planner) read(ctx context.Context) ([]object, error) {
 		switch optional := kind.Kind == apps.Kind && !p.wanted.Named; {
 		case optional && errors.Is(err, cluster.ErrUnserved): // most clusters have no instances
 			continue
-		case optional && errors.Is(err, cluster.ErrForbidden): // a role from before instances still exports the rest
+		case optional && errors.Is(err, cluster.ErrForbidden): // older roles do not cover instances
 			p.plan.Findings = append(p.plan.Findings, finding.Finding{Rule: "export-incomplete", Severity: finding.Warning, Message: err.Error()})
 			p.unread = kind.Kind
 			continue
@@ -37,13 +37,13 @@ func (p *planner) read(ctx context.Context) ([]object, error) {
 		}
 		out, served = append(out, list...), true
 	}
-	if !served { // nothing of a cluster that is the wrong one is no export
+	if !served { // probably the wrong cluster
 		return nil, fmt.Errorf("export %s: %w; check --context", strings.Join(p.plan.NotServed, ", "), cluster.ErrUnserved)
 	}
 	return out, nil
 }
 
-// namespace is that in which the objects of a kind are looked for, "" for all.
+// namespace returns the namespace in which to list a kind, or "" for all namespaces.
 func (p *planner) namespace(kind Kind) string {
 	if kind.Profile == Ichor {
 		return p.wanted.Namespace
@@ -54,7 +54,7 @@ func (p *planner) namespace(kind Kind) string {
 	return p.in.ArgoCD
 }
 
-// list reads the objects of a kind, by namespace and name.
+// list returns the objects of a kind, sorted by namespace and name.
 func (p *planner) list(ctx context.Context, kind Kind) ([]object, error) {
 	options := cluster.ListOptions{Namespace: p.namespace(kind)}
 	if p.in.Progress != nil {
@@ -83,7 +83,7 @@ func (p *planner) list(ctx context.Context, kind Kind) ([]object, error) {
 	return out, nil
 }
 
-// choose finds the Talos cluster that is meant where its kinds are wanted: the one that is named, or the only one.
+// selectTalosCluster finds the named TalosCluster, or the only one, if any Ichor kind is selected.
 func (p *planner) choose(ctx context.Context) error {
 	if !slices.ContainsFunc(p.wanted.Kinds, func(k Kind) bool { return k.Profile == Ichor }) {
 		return nil
@@ -91,7 +91,7 @@ func (p *planner) choose(ctx context.Context) error {
 	kind := Kinds()[slices.IndexFunc(Kinds(), func(k Kind) bool { return k.Kind == kindTalosCluster })]
 	clusters, err := p.list(ctx, kind)
 	if errors.Is(err, cluster.ErrUnserved) && !p.wanted.Named && p.wanted.TalosCluster == "" {
-		return nil // read says so of each kind
+		return nil // read reports each unserved kind
 	}
 	if errors.Is(err, cluster.ErrForbidden) && p.wanted.Namespace == "" {
 		return fmt.Errorf("%w; or pass --talos-cluster NAMESPACE/NAME", err)
@@ -118,12 +118,12 @@ func (p *planner) choose(ctx context.Context) error {
 	return fmt.Errorf("multiple TalosClusters: %s; choose one with --talos-cluster", strings.Join(names, ", "))
 }
 
-// track finds out how Argo CD tells whose an object is. That it cannot be read is no reason to stop: what is missing is a warning.
+// readTracking reads Argo CD's tracking settings. If they are forbidden or invalid, it warns and uses the defaults.
 func (p *planner) track(ctx context.Context, objects []object) error {
 	said, err := p.in.Cluster.DeclaredTracking(ctx, p.in.ArgoCD)
 	switch {
 	case errors.Is(err, cluster.ErrNotFound):
-		return nil // no Argo CD: it tracks nothing
+		return nil // Argo CD is not installed
 	case errors.Is(err, cluster.ErrForbidden), errors.Is(err, cluster.ErrTracking):
 		p.plan.Findings = append(p.plan.Findings, finding.Finding{Rule: RuleUnknown, Severity: finding.Warning,
 			Message: "assuming Argo CD's default tracking annotation and label: " + err.Error()})
@@ -143,7 +143,7 @@ func (p *planner) track(ctx context.Context, objects []object) error {
 	}
 	apps, err := p.in.Cluster.Objects(ctx, argoGroup, argocd.Kind, cluster.ListOptions{Namespace: p.in.ArgoCD})
 	if errors.Is(err, cluster.ErrForbidden) || errors.Is(err, cluster.ErrUnserved) {
-		return nil // then a label is taken at its word
+		return nil // without the list, any instance label counts as tracking
 	}
 	p.tracking.Applications = []string{}
 	for _, a := range apps {

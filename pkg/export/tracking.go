@@ -8,18 +8,18 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
-// Tracking is how the GitOps tools of a cluster keep whose an object is. The zero Tracking is that of a cluster without Argo CD; Flux
-// needs no setup to be seen.
+// Tracking describes how GitOps tools mark the objects that they manage. The zero value describes a cluster without
+// Argo CD. Flux is detected without configuration.
 type Tracking struct {
-	// ArgoCD is what argocd-cm says, nil where there is none. A Method of "" is for one that names none: the default has changed between
-	// versions, so that both the annotation and the label are looked at.
+	// ArgoCD holds the settings of argocd-cm, or nil if it does not exist. If Method is empty, both the annotation and the
+	// label are checked, because the default differs between Argo CD versions.
 	ArgoCD *argocd.Tracking
-	// Applications are the names of all Applications; nil where they are not known. A label that names none of them is somebody else's:
-	// Helm's charts put their release there.
+	// Applications lists the names of all Applications, or is nil if they are unknown. An instance label that matches none
+	// of them is ignored, because Helm charts put the release name in the same label.
 	Applications []string
 }
 
-// owners returns the names of the Applications that track an object, as far as argocd-cm tells.
+// owners returns the names of the Applications that track object.
 func (t Tracking) owners(object map[string]any) []string {
 	if t.ArgoCD == nil {
 		return nil
@@ -40,7 +40,7 @@ func (t Tracking) owners(object map[string]any) []string {
 	return out
 }
 
-// called returns the name of the Application that an instance label names, "" for none.
+// applicationFor returns the name of the Application that an instance label refers to, or "".
 func (t Tracking) called(label string) string {
 	if t.Applications == nil {
 		return label
@@ -52,7 +52,8 @@ func (t Tracking) called(label string) string {
 	return t.Applications[i]
 }
 
-// self is how a tracking id names an object. Argo CD passes over an id that names another one: it was copied along.
+// trackingSuffix returns the part of a tracking ID that identifies object. Argo CD ignores an ID that identifies
+// another object, because it must have been copied.
 func self(object map[string]any) string {
 	group, _, grouped := strings.Cut(text(object, "apiVersion"), "/")
 	if !grouped {
@@ -62,8 +63,8 @@ func self(object map[string]any) string {
 	return fmt.Sprintf("%s/%s:%s/%s", group, text(object, "kind"), text(metadata, "namespace"), text(metadata, "name"))
 }
 
-// label returns the key of the instance label of an object, and whether Argo CD has put it there: it names an Application that tracks the
-// object. Where annotations alone tell whose an object is Argo CD writes no label, and the usual key is that of charts.
+// label returns the key of the instance label and reports whether Argo CD set it on object. With annotation tracking,
+// Argo CD writes no label, so the default key belongs to the chart.
 func (t Tracking) label(object map[string]any) (key string, names bool) {
 	if t.ArgoCD == nil || t.ArgoCD.Method == argocd.ByAnnotation && t.ArgoCD.LabelKey == argocd.DefaultInstanceLabel {
 		return "", false
@@ -72,25 +73,25 @@ func (t Tracking) label(object map[string]any) (key string, names bool) {
 	return t.ArgoCD.LabelKey, slices.ContainsFunc(t.owners(object), func(owner string) bool { return argocd.LabelNames(value, owner) })
 }
 
-// fluxLabels are those in which Flux keeps whose an object is.
+// fluxLabels returns the keys of Flux's ownership labels.
 func fluxLabels() []string {
 	return []string{"kustomize.toolkit.fluxcd.io/name", "kustomize.toolkit.fluxcd.io/namespace", "helm.toolkit.fluxcd.io/name", "helm.toolkit.fluxcd.io/namespace"}
 }
 
-// fluxManagers are the field managers by which Flux applies: its objects have no other mark on all versions.
+// fluxManagers returns the names of Flux's field managers, the only marker that all Flux versions set.
 func fluxManagers() []string {
 	return []string{"flux-client-side-apply", "kustomize-controller", "helm-controller"}
 }
 
-// flux tells whether Flux applies an object. Who writes a status alone does not.
+// appliedByFlux reports whether Flux manages fields of object. Writes to subresources such as status do not count.
 func flux(object map[string]any) bool {
 	return managedBy(object, func(manager map[string]any) bool {
 		return text(manager, "subresource") == "" && slices.Contains(fluxManagers(), text(manager, "manager"))
 	})
 }
 
-// By says who keeps an object in line with something else than what is exported, "" for nobody. file is where the object goes in a values
-// repo: the Application that applies that folder is no other owner.
+// By returns a description of the Application or tool that manages object, or "" if there is none. file is the object's
+// path in the values repo; the Application that syncs that folder does not count.
 func (t Tracking) By(object map[string]any, file string) string {
 	folder, _ := argocd.FolderAppOf(file)
 	for _, owner := range t.owners(object) {
@@ -104,7 +105,7 @@ func (t Tracking) By(object map[string]any, file string) string {
 	return ""
 }
 
-// defaultTracking is looked at where argocd-cm does not tell.
+// defaultTracking returns the settings to assume if argocd-cm is unusable.
 func defaultTracking() argocd.Tracking {
 	return argocd.Tracking{LabelKey: argocd.DefaultInstanceLabel}
 }
