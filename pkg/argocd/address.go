@@ -8,18 +8,18 @@ import (
 	"unicode"
 )
 
-// ErrAddress is wrapped by CheckRepoURL and CheckRevision.
+// ErrAddress is wrapped by the errors of CheckRepoURL and CheckRevision.
 var ErrAddress = errors.New("not usable in an Application")
 
 var (
-	// repoURL takes the forms in which Argo CD clones a git repo.
+	// repoURL matches the git URL forms that Argo CD can clone.
 	repoURL = regexp.MustCompile(`^(?:(?:https?|ssh|git|file)://[^/?#]*/.+|[A-Za-z0-9._-]+@[A-Za-z0-9.-]+:.+)$`)
-	// refused are what git check-ref-format refuses within a name.
+	// refusedInRef matches the sequences that git check-ref-format forbids.
 	refusedInRef = regexp.MustCompile(`\.\.|@\{|//|[~^:?*\[\\]`)
 )
 
-// CheckRepoURL returns ErrAddress, with the reason, for text that Argo CD cannot clone a values repo from: a git URL
-// (https, http, ssh, git, file) or user@host:path. The error shows the URL without credentials.
+// CheckRepoURL returns an error wrapping ErrAddress unless url is a git URL (https, http, ssh, git or file) or has the
+// form user@host:path. The error omits credentials.
 func CheckRepoURL(url string) error {
 	switch {
 	case hasBlank(url):
@@ -30,7 +30,8 @@ func CheckRepoURL(url string) error {
 	return nil
 }
 
-// CheckRevision returns ErrAddress, with the reason, for text that names no branch, tag or commit (git check-ref-format).
+// CheckRevision returns an error wrapping ErrAddress unless revision is a valid branch, tag or commit name, following
+// git check-ref-format.
 func CheckRevision(revision string) error {
 	bad := revision == "" || hasBlank(revision) || refusedInRef.MatchString(revision) ||
 		strings.HasPrefix(revision, "-") || strings.HasPrefix(revision, "/") || strings.HasPrefix(revision, ".") ||

@@ -1,6 +1,6 @@
-// Package argocd owns Argo CD's Application: it reads Applications from a stream, says where the values of one come from,
-// and builds the form in which one is kept in git. An Application is a plain tree here, so that fields which this
-// version does not know survive. The package refuses to know clusters, disks and charts, and how values are merged.
+// Package argocd reads and builds Argo CD Applications. It decodes them from a stream, determines where their Helm
+// values come from, and builds the migrated form that is stored in git. Applications are kept as untyped maps, so that
+// unknown fields are preserved. The package does not access clusters, files or charts, and does not merge values.
 package argocd
 
 import (
@@ -17,24 +17,24 @@ const (
 	apiVersion = apiGroup + "/v1alpha1"
 	kind       = "Application"
 
-	// Namespace is where the platform's Argo CD looks for Applications.
+	// Namespace is the namespace of the platform's Applications.
 	Namespace = "argocd"
 )
 
-// ErrApplication is wrapped by New for a tree that is no Application.
+// ErrApplication reports that an object is not a valid Application.
 var ErrApplication = errors.New("not an Application")
 
-// Application is one Argo CD Application, as it was read. Nothing here changes it.
+// Application is a read-only Argo CD Application.
 type Application struct {
-	// File and Line say where it was read: the name that Read was given, and the line from 1; 0 means unknown.
+	// File is the stream name passed to Read, and Line is the 1-based line in that stream, or 0 if unknown.
 	File string
 	Line int
 
 	object map[string]any
 }
 
-// New returns the Application that a tree holds. The tree is kept, not copied: the caller no longer changes it. The error
-// wraps ErrApplication for another kind, and for one without a name or a spec.
+// New wraps a decoded Application. It does not copy object, so the caller must not modify it afterwards. The error
+// wraps ErrApplication if object has another kind or lacks a name or a spec.
 func New(object map[string]any) (*Application, error) {
 	if text(object, "apiVersion") != apiVersion || text(object, "kind") != kind {
 		return nil, fmt.Errorf("%w: got apiVersion %q, kind %q", ErrApplication, text(object, "apiVersion"), text(object, "kind"))
@@ -49,19 +49,19 @@ func New(object map[string]any) (*Application, error) {
 	return a, nil
 }
 
-// Object returns the whole tree. It is not to be changed.
+// Object returns the underlying object. The caller must not modify it.
 func (a *Application) Object() map[string]any { return a.object }
 
 // Name returns metadata.name.
 func (a *Application) Name() string { return text(a.metadata(), "name") }
 
-// Namespace returns metadata.namespace: where the Application is, not where it deploys to.
+// Namespace returns metadata.namespace. See also DestinationNamespace.
 func (a *Application) Namespace() string { return text(a.metadata(), "namespace") }
 
 // Label returns the value of a label, or "".
 func (a *Application) Label(key string) string { return text(child(a.metadata(), "labels"), key) }
 
-// Labels returns the labels whose value is text, as the API server demands.
+// Labels returns a copy of the labels, omitting values that are not strings.
 func (a *Application) Labels() map[string]string {
 	out := map[string]string{}
 	for key, value := range child(a.metadata(), "labels") {
@@ -77,7 +77,7 @@ func (a *Application) Annotation(key string) string {
 	return text(child(a.metadata(), "annotations"), key)
 }
 
-// Project returns spec.project; an empty one is the project "default" to Argo CD.
+// Project returns spec.project, or "default" if it is empty.
 func (a *Application) Project() string {
 	if project := text(a.spec(), "project"); project != "" {
 		return project
@@ -90,15 +90,15 @@ func (a *Application) DestinationNamespace() string {
 	return text(child(a.spec(), "destination"), "namespace")
 }
 
-// Remote reports whether the Application deploys to another cluster than the one that Argo CD runs in.
+// Remote reports whether the Application deploys to a cluster other than the one that Argo CD runs in.
 func (a *Application) Remote() bool {
 	destination := child(a.spec(), "destination")
 	server, name := strings.TrimSuffix(text(destination, "server"), "/"), text(destination, "name")
 	return server != "" && server != inClusterAddress || name != "" && name != InClusterName
 }
 
-// Owner returns the name of the ApplicationSet that made the Application, and whether there is one. Such an Application
-// is not to be written: the set's controller puts its own form back.
+// Owner returns the name of the ApplicationSet that owns the Application, if any. The ApplicationSet controller reverts
+// changes to the Applications that it owns.
 func (a *Application) Owner() (name string, owned bool) {
 	references, _ := a.metadata()["ownerReferences"].([]any)
 	for _, reference := range references {
@@ -110,13 +110,13 @@ func (a *Application) Owner() (name string, owned bool) {
 	return "", false
 }
 
-// Deleting reports whether the Application is on its way out of the cluster.
+// Deleting reports whether the Application has a deletion timestamp.
 func (a *Application) Deleting() bool { return text(a.metadata(), "deletionTimestamp") != "" }
 
-// Release returns the Helm release name: helm.releaseName of the source that renders, or else the Application's own name,
-// which is what Argo CD uses.
+// Release returns the Helm release name: helm.releaseName of the chart source or, as in Argo CD, the Application's name
+// if that is not set.
 func (a *Application) Release() string {
-	// Why a source cannot be used is for LiveValues to say; a name is wanted all the same.
+	// Return a name even if the sources are invalid. LiveValues reports the error.
 	sources, _, err := a.sources()
 	if name := text(child(child(a.spec(), "source"), "helm"), "releaseName"); err != nil && name != "" {
 		return name
@@ -129,8 +129,8 @@ func (a *Application) Release() string {
 	return a.Name()
 }
 
-// ID returns the app's identity: destination namespace and release name. The error wraps app.ErrInvalid when
-// those are no identity, as of an Application that names no destination namespace.
+// ID returns the app's identity: its destination namespace and release name. The error wraps app.ErrInvalid if either
+// is missing or invalid.
 func (a *Application) ID() (app.ID, error) {
 	id := app.ID{Namespace: a.DestinationNamespace(), Release: a.Release()}
 	if id.Namespace == "" {
@@ -145,7 +145,7 @@ func (a *Application) ID() (app.ID, error) {
 func (a *Application) metadata() map[string]any { return child(a.object, "metadata") }
 func (a *Application) spec() map[string]any     { return child(a.object, "spec") }
 
-// finding returns a finding about the Application. It names the identity where there is one, and the Application otherwise.
+// finding returns a finding for the app's ID, or for the Application's name if it has no valid ID.
 func (a *Application) finding(severity finding.Severity, rule, path, message, next string) finding.Finding {
 	name := a.Name()
 	if id, err := a.ID(); err == nil {

@@ -13,22 +13,22 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// Form says what an Application in the new form refers to.
+// Form identifies the value files that a migrated Application reads.
 type Form struct {
-	// ID is the app whose two value files are read.
+	// ID is the app whose managed and custom files are read.
 	ID app.ID
-	// ValuesRepoURL and ValuesRevision are the values repo as Argo CD is to fetch it.
+	// ValuesRepoURL and ValuesRevision are the URL and revision from which Argo CD fetches the values repo.
 	ValuesRepoURL, ValuesRevision string
 }
 
-// Build returns the Application as it is kept in git: its declared form with the chart source reading the app's two
-// value files, managed then custom, from the source that is referred to as "values". The rest of the spec is kept
-// as it is; spec.source becomes spec.sources, and in spec.sources the chart source keeps its place. The tree shares nothing
-// with the Application, which stays as it is, and is the same for the same input.
+// Build returns the migrated Application for storing in git. The result is the declared form, with the chart source
+// reading the app's managed and custom files, in that order, from a source with the ref "values". spec.source becomes
+// spec.sources, and the chart source keeps its position. The rest of the spec is unchanged. The result is deterministic
+// and shares no memory with a.
 //
-// Warnings tell of sync options that are not carried over: see protect. It is an error when form is incomplete or names
-// another app, since a release name that changes would recreate every object, and when the Application has no single
-// chart source. Whether LiveValues blocks the Application is for the caller to ask.
+// Build adds the sync options Prune=false and Delete=false, and returns a warning for each option that it drops. It
+// returns an error if the Application has no single chart source, or if form is incomplete or names another app:
+// changing the release name would recreate every object. Build does not check whether LiveValues is blocked.
 func (a *Application) Build(form Form) (object map[string]any, warnings []finding.Finding, err error) {
 	if err := a.checkForm(form); err != nil {
 		return nil, nil, fmt.Errorf("build Application %s: %w", a.Name(), err)
@@ -68,11 +68,11 @@ func (a *Application) checkForm(form Form) error {
 	return nil
 }
 
-// buildSources returns the sources of the new form. A source that the chart's value files referred to goes with them: they
-// are folded in. Others that are only referred to stay, since nothing is known of what they are for; one that is called
-// "values" is replaced, since that name is taken now.
+// buildSources returns the sources of the migrated Application. It drops the ref sources that the old value files used,
+// since their values are now merged in, and replaces any source with the ref "values". Other ref sources are kept,
+// because their purpose is unknown.
 func (a *Application) buildSources(chart Source, form Form) []any {
-	sources, _, _ := a.sources() // ChartSource has read them
+	sources, _, _ := a.sources() // ChartSource has checked the error
 	files, _, _ := field[[]any](chart.helm, "valueFiles")
 	folded := func(s Source) bool {
 		return slices.ContainsFunc(files, func(file any) bool {
@@ -96,16 +96,16 @@ func (a *Application) buildSources(chart Source, form Form) []any {
 	})
 }
 
-// buildChartSource keeps everything but where values come from. The release name is written out: without it the
-// Application's name would count.
+// buildChartSource copies the chart source and replaces its values with the two value files. It sets releaseName, which
+// would otherwise default to the Application's name.
 func buildChartSource(chart Source, id app.ID) map[string]any {
 	out := cloneMap(chart.tree)
 	if chart.Ref == "" || chart.Ref == layout.ValuesRef {
-		delete(out, "ref") // in spec.source it meant nothing, in spec.sources it would
+		delete(out, "ref") // ignored in spec.source, but not in spec.sources
 	}
 	for _, tool := range []string{"kustomize", "directory"} {
 		if zero(out[tool]) {
-			delete(out, tool) // Argo CD removes it, and a root app would put it back for ever
+			delete(out, tool) // Argo CD would remove it and the root app restore it, endlessly
 		}
 	}
 	helm := cloneMap(chart.helm)
@@ -118,8 +118,8 @@ func buildChartSource(chart Source, id app.ID) map[string]any {
 	return out
 }
 
-// Rendered returns the source of the Application's chart as Build writes it, less where values come from and what says nothing: where two are equal, the
-// same chart is rendered with the same options. It is nil where no single source has a chart.
+// Rendered returns the normalized chart source, without values, release name and empty fields. Two Applications with
+// equal results render the same chart with the same options. It returns nil if there is no single chart source.
 func (a *Application) Rendered() map[string]any {
 	chart, reason := a.chartSource()
 	if reason != nil {
@@ -141,26 +141,26 @@ func (a *Application) Rendered() map[string]any {
 	return out
 }
 
-// The annotations that say what happens to the Application itself when its own Application (the root app) is synced.
+// The annotation and options that control how the root app syncs the Application itself.
 const (
 	syncOptions = "argocd.argoproj.io/sync-options"
-	// protection keeps an Application, and so its workloads, when its file or the root app vanishes.
+	// These options keep an Application and its workloads when its file or the root app is deleted.
 	protectPrune, protectDelete = "Prune=false", "Delete=false"
 )
 
-// RefreshPaths is the annotation that names the paths in which Argo CD looks for changes of an Application; empty text is all. Argo CD ignores
-// edits of value files that it does not cover.
+// RefreshPaths is the annotation that limits the repo paths in which Argo CD looks for changes. If it is not empty,
+// Argo CD ignores edits to value files outside those paths.
 const RefreshPaths = "argocd.argoproj.io/manifest-generate-paths"
 
-// movedHere tells whether an annotation records how an object got here, or what a controller once did with it. In git it would be applied
-// for ever: a refresh with every sync, an approval of a deletion that nobody approved. Those that copy the whole object, as kubectl apply and
-// many other tools do, can hold what has been a secret in it since, some of them packed, where no search finds it.
+// isTransient reports whether an annotation is a tool's bookkeeping or a one-time request, and so must not go to git.
+// From git it would be reapplied on every sync, for example approving a deletion again. Annotations that copy the whole
+// object can also hold old secrets, sometimes compressed so that no scan finds them.
 func movedHere(annotation string) bool {
 	_, name, _ := strings.Cut(annotation, "/")
 	return strings.HasPrefix(name, "last-applied") || slices.Contains([]string{
-		"objectset.rio.cattle.io/applied",             // k3s and Rancher Fleet, packed
+		"objectset.rio.cattle.io/applied",             // k3s and Rancher Fleet, compressed
 		"kapp.k14s.io/original",                       // kapp
-		"kopf.zalando.org/last-handled-configuration", // operators on kopf
+		"kopf.zalando.org/last-handled-configuration", // operators built on kopf
 		TrackingID,
 		installationID,
 		"argocd.argoproj.io/refresh",
@@ -173,7 +173,7 @@ func movedHere(annotation string) bool {
 	}, annotation)
 }
 
-// declaredMetadata returns the metadata that people or the platform declared, and the protection.
+// declaredMetadata returns the declared metadata with the protective sync options added.
 func (a *Application) declaredMetadata(id app.ID) (map[string]any, []finding.Finding) {
 	metadata := declaredMeta(a.metadata())
 	annotations := cloneMap(child(metadata, "annotations"))
@@ -186,9 +186,9 @@ func (a *Application) declaredMetadata(id app.ID) (map[string]any, []finding.Fin
 	return metadata, warnings
 }
 
-// protect joins the protection to the sync options that are there. Options about pruning and deleting are replaced: Argo CD
-// reads the first of several. Replace and Force are dropped, with a warning: on an Application the one wipes its status and
-// both together delete and recreate every workload.
+// protect returns the Application's sync options with Prune=false and Delete=false added. It replaces other Prune and
+// Delete options, because Argo CD uses the first of each. It drops Replace and Force with a warning: Replace wipes an
+// Application's status, and both together delete and recreate every workload.
 func (a *Application) protect() (options string, warnings []finding.Finding) {
 	var kept []string
 	for option := range strings.SplitSeq(a.Annotation(syncOptions), ",") {

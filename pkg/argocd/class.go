@@ -2,10 +2,10 @@ package argocd
 
 import "strings"
 
-// Class says whose an Application is.
+// Class categorizes an Application by who manages it.
 type Class string
 
-// The classes. Only platform apps are ever read into a plan, written, moved or deleted.
+// The classes. Only Platform Applications are ever planned, written, migrated or deleted.
 const (
 	Platform Class = "platform"
 	Team     Class = "team"
@@ -13,7 +13,7 @@ const (
 	Other    Class = "other"
 )
 
-// What the platform's operator writes on the Applications that it makes.
+// The labels and name prefixes that apl-operator gives its Applications.
 const (
 	ownerLabel    = "otomi.io/app"
 	labelManaged  = "managed"
@@ -24,8 +24,9 @@ const (
 	reasonUnknown = "unmanaged: no label " + ownerLabel + "=" + labelManaged
 )
 
-// Class returns whose the Application is, and why. The label decides before the name: team apps carry the same label as
-// the platform's and differ by their destination namespace only, and only Applications in Namespace are the platform's.
+// Class returns the Application's class and the reason for it. The label takes precedence over the name. Team apps can
+// have the same label as platform apps and differ only in their destination namespace. Applications outside Namespace
+// are always Other.
 func (a *Application) Class() (class Class, reason string) {
 	label, destination := a.Label(ownerLabel), a.DestinationNamespace()
 	switch {

@@ -5,13 +5,13 @@ import (
 	"slices"
 )
 
-// Declared returns the declared form of the Application: see DeclaredForm. Unlike Build it adds nothing, protection least of all.
+// Declared returns the Application's DeclaredForm. Unlike Build, it adds nothing, not even protective sync options.
 func (a *Application) Declared() map[string]any { return DeclaredForm(a.object) }
 
-// DeclaredForm returns the declared form of an object of any kind: what people or the platform declared, as it is, less what
-// the server assigns and what records how the object got here. Of an object with a spec nothing else is declared; one without, such as
-// a ClusterRole, declares all but its status. What is kept is kept to the letter: every digit, and nulls, which say something in
-// valuesObject. The tree shares nothing with the object.
+// DeclaredForm returns a deep copy of an object of any kind without its status, server-assigned metadata and
+// bookkeeping annotations. If the object has a spec, only apiVersion, kind, metadata and spec are kept. Otherwise, as
+// for a ClusterRole, all fields but status are kept. Outside metadata, numbers and nulls are preserved exactly, because
+// a null in valuesObject is significant.
 func DeclaredForm(object map[string]any) map[string]any {
 	out := map[string]any{
 		"apiVersion": object["apiVersion"],
@@ -30,7 +30,7 @@ func DeclaredForm(object map[string]any) map[string]any {
 	return out
 }
 
-// declaredMeta is the metadata of DeclaredForm. What the API server assigns is left out by naming what is kept.
+// declaredMeta returns the metadata for DeclaredForm. It uses an allow-list to omit server-assigned fields.
 func declaredMeta(live map[string]any) map[string]any {
 	metadata := map[string]any{}
 	for _, key := range []string{"name", "namespace", "labels", "finalizers"} {
@@ -52,11 +52,11 @@ func declaredMeta(live map[string]any) map[string]any {
 	return metadata
 }
 
-// BackupAnnotation is where a backup of an Application keeps what the Application itself does not tell. Whoever applies a
-// backup by kubectl brings it into the cluster.
+// BackupAnnotation holds the extra data that a backup stores with an Application. It appears in a cluster only if the
+// backup was applied with kubectl.
 const BackupAnnotation = "apl.io/backup"
 
-// Copy returns a tree that shares no map and no list with the one given, and holds the same to the letter.
+// Copy returns an exact deep copy of tree, including nulls.
 func Copy(tree map[string]any) map[string]any {
 	out := make(map[string]any, len(tree))
 	for key, value := range tree {

@@ -5,37 +5,38 @@ import (
 	"strings"
 )
 
-// The annotations by which Argo CD knows that an Application synced an object, whatever argocd-cm says of labels.
+// The annotations with which Argo CD tracks the objects of an Application.
 const (
-	// TrackingID holds application:group/kind:namespace/name.
+	// TrackingID has a value of the form application:group/kind:namespace/name.
 	TrackingID     = "argocd.argoproj.io/tracking-id"
 	installationID = "argocd.argoproj.io/installation-id"
 )
 
-// TrackingAnnotations returns the annotations that tell which Application an object belongs to.
+// TrackingAnnotations returns the keys of Argo CD's tracking annotations.
 func TrackingAnnotations() []string { return []string{TrackingID, installationID} }
 
-// maxLabel is how much of an Application's name Argo CD puts into a label, where the label does not decide.
+// maxLabel is the length to which Argo CD truncates an Application name in the instance label.
 const maxLabel = 63
 
-// TrackedBy returns the name of the Application that the tracking annotation says this one belongs to, or "".
+// TrackedBy returns the name of the parent Application from the tracking annotation, or "".
 func (a *Application) TrackedBy() string {
 	name, _, _ := strings.Cut(a.Annotation(TrackingID), ":")
 	return name
 }
 
-// LabelNames reports whether the value of an instance label stands for an Application's name.
+// LabelNames reports whether an instance label value is the name of an Application, possibly truncated.
 func LabelNames(value, application string) bool {
 	return value != "" && (value == application || len(value) <= maxLabel && len(application) > maxLabel && strings.HasPrefix(application, value))
 }
 
-// Protected reports whether the Application outlives its file and its root app: both options, as Argo CD looks for them.
+// Protected reports whether the Application has the sync options Prune=false and Delete=false, which keep it when its
+// file or its root app is deleted.
 func (a *Application) Protected() bool {
 	options := a.SyncOptions()
 	return slices.Contains(options, protectPrune) && slices.Contains(options, protectDelete)
 }
 
-// SyncOptions returns the options of the annotation that says what happens to the Application itself.
+// SyncOptions returns the options in SyncOptionsAnnotation, which apply to the Application object itself.
 func (a *Application) SyncOptions() []string {
 	var out []string
 	for option := range strings.SplitSeq(a.Annotation(syncOptions), ",") {
@@ -49,16 +50,16 @@ func (a *Application) SyncOptions() []string {
 // SyncOptionsAnnotation is the annotation that SyncOptions reads.
 const SyncOptionsAnnotation = syncOptions
 
-// Protection returns the annotation's value with the protection joined to the options that are there, as Build writes it.
+// Protection returns the value that Build writes for SyncOptionsAnnotation, with Prune=false and Delete=false added.
 func (a *Application) Protection() string {
 	options, _ := a.protect()
 	return options
 }
 
-// LastApplied is the annotation that kubectl apply leaves: a whole object, as it was in the file.
+// LastApplied is the annotation in which kubectl apply stores a copy of the applied object.
 const LastApplied = lastApplied
 
-// Automated reports whether Argo CD syncs the Application by itself (its IsAutomatedSyncEnabled).
+// Automated reports whether automated sync is enabled, like Argo CD's IsAutomatedSyncEnabled.
 func (a *Application) Automated() bool {
 	automated, set, err := field[map[string]any](child(a.spec(), "syncPolicy"), "automated")
 	if err != nil || !set {
@@ -68,7 +69,7 @@ func (a *Application) Automated() bool {
 	return !said || enabled
 }
 
-// Syncing reports whether a sync of the Application is asked for or under way.
+// Syncing reports whether a sync is requested or in progress.
 func (a *Application) Syncing() bool {
 	if a.object["operation"] != nil {
 		return true
@@ -77,14 +78,13 @@ func (a *Application) Syncing() bool {
 	return phase == "Running" || phase == "Terminating"
 }
 
-// UID returns metadata.uid, "" for an Application that no server has.
+// UID returns metadata.uid, or "" if the Application was not read from a cluster.
 func (a *Application) UID() string { return text(a.metadata(), "uid") }
 
-// ResourceVersion returns metadata.resourceVersion, "" for an Application that no server has.
+// ResourceVersion returns metadata.resourceVersion, or "" if the Application was not read from a cluster.
 func (a *Application) ResourceVersion() string { return text(a.metadata(), "resourceVersion") }
 
-// InNewForm reports whether the Application reads our two value files from the source that is called values, whichever repo
-// that is, and returns that repo and revision.
+// InNewForm is like Moved, but accepts any values repo and revision. It returns the Form that the Application uses.
 func (a *Application) InNewForm() (form Form, moved bool) {
 	id, err := a.ID()
 	ref, ok := a.valuesRef()
@@ -95,14 +95,13 @@ func (a *Application) InNewForm() (form Form, moved bool) {
 	return form, a.Moved(form)
 }
 
-// Child is an Application as the one that syncs it tells of it.
+// Child is the state of an Application according to the parent Application that syncs it.
 type Child struct {
-	// Listed tells that it is among the resources of the last comparison, Gone that git no longer has it.
+	// Listed is true if the child is in the parent's status.resources. Gone is true if it is no longer in git.
 	Listed, Gone bool
 }
 
-// Child returns what the status of the Application, as of its last comparison with git, tells of an Application that it
-// syncs.
+// Child returns the state of the named child Application as of a's last comparison with git.
 func (a *Application) Child(namespace, name string) Child {
 	resources, _ := child(a.object, "status")["resources"].([]any)
 	for _, r := range resources {
@@ -116,11 +115,11 @@ func (a *Application) Child(namespace, name string) Child {
 	return Child{}
 }
 
-// Compared reports whether the last comparison with git, which the status tells of, could be made.
+// Compared reports whether the last comparison with git succeeded: the sync status is Synced or OutOfSync.
 func (a *Application) Compared() bool {
 	status := text(child(child(a.object, "status"), "sync"), "status")
 	return status == "Synced" || status == "OutOfSync"
 }
 
-// RootApp is the Application that the platform's operator makes for the folder of the Application files.
+// RootApp is the name of the Application that apl-operator creates to sync the folder of Application files.
 const RootApp = "gitops-ns-argocd"

@@ -8,17 +8,18 @@ import (
 
 // Deployed is an Application as Argo CD last applied it.
 type Deployed struct {
-	// Application has the source or sources that were applied, and is for the rest the live one.
+	// Application is the live Application with its sources replaced by those that were applied.
 	Application *Application
-	// Commit is what the source that $values refers to was at; "" where there is none.
+	// Commit is the commit of the $values source that was applied, or empty if there was no such source.
 	Commit string
 }
 
-// Deployed returns what Argo CD last applied, and false where it has applied nothing yet.
+// Deployed returns the state that Argo CD last applied. It returns false if nothing has been applied yet.
 //
-// While the Application is Synced, that is what status.sync says it was compared with. Otherwise status.sync names what is still to be applied, and
-// the last entry of status.history what was: it is written when a sync of the whole Application has succeeded (persistRevisionHistory in Argo CD's
-// controller). Revisions stand in the order of the sources beside them, which need not be those of the spec by now.
+// For a Synced Application the state comes from status.sync. Otherwise status.sync describes the pending state, so
+// Deployed uses the last entry of status.history, which Argo CD writes after each successful full sync
+// (persistRevisionHistory). Revisions are matched to the sources recorded with them, which may differ from the current
+// spec.
 func (a *Application) Deployed() (Deployed, bool) {
 	status := child(a.object, "status")
 	sync := child(status, "sync")

@@ -8,31 +8,31 @@ import (
 	"github.com/gobwas/glob"
 )
 
-// Directory is a folder of a git repo whose plain manifests an Application applies.
+// Directory is a folder of plain manifests in a git repo that an Application applies.
 type Directory struct {
-	// At is the source that has it: spec.source or spec.sources[1]. It is "" for one that no source has yet.
+	// At is the path of the source, such as spec.source or spec.sources[1]. It is empty for a planned source.
 	At string
-	// RepoURL can hold credentials; show it by RedactURL.
+	// RepoURL may contain credentials. Use RedactURL to display it.
 	RepoURL string
-	// Revision is what is synced; HEAD where the Application names none.
+	// Revision is the target revision, or HEAD if the Application sets none.
 	Revision string
-	// Path is relative to the repo's root, "" for the root itself.
+	// Path is relative to the repo root, and empty for the root itself.
 	Path string
-	// Recurse takes what lies in subfolders too.
+	// Recurse includes subfolders.
 	Recurse bool
 
 	include, exclude string
 }
 
-// manifestName is what Argo CD's repo server takes for a manifest by its name.
+// manifestName matches the file names that Argo CD's repo server reads as manifests.
 var manifestName = regexp.MustCompile(`\.(yaml|yml|json|jsonnet)$`)
 
-// Directories returns the folders whose manifests the Application applies. A chart, a kustomization, a plugin's folder and
-// a source that is only referred to are none.
+// Directories returns the folders of plain manifests that the Application applies. It omits Helm, Kustomize and plugin
+// sources, and sources without a path.
 func (a *Application) Directories() []Directory {
 	sources, _, err := a.sources()
 	if err != nil {
-		return nil // such an Application syncs nothing
+		return nil // invalid sources sync nothing
 	}
 	var out []Directory
 	for _, s := range sources {
@@ -50,8 +50,8 @@ func (a *Application) Directories() []Directory {
 	return out
 }
 
-// Takes reports whether the file at a path of the repo is one of those that are applied, by its name, as Argo CD's repo
-// server decides: below the folder, not excluded, included where something is.
+// Takes reports whether Argo CD applies the file at the given repo path. The file must be in the folder, have a
+// manifest extension, and pass the include and exclude patterns.
 func (d Directory) Takes(file string) bool {
 	below := file
 	if d.Path != "" {
@@ -69,7 +69,7 @@ func (d Directory) Takes(file string) bool {
 	return d.include == "" || globMatch(d.include, below)
 }
 
-// globMatch is Argo CD's matching of patterns: one that cannot be read matches nothing.
+// globMatch matches as Argo CD does: an invalid pattern matches nothing.
 func globMatch(pattern, name string, separators ...rune) bool {
 	compiled, err := glob.Compile(pattern, separators...)
 	return err == nil && compiled.Match(name)

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// objectName is what the API server takes as an Application's name, and as that of a namespace. A shell takes it as one word.
+// objectName matches Application and namespace names, which need no quoting in a shell.
 var objectName = regexp.MustCompile(`^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$`)
 
 // operation is one operation of a JSON patch (RFC 6902).
@@ -17,11 +17,12 @@ type operation struct {
 	Value any    `json:"value,omitempty"`
 }
 
-// dropSource returns how to drop a spec.source that stands beside spec.sources: a JSON patch, as a command to be pasted. It
-// tests that spec.sources still holds what it was read with, and spec.source too, so that a source that somebody has brought
-// back since stays. What the tests compare says which chart it is and holds no values, and no URL, which could hold a password.
-// What kubectl apply noted of such a source goes along: it holds the old values too. (spec.source: null instead would make the
-// next server-side apply fail.)
+// dropSource returns a kubectl command that removes a spec.source that spec.sources overrides. The JSON patch first
+// tests that both fields are unchanged, so that it cannot remove a source that was restored in the meantime. The tests
+// include no values and no URL, which could contain a password.
+//
+// The patch also removes a last-applied annotation that holds the old source and its values. Setting spec.source to
+// null instead would make the next server-side apply fail.
 func (a *Application) dropSource() string {
 	namespace := a.Namespace()
 	if namespace == "" {
@@ -48,22 +49,22 @@ func (a *Application) dropSource() string {
 	if err != nil || encodeErr != nil || !objectName.MatchString(a.Name()) || !objectName.MatchString(namespace) {
 		return "use a JSON patch that removes /spec/source"
 	}
-	quoted := strings.ReplaceAll(string(encoded), "'", `\u0027`) // ends no quotes of the shell, and means the same
+	quoted := strings.ReplaceAll(string(encoded), "'", `\u0027`) // same JSON, safe in single quotes
 	return patchCommand(namespace, a.Name(), quoted)
 }
 
-// EndAutomation returns the command by which a person ends the automated sync of an Application.
+// EndAutomation returns the kubectl command that disables an Application's automated sync.
 func EndAutomation(namespace, name string) string {
 	return patchCommand(namespace, name, `[{"op":"remove","path":"/spec/syncPolicy/automated"}]`)
 }
 
-// patchCommand writes a JSON patch of an Application as a command. The kind is named in full: kubectl takes a bare
-// "application" for that of another group where there is one.
+// patchCommand returns the kubectl command for a JSON patch of an Application. It uses the full resource name, because
+// kubectl may resolve a bare "application" to another API group.
 func patchCommand(namespace, name, patch string) string {
 	return fmt.Sprintf("kubectl patch applications.argoproj.io %s -n %s --type json -p '%s'", name, namespace, patch)
 }
 
-// AppliedSource reports whether what kubectl apply noted has a spec.source.
+// AppliedSource reports whether the last-applied annotation contains a spec.source.
 func (a *Application) AppliedSource() bool {
 	var applied map[string]any
 	err := json.Unmarshal([]byte(a.Annotation(lastApplied)), &applied)

@@ -9,7 +9,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// parse reads the text of one Application file.
 func parse(text []byte) (*Application, error) {
 	object, err := values.DecodeObject("", text)
 	if err != nil {
@@ -21,11 +20,11 @@ func parse(text []byte) (*Application, error) {
 	return New(object)
 }
 
-// maxTries bounds how many lines that could be meant are tried.
+// maxTries limits the number of candidate lines that setInChart tries to edit.
 const maxTries = 32
 
-// setInChart sets a text of the chart's source. It changes one line where it can, and shows by reading the result that nothing else
-// has changed; else the file is written anew. It returns an error where that would lose a further document.
+// setInChart sets a string field of the chart source in an Application file. It edits a single line if it can verify
+// that nothing else changes. Otherwise it re-encodes the file, or returns an error if that would lose another document.
 func setInChart(text []byte, key, value string) (out []byte, anew bool, err error) {
 	a, err := parse(text)
 	if err != nil {
@@ -35,7 +34,7 @@ func setInChart(text []byte, key, value string) (out []byte, anew bool, err erro
 	if err != nil {
 		return nil, false, err
 	}
-	chart.tree[key] = value // which is part of a's tree
+	chart.tree[key] = value // also updates a.object
 	quoted, err := json.Marshal(value)
 	if err != nil {
 		return nil, false, err

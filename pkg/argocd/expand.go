@@ -2,9 +2,8 @@ package argocd
 
 import "strings"
 
-// expand replaces $NAME and ${NAME} in text by what value returns for NAME, exactly as os.Expand does, which Argo CD uses (this
-// package does not touch os; a test holds the two equal). broken tells that there was a "${" without a name or an end, of which
-// nothing is left.
+// expand replaces $NAME and ${NAME} in text with value(NAME), exactly like os.Expand, which Argo CD uses. This package
+// does not import os, so a test compares the two. broken reports that an empty or unclosed "${" was removed.
 func expand(text string, value func(name string) string) (expanded string, broken bool) {
 	var b strings.Builder
 	for i := 0; i < len(text); i++ {
@@ -18,7 +17,7 @@ func expand(text string, value func(name string) string) (expanded string, broke
 			b.WriteString(value(name))
 		case width > 0:
 			broken = true
-		default: // no name follows: the $ stays
+		default: // no name follows, so keep the $
 			b.WriteByte('$')
 		}
 		i += width
@@ -26,7 +25,7 @@ func expand(text string, value func(name string) string) (expanded string, broke
 	return b.String(), broken
 }
 
-// variable returns the name that rest, which is not empty, begins with, and how many bytes it takes.
+// variable returns the variable name at the start of rest and the number of bytes used. rest must not be empty.
 func variable(rest string) (name string, width int) {
 	if rest[0] == '{' {
 		end := strings.IndexByte(rest, '}')
@@ -35,7 +34,7 @@ func variable(rest string) (name string, width int) {
 		}
 		return rest[1:end], end + 1
 	}
-	if strings.IndexByte("*#$@!?-0123456789", rest[0]) >= 0 { // the shell's own variables have one letter
+	if strings.IndexByte("*#$@!?-0123456789", rest[0]) >= 0 { // one-character shell variables
 		return rest[:1], 1
 	}
 	for width < len(rest) && isNameByte(rest[width]) {
@@ -48,7 +47,8 @@ func isNameByte(c byte) bool {
 	return c == '_' || c >= '0' && c <= '9' || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z'
 }
 
-// The build environment that Argo CD substitutes (its newEnv). What starts with revisionVariable changes with every commit.
+// revisionVariable is the prefix of the variables in Argo CD's build environment (newEnv) that change with every
+// commit.
 const revisionVariable = "ARGOCD_APP_REVISION"
 
 func (a *Application) environment(s Source) map[string]string {
@@ -62,16 +62,15 @@ func (a *Application) environment(s Source) map[string]string {
 	}
 }
 
-// substituted is a text in which Argo CD has replaced variables.
+// substituted is the result of substitute.
 type substituted struct {
 	text  string
-	fixed []string // the variables that the Application says
-	// unknown: something was replaced by nothing; changing: by the revision.
+	fixed []string // variables whose values come from the Application
+	// unknown is set if a variable was undefined or malformed; changing is set if one depends on the revision.
 	unknown, changing bool
 }
 
-// substitute replaces $NAME and ${NAME} as Argo CD does: as the shell does, with $$ for a dollar sign, and by nothing for a name
-// that it does not know.
+// substitute expands $NAME and ${NAME} as Argo CD does: $$ becomes $, and unknown names become empty.
 func substitute(text string, environment map[string]string) substituted {
 	var out substituted
 	if !strings.Contains(text, "$") {

@@ -5,7 +5,8 @@ import (
 	"strings"
 )
 
-// ResourcesFinalizer makes the deletion of an Application delete what it deploys; a suffix says how.
+// ResourcesFinalizer makes Argo CD delete an Application's resources along with the Application. An optional suffix
+// selects the propagation policy.
 const ResourcesFinalizer = "resources-finalizer.argocd.argoproj.io"
 
 // Finalizers returns metadata.finalizers.
@@ -20,28 +21,28 @@ func (a *Application) Finalizers() []string {
 	return out
 }
 
-// CascadeFinalizers returns those finalizers that make a deletion of the Application delete what it deploys: the plain
-// one and its variants /foreground and /background (Argo CD's application_defaults.go). What other variants there may be
-// count too.
+// CascadeFinalizers returns the finalizers that cause a cascading delete: ResourcesFinalizer, alone or with any suffix,
+// such as /foreground or /background.
 func (a *Application) CascadeFinalizers() []string {
 	return slices.DeleteFunc(a.Finalizers(), func(name string) bool {
 		return name != ResourcesFinalizer && !strings.HasPrefix(name, ResourcesFinalizer+"/")
 	})
 }
 
-// HookFinalizer reports whether Argo CD sets a finalizer, and takes it off, by itself: as long as the chart has hooks that run before
-// or after a deletion. Nobody declares one: in git it would be put back for ever once the chart has no such hooks any more.
+// HookFinalizer reports whether name is a finalizer that Argo CD adds and removes itself, depending on whether the
+// chart has pre-delete or post-delete hooks. It must not go to git, where it would be reapplied after the hooks are
+// gone.
 func HookFinalizer(name string) bool {
 	name, _, _ = strings.Cut(name, "/")
 	return name == "pre-delete-finalizer.argocd.argoproj.io" || name == "post-delete-finalizer.argocd.argoproj.io"
 }
 
-// HookFinalizers returns the finalizers that Argo CD has set by itself, and DeclaredFinalizers the others.
+// HookFinalizers returns the finalizers for which HookFinalizer is true.
 func (a *Application) HookFinalizers() []string {
 	return slices.DeleteFunc(a.Finalizers(), func(name string) bool { return !HookFinalizer(name) })
 }
 
-// DeclaredFinalizers returns the finalizers less those that Argo CD has set by itself.
+// DeclaredFinalizers returns the finalizers for which HookFinalizer is false.
 func (a *Application) DeclaredFinalizers() []string {
 	return slices.DeleteFunc(a.Finalizers(), HookFinalizer)
 }

@@ -5,21 +5,21 @@ import (
 	"strings"
 )
 
-// FolderApp is an Application that applies a folder of the values repo: what the platform's operator makes of each folder below
-// env/manifests (getArgocdGitopsManifest of apl-core).
+// FolderApp describes an Application that applies a folder of the values repo. apl-operator creates one for each folder
+// under env/manifests (getArgocdGitopsManifest in apl-core).
 type FolderApp struct {
-	// Name and Namespace are the Application's own.
+	// Name and Namespace identify the Application itself.
 	Name, Namespace string
-	// RepoURL, Revision and Path say which folder it applies.
+	// RepoURL, Revision and Path locate the folder.
 	RepoURL, Revision, Path string
-	// Destination is the namespace of objects that name none, "" for those that are in none. Objects of a namespace are
-	// pruned, others are not: gitops-global outlives every file.
+	// Destination is the default namespace for the folder's objects, or empty for the cluster-scoped folder. Pruning is
+	// enabled only if it is set, so gitops-global never prunes.
 	Destination string
-	// Automated tells that Argo CD is to sync it by itself.
+	// Automated enables automated sync.
 	Automated bool
 }
 
-// The sync options of a gitops app.
+// The settings of a gitops app.
 const (
 	serverSideApply = "ServerSideApply=true"
 	createNamespace = "CreateNamespace=true"
@@ -31,8 +31,7 @@ const (
 	inClusterAddress = "https://kubernetes.default.svc"
 )
 
-// Object returns the Application as the operator writes it, less RespectIgnoreDifferences, which can stop a root app.
-// The tree is new with each call.
+// Object returns a new Application object as apl-operator writes it, but without StallOption.
 func (f FolderApp) Object() map[string]any {
 	destination := map[string]any{"server": inClusterAddress}
 	options := []any{serverSideApply}
@@ -68,17 +67,17 @@ func (f FolderApp) Object() map[string]any {
 	}
 }
 
-// Automation is what the operator writes as spec.syncPolicy.automated.
+// Automation returns the spec.syncPolicy.automated that apl-operator writes.
 func (f FolderApp) Automation() map[string]any {
 	return map[string]any{"prune": f.Destination != "", "selfHeal": true}
 }
 
-// Directory is the folder that the Application applies.
+// Directory returns the folder that the Application applies.
 func (f FolderApp) Directory() Directory {
 	return Directory{RepoURL: f.RepoURL, Revision: revision(f.Revision), Path: f.Path, Recurse: true}
 }
 
-// StallOption is the sync option that the operator gives its gitops apps and that can stop one that applies Applications.
+// StallOption is a sync option that apl-operator sets on its gitops apps. It can stall the sync of a root app.
 const StallOption = respectIgnore
 
 // PolicyOptions returns spec.syncPolicy.syncOptions.
@@ -93,8 +92,8 @@ func (a *Application) PolicyOptions() []string {
 	return out
 }
 
-// Automation returns a copy of spec.syncPolicy.automated; nil where there is none. It can be one that is not enabled: see
-// Automated.
+// Automation returns a copy of spec.syncPolicy.automated, or nil if it is not set. Automated sync may still be
+// disabled; see Automated.
 func (a *Application) Automation() map[string]any {
 	automated := child(child(a.spec(), "syncPolicy"), "automated")
 	if automated == nil {
@@ -103,13 +102,13 @@ func (a *Application) Automation() map[string]any {
 	return Copy(automated)
 }
 
-// FieldManagers returns the managers that own a field or something below it, as managedFields tell, each once and in their
-// order. The keys are those that lead to the field.
+// FieldManagers returns the distinct managers that own the field at the path keys, or any field below it, in the order
+// of managedFields.
 func (a *Application) FieldManagers(keys ...string) []Manager {
 	return FieldManagers(a.object, keys...)
 }
 
-// FieldManagers is the same for an object of any kind.
+// FieldManagers is like Application.FieldManagers for an object of any kind.
 func FieldManagers(object map[string]any, keys ...string) []Manager {
 	var out []Manager
 	entries, _ := child(object, "metadata")["managedFields"].([]any)
@@ -131,9 +130,9 @@ func FieldManagers(object map[string]any, keys ...string) []Manager {
 	return out
 }
 
-// Overlaps reports whether two folders of one repo hold files that both would apply, by where they stand: they are one folder,
-// or one lies in the other, which recurses. Revisions do not count: of two branches the same objects are applied. Nor do
-// patterns: see Filtered.
+// Overlaps reports whether d and other are the same folder of the same repo, or one is recursive and contains the
+// other. It ignores revisions, because two branches usually hold the same objects. It also ignores include and exclude
+// patterns; see Filtered.
 func (d Directory) Overlaps(other Directory) bool {
 	if !sameRepo(d.RepoURL, other.RepoURL) {
 		return false
@@ -145,5 +144,5 @@ func (d Directory) within(folder string) bool {
 	return folder == "" || strings.HasPrefix(d.Path, folder+"/")
 }
 
-// Filtered reports whether patterns decide which files of the folder are applied; Takes tells of each.
+// Filtered reports whether the folder has include or exclude patterns. Use Takes to test a file against them.
 func (d Directory) Filtered() bool { return d.include != "" || d.exclude != "" }

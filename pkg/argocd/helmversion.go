@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// bundledHelm is the Helm that each minor version of Argo CD brings: hack/tool-versions.sh at the tag of its last patch
-// release, as of November 2026 (3.5.7, 3.6.1). Within a minor the patches before it differ in Helm's patch version at most.
+// bundledHelm maps each Argo CD minor version to the Helm version in its last patch release (hack/tool-versions.sh), as
+// of November 2026 (3.5.7, 3.6.1). Earlier patch releases differ at most in Helm's patch version.
 func bundledHelm() map[string]string {
 	return map[string]string{
 		"2.6": "v3.10.3", "2.7": "v3.11.2", "2.8": "v3.12.1", "2.9": "v3.13.2", "2.10": "v3.14.4", "2.11": "v3.14.4",
@@ -16,8 +16,8 @@ func bundledHelm() map[string]string {
 	}
 }
 
-// BundledHelm returns the version of Helm that a version of Argo CD renders with: v3.18.4 for v3.2.11. It is "" for a version
-// that is not known here.
+// BundledHelm returns the Helm version that an Argo CD version ships with, such as v3.18.4 for v3.2.11. It returns ""
+// for an unknown version.
 func BundledHelm(version string) string {
 	parts := strings.SplitN(strings.TrimPrefix(version, "v"), ".", 3)
 	if len(parts) < 2 {
@@ -26,8 +26,8 @@ func BundledHelm(version string) string {
 	return bundledHelm()[parts[0]+"."+parts[1]]
 }
 
-// AtLeast reports whether a version like v3.2.11 or 2.14.3-rc1 is of the given minor or later. known is false for what is
-// no version.
+// AtLeast reports whether a version such as v3.2.11 or 2.14.3-rc1 is major.minor or later. known is false if version
+// cannot be parsed.
 func AtLeast(version string, major, minor int) (is, known bool) {
 	parts := strings.SplitN(strings.TrimPrefix(version, "v"), ".", 3)
 	if len(parts) < 2 {

@@ -10,15 +10,16 @@ import (
 
 // Ignored is an entry of spec.ignoreDifferences: fields of objects that Argo CD does not compare.
 type Ignored struct {
-	// Group and Kind can be patterns; Namespace and Name are "" for any.
+	// Group and Kind may be glob patterns. An empty Namespace or Name matches all.
 	Group, Kind, Namespace, Name string
-	// Pointers are JSON pointers (RFC 6901), Expressions paths of jq.
+	// Pointers are JSON pointers (RFC 6901), and Expressions are jq path expressions.
 	Pointers, Expressions []string
-	// Managers are field managers whose fields are left to them.
+	// Managers lists the field managers whose fields are ignored.
 	Managers []string
 }
 
-// Ignored returns the entries of spec.ignoreDifferences. What has another type than it must have is passed over: Argo CD's API server refuses it.
+// Ignored returns the entries of spec.ignoreDifferences. It skips fields of the wrong type, which the API server
+// rejects.
 func (a *Application) Ignored() []Ignored {
 	list, _ := a.spec()["ignoreDifferences"].([]any)
 	out := make([]Ignored, 0, len(list))
@@ -44,9 +45,10 @@ func ignoredFields(entry map[string]any) Ignored {
 	return Ignored{Pointers: texts("jsonPointers"), Expressions: texts("jqPathExpressions"), Managers: texts("managedFieldsManagers")}
 }
 
-// IgnoredByAll returns what argocd-cm has Argo CD ignore for all Applications, sorted by key: resource.customizations.ignoreDifferences.<group>_<kind>, or the
-// same within resource.customizations (its GetResourceOverrides), and what resource.compareoptions says of aggregated ClusterRoles. The error names the
-// key whose value does not parse.
+// IgnoredByAll returns the differences that the argocd-cm settings ignore for all Applications, sorted by key. Like
+// Argo CD's GetResourceOverrides, it reads resource.customizations and
+// resource.customizations.ignoreDifferences.<group>_<kind>. It also reads ignoreAggregatedRoles in
+// resource.compareoptions. An error names the key whose value is invalid.
 func IgnoredByAll(settings map[string]string) ([]Ignored, error) {
 	const all = "resource.customizations"
 	found := map[string]string{}
@@ -90,7 +92,7 @@ func IgnoredByAll(settings map[string]string) ([]Ignored, error) {
 	if err != nil {
 		return nil, err
 	}
-	if yes, _ := compare["ignoreAggregatedRoles"].(bool); yes { // the API server fills in their rules
+	if yes, _ := compare["ignoreAggregatedRoles"].(bool); yes { // the cluster fills in their rules
 		out = append(out, Ignored{Group: "rbac.authorization.k8s.io", Kind: "ClusterRole", Expressions: []string{"select(.aggregationRule).rules"}})
 	}
 	return out, nil

@@ -6,73 +6,73 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// The rules whose findings this package makes.
+// The rule IDs of this package's findings.
 const (
-	// RuleDeleting: the Application is being deleted.
+	// RuleDeleting reports an Application that is being deleted.
 	RuleDeleting = "application-deleting"
-	// RuleDeadSource: spec.source stands beside spec.sources, which wins.
+	// RuleDeadSource reports a spec.source that is ignored because spec.sources is set.
 	RuleDeadSource = "application-dead-source"
-	// RuleSource: no single Helm source renders the Application.
+	// RuleSource reports an Application that does not have exactly one usable Helm source.
 	RuleSource = "application-source"
-	// RuleDeadValues: helm.values stands beside helm.valuesObject, which wins.
+	// RuleDeadValues reports helm.values that are ignored because helm.valuesObject is set.
 	RuleDeadValues = "application-dead-values"
-	// RuleValueFiles: the source reads value files, or tolerates missing ones.
+	// RuleValueFiles reports value files or file parameters that cannot be migrated, and ignoreMissingValueFiles.
 	RuleValueFiles = "application-value-files"
-	// RuleInline: a field of inline values cannot be read.
+	// RuleInline reports a helm.values or helm.valuesObject of the wrong type.
 	RuleInline = "application-inline-values"
-	// RuleParameter: a Helm parameter cannot be folded in.
+	// RuleParameter reports a Helm parameter that cannot be merged into a values file.
 	RuleParameter = "application-parameter"
-	// RuleSubstitution: a parameter or the path of a value file holds $, which Argo CD replaces.
+	// RuleSubstitution reports a $ that Argo CD expands in a parameter or in a value file's path.
 	RuleSubstitution = "application-substitution"
-	// RuleSyncOption: a sync option on the Application is not carried over.
+	// RuleSyncOption reports a sync option that Build drops.
 	RuleSyncOption = "application-sync-option"
 )
 
-// Origin says which field of an Application holds its inline values.
+// Origin names the field of an Application that holds its values.
 type Origin string
 
-// The origins. Parameters can lie over any of them but OriginFiles.
+// The origins. Parameters can override the values of any origin except OriginFiles.
 const (
-	// OriginNone: neither helm.values nor helm.valuesObject is there.
+	// OriginNone means that neither helm.values nor helm.valuesObject is set.
 	OriginNone Origin = ""
-	// OriginText: helm.values, which may be empty text.
+	// OriginText means that helm.values is set, possibly to an empty string.
 	OriginText Origin = "values"
-	// OriginObject: helm.valuesObject, which may be empty too: it hides helm.values all the same.
+	// OriginObject means that helm.valuesObject is set. It overrides helm.values even if it is empty.
 	OriginObject Origin = "valuesObject"
-	// OriginFiles: the Application reads our two value files and has nothing inline. Its values are in the values repo: they are
-	// not to be looked for anywhere else, in a release Secret least of all.
+	// OriginFiles means that the Application reads only the managed and custom files. Its values must be read from the
+	// values repo, never from a release Secret.
 	OriginFiles Origin = "valueFiles"
 )
 
-// Live says where the values of an Application come from, in Argo CD's order of precedence: Files first, then the origin,
-// then each of Parameters in their order. It is to be used only when Blocking is empty.
+// Live describes the sources of an Application's values. From lowest to highest precedence, they are Files, the inline
+// values that Origin selects, and Parameters. It is valid only if Blocking is empty.
 type Live struct {
-	// Files are the value files that the source reads, the lowest first. There are none for OriginFiles.
+	// Files lists the source's value files, lowest precedence first. It is empty for OriginFiles.
 	Files  []ValueFile
 	Origin Origin
-	// At is the path of the field in the Application: spec.source.helm.values. It is empty for OriginNone.
+	// At is the path of the Origin field, such as spec.source.helm.values. It is empty for OriginNone.
 	At string
-	// Text is helm.values as it is, for OriginText.
+	// Text is the content of helm.values, for OriginText.
 	Text string
-	// Object is helm.valuesObject, for OriginObject. It is not to be changed.
+	// Object is helm.valuesObject, for OriginObject. The caller must not modify it.
 	Object map[string]any
-	// Parameters are the assignments that Helm gets, all --set before all --set-string, $ already replaced and commas
-	// escaped as Argo CD does.
+	// Parameters are the assignments as Argo CD passes them to Helm: --set before --set-string, with variables expanded
+	// and commas escaped.
 	Parameters []values.Assignment
-	// Warnings tell what a person should know; Blocking what makes it impossible to tell the live values.
+	// Warnings are informational. Blocking lists the reasons why the live values cannot be determined.
 	Warnings, Blocking []finding.Finding
 }
 
-// NoInline reports whether the Application says nothing of values, inline or by files, so that the caller has to decide
-// where else to look. Empty text or an empty valuesObject is not that: they say that there are no values.
+// NoInline reports whether the Application has no inline values, parameters or value files, so that the caller may look
+// for values elsewhere. It is false for an empty helm.values or helm.valuesObject, which explicitly set no values.
 func (l Live) NoInline() bool {
 	return l.Origin == OriginNone && len(l.Parameters) == 0 && len(l.Files) == 0
 }
 
-// LiveValues reads where the Application's values come from (the rules are those of Argo CD's GetSources,
-// ValuesYAML and helmTemplate). It folds nothing: package values does, with Helm's own library.
+// LiveValues returns the sources of the Application's values, following Argo CD's GetSources, ValuesYAML and
+// helmTemplate. It does not merge them; package values does that.
 //
-// What Argo CD adds from the chart's repo cannot be seen in an Application: see OverrideFiles.
+// Override files in the chart's repo are not visible in an Application; see OverrideFiles.
 func (a *Application) LiveValues() Live {
 	l := live{app: a}
 	if a.Deleting() {
@@ -96,7 +96,7 @@ func (a *Application) LiveValues() Live {
 	return l.Live
 }
 
-// live is a Live in the making.
+// liveBuilder builds a Live.
 type live struct {
 	Live
 	app *Application
@@ -110,13 +110,12 @@ func (l *live) block(rule, path, message, next string) {
 	l.Blocking = append(l.Blocking, l.app.finding(finding.Error, rule, path, message, next))
 }
 
-// Blocked reports whether the live values cannot be told.
+// Blocked reports whether the live values cannot be determined.
 func (l Live) Blocked() bool { return len(l.Blocking) > 0 }
 
-// Moved reports whether the Application is in the form that Build gives it: its one chart source reads exactly the two value
-// files of form's identity and holds nothing inline, and $values refers to form's repo and revision. An Application that
-// reads our files from another repo, or has something inline beside them, is not moved; LiveValues tells the two apart. A
-// dead spec.source beside the new form changes nothing that runs, and is a warning of LiveValues.
+// Moved reports whether the Application has the form that Build produces. Its single chart source must read exactly the
+// managed and custom files of form.ID and have no inline values, and $values must refer to form's repo and revision. An
+// ignored spec.source does not affect the result; LiveValues warns about it.
 func (a *Application) Moved(form Form) bool {
 	if id, err := a.ID(); err != nil || id != form.ID {
 		return false

@@ -7,20 +7,20 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// ValueFile is an entry of helm.valueFiles, resolved as Argo CD does (its getResolvedValueFiles): to a path in the repo or
-// archive that the chart comes from, or in the repo of a source that the entry refers to.
+// ValueFile is an entry of helm.valueFiles, resolved like Argo CD's getResolvedValueFiles. The file is in the chart's
+// repo or archive, or in the repo of a ref source.
 type ValueFile struct {
-	// At is where the entry stands: spec.source.helm.valueFiles[0].
+	// At is the path of the entry, such as spec.source.helm.valueFiles[0].
 	At string
-	// Source is what the file is in: the chart's source, or the one that is referred to.
+	// Source is the source that contains the file: the chart source or a ref source.
 	Source Source
-	// Path is the file's path from the root of the repo or archive, clean and without a slash at its beginning.
+	// Path is the cleaned path from the root of the repo or archive, without a leading slash.
 	Path string
-	// Optional tells that a missing file is passed over (ignoreMissingValueFiles).
+	// Optional is true if a missing file is ignored (ignoreMissingValueFiles).
 	Optional bool
 }
 
-// files looks at what Argo CD reads besides the Application.
+// files checks the source's value files and file parameters.
 func (l *live) files(s Source) {
 	tolerate, _, _ := field[bool](s.helm, "ignoreMissingValueFiles")
 	at := s.At + ".helm.valueFiles"
@@ -52,12 +52,12 @@ func (l *live) files(s Source) {
 	}
 }
 
-// valueFiles resolves the entries. What Argo CD refuses, and what it reads differently from one version to the next, blocks.
+// valueFiles resolves the entries. An entry blocks if Argo CD rejects it or its versions treat it differently.
 func (l *live) valueFiles(s Source, entries []any, tolerate bool) {
 	r := resolver{live: l, chart: s, environment: l.app.environment(s), seen: map[string]string{}}
 	if s.At != "spec.source" {
 		r.many = true
-		r.sources, _, _ = l.app.sources() // chartSource has read them
+		r.sources, _, _ = l.app.sources() // chartSource has checked the error
 	}
 	for i, entry := range entries {
 		at := fmt.Sprintf("%s.helm.valueFiles[%d]", s.At, i)
@@ -81,14 +81,14 @@ func (l *live) valueFiles(s Source, entries []any, tolerate bool) {
 	}
 }
 
-// ownsFile reports whether a file is one of the app's two in the layout.
+// ownsFile reports whether f is the app's managed or custom file.
 func (a *Application) ownsFile(f ValueFile) bool {
 	id, err := a.ID()
 	return err == nil && (f.Path == layout.ManagedFile(id) || f.Path == layout.CustomFile(id))
 }
 
-// OverrideFiles returns the names of files beside the chart that Argo CD merges over the Application's source when they are
-// there (its mergeSourceParameters).
+// OverrideFiles returns the names of the optional files in the chart's folder with which Argo CD overrides the
+// Application's source (mergeSourceParameters).
 func (a *Application) OverrideFiles() []string {
 	return []string{".argocd-source.yaml", ".argocd-source-" + a.Name() + ".yaml"}
 }

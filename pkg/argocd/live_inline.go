@@ -1,6 +1,6 @@
 package argocd
 
-// inline reads helm.values and helm.valuesObject. The object counts whenever it is set: the two are never merged.
+// inline reads helm.values and helm.valuesObject. The two are never merged: valuesObject wins if it is set.
 func (l *live) inline(s Source) {
 	object, hasObject, err := field[map[string]any](s.helm, "valuesObject")
 	if err != nil {
@@ -22,10 +22,9 @@ func (l *live) inline(s Source) {
 	}
 }
 
-// inlineFields returns the fields of helm that put values, or files of values, over or beside the two value files.
+// inlineFields returns the helm fields that can add to or change the values of the managed and custom files.
 func inlineFields() []string {
 	return []string{"values", "valuesObject", "parameters", "fileParameters", "ignoreMissingValueFiles"}
 }
 
-// hasInline reports whether any of them says something.
 func (s Source) hasInline() bool { return len(s.Inline()) > 0 }

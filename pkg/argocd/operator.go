@@ -8,8 +8,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// Made returns the Application that the platform's operator makes of a release whose chart stands in a folder of a git repo, less the
-// values: apl-core at fdaae3a7c, getArgocdCoreAppManifest in src/cmd/apply-as-apps.ts and src/applicationPatches.json.
+// Made returns the Application that apl-operator creates for a release whose chart is in a git repo, without values. It
+// follows apl-core at fdaae3a7c: getArgocdCoreAppManifest in src/cmd/apply-as-apps.ts, and src/applicationPatches.json.
 func Made(id app.ID, repoURL, path, revision string) *Application {
 	return &Application{object: map[string]any{
 		"apiVersion": apiVersion,
@@ -38,7 +38,7 @@ func Made(id app.ID, repoURL, path, revision string) *Application {
 	}}
 }
 
-// ignored returns which differences Argo CD is to ignore in what a release deploys: what webhooks of the cluster write.
+// ignored returns a release's spec.ignoreDifferences: the webhook configuration fields that are set at run time.
 func ignored(id app.ID) []any {
 	const group = "admissionregistration.k8s.io"
 	policy := []any{"/webhooks/0/failurePolicy"}
@@ -55,8 +55,8 @@ func ignored(id app.ID) []any {
 	return out
 }
 
-// WithChart returns the text of an Application file with another path or revision of its chart, and the rest of it as it is. Where
-// that cannot be done line by line, the file is written anew. rewritten tells that comments are lost.
+// WithChart returns an Application file with the chart's path and revision replaced. It edits only those lines if
+// possible. Otherwise it re-encodes the file, which loses comments, and sets rewritten.
 func WithChart(text []byte, path, revision string) (out []byte, rewritten bool, err error) {
 	a, err := parse(text)
 	if err != nil {
@@ -80,8 +80,8 @@ func WithChart(text []byte, path, revision string) (out []byte, rewritten bool, 
 	return out, rewritten, nil
 }
 
-// ValuesSource returns URL and revision of the source that an Application's value files come from in the new form; false when it is
-// in another one.
+// ValuesSource returns the URL and revision of the source with the ref "values". ok is false if there is no such
+// source.
 func (a *Application) ValuesSource() (repoURL, revision string, ok bool) {
 	sources, _, err := a.sources()
 	if err != nil {

@@ -4,22 +4,21 @@ import (
 	"slices"
 )
 
-// Manager is who has written a field, as the API server keeps it.
+// Manager is a field manager, as recorded in managedFields.
 type Manager struct {
 	Name string `json:"name"`
-	// Operation is Apply or Update; "" where only an annotation tells of the manager.
+	// Operation is Apply or Update. It is empty if the manager was inferred from the last-applied annotation.
 	Operation string `json:"operation,omitempty"`
 }
 
-// lastApplied is the annotation that kubectl apply leaves, and clientSideApply its name as a manager.
+// The annotation and the field manager name of client-side kubectl apply.
 const (
 	lastApplied     = "kubectl.kubernetes.io/last-applied-configuration"
 	clientSideApply = "kubectl-client-side-apply"
 )
 
-// SourceOwners returns the managers that own spec.source or something below it, as managedFields tell, each once. An
-// Application with the annotation of kubectl apply is owned by that too, whether managedFields were recorded or not. One
-// without a spec.source is owned by nobody.
+// SourceOwners returns the distinct managers that own spec.source or a field below it. It includes client-side kubectl
+// apply if the last-applied annotation is set, even without managedFields. It returns nil if spec.source is not set.
 func (a *Application) SourceOwners() []Manager {
 	if a.spec()["source"] == nil {
 		return nil
@@ -43,13 +42,13 @@ func (a *Application) SourceOwners() []Manager {
 	return out
 }
 
-// HasManagedFields reports whether the server's record of who owns which field was read.
+// HasManagedFields reports whether the Application was read with its metadata.managedFields.
 func (a *Application) HasManagedFields() bool {
 	entries, _ := a.metadata()["managedFields"].([]any)
 	return len(entries) > 0
 }
 
-// Heals reports whether Argo CD undoes changes that others make to what the Application deploys.
+// Heals reports whether spec.syncPolicy.automated.selfHeal is true.
 func (a *Application) Heals() bool {
 	heals, _ := child(child(a.spec(), "syncPolicy"), "automated")["selfHeal"].(bool)
 	return heals
@@ -61,11 +60,11 @@ func (a *Application) HasSyncOption(option string) bool {
 	return slices.Contains(options, any(option))
 }
 
-// RepoURLs returns the URLs of the Application's sources. They can hold credentials.
+// RepoURLs returns the URLs of the Application's sources. They may contain credentials.
 func (a *Application) RepoURLs() []string {
 	sources, _, err := a.sources()
 	if err != nil {
-		return nil // such an Application reads nothing
+		return nil // invalid sources sync nothing
 	}
 	out := make([]string, len(sources))
 	for i, s := range sources {

@@ -9,7 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// shownName returns a parameter's name for messages, less what follows an assignment that someone put into it.
+// shownName returns a parameter name for messages. It hides the text after "=" or ",", which may be a value.
 func shownName(name string) string {
 	if i := strings.IndexAny(name, "=,"); i >= 0 {
 		return name[:i+1] + "..."
@@ -17,15 +17,15 @@ func shownName(name string) string {
 	return name
 }
 
-// maxIndex bounds the index of a list in a parameter's name: Helm makes a list of that length for it.
+// maxIndex limits a list index in a parameter name, because Helm allocates a list of that length.
 const maxIndex = 1000
 
-// parseName reads the name of a parameter as Helm's strvals does: keys joined by dots, indexes in brackets, and a
-// backslash before what is meant as it is.
+// parseName parses a parameter name as Helm's strvals does: dots separate keys, brackets enclose indexes, and a
+// backslash escapes the next character.
 func parseName(name string) (values.Path, error) {
 	var path values.Path
 	var part strings.Builder
-	inIndex, closed := false, false // closed: an index has just ended, so that no key stands here
+	inIndex, closed := false, false // closed: the previous character ended an index
 	key := func() error {
 		if part.Len() == 0 {
 			return errors.New("its name has an empty part")
@@ -82,16 +82,16 @@ func parseName(name string) (values.Path, error) {
 	return path, nil
 }
 
-// steps is a tree of the paths that were assigned to so far.
+// pathTree is a trie of the parameter paths seen so far.
 type steps struct {
-	name  string // the parameter that ends here, or the first that goes through here
-	count int    // of parameters that end here or go through here
+	name  string // the parameter that ends here, or the first that passes through
+	count int    // number of parameters that end here or pass through
 	ends  bool
 	next  map[values.Step]*steps
 }
 
-// add adds the path of a parameter. It returns the name of an earlier one that overlaps: one of both is within the other, or
-// one takes for a list what the other takes for a map.
+// add adds a parameter's path and returns the name of an earlier parameter that overlaps it. Two paths overlap if one
+// is a prefix of the other, or if they use the same node as a list and as a map.
 func (s *steps) add(path values.Path, name string) (other string, overlap bool) {
 	at := s
 	for _, step := range path {
@@ -102,7 +102,7 @@ func (s *steps) add(path values.Path, name string) (other string, overlap bool) 
 			if sibling.IsIndex != step.IsIndex {
 				return node.name, true
 			}
-			break // those that are there already agree
+			break // existing siblings all have the same type
 		}
 		child, ok := at.next[step]
 		if !ok {
@@ -122,8 +122,8 @@ func (s *steps) add(path values.Path, name string) (other string, overlap bool) 
 	return "", false
 }
 
-// dropsEmpty reports whether Helm may drop an empty value at path, by whether another parameter came first: strvals gives up
-// on a list where the text ends at a key within one of its items, so that the item is only kept if it was there.
+// dropsEmpty reports whether Helm keeps or drops an empty value at path depending on parameter order. If an empty value
+// is assigned to a key inside a list item, strvals keeps the item only if an earlier parameter created the list.
 func (s *steps) dropsEmpty(path values.Path) bool {
 	if path[len(path)-1].IsIndex {
 		return false

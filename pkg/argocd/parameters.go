@@ -10,11 +10,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// parameters reads helm.parameters as Argo CD hands them to Helm: of two with one name the last counts, apart for
-// forceString and not; $ is replaced; all --set come before all --set-string.
+// parameters reads helm.parameters as Argo CD passes them to Helm. Variables are expanded, and --set comes before
+// --set-string. Within each of these groups, the last parameter with a given name wins.
 //
-// Argo CD keeps them in Go maps, so that Helm gets each of the two kinds in random order. Where the order matters, the live
-// values are whatever the last rendering came to, and the Application is blocked.
+// Argo CD stores each group in a Go map, so Helm receives it in random order. If the order affects the values, the
+// Application is blocked.
 func (l *live) parameters(s Source) {
 	at := s.At + ".helm.parameters"
 	list, _, err := field[[]any](s.helm, "parameters")
@@ -47,7 +47,7 @@ func (l *live) parameters(s Source) {
 	}
 }
 
-// distinct reports whether a parameter has a name that Helm reads as one place, which no earlier one overlaps.
+// distinct reports whether p has a valid name that overlaps no earlier parameter. If not, it adds a blocking finding.
 func (l *live) distinct(p parameter, seen *steps) bool {
 	path, err := parseName(p.Name)
 	if err != nil {
@@ -63,7 +63,7 @@ func (l *live) distinct(p parameter, seen *steps) bool {
 	return true
 }
 
-// parameter adds one parameter to the assignments, or says why it cannot.
+// parameter adds p to the assignments, or adds a blocking finding.
 func (l *live) parameter(p parameter, environment map[string]string, seen *steps) {
 	value, ok := l.substitute(p, environment)
 	if !ok {
@@ -117,7 +117,7 @@ func readParameter(entry any) (parameter, error) {
 	return parameter{Assignment: values.Assignment{Name: name, Value: value, String: force}}, nil
 }
 
-// parameterSet keeps parameters of one kind by name, each where its name stood first.
+// parameterSet holds one group of parameters. A repeated name replaces the earlier entry in place.
 type parameterSet struct {
 	list  []parameter
 	index map[string]int
@@ -135,8 +135,8 @@ func (s *parameterSet) put(p parameter) {
 	s.list = append(s.list, p)
 }
 
-// substitute replaces what a parameter's value holds, and tells of it. A name that Argo CD does not know is not shown: in a
-// mangled password it is a part of the password.
+// substitute expands the variables in a parameter's value and adds findings for them. It never shows the name of an
+// unknown variable, which may be part of a password that contains $.
 func (l *live) substitute(p parameter, environment map[string]string) (string, bool) {
 	done := substitute(p.Value, environment)
 	switch {
@@ -155,8 +155,7 @@ func (l *live) substitute(p parameter, environment map[string]string) (string, b
 	return done.text, true
 }
 
-// escapeCommas does what Argo CD does before it hands a value to Helm (its cleanSetParameters): every comma that has no
-// backslash before it gets one, except in a value that looks like a list.
+// escapeCommas escapes each unescaped comma, unless value is a list in braces, like Argo CD's cleanSetParameters.
 func escapeCommas(value string) string {
 	if strings.HasPrefix(value, "{") && strings.HasSuffix(value, "}") {
 		return value
@@ -173,8 +172,8 @@ func escapeCommas(value string) string {
 	return b.String()
 }
 
-// singleValue reports whether Helm reads an escaped value as the value of one assignment: a list that ends where the
-// text ends, or text without a bare comma, after which another assignment would begin.
+// singleValue reports whether Helm parses an escaped value as a single assignment. The value must be one complete list,
+// or text without an unescaped comma.
 func singleValue(value string) bool {
 	list := strings.HasPrefix(value, "{")
 	for i := 0; i < len(value); i++ {

@@ -6,13 +6,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 )
 
-// What an Application is by its apiVersion and kind.
+// The apiVersion and kind of an Application.
 const (
 	APIVersion = apiVersion
 	Kind       = kind
 )
 
-// OwnerLabel is the label by which the platform tells its Applications, and LabelManaged its value on those of its apps.
+// OwnerLabel is the label that marks the Applications of apl-operator. LabelManaged is its value for Helm apps.
 const (
 	OwnerLabel   = ownerLabel
 	LabelManaged = labelManaged
@@ -24,36 +24,36 @@ const (
 	InClusterName = "in-cluster"
 )
 
-// Sources returns the sources that Argo CD renders: spec.sources when it holds any, or else spec.source. dead tells that
-// spec.source stands beside spec.sources and is ignored. It returns an error for a field of the wrong type.
+// Sources returns the sources that Argo CD uses: spec.sources if it is non-empty, otherwise spec.source. dead is true
+// if spec.source is set but ignored. Sources returns an error if a field has the wrong type.
 func (a *Application) Sources() (list []Source, dead bool, err error) { return a.sources() }
 
-// Renders reports whether Argo CD makes objects of the source. One that is only referred to makes none; one with a ref and a path
-// makes what lies there.
+// Renders reports whether Argo CD generates manifests from the source. Only a source with a ref and no chart, path or
+// OCI URL generates none.
 func (s Source) Renders() bool { return s.renders() }
 
-// OtherTool returns the field that makes the source another tool's than Helm's, or "".
+// OtherTool returns "kustomize", "directory" or "plugin" if the source is configured for that tool, or "" otherwise.
 func (s Source) OtherTool() string { return s.otherTool() }
 
 // OCI reports whether the source is an OCI artifact.
 func (s Source) OCI() bool { return s.oci() }
 
-// Helm returns the source's options of Helm, nil where it has none. The map is not to be changed.
+// Helm returns the source's helm field, or nil. The caller must not modify it.
 func (s Source) Helm() map[string]any { return s.helm }
 
-// SameRepo reports whether both sources are of one git repo, as Argo CD compares URLs.
+// SameRepo reports whether both sources use the same git repo, comparing URLs as Argo CD does.
 func (s Source) SameRepo(other Source) bool {
 	git := func(s Source) bool { return s.Chart == "" && !s.oci() }
 	return git(s) && git(other) && sameRepo(s.RepoURL, other.RepoURL)
 }
 
-// SameRevision reports whether both sources name one revision; none is HEAD.
+// SameRevision reports whether both sources name the same revision. An empty revision means HEAD.
 func (s Source) SameRevision(other Source) bool {
 	return argo.SameRevision(s.TargetRevision, other.TargetRevision)
 }
 
-// Inline returns which fields of the source's options of Helm put values, or files of values, over or beside its value files,
-// sorted. An empty valuesObject is one: it hides helm.values.
+// Inline returns the sorted names of the helm fields that add to or change the values of the source's value files. An
+// empty valuesObject counts, because it overrides helm.values.
 func (s Source) Inline() []string {
 	var out []string
 	for _, key := range inlineFields() {
@@ -65,24 +65,24 @@ func (s Source) Inline() []string {
 	return out
 }
 
-// ResolveValueFile returns the file that an entry of a source's helm.valueFiles names, as Argo CD resolves it. refused says why it
-// refuses the entry, or why the file depends on its version; "" where it does not.
+// ResolveValueFile resolves an entry of a source's helm.valueFiles as Argo CD does. If Argo CD rejects the entry or the
+// result depends on its version, refused holds the reason.
 func (a *Application) ResolveValueFile(s Source, entry string) (file ValueFile, refused string) {
 	r := resolver{live: &live{app: a}, chart: s, environment: a.environment(s), seen: map[string]string{}}
 	if s.At != "spec.source" {
 		r.many = true
-		r.sources, _, _ = a.sources() // whoever has a source has read them
+		r.sources, _, _ = a.sources() // s came from a, so they are valid
 	}
 	return r.resolve(s.At+".helm.valueFiles", entry)
 }
 
-// Same reports whether both are one repo at one revision, as Argo CD compares them.
+// Same reports whether r and other are the same repo and revision, compared as Argo CD does.
 func (r ValuesRepo) Same(other ValuesRepo) bool {
 	return sameRepo(r.URL, other.URL) && argo.SameRevision(r.Revision, other.Revision)
 }
 
-// Records returns the annotations of an Application that record how it got here, or what a controller did with it, sorted. In git
-// they would be applied for ever.
+// Records returns the sorted keys of the Application's bookkeeping annotations, such as last-applied, tracking-id and
+// refresh. They must not go to git, where they would be reapplied on every sync.
 func (a *Application) Records() []string {
 	var out []string
 	for key := range child(a.metadata(), "annotations") {

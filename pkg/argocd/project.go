@@ -6,17 +6,17 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 )
 
-// Project is what an AppProject says about where its Applications may come from, and when they are synced.
+// Project holds the source and sync restrictions of an AppProject.
 type Project struct {
 	Name string
-	// SourceRepos are patterns of repo URLs; one that begins with "!" forbids.
+	// SourceRepos are patterns of allowed repo URLs. A pattern that starts with "!" denies.
 	SourceRepos []string
-	// SyncWindows is how many windows say when its Applications may be synced.
+	// SyncWindows is the number of sync windows.
 	SyncWindows int
 }
 
-// Permits reports whether an Application of the project may have a source in a repo, as Argo CD decides it: some pattern
-// has to match, and none that forbids. "*" alone matches everything, elsewhere it stops at a slash and "**" does not.
+// Permits reports whether the project allows a repo as a source. As in Argo CD, some pattern must allow the URL and no
+// deny pattern may match it. A lone "*" matches every URL. Within a pattern, "*" stops at a slash and "**" does not.
 func (p Project) Permits(repoURL string) bool {
 	url, permitted := normalURL(repoURL), false
 	for _, pattern := range p.SourceRepos {
@@ -33,12 +33,12 @@ func (p Project) Permits(repoURL string) bool {
 	return permitted
 }
 
-// NormalURL returns the form of a repo URL by which Argo CD compares it with others: without case, ".git", and the two
-// ways to write SSH.
+// NormalURL normalizes a repo URL for comparison, as Argo CD does. It converts the URL to lower case, removes ".git",
+// and unifies the two SSH forms.
 func NormalURL(url string) string { return normalURL(url) }
 
-// SameRepo reports whether Argo CD takes two URLs for one repo.
+// SameRepo reports whether Argo CD treats two URLs as the same repo.
 func SameRepo(a, b string) bool { return sameRepo(a, b) }
 
-// SameRevision reports whether Argo CD takes two revisions for one by their names: none is HEAD, refs/heads/x is x.
+// SameRevision reports whether two revision names are equivalent: "" equals HEAD, and refs/heads/x equals x.
 func SameRevision(a, b string) bool { return argo.SameRevision(a, b) }

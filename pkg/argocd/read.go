@@ -11,31 +11,30 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Summary says what a stream held.
+// Summary describes the contents of a stream.
 type Summary struct {
-	// Documents counts the documents that hold something; Applications the Applications in them.
+	// Documents is the number of non-empty documents, and Applications the number of Applications in them.
 	Documents, Applications int
-	// Others are the objects of other kinds, which Read passes over, sorted by apiVersion and kind.
+	// Others counts the skipped objects of other kinds, sorted by apiVersion and kind.
 	Others []OtherKind
 }
 
-// OtherKind counts the objects of a kind that is not Application. Line is where the first of them stands.
+// OtherKind counts the objects of one kind other than Application. Line is the line of the first such object.
 type OtherKind struct {
 	APIVersion, Kind string
 	Count, Line      int
 }
 
-// maxDocument bounds one document of a stream, in bytes. A list of 4,200 Applications has some 60 MB.
+// maxDocument is the size limit of one document, in bytes. A list of 4,200 Applications takes about 60 MB.
 const maxDocument = 128 << 20
 
-// Read calls each for every Application in a stream of YAML or JSON documents, in their order, and holds one document at
-// a time. A document is an object or a list of objects: `kubectl get applications.argoproj.io -A -o yaml`, or -o json, or
-// manifests one after another. Documents that hold nothing are passed over, and objects of other kinds are counted. name is how
-// errors name the stream.
+// Read calls each for every Application in a stream of YAML or JSON documents, in order, keeping one document in memory
+// at a time. A document is an object or a list, such as the output of `kubectl get applications.argoproj.io -A -o
+// yaml`. Read skips empty documents and counts objects of other kinds. name identifies the stream in errors.
 //
-// Reading stops at the first error: one of each, which is returned as it is, or a *values.Error with line and column in the
-// stream for a document that does not parse, is no Kubernetes object, or is an Application without a name or a spec.
-// The summary holds what was read until then.
+// Read stops at the first error and returns the summary so far. An error from each is returned unchanged. A document
+// that is malformed, is not a Kubernetes object, or is an Application without a name or spec yields a *values.Error
+// with its position in the stream.
 func Read(name string, r io.Reader, each func(*Application) error) (Summary, error) {
 	in := &reader{name: name, each: each, others: map[OtherKind]*OtherKind{}}
 	err := in.read(stream.New(name, r, maxDocument))
@@ -52,7 +51,7 @@ type reader struct {
 	name    string
 	each    func(*Application) error
 	summary Summary
-	others  map[OtherKind]*OtherKind // by kind alone: the key's numbers are 0
+	others  map[OtherKind]*OtherKind // Count and Line are 0 in the keys
 }
 
 func (in *reader) read(documents *stream.Reader) error {
@@ -81,7 +80,7 @@ func (in *reader) read(documents *stream.Reader) error {
 	}
 }
 
-// plain returns what says where a document is wrong, without what it wraps.
+// documentError returns the *values.Error in err, or err itself if it has none.
 func plain(err error) error {
 	var placed *values.Error
 	if !errors.As(err, &placed) {
@@ -93,7 +92,7 @@ func plain(err error) error {
 	return placed
 }
 
-// visit hands on an Application, and counts what is none.
+// visit passes an Application to the callback, or counts an object of another kind.
 func (in *reader) visit(at stream.Item) error {
 	version, kindName := text(at.Object, "apiVersion"), text(at.Object, "kind")
 	switch {

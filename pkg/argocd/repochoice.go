@@ -12,15 +12,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Settings is what env/settings/otomi.yaml says that Applications need. A field that it does not name is "".
+// Settings holds the fields of env/settings/otomi.yaml that Applications depend on. Missing fields are empty.
 type Settings struct {
-	// Version is the platform's.
+	// Version is the platform version.
 	Version string
-	// Repo is spec.git, which can be a leftover of an older platform.
+	// Repo is spec.git, which may be a stale leftover from an older platform version.
 	Repo ValuesRepo
 }
 
-// ReadSettings reads the text of env/settings/otomi.yaml. The error names the place where it does not parse.
+// ReadSettings parses the content of env/settings/otomi.yaml. A parse error includes the position.
 func ReadSettings(data []byte) (Settings, error) {
 	tree, err := values.DecodeObject(layout.SettingsFile, data)
 	if err != nil {
@@ -31,31 +31,33 @@ func ReadSettings(data []byte) (Settings, error) {
 	return Settings{Version: text(spec, "version"), Repo: ValuesRepo{URL: text(git, "repoUrl"), Revision: text(git, "branch")}}, nil
 }
 
-// FromFlags is the source of a values repo that flags name whole, FromGitOps of one that live Applications name.
+// FromFlags and FromGitOps are values of RepoChoice.Source.
 const (
 	FromFlags  = "flags"
 	FromGitOps = "the live gitops Applications"
 )
 
-// RuleRepoDiffers is the rule of a source that names another values repo than the one that was decided on.
+// RuleRepoDiffers reports that the settings or the gitops Applications name a values repo other than the chosen one.
 const RuleRepoDiffers = "values-repo-differs"
 
-// RepoChoice is the values repo that was decided on. Its URL holds no credentials.
+// RepoChoice is the result of ChooseValuesRepo. Its URL contains no credentials.
 type RepoChoice struct {
 	URL, Revision string
-	// Source says who names it: FromFlags, FromGitOps, layout.SettingsFile, or flags and one of the others.
+	// Source is the origin of the choice: FromFlags, FromGitOps, layout.SettingsFile, or flags combined with one of the
+	// other two.
 	Source string
-	// Findings are warnings about sources that name another one.
+	// Findings holds warnings about origins that name a different repo.
 	Findings []finding.Finding
 }
 
-// FromSettings reports whether the settings had a word in it, which nobody else confirms.
+// FromSettings reports whether the URL or the revision came from the settings file alone.
 func (c RepoChoice) FromSettings() bool { return strings.HasSuffix(c.Source, layout.SettingsFile) }
 
-// ChooseValuesRepo decides by which URL and revision Argo CD reads the values repo: flags, then the live gitops Applications
-// among apps, which are what Argo CD really syncs, then the settings. An empty field of flags or settings says
-// nothing. It is an error when gitops Applications contradict each other and flags do not decide, when nobody names it, when
-// it is no address that Argo CD clones from, and when the URL holds credentials: they would be written.
+// ChooseValuesRepo chooses the URL and revision from which Argo CD reads the values repo. It prefers flags, then the
+// live gitops Applications in apps, then settings. Empty fields of flags and settings count as unset.
+//
+// It returns an error if the gitops Applications disagree and flags do not settle the choice, if the URL or revision is
+// missing or invalid, or if the URL contains credentials, which would be committed.
 func ChooseValuesRepo(apps []*Application, flags, settings ValuesRepo) (RepoChoice, error) {
 	choice := RepoChoice{URL: flags.URL, Revision: flags.Revision, Source: FromFlags}
 	live, err := choice.live(apps)
@@ -88,7 +90,7 @@ func ChooseValuesRepo(apps []*Application, flags, settings ValuesRepo) (RepoChoi
 	return choice, nil
 }
 
-// live returns what the gitops Applications agree on, nothing where there are none.
+// live returns the repo that the gitops Applications agree on, or the zero value.
 func (c *RepoChoice) live(apps []*Application) (ValuesRepo, error) {
 	found := ValuesRepos(apps)
 	switch len(found) {
@@ -109,7 +111,7 @@ func (c *RepoChoice) live(apps []*Application) (ValuesRepo, error) {
 	return ValuesRepo{}, nil
 }
 
-// warnOfOther adds a finding when a source names another values repo than the one that was decided on.
+// warnOfOther adds f as a warning if other differs from the chosen repo.
 func (c *RepoChoice) warnOfOther(other ValuesRepo, f finding.Finding) {
 	if other.URL == "" || other.URL == c.URL && argo.SameRevision(other.Revision, c.Revision) {
 		return

@@ -2,22 +2,23 @@ package argocd
 
 import "strings"
 
-// Reported is what Argo CD says of an Application. Messages can hold anything, secrets of templates too.
+// Reported is the status that Argo CD reports for an Application. Its messages may contain secrets from templates.
 type Reported struct {
-	// Sync is Synced, OutOfSync or Unknown, Health such as Healthy, Progressing or Degraded; "" where Argo CD has said nothing yet.
+	// Sync is Synced, OutOfSync or Unknown. Health is a status such as Healthy, Progressing or Degraded. Both are empty
+	// until Argo CD reports them.
 	Sync, Health string
-	// HealthMessage says why.
+	// HealthMessage explains Health.
 	HealthMessage string
-	// Phase is that of the last sync, such as Succeeded, Failed or Running, and Message what it said.
+	// Phase and Message describe the last sync. Phase is, for example, Succeeded, Failed or Running.
 	Phase, Message string
-	// Errors are the conditions that are errors, by Argo CD's own rule: their type ends so.
+	// Errors are the conditions whose type ends in "Error", which is how Argo CD identifies errors.
 	Errors []Condition
 }
 
-// Condition is one of an Application's conditions.
+// Condition is an entry of an Application's status.conditions.
 type Condition struct{ Type, Message string }
 
-// Reported returns what Argo CD says of the Application.
+// Reported returns the status that Argo CD reports for the Application.
 func (a *Application) Reported() Reported {
 	status := child(a.object, "status")
 	health, operation := child(status, "health"), child(status, "operationState")

@@ -6,9 +6,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// RepositoryURLs returns the URLs of a list of repositories as argocd-cm holds one (its keys repositories,
-// repository.credentials and helm.repositories, which Argo CD reads before 3.0), without credentials. The error quotes
-// nothing: such a list can hold some.
+// RepositoryURLs returns the redacted URLs in a YAML list of repositories from argocd-cm. Before version 3.0, Argo CD
+// reads such lists from the keys repositories, repository.credentials and helm.repositories. Errors never quote the
+// input, which may contain credentials.
 func RepositoryURLs(yaml string) ([]string, error) {
 	const list = "list"
 	object, err := values.DecodeObject("argocd-cm", []byte(list+":\n"+yaml))
@@ -24,7 +24,7 @@ func RepositoryURLs(yaml string) ([]string, error) {
 		repository, _ := item.(map[string]any)
 		url := text(repository, "url")
 		if url == "" {
-			continue // Argo CD passes over it too
+			continue // Argo CD skips it too
 		}
 		out = append(out, RedactURL(url))
 	}

@@ -9,18 +9,19 @@ import (
 	"strings"
 )
 
-// resolver resolves the entries of one source. Where it gives a reason, Argo CD refuses the entry, or versions differ.
+// resolver resolves the helm.valueFiles entries of one source. Its methods return a reason if Argo CD rejects an entry
+// or if the result depends on the Argo CD version.
 type resolver struct {
 	*live
 	chart       Source
-	many        bool // the chart's source is one of spec.sources
+	many        bool // the chart source is in spec.sources
 	sources     []Source
 	environment map[string]string
-	seen        map[string]string // files by repo and path, and the entries that name them
+	seen        map[string]string // repo and path of each file -> its entry
 	referred    []Source
 }
 
-// resolve tells which file an entry names, or why that cannot be told.
+// resolve returns the file that an entry names.
 func (r *resolver) resolve(at, raw string) (file ValueFile, reason string) {
 	file = ValueFile{At: at, Source: r.chart}
 	name, base := raw, r.chart.Path
@@ -62,7 +63,7 @@ func (r *resolver) resolve(at, raw string) (file ValueFile, reason string) {
 	return file, r.once(file)
 }
 
-// expand replaces $NAME in a name as Argo CD does.
+// expand expands the variables in a file name as Argo CD does.
 func (r *resolver) expand(at, name string) (out, reason string) {
 	done := substitute(name, r.environment)
 	switch {
@@ -74,11 +75,11 @@ func (r *resolver) expand(at, name string) (out, reason string) {
 	return done.text, ""
 }
 
-// refName is what Argo CD takes as a source's ref.
+// refName matches the source refs that Argo CD accepts.
 var refName = regexp.MustCompile(`^[a-zA-Z0-9_-]+$`)
 
-// refer returns the source that a ref names. Argo CD refuses an unknown one in an Application with sources; in one with a
-// single source it never looks, and replaces $ref like a variable.
+// refer returns the source with the given ref. With spec.sources, Argo CD rejects an unknown ref. With spec.source, it
+// does not look up refs and expands $ref as a variable.
 func (r *resolver) refer(ref string) (source Source, reason string) {
 	var found []Source
 	for _, s := range r.sources {
@@ -111,7 +112,7 @@ func (r *resolver) refer(ref string) (source Source, reason string) {
 	return source, ""
 }
 
-// once refuses a file that an earlier entry names already.
+// checkDuplicate returns a reason if an earlier entry names the same file.
 func (r *resolver) once(file ValueFile) (reason string) {
 	key := normalURL(file.Source.RepoURL) + " " + file.Path
 	if other, twice := r.seen[key]; twice {

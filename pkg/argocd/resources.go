@@ -1,16 +1,15 @@
 package argocd
 
-// Resource is an object as an Application's status tells of it, as of the last comparison with git.
+// Resource is an entry of an Application's status.resources, as of the last comparison with git.
 type Resource struct {
 	ObjectRef
-	// Version is that of the group's API.
+	// Version is the API version without the group, such as v1.
 	Version string
-	// Gone tells that git no longer has it, so that a sync with pruning deletes it.
+	// Gone is true if the object is no longer in git, so that a sync with pruning deletes it.
 	Gone bool
 }
 
-// Resources returns the objects of status.resources, in the order of the status. An entry that names no kind or no name is
-// none.
+// Resources returns the entries of status.resources in order, skipping those without a kind or a name.
 func (a *Application) Resources() []Resource {
 	list, _ := child(a.object, "status")["resources"].([]any)
 	out := make([]Resource, 0, len(list))

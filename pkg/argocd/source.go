@@ -10,16 +10,16 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// ErrSource is wrapped by ChartSource when no single Helm source renders the Application.
+// ErrSource reports that an Application does not have exactly one Helm source.
 var ErrSource = errors.New("no single Helm source")
 
 // Source is one source of an Application: spec.source, or an entry of spec.sources.
 type Source struct {
-	// At is where it stands: spec.source or spec.sources[1].
+	// At is the path of the source, such as spec.source or spec.sources[1].
 	At string
-	// RepoURL can hold credentials; show it by RedactURL.
+	// RepoURL may contain credentials. Use RedactURL to display it.
 	RepoURL string
-	// Path is the chart's folder in a git repo, Chart its name in a Helm repository: one of both is set.
+	// Path is the chart's folder in a git repo. Chart is its name in a Helm repository. A source uses one or the other.
 	Path, Chart    string
 	TargetRevision string
 	// Ref is the name by which other sources read value files from this one.
@@ -28,8 +28,8 @@ type Source struct {
 	tree, helm map[string]any
 }
 
-// ChartSource returns the one source that renders the Application's chart. The error wraps ErrSource and gives the reason
-// why there is none: no source at all, a sourceHydrator, several sources that render, or one that is not Helm's.
+// ChartSource returns the source of the Application's chart. The error wraps ErrSource if the Application uses a
+// sourceHydrator, or does not have exactly one rendering source, or that source does not use Helm.
 func (a *Application) ChartSource() (Source, error) {
 	source, reason := a.chartSource()
 	if reason != nil {
@@ -38,7 +38,7 @@ func (a *Application) ChartSource() (Source, error) {
 	return source, nil
 }
 
-// chartSource is ChartSource with the reason as a finding.
+// chartSource is like ChartSource, but returns the error as a finding.
 func (a *Application) chartSource() (Source, *finding.Finding) {
 	refuse := func(path, message, next string) (Source, *finding.Finding) {
 		f := a.finding(finding.Error, RuleSource, path, message, next)
@@ -75,8 +75,9 @@ func (a *Application) chartSource() (Source, *finding.Finding) {
 	return s, nil
 }
 
-// foundType returns the type that Argo CD reports of a source whose options name none, so that its files decide: a kustomization beside the
-// chart wins over it, and so does a plugin that takes the folder. It is "" where the options do, or where nothing is reported.
+// detectedType returns the type that Argo CD detected from the files of a source without Helm options. A kustomization
+// or a matching plugin takes precedence over a chart in the same folder. It returns "" if the source has Helm options
+// or the status has no type.
 func (a *Application) foundType(s Source) string {
 	if !zero(any(s.helm)) {
 		return ""
@@ -95,8 +96,7 @@ func (a *Application) foundType(s Source) string {
 	return ""
 }
 
-// sources returns the sources that Argo CD renders: spec.sources when it holds any, or else spec.source (its GetSources).
-// dead tells that spec.source stands beside spec.sources and is ignored.
+// sources implements Sources, following Argo CD's GetSources.
 func (a *Application) sources() (list []Source, dead bool, err error) {
 	many, _, err := field[[]any](a.spec(), "sources")
 	if err != nil {
@@ -155,16 +155,15 @@ func newSource(at string, tree map[string]any) (Source, error) {
 	return s, nil
 }
 
-// renders reports whether Argo CD makes objects of the source. One that is only referred to makes none; one with a ref
-// and a path makes what lies there (its repo server's rule).
+// renders implements Renders, following Argo CD's repo server.
 func (s Source) renders() bool {
 	return s.Ref == "" || s.Chart != "" || s.Path != "" || s.oci()
 }
 
 func (s Source) oci() bool { return strings.HasPrefix(s.RepoURL, "oci://") }
 
-// otherTool returns the field that makes the source another tool's than Helm's, or "". An empty kustomize or directory says
-// nothing (Argo CD removes it), an empty plugin asks for one to be found.
+// otherTool implements OtherTool. Argo CD removes an empty kustomize or directory field, but an empty plugin field
+// requests plugin discovery.
 func (s Source) otherTool() string {
 	switch {
 	case !zero(s.tree["kustomize"]):
@@ -177,21 +176,21 @@ func (s Source) otherTool() string {
 	return ""
 }
 
-// readsOurFiles reports whether the source reads exactly the two value files of the values repo that belong to the app, in
-// their order.
+// readsOurFiles reports whether the source reads exactly the app's managed and custom files, in that order.
 func (a *Application) readsOurFiles(s Source) bool {
 	id, err := a.ID()
 	if err != nil {
-		return false // no identity, so no files
+		return false
 	}
 	files, _, err := field[[]any](s.helm, "valueFiles")
 	if err != nil || s.At == "spec.source" {
-		return false // a single source has nothing that $values could refer to
+		return false // $values requires spec.sources
 	}
 	return slices.Equal(files, toList(layout.ValueFiles(id)))
 }
 
-// valuesRef returns the source that $values refers to, and whether there is exactly one that renders nothing.
+// valuesRef returns the source that $values refers to. It returns false unless that source is unique and renders
+// nothing.
 func (a *Application) valuesRef() (Source, bool) {
 	sources, _, err := a.sources()
 	if err != nil {
@@ -217,17 +216,16 @@ func toList(items []string) []any {
 	return out
 }
 
-// HelmOptions are the options of a Helm source, besides values, that decide what is rendered.
+// HelmOptions holds the options of a Helm source, other than values, that affect rendering.
 type HelmOptions struct {
-	// Namespace and KubeVersion replace the destination's and the cluster's, "" when they are not set; APIVersions replace the
-	// cluster's when there are any.
+	// Namespace, KubeVersion and APIVersions, if not empty, override the destination namespace and the cluster's
+	// capabilities.
 	Namespace, KubeVersion                    string
 	APIVersions                               []string
 	SkipCRDs, SkipTests, SkipSchemaValidation bool
 }
 
-// HelmOptions reads the options of a Helm source. What has another type than it must have is passed over: Argo CD's API
-// server refuses it.
+// HelmOptions returns the source's Helm options. It skips fields of the wrong type, which the API server rejects.
 func (s Source) HelmOptions() HelmOptions {
 	out := HelmOptions{Namespace: text(s.helm, "namespace"), KubeVersion: text(s.helm, "kubeVersion")}
 	out.SkipCRDs, _, _ = field[bool](s.helm, "skipCrds")

@@ -8,23 +8,23 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// ObjectRef names an object of a cluster, of any kind.
+// ObjectRef identifies a Kubernetes object of any kind.
 type ObjectRef = layout.ObjectID
 
-// Method is how an Argo CD keeps which Application an object belongs to: application.resourceTrackingMethod of argocd-cm.
+// Method is Argo CD's resource tracking method: application.resourceTrackingMethod in argocd-cm.
 type Method string
 
-// The methods. Under ByBoth the annotation decides, and the label is there for people.
+// The tracking methods. With ByBoth, the annotation is authoritative and the label is informational.
 const (
 	ByAnnotation Method = "annotation"
 	ByLabel      Method = "label"
 	ByBoth       Method = "annotation+label"
 )
 
-// DefaultInstanceLabel is the key of the label where argocd-cm names none.
+// DefaultInstanceLabel is the key of the instance label if argocd-cm does not set one.
 const DefaultInstanceLabel = "app.kubernetes.io/instance"
 
-// ParseMethod reads a method as argocd-cm has it. An unknown one is an error: whose an object is would be a guess.
+// ParseMethod parses a tracking method from argocd-cm. It returns an error for an unknown method.
 func ParseMethod(text string) (Method, error) {
 	m := Method(text)
 	if !slices.Contains([]Method{ByAnnotation, ByLabel, ByBoth}, m) {
@@ -33,8 +33,8 @@ func ParseMethod(text string) (Method, error) {
 	return m, nil
 }
 
-// DefaultMethod returns the method of a version of Argo CD that is told none: the label before 3.0, the annotation since (its
-// upgrade notes). known is false for a version that cannot be read.
+// DefaultMethod returns the default tracking method of an Argo CD version: ByLabel before 3.0, and ByAnnotation from
+// 3.0 on. known is false if version cannot be parsed.
 func DefaultMethod(version string) (m Method, known bool) {
 	later, known := AtLeast(version, 3, 0)
 	if later {
@@ -43,17 +43,17 @@ func DefaultMethod(version string) (m Method, known bool) {
 	return ByLabel, known
 }
 
-// Tracking is how an Argo CD tells whose an object is.
+// Tracking holds the settings with which Argo CD maps objects to Applications.
 type Tracking struct {
 	Method Method `json:"method"`
 	// LabelKey is the key of the instance label.
 	LabelKey string `json:"labelKey"`
-	// InstallationID tells several Argo CDs of one cluster apart; "" for none.
+	// InstallationID distinguishes Argo CD installations that share a cluster. It may be empty.
 	InstallationID string `json:"installationID,omitempty"`
 }
 
-// Owner returns the name of the Application that an object belongs to, by its labels and annotations, "" for none (Argo CD's
-// GetAppName). An object of another installation belongs to none of this one.
+// Owner returns the name of the Application that tracks an object, like Argo CD's GetAppName. It returns "" if the
+// object is untracked or belongs to another installation.
 func (t Tracking) Owner(labels, annotations map[string]string) string {
 	if t.Method == ByLabel {
 		return labels[t.LabelKey]
@@ -63,12 +63,12 @@ func (t Tracking) Owner(labels, annotations map[string]string) string {
 	}
 	name, rest, ok := strings.Cut(annotations[TrackingID], ":")
 	if !ok || !strings.Contains(rest, ":") {
-		return "" // not of the form application:group/kind:namespace/name, which Argo CD does not read either
+		return "" // Argo CD also ignores a malformed ID
 	}
 	return name
 }
 
-// Owns tells whether an object belongs to an Application.
+// Owns reports whether the named Application tracks an object with these labels and annotations.
 func (t Tracking) Owns(application string, labels, annotations map[string]string) bool {
 	owner := t.Owner(labels, annotations)
 	if t.Method == ByLabel {
@@ -77,7 +77,7 @@ func (t Tracking) Owns(application string, labels, annotations map[string]string
 	return owner == application
 }
 
-// String says what is looked at.
+// String names the label or annotation that is used for tracking.
 func (t Tracking) String() string {
 	if t.Method == ByLabel {
 		return "label " + t.LabelKey
@@ -85,9 +85,8 @@ func (t Tracking) String() string {
 	return "annotation " + TrackingID
 }
 
-// ProtectObject returns the value of SyncOptionsAnnotation that keeps an object when its Application is pruned or deleted:
-// the options that are there, with those about pruning and deleting replaced. done tells that it is there already. Unlike on
-// an Application, all other options stay.
+// ProtectObject returns a SyncOptionsAnnotation value with its Prune and Delete options replaced by Prune=false and
+// Delete=false. Unlike Application.Protection, it keeps all other options. done is true if value already has both.
 func ProtectObject(value string) (protected string, done bool) {
 	var kept []string
 	have := map[string]bool{}

@@ -10,21 +10,20 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// ValuesRepo is a git repo, at a revision, that Argo CD syncs manifests from, and who says so.
+// ValuesRepo is a git repo and revision from which Argo CD syncs manifests.
 type ValuesRepo struct {
-	// URL is as the Application has it and can hold credentials: show the value by String, and never encode it.
+	// URL may contain credentials. Use String to display it, and never encode it.
 	URL      string `json:"-"`
 	Revision string
-	// Applications are the names of those that sync from it, sorted.
+	// Applications lists the sorted names of the Applications that sync from the repo.
 	Applications []string
 }
 
 // String returns "URL at revision", without credentials.
 func (r ValuesRepo) String() string { return RedactURL(r.URL) + " at " + r.Revision }
 
-// ValuesRepos returns the repos and revisions from which the gitops Applications among apps sync what lies under
-// env/manifests, sorted. One means that they agree; none that there is no such Application; several that the
-// values repo cannot be told from them. Spellings of one URL that Argo CD takes as equal count as one.
+// ValuesRepos returns the sorted, distinct repos and revisions from which the gitops Applications in apps sync
+// env/manifests. More than one result means that they disagree. URLs are compared as by SameRepo.
 func ValuesRepos(apps []*Application) []ValuesRepo {
 	type key struct{ repo, revision string }
 	found := map[key]*ValuesRepo{}
@@ -34,7 +33,7 @@ func ValuesRepos(apps []*Application) []ValuesRepo {
 		}
 		sources, _, err := a.sources()
 		if err != nil {
-			continue // such an Application syncs nothing, so that it says nothing either
+			continue // invalid sources sync nothing
 		}
 		for _, s := range sources {
 			if !underManifests(s.Path) || s.RepoURL == "" {
@@ -63,7 +62,7 @@ func ValuesRepos(apps []*Application) []ValuesRepo {
 	return out
 }
 
-// Find returns the Application with a name in Namespace, as of the root app, and whether there is one.
+// Find returns the Application in Namespace that has the given name, and reports whether it exists.
 func Find(apps []*Application, name string) (*Application, bool) {
 	i := slices.IndexFunc(apps, func(a *Application) bool { return a.Name() == name && a.Namespace() == Namespace })
 	if i < 0 {
@@ -77,12 +76,12 @@ func underManifests(folder string) bool {
 	return folder == layout.ManifestsDir || strings.HasPrefix(folder, layout.ManifestsDir+"/")
 }
 
-// revision spells the default out: to Argo CD no revision is HEAD.
+// revision returns target, or Argo CD's default HEAD if target is empty.
 func revision(target string) string { return cmp.Or(target, "HEAD") }
 
 func sameRepo(a, b string) bool { return normalURL(a) == normalURL(b) }
 
-// normalURL is what Argo CD compares repo URLs by (its NormalizeGitURL): without case, ".git", and the two ways to write SSH.
+// normalURL implements NormalURL, following Argo CD's NormalizeGitURL.
 func normalURL(url string) string {
 	url = strings.ToLower(strings.TrimSpace(url))
 	if user, rest, ok := strings.Cut(url, "@"); ok && !strings.ContainsAny(user, ":/") {
@@ -92,12 +91,12 @@ func normalURL(url string) string {
 	return strings.TrimPrefix(url, "ssh://")
 }
 
-// Syncs reports whether the Application syncs the manifests of a folder of a git repo: one of its sources has that folder
-// as its path, or one above it with directory.recurse.
+// Syncs reports whether the Application syncs a folder of a git repo: a source has that folder as its path, or has a
+// parent folder and directory.recurse.
 func (a *Application) Syncs(folder string) bool {
 	sources, _, err := a.sources()
 	if err != nil {
-		return false // such an Application syncs nothing
+		return false // invalid sources sync nothing
 	}
 	return slices.ContainsFunc(sources, func(s Source) bool {
 		at := path.Clean("/" + s.Path)[1:]

@@ -2,16 +2,16 @@ package argocd
 
 import "time"
 
-// Write is what the API server's record tells of a manager of fields.
+// Write is an entry of metadata.managedFields.
 type Write struct {
 	Manager
-	// At is when the manager last changed something of what it owns; the record has one time for all of that, in seconds.
+	// At is the time, to the second, at which the manager last changed any of its fields.
 	At time.Time
-	// Status tells that it writes the status too, so that At says nothing of the rest.
+	// Status is true if the entry includes status fields, so At may reflect only a status update.
 	Status bool
 }
 
-// Writes returns the records of the managers that own a field or something below it, in their order. The keys are those that lead to the field.
+// Writes returns the managedFields entries that own the field at the path keys, or any field below it, in order.
 func (a *Application) Writes(keys ...string) []Write {
 	var out []Write
 	entries, _ := a.metadata()["managedFields"].([]any)
@@ -29,7 +29,7 @@ func (a *Application) Writes(keys ...string) []Write {
 		if !owned {
 			continue
 		}
-		at, _ := time.Parse(time.RFC3339, text(entry, "time")) // the zero time is older than any
+		at, _ := time.Parse(time.RFC3339, text(entry, "time")) // zero if invalid, which counts as oldest
 		out = append(out, Write{Manager{Name: text(entry, "manager"), Operation: text(entry, "operation")}, at, status})
 	}
 	return out
