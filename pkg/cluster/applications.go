@@ -8,11 +8,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
-// ListOptions says which objects of a kind are wanted.
+// ListOptions configures a list request.
 type ListOptions struct {
-	// Namespace is where they are; "" means all namespaces.
+	// Namespace limits the list to one namespace. Empty means all namespaces.
 	Namespace string
-	// Progress is told how many there are so far; nil is fine.
+	// Progress is called after each chunk with the number of objects read so far. It may be nil.
 	Progress func(done int)
 }
 
@@ -22,11 +22,10 @@ func (o ListOptions) tell(done int) {
 	}
 }
 
-// Applications lists Applications in chunks. All come from one state of the cluster: a list whose continue token expires
-// on the way begins anew. What they hold is exactly what the server sent; every digit of a number, nulls, and fields that
-// nobody here knows.
+// Applications lists Applications in chunks. The result is a consistent snapshot: the list restarts if its continue
+// token expires. Numbers, nulls and unknown fields are preserved exactly.
 //
-// The error wraps ErrForbidden, ErrNoKind or ErrUnreachable, and names what to do.
+// The error can wrap ErrForbidden, ErrNoKind or ErrUnreachable, and suggests a next step.
 func (c *Client) Applications(ctx context.Context, options ListOptions) ([]*argocd.Application, error) {
 	path := "/apis/" + argocd.APIVersion
 	if options.Namespace != "" {
@@ -50,8 +49,8 @@ func (c *Client) Applications(ctx context.Context, options ListOptions) ([]*argo
 	return apps, nil
 }
 
-// Everywhere lists the Applications of all namespaces, as kubectl get applications.argoproj.io -A does; for whoever may not,
-// it lists those of one namespace, Argo CD's own, and denied says what is missing to see the others. The error is that of Applications.
+// Everywhere lists the Applications of all namespaces. If that is forbidden, it lists only those in namespace, usually
+// Argo CD's, and returns the first list's error as denied. err is as for Applications.
 func (c *Client) Everywhere(ctx context.Context, namespace string, progress func(done int)) (apps []*argocd.Application, denied, err error) {
 	apps, err = c.Applications(ctx, ListOptions{Progress: progress})
 	if !errors.Is(err, ErrForbidden) {
@@ -67,7 +66,7 @@ func (c *Client) Everywhere(ctx context.Context, namespace string, progress func
 
 func readChunk(body []byte, apps []*argocd.Application) ([]*argocd.Application, error) {
 	_, err := argocd.Read("the cluster's list", bytes.NewReader(body), func(a *argocd.Application) error {
-		a.File, a.Line = "", 0 // lines of a chunk say nothing to anyone
+		a.File, a.Line = "", 0 // positions in a chunk are useless to the user
 		apps = append(apps, a)
 		return nil
 	})

@@ -10,17 +10,16 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// Capabilities are what Argo CD tells Helm of a cluster when it renders.
+// Capabilities holds the cluster information that Argo CD passes to Helm.
 type Capabilities struct {
-	// KubeVersion is the server's version: v1.36.4.
+	// KubeVersion is the server version, such as v1.36.4.
 	KubeVersion string
-	// APIVersions are group/version and group/version/Kind of all that is served, sorted (Argo CD's
-	// GetAPIVersions and helm template --api-versions).
+	// APIVersions lists each served group/version and group/version/Kind, sorted, as Argo CD's GetAPIVersions collects
+	// them for helm template --api-versions.
 	APIVersions []string
 }
 
-// Capabilities asks the API server for its version and for all that it serves. What a broken aggregated API would serve is
-// left out.
+// Capabilities returns the server's version and API versions. Unavailable aggregated APIs are omitted.
 func (c *Client) Capabilities(ctx context.Context) (Capabilities, error) {
 	what := call{verb: "get", resource: "/version"}
 	client, err := c.discovery(ctx)
@@ -39,7 +38,7 @@ func (c *Client) Capabilities(ctx context.Context) (Capabilities, error) {
 	for _, list := range lists {
 		out.APIVersions = append(out.APIVersions, list.GroupVersion)
 		for _, resource := range list.APIResources {
-			if !strings.Contains(resource.Name, "/") { // a subresource
+			if !strings.Contains(resource.Name, "/") { // skip subresources
 				out.APIVersions = append(out.APIVersions, list.GroupVersion+"/"+resource.Kind)
 			}
 		}
@@ -49,8 +48,7 @@ func (c *Client) Capabilities(ctx context.Context) (Capabilities, error) {
 	return out, nil
 }
 
-// discovery returns a client whose requests end with ctx, which client-go's have no argument for. The client's own timeout
-// bounds each.
+// discovery returns a discovery client whose requests are bound to ctx, because its methods take no context.
 func (c *Client) discovery(ctx context.Context) (*discovery.DiscoveryClient, error) {
 	own := rest.CopyConfig(c.config)
 	own.Timeout = c.timeout
@@ -58,10 +56,10 @@ func (c *Client) discovery(ctx context.Context) (*discovery.DiscoveryClient, err
 	return discovery.NewDiscoveryClientForConfig(own)
 }
 
-// within ends each request with a context of its own.
+// contextTransport sends every request with a fixed context.
 type within struct {
 	next http.RoundTripper
-	ctx  context.Context // lent to whoever takes none
+	ctx  context.Context
 }
 
 // RoundTrip implements http.RoundTripper.
@@ -69,5 +67,5 @@ func (w within) RoundTrip(request *http.Request) (*http.Response, error) {
 	return w.next.RoundTrip(request.WithContext(w.ctx))
 }
 
-// WrappedRoundTripper lets client-go find what it can cancel; without it, it complains on stderr.
+// WrappedRoundTripper lets client-go cancel requests. Without it, client-go logs a warning to stderr.
 func (w within) WrappedRoundTripper() http.RoundTripper { return w.next }

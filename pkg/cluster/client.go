@@ -1,8 +1,9 @@
-// Package cluster owns the connection to a living cluster: it lists Applications, reads Helm releases, and tells what Argo CD,
-// the platform's operator and the API server are. It takes a *rest.Config and returns values. It is the only user of
-// client-go in pkg, and refuses to know what a plan is, what values mean, and where connections are configured.
+// Package cluster is a Kubernetes client for Applications, Helm releases and other objects. It also reads the
+// configuration of Argo CD, the state of apl-operator and the capabilities of the API server. The caller supplies the
+// *rest.Config.
 //
-// Reading needs no other verbs than get and list. Every request has a timeout and ends with its context.
+// Reading objects requires only the get and list verbs, and Watch also requires watch. Every request has a timeout and
+// is canceled with its context.
 package cluster
 
 import (
@@ -23,51 +24,52 @@ import (
 )
 
 const (
-	// defaultTimeout bounds a request for which --request-timeout says nothing.
+	// defaultTimeout applies to each request if --request-timeout is not set.
 	defaultTimeout = 30 * time.Second
-	// loginTimeout bounds the first one, in its place, where a credential plugin of the kubeconfig may ask a person to log in.
+	// loginTimeout replaces defaultTimeout for the first request if a credential plugin may prompt for a login.
 	loginTimeout = 5 * time.Minute
 	// defaultChunk is kubectl's chunk size.
 	defaultChunk = 500
-	// defaultQPS and defaultBurst bound the rate of requests where config does not: kubectl's for discovery, since client-go's own
-	// (5 a second) makes sixty releases wait for half a minute.
+	// defaultQPS and defaultBurst are kubectl's rate limits for discovery, used if the config sets none. At client-go's
+	// default of 5 requests per second, reading 60 releases takes half a minute.
 	defaultQPS   = 50
 	defaultBurst = 300
-	// userAgent is what the API server's audit log shows, and the manager of fields where no other is asked for.
+	// userAgent appears in the audit log and is the default field manager.
 	userAgent = "kubectl-apl"
 )
 
-// Client reads one cluster. It is safe for several goroutines.
+// Client accesses one cluster. It is safe for concurrent use.
 type Client struct {
 	config     *rest.Config
 	host       string
 	timeout    time.Duration
-	patient    bool // the first request may wait for a person
+	patient    bool // the first request may wait for a login
 	answered   atomic.Bool
 	chunk      int64
 	kubernetes kubernetes.Interface
 	metadata   metadata.Interface
-	argoproj   rest.Interface // raw, so that no number goes through a float64
+	argoproj   rest.Interface // returns raw JSON, so numbers are not converted to float64
 
 	discovering sync.Mutex
-	discovered  *discovered // what the server serves, once it was asked
+	discovered  *discovered // cached discovery result
 }
 
-// Option changes how a Client reads.
+// Option configures a Client.
 type Option func(*Client)
 
-// WithChunk sets how many objects of a long list one request asks for; 500 is the default, as kubectl's.
+// WithChunk sets the number of objects per list request. The default is 500, as in kubectl.
 func WithChunk(size int64) Option { return func(c *Client) { c.chunk = size } }
 
-// New returns a Client of the cluster that config connects to. A timeout of config bounds each request; without one it is
-// 30 seconds, and five minutes for the first one where a credential plugin may ask a person to log in. It makes no request.
-// The error tells what of config cannot be used.
+// New returns a Client for config without making a request. It returns an error if config is invalid.
+//
+// config.Timeout limits each request. The default is 30 seconds, or five minutes for the first request if a credential
+// plugin may prompt for a login.
 func New(config *rest.Config, options ...Option) (*Client, error) {
 	own := rest.CopyConfig(config)
 	own.UserAgent = userAgent
-	own.WarningHandler = rest.NoWarnings{} // of finalizer names and the like: none is about what is done here
+	own.WarningHandler = rest.NoWarnings{} // warnings, such as those about finalizer names, are irrelevant here
 	c := &Client{config: own, host: argocd.RedactURL(own.Host), timeout: own.Timeout, chunk: defaultChunk}
-	own.Timeout = 0 // a request's context has it, which covers waiting for the rate limit too
+	own.Timeout = 0 // set on each request's context instead, to include rate limiter waits
 	if c.timeout == 0 {
 		c.timeout, c.patient = defaultTimeout, own.ExecProvider != nil
 	}
@@ -78,7 +80,7 @@ func New(config *rest.Config, options ...Option) (*Client, error) {
 		option(c)
 	}
 	if _, _, err := rest.DefaultServerUrlFor(own); err != nil {
-		return nil, fmt.Errorf("connect: invalid server URL %s; check server in the kubeconfig", c.host) // what err quotes can hold a password
+		return nil, fmt.Errorf("connect: invalid server URL %s; check server in the kubeconfig", c.host) // err may quote a password
 	}
 	client, err := rest.HTTPClientFor(own)
 	if err != nil {
@@ -104,15 +106,14 @@ func New(config *rest.Config, options ...Option) (*Client, error) {
 	return c, nil
 }
 
-// Host is the address of the API server, without what could be a secret.
+// Host returns the address of the API server, with credentials redacted.
 func (c *Client) Host() string { return c.host }
 
-// request returns the context of one request.
+// request returns a context with the timeout for one request.
 func (c *Client) request(ctx context.Context) (context.Context, context.CancelFunc) {
 	return context.WithTimeoutCause(ctx, c.bound(), errTooSlow)
 }
 
-// bound returns what bounds the next request.
 func (c *Client) bound() time.Duration {
 	if c.patient && !c.answered.Load() {
 		return loginTimeout
@@ -120,14 +121,14 @@ func (c *Client) bound() time.Duration {
 	return c.timeout
 }
 
-// errTooSlow tells that it was the bound on one request that ended it, and nothing of the caller's.
+// errTooSlow distinguishes the per-request timeout from the caller's cancellation or deadline.
 var errTooSlow = fmt.Errorf("timed out: %w", context.DeadlineExceeded)
 
-// prompt ends a request with its context while a credential plugin of the kubeconfig still runs: client-go waits for one
-// without end.
+// loginTransport cancels a request even while a credential plugin is running. client-go alone waits for the plugin
+// indefinitely.
 type prompt struct {
 	next     http.RoundTripper
-	answered *atomic.Bool // set once the plugin is through
+	answered *atomic.Bool // set after the first response
 }
 
 // RoundTrip implements http.RoundTripper.
@@ -143,7 +144,7 @@ func (p prompt) RoundTrip(request *http.Request) (*http.Response, error) {
 		case done <- result{response, err}:
 		case <-request.Context().Done():
 			if err == nil {
-				_ = response.Body.Close() // nobody reads it any more
+				_ = response.Body.Close() // the caller has already returned
 			}
 		}
 	}()
@@ -158,5 +159,5 @@ func (p prompt) RoundTrip(request *http.Request) (*http.Response, error) {
 	}
 }
 
-// WrappedRoundTripper lets client-go find what it can cancel.
+// WrappedRoundTripper lets client-go cancel requests.
 func (p prompt) WrappedRoundTripper() http.RoundTripper { return p.next }

@@ -7,8 +7,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
-// Comparing returns what argocd-cm says of how Argo CD compares objects: the key of the label by which it marks them, and the fields that it ignores for all
-// Applications. The error wraps ErrForbidden or ErrNotFound where argocd-cm cannot be read.
+// Comparing returns the diff settings in argocd-cm: the key of the instance label, and the fields that Argo CD ignores
+// for all Applications. The error wraps ErrForbidden or ErrNotFound if argocd-cm cannot be read.
 func (c *Client) Comparing(ctx context.Context, namespace string) (label string, ignored []argocd.Ignored, err error) {
 	settings, err := c.settings(ctx, namespace)
 	if err != nil {

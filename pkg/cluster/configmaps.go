@@ -9,8 +9,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// ConfigMaps lists the ConfigMaps of a namespace that a label selector takes, in chunks; "" takes all. The error wraps ErrForbidden or
-// ErrUnreachable. A namespace that is not there has none.
+// ConfigMaps lists the ConfigMaps in a namespace that match a label selector; "" matches all. The list is empty if the
+// namespace does not exist. The error can wrap ErrForbidden or ErrUnreachable.
 func (c *Client) ConfigMaps(ctx context.Context, namespace, selector string) ([]corev1.ConfigMap, error) {
 	what := call{verb: "list", resource: "configmaps", namespace: namespace}
 	return listAll(ctx, c, what, func(ctx context.Context, o metav1.ListOptions) ([]corev1.ConfigMap, string, error) {
@@ -25,8 +25,8 @@ func (c *Client) ConfigMaps(ctx context.Context, namespace, selector string) ([]
 	})
 }
 
-// DeleteConfigMap deletes one ConfigMap, exactly as it was read: the error wraps ErrChanged where it has another uid or resourceVersion by
-// now, and ErrNotFound where it is gone. Of options, DryRun alone counts.
+// DeleteConfigMap deletes a ConfigMap if it has not changed since it was read. The error wraps ErrChanged if its UID or
+// resourceVersion differs, and ErrNotFound if it no longer exists. Only options.DryRun is used.
 func (c *Client) DeleteConfigMap(ctx context.Context, object *corev1.ConfigMap, options WriteOptions) error {
 	asRead := &metav1.Preconditions{UID: &object.UID, ResourceVersion: &object.ResourceVersion}
 	at := c.configMapAt("delete", object.Namespace, object.Name)

@@ -12,29 +12,29 @@ import (
 	"k8s.io/client-go/discovery"
 )
 
-// ErrUnserved is wrapped for a kind that the API server does not serve: no object of it can be there.
+// ErrUnserved reports that the API server does not serve a kind.
 var ErrUnserved = errors.New("the API server does not serve the kind")
 
-// discovered is what an API server serves.
+// discovered holds the API groups and resources that a server serves.
 type discovered struct {
 	groups []*metav1.APIGroup
 	lists  map[schema.GroupVersion]*metav1.APIResourceList
-	failed map[schema.GroupVersion]error // what a broken aggregated API would serve
+	failed map[schema.GroupVersion]error // unavailable aggregated APIs
 }
 
-// mapping is how the objects of a kind are asked for.
+// mapping is the API resource and scope of a kind.
 type mapping struct {
 	resource   schema.GroupVersionResource
 	namespaced bool
 }
 
-// call says what a request for a kind does. A namespace names the objects of it, "" all of them.
+// call describes a request for the resource. An empty namespace means all namespaces.
 func (k mapping) call(verb, namespace, name string) call {
 	return call{verb: verb, resource: k.resource.GroupResource().String(), namespace: namespace, name: name}
 }
 
-// resourceOf finds the resource of a kind, in the version of its group that the server prefers and serves it in. The server is asked
-// once in a Client's life. The error wraps ErrUnserved.
+// resourceOf returns the resource of a kind in the most preferred version that serves it. The error wraps ErrUnserved
+// if no version does.
 func (c *Client) resourceOf(ctx context.Context, group, name string) (mapping, error) {
 	found, err := c.discover(ctx)
 	if err != nil {
@@ -51,7 +51,7 @@ func (c *Client) resourceOf(ctx context.Context, group, name string) (mapping, e
 			}
 		}
 	}
-	for gv := range found.failed { // which is among no versions then
+	for gv := range found.failed { // versions omits the failed ones
 		if gv.Group == group {
 			return mapping{}, fmt.Errorf("find kind %s: its API group is unavailable; check kubectl get apiservices", kindName(group, name))
 		}
@@ -61,7 +61,7 @@ func (c *Client) resourceOf(ctx context.Context, group, name string) (mapping, e
 
 func kindName(group, name string) string { return strings.TrimSuffix(name+"."+group, ".") }
 
-// versions are those of a group, the preferred one first.
+// versions returns the versions of a group, the preferred version first.
 func (k *discovered) versions(group string) []string {
 	for _, g := range k.groups {
 		if g.Name != group {
@@ -78,7 +78,7 @@ func (k *discovered) versions(group string) []string {
 	return nil
 }
 
-// discover asks the API server for all that it serves.
+// discover runs API discovery and caches the result for the lifetime of the Client.
 func (c *Client) discover(ctx context.Context) (*discovered, error) {
 	c.discovering.Lock()
 	defer c.discovering.Unlock()
@@ -101,7 +101,7 @@ func (c *Client) discover(ctx context.Context) (*discovered, error) {
 	}
 	out.groups = groups
 	for _, list := range lists {
-		if gv, err := schema.ParseGroupVersion(list.GroupVersion); err == nil { // what is no version serves nothing
+		if gv, err := schema.ParseGroupVersion(list.GroupVersion); err == nil { // skip malformed versions
 			out.lists[gv] = list
 		}
 	}

@@ -1,14 +1,14 @@
 package cluster
 
-// DryRun says how far a command goes that writes to the cluster, as kubectl's flag of that name does.
+// DryRun is a dry-run mode, as in kubectl's --dry-run flag.
 type DryRun string
 
-// The dry runs.
+// The dry-run modes.
 const (
-	// DryRunNone does it.
+	// DryRunNone performs the writes.
 	DryRunNone DryRun = "none"
-	// DryRunClient writes nothing, and asks the server for no write.
+	// DryRunClient sends no write requests.
 	DryRunClient DryRun = "client"
-	// DryRunServer has the server check each write and persist none.
+	// DryRunServer makes the server validate each write without persisting it.
 	DryRunServer DryRun = "server"
 )

@@ -14,17 +14,17 @@ import (
 )
 
 var (
-	// ErrForbidden is wrapped where the cluster's RBAC denies a request. The error names the verb and the resource.
+	// ErrForbidden reports that RBAC denied a request. The wrapping error names the verb and the resource.
 	ErrForbidden = errors.New("forbidden")
-	// ErrNoKind is wrapped where the cluster does not serve Applications.
+	// ErrNoKind reports that the cluster does not serve Applications.
 	ErrNoKind = errors.New("the Application CRD (applications.argoproj.io) is not installed")
-	// ErrUnreachable is wrapped where no answer came from the API server.
+	// ErrUnreachable reports that the API server did not respond.
 	ErrUnreachable = errors.New("cluster unreachable")
-	// ErrNotFound is wrapped where an object is not there.
+	// ErrNotFound reports that an object does not exist.
 	ErrNotFound = errors.New("not found")
 )
 
-// call says what a request does, for errors.
+// call describes a request for error messages.
 type call struct{ verb, resource, namespace, name string }
 
 func (c call) String() string {
@@ -38,7 +38,7 @@ func (c call) String() string {
 	return text
 }
 
-// can is the command by which a person sees whether the request is allowed.
+// canICommand returns the kubectl command that checks whether the request is allowed.
 func (c call) can() string {
 	text := "kubectl auth can-i " + c.verb + " " + c.resource
 	if c.name != "" {
@@ -53,7 +53,7 @@ func (c call) can() string {
 	return text
 }
 
-// as are the flags by which kubectl takes on whom a request impersonates.
+// impersonationFlags returns the client's impersonation settings as kubectl flags.
 func (c *Client) as() string {
 	flags := ""
 	if user := c.config.Impersonate.UserName; user != "" {
@@ -65,8 +65,8 @@ func (c *Client) as() string {
 	return flags
 }
 
-// explain says why a request failed, in one line, and what to do. The text of an API server's refusal is not passed on where
-// something shorter says it: it can quote what was sent.
+// explain converts a request error to one line with the cause and a next step. Where possible it omits the server's
+// message, which can quote the request body.
 func (c *Client) explain(ctx context.Context, what call, err error) error {
 	var dns *net.DNSError
 	var certificate x509.UnknownAuthorityError
@@ -98,19 +98,19 @@ func (c *Client) explain(ctx context.Context, what call, err error) error {
 	case errors.As(err, &certificate), errors.As(err, &invalid), errors.As(err, &name):
 		return fmt.Errorf("%s: untrusted certificate for %s (%w); check certificate-authority in the kubeconfig", what, c.host, rootCause(err))
 	case errors.As(err, &transport) && strings.HasPrefix(transport.Err.Error(), "getting credentials:"):
-		// client-go has no type for it. What it says can end in an advice of several lines.
+		// client-go has no type for this error. Its message may end in several lines of advice.
 		line, _, _ := strings.Cut(transport.Err.Error(), "\n")
 		return fmt.Errorf("%s: credential plugin failed (%s); check that it is installed and log in again", what, line)
 	case errors.As(err, &dns), errors.As(err, &transport):
 		return fmt.Errorf("%s: %w: %s: %w; check --context and that the cluster is up", what, ErrUnreachable, c.host, rootCause(err))
-	case errors.As(err, &status) && apierrors.IsUnexpectedServerError(err): // its text is a proxy's page, or "unknown"
+	case errors.As(err, &status) && apierrors.IsUnexpectedServerError(err): // the body is a proxy's page, or "unknown"
 		code := int(status.Status().Code)
 		return fmt.Errorf("%s: %s returned %d %s; retry, or check kubectl get --raw /readyz", what, c.host, code, http.StatusText(code))
 	}
 	return fmt.Errorf("%s: %w", what, err)
 }
 
-// rootCause drops what a client wraps around a network error: method and URL, which are said already.
+// rootCause unwraps a *url.Error, whose method and URL would be redundant in the message.
 func rootCause(err error) error {
 	var transport *url.Error
 	if errors.As(err, &transport) {

@@ -12,41 +12,40 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
-// ArgoCD is how Argo CD is set up on a cluster. A field that could not be read is empty, and Unknown says why.
+// ArgoCD describes an Argo CD installation. Fields that could not be read are empty, and Unknown gives the reasons.
 type ArgoCD struct {
-	// Version is that of the running repo server, which is what renders, or else of argocd-server: v3.2.11; "" when it cannot
-	// be told.
+	// Version is the version of the repo server, which renders charts, or else of argocd-server, such as v3.2.11.
 	Version string
-	// TrackingMethod is application.resourceTrackingMethod of argocd-cm: annotation, label or annotation+label; "" is the default of
-	// the version.
+	// TrackingMethod is application.resourceTrackingMethod in argocd-cm: annotation, label or annotation+label. Empty
+	// means the version's default.
 	TrackingMethod string
-	// InstanceLabelKey is application.instanceLabelKey, "" for the default.
+	// InstanceLabelKey is application.instanceLabelKey. Empty means the default.
 	InstanceLabelKey string
-	// InstallationID is installationID, by which several Argo CDs that deploy to one cluster tell their objects apart; "" for none.
+	// InstallationID distinguishes Argo CD installations that deploy to the same cluster. It may be empty.
 	InstallationID string
-	// CompareOptions is resource.compareoptions as it stands, YAML.
+	// CompareOptions is the raw YAML of resource.compareoptions.
 	CompareOptions string
-	// Repositories are the URLs of the repositories and credential templates that Argo CD knows, without credentials, sorted: those
-	// of its Secrets, and, before Argo CD 3.0, those of argocd-cm.
+	// Repositories lists the sorted, redacted URLs of Argo CD's repositories and credential templates. They come from its
+	// Secrets and, before Argo CD 3.0, also from argocd-cm.
 	Repositories []string
-	// Unknown says what could not be read and why.
+	// Unknown has one message for each item that could not be read.
 	Unknown []string
 }
 
-// Operator is the platform's operator as a cluster has it.
+// Operator is the state of the apl-operator Deployment.
 type Operator struct {
-	// Found tells that its Deployment is there, Replicas how many are wanted, Ready how many are.
+	// Found is true if the Deployment exists. Replicas and Ready are its desired and ready replica counts.
 	Found           bool
 	Replicas, Ready int32
-	// Unknown says why it could not be looked at.
+	// Unknown is the reason why the Deployment could not be read, if any.
 	Unknown string
 }
 
-// Running tells whether the operator acts, or is about to.
+// Running reports whether the operator has desired or ready replicas.
 func (o Operator) Running() bool { return o.Found && (o.Replicas > 0 || o.Ready > 0) }
 
-// ArgoCD reads how Argo CD in a namespace is set up. What may not be read, or is not there, is told in Unknown: none of it
-// stops a plan. The error is for a cluster that does not answer.
+// ArgoCD reads the configuration of the Argo CD in a namespace. Forbidden or missing objects are recorded in Unknown.
+// Other failures, such as an unreachable cluster, are returned as errors.
 func (c *Client) ArgoCD(ctx context.Context, namespace string) (ArgoCD, error) {
 	var out ArgoCD
 	for _, read := range []func(context.Context, string, *ArgoCD) error{c.argoVersion, c.configMap, c.repositories} {
@@ -75,7 +74,7 @@ func (c *Client) configMap(ctx context.Context, namespace string, out *ArgoCD) e
 	out.CompareOptions = settings["resource.compareoptions"]
 	for _, key := range []string{"repositories", "repository.credentials", "helm.repositories"} {
 		if later, _ := argocd.AtLeast(out.Version, 3, 0); later || settings[key] == "" {
-			continue // Argo CD 3.0 no longer reads them (its upgrade notes)
+			continue // Argo CD 3.0 and later ignore these keys
 		}
 		urls, err := argocd.RepositoryURLs(settings[key])
 		if err != nil {
@@ -86,14 +85,14 @@ func (c *Client) configMap(ctx context.Context, namespace string, out *ArgoCD) e
 	return nil
 }
 
-// ArgoCDVersion returns ArgoCD.Version alone, and so needs no access to Secrets.
+// ArgoCDVersion returns only ArgoCD.Version, and so needs no access to Secrets.
 func (c *Client) ArgoCDVersion(ctx context.Context, namespace string) (string, error) {
 	var out ArgoCD
 	err := c.argoVersion(ctx, namespace, &out)
 	return out.Version, err
 }
 
-// argoVersion reads the tag of the image that argocd-server, or else the repo server, runs.
+// argoVersion sets out.Version from the image tag of the repo server, or else of argocd-server.
 func (c *Client) argoVersion(ctx context.Context, namespace string, out *ArgoCD) error {
 	what := call{verb: "list", resource: "deployments.apps", namespace: namespace}
 	ctx, cancel := c.request(ctx)
@@ -105,7 +104,7 @@ func (c *Client) argoVersion(ctx context.Context, namespace string, out *ArgoCD)
 	}
 	for _, deployment := range list.Items {
 		version := imageVersion(deployment.Spec.Template.Spec.Containers)
-		// The repo server is what renders.
+		// Prefer the repo server, because it renders the charts.
 		if version != "" && (out.Version == "" || deployment.Labels["app.kubernetes.io/name"] == "argocd-repo-server") {
 			out.Version = version
 		}
@@ -116,7 +115,7 @@ func (c *Client) argoVersion(ctx context.Context, namespace string, out *ArgoCD)
 	return nil
 }
 
-// imageVersion returns the tag, as a version, of the container that runs Argo CD.
+// imageVersion returns the version tag of the Argo CD container, or "".
 func imageVersion(containers []corev1.Container) string {
 	for _, container := range containers {
 		image, _, _ := strings.Cut(container.Image, "@")
@@ -129,7 +128,7 @@ func imageVersion(containers []corev1.Container) string {
 	return ""
 }
 
-// repositories reads which repositories Argo CD knows, from the Secrets that it keeps them in. Only URLs are kept.
+// repositories reads the URLs, and nothing else, from Argo CD's repository Secrets.
 func (c *Client) repositories(ctx context.Context, namespace string, out *ArgoCD) error {
 	what := call{verb: "list", resource: "secrets", namespace: namespace}
 	secrets, err := listAll(ctx, c, what, func(ctx context.Context, o metav1.ListOptions) ([]corev1.Secret, string, error) {
@@ -148,8 +147,8 @@ func (c *Client) repositories(ctx context.Context, namespace string, out *ArgoCD
 	return err
 }
 
-// Operator looks at the platform's operator, Deployment apl-operator in namespace apl-operator. The error is for a
-// cluster that does not answer.
+// Operator reads the Deployment apl-operator in the namespace apl-operator. A missing Deployment or a forbidden request
+// is reported in the result, not as an error.
 func (c *Client) Operator(ctx context.Context) (Operator, error) {
 	what := call{verb: "get", resource: "deployments.apps", namespace: "apl-operator", name: "apl-operator"}
 	ctx, cancel := c.request(ctx)
@@ -164,7 +163,7 @@ func (c *Client) Operator(ctx context.Context) (Operator, error) {
 	case err != nil:
 		return Operator{}, err
 	}
-	replicas := int32(1) // what none means
+	replicas := int32(1) // the Kubernetes default
 	if deployment.Spec.Replicas != nil {
 		replicas = *deployment.Spec.Replicas
 	}

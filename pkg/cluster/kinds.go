@@ -7,15 +7,14 @@ import (
 	"strings"
 )
 
-// Kind is a kind of objects that a cluster serves. Group is "" for the core group.
+// Kind is a kind that a cluster serves. Group is empty for the core group.
 type Kind struct {
 	Group, Kind string
-	// Namespaced tells that its objects live in namespaces.
+	// Namespaced is false for cluster-scoped kinds.
 	Namespaced bool
 }
 
-// Kinds asks the API server for all kinds that it serves, in whatever version, and returns them sorted. What a broken aggregated
-// API would serve is left out.
+// Kinds returns the sorted kinds that the API server serves in any version. Unavailable aggregated APIs are omitted.
 func (c *Client) Kinds(ctx context.Context) ([]Kind, error) {
 	what := call{verb: "get", resource: "/apis"}
 	client, err := c.discovery(ctx)
@@ -33,7 +32,7 @@ func (c *Client) Kinds(ctx context.Context) ([]Kind, error) {
 			group = ""
 		}
 		for _, resource := range list.APIResources {
-			if !strings.Contains(resource.Name, "/") { // a subresource
+			if !strings.Contains(resource.Name, "/") { // skip subresources
 				out = append(out, Kind{group, resource.Kind, resource.Namespaced})
 			}
 		}

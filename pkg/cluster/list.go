@@ -11,25 +11,25 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// maxRestarts bounds how often a list in chunks begins anew because its continue token expired (410 Gone). After that
-// the list is asked for whole: slower and larger, but it cannot expire.
+// maxRestarts limits the attempts at a chunked list whose continue token expires (410 Gone). After that, readList
+// requests the whole list at once, which is slower but cannot expire.
 const maxRestarts = 3
 
-// maxChunks bounds a list against a server that never ends it: at kubectl's chunk size that is five million objects.
+// maxChunks guards against a list that never ends. At the default chunk size it allows five million objects.
 const maxChunks = 10_000
 
-// listing is a list of objects that is read as bytes, chunk by chunk.
+// listing describes a list that is read as raw JSON, one chunk at a time.
 type listing struct {
-	// path is that of the resource at the API server.
+	// path is the resource's API path.
 	path string
-	// begin is called before the first chunk of each try: what came of an earlier one is not part of the list.
+	// begin is called at the start of each attempt. It must discard the items of earlier attempts.
 	begin func()
-	// take is given the bytes of each chunk.
+	// take is called with the body of each chunk.
 	take func(body []byte) error
 }
 
-// read reads a list that comes from one state of the cluster: one whose continue token expires on the way begins anew. The error is
-// client-go's, or that of take; with one, the list is not whole.
+// readList reads a consistent list, restarting if the continue token expires. It returns errors from client-go or take
+// unchanged. After an error the list is incomplete.
 func (c *Client) read(ctx context.Context, l listing) error {
 	for range maxRestarts {
 		l.begin()
@@ -43,7 +43,7 @@ func (c *Client) read(ctx context.Context, l listing) error {
 	return c.readOnce(ctx, l, 0)
 }
 
-// readOnce reads a list in chunks of a size; 0 means in one.
+// readOnce makes one attempt at reading a list. A size of 0 disables chunking.
 func (c *Client) readOnce(ctx context.Context, l listing, size int64) error {
 	var token string
 	for range maxChunks {
@@ -51,7 +51,7 @@ func (c *Client) readOnce(ctx context.Context, l listing, size int64) error {
 		if err != nil {
 			return err
 		}
-		// First, since it sees whether the answer is one of an API server at all.
+		// This runs before take, because it also checks that the response is a list.
 		next, err := continueToken(body)
 		switch {
 		case err != nil:
@@ -80,8 +80,8 @@ func (c *Client) chunkOf(ctx context.Context, path string, size int64, token str
 	return request.Do(ctx).Raw()
 }
 
-// continueToken returns by what the next chunk is asked for, "" after the last one. An answer without items is no list, and not an empty one:
-// a Status that comes as a success, or a proxy's {}.
+// continueToken returns the token for the next chunk, or "" after the last chunk. It returns an error if the response
+// has no items key, such as a Status with a success code or a proxy's {}.
 func continueToken(body []byte) (string, error) {
 	var list struct {
 		Metadata struct {
@@ -95,10 +95,10 @@ func continueToken(body []byte) (string, error) {
 	return list.Metadata.Continue, nil
 }
 
-// there tells that a key stands in JSON, whatever it holds: API servers write null for no items.
+// keyPresent records that a JSON key exists, whatever its value. API servers may encode an empty list as null.
 type there bool
 
-// UnmarshalJSON is called for each value, null too.
+// UnmarshalJSON is called for every value, including null.
 func (t *there) UnmarshalJSON([]byte) error {
 	*t = true
 	return nil

@@ -15,19 +15,19 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
-// Metadata is that of an object of any kind. What the object holds is never read.
+// Metadata is the metadata of an object of any kind. It is read without the object's content.
 type Metadata struct {
 	argocd.ObjectRef
 	UID                 string
 	Labels, Annotations map[string]string
-	// Owned tells that another object of the cluster owns it, so that it comes and goes with that.
+	// Owned is true if the object has owner references.
 	Owned bool
-	// Deleting tells that it is on its way out of the cluster.
+	// Deleting is true if the object has a deletion timestamp.
 	Deleting bool
 }
 
-// Metadata reads the metadata of one object, in the version of its kind that the server prefers. The error wraps ErrNotFound where
-// there is none, ErrUnserved where there can be none, and ErrForbidden.
+// Metadata reads the metadata of one object, using the server's preferred version of its kind. The error can wrap
+// ErrNotFound, ErrUnserved or ErrForbidden.
 func (c *Client) Metadata(ctx context.Context, ref argocd.ObjectRef) (Metadata, error) {
 	k, err := c.resourceOf(ctx, ref.Group, ref.Kind)
 	if err != nil {
@@ -43,8 +43,8 @@ func (c *Client) Metadata(ctx context.Context, ref argocd.ObjectRef) (Metadata, 
 	return metadataOf(ref.Group, ref.Kind, found), nil
 }
 
-// ListMetadata lists the metadata of all objects of a kind, in all namespaces, in chunks. The errors are those of Metadata; a list that
-// expired on the way begins anew.
+// ListMetadata lists the metadata of all objects of a kind in all namespaces. It reads in chunks and restarts if the
+// list expires. Errors are as for Metadata.
 func (c *Client) ListMetadata(ctx context.Context, group, kindName string) ([]Metadata, error) {
 	k, err := c.resourceOf(ctx, group, kindName)
 	if err != nil {
@@ -53,7 +53,7 @@ func (c *Client) ListMetadata(ctx context.Context, group, kindName string) ([]Me
 	return c.listMetadata(ctx, k, kindName)
 }
 
-// Namespaces returns the names of all namespaces, as the server sorts them. The error wraps ErrForbidden or
+// Namespaces returns the names of all namespaces, in the server's order. The error can wrap ErrForbidden or
 // ErrUnreachable.
 func (c *Client) Namespaces(ctx context.Context) (names []string, err error) {
 	list, err := c.listMetadata(ctx, mapping{resource: corev1.SchemeGroupVersion.WithResource("namespaces")}, "Namespace")
@@ -77,7 +77,7 @@ func (c *Client) listMetadata(ctx context.Context, k mapping, kindName string) (
 	})
 }
 
-// PatchMetadata writes a JSON patch to one object, and returns what the server then has. The errors are those of Patch.
+// PatchMetadata applies a JSON patch to one object and returns the resulting metadata. Errors are as for Patch.
 func (c *Client) PatchMetadata(ctx context.Context, ref argocd.ObjectRef, patch []Operation, options WriteOptions) (Metadata, error) {
 	body, err := json.Marshal(patch)
 	if err != nil {
@@ -101,7 +101,7 @@ func (c *Client) PatchMetadata(ctx context.Context, ref argocd.ObjectRef, patch 
 	return metadataOf(ref.Group, ref.Kind, found), nil
 }
 
-// namespaceOf is the namespace to ask in: none for a cluster-scoped kind, whatever somebody says of the object.
+// namespaceOf returns ref's namespace, or "" if the kind is cluster-scoped.
 func (k mapping) namespaceOf(ref argocd.ObjectRef) string {
 	if k.namespaced {
 		return ref.Namespace
@@ -116,14 +116,14 @@ func (c *Client) objects(k mapping, namespace string) metadata.ResourceInterface
 	return c.metadata.Resource(k.resource)
 }
 
-// answerOf is the server's answer that a client has made an error of.
+// statusBody re-encodes the Status in a client-go error as a response body. It returns nil for other errors.
 func answerOf(err error) []byte {
 	var status apierrors.APIStatus
 	if !errors.As(err, &status) {
 		return nil
 	}
 	s := status.Status()
-	s.Kind = "Status" // which the client drops
+	s.Kind = "Status" // client-go clears it
 	answer, encodeErr := json.Marshal(s)
 	if encodeErr != nil {
 		return nil

@@ -9,11 +9,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
 )
 
-// Objects lists the objects of a kind as Applications does, in the version of the kind that the server prefers. Each says its apiVersion
-// and kind, which items of a list need not; numbers are json.Number. Those of a kind that lives in no namespace come whichever is named.
+// Objects is like Applications for any kind, using the server's preferred version. Every object has its apiVersion and
+// kind set, and numbers are json.Number. options.Namespace is ignored for cluster-scoped kinds.
 //
-// The error wraps ErrUnserved for a kind that the server does not serve, ErrForbidden or ErrUnreachable. With an error there are no
-// objects: half a list is none.
+// Objects never returns a partial list. The error can wrap ErrUnserved, ErrForbidden or ErrUnreachable.
 func (c *Client) Objects(ctx context.Context, group, kindName string, options ListOptions) ([]map[string]any, error) {
 	k, err := c.resourceOf(ctx, group, kindName)
 	if err != nil {
@@ -39,7 +38,7 @@ func (c *Client) Objects(ctx context.Context, group, kindName string, options Li
 	return objects, nil
 }
 
-// path is that of the resource at the API server, in a namespace or, with "", everywhere.
+// path returns the resource's API path in a namespace, or in all namespaces if namespace is empty.
 func (k mapping) path(namespace string) string {
 	parts := []string{"/apis", k.resource.Group, k.resource.Version}
 	if k.resource.Group == "" {
@@ -51,7 +50,7 @@ func (k mapping) path(namespace string) string {
 	return strings.Join(append(parts, k.resource.Resource), "/")
 }
 
-// itemsOf reads the items of a chunk, and gives each the apiVersion and kind that it lacks.
+// itemsOf decodes the items of a chunk and fills in a missing apiVersion or kind.
 func itemsOf(body []byte, apiVersion, kindName string) ([]map[string]any, error) {
 	var list struct {
 		Items []map[string]any `json:"items"`

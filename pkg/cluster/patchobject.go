@@ -7,8 +7,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// PatchObject writes a JSON patch to the object that has the apiVersion, kind, namespace and name of a tree, and returns what the server
-// then has. The errors are those of Live and of Patch.
+// PatchObject applies a JSON patch to the live object with the same apiVersion, kind, namespace and name as object, and
+// returns the result. Errors are as for Live and Patch.
 func (c *Client) PatchObject(ctx context.Context, object map[string]any, patch []Operation, options WriteOptions) (map[string]any, error) {
 	at, err := c.place(ctx, "patch", object)
 	if err != nil {
@@ -21,8 +21,8 @@ func (c *Client) PatchObject(ctx context.Context, object map[string]any, patch [
 	return decodeTree(at.what, answer.body)
 }
 
-// Orphan deletes an object that was read from the cluster and keeps what it owns, as kubectl delete --cascade=orphan
-// does. The error wraps ErrChanged where the object has another uid by now; the others are those of PatchObject.
+// Orphan deletes an object that was read from the cluster but keeps its dependents, like kubectl delete
+// --cascade=orphan. The error wraps ErrChanged if the UID has changed. Other errors are as for PatchObject.
 func (c *Client) Orphan(ctx context.Context, object map[string]any, options WriteOptions) error {
 	at, err := c.place(ctx, "delete", object)
 	if err != nil {

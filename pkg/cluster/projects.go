@@ -11,18 +11,18 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
-// Projects are the AppProjects of an Argo CD.
+// Projects holds the AppProjects of an Argo CD installation.
 type Projects struct {
 	// List is sorted by name.
 	List []argocd.Project
-	// Inherited tells that argocd-cm has globalProjects, so that a project can permit more than it says itself.
+	// Inherited is true if argocd-cm sets globalProjects, so a project may permit more than its own spec does.
 	Inherited bool
-	// Unknown says why they could not be read.
+	// Unknown is the reason why the projects could not be read, if any.
 	Unknown string
 }
 
-// Projects reads the AppProjects of a namespace. That they may not be read is told in Unknown; the error is for a cluster
-// that does not answer.
+// Projects reads the AppProjects of a namespace. A forbidden request or a missing CRD is reported in Unknown, not as an
+// error.
 func (c *Client) Projects(ctx context.Context, namespace string) (Projects, error) {
 	out, err := c.projects(ctx, namespace)
 	if err == nil {
@@ -65,7 +65,7 @@ func (c *Client) projects(ctx context.Context, namespace string) (Projects, erro
 	return out, nil
 }
 
-// inheritsProjects tells whether argocd-cm lets projects inherit from others. Without argocd-cm they do not.
+// inheritsProjects reports whether argocd-cm exists and sets globalProjects.
 func (c *Client) inheritsProjects(ctx context.Context, namespace string) (bool, error) {
 	settings, err := c.settings(ctx, namespace)
 	if errors.Is(err, ErrNotFound) {

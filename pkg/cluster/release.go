@@ -20,39 +20,38 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
 
-// maxRelease bounds a release once it is unpacked, in bytes. A Secret holds at most 1 MiB, packed.
+// maxRelease limits the size of a decompressed release, in bytes. The Secret itself holds at most 1 MiB.
 const maxRelease = 64 << 20
 
-// maxRevisions bounds how many revisions of a release are looked at. Helm keeps ten unless it is told otherwise.
+// maxRevisions limits the number of revisions that are listed. Helm keeps ten by default.
 const maxRevisions = 1000
 
 var (
-	// ErrNoRelease is wrapped where the cluster has no deployed Helm release of an app.
+	// ErrNoRelease reports that an app has no deployed Helm release.
 	ErrNoRelease = errors.New("no deployed Helm release")
-	// ErrCorruptRelease is wrapped where a release's Secret does not hold what Helm writes.
+	// ErrCorruptRelease reports that a release Secret cannot be decoded.
 	ErrCorruptRelease = errors.New("corrupt Helm release")
 )
 
-// HelmRelease is what a cluster says of a Helm release: what `helm get values` prints, and of which chart.
+// HelmRelease holds the user-supplied values and the chart version of a deployed Helm release.
 type HelmRelease struct {
-	// Secret is the name of the Secret that holds it.
+	// Secret is the name of the Secret that stores the release.
 	Secret string
 	// Revision is the release's revision.
 	Revision int
-	// Config is the user-supplied values as JSON, every digit kept; null when there are none.
+	// Config holds the user-supplied values as JSON with exact numbers, or JSON null if the release has none.
 	Config []byte
-	// Chart and ChartVersion are what was installed.
+	// Chart and ChartVersion identify the installed chart.
 	Chart, ChartVersion string
-	// Warnings say what is odd about the release's history.
+	// Warnings describe anomalies in the release's history.
 	Warnings []string
 }
 
-// HelmRelease reads the newest deployed revision of an app's Helm release from its Secrets (Helm's storage driver
-// "secret": type helm.sh/release.v1, labels owner, name, status and version). A newer revision that failed or is
-// pending, and a second deployed one, are warnings: what was deployed last counts.
+// HelmRelease reads the newest deployed revision of an app's Helm release. It supports only Helm's default "secret"
+// storage driver. A newer failed or pending revision, or a second deployed revision, produces a warning.
 //
-// The error wraps ErrNoRelease when nothing is deployed, ErrCorruptRelease when the Secret cannot be read, which it
-// names, and ErrForbidden.
+// The error wraps ErrNoRelease if no revision is deployed, ErrCorruptRelease if the Secret cannot be decoded, or
+// ErrForbidden.
 func (c *Client) HelmRelease(ctx context.Context, id app.ID) (HelmRelease, error) {
 	revisions, err := c.revisions(ctx, id)
 	if err != nil {
@@ -82,13 +81,13 @@ func (c *Client) HelmRelease(ctx context.Context, id app.ID) (HelmRelease, error
 	return release, nil
 }
 
-// revision is one Secret of a release, by its labels.
+// revision describes one release Secret, based on its labels.
 type revision struct {
 	number         int
 	status, secret string
 }
 
-// revisions lists the revisions of a release, the newest first, without what they hold.
+// revisions lists the revisions of a release, newest first, reading only their metadata.
 func (c *Client) revisions(ctx context.Context, id app.ID) ([]revision, error) {
 	what := call{verb: "list", resource: "secrets", namespace: id.Namespace}
 	ctx, cancel := c.request(ctx)
@@ -98,14 +97,14 @@ func (c *Client) revisions(ctx context.Context, id app.ID) ([]revision, error) {
 	switch {
 	case err != nil:
 		return nil, c.explain(ctx, what, err)
-	case list.Continue != "": // which of them is the newest is not in the order of their names
+	case list.Continue != "": // a partial list is in name order and may lack the newest revision
 		return nil, fmt.Errorf("%s: Helm release %s has more than %d revisions", what, id, maxRevisions)
 	}
 	var out []revision
 	for _, item := range list.Items {
 		number, err := strconv.Atoi(item.Labels["version"])
 		if err != nil || !strings.HasPrefix(item.Name, "sh.helm.release.v1.") {
-			continue // not Helm's
+			continue // not a Helm release
 		}
 		out = append(out, revision{number, item.Labels["status"], item.Name})
 	}
@@ -129,8 +128,8 @@ func (c *Client) readRelease(ctx context.Context, id app.ID, release *HelmReleas
 	return nil
 }
 
-// decode reads what Helm's storage driver writes: base64 of gzipped JSON, or of plain JSON as old versions did. Its errors
-// quote nothing.
+// decode parses the payload of a release Secret: base64 of gzipped JSON, or of plain JSON in old Helm versions. Its
+// errors never quote the payload.
 func (r *HelmRelease) decode(payload []byte) error {
 	if len(payload) == 0 {
 		return errors.New("the release key is missing")

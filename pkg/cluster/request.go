@@ -12,7 +12,7 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// place is one request for an object. It works on bytes, so that no number goes through a float64.
+// objectRequest is a request for one object. It uses raw JSON, so numbers are not converted to float64.
 type place struct {
 	request *rest.Request
 	what    call
@@ -35,7 +35,7 @@ func (c *Client) get(ctx context.Context, at place) ([]byte, error) {
 	return body, c.explain(ctx, at.what, err)
 }
 
-// answer is what the server says to a write, also to one that it refuses.
+// writeResponse is the server's response to a write, whether it was accepted or rejected.
 type answer struct {
 	body     []byte
 	warnings []string

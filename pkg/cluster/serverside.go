@@ -14,11 +14,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
 )
 
-// naming is what of an object says which one it is.
 type naming struct{ apiVersion, kind, namespace, name string }
 
-// place finds the place of an object, in the very version that it is written in. The error wraps ErrUnserved for a kind that the
-// server does not serve in that version.
+// requestFor returns a request for object in the object's own apiVersion. The error wraps ErrUnserved if the server
+// does not serve the kind in that version.
 func (c *Client) place(ctx context.Context, verb string, object map[string]any) (place, error) {
 	n := nameOf(object)
 	version, err := schema.ParseGroupVersion(n.apiVersion)
@@ -42,7 +41,7 @@ func (c *Client) place(ctx context.Context, verb string, object map[string]any) 
 	case k.namespaced && n.namespace == "":
 		return place{}, fmt.Errorf("%s %s %s: a namespace is required", verb, n.kind, n.name)
 	case !k.namespaced && verb == "get":
-		n.namespace = "" // the status of an Application can give one to an object that is in none
+		n.namespace = "" // an Application's status can list a namespace for a cluster-scoped object
 	case !k.namespaced && n.namespace != "":
 		return place{}, fmt.Errorf("%s %s %s: a cluster-scoped resource cannot have a namespace", verb, n.kind, n.name)
 	}
@@ -55,8 +54,8 @@ func nameOf(object map[string]any) naming {
 	return naming{text(object, "apiVersion"), text(object, "kind"), text(metadata, "namespace"), text(metadata, "name")}
 }
 
-// Live reads the object that has the apiVersion, kind, namespace and name of a tree, with every digit of a number. The error wraps
-// ErrNotFound, ErrUnserved, ErrForbidden or ErrUnreachable.
+// Live reads the live object with the same apiVersion, kind, namespace and name as object. Numbers are json.Number. The
+// error can wrap ErrNotFound, ErrUnserved, ErrForbidden or ErrUnreachable.
 func (c *Client) Live(ctx context.Context, object map[string]any) (map[string]any, error) {
 	at, err := c.place(ctx, "get", object)
 	if err != nil {
@@ -76,20 +75,20 @@ func decodeTree(what call, body []byte) (tree map[string]any, err error) {
 	return tree, nil
 }
 
-// Conflict is a field that belongs to another manager, who wants another value there.
+// Conflict is a field that another manager has set to a different value.
 type Conflict struct {
 	Manager string `json:"manager"`
 	Field   string `json:"field"`
 }
 
-// ConflictError is what ServerSideApply returns for fields that it would have to take from others. Nothing was written.
+// ConflictError reports that ServerSideApply wrote nothing because other managers own some of the fields.
 type ConflictError struct {
 	what call
 	// Conflicts are sorted by manager and field.
 	Conflicts []Conflict
 }
 
-// Error names managers and fields, and no value.
+// Error lists the managers and fields, without values.
 func (e *ConflictError) Error() string {
 	var list []string
 	for _, c := range e.Conflicts {
@@ -98,9 +97,9 @@ func (e *ConflictError) Error() string {
 	return fmt.Sprintf("%s: conflict: %s", e.what, strings.Join(list, ", "))
 }
 
-// ServerSideApply applies an object of any kind server-side, and makes it where there is none. With force, fields that belong to
-// others are taken from them; without it that is a *ConflictError. The answer is what the server then has. The other errors are
-// those of Live and of Patch; a namespace that is not there is an ErrNotFound.
+// ServerSideApply creates or updates an object of any kind with server-side apply, and returns the result. With force,
+// it takes over conflicting fields. Without force, it returns a *ConflictError for them. The error wraps ErrNotFound if
+// the namespace does not exist. Other errors are as for Live and Patch.
 func (c *Client) ServerSideApply(ctx context.Context, object map[string]any, options WriteOptions, force bool) (map[string]any, error) {
 	at, err := c.place(ctx, "patch", object)
 	if err != nil {
@@ -122,7 +121,7 @@ func (c *Client) ServerSideApply(ctx context.Context, object map[string]any, opt
 	return nil, err
 }
 
-// conflicts reads who owns what from the causes of a conflict: conflict with "NAME" using VERSION.
+// conflicts extracts managers and fields from causes of the form: conflict with "NAME" using VERSION.
 func conflicts(s metav1.Status) []Conflict {
 	var out []Conflict
 	for _, cause := range s.Details.Causes {

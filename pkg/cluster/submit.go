@@ -14,20 +14,20 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// ErrWebhook is wrapped where the API server asks an admission webhook that does not answer, and so takes nothing.
+// ErrWebhook reports that a write failed because the API server could not call an admission webhook.
 var ErrWebhook = errors.New("admission webhook unavailable")
 
-// calling begins what an API server says of it, before the webhook's name in quotes.
+// webhookCallFailed precedes the webhook's quoted name in the API server's error message.
 const calling = "failed calling webhook"
 
-// DenialError is the refusal of an admission webhook, with what it says. Error leaves Message out: that of any webhook can quote what was sent. Who
-// knows the webhook can show it. It is an ErrRefused.
+// DenialError reports that an admission webhook denied a request. It wraps ErrRefused. Error omits Message, because an
+// arbitrary webhook may quote the request. Show Message only for a trusted webhook.
 type DenialError struct {
 	what call
-	// Webhook is its name in the ValidatingWebhookConfiguration.
+	// Webhook is the webhook's name in its ValidatingWebhookConfiguration.
 	Webhook string
 	Message string
-	// Judged tells that the webhook refuses what was sent; without it, it could not tell.
+	// Judged is true if the webhook rejected the content (status 403), and false if it failed to evaluate it.
 	Judged bool
 }
 
@@ -39,7 +39,8 @@ func (e *DenialError) Error() string {
 // Unwrap returns ErrRefused.
 func (e *DenialError) Unwrap() error { return ErrRefused }
 
-// User returns the name by which the cluster knows whoever connects, "" where it does not say (before Kubernetes 1.28, or where that is forbidden).
+// User returns the name of the authenticated user. It returns "" if the request is forbidden or the cluster is older
+// than Kubernetes 1.28.
 func (c *Client) User(ctx context.Context) (string, error) {
 	what := call{verb: "create", resource: "selfsubjectreviews.authentication.k8s.io"}
 	ctx, cancel := c.request(ctx)
@@ -54,7 +55,7 @@ func (c *Client) User(ctx context.Context) (string, error) {
 	return review.Status.UserInfo.Username, nil
 }
 
-// ConfigMap reads one ConfigMap. The error wraps ErrNotFound where there is none, also for a namespace that is not there.
+// ConfigMap reads one ConfigMap. The error wraps ErrNotFound if the ConfigMap or its namespace does not exist.
 func (c *Client) ConfigMap(ctx context.Context, namespace, name string) (*corev1.ConfigMap, error) {
 	at := c.configMapAt("get", namespace, name)
 	body, err := c.get(ctx, at)
@@ -64,10 +65,12 @@ func (c *Client) ConfigMap(ctx context.Context, namespace, name string) (*corev1
 	return readConfigMap(at.what, body)
 }
 
-// ApplyConfigMap applies a ConfigMap server-side, with force, and returns what the server then has and which warnings it gives. A uid and a
-// resourceVersion of the object have to be those of the live one: else nothing is written, and the error wraps ErrChanged; so it does where there
-// is one and the resourceVersion is NoVersion. A webhook that refuses is a *DenialError, one that does not answer an ErrWebhook, a namespace that is
-// not there an ErrNotFound.
+// ApplyConfigMap applies a ConfigMap with forced server-side apply, and returns the result and the server's warnings.
+// If object has a UID or resourceVersion that differs from the live one, nothing is written and the error wraps
+// ErrChanged. Use NoVersion to require that the ConfigMap does not exist yet.
+//
+// A denial by a webhook is a *DenialError. The error wraps ErrWebhook if a webhook is unavailable, and ErrNotFound if
+// the namespace does not exist.
 func (c *Client) ApplyConfigMap(ctx context.Context, object *corev1.ConfigMap, options WriteOptions) (live *corev1.ConfigMap, warnings []string, err error) {
 	at := c.configMapAt("patch", object.Namespace, object.Name)
 	answer, err := c.patch(ctx, at, object, options, true)
@@ -78,7 +81,7 @@ func (c *Client) ApplyConfigMap(ctx context.Context, object *corev1.ConfigMap, o
 	return live, answer.warnings, err
 }
 
-// NoVersion is the resourceVersion of a ConfigMap that is not there yet.
+// NoVersion is the resourceVersion that makes ApplyConfigMap fail if the ConfigMap already exists.
 const NoVersion = "1"
 
 func readConfigMap(what call, body []byte) (*corev1.ConfigMap, error) {
@@ -105,7 +108,7 @@ func explainSubmitted(ctx context.Context, what call, answer []byte, err error) 
 	return err
 }
 
-// denied reads the name of a webhook and what it says out of how the API server reports a denial.
+// parseDenial extracts the webhook's name and message from the API server's denial message.
 func denied(text string) (name, message string, ok bool) {
 	rest, ok := strings.CutPrefix(text, `admission webhook "`)
 	if !ok {

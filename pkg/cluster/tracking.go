@@ -11,12 +11,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
-// ErrTracking is wrapped where nobody can tell how an Argo CD keeps whose an object is.
+// ErrTracking reports that Argo CD's resource tracking method cannot be determined.
 var ErrTracking = errors.New("cannot determine Argo CD's resource tracking method")
 
-// InstanceLabel returns the key of the label in which Argo CD keeps the name of the Application that synced an object. It reads
-// argocd-cm; unlike ArgoCD it fails where that cannot be read: whoever is about to change what decides on deletions must
-// know it. A key that is not set has Argo CD's default.
+// InstanceLabel returns the key of Argo CD's instance label from argocd-cm, or the default if it is not set. Unlike
+// ArgoCD, it fails if argocd-cm cannot be read, because the label determines what Argo CD prunes.
 func (c *Client) InstanceLabel(ctx context.Context, namespace string) (string, error) {
 	settings, err := c.settings(ctx, namespace)
 	if err != nil {
@@ -25,9 +24,9 @@ func (c *Client) InstanceLabel(ctx context.Context, namespace string) (string, e
 	return instanceLabel(settings), nil
 }
 
-// Tracking returns how Argo CD tells whose an object is, by argocd-cm, and where that names no method, by the default of the
-// version that runs. Nothing of it is guessed: the error wraps ErrTracking where neither tells, and ErrForbidden or
-// ErrNotFound where argocd-cm cannot be read.
+// Tracking returns Argo CD's tracking settings. If argocd-cm sets no method, it uses the default of the running
+// version. The error wraps ErrTracking if that version is unknown, and ErrForbidden or ErrNotFound if argocd-cm cannot
+// be read.
 func (c *Client) Tracking(ctx context.Context, namespace string) (argocd.Tracking, error) {
 	t, err := c.DeclaredTracking(ctx, namespace)
 	if err != nil || t.Method != "" {
@@ -45,11 +44,10 @@ func (c *Client) Tracking(ctx context.Context, namespace string) (argocd.Trackin
 	return t, nil
 }
 
-// trackingMethod is the key of argocd-cm that names the method.
 const trackingMethod = "application.resourceTrackingMethod"
 
-// DeclaredTracking returns what argocd-cm says of how Argo CD tells whose an object is. The Method is "" where it names none. The error
-// wraps ErrTracking for a method that Argo CD does not know, and ErrForbidden or ErrNotFound where argocd-cm cannot be read.
+// DeclaredTracking returns the tracking settings in argocd-cm. Method is empty if it is not set. The error wraps
+// ErrTracking for an unknown method, and ErrForbidden or ErrNotFound if argocd-cm cannot be read.
 func (c *Client) DeclaredTracking(ctx context.Context, namespace string) (argocd.Tracking, error) {
 	settings, err := c.settings(ctx, namespace)
 	if err != nil {
@@ -68,7 +66,7 @@ func instanceLabel(settings map[string]string) string {
 	return cmp.Or(settings["application.instanceLabelKey"], argocd.DefaultInstanceLabel)
 }
 
-// settings returns what argocd-cm holds.
+// settings returns the data of argocd-cm.
 func (c *Client) settings(ctx context.Context, namespace string) (map[string]string, error) {
 	what := call{verb: "get", resource: "configmaps", namespace: namespace, name: "argocd-cm"}
 	ctx, cancel := c.request(ctx)

@@ -18,22 +18,22 @@ import (
 )
 
 const (
-	// watchTime is after how long the server is to end a watch: the next one goes on where it was.
+	// watchTime is the server-side timeout of one watch request. The next request resumes where it ended.
 	watchTime = 5 * time.Minute
-	// watchPause stands between two watches: it keeps a server that ends each at once from being asked all the time.
+	// watchPause separates watch requests, to avoid a busy loop if the server closes them immediately.
 	watchPause = time.Second
 )
 
-// Watcher is told of the Applications of a namespace.
+// Watcher holds the callbacks of Watch.
 type Watcher struct {
-	// Begin is given all of them: first, and again whenever the server no longer knows what has happened since.
+	// Begin receives all Applications, at the start and again whenever the watch cannot be resumed.
 	Begin func(apps []*argocd.Application) error
-	// Change is given one that is new or has changed; gone tells that it was deleted.
+	// Change receives each added, modified or deleted Application. gone is true for a deletion.
 	Change func(a *argocd.Application, gone bool) error
 }
 
-// Watch tells of the Applications of a namespace, "" for all, until ctx ends, whose error it then returns. The other errors are those of Applications,
-// and what the Watcher returns.
+// Watch watches the Applications of a namespace, or of all namespaces if it is empty. It runs until ctx is done and
+// then returns the cause. It also stops if a callback fails, or with an error as for Applications.
 func (c *Client) Watch(ctx context.Context, namespace string, w Watcher) error {
 	path := "/apis/" + argocd.APIVersion
 	if namespace != "" {
@@ -64,10 +64,10 @@ func (c *Client) Watch(ctx context.Context, namespace string, w Watcher) error {
 	}
 }
 
-// errExpired says that the server no longer has all changes since a version.
+// errExpired reports that a watch cannot be resumed and needs a new list.
 var errExpired = errors.New("resource version too old")
 
-// applicationsAt lists Applications, and returns the version of the list.
+// applicationsAt lists the Applications at an API path and returns the list's resourceVersion.
 func (c *Client) applicationsAt(ctx context.Context, path string) (apps []*argocd.Application, version string, err error) {
 	err = c.read(ctx, listing{
 		path:  path,
@@ -89,9 +89,9 @@ func (c *Client) applicationsAt(ctx context.Context, path string) (apps []*argoc
 	return apps, version, err
 }
 
-// watchOnce passes on what happens from a version on, until the server ends it, and returns the version that it came to.
+// watchOnce calls change for each event after version until the watch ends, and returns the last version seen.
 func (c *Client) watchOnce(ctx context.Context, path, version string, change func(*argocd.Application, bool) error) (string, error) {
-	ctx, cancel := context.WithTimeout(ctx, watchTime+c.timeout) // for a server that does not end it
+	ctx, cancel := context.WithTimeout(ctx, watchTime+c.timeout) // in case the server ignores timeoutSeconds
 	defer cancel()
 	stream, err := c.argoproj.Get().AbsPath(path).Param("watch", "1").Param("resourceVersion", version).Param("allowWatchBookmarks", "true").
 		Param("timeoutSeconds", strconv.Itoa(int(watchTime/time.Second))).Stream(ctx)
@@ -110,7 +110,7 @@ func (c *Client) watchOnce(ctx context.Context, path, version string, change fun
 		}
 		if err := decoder.Decode(&event); err != nil {
 			if ctx.Err() == nil && !errors.Is(err, io.EOF) && !errors.Is(err, io.ErrUnexpectedEOF) {
-				return version, errExpired // a connection that broke: the list tells whether the server is there
+				return version, errExpired // broken connection: a new list shows whether the server is up
 			}
 			return version, nil
 		}

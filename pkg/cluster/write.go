@@ -16,21 +16,21 @@ import (
 )
 
 var (
-	// ErrChanged is wrapped where an object is no longer as the caller saw it; nothing was written. Who reads it again
-	// can decide again.
+	// ErrChanged reports that nothing was written because the object changed after it was read. The caller can read it
+	// again and retry.
 	ErrChanged = errors.New("the resource was modified concurrently")
-	// ErrRefused is wrapped where the API server, or a webhook that it asks, does not take what was sent.
+	// ErrRefused reports that the API server or an admission webhook rejected a write.
 	ErrRefused = errors.New("rejected by the API server")
 )
 
-// Operation is one operation of a JSON patch (RFC 6902). A test that fails stops the whole patch: nothing of it is written.
+// Operation is one operation of a JSON patch (RFC 6902). If a test operation fails, the whole patch is rejected.
 type Operation struct {
 	Op    string `json:"op"`
 	Path  string `json:"path"`
 	Value any    `json:"value,omitempty"`
 }
 
-// Pointer returns a JSON pointer (RFC 6901) to what stands under the keys.
+// Pointer returns the JSON pointer (RFC 6901) for a path of keys.
 func Pointer(keys ...string) string {
 	var b strings.Builder
 	for _, key := range keys {
@@ -40,20 +40,20 @@ func Pointer(keys ...string) string {
 	return b.String()
 }
 
-// Test demands that a value is there.
+// Test returns an operation that requires the field at keys to equal value.
 func Test(value any, keys ...string) Operation {
 	return Operation{Op: "test", Path: Pointer(keys...), Value: value}
 }
 
-// Add sets a value, whether there was one or not.
+// Add returns an operation that sets the field at keys, whether or not it exists.
 func Add(value any, keys ...string) Operation {
 	return Operation{Op: "add", Path: Pointer(keys...), Value: value}
 }
 
-// Remove takes a value away, which must be there.
+// Remove returns an operation that deletes the field at keys, which must exist.
 func Remove(keys ...string) Operation { return Operation{Op: "remove", Path: Pointer(keys...)} }
 
-// MarshalJSON writes a value that is null where one belongs: a test for null is one too.
+// MarshalJSON includes the value even if it is nil, so that a patch can test for null. Only "remove" has no value.
 func (o Operation) MarshalJSON() ([]byte, error) {
 	if o.Op == "remove" {
 		return json.Marshal(map[string]string{"op": o.Op, "path": o.Path})
@@ -61,16 +61,16 @@ func (o Operation) MarshalJSON() ([]byte, error) {
 	return json.Marshal(map[string]any{"op": o.Op, "path": o.Path, "value": o.Value})
 }
 
-// WriteOptions say how to write.
+// WriteOptions configures a write request.
 type WriteOptions struct {
-	// Manager is the field manager that what is written belongs to.
+	// Manager is the name of the field manager.
 	Manager string
-	// DryRun has the server check everything and persist nothing.
+	// DryRun makes the server validate the write without persisting it.
 	DryRun bool
 }
 
-// Application reads one Application, with managedFields, every digit of a number, and nulls. The error wraps ErrNotFound
-// where there is none.
+// Application reads one Application, including managedFields, with numbers and nulls preserved exactly. The error wraps
+// ErrNotFound if it does not exist.
 func (c *Client) Application(ctx context.Context, namespace, name string) (*argocd.Application, error) {
 	at := c.applicationAt("get", namespace, name)
 	body, err := c.get(ctx, at)
@@ -80,17 +80,20 @@ func (c *Client) Application(ctx context.Context, namespace, name string) (*argo
 	return readApplication(at.what, body)
 }
 
-// Patch writes a JSON patch to one Application and returns what the server then has. Whoever must not write over somebody
-// else's work puts tests first. The error wraps ErrChanged where a test fails, ErrNotFound where there is no such
-// Application, ErrRefused for what the server does not take, and ErrWebhook where a webhook that it has to ask does not answer.
+// Patch applies a JSON patch to one Application and returns the result. To avoid overwriting concurrent changes, start
+// the patch with Test operations.
+//
+// The error wraps ErrChanged if a test fails, ErrNotFound if the Application does not exist, ErrRefused if the server
+// rejects the patch, and ErrWebhook if an admission webhook is unavailable.
 func (c *Client) Patch(ctx context.Context, namespace, name string, patch []Operation, options WriteOptions) (*argocd.Application, error) {
 	return c.write(ctx, c.applicationAt("patch", namespace, name), patch, options)
 }
 
-// Apply writes an Application by server-side apply, with force: what it declares belongs to options.Manager afterwards, and
-// what that manager declared before and no longer does goes, unless another owns it too. The object names the uid of the
-// Application that it is for: so that none is ever made anew. The errors are those of Patch; ErrChanged stands for an
-// Application of another uid, too.
+// Apply updates an Application with forced server-side apply. options.Manager then owns the fields in object. Fields
+// that it applied earlier and now omits are removed, unless another manager owns them too.
+//
+// object must have the UID of the live Application, so Apply never creates one. The error wraps ErrChanged if the UID
+// differs. Other errors are as for Patch.
 func (c *Client) Apply(ctx context.Context, object map[string]any, options WriteOptions) (*argocd.Application, error) {
 	a, err := argocd.New(object)
 	if err != nil {
@@ -102,9 +105,9 @@ func (c *Client) Apply(ctx context.Context, object map[string]any, options Write
 	return c.write(ctx, c.applicationAt("patch", a.Namespace(), a.Name()), object, options)
 }
 
-// DeleteApplication deletes one Application, exactly as it was read: the error wraps ErrChanged where it has another uid or
-// resourceVersion by now. One that has finalizers stays until they are gone. Of options, DryRun alone counts. The other errors
-// are those of Patch.
+// DeleteApplication deletes an Application if it has not changed since it was read. It does not wait for finalizers.
+// Only options.DryRun is used. The error wraps ErrChanged if the UID or resourceVersion differs. Other errors are as
+// for Patch.
 func (c *Client) DeleteApplication(ctx context.Context, a *argocd.Application, options WriteOptions) error {
 	uid, version := a.UID(), a.ResourceVersion()
 	if uid == "" || version == "" {
@@ -133,15 +136,15 @@ func readApplication(what call, body []byte) (*argocd.Application, error) {
 	return apps[0], nil
 }
 
-// explainWrite is explain for what was written, by the answer that came with the error: client-go passes on no more of it than
-// its code. Whatever the server says of a value is left out: it quotes it.
+// explainWrite is like explain for a failed write. It reads the cause from the response body, because client-go's error
+// has only the status code. It omits the parts of the server's message that may quote values.
 func (c *Client) explainWrite(ctx context.Context, what call, kind types.PatchType, answer []byte, err error) error {
 	var s metav1.Status
 	if ctx.Err() != nil || json.Unmarshal(answer, &s) != nil || s.Kind != "Status" {
 		return c.explain(ctx, what, err)
 	}
 	switch {
-	case strings.Contains(s.Message, "admission webhook"), strings.Contains(s.Message, "ValidatingAdmissionPolicy"): // in whatever code it likes
+	case strings.Contains(s.Message, "admission webhook"), strings.Contains(s.Message, "ValidatingAdmissionPolicy"): // any status code
 		return fmt.Errorf("%s: %w: %s", what, ErrRefused, denial(s.Message))
 	case strings.Contains(s.Message, calling):
 		_, name, _ := strings.Cut(s.Message, calling)
@@ -157,17 +160,18 @@ func (c *Client) explainWrite(ctx context.Context, what call, kind types.PatchTy
 	return c.explain(ctx, what, err)
 }
 
-// testFailed tells that a JSON patch does not fit what is there. That alone is a 422 about no field of an object.
+// testFailed reports whether a JSON patch failed to apply. That is the only 422 response that names no object.
 func testFailed(kind types.PatchType, s metav1.Status) bool {
 	return kind == types.JSONPatchType && s.Code == http.StatusUnprocessableEntity && (s.Details == nil || s.Details.Kind == "")
 }
 
-// wrongUID tells that an object was applied to one of the same name that is another. There being none at all is a conflict.
+// wrongUID reports whether an apply found an object with the same name but another UID. A missing object causes a
+// conflict instead.
 func wrongUID(s metav1.Status) bool {
 	return s.Details != nil && slices.ContainsFunc(s.Details.Causes, func(c metav1.StatusCause) bool { return c.Field == "metadata.uid" })
 }
 
-// denial is who denies, without the reason, which may quote what was sent.
+// denial returns the part of message that names the webhook or policy. The rest may quote the request.
 func denial(message string) string {
 	if i := strings.Index(message, " denied"); i > 0 {
 		message = message[:i+len(" denied")]
@@ -176,7 +180,7 @@ func denial(message string) string {
 	return strings.ToValidUTF8(message[:min(len(message), longest)], "") + " it"
 }
 
-// causes names the fields that are wrong, and how, without their values.
+// causes lists the invalid fields and their error types, without values.
 func causes(s metav1.Status) string {
 	var list []string
 	if s.Details != nil {

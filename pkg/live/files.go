@@ -14,8 +14,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// files reads the value files of the Application, the lowest first. It tells why, and returns false, where one of them is not what Argo CD
-// renders with beyond doubt.
+// files reads the Application's value files, lowest precedence first. If a file is unreadable, or missing and not
+// optional, it adds an error finding and returns false.
 func (r Reader) files(ctx context.Context, files []argocd.ValueFile) (layers []*values.Document, ok bool) {
 	for _, f := range files {
 		doc, from, err := r.file(ctx, f)
@@ -43,7 +43,7 @@ func (r Reader) files(ctx context.Context, files []argocd.ValueFile) (layers []*
 	return layers, true
 }
 
-// isDefaults tells whether a file is the chart's own values.yaml.
+// isDefaults reports whether f is the chart's own values.yaml.
 func (r Reader) isDefaults(f argocd.ValueFile) bool {
 	source, err := r.Application.ChartSource()
 	folder := source.Path
@@ -53,7 +53,8 @@ func (r Reader) isDefaults(f argocd.ValueFile) bool {
 	return err == nil && f.Source.At == source.At && f.Path == path.Join(folder, "values.yaml")
 }
 
-// nulls returns what of a tree is null, with the maps around it: over defaults that say the same, all else changes nothing.
+// nulls returns only the null values of tree, with their parent maps. When a chart's defaults are passed as a value
+// file, only the nulls have an effect.
 func nulls(tree map[string]any) map[string]any {
 	out := map[string]any{}
 	for key, value := range tree {
@@ -84,31 +85,32 @@ func (r Reader) file(ctx context.Context, f argocd.ValueFile) (doc *values.Docum
 	return doc, from, err
 }
 
-// Charts finds the charts of Applications' sources; chart.Store does.
+// Charts locates the charts and repos of Application sources. chart.Store implements it.
 type Charts interface {
-	// Local tells whether a source's chart is to be in a folder at hand and nowhere else.
+	// Local reports whether the source's chart is looked up only in a local folder.
 	Local(source chart.Source) bool
-	// Locate finds the chart, wherever it is. The error wraps one of package chart's outcomes.
+	// Locate finds a source's chart. The error wraps one of the errors of package chart.
 	Locate(ctx context.Context, source chart.Source) (*chart.Located, error)
-	// Repo finds a git repo that need not hold a chart, by the source's URL and revision.
+	// Repo finds a git repo by the source's URL and revision. The repo does not have to contain a chart.
 	Repo(ctx context.Context, source chart.Source) (*chart.Located, error)
 }
 
-// ChartSource is where an Application's chart is.
+// ChartSource converts an Application's source to a chart location.
 func ChartSource(s argocd.Source) chart.Source {
 	return chart.Source{RepoURL: s.RepoURL, Path: s.Path, Chart: s.Chart, Revision: s.TargetRevision}
 }
 
-// Places finds value files that are not in the values repo.
+// Places reads value files that are outside the values repo.
 type Places struct {
 	Application *argocd.Application
-	// Charts is nil when none are at hand.
+	// Charts is nil if no charts are available.
 	Charts Charts
-	// Beside is told of the repo or archive that the app's chart is in, Other of another repo, before a file is read of it; nil is fine.
+	// These optional callbacks run before a file is read. The first receives the repo or archive of the app's chart, and
+	// Other receives any other repo.
 	Beside, Other func(*chart.Located)
 }
 
-// File is Reader.File.
+// File reads a value file. It can be used as Reader.File.
 func (p Places) File(ctx context.Context, f argocd.ValueFile) (data []byte, from string, err error) {
 	own, err := p.Application.ChartSource()
 	if err != nil {
@@ -132,7 +134,7 @@ func (p Places) File(ctx context.Context, f argocd.ValueFile) (data []byte, from
 	return data, "in " + repo.Origin(), err
 }
 
-// beside reads a file of the repo or archive that the chart is in.
+// readFromChartRepo reads a file from the repo or archive that contains the chart.
 func (p Places) beside(ctx context.Context, source chart.Source, file string) (data []byte, from string, err error) {
 	located, err := p.Charts.Locate(ctx, source)
 	if err != nil {
@@ -155,7 +157,7 @@ func (p Places) beside(ctx context.Context, source chart.Source, file string) (d
 		err = fs.ErrNotExist
 	default:
 		data, err = located.ReadFile("/" + file)
-		partial = p.Charts.Local(source) // the folder of --charts need not be the whole repo
+		partial = p.Charts.Local(source) // the --charts folder may be only part of the repo
 	}
 	if partial && errors.Is(err, fs.ErrNotExist) {
 		err = errors.New("not found under --charts; point it at a full checkout of the repo")

@@ -1,6 +1,6 @@
-// Package live owns the question which user-supplied values an app has in the cluster: what its Application holds inline, with the value
-// files below and the parameters on top, as Argo CD renders it, or else what its Helm release was given. It writes nothing, and knows
-// nothing of the app's side in git: migrate splits what it reads, and compare holds it against the repo.
+// Package live reads the user-supplied Helm values that an app has in the cluster. It merges the Application's value
+// files, inline values and parameters as Argo CD does. If the Application has none of these, it reads the app's Helm
+// release. It writes nothing.
 package live
 
 import (
@@ -20,42 +20,45 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// RuleNone is about an app whose live values nothing tells.
+// RuleNone reports an app whose live values cannot be determined.
 const RuleNone = "no-live-values"
 
-// ErrInRepo is returned for an Application that reads the two value files of the layout and has nothing inline: its values are in a values repo.
+// ErrInRepo is returned for an Application that reads only the managed and custom files, so its values are in a values
+// repo.
 var ErrInRepo = errors.New("the Application already reads the managed and custom files")
 
-// UnreadableError is the error for values that Helm does not read, or would read otherwise in another version.
+// UnreadableError reports values that Helm cannot parse, or that Helm versions parse differently.
 type UnreadableError struct{ error }
 
-// Unwrap returns why; it can be a *values.Error.
+// Unwrap returns the cause, which may be a *values.Error.
 func (u UnreadableError) Unwrap() error { return u.error }
 
-// Releases reads the Helm release of an app. One that has none is an error that wraps cluster.ErrNoRelease.
+// Releases reads the Helm release of an app. The error wraps cluster.ErrNoRelease if the app has no release.
 type Releases interface {
 	HelmRelease(ctx context.Context, id app.ID) (cluster.HelmRelease, error)
 }
 
 // Reader reads the live values of one Application.
 type Reader struct {
-	// Application is whose values are read, ID its identity.
+	// Application is the Application to read, and ID is its app.
 	Application *argocd.Application
 	ID          app.ID
-	// Add is told what there is to say: what it means that the values come from where they do, and, as an error, why they cannot be told.
+	// Add receives the findings: notes and warnings about the source of the values, and errors if the values cannot be
+	// determined.
 	Add func(finding.Finding)
-	// File reads a value file, and says where it is. The error wraps fs.ErrNotExist only where the file is known to be missing.
+	// File reads a value file and describes its location in from. The error must wrap fs.ErrNotExist only if the file is
+	// certainly missing.
 	File func(ctx context.Context, f argocd.ValueFile) (data []byte, from string, err error)
-	// Helm is the major version that reads the values; "" is 3.
+	// Helm is the major version of Helm whose parser is used. Empty means Helm 3.
 	Helm helm.Major
 	// Releases is nil when there is no cluster.
 	Releases Releases
-	// Chart loads the chart that a path names, to tell whether a Helm release is of it; nil where that is not known.
+	// Chart loads the chart of a git source, to compare it with the Helm release. It may be nil or return nil.
 	Chart func(ctx context.Context) *chart.Chart
 }
 
-// Values returns the live values; nil where they cannot be told, which Add has heard of. The error is ErrInRepo, an UnreadableError, or that of a
-// cluster that no longer answers.
+// Values returns the live values. If they cannot be determined, it passes an error finding to Add and returns nil, nil.
+// A returned error is ErrInRepo, an UnreadableError, or a cluster or context error.
 func (r Reader) Values(ctx context.Context) (*values.Document, error) {
 	from := r.Application.LiveValues()
 	object := r.Application.Object()
@@ -93,7 +96,7 @@ func (r Reader) Values(ctx context.Context) (*values.Document, error) {
 	return doc, nil
 }
 
-// inline reads what the Application holds inline; nothing, where it holds nothing.
+// inline parses the inline values. It returns an empty document if there are no inline values.
 func (r Reader) inline(from argocd.Live) (*values.Document, error) {
 	name := strings.TrimSpace(fmt.Sprintf("Application %s %s", r.Application.Name(), from.At))
 	if from.Origin == argocd.OriginObject {
@@ -102,7 +105,7 @@ func (r Reader) inline(from argocd.Live) (*values.Document, error) {
 	return r.Helm.Parse(name, []byte(from.Text))
 }
 
-// stopped returns why ctx is done, if it is.
+// contextError returns ctx's error, wrapped, or nil.
 func stopped(ctx context.Context) error {
 	if err := ctx.Err(); err != nil {
 		return fmt.Errorf("read live values: %w", err)
@@ -110,12 +113,12 @@ func stopped(ctx context.Context) error {
 	return nil
 }
 
-// block tells why the values cannot be told.
+// block adds an error finding.
 func (r Reader) block(rule, message, next string) {
 	r.Add(finding.Finding{Rule: rule, Severity: finding.Error, Message: message, Next: next})
 }
 
-// warn passes on what there is to say of a text of values.
+// warn adds the parser's warnings for doc as findings.
 func (r Reader) warn(doc *values.Document) {
 	for _, w := range doc.Warnings {
 		r.Add(finding.Finding{Rule: "values-parse", Severity: finding.Warning, File: doc.Name, Line: w.Line, Column: w.Column, Message: w.Message})

@@ -16,12 +16,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// RuleRelease is about a Helm release that stands in for values that an Application does not hold.
+// RuleRelease marks warnings about values that were read from a Helm release because the Application has none.
 const RuleRelease = "helm-release"
 
-// release reads the live values of an Application that holds none from its Helm release. Argo CD renders with
-// helm template and writes no release, so that what is found is of a time before it: that is said. Without a release the
-// values count as empty only if the Application is Synced: Argo CD drops values: "" at its first sync.
+// release reads the values of an Application without inline values from its Helm release. Argo CD runs helm template
+// and creates no release, so any release predates Argo CD and causes a warning. Without a release, the values count as
+// empty only if the Application is Synced: Argo CD drops values: "" at its first sync.
 func (r Reader) release(ctx context.Context) (*values.Document, error) {
 	const next = `set inline values (use helm.values: "{}" for none; Argo CD may drop an empty string)`
 	synced := r.Application.Reported().Sync == "Synced"
@@ -67,17 +67,17 @@ func (r Reader) release(ctx context.Context) (*values.Document, error) {
 	return doc, nil
 }
 
-// compareRelease warns of a release of another chart, or chart version, than the one that Argo CD renders: then its values are
-// those of an older install, and perhaps not what runs.
+// compareRelease warns if the release has a different chart or chart version than Argo CD renders. Its values then come
+// from an older install and may not match what is running.
 func (r Reader) compareRelease(ctx context.Context, release cluster.HelmRelease) {
 	source, err := r.Application.ChartSource()
 	if err != nil {
-		return // Values has told why
+		return // already reported by Values
 	}
 	name, version := path.Base(source.Chart), source.TargetRevision
 	if source.Chart == "" {
 		if r.Chart == nil {
-			return // a path does not say which version it has
+			return // a path alone has no version
 		}
 		c := r.Chart(ctx)
 		if c == nil {
@@ -101,10 +101,10 @@ func (r Reader) compareRelease(ctx context.Context, release cluster.HelmRelease)
 		Next:    "check that its values match what is running"})
 }
 
-// exactVersion is a chart's version as opposed to a range of them, or a tag that moves.
+// exactVersion matches an exact chart version, not a range or a moving tag.
 var exactVersion = regexp.MustCompile(`^v?[0-9]+\.[0-9]+\.[0-9]+([-+][0-9A-Za-z.+-]*)?$`)
 
-// releaseValues returns a release's user-supplied values, every digit kept; null is none.
+// releaseValues returns a release's user-supplied values with exact numbers. JSON null yields no values.
 func releaseValues(release cluster.HelmRelease, id app.ID) (*values.Document, error) {
 	var tree map[string]any
 	if err := jsonnum.Decode(release.Config, &tree); err != nil {

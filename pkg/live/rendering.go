@@ -6,12 +6,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
-// Rendering is how Argo CD renders an Application's chart with some user-supplied values, for a Kubernetes of a version that serves some API versions.
+// Rendering returns the options with which Argo CD renders an Application's chart with the given user values. The
+// Application's Helm options override the namespace, kubeVersion and apiVersions.
 func Rendering(a *argocd.Application, id app.ID, user map[string]any, kubeVersion string, apiVersions []string) chart.Rendering {
 	out := chart.Rendering{Release: id.Release, Namespace: id.Namespace, Values: user, KubeVersion: kubeVersion, APIVersions: apiVersions}
 	source, err := a.ChartSource()
 	if err != nil {
-		return out // there is no chart to render then
+		return out // no chart source, so no options
 	}
 	options := source.HelmOptions()
 	if options.Namespace != "" {
