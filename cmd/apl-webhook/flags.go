@@ -7,14 +7,14 @@ import (
 )
 
 // newFlagSet returns flags that are bound to the fields of o. The current field values provide the defaults.
-func flagsOf(o *webhook.Options) (flags *pflag.FlagSet, showVersion *bool) {
+func newFlagSet(o *webhook.Options) (flags *pflag.FlagSet, showVersion *bool) {
 	flags = pflag.NewFlagSet("apl-webhook", pflag.ContinueOnError)
 	flags.SortFlags = false
-	word(flags, &o.Mode, "mode", "how to handle violations: enforce, warn, or audit (log and count only)")
-	word(flags, &o.UnknownChart, "unknown-chart", "action when a chart is not published: warn or deny")
-	word(flags, &o.Unevaluable, "unevaluable", "action when a chart's schema cannot be evaluated: warn or deny")
-	word(flags, &o.Helm, "helm", "Helm version: 3, 4, or auto for the one that schema publish found (default auto)")
-	word(flags, &o.Certificates, "certificates", "certificate source: own (issue and rotate it) or provided (e.g. by cert-manager)")
+	stringVar(flags, &o.Mode, "mode", "how to handle violations: enforce, warn, or audit (log and count only)")
+	stringVar(flags, &o.UnknownChart, "unknown-chart", "action when a chart is not published: warn or deny")
+	stringVar(flags, &o.Unevaluable, "unevaluable", "action when a chart's schema cannot be evaluated: warn or deny")
+	stringVar(flags, &o.Helm, "helm", "Helm version: 3, 4, or auto for the one that schema publish found (default auto)")
+	stringVar(flags, &o.Certificates, "certificates", "certificate source: own (issue and rotate it) or provided (e.g. by cert-manager)")
 	flags.StringVar(&o.Namespace, "namespace", o.Namespace, "namespace of the server, its certificate and the catalog")
 	flags.StringVar(&o.Configuration, "configuration", o.Configuration, "ValidatingWebhookConfiguration to inject the CA into")
 	flags.StringSliceVar(&o.Hosts, "host", o.Hosts, "host names for the serving certificate (default apl-webhook.NAMESPACE.svc)")
@@ -30,17 +30,17 @@ func flagsOf(o *webhook.Options) (flags *pflag.FlagSet, showVersion *bool) {
 }
 
 // stringVar adds a flag for a variable of a named string type.
-func word[T ~string](flags *pflag.FlagSet, value *T, name, usage string) {
-	flags.Var(text[T]{value}, name, usage)
+func stringVar[T ~string](flags *pflag.FlagSet, value *T, name, usage string) {
+	flags.Var(stringValue[T]{value}, name, usage)
 }
 
-type text[T ~string] struct{ value *T }
+type stringValue[T ~string] struct{ value *T }
 
-func (t text[T]) String() string {
+func (t stringValue[T]) String() string {
 	if t.value == nil {
 		return ""
 	}
 	return string(*t.value)
 }
-func (t text[T]) Set(s string) error { *t.value = T(s); return nil }
-func (t text[T]) Type() string       { return "string" }
+func (t stringValue[T]) Set(s string) error { *t.value = T(s); return nil }
+func (t stringValue[T]) Type() string       { return "string" }

@@ -35,7 +35,7 @@ func run(args []string, out, errOut io.Writer) int {
 	if namespace, err := os.ReadFile(namespaceFile); err == nil { // the file exists only in a pod
 		options.Namespace = strings.TrimSpace(string(namespace))
 	}
-	flags, showVersion := flagsOf(&options)
+	flags, showVersion := newFlagSet(&options)
 	flags.SetOutput(errOut)
 	switch err := flags.Parse(args); {
 	case errors.Is(err, pflag.ErrHelp):

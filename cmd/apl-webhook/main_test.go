@@ -41,7 +41,7 @@ func TestRun(t *testing.T) {
 
 func TestFlags(t *testing.T) {
 	options := webhook.DefaultOptions()
-	flags, _ := flagsOf(&options)
+	flags, _ := newFlagSet(&options)
 	if err := flags.Parse([]string{"--mode=audit", "--unevaluable=deny", "--host=a,b", "--webhook-port=8443"}); err != nil {
 		t.Fatal(err)
 	}
@@ -53,7 +53,7 @@ func TestFlags(t *testing.T) {
 
 // Deployments of the release may pass any of these.
 func TestReleasedFlags(t *testing.T) {
-	flags, _ := flagsOf(&webhook.Options{})
+	flags, _ := newFlagSet(&webhook.Options{})
 	if err := flags.Parse(strings.Fields(`--mode=warn --unknown-chart=deny --unevaluable=deny --certificates=own --namespace=a
 		--configuration=a --host=a,b --webhook-port=1 --health-address=:1 --metrics-address=:1 --shutdown-delay=1s --trust-delay=1s --version`)); err != nil {
 		t.Error(err)

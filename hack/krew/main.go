@@ -75,10 +75,10 @@ func pack(from, dir string) error {
 	if err := os.WriteFile(filepath.Join(dir, "checksums.txt"), []byte(sums.String()), 0o644); err != nil {
 		return fmt.Errorf("write the checksums: %w", err)
 	}
-	return fill(filepath.Join(dir, filepath.Base(manifest)), data)
+	return writeManifest(filepath.Join(dir, filepath.Base(manifest)), data)
 }
 
-func fill(path string, data any) error {
+func writeManifest(path string, data any) error {
 	text, err := template.ParseFiles(manifest)
 	if err != nil {
 		return fmt.Errorf("read the template of the manifest: %w", err)

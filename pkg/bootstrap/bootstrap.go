@@ -112,9 +112,9 @@ type Plan struct {
 	// DryRun is "client" or "server" for a dry run, and empty otherwise.
 	DryRun cluster.DryRun `json:"dryRun,omitempty"`
 
-	in      Input
-	options Options
-	around  []finding.Finding // the result of preflight.Check
+	in                Input
+	options           Options
+	preflightFindings []finding.Finding // the result of preflight.Check
 }
 
 // ValuesRepo is the repo that the Applications read.

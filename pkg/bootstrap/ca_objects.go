@@ -30,7 +30,7 @@ func (p *Plan) fromRepo(built map[string]any, builtFrom string) (Object, error) 
 		if err != nil {
 			return o, err
 		}
-		if !names(tree, id) {
+		if !matchesID(tree, id) {
 			p.add(finding.Finding{Rule: RuleCustomCA, Severity: finding.Error, File: file, App: customCA,
 				Message: fmt.Sprintf("expected %s %s of group %s in this file", o.Kind, customCA, group), Next: "fix or remove it"})
 		}
@@ -48,7 +48,7 @@ func (p *Plan) fromRepo(built map[string]any, builtFrom string) (Object, error) 
 }
 
 // matchesID reports whether the manifest has the group, kind, namespace and name of id.
-func names(tree map[string]any, id layout.ObjectID) bool {
+func matchesID(tree map[string]any, id layout.ObjectID) bool {
 	version, _ := tree["apiVersion"].(string)
 	metadata, _ := tree["metadata"].(map[string]any)
 	namespace, _ := metadata["namespace"].(string)

@@ -15,9 +15,9 @@ import (
 // folderApp is the desired Application for one folder. If skipReason is set, the Application is not applied.
 type folderApp struct {
 	argocd.FolderApp
-	live *argocd.Application // nil if the Application does not exist
-	left string
-	root bool
+	live       *argocd.Application // nil if the Application does not exist
+	skipReason string
+	root       bool
 }
 
 // rootFolder returns the folder that the root app syncs. As with apl-operator, it is the whole argocd namespace folder.
@@ -26,8 +26,8 @@ func rootFolder() string { return path.Dir(layout.ApplicationsDir) }
 // folders returns the Applications for the folders in HEAD, in apply order.
 func (p *Plan) folders(files []string) []*folderApp {
 	var out []*folderApp
-	add := func(name, folder, destination, left string) *folderApp {
-		f := &folderApp{left: left, FolderApp: argocd.FolderApp{
+	add := func(name, folder, destination, skipReason string) *folderApp {
+		f := &folderApp{skipReason: skipReason, FolderApp: argocd.FolderApp{
 			Name: name, Namespace: p.in.Namespace, Path: folder, Destination: destination,
 			RepoURL: p.ValuesRepo.URL, Revision: p.ValuesRepo.Revision,
 		}}
@@ -35,7 +35,7 @@ func (p *Plan) folders(files []string) []*folderApp {
 		out = append(out, f)
 		return f
 	}
-	if below(files, layout.GlobalDir) {
+	if hasFileIn(files, layout.GlobalDir) {
 		add(argocd.GlobalApp, layout.GlobalDir, "", "")
 	} else if p.find(argocd.GlobalApp) != nil {
 		add(argocd.GlobalApp, layout.GlobalDir, "", "kept, although its folder is not in git")
@@ -57,7 +57,7 @@ func (p *Plan) folders(files []string) []*folderApp {
 	}
 	root := add(p.RootApp, rootFolder(), path.Base(rootFolder()), "")
 	root.root = true
-	if !below(files, layout.ApplicationsDir) {
+	if !hasFileIn(files, layout.ApplicationsDir) {
 		p.add(finding.Finding{Rule: RuleFolder, Severity: finding.Warning, App: p.RootApp, File: layout.ApplicationsDir,
 			Message: "no Application files in HEAD, so the root app will show ComparisonError",
 			Next:    "run kubectl apl migrate, then push"})
@@ -74,7 +74,7 @@ func (p *Plan) find(name string) *argocd.Application {
 	return nil
 }
 
-func below(files []string, folder string) bool {
+func hasFileIn(files []string, folder string) bool {
 	return slices.ContainsFunc(files, func(file string) bool { return strings.HasPrefix(file, folder+"/") })
 }
 

@@ -21,7 +21,7 @@ func (p *Plan) twoOwners(f *folderApp, files []string) {
 		var both []string
 		for _, r := range other.Resources() {
 			for _, place := range repofiles.Places(r.ObjectRef) {
-				if file := place.Path(); strings.HasPrefix(file, f.Path+"/") && slices.Contains(files, file) && p.ofGroup(file, r.Group) {
+				if file := place.Path(); strings.HasPrefix(file, f.Path+"/") && slices.Contains(files, file) && p.hasGroup(file, r.Group) {
 					both = append(both, file)
 				}
 			}
@@ -39,7 +39,7 @@ func (p *Plan) twoOwners(f *folderApp, files []string) {
 
 // hasGroup reports whether the object in a file of HEAD belongs to the API group. Kinds in different groups can share a
 // name. It returns true if the file cannot be read.
-func (p *Plan) ofGroup(file, group string) bool {
+func (p *Plan) hasGroup(file, group string) bool {
 	data, found, err := p.in.Repo.HeadFile(file)
 	if err != nil || !found {
 		return true

@@ -36,14 +36,14 @@ func (c Change) digest() string {
 const maxPath = 4096 // PATH_MAX on Linux
 
 // sortChanges returns the changes sorted by path, or ErrUnsafePath if a path is invalid or two paths collide.
-func sorted(changes []Change) ([]Change, error) {
+func sortChanges(changes []Change) ([]Change, error) {
 	list := slices.SortedFunc(slices.Values(changes), func(a, b Change) int { return strings.Compare(a.Path, b.Path) })
 	files := make(map[string]bool, len(list))
 	for _, c := range list {
 		if err := checkPath(c.Path); err != nil {
 			return nil, err
 		}
-		if steers(c.Path) {
+		if isRuleFile(c.Path) {
 			return nil, fmt.Errorf("%w: %q configures git; edit it by hand", ErrUnsafePath, c.Path)
 		}
 		for at := c.Path; at != "."; at = parent(at) {
@@ -57,8 +57,8 @@ func sorted(changes []Change) ([]Change, error) {
 }
 
 // isRuleFile reports whether git reads rules from p. Rules must not change in the same commit as the files they affect.
-func steers(p string) bool {
-	return slices.Contains([]string{attributesFile, ignoreFile, ".gitmodules"}, plainName(path.Base(p)))
+func isRuleFile(p string) bool {
+	return slices.Contains([]string{attributesFile, ignoreFile, ".gitmodules"}, canonicalName(path.Base(p)))
 }
 
 // checkPath returns ErrUnsafePath unless a path is relative, clean, portable and outside .git.
@@ -78,11 +78,13 @@ func checkPath(p string) error {
 	return nil
 }
 
-func isDotGit(name string) bool { return slices.Contains([]string{dotGit, "git~1"}, plainName(name)) }
+func isDotGit(name string) bool {
+	return slices.Contains([]string{dotGit, "git~1"}, canonicalName(name))
+}
 
 // canonicalName returns the name that a file system may treat part as. HFS+ ignores some characters, NTFS ignores
 // trailing dots, spaces and streams, and both ignore case (git's verify_dotfile, is_hfs_dotgit and is_ntfs_dotgit).
-func plainName(part string) string {
+func canonicalName(part string) string {
 	part = strings.Map(func(r rune) rune {
 		switch {
 		case 0x200c <= r && r <= 0x200f, 0x202a <= r && r <= 0x202e, 0x206a <= r && r <= 0x206f, r == 0xfeff:

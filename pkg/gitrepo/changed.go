@@ -51,7 +51,7 @@ func (r *Repo) ChangedSince(ctx context.Context, revision string, paths ...strin
 			to, failed := os.Readlink(filepath.Join(r.root, path))
 			now.Data, readable = []byte(filepath.ToSlash(to)), failed == nil
 		}
-		if !readable || !was.is(now.Data) && !was.is(charset.LF(now.Data)) {
+		if !readable || !was.hasContent(now.Data) && !was.hasContent(charset.LF(now.Data)) {
 			changed = append(changed, path)
 		}
 	}

@@ -52,7 +52,7 @@ func (r *Repo) Save(ctx context.Context, changes []Change, message string) (hash
 	} else if strings.ContainsRune(message, 0) || !utf8.ValidString(message) {
 		return "", errors.New("the message has a NUL byte or invalid UTF-8")
 	}
-	err = r.exclusive(ctx, func() error {
+	err = r.withLock(ctx, func() error {
 		if err := r.waitForIndex(ctx); err != nil {
 			return err
 		}
@@ -81,7 +81,7 @@ func (c *commit) run(ctx context.Context, w *writer) error {
 	if err := c.refusedOrDirty(ctx); err != nil {
 		return err
 	}
-	c.targets = slices.DeleteFunc(c.targets, func(t target) bool { return c.holds(ctx, c.committed[t.Path], t.Change) })
+	c.targets = slices.DeleteFunc(c.targets, func(t target) bool { return c.matches(ctx, c.committed[t.Path], t.Change) })
 	if len(c.targets) == 0 {
 		return fmt.Errorf("%w: HEAD is up to date", ErrNothingToCommit)
 	}

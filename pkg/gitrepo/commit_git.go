@@ -62,7 +62,7 @@ func (c *commit) stage(ctx context.Context) (all, planned listing, err error) {
 	if err = cmp.Or(err, errRead); err != nil {
 		return nil, nil, err
 	}
-	if edited := c.paths(func(t target) bool { return !c.holds(ctx, now.files[t.Path], t.Change) }); len(edited) > 0 {
+	if edited := c.paths(func(t target) bool { return !c.matches(ctx, now.files[t.Path], t.Change) }); len(edited) > 0 {
 		return nil, nil, cmp.Or(ctx.Err(), fmt.Errorf("%w: %s", ErrChanged, listSome(edited)))
 	}
 	staged, planned := c.entries(now.files)
@@ -87,7 +87,7 @@ func (c *commit) packBlobs(ctx context.Context) error {
 
 // writeTree applies changed to a copy of the index. It returns a Git that uses the copy, and the ID of the copy's tree.
 func (r *Repo) writeTree(ctx context.Context, changed listing) (git gitcmd.Git, tree string, err error) {
-	scratch := r.private("index")
+	scratch := r.scratchPath("index")
 	git = r.git.WithEnv("GIT_INDEX_FILE=" + scratch)
 	info, errStat := os.Stat(r.indexPath())
 	data, err := os.ReadFile(r.indexPath())
@@ -116,7 +116,7 @@ func (c *commit) rejected(err error) error {
 // verify checks that the new HEAD is the planned tree on top of the old HEAD, and clears c.id if our commit is not on
 // the branch. It undoes our commit if a hook changed its verified content, but never undoes another process's commit.
 func (c *commit) verify(ctx context.Context, tree string, planned listing, refused bool) error {
-	got, err := c.describe(ctx, c.id, "%T", "%P", "%ct")
+	got, err := c.logFields(ctx, c.id, "%T", "%P", "%ct")
 	if err != nil || got[0] == tree && got[1] == c.head.Commit {
 		return err
 	}
@@ -161,7 +161,7 @@ func (c *commit) undo(ctx context.Context, previous string, cause error) error {
 }
 
 // logFields returns the value of each git log format placeholder for a commit.
-func (r *Repo) describe(ctx context.Context, commit string, placeholders ...string) ([]string, error) {
+func (r *Repo) logFields(ctx context.Context, commit string, placeholders ...string) ([]string, error) {
 	format := "--format=" + strings.Join(placeholders, "%x00")
 	values, err := r.git.Records(ctx, nil, "log", "-1", "-z", "--no-show-signature", "--date=raw", format, commit, "--")
 	if len(values) != len(placeholders) {

@@ -12,7 +12,7 @@ func (r *Repo) Contains(ctx context.Context, tip, ancestor string) (bool, error)
 		return tip == ancestor, nil
 	}
 	if !r.hasCommit(ctx, tip) {
-		if err := r.exclusive(ctx, func() error { return r.fetchUpstream(ctx) }); err != nil || !r.hasCommit(ctx, tip) {
+		if err := r.withLock(ctx, func() error { return r.fetchUpstream(ctx) }); err != nil || !r.hasCommit(ctx, tip) {
 			return false, err
 		}
 	}

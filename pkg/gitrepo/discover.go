@@ -51,7 +51,7 @@ func (r *Repo) checkLocation() error {
 	}
 	allowed := map[string][]string{ // git sets these for its hooks
 		"GIT_DIR": {r.gitDir}, "GIT_WORK_TREE": {r.root}, "GIT_COMMON_DIR": {r.commonDir},
-		"GIT_INDEX_FILE":       {r.indexPath(), r.private("index")},
+		"GIT_INDEX_FILE":       {r.indexPath(), r.scratchPath("index")},
 		"GIT_OBJECT_DIRECTORY": {resolve(r.commonDir, "objects")}, "GIT_ALTERNATE_OBJECT_DIRECTORIES": nil,
 	}
 	cwd, _ := os.Getwd() // on failure, relative paths are rejected

@@ -147,11 +147,11 @@ func (c *commit) appendReflogs(id string) error {
 // replaceLocked replaces a file in .git using git's lock protocol: create file.lock, write it, rename it. If possible,
 // the lock is a hard link into the scratch folder, so that recover can recognize and remove it after a kill.
 func (r *Repo) replaceLocked(ctx context.Context, file string, content func() ([]byte, error)) error {
-	lock, own := file+lockSuffix, r.private("lock-"+rand.Text())
+	lock, own := file+lockSuffix, r.scratchPath("lock-"+rand.Text())
 	if err := cmp.Or(os.MkdirAll(filepath.Dir(file), 0o777), os.WriteFile(own, nil, 0o666)); err != nil {
 		return err
 	}
-	err := r.whileLocked(ctx, func() error {
+	err := r.retryLocked(ctx, func() error {
 		if os.Link(own, lock) == nil {
 			return nil
 		}

@@ -53,7 +53,7 @@ func (e indexEntry) size() int {
 func (e indexEntry) padding(path string) int { return 8 - (e.size()+len(path))%8 }
 
 // matchesStat reports whether a file still has the size and mtime that git recorded.
-func (e indexEntry) describes(info fs.FileInfo) bool {
+func (e indexEntry) matchesStat(info fs.FileInfo) bool {
 	return int64(e.Size) == info.Size() && info.ModTime().Equal(time.Unix(int64(e.Mtime[0]), int64(e.Mtime[1])))
 }
 

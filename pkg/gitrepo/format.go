@@ -35,7 +35,7 @@ func (r *Repo) checkFormat() (files []string, err error) {
 	case worktree != "" && !sameFile(resolve(r.gitDir, worktree), r.root):
 		return nil, unsupported("core.worktree pointing to another folder", "use that folder")
 	}
-	if r.feature = featureOf(own); r.feature == "" {
+	if r.feature = unsupportedFeature(own); r.feature == "" {
 		if _, err = readIndexFile(r.indexPath()); errors.Is(err, errIndexKind) {
 			r.feature, err = err.Error(), nil
 		}
@@ -47,7 +47,7 @@ func (r *Repo) checkFormat() (files []string, err error) {
 }
 
 // unsupportedFeature returns a feature of the repository that go-git lacks, or "".
-func featureOf(own gitconfig.Config) string {
+func unsupportedFeature(own gitconfig.Config) string {
 	version := own.Get("core.repositoryformatversion").Value
 	for _, e := range own {
 		switch value := strings.ToLower(e.Value); {

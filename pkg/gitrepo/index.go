@@ -71,7 +71,7 @@ func (r *Repo) updateIndex(ctx context.Context, git gitcmd.Git, records []string
 	if len(records) == 0 {
 		return nil
 	}
-	return r.whileLocked(ctx, func() error {
+	return r.retryLocked(ctx, func() error {
 		_, err := git.Records(ctx, records, append([]string{"update-index", "-z"}, flags...)...)
 		if err != nil && strings.Contains(err.Error(), ".lock': File exists") {
 			return lockedError(r.indexPath())

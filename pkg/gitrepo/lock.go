@@ -15,7 +15,7 @@ const (
 )
 
 // scratchPath returns a path in the scratch folder. The folder exists while the lock is held, and after a kill.
-func (r *Repo) private(name string) string { return filepath.Join(r.gitDir, "kubectl-apl", name) }
+func (r *Repo) scratchPath(name string) string { return filepath.Join(r.gitDir, "kubectl-apl", name) }
 
 // Lock locks the work tree against other kubectl-apl processes until release is called or the process exits. It returns
 // ErrLocked after the WithLockWait timeout. Write, Save and Push take the lock themselves; call Lock to also cover the
@@ -26,7 +26,7 @@ func (r *Repo) Lock(ctx context.Context) (release func() error, err error) {
 	}
 	path := filepath.Join(r.gitDir, lockFileName)
 	var held *heldLock
-	err = r.whileLocked(ctx, func() (err error) {
+	err = r.retryLocked(ctx, func() (err error) {
 		var holder string
 		if held, holder, err = tryLock(path); held == nil && err == nil {
 			const format = "%w: kubectl-apl process %s has held the lock for more than %s; " + staleLockAdvice
@@ -40,13 +40,13 @@ func (r *Repo) Lock(ctx context.Context) (release func() error, err error) {
 	if err := r.recover(ctx); err != nil {
 		return nil, errors.Join(fmt.Errorf("recover from an interrupted run: %w", err), held.release())
 	}
-	if err := os.Mkdir(r.private(""), 0o700); err != nil {
+	if err := os.Mkdir(r.scratchPath(""), 0o700); err != nil {
 		return nil, errors.Join(err, held.release())
 	}
 	r.locked, r.git.Lock = true, held.file
 	return func() error {
 		r.locked, r.git.Lock = false, nil
-		return errors.Join(os.RemoveAll(r.private("")), held.release())
+		return errors.Join(os.RemoveAll(r.scratchPath("")), held.release())
 	}, nil
 }
 
@@ -56,7 +56,7 @@ type heldLock struct {
 }
 
 // withLock calls do while holding the lock. It takes the lock unless this Repo already holds it.
-func (r *Repo) exclusive(ctx context.Context, do func() error) error {
+func (r *Repo) withLock(ctx context.Context, do func() error) error {
 	if r.locked {
 		return do()
 	}
@@ -68,7 +68,7 @@ func (r *Repo) exclusive(ctx context.Context, do func() error) error {
 }
 
 // retryLocked repeats try while it returns ErrLocked, until the lock timeout expires.
-func (r *Repo) whileLocked(ctx context.Context, try func() error) error {
+func (r *Repo) retryLocked(ctx context.Context, try func() error) error {
 	for timeout := time.After(r.wait); ctx.Err() == nil; {
 		err := try()
 		if !errors.Is(err, ErrLocked) {
@@ -84,7 +84,7 @@ func (r *Repo) whileLocked(ctx context.Context, try func() error) error {
 }
 
 func (r *Repo) waitForIndex(ctx context.Context) error {
-	return r.whileLocked(ctx, func() error {
+	return r.retryLocked(ctx, func() error {
 		if exists(r.indexPath() + lockSuffix) {
 			return lockedError(r.indexPath())
 		}

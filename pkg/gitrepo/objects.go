@@ -45,7 +45,7 @@ func (e entry) kind() string {
 }
 
 // hasContent reports whether the entry's blob is exactly data.
-func (e entry) is(data []byte) bool {
+func (e entry) hasContent(data []byte) bool {
 	sum := sha1.New()
 	if len(e.id) == 2*sha256.Size {
 		sum = sha256.New()

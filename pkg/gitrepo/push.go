@@ -35,7 +35,7 @@ type Pushed struct {
 // It returns the errors of Upstream, or ErrNotPushed with the cause and the next step. Errors contain no credentials.
 func (r *Repo) Push(ctx context.Context, commit string, inputs []string) (pushed Pushed, err error) {
 	p := &push{repo: r, next: "fix the cause, then run git push or retry"}
-	err = r.exclusive(ctx, func() (err error) {
+	err = r.withLock(ctx, func() (err error) {
 		if p.Upstream, err = r.Upstream(); err != nil {
 			return err
 		}

@@ -52,7 +52,7 @@ func (p *push) rebase(ctx context.Context, inputs []string) error {
 // recreate returns our commit rebased onto theirs, or theirs if it already has our changes. Hooks are not run again.
 func (p *push) recreate(ctx context.Context, base, theirs string, inputs []string) (string, error) {
 	r := p.repo
-	original, err := r.describe(ctx, p.Commit, "%P", "GIT_AUTHOR_NAME=%an", "GIT_AUTHOR_EMAIL=%ae",
+	original, err := r.logFields(ctx, p.Commit, "%P", "GIT_AUTHOR_NAME=%an", "GIT_AUTHOR_EMAIL=%ae",
 		"GIT_AUTHOR_DATE=@%ad", "GIT_COMMITTER_NAME=%cn", "GIT_COMMITTER_EMAIL=%ce", "%B")
 	if err != nil {
 		return "", err
@@ -96,7 +96,7 @@ func conflicts(ours, theirs listing, inputs []string) []string {
 				return false
 			}
 		}
-		return !ourFolders[path] && !within(path, inputs) && !steers(path)
+		return !ourFolders[path] && !within(path, inputs) && !isRuleFile(path)
 	})
 }
 

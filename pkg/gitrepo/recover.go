@@ -28,31 +28,31 @@ type journal struct {
 
 // recoverAtOpen cleans up after a killed run. It waits for the lock only if there is a journal to replay.
 func (r *Repo) recoverAtOpen(ctx context.Context) error {
-	if exists(r.private("journal")) {
-		return r.exclusive(ctx, func() error { return nil })
+	if exists(r.scratchPath("journal")) {
+		return r.withLock(ctx, func() error { return nil })
 	}
-	if exists(r.private("")) {
-		impatient := *r
-		impatient.wait = 0
-		_ = impatient.exclusive(ctx, func() error { return nil }) // leftover files do not affect reads
+	if exists(r.scratchPath("")) {
+		noWait := *r
+		noWait.wait = 0
+		_ = noWait.withLock(ctx, func() error { return nil }) // leftover files do not affect reads
 	}
 	return nil
 }
 
 // recover removes the locks and scratch files of a killed run. It is safe to kill at any point.
 func (r *Repo) recover(ctx context.Context) error {
-	leftovers, err := os.ReadDir(r.private(""))
+	leftovers, err := os.ReadDir(r.scratchPath(""))
 	if err != nil {
 		return ignoreMissing(err)
 	}
-	j, err := readJournal(r.private("journal"))
+	j, err := readJournal(r.scratchPath("journal"))
 	if err != nil {
-		return fmt.Errorf("%w; check git status and remove %s", err, r.private("journal"))
+		return fmt.Errorf("%w; check git status and remove %s", err, r.scratchPath("journal"))
 	}
 	head, err := r.Head()
 	for _, file := range []string{r.indexPath(), r.refPath("", ""), r.refPath("", cmp.Or(j.Branch, head.Branch))} {
 		for _, own := range leftovers {
-			if sameFile(r.private(own.Name()), file+lockSuffix) { // see replaceLocked
+			if sameFile(r.scratchPath(own.Name()), file+lockSuffix) { // see replaceLocked
 				err = cmp.Or(err, os.Remove(file+lockSuffix))
 			}
 		}
@@ -63,7 +63,7 @@ func (r *Repo) recover(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return os.RemoveAll(r.private(""))
+	return os.RemoveAll(r.scratchPath(""))
 }
 
 func readJournal(path string) (j journal, err error) {
@@ -92,7 +92,7 @@ func (r *Repo) replay(ctx context.Context, w *writer, j journal, head Head) erro
 		return err
 	}
 	// The first release updated the branch before the index, and kept lock-index until the index was updated.
-	indexBehind := j.Commit && exists(r.private("lock-index"))
+	indexBehind := j.Commit && exists(r.scratchPath("lock-index"))
 	stage, swept := listing{}, folders{}
 	w.sync = true
 	for _, f := range j.Files {
@@ -101,12 +101,12 @@ func (r *Repo) replay(ctx context.Context, w *writer, j journal, head Head) erro
 		if errors.Is(errRead, ErrUnsafePath) {
 			continue // the user replaced the file with a link or folder
 		}
-		w.sweep(swept, parent(f.Path))
+		w.removeTempFiles(swept, parent(f.Path))
 		data, found, err := r.HeadFile(f.Path)
 		switch err = cmp.Or(errRead, err); {
 		case err != nil:
 		case planned(Change{Data: data, Delete: !found}):
-			if indexBehind && (now.Delete || !x.files[f.Path].is(now.Data)) { // keep a staged edit
+			if indexBehind && (now.Delete || !x.files[f.Path].hasContent(now.Data)) { // keep a staged edit
 				stage[f.Path] = committed[f.Path]
 			}
 		case planned(now) && !f.Same:

@@ -57,21 +57,21 @@ func (s *state) isNew(t target) bool { return !t.Delete && s.index.files[t.Path]
 
 // staged returns the index entry of a path. It treats the empty entry from git add -N as absent.
 func (s *state) staged(path string) entry {
-	if e := s.index.files[path]; s.committed[path].id != "" || !e.is(nil) {
+	if e := s.index.files[path]; s.committed[path].id != "" || !e.hasContent(nil) {
 		return e
 	}
 	return entry{}
 }
 
 // matches reports whether e is the blob that git would store for file. It returns false if a filter fails.
-func (s *state) holds(ctx context.Context, e entry, file Change) bool {
+func (s *state) matches(ctx context.Context, e entry, file Change) bool {
 	switch c := s.converted[file.Path]; {
 	case file.Delete || e.id == "":
 		return file.Delete && e.id == ""
-	case e.is(file.Data):
+	case e.hasContent(file.Data):
 		return true
 	case !c.filtered:
-		return c.why != "" && e.is(charset.LF(file.Data))
+		return c.why != "" && e.hasContent(charset.LF(file.Data))
 	}
 	// Try both directions: an encrypting clean filter may not be deterministic, and some filters cannot smudge.
 	if data, err := s.readBlob(ctx, file.Path, e.id, true); err == nil && bytes.Equal(data, file.Data) {
@@ -97,15 +97,15 @@ func (s *state) dirty(ctx context.Context) []string {
 		switch {
 		case s.index.unmerged[t.Path]:
 			return true
-		case staged.id != committed.id && !s.holds(ctx, staged, t.Change):
-			return !t.equal(t.old) || !s.holds(ctx, committed, t.Change) // clean only if the change is a no-op
+		case staged.id != committed.id && !s.matches(ctx, staged, t.Change):
+			return !t.equal(t.old) || !s.matches(ctx, committed, t.Change) // clean only if the change is a no-op
 		case t.old.Delete:
 			return !t.Delete && committed.id != ""
-		case !t.Delete && charset.SameText(t.old.Data, t.Data), committed.is(charset.LF(t.old.Data)):
+		case !t.Delete && charset.SameText(t.old.Data, t.Data), committed.hasContent(charset.LF(t.old.Data)):
 			return false
-		case s.converted[t.Path].filtered && s.index.raw[t.Path].describes(t.info): // no git to run the filter
+		case s.converted[t.Path].filtered && s.index.raw[t.Path].matchesStat(t.info): // no git to run the filter
 			return false
 		}
-		return !s.holds(ctx, committed, t.old)
+		return !s.matches(ctx, committed, t.old)
 	})
 }

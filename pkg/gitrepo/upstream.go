@@ -32,7 +32,7 @@ func (r *Repo) Upstream() (Upstream, error) {
 		return u, err
 	}
 	head, err := r.Head()
-	if e, ok := r.redirect(u, head.Branch); ok && err == nil {
+	if e, ok := r.pushOverride(u, head.Branch); ok && err == nil {
 		return Upstream{}, fmt.Errorf("%w: %s (%s) makes git push do something other than update %s/%s; "+
 			"run without --push, then git push", ErrNoUpstream, r.git.Sanitize(e.Key), e.Origin, u.Remote, u.Branch)
 	}
@@ -41,7 +41,7 @@ func (r *Repo) Upstream() (Upstream, error) {
 
 // pushOverride returns the remote setting, if any, that makes git push mirror the clone or not push branch to its
 // upstream. Refspecs are interpreted as in git-push(1).
-func (r *Repo) redirect(u Upstream, branch string) (setting gitconfig.Entry, found bool) {
+func (r *Repo) pushOverride(u Upstream, branch string) (setting gitconfig.Entry, found bool) {
 	if mirror := r.config.Get("remote." + u.remote + ".mirror"); gitconfig.IsTrue(mirror.Value) {
 		return mirror, true
 	}

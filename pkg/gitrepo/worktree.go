@@ -28,7 +28,7 @@ type folders map[string]bool
 
 // readTargets validates the changes and reads the current files at their paths. The result is sorted by path.
 func (r *Repo) readTargets(ctx context.Context, changes []Change) ([]target, error) {
-	list, err := sorted(changes)
+	list, err := sortChanges(changes)
 	targets, known := make([]target, len(list)), folders{}
 	for i, c := range list {
 		old, info, err := r.read(known, c.Path)

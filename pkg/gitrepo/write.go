@@ -26,7 +26,7 @@ var tempName = regexp.MustCompile(`^\.kubectl-apl-[A-Z2-7]{26}\.tmp$`)
 // It returns ErrUnsafePath before writing anything, and ErrChanged if a file is modified concurrently. It overwrites
 // uncommitted changes; see Dirty.
 func (r *Repo) Write(ctx context.Context, changes []Change) error {
-	return r.exclusive(ctx, func() error {
+	return r.withLock(ctx, func() error {
 		targets, err := r.readTargets(ctx, changes)
 		if err != nil {
 			return err
@@ -88,7 +88,7 @@ func (w *writer) write(ctx context.Context, targets []target) error {
 	var writes, removals []target
 	swept := folders{}
 	for _, t := range targets {
-		w.sweep(swept, parent(t.Path))
+		w.removeTempFiles(swept, parent(t.Path))
 		switch was, seen := w.repo.seen[t.Path]; {
 		case t.equal(t.old):
 			delete(w.repo.seen, t.Path)
@@ -106,15 +106,15 @@ func (w *writer) write(ctx context.Context, targets []target) error {
 	var group errgroup.Group
 	group.SetLimit(4) // creating files takes as long as git needs to store them
 	for batch := range slices.Chunk(writes, 500) {
-		group.Go(func() error { return w.place(ctx, batch) })
+		group.Go(func() error { return w.applyBatch(ctx, batch) })
 	}
 	if err := group.Wait(); err != nil {
 		return err
 	}
-	return w.place(ctx, removals) // last, because removals prune empty folders
+	return w.applyBatch(ctx, removals) // last, because removals prune empty folders
 }
 
-func (w *writer) place(ctx context.Context, targets []target) error {
+func (w *writer) applyBatch(ctx context.Context, targets []target) error {
 	for _, t := range targets {
 		if err := cmp.Or(w.repo.step("place "+t.Path), ctx.Err()); err != nil {
 			return err
@@ -188,7 +188,7 @@ func (w *writer) prune(dir string) {
 }
 
 // removeTempFiles deletes a killed run's temporary files from dir, so that git add -A does not commit them.
-func (w *writer) sweep(done folders, dir string) {
+func (w *writer) removeTempFiles(done folders, dir string) {
 	if done[dir] {
 		return
 	}

@@ -72,12 +72,12 @@ func checkApp(ctx context.Context, p *Plan) error {
 			fmt.Sprintf("remove it: kubectl annotate %s %s -n %s %s-",
 				applications, a.Name(), a.Namespace(), argocd.LastApplied))
 	}
-	return p.operator(ctx)
+	return p.checkOperator(ctx)
 }
 
 // checkOperator adds an error if apl-operator would revert the handoff. Every few minutes, the operator reapplies the
 // whole Application with a forced server-side apply.
-func (p *Plan) operator(ctx context.Context) error {
+func (p *Plan) checkOperator(ctx context.Context) error {
 	if !slices.ContainsFunc(p.Managers, func(m preflight.Writer) bool { return m.Name == preflight.OperatorManager }) {
 		return nil
 	}

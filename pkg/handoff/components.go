@@ -9,7 +9,7 @@ import (
 // component defines a handoff, which changes one field of one object.
 type component struct {
 	// name is the command argument, with placeholders in angle brackets. description is shown to the user.
-	name, what string
+	name, description string
 	// object finds the object to patch. rest is the part of the argument after the first slash.
 	object func(ctx context.Context, p *Plan, rest string) (Object, error)
 	// change returns the change for the live object. If no change is needed, done gives the reason.
@@ -34,14 +34,14 @@ type Component struct{ Name, What string }
 func Components() []Component {
 	var out []Component
 	for _, c := range components() {
-		out = append(out, Component{c.name, c.what})
+		out = append(out, Component{c.name, c.description})
 	}
 	return out
 }
 
 // find returns the component that the argument names, and the part of the argument after the first slash.
-func find(typed string) (component, string, error) {
-	name, rest, more := strings.Cut(typed, "/")
+func find(arg string) (component, string, error) {
+	name, rest, more := strings.Cut(arg, "/")
 	var known []string
 	for _, c := range components() {
 		own, _, takes := strings.Cut(c.name, "/")
@@ -50,5 +50,5 @@ func find(typed string) (component, string, error) {
 		}
 		known = append(known, c.name)
 	}
-	return component{}, "", fmt.Errorf("%w: %q; use one of %s", ErrUnknown, typed, strings.Join(known, ", "))
+	return component{}, "", fmt.Errorf("%w: %q; use one of %s", ErrUnknown, arg, strings.Join(known, ", "))
 }

@@ -26,13 +26,13 @@ func (p *Plan) invert(patch []cluster.Operation) (i Inverse, err error) {
 		}
 	}
 	if !i.Secret && len(i.patch) < maxCommand {
-		i.Command = p.Object.patch() + " -p '" + string(i.patch) + "'" + p.options.Flags
+		i.Command = p.Object.patchCommand() + " -p '" + string(i.patch) + "'" + p.options.Flags
 	}
 	return i, nil
 }
 
 // patchCommand returns the kubectl patch command for the object, without the patch argument.
-func (o Object) patch() string {
+func (o Object) patchCommand() string {
 	return fmt.Sprintf("kubectl patch %s %s -n %s --type json", o.resource, o.Name, o.Namespace)
 }
 
@@ -52,7 +52,7 @@ func (p *Plan) Kept(file, quoted string) {
 	if quoted == "" {
 		return
 	}
-	p.Inverse.Command = p.Object.patch() + " --patch-file " + quoted + p.options.Flags
+	p.Inverse.Command = p.Object.patchCommand() + " --patch-file " + quoted + p.options.Flags
 }
 
 // encode returns the patch as JSON that is safe inside single quotes in a shell. kubectl patch parses a JSON list as

@@ -12,7 +12,7 @@ import (
 
 // operatorEffect describes how a running operator interferes with a push. It periodically rebuilds every Application
 // from the platform's values and force-applies it server-side (apl-core, src/cmd/apply-as-apps.ts).
-const whatItDoes = "overwrites the Applications about every five minutes"
+const operatorEffect = "overwrites the Applications about every five minutes"
 
 // operator checks apl-operator. Apps can migrate while it runs, because it writes spec.source and git sets
 // spec.sources. Artifacts cannot, because it would keep their old Applications syncing the same resources. Pushing
@@ -51,7 +51,7 @@ func (c *checker) operator() {
 		c.add(severity, RuleOperatorBlind, "ask an admin to check, and pause it before you push: "+o.Pause+accept,
 			"%s", o.Message(""))
 	case o.Running():
-		c.add(severity, RuleOperator, "pause it before you push: "+o.Pause+accept, "%s", o.Message(whatItDoes))
+		c.add(severity, RuleOperator, "pause it before you push: "+o.Pause+accept, "%s", o.Message(operatorEffect))
 	case o.Found && c.OperatorMakesIt && !c.rootIsLive():
 		resume := "hand over all -artifacts Applications and resume it: "
 		if c.AppsOnly {

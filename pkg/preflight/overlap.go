@@ -16,11 +16,11 @@ func (c *checker) overlaps() {
 	for _, a := range c.Applications {
 		var owned, read int
 		for _, d := range a.Directories() {
-			if !c.syncs(d) {
+			if !c.inValuesRepo(d) {
 				continue
 			}
-			owned = max(owned, taken(d, applications))
-			read = max(read, taken(d, values))
+			owned = max(owned, countSynced(d, applications))
+			read = max(read, countSynced(d, values))
 		}
 		if owned > 0 && a.Name() != c.RootApp {
 			c.add(finding.Error, RuleOverlap,
@@ -35,7 +35,7 @@ func (c *checker) overlaps() {
 }
 
 // inValuesRepo reports whether d is in the values repo at the planned revision. HEAD matches any revision.
-func (c *checker) syncs(d argocd.Directory) bool {
+func (c *checker) inValuesRepo(d argocd.Directory) bool {
 	if !argocd.SameRepo(d.RepoURL, c.ValuesRepoURL) {
 		return false
 	}
@@ -43,7 +43,7 @@ func (c *checker) syncs(d argocd.Directory) bool {
 	return argo.SameRevision(d.Revision, c.ValuesRevision) || d.Revision == head || c.ValuesRevision == head
 }
 
-func taken(d argocd.Directory, files []string) (n int) {
+func countSynced(d argocd.Directory, files []string) (n int) {
 	for _, file := range files {
 		if d.Takes(file) {
 			n++

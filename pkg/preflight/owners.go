@@ -43,7 +43,7 @@ func (c *checker) owner(m argocd.Manager, apps []*argocd.Application) {
 	for _, a := range apps {
 		names = append(names, label(a))
 	}
-	k := kindOf(m, " (ignored while spec.sources is set)")
+	k := behaviorOf(m, " (ignored while spec.sources is set)")
 	severity, next := k.severity, k.next
 	if m.Name == argoManager {
 		if parents := c.parents(apps); parents != "" {
@@ -54,7 +54,7 @@ func (c *checker) owner(m argocd.Manager, apps []*argocd.Application) {
 	if m.Operation != "" {
 		operation = " (" + m.Operation + ")"
 	}
-	c.add(severity, RuleSourceOwner, next, "%s%s owns spec.source of %s: %s", m.Name, operation, named(names), k.means)
+	c.add(severity, RuleSourceOwner, next, "%s%s owns spec.source of %s: %s", m.Name, operation, nameList(names), k.means)
 }
 
 // parents lists the Applications that sync apps, according to the tracking IDs. It omits the root app.
@@ -65,11 +65,11 @@ func (c *checker) parents(apps []*argocd.Application) string {
 			names = append(names, name)
 		}
 	}
-	return named(names)
+	return nameList(names)
 }
 
 // withoutManagedFields counts the migrating Applications that have no managedFields.
-func (c *checker) unowned() (n int) {
+func (c *checker) withoutManagedFields() (n int) {
 	for _, a := range c.Moving {
 		if !a.HasManagedFields() {
 			n++
@@ -79,7 +79,7 @@ func (c *checker) unowned() (n int) {
 }
 
 // behavior describes how a field manager treats a field that it owns, and how to stop it.
-type kind struct {
+type behavior struct {
 	severity    finding.Severity
 	means, next string
 }
@@ -103,50 +103,50 @@ type Writer struct {
 // WriterOf describes a field manager, based on the names that well-known programs use. An unknown manager is assumed to
 // write the field again.
 func WriterOf(m argocd.Manager) Writer {
-	k := kindOf(m, "")
-	return Writer{Manager: m, Again: k.means != once, Means: k.means, Next: k.next}
+	k := behaviorOf(m, "")
+	return Writer{Manager: m, Again: k.means != oneTimeChange, Means: k.means, Next: k.next}
 }
 
 // oneTimeChange is the description of a manager that does not write the field again.
-const once = "a one-time change"
+const oneTimeChange = "a one-time change"
 
 // behaviorOf looks up a field manager by name. Restoring spec.source is harmless as long as spec.sources is untouched.
 // The suffix keep explains this in the message, and is empty for other fields. It is not appended for managers that
 // replace the whole object.
-func kindOf(m argocd.Manager, keep string) kind {
+func behaviorOf(m argocd.Manager, keep string) behavior {
 	image := keep
 	if keep != "" {
 		image += ", so image updates stop"
 	}
 	for _, known := range []struct {
 		names []string
-		kind  kind
+		kind  behavior
 	}{
-		{[]string{OperatorManager}, kind{finding.Info, "apl-operator restores it on every run" + keep, ""}},
-		{[]string{"kubectl-client-side-apply", "kubectl-last-applied"}, kind{finding.Warning,
+		{[]string{OperatorManager}, behavior{finding.Info, "apl-operator restores it on every run" + keep, ""}},
+		{[]string{"kubectl-client-side-apply", "kubectl-last-applied"}, behavior{finding.Warning,
 			"the next kubectl apply restores it and drops fields removed from its file",
 			"replace the applied file with the one in the values repo, or delete it"}},
-		{[]string{"kubectl"}, kind{finding.Warning, "the next kubectl apply --server-side restores it" + keep,
+		{[]string{"kubectl"}, behavior{finding.Warning, "the next kubectl apply --server-side restores it" + keep,
 			"replace the applied file with the one in the values repo, or delete it"}},
 		{[]string{"kubectl-edit", "kubectl-patch", "kubectl-replace", "kubectl-create", "argocd-server", "argocd-application-controller", "kubectl-apl", "kubectl-apl-handoff"},
-			kind{finding.Info, once, ""}},
-		{[]string{argoManager}, kind{finding.Warning, "another Application restores it on its next sync" + keep,
+			behavior{finding.Info, oneTimeChange, ""}},
+		{[]string{argoManager}, behavior{finding.Warning, "another Application restores it on its next sync" + keep,
 			"remove it from that Application, or pass that Application as --root-app"}},
 		{[]string{"argocd-applicationset-controller"},
-			kind{finding.Warning, "an ApplicationSet regenerates it", "change its template"}},
-		{[]string{"argocd-image-updater"}, kind{finding.Warning, "Argo CD Image Updater sets images in it" + image,
+			behavior{finding.Warning, "an ApplicationSet regenerates it", "change its template"}},
+		{[]string{"argocd-image-updater"}, behavior{finding.Warning, "Argo CD Image Updater sets images in it" + image,
 			"point it at values.custom.yaml (write-back-method: git), or remove its annotations"}},
-		{[]string{"helm", "Helm"}, kind{finding.Warning, "the next helm upgrade restores it" + keep,
+		{[]string{"helm", "Helm"}, behavior{finding.Warning, "the next helm upgrade restores it" + keep,
 			"set helm.sh/resource-policy: keep, then remove it from that release"}},
 		{[]string{"kustomize-controller", "helm-controller", "flux-client-side-apply"},
-			kind{finding.Warning, "Flux restores it at each interval" + keep, "remove it from Flux without pruning it"}},
-		{[]string{"Terraform", "terraform", "HashiCorp"}, kind{finding.Warning,
+			behavior{finding.Warning, "Flux restores it at each interval" + keep, "remove it from Flux without pruning it"}},
+		{[]string{"Terraform", "terraform", "HashiCorp"}, behavior{finding.Warning,
 			"the next terraform apply restores it" + keep, "remove it from the state (terraform state rm)"}},
 	} {
 		if slices.Contains(known.names, m.Name) {
 			return known.kind
 		}
 	}
-	return kind{finding.Warning, "an unknown field manager may restore it" + keep,
+	return behavior{finding.Warning, "an unknown field manager may restore it" + keep,
 		"check which program uses that name and whether it still runs"}
 }

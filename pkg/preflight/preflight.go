@@ -74,7 +74,7 @@ func Check(in Input) []finding.Finding {
 	c.valuesRepo()
 	c.owners()
 	c.newApp()
-	c.unknown()
+	c.reportUnchecked()
 	slices.SortStableFunc(c.findings, func(a, b finding.Finding) int { return cmp.Compare(weight(a.Severity), weight(b.Severity)) })
 	return c.findings
 }
@@ -110,11 +110,11 @@ func (c *checker) ids() []app.ID {
 }
 
 // reportUnchecked adds findings for the checks that could not run.
-func (c *checker) unknown() {
+func (c *checker) reportUnchecked() {
 	if c.Cluster == nil {
 		what := "apl-operator, Argo CD's version, settings, repositories and AppProjects"
 		next := "omit -f to read the cluster"
-		if c.unowned() == len(c.Moving) && len(c.Moving) > 0 {
+		if c.withoutManagedFields() == len(c.Moving) && len(c.Moving) > 0 {
 			what += ", and who owns spec.source"
 			next += "; or record with kubectl get applications.argoproj.io -A -o yaml --show-managed-fields"
 		}
@@ -133,7 +133,7 @@ func (c *checker) unknown() {
 const maxNamed = 3
 
 // nameList formats up to maxNamed sorted, unique names, followed by a count of the rest.
-func named(names []string) string {
+func nameList(names []string) string {
 	return phrase.List(slices.Compact(slices.Sorted(slices.Values(names))), maxNamed)
 }
 

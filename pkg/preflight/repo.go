@@ -12,7 +12,7 @@ import (
 // repo, or if a registered repository or credential template is a prefix of the URL (as in Argo CD's
 // getRepositoryCredentialIndex).
 func (c *checker) valuesRepo() {
-	if c.Cluster == nil || c.isRead() {
+	if c.Cluster == nil || c.valuesRepoInUse() {
 		return
 	}
 	url := argocd.NormalURL(c.ValuesRepoURL)
@@ -27,7 +27,7 @@ func (c *checker) valuesRepo() {
 }
 
 // valuesRepoInUse reports whether a live Application has the values repo among its sources.
-func (c *checker) isRead() bool {
+func (c *checker) valuesRepoInUse() bool {
 	return slices.ContainsFunc(c.Applications, func(a *argocd.Application) bool {
 		return slices.ContainsFunc(a.RepoURLs(), func(url string) bool { return argocd.SameRepo(url, c.ValuesRepoURL) })
 	})
@@ -57,7 +57,7 @@ func (c *checker) projects() {
 		}
 		c.add(severity, RuleProject, "add the URL to spec.sourceRepos of AppProject "+project.Name+", or leave those apps out",
 			"AppProject %s (used by %s) does not permit the values repo %s%s",
-			project.Name, named(members), argocd.RedactURL(c.ValuesRepoURL), but)
+			project.Name, nameList(members), argocd.RedactURL(c.ValuesRepoURL), but)
 	}
 }
 
@@ -69,5 +69,5 @@ func (c *checker) windows(project argocd.Project, members []string) {
 	}
 	c.add(severity, RuleWindows, "push while syncs are allowed (argocd proj windows list "+project.Name+"), then check kubectl apl status",
 		"AppProject %s (used by %s) has %s, so a push may not be synced",
-		project.Name, named(members), finding.Count(project.SyncWindows, "sync window"))
+		project.Name, nameList(members), finding.Count(project.SyncWindows, "sync window"))
 }

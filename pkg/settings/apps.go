@@ -75,7 +75,7 @@ func (r *reader) add(rule string, path values.Path, message, next string) {
 }
 
 // addWithoutPath adds a finding for an unknown key. It omits the path, because the key could be a secret.
-func (r *reader) unknown(rule string, path values.Path, message, next string) {
+func (r *reader) addWithoutPath(rule string, path values.Path, message, next string) {
 	r.add(rule, path, message, next)
 	r.findings[len(r.findings)-1].Path = ""
 }
@@ -96,7 +96,7 @@ func (r *reader) file() *Apps {
 	r.warnings()
 	for _, key := range slices.Sorted(maps.Keys(r.doc.Values)) {
 		if key != appsKey {
-			r.unknown("settings-parse", values.Path{}.Key(key), "unknown key, expected "+appsKey, "put app settings under "+appsKey+".NAME")
+			r.addWithoutPath("settings-parse", values.Path{}.Key(key), "unknown key, expected "+appsKey, "put app settings under "+appsKey+".NAME")
 		}
 	}
 	out := &Apps{apps: map[string]located{}}
@@ -110,11 +110,11 @@ func (r *reader) file() *Apps {
 		tree, ok := list[name].(map[string]any)
 		switch {
 		case !namePattern.MatchString(name):
-			r.unknown("settings-parse", at, "invalid app name", "use lowercase letters, digits and hyphens")
+			r.addWithoutPath("settings-parse", at, "invalid app name", "use lowercase letters, digits and hyphens")
 		case !ok && list[name] != nil:
 			r.add("settings-parse", at, "app settings must be a map", "write them as a map, such as enabled: true")
 		default:
-			r.flags(name, tree, at)
+			r.checkFlags(name, tree, at)
 			if _, raw := tree[rawKey]; raw {
 				r.add("settings-parse", at.Key(rawKey), rawKey+" has no effect here", "move chart values to the release's custom file")
 			}
@@ -125,7 +125,7 @@ func (r *reader) file() *Apps {
 }
 
 // checkFlags requires an app's install flags to be booleans. Another type could switch a release on or off by accident.
-func (r *reader) flags(name string, tree map[string]any, at values.Path) {
+func (r *reader) checkFlags(name string, tree map[string]any, at values.Path) {
 	for _, flag := range flagsOf(name) {
 		switch v, ok := values.Lookup(tree, flag); {
 		case !ok, v == nil:

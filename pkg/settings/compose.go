@@ -98,7 +98,7 @@ func compose(list []*envelope, flagsOnly bool) (*composed, error) {
 		if flagsOnly && len(kept) == 0 {
 			continue
 		}
-		text, lost, err := e.block(kept, indent)
+		text, lost, err := e.entry(kept, indent)
 		if err != nil {
 			return nil, fmt.Errorf("write app %s: %w", e.name, err)
 		}
@@ -128,7 +128,7 @@ func compose(list []*envelope, flagsOnly bool) (*composed, error) {
 }
 
 // entry returns the app's entry in apps.yaml, and the envelope's comments that the entry lacks.
-func (e *envelope) block(kept map[string]any, indent string) (string, []lostComment, error) {
+func (e *envelope) entry(kept map[string]any, indent string) (string, []lostComment, error) {
 	text, ok := e.cut(kept, indent)
 	if !ok {
 		written, err := values.Marshal(map[string]any{e.name: kept})

@@ -49,7 +49,7 @@ func readEnvelopes(files []File) ([]*envelope, []finding.Finding) {
 	slices.SortFunc(files, func(a, b File) int { return strings.Compare(a.Path, b.Path) })
 	first := map[string]*envelope{}
 	for _, file := range files {
-		if f, refused := refuseName(file.Path); refused {
+		if f, refused := checkFileName(file.Path); refused {
 			findings = append(findings, f)
 		}
 		if !isEnvelope(file.Path) {
@@ -86,7 +86,7 @@ func isEnvelope(file string) bool {
 }
 
 // checkFileName returns a finding and true if the name marks a secrets file or a YAML file that the platform ignores.
-func refuseName(file string) (finding.Finding, bool) {
+func checkFileName(file string) (finding.Finding, bool) {
 	f := finding.Finding{Severity: finding.Error, File: file}
 	switch {
 	case SecretFile(file):
@@ -120,7 +120,7 @@ func readEnvelope(file File) (*envelope, []finding.Finding) {
 			"move the file out of "+layout.AppsDir+", or set kind: "+envelopeKind)
 		return nil, r.findings
 	}
-	r.envelopeKeys()
+	r.checkEnvelopeKeys()
 	e := &envelope{file: file.Path, doc: doc, name: r.name(file.Path)}
 	spec, ok := doc.Values["spec"].(map[string]any)
 	if !ok && doc.Values["spec"] != nil {
@@ -130,22 +130,22 @@ func readEnvelope(file File) (*envelope, []finding.Finding) {
 	if e.name == "" {
 		return nil, r.findings
 	}
-	r.flags(e.name, spec, values.Path{}.Key("spec"))
+	r.checkFlags(e.name, spec, values.Path{}.Key("spec"))
 	return e, r.findings
 }
 
 // checkEnvelopeKeys reports unknown top-level keys, and metadata other than the name. apps.yaml cannot store them.
-func (r *reader) envelopeKeys() {
+func (r *reader) checkEnvelopeKeys() {
 	for _, key := range slices.Sorted(maps.Keys(r.doc.Values)) {
 		if !slices.Contains([]string{"apiVersion", "kind", "metadata", "spec", "status"}, key) {
-			r.unknown("settings-envelope", values.Path{}.Key(key), "unknown key, ignored by the platform", "move it below spec, or remove it")
+			r.addWithoutPath("settings-envelope", values.Path{}.Key(key), "unknown key, ignored by the platform", "move it below spec, or remove it")
 		}
 	}
 	metadata, _ := r.doc.Values["metadata"].(map[string]any)
 	for _, key := range slices.Sorted(maps.Keys(metadata)) {
 		if key != "name" {
 			at := values.Path{}.Key("metadata").Key(key)
-			r.unknown("settings-envelope", at, layout.AppsFile+" does not support this field, so it is dropped", "check that nothing depends on it")
+			r.addWithoutPath("settings-envelope", at, layout.AppsFile+" does not support this field, so it is dropped", "check that nothing depends on it")
 			r.findings[len(r.findings)-1].Severity = finding.Warning
 		}
 	}

@@ -101,7 +101,7 @@ func (s *Settings) read(f Flag) Reading {
 	}
 	r.File = doc.Name
 	r.Line, r.Column = doc.Position(at)
-	r.State, r.Text = f.judge(value)
+	r.State, r.Text = f.interpret(value)
 	r.Text += fmt.Sprintf(" at %s:%d", r.File, r.Line)
 	if conflict := platform.FlagConflict(s.files[platform.ClusterFile], f.Path, value); f.Root == appsKey && conflict != "" {
 		r.State, r.Text = On, r.Text+" but "+conflict // never remove a release that either file enables
@@ -110,7 +110,7 @@ func (s *Settings) read(f Flag) Reading {
 }
 
 // interpret returns the flag's state for a value, and a description of it.
-func (f Flag) judge(value any) (State, string) {
+func (f Flag) interpret(value any) (State, string) {
 	name := f.String()
 	if f.Item == "" {
 		switch on, boolean := value.(bool); {

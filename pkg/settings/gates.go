@@ -96,7 +96,7 @@ type gateRow struct {
 }
 
 // appFlag returns the flag apps.NAME.enabled, or apps.NAME.KEYS if keys are given.
-func on(name string, keys ...string) Flag {
+func appFlag(name string, keys ...string) Flag {
 	path := values.Path{}.Key(name)
 	for _, key := range keys {
 		path = path.Key(key)
@@ -123,30 +123,30 @@ func gateTable() []gateRow {
 			keycloak/keycloak keycloak/keycloak-artifacts keycloak/keycloak-otomi-db
 			monitoring/prometheus-operator otomi/otomi-api otomi/otomi-console otomi-operator/otomi-operator
 			sealed-secrets/sealed-secrets`},
-		one(on("gitea"), `gitea/gitea gitea/gitea-artifacts gitea/gitea-db-secret-artifacts gitea/gitea-otomi-db gitea/gitea-valkey
+		one(appFlag("gitea"), `gitea/gitea gitea/gitea-artifacts gitea/gitea-db-secret-artifacts gitea/gitea-otomi-db gitea/gitea-valkey
 			apl-gitea-operator/apl-gitea-operator apl-gitea-operator/apl-gitea-operator-artifacts`),
-		one(on("harbor"), `harbor/harbor harbor/harbor-artifacts harbor/harbor-otomi-db
+		one(appFlag("harbor"), `harbor/harbor harbor/harbor-artifacts harbor/harbor-otomi-db
 			apl-harbor-operator/apl-harbor-operator apl-harbor-operator/apl-harbor-operator-artifacts`),
-		one(on("tekton"), `tekton-pipelines/tekton-pipelines tekton-pipelines/tekton-pipelines-artifacts
+		one(appFlag("tekton"), `tekton-pipelines/tekton-pipelines tekton-pipelines/tekton-pipelines-artifacts
 			tekton-pipelines/tekton-triggers tekton-dashboard/tekton-dashboard tekton-dashboard/tekton-dashboard-artifacts`),
-		one(on("knative"), "knative-operator/knative-operator knative-serving/knative-serving knative-serving/knative-serving-artifacts"),
-		{flags: []Flag{on("otel"), on("loki")}, releases: "otel/otel-operator otel/otel-operator-artifacts istio-system/istio-resources-artifacts"},
-		one(on("loki"), "monitoring/loki monitoring/loki-artifacts"),
-		one(on("kyverno"), "kyverno/kyverno kyverno/kyverno-artifacts"),
-		one(on("kubeflow-pipelines"), "kfp/kubeflow-pipelines kfp/kubeflow-pipelines-artifacts"),
-		one(on("dex"), "dex/dex dex/dex-artifacts"),
-		one(on("reloader"), "reloader/reloader"),
-		one(on("kserve"), "kserve/kserve"),
-		one(on("rabbitmq"), "rabbitmq/rabbitmq"),
-		one(on("trivy"), "trivy-operator/trivy-operator"),
-		one(on("policy-reporter"), "policy-reporter/policy-reporter"),
-		one(on("linode-cfw"), "kube-system/linode-cfw"),
-		one(on("metrics-server"), "kube-system/metrics-server"),
-		one(on("git-server"), "git-server/git-server"),
-		one(on("prometheus"), "monitoring/prometheus-operator-artifacts monitoring/prometheus-blackbox-exporter"),
-		one(on("grafana"), "grafana/grafana-dashboards"),
-		one(on("istio", "ambient"), "istio-system/istio-cni istio-system/ztunnel"),
-		one(on("istio", "egressGateway", enabledKey), "istio-system/istio-egressgateway"),
+		one(appFlag("knative"), "knative-operator/knative-operator knative-serving/knative-serving knative-serving/knative-serving-artifacts"),
+		{flags: []Flag{appFlag("otel"), appFlag("loki")}, releases: "otel/otel-operator otel/otel-operator-artifacts istio-system/istio-resources-artifacts"},
+		one(appFlag("loki"), "monitoring/loki monitoring/loki-artifacts"),
+		one(appFlag("kyverno"), "kyverno/kyverno kyverno/kyverno-artifacts"),
+		one(appFlag("kubeflow-pipelines"), "kfp/kubeflow-pipelines kfp/kubeflow-pipelines-artifacts"),
+		one(appFlag("dex"), "dex/dex dex/dex-artifacts"),
+		one(appFlag("reloader"), "reloader/reloader"),
+		one(appFlag("kserve"), "kserve/kserve"),
+		one(appFlag("rabbitmq"), "rabbitmq/rabbitmq"),
+		one(appFlag("trivy"), "trivy-operator/trivy-operator"),
+		one(appFlag("policy-reporter"), "policy-reporter/policy-reporter"),
+		one(appFlag("linode-cfw"), "kube-system/linode-cfw"),
+		one(appFlag("metrics-server"), "kube-system/metrics-server"),
+		one(appFlag("git-server"), "git-server/git-server"),
+		one(appFlag("prometheus"), "monitoring/prometheus-operator-artifacts monitoring/prometheus-blackbox-exporter"),
+		one(appFlag("grafana"), "grafana/grafana-dashboards"),
+		one(appFlag("istio", "ambient"), "istio-system/istio-cni istio-system/ztunnel"),
+		one(appFlag("istio", "egressGateway", enabledKey), "istio-system/istio-egressgateway"),
 		one(Flag{Root: "otomi", Path: values.Path{}.Key("hasExternalDNS")}, "external-dns/external-dns external-dns/external-dns-artifacts"),
 		one(Flag{Root: "alerts", Path: values.Path{}.Key("receivers"), Item: "msteams"}, "monitoring/prometheus-msteams monitoring/prometheus-msteams-artifacts"),
 		one(provider("linode"), "cert-manager/cert-manager-webhook-linode"),

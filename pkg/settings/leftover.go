@@ -23,8 +23,8 @@ func CompareLeftover(apps *Apps, text []byte, files []File, limit int) (l *Lefto
 	if finding.HasError(findings) {
 		return nil, false
 	}
-	body, head := unstamped(text)
-	l = &Leftover{envelopes: list, Edited: head.of != digest(body) || head.own, Changed: true}
+	body, head := splitHeader(text)
+	l = &Leftover{envelopes: list, Edited: head.sum != digest(body) || head.edited, Changed: true}
 	for _, flagsOnly := range []bool{false, true} {
 		c, err := compose(list, flagsOnly)
 		if err != nil {
@@ -34,7 +34,7 @@ func CompareLeftover(apps *Apps, text []byte, files []File, limit int) (l *Lefto
 		if !flagsOnly || len(paths) < len(l.Differences) {
 			l.Differences = paths
 		}
-		l.Changed = l.Changed && head.of != digest(c.body)
+		l.Changed = l.Changed && head.sum != digest(c.body)
 	}
 	return l, true
 }

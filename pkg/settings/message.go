@@ -30,7 +30,7 @@ func (p *Plan) Body() string {
 		if len(a.Raw) == 0 {
 			continue
 		}
-		b.WriteString("\n* " + a.Name + ": " + rawKey + " " + a.home() + "\n")
+		b.WriteString("\n* " + a.Name + ": " + rawKey + " " + a.rawDestination() + "\n")
 		for i, r := range a.Raw {
 			if i == maxNamed {
 				fmt.Fprintf(&b, "  and %d more\n", len(a.Raw)-i)
@@ -62,7 +62,7 @@ func (p *Plan) Subject() string {
 }
 
 // rawDestination describes where the app's _rawValues are kept after the migration.
-func (a App) home() string {
+func (a App) rawDestination() string {
 	r := a.Raw[0]
 	switch {
 	case r.State == RawNoEffect:

@@ -36,7 +36,7 @@ func NewPlan(in Input, options Options) (*Plan, error) {
 		return nil, err
 	}
 	p.envelopes, p.plan.Findings = readEnvelopes(in.Files)
-	if err := p.make(); err != nil {
+	if err := p.build(); err != nil {
 		return nil, err
 	}
 	slices.SortStableFunc(p.plan.Findings, finding.Compare)
@@ -47,8 +47,8 @@ func NewPlan(in Input, options Options) (*Plan, error) {
 	return p.plan, nil
 }
 
-func (p *planner) make() error {
-	there, found, err := p.in.Read(layout.AppsFile)
+func (p *planner) build() error {
+	current, found, err := p.in.Read(layout.AppsFile)
 	switch {
 	case err != nil:
 		return fmt.Errorf("read %s: %w", layout.AppsFile, err)
@@ -65,12 +65,12 @@ func (p *planner) make() error {
 		return err
 	}
 	for _, e := range p.envelopes {
-		if err := p.app(e); err != nil {
+		if err := p.addApp(e); err != nil {
 			return err
 		}
 	}
 	p.lostComments(c)
-	data, err := p.decide(c, there, found)
+	data, err := p.planFile(c, current, found)
 	if err != nil {
 		return err
 	}
@@ -82,10 +82,10 @@ func (p *planner) make() error {
 }
 
 // addApp adds an app's summary and findings to the plan.
-func (p *planner) app(e *envelope) error {
+func (p *planner) addApp(e *envelope) error {
 	kept := e.kept(p.options.FlagsOnly)
 	a := App{Name: e.name, File: e.file, Flags: []FlagValue{}, Releases: []string{}}
-	show := p.shower(nil)
+	show := p.newMasker(nil)
 	for _, leaf := range values.Leaves(flagsIn(e.name, e.spec), nil) {
 		if on, ok := leaf.Value.(bool); ok {
 			a.Flags = append(a.Flags, FlagValue{Path: show.path(leaf.Path).String(), Value: on})
@@ -94,7 +94,7 @@ func (p *planner) app(e *envelope) error {
 	if len(kept) > 0 {
 		a.Settings = len(values.Leaves(kept, nil))
 	}
-	raw, findings, err := p.raws(e)
+	raw, findings, err := p.rawValues(e)
 	if err != nil {
 		return err
 	}
@@ -119,7 +119,7 @@ func (p *planner) app(e *envelope) error {
 // dropped lists the settings that Options.FlagsOnly omits, excluding _rawValues.
 func (p *planner) dropped(e *envelope, kept map[string]any) []Dropped {
 	full := e.kept(false)
-	show := p.shower(map[string]any{e.name: full})
+	show := p.newMasker(map[string]any{e.name: full})
 	var out []Dropped
 	rest := without(full, kept)
 	if len(rest) == 0 {

@@ -37,7 +37,7 @@ type Raw struct {
 }
 
 // rawValues lists an app's _rawValues, with a finding if the release's custom file does not preserve them.
-func (p *planner) raws(e *envelope) ([]Raw, []finding.Finding, error) {
+func (p *planner) rawValues(e *envelope) ([]Raw, []finding.Finding, error) {
 	at := values.Path{}.Key("spec").Key(rawKey)
 	value, ok := values.Lookup(e.doc.Values, at)
 	tree, isMap := value.(map[string]any)
@@ -52,7 +52,7 @@ func (p *planner) raws(e *envelope) ([]Raw, []finding.Finding, error) {
 			return nil, nil, err
 		}
 	}
-	show := p.shower(map[string]any{e.name: value}) // value can also be a list or a string
+	show := p.newMasker(map[string]any{e.name: value}) // value can also be a list or a string
 	var out []Raw
 	for _, leaf := range values.Leaves(value, nil) {
 		r := Raw{State: RawUnknown}
@@ -68,7 +68,7 @@ func (p *planner) raws(e *envelope) ([]Raw, []finding.Finding, error) {
 		}
 		out = append(out, r)
 	}
-	return out, p.warnOfRaw(e, at, out), nil
+	return out, p.rawFindings(e, at, out), nil
 }
 
 // rawState compares a raw value with the result of valueFiles.
@@ -103,7 +103,7 @@ func (p *planner) valueFiles(id app.ID) (merged, custom map[string]any, err erro
 	return merged, custom, nil
 }
 
-func (p *planner) warnOfRaw(e *envelope, at values.Path, list []Raw) []finding.Finding {
+func (p *planner) rawFindings(e *envelope, at values.Path, list []Raw) []finding.Finding {
 	f := finding.Finding{Rule: rawvalues.Rule, Severity: finding.Warning, App: e.name, File: e.file, Path: at.String()}
 	f.Line, f.Column = e.doc.Position(at)
 	switch has := func(state RawState) bool {

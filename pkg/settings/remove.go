@@ -18,7 +18,7 @@ func (p *planner) remove() {
 	if !p.options.PlatformReads {
 		p.plan.Findings = append(p.plan.Findings, finding.Finding{Rule: "settings-remove", Severity: finding.Error, File: layout.AppsDir,
 			Message: fmt.Sprintf("the platform%s may not read %s; without %s it would disable and delete most apps%s",
-				p.plan.Platform.words(), layout.AppsFile, layout.AppsDir, p.wouldGo()),
+				p.plan.Platform.versionSuffix(), layout.AppsFile, layout.AppsDir, p.enabledSuffix()),
 			Next: "omit --remove-env-apps, or, if the release notes say this version reads " + layout.AppsFile + ", add --platform-reads-apps-yaml"})
 		return
 	}
@@ -36,7 +36,7 @@ func (p *planner) remove() {
 }
 
 // versionSuffix returns the platform version in parentheses, for use in a message, or "" if it is unknown.
-func (p Platform) words() string {
+func (p Platform) versionSuffix() string {
 	var parts []string
 	if p.Version != "" {
 		parts = append(parts, "version "+p.Version)
@@ -51,7 +51,7 @@ func (p Platform) words() string {
 }
 
 // enabledSuffix returns a message suffix that lists the apps enabled in env/apps, or "" if there are none.
-func (p *planner) wouldGo() string {
+func (p *planner) enabledSuffix() string {
 	var names []string
 	for _, e := range p.envelopes {
 		if on, ok := e.spec[enabledKey].(bool); ok && on {

@@ -55,13 +55,13 @@ func (p *planner) scan(data []byte) error {
 			f := hit.Finding
 			f.Message, f.File = "in a comment: "+f.Message, layout.AppsFile
 			f.Line, f.Column = line+f.Line-1, 1
-			p.atSource(&f, doc)
+			p.moveToEnvelope(&f, doc)
 			if !p.excepted(f, used) {
 				p.plan.Findings = append(p.plan.Findings, f)
 			}
 		}
 	})
-	p.idle(used)
+	p.warnUnused(used)
 	return nil
 }
 
@@ -71,7 +71,7 @@ func (p *planner) fromEnvelopes() bool {
 }
 
 // moveToEnvelope points a finding in a comment to the line in env/apps that the comment came from.
-func (p *planner) atSource(f *finding.Finding, doc *values.Document) {
+func (p *planner) moveToEnvelope(f *finding.Finding, doc *values.Document) {
 	lines := strings.Split(doc.Text(), "\n")
 	if !p.fromEnvelopes() || f.Line < 1 || f.Line > len(lines) {
 		return
@@ -106,7 +106,7 @@ func (p *planner) excepted(f finding.Finding, used []bool) bool {
 }
 
 // warnUnused warns about exceptions that match nothing. They are obsolete or misspelled.
-func (p *planner) idle(used []bool) {
+func (p *planner) warnUnused(used []bool) {
 	for i, e := range p.in.Exceptions {
 		if !used[i] {
 			p.plan.Findings = append(p.plan.Findings, finding.Finding{Rule: "exception-unused", Severity: finding.Warning, File: layout.ConfigFile, Line: e.Line, Column: e.Column,

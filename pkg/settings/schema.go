@@ -72,7 +72,7 @@ func appSchema(name string) map[string]any {
 			at = inner
 		}
 		flag := map[string]any{"type": orNull("boolean")}
-		if text := switches(name, path); text != "" {
+		if text := describeFlag(name, path); text != "" {
 			flag["description"] = text
 		}
 		at[path[len(path)-1].Key] = flag
@@ -81,7 +81,7 @@ func appSchema(name string) map[string]any {
 }
 
 // describeFlag returns the schema description of a flag, which lists the releases that it switches.
-func switches(name string, path values.Path) string {
+func describeFlag(name string, path values.Path) string {
 	if name == "" {
 		return ""
 	}

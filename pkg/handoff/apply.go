@@ -29,7 +29,7 @@ func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun) error {
 		live, err := p.in.PatchObject(ctx, p.Object.tree(), p.Patch, cluster.WriteOptions{Manager: Manager, DryRun: dryRun == cluster.DryRunServer})
 		switch {
 		case err == nil:
-			return p.written(live)
+			return p.verify(live)
 		case !errors.Is(err, cluster.ErrChanged):
 			return err
 		}
@@ -46,9 +46,9 @@ func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun) error {
 }
 
 // verify checks that the patch took effect. The API server silently drops fields that the kind does not define.
-func (p *Plan) written(live map[string]any) error {
-	_, there := lookup(live, p.change.keys)
-	if has := there == len(p.change.keys); has != (p.change.value != nil) {
+func (p *Plan) verify(live map[string]any) error {
+	_, depth := lookup(live, p.change.keys)
+	if has := depth == len(p.change.keys); has != (p.change.value != nil) {
 		return fmt.Errorf("%s of %s %s: %w", p.Field, p.Object.Kind, p.Object.Name, ErrNoField)
 	}
 	p.Written = p.DryRun == ""

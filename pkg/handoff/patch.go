@@ -17,7 +17,7 @@ type change struct {
 func (c change) field() string { return strings.Join(c.keys, ".") }
 
 // lookup returns the value at keys, and the number of leading keys that exist.
-func lookup(object map[string]any, keys []string) (value any, there int) {
+func lookup(object map[string]any, keys []string) (value any, depth int) {
 	value = object
 	for i, key := range keys {
 		parent, _ := value.(map[string]any)
@@ -35,15 +35,15 @@ func lookup(object map[string]any, keys []string) (value any, there int) {
 func (c change) patches(object map[string]any) (patch, inverse []cluster.Operation) {
 	version, _ := lookup(object, []string{"metadata", "resourceVersion"})
 	patch = []cluster.Operation{cluster.Test(version, "metadata", "resourceVersion")}
-	old, there := lookup(object, c.keys)
+	old, depth := lookup(object, c.keys)
 	if c.value == nil {
 		return append(patch, cluster.Remove(c.keys...)), []cluster.Operation{cluster.Add(old, c.keys...)}
 	}
-	if there == len(c.keys) {
+	if depth == len(c.keys) {
 		return append(patch, cluster.Add(c.value, c.keys...)), []cluster.Operation{cluster.Add(old, c.keys...)}
 	}
-	value, first := c.value, c.keys[:there+1]
-	for i := len(c.keys) - 1; i > there; i-- {
+	value, first := c.value, c.keys[:depth+1]
+	for i := len(c.keys) - 1; i > depth; i-- {
 		value = map[string]any{c.keys[i]: value}
 	}
 	return append(patch, cluster.Add(value, first...)), []cluster.Operation{cluster.Remove(first...)}

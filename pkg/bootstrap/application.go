@@ -14,11 +14,11 @@ import (
 )
 
 // planApplication returns the action and the desired state for an Application.
-func (p *Plan) decide(f *folderApp) Object {
+func (p *Plan) planApplication(f *folderApp) Object {
 	o := Object{Kind: "Application", Namespace: f.Namespace, Name: f.Name, From: f.Path, app: f}
 	switch {
-	case f.left != "":
-		o.Action, o.Reason = Left, f.left
+	case f.skipReason != "":
+		o.Action, o.Reason = Left, f.skipReason
 		return o
 	case f.live == nil:
 		o.Sync = SyncAuto
@@ -33,12 +33,12 @@ func (p *Plan) decide(f *folderApp) Object {
 		p.add(finding.Finding{Rule: RuleDeleting, Severity: finding.Error, App: f.Name,
 			Message: fmt.Sprintf("Application %s is being deleted", f.Name), Next: "wait until it is gone, then retry"})
 		return o
-	case !p.samePlace(&o, f):
+	case !p.checkSource(&o, f):
 		return o
 	}
 	o.want = p.adapt(&o, f)
 	o.Changes = differences(o.want, f.live.Object())
-	if p.turnsOff(f, o.want) {
+	if p.disablesAutoSync(f, o.want) {
 		o.Changes = append(o.Changes, "spec.syncPolicy.automated")
 	}
 	if o.Action = Change; len(o.Changes) == 0 {
@@ -52,7 +52,7 @@ func (p *Plan) decide(f *folderApp) Object {
 // checkSource reports whether the live Application syncs exactly the desired folder. If not, it sets the action to
 // Left, because changing the source would prune the current resources. That is an error, except for a custom root app
 // that already syncs the Application files.
-func (p *Plan) samePlace(o *Object, f *folderApp) bool {
+func (p *Plan) checkSource(o *Object, f *folderApp) bool {
 	directories, want := f.live.Directories(), f.Directory()
 	if len(directories) == 1 && len(f.live.RepoURLs()) == 1 {
 		d := directories[0]
@@ -70,17 +70,17 @@ func (p *Plan) samePlace(o *Object, f *folderApp) bool {
 		return false
 	}
 	o.Reason = "syncs another source"
-	var places []string
+	var sources []string
 	for _, d := range directories {
-		places = append(places, fmt.Sprintf("%s of %s at %s", cmp.Or(d.Path, "the root"), argocd.RedactURL(d.RepoURL), d.Revision))
+		sources = append(sources, fmt.Sprintf("%s of %s at %s", cmp.Or(d.Path, "the root"), argocd.RedactURL(d.RepoURL), d.Revision))
 	}
-	if len(places) == 0 {
-		places = []string{"no folder of manifests"}
+	if len(sources) == 0 {
+		sources = []string{"no folder of manifests"}
 	}
 	p.add(finding.Finding{
 		Rule: RulePlace, Severity: finding.Error, App: f.Name,
 		Message: fmt.Sprintf("Application %s syncs %s, not %s of %s at %s; changing it would prune its resources",
-			f.Name, strings.Join(places, ", "), f.Path, argocd.RedactURL(f.RepoURL), f.Revision),
+			f.Name, strings.Join(sources, ", "), f.Path, argocd.RedactURL(f.RepoURL), f.Revision),
 		Next: "check --values-repo-url, --values-revision and --root-app, or edit the Application",
 	})
 	return false
@@ -98,8 +98,8 @@ func (p *Plan) adapt(o *Object, f *folderApp) map[string]any {
 		}
 	}
 	policy := spec["syncPolicy"].(map[string]any)
-	policy["syncOptions"] = options(policy["syncOptions"].([]any), f.live.PolicyOptions(), f.root && p.stalls())
-	automation, others := f.live.Automation(), p.othersAutomate(f.live)
+	policy["syncOptions"] = mergeSyncOptions(policy["syncOptions"].([]any), f.live.PolicyOptions(), f.root && p.stalls())
+	automation, others := f.live.Automation(), p.automationManagers(f.live)
 	switch {
 	case f.live.Automated() && (p.options.Sync != SyncManual || len(others) > 0):
 		o.Sync, policy["automated"] = SyncAuto, automation
@@ -111,7 +111,7 @@ func (p *Plan) adapt(o *Object, f *folderApp) map[string]any {
 		}
 	case p.options.Sync == SyncAuto:
 		o.Sync, policy["automated"] = SyncAuto, f.Automation()
-		if _, said := automation["enabled"]; said {
+		if _, set := automation["enabled"]; set {
 			policy["automated"].(map[string]any)["enabled"] = true
 		}
 	default:
@@ -128,7 +128,7 @@ func (p *Plan) adapt(o *Object, f *folderApp) map[string]any {
 }
 
 // automationManagers returns the field managers of spec.syncPolicy.automated, other than Manager.
-func (p *Plan) othersAutomate(live *argocd.Application) (names []string) {
+func (p *Plan) automationManagers(live *argocd.Application) (names []string) {
 	for _, m := range live.FieldManagers("spec", "syncPolicy", "automated") {
 		if m.Name != Manager && !slices.Contains(names, m.Name) {
 			names = append(names, m.Name)
@@ -138,14 +138,14 @@ func (p *Plan) othersAutomate(live *argocd.Application) (names []string) {
 }
 
 // disablesAutoSync reports whether applying want removes spec.syncPolicy.automated from the live Application.
-func (p *Plan) turnsOff(f *folderApp, want map[string]any) bool {
+func (p *Plan) disablesAutoSync(f *folderApp, want map[string]any) bool {
 	policy := want["spec"].(map[string]any)["syncPolicy"].(map[string]any)
-	return policy["automated"] == nil && f.live.Automation() != nil && len(p.othersAutomate(f.live)) == 0
+	return policy["automated"] == nil && f.live.Automation() != nil && len(p.automationManagers(f.live)) == 0
 }
 
 // mergeSyncOptions adds the wanted sync options to the live ones. It drops argocd.StallOption only if stalls is true,
 // because the option is otherwise harmless.
-func options(wanted []any, live []string, stalls bool) []any {
+func mergeSyncOptions(wanted []any, live []string, stalls bool) []any {
 	out := []any{}
 	for _, option := range live {
 		if !stalls || option != argocd.StallOption {

@@ -16,7 +16,7 @@ var ErrNotKept = errors.New("the result differs from what was applied")
 // Carry applies the pending objects in order and calls applied after each one. It returns ErrRefused if the plan has
 // errors, and does nothing for a dry run. It stops at the first error; Object.Done then shows which objects were
 // applied, and a new run continues with the rest.
-func (p *Plan) Carry(ctx context.Context, said func(o *Object)) error {
+func (p *Plan) Carry(ctx context.Context, applied func(o *Object)) error {
 	if p.Refused() {
 		return ErrRefused
 	}
@@ -41,7 +41,7 @@ func (p *Plan) Carry(ctx context.Context, said func(o *Object)) error {
 			return fmt.Errorf("apply %s %s: %w: auto-sync is still on; turn it off: %s",
 				o.Kind, o.Name, ErrNotKept, argocd.EndAutomation(o.Namespace, o.Name))
 		}
-		said(o)
+		applied(o)
 	}
 	return nil
 }

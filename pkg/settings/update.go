@@ -28,28 +28,28 @@ func digest(body []byte) string {
 }
 
 // withHeader returns body below a default header that records the digest sum.
-func stamped(body []byte, of string) []byte {
-	return append([]byte(headerIntro+digestIntro+of+"\n"), body...)
+func withHeader(body []byte, sum string) []byte {
+	return append([]byte(headerIntro+digestIntro+sum+"\n"), body...)
 }
 
 // header is the parsed header of apps.yaml. sum is the recorded digest, or "" if the file has none. edited is true if
 // the lines above the digest differ from the default.
 type header struct {
-	above string // the lines above the digest line
-	of    string
-	own   bool
+	above  string // the lines above the digest line
+	sum    string
+	edited bool
 }
 
 // prepend returns body below this header, with the digest replaced by sum.
-func (h header) stamp(body []byte, of string) []byte {
-	if h.of == "" {
-		return stamped(body, of)
+func (h header) prepend(body []byte, sum string) []byte {
+	if h.sum == "" {
+		return withHeader(body, sum)
 	}
-	return append([]byte(h.above+digestIntro+of+"\n"), body...)
+	return append([]byte(h.above+digestIntro+sum+"\n"), body...)
 }
 
 // splitHeader splits apps.yaml into body and header. Without a digest line, the whole file is the body.
-func unstamped(data []byte) (body []byte, h header) {
+func splitHeader(data []byte) (body []byte, h header) {
 	rest := string(data)
 	for line := range strings.Lines(rest) {
 		if !strings.HasPrefix(line, "#") {
@@ -57,8 +57,8 @@ func unstamped(data []byte) (body []byte, h header) {
 		}
 		rest = rest[len(line):]
 		if sum, ok := strings.CutPrefix(line, digestIntro); ok {
-			h.of = strings.TrimSpace(sum)
-			h.own = strings.ReplaceAll(h.above, "\r\n", "\n") != headerIntro
+			h.sum = strings.TrimSpace(sum)
+			h.edited = strings.ReplaceAll(h.above, "\r\n", "\n") != headerIntro
 			return []byte(rest), h
 		}
 		h.above += line
@@ -69,9 +69,9 @@ func unstamped(data []byte) (body []byte, h header) {
 // planFile sets the plan's effect on apps.yaml and returns the file's new content. If only one of apps.yaml and
 // env/apps was edited since the last run, that side wins. If both were, or the digest is missing, each difference is an
 // error unless Options.Prefer selects a side.
-func (p *planner) decide(c *composed, there []byte, found bool) ([]byte, error) {
+func (p *planner) planFile(c *composed, current []byte, found bool) ([]byte, error) {
 	plan := p.plan
-	fresh := stamped(c.body, digest(c.body))
+	fresh := withHeader(c.body, digest(c.body))
 	write := func(effect Effect, reason string, data []byte) ([]byte, error) {
 		plan.Effect, plan.Reason = effect, reason
 		return data, nil
@@ -79,19 +79,19 @@ func (p *planner) decide(c *composed, there []byte, found bool) ([]byte, error) 
 	if !found {
 		return write(Create, "generated from "+layout.AppsDir, fresh)
 	}
-	body, head := unstamped(there)
-	of := head.of
-	edited, changed := of != digest(body) || head.own, of != digest(c.body)
+	body, head := splitHeader(current)
+	sum := head.sum
+	edited, changed := sum != digest(body) || head.edited, sum != digest(c.body)
 	switch {
 	case !edited && !changed:
-		if effect, err := p.left(there); effect != Same {
-			return there, err
+		if effect, err := p.planUncommitted(current); effect != Same {
+			return current, err
 		}
-		return write(Same, "matches "+layout.AppsDir, there)
-	case !edited && (p.options.Prefer == EnvApps || !p.gone(there)):
+		return write(Same, "matches "+layout.AppsDir, current)
+	case !edited && (p.options.Prefer == EnvApps || !p.checkMissingEnvelopes(current)):
 		return write(Update, layout.AppsDir+" or the migration options changed", fresh)
 	}
-	now, err := Parse(layout.AppsFile, there)
+	apps, err := Parse(layout.AppsFile, current)
 	var broken *Error
 	switch {
 	case err == nil:
@@ -101,28 +101,28 @@ func (p *planner) decide(c *composed, there []byte, found bool) ([]byte, error) 
 		return write(Update, "unreadable, and "+layout.AppsDir+" is preferred", fresh)
 	default:
 		plan.Findings = append(plan.Findings, broken.Findings...)
-		return there, nil
+		return current, nil
 	}
 	want := map[string]any{appsKey: c.tree}
 	switch {
 	case !edited && p.options.Prefer != AppsYAML: // checkMissingEnvelopes has added the error
-		return there, nil
-	case values.Equal(now.Tree(), want):
-		return write(Same, "matches "+layout.AppsDir+" except for formatting", there)
-	case of != "" && !changed:
-		return write(Same, "edited by hand, and "+layout.AppsDir+" is unchanged", there)
+		return current, nil
+	case values.Equal(apps.Tree(), want):
+		return write(Same, "matches "+layout.AppsDir+" except for formatting", current)
+	case sum != "" && !changed:
+		return write(Same, "edited by hand, and "+layout.AppsDir+" is unchanged", current)
 	case p.options.Prefer == EnvApps:
 		return write(Update, "--prefer selects "+layout.AppsDir, fresh)
 	case p.options.Prefer == AppsYAML:
-		return write(Update, "kept by --prefer; "+layout.AppsDir+" is marked as reviewed", head.stamp(body, digest(c.body)))
+		return write(Update, "kept by --prefer; "+layout.AppsDir+" is marked as reviewed", head.prepend(body, digest(c.body)))
 	}
-	p.conflicts(now, c, of != "")
-	return there, nil
+	p.conflicts(apps, c, sum != "")
+	return current, nil
 }
 
 // planUncommitted plans to commit an apps.yaml that an earlier run left in the work tree. It returns Same if HEAD
 // already has the file, or if Input.Head is nil.
-func (p *planner) left(there []byte) (Effect, error) {
+func (p *planner) planUncommitted(current []byte) (Effect, error) {
 	if p.in.Head == nil {
 		return Same, nil
 	}
@@ -130,7 +130,7 @@ func (p *planner) left(there []byte) (Effect, error) {
 	switch {
 	case err != nil:
 		return Refused, fmt.Errorf("read %s in HEAD: %w", layout.AppsFile, err)
-	case found && charset.SameText(head, there):
+	case found && charset.SameText(head, current):
 		return Same, nil
 	case found:
 		p.plan.Effect = Update
@@ -144,19 +144,19 @@ func (p *planner) left(there []byte) (Effect, error) {
 // checkMissingEnvelopes reports whether apps.yaml has apps without a file in env/apps, and adds an error for them
 // unless apps.yaml is preferred. This happens if env/apps was removed and one file came back. Regenerating apps.yaml
 // would then drop all other apps, and the platform would disable them.
-func (p *planner) gone(there []byte) bool {
-	now, err := Parse(layout.AppsFile, there)
+func (p *planner) checkMissingEnvelopes(current []byte) bool {
+	apps, err := Parse(layout.AppsFile, current)
 	if err != nil {
 		return false // not expected: the file is unedited since it was generated
 	}
 	var names []string
 	first := finding.Finding{}
-	for _, name := range now.Names() {
+	for _, name := range apps.Names() {
 		if slices.ContainsFunc(p.envelopes, func(e *envelope) bool { return e.name == name }) {
 			continue
 		}
 		if names = append(names, name); len(names) == 1 {
-			_, first.Line, first.Column = now.Position(name, nil)
+			_, first.Line, first.Column = apps.Position(name, nil)
 		}
 	}
 	if len(names) == 0 {
@@ -173,24 +173,24 @@ func (p *planner) gone(there []byte) bool {
 }
 
 // conflicts adds an error for each path at which apps.yaml and env/apps differ, up to maxConflicts.
-func (p *planner) conflicts(now *Apps, c *composed, stamped bool) {
+func (p *planner) conflicts(apps *Apps, c *composed, stamped bool) {
 	why := "both were edited since the last migration"
 	if !stamped {
 		why = "cannot tell which is newer"
 	}
-	here, want := now.Tree(), map[string]any{appsKey: c.tree}
+	here, want := apps.Tree(), map[string]any{appsKey: c.tree}
 	paths := values.Differences(here, want, maxConflicts+1)
 	more := len(paths) > maxConflicts
 	paths = paths[:min(len(paths), maxConflicts)]
-	showHere, showWant := p.shower(here), p.shower(want)
+	showHere, showWant := p.newMasker(here), p.newMasker(want)
 	for _, path := range paths {
 		f := finding.Finding{Rule: "settings-conflict", Severity: finding.Error, File: layout.AppsFile, Path: showHere.path(path).String(),
 			Next: fmt.Sprintf("make them match, or use --prefer=%s to keep %s or --prefer=%s to regenerate it", AppsYAML, layout.AppsFile, EnvApps)}
 		if len(path) > 1 {
 			f.App = showHere.path(path)[1].Key
-			_, f.Line, f.Column = now.Position(path[1].Key, path[2:])
+			_, f.Line, f.Column = apps.Position(path[1].Key, path[2:])
 		}
-		f.Message = fmt.Sprintf("%s here, but %s in %s: %s", shownAt(showHere, here, path), shownAt(showWant, want, path), p.placeIn(path), why)
+		f.Message = fmt.Sprintf("%s here, but %s in %s: %s", displayValue(showHere, here, path), displayValue(showWant, want, path), p.envelopePosition(path), why)
 		if more {
 			f.Message += fmt.Sprintf(" (one of more than %d conflicts)", maxConflicts)
 		}
@@ -199,7 +199,7 @@ func (p *planner) conflicts(now *Apps, c *composed, stamped bool) {
 }
 
 // displayValue returns the masked value at path, or "not set".
-func shownAt(s *shower, tree map[string]any, path values.Path) string {
+func displayValue(s *masker, tree map[string]any, path values.Path) string {
 	value, ok := values.Lookup(tree, path)
 	if !ok {
 		return "not set"
@@ -209,7 +209,7 @@ func shownAt(s *shower, tree map[string]any, path values.Path) string {
 }
 
 // envelopePosition returns the file and line in env/apps that correspond to a path in apps.yaml.
-func (p *planner) placeIn(path values.Path) string {
+func (p *planner) envelopePosition(path values.Path) string {
 	e := p.envelopeOf(path)
 	if e == nil {
 		return layout.AppsDir

@@ -50,7 +50,7 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	p.around = preflight.Check(preflight.Input{
+	p.preflightFindings = preflight.Check(preflight.Input{
 		Cluster: &in.Facts, Applications: in.Applications,
 		ValuesRepoURL: p.ValuesRepo.URL, ValuesRevision: p.ValuesRepo.Revision, RootApp: p.RootApp,
 	})
@@ -58,9 +58,9 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 		return nil, err
 	}
 	for _, f := range p.folders(files) {
-		p.Objects = append(p.Objects, p.decide(f))
+		p.Objects = append(p.Objects, p.planApplication(f))
 	}
-	if err := p.guard(ctx, files); err != nil {
+	if err := p.checkPreconditions(ctx, files); err != nil {
 		return nil, err
 	}
 	if !p.Refused() && options.DryRun != cluster.DryRunClient {

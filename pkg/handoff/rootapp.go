@@ -59,7 +59,7 @@ func checkRootApp(ctx context.Context, p *Plan) error {
 		p.add(finding.Warning, RuleNotCompared, "cannot preview the sync: the root app has not been compared with git",
 			fmt.Sprintf("see its conditions: kubectl get %s %s -n %s -o yaml", applications, root.Name(), root.Namespace()))
 	}
-	if err := p.prunes(ctx, root); err != nil {
+	if err := p.checkPrune(ctx, root); err != nil {
 		return err
 	}
 	facts, err := p.in.ArgoCD(ctx, p.options.Namespace)
@@ -80,7 +80,7 @@ func checkRootApp(ctx context.Context, p *Plan) error {
 
 // checkPrune adds an error if the first automated sync would prune objects that are no longer in git. It ignores
 // protected Applications, which survive a prune.
-func (p *Plan) prunes(ctx context.Context, root *argocd.Application) error {
+func (p *Plan) checkPrune(ctx context.Context, root *argocd.Application) error {
 	automated, _ := p.change.value.(map[string]any)
 	if automated == nil {
 		automated = root.Automation()

@@ -16,9 +16,9 @@ import (
 )
 
 // checkPreconditions adds findings for anything that blocks the plan or would interfere with its result.
-func (p *Plan) guard(ctx context.Context, files []string) error {
+func (p *Plan) checkPreconditions(ctx context.Context, files []string) error {
 	for i := range p.Objects {
-		if o := &p.Objects[i]; o.app != nil && o.app.left == "" {
+		if o := &p.Objects[i]; o.app != nil && o.app.skipReason == "" {
 			p.overlaps(o.app, files)
 			if o.Sync == SyncAuto && (o.app.live == nil || !o.app.live.Automated()) {
 				p.twoOwners(o.app, files)
@@ -44,7 +44,7 @@ func (p *Plan) overlaps(f *folderApp, files []string) {
 			continue
 		}
 		for _, d := range other.Directories() {
-			if !d.Overlaps(f.Directory()) || d.Filtered() && !takes(d, f.Directory(), files) {
+			if !d.Overlaps(f.Directory()) || d.Filtered() && !shareFile(d, f.Directory(), files) {
 				continue
 			}
 			next := "remove the path from " + other.Name() + " (path, directory.recurse or directory.exclude)"
@@ -60,7 +60,7 @@ func (p *Plan) overlaps(f *folderApp, files []string) {
 }
 
 // shareFile reports whether both directories select one of the files, given their include and exclude patterns.
-func takes(d, folder argocd.Directory, files []string) bool {
+func shareFile(d, folder argocd.Directory, files []string) bool {
 	return slices.ContainsFunc(files, func(file string) bool { return d.Takes(file) && folder.Takes(file) })
 }
 
@@ -121,7 +121,7 @@ func (p *Plan) preflight() {
 			rules = append(rules, preflight.RuleRootStalls)
 		}
 	}
-	for _, f := range p.around {
+	for _, f := range p.preflightFindings {
 		if slices.Contains(rules, f.Rule) {
 			p.add(f)
 		}
@@ -130,14 +130,14 @@ func (p *Plan) preflight() {
 
 // stalls reports whether the live root app can stop syncing: it has argocd.StallOption and argocd-cm has no workaround.
 func (p *Plan) stalls() bool {
-	return slices.ContainsFunc(p.around, func(f finding.Finding) bool { return f.Rule == preflight.RuleRootStalls })
+	return slices.ContainsFunc(p.preflightFindings, func(f finding.Finding) bool { return f.Rule == preflight.RuleRootStalls })
 }
 
 // notPushed warns about folders that are in HEAD but not in the remote-tracking branch. Argo CD reads the remote.
 func (p *Plan) notPushed(ctx context.Context, files []string) error {
 	var folders []string
 	for i := range p.Objects {
-		if o := &p.Objects[i]; o.pending() && o.app != nil && below(files, o.From) {
+		if o := &p.Objects[i]; o.pending() && o.app != nil && hasFileIn(files, o.From) {
 			folders = append(folders, o.From)
 		}
 	}
@@ -148,7 +148,7 @@ func (p *Plan) notPushed(ctx context.Context, files []string) error {
 	if err != nil {
 		return err
 	}
-	folders = slices.DeleteFunc(folders, func(folder string) bool { return !known || below(tracked, folder) })
+	folders = slices.DeleteFunc(folders, func(folder string) bool { return !known || hasFileIn(tracked, folder) })
 	if len(folders) == 0 {
 		return nil
 	}

@@ -26,17 +26,17 @@ type Hit struct {
 }
 
 // masker formats the paths and values of one tree for display, with secrets masked.
-type shower struct {
+type masker struct {
 	secrets Secrets
 	hits    []Hit
 }
 
-func (p *planner) shower(tree map[string]any) *shower {
-	return &shower{secrets: p.in.Secrets, hits: p.in.Secrets.Tree(tree)}
+func (p *planner) newMasker(tree map[string]any) *masker {
+	return &masker{secrets: p.in.Secrets, hits: p.in.Secrets.Tree(tree)}
 }
 
 // path masks the keys that are themselves secrets, as in Hit.Path.
-func (s *shower) path(path values.Path) values.Path {
+func (s *masker) path(path values.Path) values.Path {
 	out := slices.Clone(path)
 	for i, step := range out {
 		if !step.IsIndex && len(s.secrets.Text(step.Key)) > 0 {
@@ -47,7 +47,7 @@ func (s *shower) path(path values.Path) values.Path {
 }
 
 // leaf returns the masked path and value of a leaf. The leaf's path is relative to the top-level key root.
-func (s *shower) leaf(root string, leaf values.Leaf) (path, value string) {
+func (s *masker) leaf(root string, leaf values.Leaf) (path, value string) {
 	at := s.path(leaf.Path)
 	full := append(values.Path{}.Key(root), at...)
 	value = phrase.Value(leaf.Value)
