@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
@@ -44,7 +45,7 @@ func (c *chartFlags) addCache(f flags) {
 func (c *chartFlags) store() (*chart.Store, error) {
 	options := []chart.Option{chart.WithGit(gitrepo.NewRemotes())}
 	if c.dir != "" {
-		if err := isFolder("charts", c.dir); err != nil {
+		if err := repotree.CheckFolder("charts", c.dir); err != nil {
 			return nil, err
 		}
 		options = append(options, chart.WithFolder(c.dir), chart.WithFolderAt(c.command.checkoutAt(c.dir)))
@@ -96,12 +97,12 @@ func schemaCache(dir string) (*schema.Cache, error) {
 	if dir == "" {
 		return schema.NewCache(nil), nil
 	}
-	if err := isFolder("schema-dir", dir); err != nil {
+	if err := repotree.CheckFolder("schema-dir", dir); err != nil {
 		return nil, err
 	}
 	root, err := os.OpenRoot(dir) // closed with the process; no link leads out of it
 	if err != nil {
-		return nil, fmt.Errorf("--schema-dir %s: %w", dir, plainPathError(err))
+		return nil, fmt.Errorf("--schema-dir %s: %w", dir, repotree.WithoutPath(err))
 	}
 	return schema.NewCache(root.FS()), nil
 }

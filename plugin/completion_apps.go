@@ -26,8 +26,8 @@ func repoFiles(ctx context.Context, dir string) []string {
 	if err != nil {
 		return nil
 	}
-	defer tree.close()
-	repo, _ := tree.repo(ctx) // empty on an error
+	defer tree.Close()
+	repo, _ := tree.Repo(ctx) // empty on an error
 	return repo.Files
 }
 

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -70,12 +71,12 @@ func (c *command) applyInputs() error {
 
 // readInputs leaves it to the command to report a missing repo, or errors in a file that has no inputs.
 func (c *command) readInputs() (config.Config, error) {
-	t, _ := openFolder(cmp.Or(c.stagedDir, c.configDir()))
+	t, _ := repotree.Open(cmp.Or(c.stagedDir, c.configDir()))
 	if t == nil {
 		return config.Config{}, nil
 	}
-	defer t.close()
-	data, _ := t.configText()
+	defer t.Close()
+	data, _ := t.ConfigText()
 	parsed, err := config.Parse(layout.ConfigFile, data)
 	switch {
 	case err == nil:
@@ -97,9 +98,9 @@ func (c *command) inputPath(path string) (string, error) {
 	info, err := os.Stat(path)
 	switch {
 	case err != nil:
-		return "", fmt.Errorf("%q: %w", path, plainPathError(err))
+		return "", fmt.Errorf("%q: %w", path, repotree.WithoutPath(err))
 	case !info.IsDir() && !info.Mode().IsRegular(): // reading a pipe or a device may never end
-		return "", fmt.Errorf("%q: %w", path, errIrregular)
+		return "", fmt.Errorf("%q: %w", path, repotree.ErrIrregular)
 	}
 	return path, nil
 }

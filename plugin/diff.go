@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -56,7 +57,7 @@ func (o *diffOptions) run(ctx context.Context, names []string) error {
 	if err != nil {
 		return err
 	}
-	defer tree.close()
+	defer tree.Close()
 	comparer := &compare.Comparer{Detector: secret.New()}
 	in, err := o.input(ctx, comparer, tree, names)
 	if err != nil {
@@ -86,12 +87,12 @@ func (o *diffOptions) run(ctx context.Context, names []string) error {
 }
 
 // input reads the named apps of the repo and the live Applications, and gives the comparer its sources.
-func (o *diffOptions) input(ctx context.Context, c *compare.Comparer, tree *tree, names []string) (in compare.Input, err error) {
+func (o *diffOptions) input(ctx context.Context, c *compare.Comparer, tree *repotree.Tree, names []string) (in compare.Input, err error) {
 	in.Progress = func(done, total int) { o.streams.Progress("comparing", done, total) }
-	if in.Repo, err = tree.repo(ctx); err != nil {
+	if in.Repo, err = tree.Repo(ctx); err != nil {
 		return in, err
 	}
-	if in.Config, err = tree.config(); err == nil && len(names) > 0 {
+	if in.Config, err = tree.Config(); err == nil && len(names) > 0 {
 		in.Apps, err = in.Repo.Select(names)
 	}
 	if err != nil {

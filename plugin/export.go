@@ -156,8 +156,8 @@ func (o *exportOptions) toRepo(ctx context.Context, in export.Input) error {
 	if err != nil {
 		return err
 	}
-	defer tree.close()
-	files, err := tree.files(ctx)
+	defer tree.Close()
+	files, err := tree.Files(ctx)
 	if err != nil {
 		return err
 	}
@@ -165,7 +165,7 @@ func (o *exportOptions) toRepo(ctx context.Context, in export.Input) error {
 	if !o.repo.noCommit {
 		in.Files = workTree{repo}
 	}
-	in.Repo = &check.Input{Files: files, Read: tree.read, Config: config, Detector: in.Detector}
+	in.Repo = &check.Input{Files: files, Read: tree.Read, Config: config, Detector: in.Detector}
 	plan, err := export.New(ctx, in, o.wanted)
 	if err != nil {
 		return err

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/valuesrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
@@ -14,7 +15,7 @@ import (
 
 // runHelmfile returns what the helmfile of a checkout computes from the values repo.
 func (c *command) runHelmfile(ctx context.Context, dir string, streams Streams) (_ *release.Registry, _ release.Managed, err error) {
-	if err := isFolder("helmfile", dir); err != nil {
+	if err := repotree.CheckFolder("helmfile", dir); err != nil {
 		return nil, release.Managed{}, err
 	}
 	temp, err := os.MkdirTemp("", "kubectl-apl-env-") // 0700

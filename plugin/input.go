@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow/recording"
 )
 
@@ -46,7 +47,7 @@ func flagInputs(flag string, filenames []string, stdin io.Reader) ([]input, erro
 func manifestFiles(flag, name string) ([]string, error) {
 	info, err := os.Stat(name)
 	if err != nil {
-		return nil, fmt.Errorf("%s %s: %w", flag, name, plainPathError(err))
+		return nil, fmt.Errorf("%s %s: %w", flag, name, repotree.WithoutPath(err))
 	}
 	if !info.IsDir() {
 		return []string{name}, nil
@@ -56,7 +57,7 @@ func manifestFiles(flag, name string) ([]string, error) {
 	}
 	entries, err := os.ReadDir(name)
 	if err != nil {
-		return nil, fmt.Errorf("%s %s: %w", flag, name, plainPathError(err))
+		return nil, fmt.Errorf("%s %s: %w", flag, name, repotree.WithoutPath(err))
 	}
 	var files []string
 	for _, e := range entries {
@@ -70,19 +71,11 @@ func manifestFiles(flag, name string) ([]string, error) {
 	return files, nil
 }
 
-// plainPathError drops the path from an error of package os, for messages that name it already.
-func plainPathError(err error) error {
-	if pathError, ok := errors.AsType[*os.PathError](err); ok {
-		return pathError.Err
-	}
-	return err
-}
-
 // findRepo returns the folder that holds env/: dir when it is given, else the nearest one from the working directory
 // upwards.
 func findRepo(dir string) (string, error) {
 	if dir != "" {
-		return dir, isFolder("repo", dir)
+		return dir, repotree.CheckFolder("repo", dir)
 	}
 	at, err := os.Getwd()
 	if err != nil {
@@ -100,19 +93,20 @@ func findRepo(dir string) (string, error) {
 	}
 }
 
-func isValuesRepo(dir string) bool {
-	return dir != "" && isFolder("", filepath.Join(dir, "env")) == nil
+// openTree opens the values repo in a folder, or in the nearest one upwards that holds env/ where dir is "".
+func openTree(dir string) (*repotree.Tree, error) {
+	dir, err := findRepo(dir)
+	if err != nil {
+		return nil, err
+	}
+	if info, err := os.Lstat(filepath.Join(dir, "env")); err != nil || !info.IsDir() {
+		return nil, fmt.Errorf("--repo %s: env/ not found; pass the root of a values repo", dir)
+	}
+	return repotree.Open(dir)
 }
 
-func isFolder(flag, dir string) error {
-	info, err := os.Stat(dir)
-	switch {
-	case err != nil:
-		return fmt.Errorf("--%s %s: %w", flag, dir, plainPathError(err))
-	case !info.IsDir():
-		return fmt.Errorf("--%s %s: not a folder", flag, dir)
-	}
-	return nil
+func isValuesRepo(dir string) bool {
+	return dir != "" && repotree.CheckFolder("", filepath.Join(dir, "env")) == nil
 }
 
 var errEmptyInput = errors.New("the input of -f holds no object; did the command that wrote it fail?")
@@ -126,7 +120,7 @@ func eachInput(ctx context.Context, flag string, names []string, stdin io.Reader
 	for _, in := range list {
 		file, err := in.open()
 		if err != nil {
-			return fmt.Errorf("%s %s: %w", flag, in.name, plainPathError(err))
+			return fmt.Errorf("%s %s: %w", flag, in.name, repotree.WithoutPath(err))
 		}
 		if err := cmp.Or(read(in.name, interruptible{ctx, file}), file.Close()); err != nil {
 			return err

@@ -10,6 +10,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/version"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
@@ -149,7 +150,7 @@ func (o *objectReader) readReleases(ctx context.Context, in *publish.Input, name
 		return err
 	}
 	if o.rendered != "" {
-		if err := isFolder("rendered", o.rendered); err != nil {
+		if err := repotree.CheckFolder("rendered", o.rendered); err != nil {
 			return err
 		}
 		in.Sources, err = publish.Rendered(o.rendered, os.DirFS(o.rendered), selected)
@@ -157,7 +158,7 @@ func (o *objectReader) readReleases(ctx context.Context, in *publish.Input, name
 		return err
 	}
 	target, err := o.capabilities(ctx)
-	if err = cmp.Or(isFolder("charts", o.charts), err); err != nil {
+	if err = cmp.Or(repotree.CheckFolder("charts", o.charts), err); err != nil {
 		return err
 	}
 	r := publish.Renderer{

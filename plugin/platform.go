@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -66,7 +67,7 @@ func (p *platformFlags) read(ctx context.Context, streams Streams) (*release.Reg
 	if err != nil || p.managed == "" {
 		return registry, nil, err
 	}
-	return registry, release.NewManaged(os.DirFS(p.managed)), isFolder("managed", p.managed)
+	return registry, release.NewManaged(os.DirFS(p.managed)), repotree.CheckFolder("managed", p.managed)
 }
 
 // readRegistry reads the file of --releases. It returns nil without one.
@@ -76,7 +77,7 @@ func readRegistry(file string) (*release.Registry, error) {
 	}
 	data, err := os.ReadFile(file)
 	if err != nil {
-		return nil, fmt.Errorf("--releases %s: %w", file, plainPathError(err))
+		return nil, fmt.Errorf("--releases %s: %w", file, repotree.WithoutPath(err))
 	}
 	return release.ParseRegistry(file, data)
 }

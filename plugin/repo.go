@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/confignames"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
@@ -107,8 +108,8 @@ func (c *command) openConfigured() (*gitrepo.Repo, *config.Config, error) {
 const gitIndexFile = "GIT_INDEX_FILE"
 
 // history opens the git repository of a tree for reading. It returns nil unless the tree is the root of one.
-func (c *command) history(t *tree) (*gitrepo.Repo, error) {
-	clone, err := gitrepo.Open(t.dir, c.env.Now, gitrepo.WithDetached(), gitrepo.WithEnv(func(name string) (string, bool) {
+func (c *command) history(t *repotree.Tree) (*gitrepo.Repo, error) {
+	clone, err := gitrepo.Open(t.Dir, c.env.Now, gitrepo.WithDetached(), gitrepo.WithEnv(func(name string) (string, bool) {
 		if name == gitIndexFile { // which only a commit has to refuse
 			return "", false
 		}

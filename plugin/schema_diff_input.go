@@ -112,15 +112,15 @@ func (o *schemaDiffOptions) readApps(ctx context.Context, in *drift.Input, folde
 	if err != nil {
 		return err
 	}
-	defer tree.close()
-	repo, err := tree.repo(ctx)
+	defer tree.Close()
+	repo, err := tree.Repo(ctx)
 	if err != nil {
 		return err
 	}
 	in.Repo = true
 	in.Apps, in.Unread, err = drift.Users(repo, drift.Names(in.Old.Chart, in.New.Chart, folders...), o.wanted)
 	if errors.Is(err, inventory.ErrNoApp) {
-		return fmt.Errorf("--app: %w; its Application file is not below %s", err, tree.dir)
+		return fmt.Errorf("--app: %w; its Application file is not below %s", err, tree.Dir)
 	}
 	return err
 }

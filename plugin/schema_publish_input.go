@@ -135,20 +135,20 @@ func (p *publication) readManaged(ctx context.Context, dir string) error {
 	if err != nil {
 		return err
 	}
-	defer tree.close()
-	settings, err := tree.config()
+	defer tree.Close()
+	settings, err := tree.Config()
 	if err != nil {
 		return err
 	}
 	in := catalog.Input{Namespace: p.namespace}
-	if in.Config, err = tree.read(layout.ConfigFile); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if in.Config, err = tree.Read(layout.ConfigFile); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("read %s: %w", layout.ConfigFile, err)
 	}
 	scanner, err := scan.New(settings, secret.New())
 	if err != nil {
 		return err
 	}
-	files, err := tree.files(ctx)
+	files, err := tree.Files(ctx)
 	if err != nil {
 		return err
 	}
@@ -158,7 +158,7 @@ func (p *publication) readManaged(ctx context.Context, dir string) error {
 		if !ok || !isValues || f.Path != layout.ManagedFile(at.ID) {
 			continue
 		}
-		text, err := tree.read(f.Path)
+		text, err := tree.Read(f.Path)
 		if err != nil {
 			p.refuse(at.ID.String(), f.Path, ruleManagedUnread, err.Error(), "correct the file")
 			continue

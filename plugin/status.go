@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow/recording"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -55,7 +56,7 @@ func (o *statusOptions) run(ctx context.Context, names []string) error {
 	o.in.Detector, o.in.Progress = secret.New(), func(done, total int) { o.streams.Progress("checking apps", done, total) }
 	tree, err := openTree(o.repo.dir)
 	if err == nil {
-		defer tree.close()
+		defer tree.Close()
 		err = o.readRepo(ctx, tree)
 	} else if o.repo.dir == "" {
 		err = nil // the report says that no repo was read
@@ -77,13 +78,13 @@ func (o *statusOptions) run(ctx context.Context, names []string) error {
 	return o.finish(o.view().Status(result), result, result.Waiting > 0, outcome{})
 }
 
-func (o *statusOptions) readRepo(ctx context.Context, tree *tree) error {
-	repo, err := tree.repo(ctx)
+func (o *statusOptions) readRepo(ctx context.Context, tree *repotree.Tree) error {
+	repo, err := tree.Repo(ctx)
 	if err != nil {
 		return err
 	}
-	o.in.Repo, o.in.RepoDir, o.in.RepoFlags = &repo, phrase.ShellQuote(tree.dir), o.repo.given()
-	if o.in.Config, err = tree.config(); err != nil {
+	o.in.Repo, o.in.RepoDir, o.in.RepoFlags = &repo, phrase.ShellQuote(tree.Dir), o.repo.given()
+	if o.in.Config, err = tree.Config(); err != nil {
 		return err
 	}
 	o.in.Comparer = &compare.Comparer{Detector: o.in.Detector}

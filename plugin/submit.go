@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -95,7 +96,7 @@ func (o *submitOptions) run(ctx context.Context, args []string) (err error) {
 func (o *submitOptions) readValues(name string, r io.Reader) error {
 	switch data, err := io.ReadAll(io.LimitReader(r, maxSubmission+1)); {
 	case err != nil:
-		return fmt.Errorf("-f %s: %w", name, plainPathError(err))
+		return fmt.Errorf("-f %s: %w", name, repotree.WithoutPath(err))
 	case o.request.Text != "":
 		return errors.New("-f names a folder with several files; pass the app's one custom file")
 	case len(data) > maxSubmission:

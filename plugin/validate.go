@@ -15,6 +15,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/environments"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -78,7 +79,7 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 	// Helm also sees values that are never installed, such as the defaults alone. Its warnings about them would mislead.
 	log.SetOutput(io.Discard)
 	dir, platform := o.findRepos(paths)
-	open := openFolder
+	open := repotree.Open
 	if platform {
 		open, dir = openTree, o.repo.dir
 	}
@@ -86,7 +87,7 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 	if err != nil {
 		return err
 	}
-	defer tree.close()
+	defer tree.Close()
 	if o.staged && o.inputs != (environments.Inputs{}) {
 		o.warn("--staged: environments are checked as they are on disk")
 	}
@@ -117,7 +118,7 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 		if !platform { // it was refused, and may be a pipe
 			return nil, fs.ErrNotExist
 		}
-		return tree.read(name)
+		return tree.Read(name)
 	}
 	about := finding.Run{Version: o.env.Version, Rules: check.Rules(), Checked: result.Checked, FailOn: o.failOn}
 	run := finding.NewReport(about, result.Findings)
@@ -126,8 +127,8 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 	return o.finish(r, data, r.Failed, outcome{})
 }
 
-func (o *validateOptions) checkPlatform(ctx context.Context, in check.Input, t *tree, paths []string) (_ *check.Result, err error) {
-	if in.Files, err = t.files(ctx); err != nil {
+func (o *validateOptions) checkPlatform(ctx context.Context, in check.Input, t *repotree.Tree, paths []string) (_ *check.Result, err error) {
+	if in.Files, err = t.Files(ctx); err != nil {
 		return nil, err
 	}
 	if in.Select, err = o.selection(ctx, t, paths); err != nil {
@@ -136,9 +137,9 @@ func (o *validateOptions) checkPlatform(ctx context.Context, in check.Input, t *
 	return check.Run(ctx, in, o.options)
 }
 
-func (o *validateOptions) input(t *tree) (in check.Input, err error) {
-	in.Read, in.Detector = t.read, secret.New()
-	if in.Config, err = t.config(); err != nil {
+func (o *validateOptions) input(t *repotree.Tree) (in check.Input, err error) {
+	in.Read, in.Detector = t.Read, secret.New()
+	if in.Config, err = t.Config(); err != nil {
 		return in, err
 	}
 	in.Config.Helm = o.helm
@@ -157,22 +158,22 @@ func (o *validateOptions) input(t *tree) (in check.Input, err error) {
 }
 
 // selection returns the paths to check: nil for all, and an empty list where nothing changed.
-func (o *validateOptions) selection(ctx context.Context, t *tree, names []string) (paths []string, err error) {
+func (o *validateOptions) selection(ctx context.Context, t *repotree.Tree, names []string) (paths []string, err error) {
 	workTree := t
 	if o.staged { // paths are typed for the work tree
-		if workTree, err = openFolder(o.configDir()); err != nil {
+		if workTree, err = repotree.Open(o.configDir()); err != nil {
 			return nil, err
 		}
-		defer workTree.close()
+		defer workTree.Close()
 	}
 	for _, name := range names {
-		path, err := workTree.within(name)
+		path, err := workTree.Within(name)
 		if err != nil {
 			return nil, err
 		}
 		paths = append(paths, path)
 	}
-	paths = t.withLinks(paths)
+	paths = t.WithLinks(paths)
 	changed := o.stagedChanges
 	switch {
 	case o.staged:
@@ -181,9 +182,9 @@ func (o *validateOptions) selection(ctx context.Context, t *tree, names []string
 	default:
 		repo, err := o.history(t)
 		if repo == nil {
-			return nil, fmt.Errorf("--changed-since: %s: %w", t.dir, cmp.Or(err, errors.New("not the root of a git repository")))
+			return nil, fmt.Errorf("--changed-since: %s: %w", t.Dir, cmp.Or(err, errors.New("not the root of a git repository")))
 		}
-		watched := slices.AppendSeq([]string{"env", layout.ConfigFile}, maps.Values(t.links))
+		watched := slices.AppendSeq([]string{"env", layout.ConfigFile}, maps.Values(t.Links))
 		if changed, err = repo.ChangedSince(ctx, o.changedSince, watched...); err != nil {
 			return nil, fmt.Errorf("--changed-since %s: %w", o.changedSince, err)
 		}
@@ -191,7 +192,7 @@ func (o *validateOptions) selection(ctx context.Context, t *tree, names []string
 	if len(paths) > 0 && slices.Contains(changed, layout.ConfigFile) {
 		return paths, nil // it can change the verdict on anything
 	}
-	return slices.DeleteFunc(append([]string{}, t.withLinks(changed)...), func(file string) bool {
-		return len(paths) > 0 && !slices.ContainsFunc(paths, func(p string) bool { return covers(p, file) })
+	return slices.DeleteFunc(append([]string{}, t.WithLinks(changed)...), func(file string) bool {
+		return len(paths) > 0 && !slices.ContainsFunc(paths, func(p string) bool { return repotree.Covers(p, file) })
 	}), nil
 }

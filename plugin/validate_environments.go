@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/environments"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 )
 
@@ -14,7 +15,7 @@ import (
 // repo or a tenants repo, as --repo, as the only PATH or as the working directory, needs no flag of its own.
 func (o *validateOptions) findRepos(paths []string) (dir string, platform bool) {
 	here := cmp.Or(o.repo.dir, ".")
-	if _, err := findRepo(""); err != nil && o.repo.dir == "" && len(paths) == 1 && isFolder("", paths[0]) == nil {
+	if _, err := findRepo(""); err != nil && o.repo.dir == "" && len(paths) == 1 && repotree.CheckFolder("", paths[0]) == nil {
 		here = paths[0]
 	}
 	// A values repo with such a file is checked as before, unless it is given defaults.
@@ -23,8 +24,8 @@ func (o *validateOptions) findRepos(paths []string) (dir string, platform bool) 
 			o.inputs.Apps = cmp.Or(o.inputs.Apps, here)
 			return o.configDir(), false // an app's env/ is its own business
 		}
-		if o.inputs.Tenants == "" && isFolder("", filepath.Join(here, environments.TenantsDir)) == nil &&
-			isFolder("", filepath.Join(here, environments.TenantsDir, environments.TenantsDir)) != nil {
+		if o.inputs.Tenants == "" && repotree.CheckFolder("", filepath.Join(here, environments.TenantsDir)) == nil &&
+			repotree.CheckFolder("", filepath.Join(here, environments.TenantsDir, environments.TenantsDir)) != nil {
 			o.inputs.Tenants = here
 		}
 	}

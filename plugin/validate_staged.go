@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 
 	"github.com/spf13/cobra"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 )
 
 // withStaged wraps the command so that, with --staged, it reads a private copy of the index. The copy is made first,
@@ -18,7 +20,7 @@ func (o *validateOptions) withStaged(run func(*cobra.Command, []string) error) f
 			return run(cmd, args)
 		}
 		dir := o.configDir()
-		repo, err := o.history(&tree{dir: dir})
+		repo, err := o.history(&repotree.Tree{Dir: dir})
 		if repo == nil || !isValuesRepo(dir) {
 			return fmt.Errorf("--staged: %s: %w", dir, cmp.Or(err, errors.New("not the root of a git repository with env/; "+
 				"pass the values repo as --repo, or leave out --staged")))

@@ -38,17 +38,17 @@ func (o *valuesOptions) read(ctx context.Context, name string) (*valuesSubject, 
 	if err != nil {
 		return nil, err
 	}
-	defer tree.close()
-	files, err := tree.files(ctx)
+	defer tree.Close()
+	files, err := tree.Files(ctx)
 	if err != nil {
 		return nil, err
 	}
-	config, err := tree.config()
+	config, err := tree.Config()
 	if err != nil {
 		return nil, err
 	}
 	config.Helm = o.helm
-	repo := inventory.Repo{Read: tree.read, Helm: o.helm}
+	repo := inventory.Repo{Read: tree.Read, Helm: o.helm}
 	for _, file := range files {
 		if !file.Irregular {
 			repo.Files = append(repo.Files, file.Path)
@@ -65,7 +65,7 @@ func (o *valuesOptions) read(ctx context.Context, name string) (*valuesSubject, 
 	s := &valuesSubject{detector: secret.New()}
 	s.rules = check.NewCustom(config, s.detector, schemas)
 	repo.Read = func(file string) ([]byte, error) {
-		text, err := tree.read(file)
+		text, err := tree.Read(file)
 		if len(text) > maxListed {
 			return nil, fmt.Errorf("larger than %d MiB, too large to list; validate still checks it", maxListed>>20)
 		}
@@ -74,7 +74,7 @@ func (o *valuesOptions) read(ctx context.Context, name string) (*valuesSubject, 
 	if s.app, err = repo.App(ids[0]); err != nil {
 		return nil, err
 	}
-	if s.custom, err = tree.customText(layout.CustomFile(ids[0])); err != nil {
+	if s.custom, err = customText(tree, layout.CustomFile(ids[0])); err != nil {
 		return nil, err
 	}
 	if err := o.checkValueFiles(s.app, repo.Files); err != nil {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
@@ -51,8 +52,8 @@ func (o *valuesOptions) assignments() (list []values.Assignment, err error) {
 }
 
 // customText returns the app's custom file, and what a new one begins with where there is none.
-func (t *tree) customText(file string) ([]byte, error) {
-	text, err := t.read(file)
+func customText(t *repotree.Tree, file string) ([]byte, error) {
+	text, err := t.Read(file)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		return valuefile.Custom(nil), nil

@@ -1,4 +1,4 @@
-package plugin
+package repotree
 
 import (
 	"io/fs"
@@ -12,14 +12,14 @@ import (
 
 // follow returns what a symbolic link among the value files leads to, since Argo CD reads value files through links. It
 // returns nil for any other entry, and for a link that is broken, absolute, or leads out of the work tree.
-func (t *tree) follow(name string, entry fs.DirEntry) fs.FileInfo {
+func (t *Tree) follow(name string, entry fs.DirEntry) fs.FileInfo {
 	below, ok := strings.CutPrefix(name, layout.ValuesDir+"/")
 	if !ok || entry.Type()&fs.ModeSymlink == 0 {
 		return nil
 	}
 	written, _ := fs.ReadLink(t.root.FS(), name) // if it cannot be read, Stat fails too
 	target := path.Join(path.Dir(name), written)
-	root, _ := filepath.Abs(t.dir)
+	root, _ := filepath.Abs(t.Dir)
 	root, _ = filepath.EvalSymlinks(root)
 	if resolved, err := filepath.EvalSymlinks(filepath.Join(root, name)); err == nil {
 		target, _ = filepath.Rel(root, resolved)
@@ -28,7 +28,7 @@ func (t *tree) follow(name string, entry fs.DirEntry) fs.FileInfo {
 	if !filepath.IsLocal(target) || target == "." || slices.Contains(strings.Split(strings.ToLower(target), "/"), ".git") {
 		return nil
 	}
-	t.links[name] = target
+	t.Links[name] = target
 	info, err := t.root.Stat(name)
 	if err != nil || info.IsDir() && strings.Count(below, "/") > 1 { // no folder is deeper than an app's, which ends a cycle
 		return nil
@@ -36,15 +36,15 @@ func (t *tree) follow(name string, entry fs.DirEntry) fs.FileInfo {
 	return info
 }
 
-// withLinks adds to a selection of paths the links that lead to one of them.
-func (t *tree) withLinks(paths []string) []string {
-	for link, target := range t.links {
-		if slices.ContainsFunc(paths, func(p string) bool { return covers(p, target) || covers(target, p) }) {
+// WithLinks adds to a selection of paths the links that lead to one of them.
+func (t *Tree) WithLinks(paths []string) []string {
+	for link, target := range t.Links {
+		if slices.ContainsFunc(paths, func(p string) bool { return Covers(p, target) || Covers(target, p) }) {
 			paths = append(paths, link)
 		}
 	}
 	return paths
 }
 
-// covers reports whether a path is a file, or a folder above it.
-func covers(p, file string) bool { return p == "." || strings.HasPrefix(file+"/", p+"/") }
+// Covers reports whether a path is a file, or a folder above it.
+func Covers(p, file string) bool { return p == "." || strings.HasPrefix(file+"/", p+"/") }

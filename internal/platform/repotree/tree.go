@@ -1,4 +1,5 @@
-package plugin
+// Package repotree reads the files of a values repo, which need not be a git clone. It never reads outside the repo.
+package repotree
 
 import (
 	"cmp"
@@ -21,43 +22,32 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// maxTreeFiles bounds how many files of a values repo are listed. The largest of platforms has some thousands below env/.
+// maxTreeFiles limits the files that are listed. The largest platforms have a few thousand below env/.
 const maxTreeFiles = 200_000
 
-// tree is a values repo that is only read, in git or not. Nothing outside of it is.
-type tree struct {
-	dir  string
+// Tree is a folder that is open for reading. Paths are relative to it, with forward slashes.
+type Tree struct {
+	Dir string
+	// Links maps the symbolic links among the value files to their targets. Files fills it.
+	Links map[string]string
+
 	root *os.Root
-	// links maps the links among the value files that files has seen to their targets.
-	links map[string]string
 }
 
-// openTree opens the values repo in a folder, or in the nearest one upwards that holds env/ where dir is "".
-func openTree(dir string) (*tree, error) {
-	dir, err := findRepo(dir)
-	if err != nil {
-		return nil, err
-	}
-	if info, err := os.Lstat(filepath.Join(dir, "env")); err != nil || !info.IsDir() {
-		return nil, fmt.Errorf("--repo %s: env/ not found; pass the root of a values repo", dir)
-	}
-	return openFolder(dir)
-}
-
-// openFolder opens any folder, to read its .apl.yaml.
-func openFolder(dir string) (*tree, error) {
+// Open opens a folder. It does not check that the folder is a values repo.
+func Open(dir string) (*Tree, error) {
 	root, err := os.OpenRoot(dir)
 	if err != nil {
-		return nil, fmt.Errorf("--repo %s: %w", dir, plainPathError(err))
+		return nil, fmt.Errorf("--repo %s: %w", dir, WithoutPath(err))
 	}
-	return &tree{dir: dir, root: root, links: map[string]string{}}, nil
+	return &Tree{Dir: dir, root: root, Links: map[string]string{}}, nil
 }
 
-// close closes the folder; it was only read, so that nothing can be lost.
-func (t *tree) close() { _ = t.root.Close() }
+// Close closes the folder. Nothing was written, so an error does not matter.
+func (t *Tree) Close() { _ = t.root.Close() }
 
-// files lists all files below env/, sorted. Among the value files, a link counts as what it leads to.
-func (t *tree) files(ctx context.Context) ([]check.File, error) {
+// Files lists all files below env/, sorted. Among the value files, a link counts as its target.
+func (t *Tree) Files(ctx context.Context) ([]check.File, error) {
 	var files []check.File
 	var visit fs.WalkDirFunc
 	visit = func(path string, entry fs.DirEntry, err error) error {
@@ -78,38 +68,38 @@ func (t *tree) files(ctx context.Context) ([]check.File, error) {
 		return ctx.Err()
 	}
 	if err := fs.WalkDir(t.root.FS(), "env", visit); err != nil {
-		return nil, fmt.Errorf("list the files of %s: %w", t.dir, err)
+		return nil, fmt.Errorf("list the files of %s: %w", t.Dir, err)
 	}
 	slices.SortFunc(files, func(a, b check.File) int { return strings.Compare(a.Path, b.Path) })
 	return files, nil
 }
 
-// repo returns what the repo says of its apps.
-func (t *tree) repo(ctx context.Context) (inventory.Repo, error) {
-	files, err := t.files(ctx)
+// Repo returns the tree in the form that package inventory reads.
+func (t *Tree) Repo(ctx context.Context) (inventory.Repo, error) {
+	files, err := t.Files(ctx)
 	if err != nil {
 		return inventory.Repo{}, err
 	}
-	repo := inventory.Repo{Read: t.read}
+	repo := inventory.Repo{Read: t.Read}
 	for _, f := range files {
 		repo.Files = append(repo.Files, f.Path)
 	}
 	return repo, nil
 }
 
-// read returns the text of a file that was seen to be regular; nothing outside of the repo is read even where it is a link by now.
-func (t *tree) read(path string) ([]byte, error) {
+// Read returns the content of a regular file of at most values.MaxSize bytes. It follows links only inside the tree.
+func (t *Tree) Read(path string) ([]byte, error) {
 	f, err := t.root.Open(filepath.FromSlash(path))
 	if err != nil {
-		return nil, plainPathError(err)
+		return nil, WithoutPath(err)
 	}
-	defer f.Close() //nolint:errcheck // read only: nothing can be lost
+	defer f.Close() //nolint:errcheck // Read only: nothing can be lost
 	info, err := f.Stat()
 	switch {
 	case err != nil:
-		return nil, plainPathError(err)
+		return nil, WithoutPath(err)
 	case !info.Mode().IsRegular():
-		return nil, errIrregular
+		return nil, ErrIrregular
 	case info.Size() > values.MaxSize:
 		return nil, fmt.Errorf("file has %d bytes; the limit is %d", info.Size(), values.MaxSize)
 	}
@@ -119,23 +109,25 @@ func (t *tree) read(path string) ([]byte, error) {
 	case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF):
 		return data[:n], nil
 	case err != nil:
-		return nil, plainPathError(err)
+		return nil, WithoutPath(err)
 	}
 	return nil, errors.New("file changed while it was read")
 }
 
-var errIrregular = errors.New("not a regular file")
+// ErrIrregular is returned for a folder, pipe or device in place of a file.
+var ErrIrregular = errors.New("not a regular file")
 
-func (t *tree) configText() ([]byte, error) {
+// ConfigText returns the content of .apl.yaml, which must not be a link.
+func (t *Tree) ConfigText() ([]byte, error) {
 	if info, err := t.root.Lstat(layout.ConfigFile); err != nil || !info.Mode().IsRegular() {
-		return nil, cmp.Or(err, errIrregular)
+		return nil, cmp.Or(err, ErrIrregular)
 	}
-	return t.read(layout.ConfigFile)
+	return t.Read(layout.ConfigFile)
 }
 
-// config reads .apl.yaml, which may be missing.
-func (t *tree) config() (*config.Config, error) {
-	data, err := t.configText()
+// Config reads .apl.yaml, which may be missing.
+func (t *Tree) Config() (*config.Config, error) {
+	data, err := t.ConfigText()
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		return &config.Config{}, confignames.MisnamedFile(func(name string) bool { _, err := t.root.Lstat(name); return err == nil })
@@ -145,9 +137,9 @@ func (t *tree) config() (*config.Config, error) {
 	return config.Parse(layout.ConfigFile, data)
 }
 
-// within returns the path in the repo of what a person names: from the working directory, or else from the repo's root. What is named
-// has to be there.
-func (t *tree) within(name string) (string, error) {
+// Within converts a path that a user typed to a path in the tree. The name is relative to the working directory, or
+// else to the root of the tree, and must exist.
+func (t *Tree) Within(name string) (string, error) {
 	info, err := os.Stat(name)
 	if err != nil && filepath.IsLocal(name) {
 		if _, rooted := t.root.Lstat(name); rooted == nil {
@@ -155,12 +147,12 @@ func (t *tree) within(name string) (string, error) {
 		}
 	}
 	if err != nil {
-		return "", fmt.Errorf("%s: %w", name, plainPathError(err))
+		return "", fmt.Errorf("%s: %w", name, WithoutPath(err))
 	}
-	// The root can be known by another name than the path that leads through it, by a link: so folders are compared as such.
+	// A link can give the root another name, so compare folders rather than paths.
 	home, err := t.root.Stat(".")
 	if err != nil {
-		return "", fmt.Errorf("%s: %w", t.dir, plainPathError(err))
+		return "", fmt.Errorf("%s: %w", t.Dir, WithoutPath(err))
 	}
 	at, err := filepath.Abs(name)
 	if err != nil {
@@ -172,11 +164,11 @@ func (t *tree) within(name string) (string, error) {
 		}
 		parent := filepath.Dir(at)
 		if parent == at {
-			return "", fmt.Errorf("%s is not in the values repo %s", name, t.dir)
+			return "", fmt.Errorf("%s is not in the values repo %s", name, t.Dir)
 		}
 		inside, at = filepath.Join(filepath.Base(at), inside), parent
 		if info, err = os.Stat(at); err != nil {
-			return "", fmt.Errorf("%s: %w", at, plainPathError(err))
+			return "", fmt.Errorf("%s: %w", at, WithoutPath(err))
 		}
 	}
 }
