@@ -7,8 +7,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
-// field returns the value under key and whether it is there. A null is absent, as it is to Argo CD. A value of another
-// type is an error that names the types and never the value.
+// field returns the value at key and reports whether it is present. As in Argo CD, null counts as absent. For a value
+// of another type, it returns an error that names the types but not the value.
 func field[T any](m map[string]any, key string) (value T, present bool, err error) {
 	raw, ok := m[key]
 	if !ok || raw == nil {
@@ -21,7 +21,7 @@ func field[T any](m map[string]any, key string) (value T, present bool, err erro
 	return value, true, nil
 }
 
-// text returns the text under key, or "". It is for what never decides alone: a wrong type reads as absent.
+// text returns the string at key, or "" if it is absent or has another type. Use field if a wrong type matters.
 func text(m map[string]any, key string) string {
 	s, _ := m[key].(string)
 	return s
@@ -41,7 +41,7 @@ func typeName(v any) string {
 	return "another type"
 }
 
-// zero reports whether v says nothing: null, "", false, or a map or list of nothing else.
+// zero reports whether v is null, "", false, an empty list, or a map of only such values.
 func zero(v any) bool {
 	switch x := v.(type) {
 	case nil:
@@ -63,8 +63,8 @@ func zero(v any) bool {
 	return false
 }
 
-// clone copies maps and lists all the way down, so that what is built never shares with what was read. Keys that hold null
-// are left out: they declare nothing, and whoever applies one owns a null, which makes the next apply fail.
+// clone returns a deep copy of v without null-valued keys. A manager that applies a null owns that field, which makes
+// the next apply fail.
 func clone(v any) any {
 	switch x := v.(type) {
 	case map[string]any:

@@ -80,7 +80,7 @@ func resolve(path string) (string, error) {
 	}
 }
 
-// WorkTree returns the root of the git work tree that contains path, or "" if there is none.
+// WorkTree returns the root of the git work tree that contains path, or "" outside a work tree.
 func WorkTree(path string) (string, error) {
 	real, err := resolve(path)
 	if err != nil {

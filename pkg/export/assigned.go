@@ -109,7 +109,7 @@ func withoutInjectedCA(out, object map[string]any) {
 	}
 }
 
-// lastApplied decodes kubectl's last-applied annotation. It returns nil if there is none.
+// lastApplied decodes kubectl's last-applied annotation. It returns nil if that is not set.
 func applied(object map[string]any) map[string]any {
 	var out map[string]any
 	_ = json.Unmarshal([]byte(text(at(object, "metadata", "annotations"), argocd.LastApplied)), &out) // invalid JSON is ignored

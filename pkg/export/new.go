@@ -129,7 +129,7 @@ func (p *planner) decide(o object, path string) error {
 	if err != nil {
 		out.refuse(finding.Finding{Rule: RuleObject, App: o.name(), Message: err.Error(),
 			Next: "fix the resource in the cluster"})
-		return nil //nolint:nilerr // a finding tells it, and the other objects are exported
+		return nil //nolint:nilerr // reported as a finding; the other objects are still exported
 	}
 	if p.in.Files != nil {
 		out.File = path

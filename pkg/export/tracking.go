@@ -90,7 +90,7 @@ func flux(object map[string]any) bool {
 	})
 }
 
-// By returns a description of the Application or tool that manages object, or "" if there is none. file is the object's
+// By returns a description of the Application or tool that manages object, or "" if unmanaged. file is the object's
 // path in the values repo; the Application that syncs that folder does not count.
 func (t Tracking) By(object map[string]any, file string) string {
 	folder, _ := argocd.FolderAppOf(file)
