@@ -155,7 +155,7 @@ const RefreshPaths = "argocd.argoproj.io/manifest-generate-paths"
 // isTransient reports whether an annotation is a tool's bookkeeping or a one-time request, and so must not go to git.
 // From git it would be reapplied on every sync, for example approving a deletion again. Annotations that copy the whole
 // object can also hold old secrets, sometimes compressed so that no scan finds them.
-func movedHere(annotation string) bool {
+func isTransient(annotation string) bool {
 	_, name, _ := strings.Cut(annotation, "/")
 	return strings.HasPrefix(name, "last-applied") || slices.Contains([]string{
 		"objectset.rio.cattle.io/applied",             // k3s and Rancher Fleet, compressed

@@ -18,7 +18,7 @@ func DeclaredForm(object map[string]any) map[string]any {
 		"kind":       object["kind"],
 		"metadata":   declaredMeta(child(object, "metadata")),
 	}
-	if spec, there := object["spec"]; there {
+	if spec, ok := object["spec"]; ok {
 		out["spec"] = copyValue(spec)
 		return out
 	}
@@ -45,7 +45,7 @@ func declaredMeta(live map[string]any) map[string]any {
 		}
 	}
 	annotations := cloneMap(child(live, "annotations"))
-	maps.DeleteFunc(annotations, func(key string, _ any) bool { return movedHere(key) })
+	maps.DeleteFunc(annotations, func(key string, _ any) bool { return isTransient(key) })
 	if len(annotations) > 0 {
 		metadata["annotations"] = annotations
 	}

@@ -25,7 +25,7 @@ const maxTries = 32
 
 // setInChart sets a string field of the chart source in an Application file. It edits a single line if it can verify
 // that nothing else changes. Otherwise it re-encodes the file, or returns an error if that would lose another document.
-func setInChart(text []byte, key, value string) (out []byte, anew bool, err error) {
+func setInChart(text []byte, key, value string) (out []byte, rewritten bool, err error) {
 	a, err := parse(text)
 	if err != nil {
 		return nil, false, err
@@ -42,8 +42,8 @@ func setInChart(text []byte, key, value string) (out []byte, anew bool, err erro
 	line := regexp.MustCompile(`^([ -]*` + regexp.QuoteMeta(key) + `:[ ]+)("[^"]*"|'[^']*'|[^ #\r\n'"][^ #\r\n]*)([ ]*(?:[ ]#.*)?\r?\n?)$`)
 	lines := strings.SplitAfter(string(text), "\n")
 	tries := 0
-	for i, was := range lines {
-		part := line.FindStringSubmatch(was)
+	for i, original := range lines {
+		part := line.FindStringSubmatch(original)
 		if part == nil || tries == maxTries {
 			continue
 		}
@@ -55,7 +55,7 @@ func setInChart(text []byte, key, value string) (out []byte, anew bool, err erro
 				return []byte(edited), false, nil
 			}
 		}
-		lines[i] = was
+		lines[i] = original
 	}
 	if doc, err := values.Parse("", text); err != nil || doc.MoreDocuments {
 		return nil, false, errors.New("cannot rewrite a file with other content; " +

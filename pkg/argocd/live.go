@@ -74,7 +74,7 @@ func (l Live) NoInline() bool {
 //
 // Override files in the chart's repo are not visible in an Application; see OverrideFiles.
 func (a *Application) LiveValues() Live {
-	l := live{app: a}
+	l := liveBuilder{app: a}
 	if a.Deleting() {
 		l.block(RuleDeleting, "metadata.deletionTimestamp", "the Application is being deleted", "wait until it is gone, or restore it")
 	}
@@ -97,16 +97,16 @@ func (a *Application) LiveValues() Live {
 }
 
 // liveBuilder builds a Live.
-type live struct {
+type liveBuilder struct {
 	Live
 	app *Application
 }
 
-func (l *live) warn(rule, path, message, next string) {
+func (l *liveBuilder) warn(rule, path, message, next string) {
 	l.Warnings = append(l.Warnings, l.app.finding(finding.Warning, rule, path, message, next))
 }
 
-func (l *live) block(rule, path, message, next string) {
+func (l *liveBuilder) block(rule, path, message, next string) {
 	l.Blocking = append(l.Blocking, l.app.finding(finding.Error, rule, path, message, next))
 }
 

@@ -21,7 +21,7 @@ type ValueFile struct {
 }
 
 // files checks the source's value files and file parameters.
-func (l *live) files(s Source) {
+func (l *liveBuilder) files(s Source) {
 	tolerate, _, _ := field[bool](s.helm, "ignoreMissingValueFiles")
 	at := s.At + ".helm.valueFiles"
 	files, _, err := field[[]any](s.helm, "valueFiles")
@@ -53,10 +53,10 @@ func (l *live) files(s Source) {
 }
 
 // valueFiles resolves the entries. An entry blocks if Argo CD rejects it or its versions treat it differently.
-func (l *live) valueFiles(s Source, entries []any, tolerate bool) {
-	r := resolver{live: l, chart: s, environment: l.app.environment(s), seen: map[string]string{}}
+func (l *liveBuilder) valueFiles(s Source, entries []any, tolerate bool) {
+	r := resolver{liveBuilder: l, chart: s, environment: l.app.environment(s), seen: map[string]string{}}
 	if s.At != "spec.source" {
-		r.many = true
+		r.multiSource = true
 		r.sources, _, _ = l.app.sources() // chartSource has checked the error
 	}
 	for i, entry := range entries {

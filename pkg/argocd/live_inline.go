@@ -1,7 +1,7 @@
 package argocd
 
 // inline reads helm.values and helm.valuesObject. The two are never merged: valuesObject wins if it is set.
-func (l *live) inline(s Source) {
+func (l *liveBuilder) inline(s Source) {
 	object, hasObject, err := field[map[string]any](s.helm, "valuesObject")
 	if err != nil {
 		l.block(RuleInline, s.At+".helm.valuesObject", err.Error(), "fix the Application")

@@ -71,11 +71,11 @@ func WithChart(text []byte, path, revision string) (out []byte, rewritten bool, 
 		if set.old == set.value || set.key == "targetRevision" && argo.SameRevision(set.old, set.value) {
 			continue
 		}
-		var anew bool
-		if out, anew, err = setInChart(out, set.key, set.value); err != nil {
+		var reencoded bool
+		if out, reencoded, err = setInChart(out, set.key, set.value); err != nil {
 			return nil, false, err
 		}
-		rewritten = rewritten || anew
+		rewritten = rewritten || reencoded
 	}
 	return out, rewritten, nil
 }

@@ -83,16 +83,16 @@ func parseName(name string) (values.Path, error) {
 }
 
 // pathTree is a trie of the parameter paths seen so far.
-type steps struct {
+type pathTree struct {
 	name  string // the parameter that ends here, or the first that passes through
 	count int    // number of parameters that end here or pass through
 	ends  bool
-	next  map[values.Step]*steps
+	next  map[values.Step]*pathTree
 }
 
 // add adds a parameter's path and returns the name of an earlier parameter that overlaps it. Two paths overlap if one
 // is a prefix of the other, or if they use the same node as a list and as a map.
-func (s *steps) add(path values.Path, name string) (other string, overlap bool) {
+func (s *pathTree) add(path values.Path, name string) (other string, overlap bool) {
 	at := s
 	for _, step := range path {
 		if at.ends {
@@ -106,9 +106,9 @@ func (s *steps) add(path values.Path, name string) (other string, overlap bool) 
 		}
 		child, ok := at.next[step]
 		if !ok {
-			child = &steps{name: name}
+			child = &pathTree{name: name}
 			if at.next == nil {
-				at.next = map[values.Step]*steps{}
+				at.next = map[values.Step]*pathTree{}
 			}
 			at.next[step] = child
 		}
@@ -124,7 +124,7 @@ func (s *steps) add(path values.Path, name string) (other string, overlap bool) 
 
 // dropsEmpty reports whether Helm keeps or drops an empty value at path depending on parameter order. If an empty value
 // is assigned to a key inside a list item, strvals keeps the item only if an earlier parameter created the list.
-func (s *steps) dropsEmpty(path values.Path) bool {
+func (s *pathTree) dropsEmpty(path values.Path) bool {
 	if path[len(path)-1].IsIndex {
 		return false
 	}

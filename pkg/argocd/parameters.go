@@ -15,7 +15,7 @@ import (
 //
 // Argo CD stores each group in a Go map, so Helm receives it in random order. If the order affects the values, the
 // Application is blocked.
-func (l *live) parameters(s Source) {
+func (l *liveBuilder) parameters(s Source) {
 	at := s.At + ".helm.parameters"
 	list, _, err := field[[]any](s.helm, "parameters")
 	if err != nil {
@@ -39,7 +39,7 @@ func (l *live) parameters(s Source) {
 	}
 	environment := l.app.environment(s)
 	for _, kind := range []*parameterSet{&set, &setString} {
-		var seen steps
+		var seen pathTree
 		kind.list = slices.DeleteFunc(kind.list, func(p parameter) bool { return !l.distinct(p, &seen) })
 		for _, p := range kind.list {
 			l.parameter(p, environment, &seen)
@@ -48,7 +48,7 @@ func (l *live) parameters(s Source) {
 }
 
 // distinct reports whether p has a valid name that overlaps no earlier parameter. If not, it adds a blocking finding.
-func (l *live) distinct(p parameter, seen *steps) bool {
+func (l *liveBuilder) distinct(p parameter, seen *pathTree) bool {
 	path, err := parseName(p.Name)
 	if err != nil {
 		l.block(RuleParameter, p.at, fmt.Sprintf("cannot migrate parameter %q: %v", shownName(p.Name), err), "move its value into helm.values")
@@ -64,7 +64,7 @@ func (l *live) distinct(p parameter, seen *steps) bool {
 }
 
 // parameter adds p to the assignments, or adds a blocking finding.
-func (l *live) parameter(p parameter, environment map[string]string, seen *steps) {
+func (l *liveBuilder) parameter(p parameter, environment map[string]string, seen *pathTree) {
 	value, ok := l.substitute(p, environment)
 	if !ok {
 		return
@@ -137,7 +137,7 @@ func (s *parameterSet) put(p parameter) {
 
 // substitute expands the variables in a parameter's value and adds findings for them. It never shows the name of an
 // unknown variable, which may be part of a password that contains $.
-func (l *live) substitute(p parameter, environment map[string]string) (string, bool) {
+func (l *liveBuilder) substitute(p parameter, environment map[string]string) (string, bool) {
 	done := substitute(p.Value, environment)
 	switch {
 	case done.changing:

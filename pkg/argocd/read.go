@@ -61,14 +61,14 @@ func (in *reader) read(documents *stream.Reader) error {
 			return nil
 		}
 		if err != nil {
-			return plain(err)
+			return documentError(err)
 		}
 		if d.Blank() {
 			continue
 		}
 		object, err := d.Decode()
 		if err != nil {
-			return plain(err)
+			return documentError(err)
 		}
 		if object == nil { // null
 			continue
@@ -81,7 +81,7 @@ func (in *reader) read(documents *stream.Reader) error {
 }
 
 // documentError returns the *values.Error in err, or err itself if it has none.
-func plain(err error) error {
+func documentError(err error) error {
 	var placed *values.Error
 	if !errors.As(err, &placed) {
 		return err

@@ -12,9 +12,9 @@ import (
 // resolver resolves the helm.valueFiles entries of one source. Its methods return a reason if Argo CD rejects an entry
 // or if the result depends on the Argo CD version.
 type resolver struct {
-	*live
+	*liveBuilder
 	chart       Source
-	many        bool // the chart source is in spec.sources
+	multiSource bool // the chart source is in spec.sources
 	sources     []Source
 	environment map[string]string
 	seen        map[string]string // repo and path of each file -> its entry
@@ -28,7 +28,7 @@ func (r *resolver) resolve(at, raw string) (file ValueFile, reason string) {
 	if r.chart.Chart != "" && !r.chart.oci() {
 		base = "" // an archive holds the chart at its root
 	}
-	if r.many && strings.HasPrefix(raw, "$") {
+	if r.multiSource && strings.HasPrefix(raw, "$") {
 		ref, rest, _ := strings.Cut(raw[1:], "/")
 		if file.Source, reason = r.refer(ref); reason != "" {
 			return file, reason
@@ -60,7 +60,7 @@ func (r *resolver) resolve(at, raw string) (file ValueFile, reason string) {
 	case strings.ContainsAny(p, ",\"\r\n"):
 		return file, "the value file name has a comma, quote or line break, which Helm splits on"
 	}
-	return file, r.once(file)
+	return file, r.checkDuplicate(file)
 }
 
 // expand expands the variables in a file name as Argo CD does.
@@ -113,7 +113,7 @@ func (r *resolver) refer(ref string) (source Source, reason string) {
 }
 
 // checkDuplicate returns a reason if an earlier entry names the same file.
-func (r *resolver) once(file ValueFile) (reason string) {
+func (r *resolver) checkDuplicate(file ValueFile) (reason string) {
 	key := normalURL(file.Source.RepoURL) + " " + file.Path
 	if other, twice := r.seen[key]; twice {
 		return "the entry duplicates " + other + "; precedence depends on the Argo CD version"

@@ -68,7 +68,7 @@ func (a *Application) chartSource() (Source, *finding.Finding) {
 	if s.Chart == "" && s.Path == "" && !s.oci() {
 		return refuse(s.At, "the source has no chart or path", "fix the Application")
 	}
-	if found := a.foundType(s); found != "" && found != "Helm" {
+	if found := a.detectedType(s); found != "" && found != "Helm" {
 		return refuse(s.At, fmt.Sprintf("Argo CD detects the source as type %s; migrating would switch it to Helm", found),
 			"exclude the app in "+layout.ConfigFile)
 	}
@@ -78,7 +78,7 @@ func (a *Application) chartSource() (Source, *finding.Finding) {
 // detectedType returns the type that Argo CD detected from the files of a source without Helm options. A kustomization
 // or a matching plugin takes precedence over a chart in the same folder. It returns "" if the source has Helm options
 // or the status has no type.
-func (a *Application) foundType(s Source) string {
+func (a *Application) detectedType(s Source) string {
 	if !zero(any(s.helm)) {
 		return ""
 	}

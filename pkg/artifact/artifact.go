@@ -31,10 +31,10 @@ type Object struct {
 	// item of a kubectl-style list. Otherwise it is re-encoded.
 	Text []byte
 
-	indent    int      // indentation of Text in the stream
-	rewritten bool     // Text was re-encoded, so its lines do not match the stream's
-	plain     bool     // the result of splittable for Text
-	words     []string // keys whose boolean-like values were quoted
+	indent     int      // indentation of Text in the stream
+	rewritten  bool     // Text was re-encoded, so its lines do not match the stream's
+	splittable bool     // the result of splittable for Text
+	words      []string // keys whose boolean-like values were quoted
 }
 
 // Problem describes a document or list item that is not a valid object. Message never quotes a value.
@@ -65,29 +65,29 @@ func Read(r io.Reader) (*Stream, error) {
 		case errors.Is(err, io.EOF):
 			return s, nil
 		case errors.Is(err, stream.ErrDocument):
-			s.problem(err)
+			s.addProblem(err)
 		case err != nil:
 			return nil, fmt.Errorf("read resources: %w", err)
 		case d.Blank():
 			s.Empty++
 		default:
-			s.document(d)
+			s.addDocument(d)
 		}
 	}
 }
 
 // addProblem records err if it wraps a *values.Error.
-func (s *Stream) problem(err error) {
+func (s *Stream) addProblem(err error) {
 	var at *values.Error
 	if errors.As(err, &at) {
 		s.Problems = append(s.Problems, Problem{Line: at.Line, Message: at.Message})
 	}
 }
 
-func (s *Stream) document(d stream.Document) {
+func (s *Stream) addDocument(d stream.Document) {
 	tree, err := d.Decode()
 	if err != nil {
-		s.problem(err)
+		s.addProblem(err)
 		return
 	}
 	if tree == nil {
@@ -96,12 +96,12 @@ func (s *Stream) document(d stream.Document) {
 	}
 	items, found := &cutter{text: d.Text, line: d.Line}, len(s.Objects)+len(s.Problems)
 	_ = d.Objects(tree, func(item stream.Item) error { // both callbacks always return nil
-		if err := s.object(d, item, items); err != nil {
+		if err := s.addObject(d, item, items); err != nil {
 			s.Problems = append(s.Problems, Problem{Line: item.Line, Message: err.Error()})
 		}
 		return nil
 	}, func(bad *values.Error) error {
-		s.problem(bad)
+		s.addProblem(bad)
 		return nil
 	})
 	if len(s.Objects)+len(s.Problems) == found {
@@ -109,7 +109,7 @@ func (s *Stream) document(d stream.Document) {
 	}
 }
 
-func (s *Stream) object(d stream.Document, item stream.Item, items *cutter) (err error) {
+func (s *Stream) addObject(d stream.Document, item stream.Item, items *cutter) (err error) {
 	o := Object{Line: item.Line}
 	var own []byte // nil for list items and JSON
 	if item.Whole && !d.JSON {
@@ -121,14 +121,14 @@ func (s *Stream) object(d stream.Document, item stream.Item, items *cutter) (err
 	}
 	o.ID, o.Version, o.Generated = identity.ID, identity.Version, identity.Generated
 	if o.Generated {
-		if o.ID.Name, err = generated(item.Object); err != nil {
+		if o.ID.Name, err = hashedName(item.Object); err != nil {
 			return err
 		}
 	}
 	if o.Text, err = o.text(d, own, item, items); err != nil {
 		return err
 	}
-	o.plain = plain(o.Text, item.Object)
+	o.splittable = splittable(o.Text, item.Object)
 	s.Objects = append(s.Objects, o)
 	return nil
 }
@@ -137,11 +137,11 @@ func (s *Stream) object(d stream.Document, item stream.Item, items *cutter) (err
 // object.
 func (o *Object) text(d stream.Document, own []byte, item stream.Item, items *cutter) ([]byte, error) {
 	if own != nil {
-		if !parted(own) {
+		if !hasSeparator(own) {
 			return own, nil
 		}
 	} else if !d.JSON {
-		if text, ok := items.cut(item); ok && !parted(text) {
+		if text, ok := items.cut(item); ok && !hasSeparator(text) {
 			o.indent = itemIndent
 			return text, nil
 		}
@@ -155,7 +155,7 @@ func (o *Object) text(d stream.Document, own []byte, item stream.Item, items *cu
 }
 
 // hashedName returns metadata.generateName followed by a short hash of the object.
-func generated(tree map[string]any) (string, error) {
+func hashedName(tree map[string]any) (string, error) {
 	metadata, _ := tree["metadata"].(map[string]any)
 	prefix, _ := metadata["generateName"].(string)
 	encoded, err := json.Marshal(tree) // sorts keys, so the hash is stable

@@ -10,7 +10,7 @@ import (
 // CRDKind returns the group and kind of CustomResourceDefinition.
 func CRDKind() GroupKind { return GroupKind{"apiextensions.k8s.io", "CustomResourceDefinition"} }
 
-var errContradicts = errors.New("conflicting CustomResourceDefinitions")
+var errConflictingCRDs = errors.New("conflicting CustomResourceDefinitions")
 
 // Define records the scope of the kind that a CustomResourceDefinition defines, and ignores other objects. It returns
 // an error if the definition lacks a group, kind or scope, or conflicts with an earlier one.
@@ -32,7 +32,7 @@ func (s *Scopes) Define(o Object) error {
 // DefineKind records the scope of a kind. It returns an error if an earlier definition has the other scope.
 func (s *Scopes) DefineKind(kind GroupKind, namespaced bool) error {
 	if before, ok := s.defined[kind]; ok && before != namespaced {
-		return fmt.Errorf("%w: %s is both namespaced and cluster-scoped", errContradicts, kind)
+		return fmt.Errorf("%w: %s is both namespaced and cluster-scoped", errConflictingCRDs, kind)
 	}
 	s.defined[kind] = namespaced
 	return nil

@@ -19,7 +19,7 @@ type change struct {
 // edit applies changes to the object's text. It edits single lines if it can verify that nothing else changes.
 // Otherwise it re-encodes the object, which loses the comments.
 func (o Object) edit(changes ...change) (Object, error) {
-	if o.plain {
+	if o.splittable {
 		from, to := section(o.Text, "metadata")
 		anchored := bytes.IndexByte(o.Text[from:to], '&') >= 0 // aliases of an anchor would change too
 		if text, ok := edited(o.Text[from:to], changes); ok && !anchored {
@@ -41,7 +41,7 @@ func (o Object) edit(changes ...change) (Object, error) {
 	if o.Text, err = values.Marshal(tree); err != nil {
 		return o, err
 	}
-	o.rewritten, o.plain = true, plain(o.Text, tree)
+	o.rewritten, o.splittable = true, splittable(o.Text, tree)
 	return o, nil
 }
 
@@ -111,12 +111,12 @@ func (c change) write(text string, quoted bool) (string, bool) {
 			return insert(lines, from, to, indent, c.path[i:], scalar), true
 		}
 		at += from
-		behind := strings.TrimSpace(lines[at][indent+len(key)+1:])
-		if strings.HasPrefix(behind, "{") && !c.remove {
+		rest := strings.TrimSpace(lines[at][indent+len(key)+1:])
+		if strings.HasPrefix(rest, "{") && !c.remove {
 			lines[at] = inBraces(lines[at], c.path[i+1:], scalar)
 			return strings.Join(lines, ""), true
 		}
-		if behind != "" && behind[0] != '#' {
+		if rest != "" && rest[0] != '#' {
 			return "", false
 		}
 		if from, to, indent = block(lines, at+1, to, indent); indent < 0 {

@@ -73,39 +73,39 @@ func Items(sources []Source, rules Rules) (items []Item, others []finding.Findin
 		for _, o := range s.Stream.Objects {
 			i := Item{From: from, Release: s.Release, Source: s.Name, Object: o}
 			if err := rules.Scopes.Define(o); err != nil {
-				i.note(finding.Error, ruleCRD, err.Error(), "fix the CustomResourceDefinition")
+				i.addFinding(finding.Error, ruleCRD, err.Error(), "fix the CustomResourceDefinition")
 			}
 			items = append(items, i)
 		}
 		s.Stream.Objects = nil
 	}
-	p := &placer{Rules: rules, data: holdsData(), places: map[string]*Item{}}
+	p := &preparer{Rules: rules, dataKinds: holdsData(), seen: map[string]*Item{}}
 	for at := range items {
-		p.place(&items[at])
+		p.prepare(&items[at])
 	}
 	return items, others
 }
 
-type placer struct {
+type preparer struct {
 	Rules
-	data   map[GroupKind]bool
-	places map[string]*Item
+	dataKinds map[GroupKind]bool
+	seen      map[string]*Item
 }
 
 // checkDuplicate adds an error if the same object occurred earlier, because both would be written to one file. Kinds
 // are compared case-insensitively.
-func (p *placer) once(i *Item) {
+func (p *preparer) checkDuplicate(i *Item) {
 	key := foldKind(i.Object.ID)
-	first, twice := p.places[key]
+	first, twice := p.seen[key]
 	if !twice {
-		p.places[key] = i
+		p.seen[key] = i
 		return
 	}
-	i.note(finding.Error, ruleTwice, fmt.Sprintf("duplicate resource, first at %s:%d%s", first.Source, first.Object.Line, of(first.Release)),
+	i.addFinding(finding.Error, ruleTwice, fmt.Sprintf("duplicate resource, first at %s:%d%s", first.Source, first.Object.Line, inRelease(first.Release)),
 		"remove one of the two at its source")
 }
 
-func of(id app.ID) string {
+func inRelease(id app.ID) string {
 	if id.Release == "" {
 		return ""
 	}

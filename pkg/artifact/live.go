@@ -14,7 +14,7 @@ type Live func(object map[string]any) (declared map[string]any, left string)
 
 // declare replaces an object read from a cluster with its declared form and returns the new metadata, or sets i.Left.
 // It does not change Secrets, so that the check for secret data sees the original object.
-func (p *placer) declare(i *Item, metadata map[string]any) (map[string]any, error) {
+func (p *preparer) declare(i *Item, metadata map[string]any) (map[string]any, error) {
 	injected := kube.InjectsCA(metadata) && bytes.Contains(i.Object.Text, []byte("caBundle"))
 	if p.Live == nil || !kube.FromCluster(metadata) && !injected || i.Object.Kind() == (GroupKind{"", "Secret"}) {
 		return metadata, nil
@@ -29,8 +29,8 @@ func (p *placer) declare(i *Item, metadata map[string]any) (map[string]any, erro
 	if i.Object.Text, err = values.Marshal(tree); err != nil {
 		return nil, err
 	}
-	i.Object.rewritten, i.Object.plain = true, plain(i.Object.Text, tree)
-	i.note(finding.Info, ruleLive, "live resource: status and server-set fields are dropped", "")
+	i.Object.rewritten, i.Object.splittable = true, splittable(i.Object.Text, tree)
+	i.addFinding(finding.Info, ruleLive, "live resource: status and server-set fields are dropped", "")
 	metadata, _ = tree["metadata"].(map[string]any)
 	return metadata, nil
 }

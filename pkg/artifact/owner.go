@@ -24,7 +24,7 @@ func (o Object) Owner() (string, error) {
 }
 
 func owner(metadata map[string]any) string {
-	labels := texts(metadata["labels"])
+	labels := stringMap(metadata["labels"])
 	if labels[managedByLabel] != "Helm" || !strings.HasPrefix(labels[chartLabel], rawPrefix) {
 		return ""
 	}
@@ -32,7 +32,7 @@ func owner(metadata map[string]any) string {
 }
 
 // stringMap returns the entries of the map v that have string values.
-func texts(v any) map[string]string {
+func stringMap(v any) map[string]string {
 	tree, _ := v.(map[string]any)
 	out := make(map[string]string, len(tree))
 	for key, value := range tree {

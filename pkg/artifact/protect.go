@@ -77,7 +77,7 @@ func (i *Item) protect(own string) change {
 		case option == "":
 		case key == "Prune" || key == "Delete":
 			if option != protectPrune && option != protectDelete {
-				i.note(finding.Warning, ruleSyncOption, fmt.Sprintf("sync option %s is replaced by %s,%s to prevent data loss",
+				i.addFinding(finding.Warning, ruleSyncOption, fmt.Sprintf("sync option %s is replaced by %s,%s to prevent data loss",
 					option, protectPrune, protectDelete), "use --protect=none to keep it")
 			}
 		default:
@@ -90,5 +90,5 @@ func (i *Item) protect(own string) change {
 // Protected reports whether the object has the sync options Prune=false and Delete=false.
 func (o Object) Protected() (bool, error) {
 	metadata, err := o.metadata()
-	return protected(texts(metadata["annotations"])[syncOptions]), err
+	return protected(stringMap(metadata["annotations"])[syncOptions]), err
 }

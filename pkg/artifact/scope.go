@@ -17,25 +17,25 @@ func (k GroupKind) String() string {
 // CustomResourceDefinitions passed to Define, the built-in kinds, and the platform's kinds. Both group and kind must
 // match.
 type Scopes struct {
-	served, defined, own map[GroupKind]bool
+	served, defined, builtIn map[GroupKind]bool
 }
 
 // NewScopes returns Scopes that contain the built-in kinds and the platform's kinds. served maps each kind that a
 // cluster serves to whether it is namespaced; it may be nil.
 func NewScopes(served map[GroupKind]bool) *Scopes {
-	s := &Scopes{served: served, defined: map[GroupKind]bool{}, own: map[GroupKind]bool{}}
-	for kind, namespaced := range known() {
-		s.own[kind] = namespaced
+	s := &Scopes{served: served, defined: map[GroupKind]bool{}, builtIn: map[GroupKind]bool{}}
+	for kind, namespaced := range platformKinds() {
+		s.builtIn[kind] = namespaced
 	}
 	for kind, namespaced := range BuiltIn() {
-		s.own[kind] = namespaced
+		s.builtIn[kind] = namespaced
 	}
 	return s
 }
 
 // Namespaced reports whether a kind is namespaced. ok is false if the kind is unknown.
 func (s *Scopes) Namespaced(kind GroupKind) (namespaced, ok bool) {
-	for _, from := range []map[GroupKind]bool{s.served, s.defined, s.own} {
+	for _, from := range []map[GroupKind]bool{s.served, s.defined, s.builtIn} {
 		if namespaced, ok := from[kind]; ok {
 			return namespaced, true
 		}

@@ -10,7 +10,7 @@ import (
 // splittable reports whether text can be split by lines into its top-level keys, so that each key can be decoded and
 // edited alone. This holds if every unindented line is a comment, a list item or a key of tree, and each key occurs
 // exactly once. A line inside a quoted string that looks like a key fails this test.
-func plain(text []byte, tree map[string]any) bool {
+func splittable(text []byte, tree map[string]any) bool {
 	for _, other := range []string{"\r", "\u0085", "\u2028", "\u2029"} { // also line breaks in YAML
 		if bytes.Contains(text, []byte(other)) {
 			return false
@@ -45,7 +45,7 @@ func plain(text []byte, tree map[string]any) bool {
 // hasSeparator reports whether a line of text starts with "---". kubectl and Argo CD treat any such line as a document
 // separator, even a certificate header in a quoted string. One unreadable file stops Argo CD from syncing the whole
 // folder.
-func parted(text []byte) bool {
+func hasSeparator(text []byte) bool {
 	return bytes.HasPrefix(text, []byte("---")) || bytes.Contains(text, []byte("\n---"))
 }
 
@@ -84,7 +84,7 @@ func section(text []byte, key string) (from, to int) {
 
 // metadata decodes the object's metadata, without the rest of the object if possible.
 func (o Object) metadata() (map[string]any, error) {
-	if o.plain {
+	if o.splittable {
 		from, to := section(o.Text, "metadata")
 		if tree, err := values.DecodeObject("", o.Text[from:to]); err == nil {
 			metadata, _ := tree["metadata"].(map[string]any)

@@ -20,7 +20,7 @@ func TestPlain(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		text := []byte(strings.Join(rapid.SliceOfN(line, 1, 8).Draw(t, "lines"), ""))
 		tree, err := values.DecodeObject("", text)
-		if err != nil || tree == nil || !plain(text, tree) {
+		if err != nil || tree == nil || !splittable(text, tree) {
 			return
 		}
 		plainOnes++

@@ -91,7 +91,7 @@ func Encode(entries []Entry, written time.Time, version string) ([]byte, error) 
 		if err != nil {
 			return nil, fmt.Errorf("back up Application %s: %w", e.Application.Name(), err)
 		}
-		if err := readsBack(object, document); err != nil {
+		if err := verifyRoundTrip(object, document); err != nil {
 			return nil, fmt.Errorf("back up Application %s: %w", e.Application.Name(), err)
 		}
 		b.WriteString("---\n")
@@ -102,7 +102,7 @@ func Encode(entries []Entry, written time.Time, version string) ([]byte, error) 
 }
 
 // verifyRoundTrip returns an error unless document decodes to object.
-func readsBack(object map[string]any, document []byte) error {
+func verifyRoundTrip(object map[string]any, document []byte) error {
 	again, err := values.DecodeObject("backup", document)
 	if err != nil {
 		return err
@@ -117,7 +117,7 @@ func readsBack(object map[string]any, document []byte) error {
 // from argocd.Read or wraps ErrRecord or ErrCutOff.
 func Decode(name string, r io.Reader) ([]Entry, error) {
 	var entries []Entry
-	ends := &ending{}
+	ends := &endDetector{}
 	_, err := argocd.Read(name, io.TeeReader(r, ends), func(a *argocd.Application) error {
 		e := Entry{Application: a}
 		if text := a.Annotation(Annotation); text != "" {
@@ -136,13 +136,13 @@ func Decode(name string, r io.Reader) ([]Entry, error) {
 }
 
 // endDetector is an io.Writer that detects a stream whose last backup lacks its end line.
-type ending struct {
+type endDetector struct {
 	line []byte // start of the current line, enough to recognize the markers
 	open bool
 }
 
 // Write scans the next part of the stream. It never fails.
-func (e *ending) Write(data []byte) (int, error) {
+func (e *endDetector) Write(data []byte) (int, error) {
 	for _, c := range data {
 		switch {
 		case c == '\n':
@@ -154,7 +154,7 @@ func (e *ending) Write(data []byte) (int, error) {
 	return len(data), nil
 }
 
-func (e *ending) endOfLine() {
+func (e *endDetector) endOfLine() {
 	switch string(bytes.TrimRight(e.line, "\r")) {
 	case wholeLine:
 		e.open = true
@@ -164,7 +164,7 @@ func (e *ending) endOfLine() {
 	e.line = e.line[:0]
 }
 
-func (e *ending) missing() bool {
+func (e *endDetector) missing() bool {
 	e.endOfLine()
 	return e.open
 }

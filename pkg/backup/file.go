@@ -118,7 +118,7 @@ func Create(path string, data []byte) (err error) {
 	if err := writeFile(temp, data); err != nil {
 		return err
 	}
-	if err := place(temp, path); err != nil {
+	if err := linkExclusive(temp, path); err != nil {
 		return err
 	}
 	if f, err := os.Open(dir); err == nil { // best effort: some file systems cannot sync a directory
@@ -142,7 +142,7 @@ func writeFile(path string, data []byte) error {
 
 // linkExclusive makes temp available as path, and fails if path exists. It uses a hard link, because a rename would
 // overwrite. On file systems without links, it reserves path with O_EXCL and then renames.
-func place(temp, path string) error {
+func linkExclusive(temp, path string) error {
 	err := os.Link(temp, path)
 	if err == nil || errors.Is(err, fs.ErrExist) {
 		return err

@@ -16,7 +16,7 @@ type ListOptions struct {
 	Progress func(done int)
 }
 
-func (o ListOptions) tell(done int) {
+func (o ListOptions) reportProgress(done int) {
 	if o.Progress != nil {
 		o.Progress(done)
 	}
@@ -32,12 +32,12 @@ func (c *Client) Applications(ctx context.Context, options ListOptions) ([]*argo
 		path += "/namespaces/" + options.Namespace
 	}
 	var apps []*argocd.Application
-	err := c.read(ctx, listing{
+	err := c.readList(ctx, listing{
 		path:  path + "/applications",
 		begin: func() { apps = nil },
 		take: func(body []byte) (err error) {
 			if apps, err = readChunk(body, apps); err == nil {
-				options.tell(len(apps))
+				options.reportProgress(len(apps))
 			}
 			return err
 		},

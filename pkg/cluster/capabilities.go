@@ -52,20 +52,20 @@ func (c *Client) Capabilities(ctx context.Context) (Capabilities, error) {
 func (c *Client) discovery(ctx context.Context) (*discovery.DiscoveryClient, error) {
 	own := rest.CopyConfig(c.config)
 	own.Timeout = c.timeout
-	own.Wrap(func(next http.RoundTripper) http.RoundTripper { return within{next, ctx} })
+	own.Wrap(func(next http.RoundTripper) http.RoundTripper { return contextTransport{next, ctx} })
 	return discovery.NewDiscoveryClientForConfig(own)
 }
 
 // contextTransport sends every request with a fixed context.
-type within struct {
+type contextTransport struct {
 	next http.RoundTripper
 	ctx  context.Context
 }
 
 // RoundTrip implements http.RoundTripper.
-func (w within) RoundTrip(request *http.Request) (*http.Response, error) {
+func (w contextTransport) RoundTrip(request *http.Request) (*http.Response, error) {
 	return w.next.RoundTrip(request.WithContext(w.ctx))
 }
 
 // WrappedRoundTripper lets client-go cancel requests. Without it, client-go logs a warning to stderr.
-func (w within) WrappedRoundTripper() http.RoundTripper { return w.next }
+func (w contextTransport) WrappedRoundTripper() http.RoundTripper { return w.next }

@@ -43,7 +43,7 @@ type Client struct {
 	config     *rest.Config
 	host       string
 	timeout    time.Duration
-	patient    bool // the first request may wait for a login
+	mayLogIn   bool // the first request may wait for a login
 	answered   atomic.Bool
 	chunk      int64
 	kubernetes kubernetes.Interface
@@ -71,7 +71,7 @@ func New(config *rest.Config, options ...Option) (*Client, error) {
 	c := &Client{config: own, host: argocd.RedactURL(own.Host), timeout: own.Timeout, chunk: defaultChunk}
 	own.Timeout = 0 // set on each request's context instead, to include rate limiter waits
 	if c.timeout == 0 {
-		c.timeout, c.patient = defaultTimeout, own.ExecProvider != nil
+		c.timeout, c.mayLogIn = defaultTimeout, own.ExecProvider != nil
 	}
 	if own.QPS == 0 && own.RateLimiter == nil {
 		own.QPS, own.Burst = defaultQPS, defaultBurst
@@ -87,7 +87,7 @@ func New(config *rest.Config, options ...Option) (*Client, error) {
 		return nil, fmt.Errorf("connect: %w", err)
 	}
 	if own.ExecProvider != nil {
-		client.Transport = prompt{client.Transport, &c.answered}
+		client.Transport = loginTransport{client.Transport, &c.answered}
 	}
 	if c.kubernetes, err = kubernetes.NewForConfigAndClient(own, client); err != nil {
 		return nil, fmt.Errorf("connect: %w", err)
@@ -111,11 +111,11 @@ func (c *Client) Host() string { return c.host }
 
 // request returns a context with the timeout for one request.
 func (c *Client) request(ctx context.Context) (context.Context, context.CancelFunc) {
-	return context.WithTimeoutCause(ctx, c.bound(), errTooSlow)
+	return context.WithTimeoutCause(ctx, c.requestTimeout(), errTooSlow)
 }
 
-func (c *Client) bound() time.Duration {
-	if c.patient && !c.answered.Load() {
+func (c *Client) requestTimeout() time.Duration {
+	if c.mayLogIn && !c.answered.Load() {
 		return loginTimeout
 	}
 	return c.timeout
@@ -126,13 +126,13 @@ var errTooSlow = fmt.Errorf("timed out: %w", context.DeadlineExceeded)
 
 // loginTransport cancels a request even while a credential plugin is running. client-go alone waits for the plugin
 // indefinitely.
-type prompt struct {
+type loginTransport struct {
 	next     http.RoundTripper
 	answered *atomic.Bool // set after the first response
 }
 
 // RoundTrip implements http.RoundTripper.
-func (p prompt) RoundTrip(request *http.Request) (*http.Response, error) {
+func (p loginTransport) RoundTrip(request *http.Request) (*http.Response, error) {
 	type result struct {
 		response *http.Response
 		err      error
@@ -160,4 +160,4 @@ func (p prompt) RoundTrip(request *http.Request) (*http.Response, error) {
 }
 
 // WrappedRoundTripper lets client-go cancel requests.
-func (p prompt) WrappedRoundTripper() http.RoundTripper { return p.next }
+func (p loginTransport) WrappedRoundTripper() http.RoundTripper { return p.next }

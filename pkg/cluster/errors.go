@@ -39,7 +39,7 @@ func (c call) String() string {
 }
 
 // canICommand returns the kubectl command that checks whether the request is allowed.
-func (c call) can() string {
+func (c call) canICommand() string {
 	text := "kubectl auth can-i " + c.verb + " " + c.resource
 	if c.name != "" {
 		text = "kubectl auth can-i " + c.verb + " " + c.resource + "/" + c.name
@@ -54,7 +54,7 @@ func (c call) can() string {
 }
 
 // impersonationFlags returns the client's impersonation settings as kubectl flags.
-func (c *Client) as() string {
+func (c *Client) impersonationFlags() string {
 	flags := ""
 	if user := c.config.Impersonate.UserName; user != "" {
 		flags += " --as=" + user
@@ -80,7 +80,7 @@ func (c *Client) explain(ctx context.Context, what call, err error) error {
 	case ctx.Err() != nil && !errors.Is(context.Cause(ctx), errTooSlow):
 		return fmt.Errorf("%s: %w", what, context.Cause(ctx))
 	case apierrors.IsForbidden(err):
-		return fmt.Errorf("%s: %w: request access, then check with: %s%s", what, ErrForbidden, what.can(), c.as())
+		return fmt.Errorf("%s: %w: request access, then check with: %s%s", what, ErrForbidden, what.canICommand(), c.impersonationFlags())
 	case apierrors.IsUnauthorized(err):
 		return fmt.Errorf("%s: 401 Unauthorized; log in again, or use another --context", what)
 	case apierrors.IsNotFound(err) && what.name == "" && strings.HasSuffix(what.resource, ".argoproj.io"):
@@ -94,7 +94,7 @@ func (c *Client) explain(ctx context.Context, what call, err error) error {
 			plugin = " and the credential plugin is not waiting for input"
 		}
 		return fmt.Errorf("%s: %w: %s timed out after %s; check that it is up%s, or raise --request-timeout",
-			what, ErrUnreachable, c.host, c.bound(), plugin)
+			what, ErrUnreachable, c.host, c.requestTimeout(), plugin)
 	case errors.As(err, &certificate), errors.As(err, &invalid), errors.As(err, &name):
 		return fmt.Errorf("%s: untrusted certificate for %s (%w); check certificate-authority in the kubeconfig", what, c.host, rootCause(err))
 	case errors.As(err, &transport) && strings.HasPrefix(transport.Err.Error(), "getting credentials:"):

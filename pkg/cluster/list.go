@@ -30,7 +30,7 @@ type listing struct {
 
 // readList reads a consistent list, restarting if the continue token expires. It returns errors from client-go or take
 // unchanged. After an error the list is incomplete.
-func (c *Client) read(ctx context.Context, l listing) error {
+func (c *Client) readList(ctx context.Context, l listing) error {
 	for range maxRestarts {
 		l.begin()
 		err := c.readOnce(ctx, l, c.chunk)
@@ -87,7 +87,7 @@ func continueToken(body []byte) (string, error) {
 		Metadata struct {
 			Continue string `json:"continue"`
 		} `json:"metadata"`
-		Items there `json:"items"`
+		Items keyPresent `json:"items"`
 	}
 	if err := json.Unmarshal(body, &list); err != nil || !bool(list.Items) {
 		return "", errors.New("the response is not a resource list")
@@ -96,10 +96,10 @@ func continueToken(body []byte) (string, error) {
 }
 
 // keyPresent records that a JSON key exists, whatever its value. API servers may encode an empty list as null.
-type there bool
+type keyPresent bool
 
 // UnmarshalJSON is called for every value, including null.
-func (t *there) UnmarshalJSON([]byte) error {
+func (t *keyPresent) UnmarshalJSON([]byte) error {
 	*t = true
 	return nil
 }

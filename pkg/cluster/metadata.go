@@ -96,7 +96,7 @@ func (c *Client) PatchMetadata(ctx context.Context, ref argocd.ObjectRef, patch 
 	}
 	found, err := c.objects(k, what.namespace).Patch(ctx, ref.Name, types.JSONPatchType, body, own)
 	if err != nil {
-		return Metadata{}, c.explainWrite(ctx, what, types.JSONPatchType, answerOf(err), err)
+		return Metadata{}, c.explainWrite(ctx, what, types.JSONPatchType, statusBody(err), err)
 	}
 	return metadataOf(ref.Group, ref.Kind, found), nil
 }
@@ -117,7 +117,7 @@ func (c *Client) objects(k mapping, namespace string) metadata.ResourceInterface
 }
 
 // statusBody re-encodes the Status in a client-go error as a response body. It returns nil for other errors.
-func answerOf(err error) []byte {
+func statusBody(err error) []byte {
 	var status apierrors.APIStatus
 	if !errors.As(err, &status) {
 		return nil

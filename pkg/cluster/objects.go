@@ -22,13 +22,13 @@ func (c *Client) Objects(ctx context.Context, group, kindName string, options Li
 		options.Namespace = ""
 	}
 	var objects []map[string]any
-	err = c.read(ctx, listing{
+	err = c.readList(ctx, listing{
 		path:  k.path(options.Namespace),
 		begin: func() { objects = nil },
 		take: func(body []byte) error {
 			more, err := itemsOf(body, k.resource.GroupVersion().String(), kindName)
 			objects = append(objects, more...)
-			options.tell(len(objects))
+			options.reportProgress(len(objects))
 			return err
 		},
 	})
@@ -63,7 +63,7 @@ func itemsOf(body []byte, apiVersion, kindName string) ([]map[string]any, error)
 			return nil, fmt.Errorf("list item %d is not an object", i)
 		}
 		for key, value := range map[string]string{"apiVersion": apiVersion, "kind": kindName} {
-			if said, _ := item[key].(string); said == "" {
+			if current, _ := item[key].(string); current == "" {
 				item[key] = value
 			}
 		}

@@ -10,7 +10,7 @@ import (
 // PatchObject applies a JSON patch to the live object with the same apiVersion, kind, namespace and name as object, and
 // returns the result. Errors are as for Live and Patch.
 func (c *Client) PatchObject(ctx context.Context, object map[string]any, patch []Operation, options WriteOptions) (map[string]any, error) {
-	at, err := c.place(ctx, "patch", object)
+	at, err := c.requestFor(ctx, "patch", object)
 	if err != nil {
 		return nil, err
 	}
@@ -24,7 +24,7 @@ func (c *Client) PatchObject(ctx context.Context, object map[string]any, patch [
 // Orphan deletes an object that was read from the cluster but keeps its dependents, like kubectl delete
 // --cascade=orphan. The error wraps ErrChanged if the UID has changed. Other errors are as for PatchObject.
 func (c *Client) Orphan(ctx context.Context, object map[string]any, options WriteOptions) error {
-	at, err := c.place(ctx, "delete", object)
+	at, err := c.requestFor(ctx, "delete", object)
 	if err != nil {
 		return err
 	}

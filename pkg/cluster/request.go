@@ -13,22 +13,22 @@ import (
 )
 
 // objectRequest is a request for one object. It uses raw JSON, so numbers are not converted to float64.
-type place struct {
+type objectRequest struct {
 	request *rest.Request
 	what    call
 }
 
-func (c *Client) applicationAt(verb, namespace, name string) place {
-	return place{c.argoproj.Get().Namespace(namespace).Resource("applications").Name(name),
+func (c *Client) applicationAt(verb, namespace, name string) objectRequest {
+	return objectRequest{c.argoproj.Get().Namespace(namespace).Resource("applications").Name(name),
 		call{verb, "applications.argoproj.io", namespace, name}}
 }
 
-func (c *Client) configMapAt(verb, namespace, name string) place {
-	return place{c.argoproj.Get().AbsPath("/api/v1/namespaces", namespace, "configmaps", name),
+func (c *Client) configMapAt(verb, namespace, name string) objectRequest {
+	return objectRequest{c.argoproj.Get().AbsPath("/api/v1/namespaces", namespace, "configmaps", name),
 		call{verb, "configmaps", namespace, name}}
 }
 
-func (c *Client) get(ctx context.Context, at place) ([]byte, error) {
+func (c *Client) get(ctx context.Context, at objectRequest) ([]byte, error) {
 	ctx, cancel := c.request(ctx)
 	defer cancel()
 	body, err := at.request.Do(ctx).Raw()
@@ -36,13 +36,13 @@ func (c *Client) get(ctx context.Context, at place) ([]byte, error) {
 }
 
 // writeResponse is the server's response to a write, whether it was accepted or rejected.
-type answer struct {
+type writeResponse struct {
 	body     []byte
 	warnings []string
 }
 
 // patch sends a []Operation as a JSON patch, and anything else as a server-side apply.
-func (c *Client) patch(ctx context.Context, at place, content any, options WriteOptions, force bool) (answer, error) {
+func (c *Client) patch(ctx context.Context, at objectRequest, content any, options WriteOptions, force bool) (writeResponse, error) {
 	kind := types.JSONPatchType
 	if _, ok := content.([]Operation); !ok {
 		kind = types.ApplyYAMLPatchType
@@ -55,7 +55,7 @@ func (c *Client) patch(ctx context.Context, at place, content any, options Write
 	return c.send(ctx, at, kind, content)
 }
 
-func (c *Client) delete(ctx context.Context, at place, how metav1.DeleteOptions, options WriteOptions) error {
+func (c *Client) delete(ctx context.Context, at objectRequest, how metav1.DeleteOptions, options WriteOptions) error {
 	how.APIVersion, how.Kind = "v1", "DeleteOptions"
 	if options.DryRun {
 		how.DryRun = []string{metav1.DryRunAll}
@@ -65,7 +65,7 @@ func (c *Client) delete(ctx context.Context, at place, how metav1.DeleteOptions,
 	return err
 }
 
-func (c *Client) send(ctx context.Context, at place, kind types.PatchType, content any) (a answer, err error) {
+func (c *Client) send(ctx context.Context, at objectRequest, kind types.PatchType, content any) (a writeResponse, err error) {
 	body, err := json.Marshal(content)
 	if err != nil {
 		return a, fmt.Errorf("%s: %w", at.what, err)

@@ -14,19 +14,19 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
 )
 
-type naming struct{ apiVersion, kind, namespace, name string }
+type objectName struct{ apiVersion, kind, namespace, name string }
 
 // requestFor returns a request for object in the object's own apiVersion. The error wraps ErrUnserved if the server
 // does not serve the kind in that version.
-func (c *Client) place(ctx context.Context, verb string, object map[string]any) (place, error) {
+func (c *Client) requestFor(ctx context.Context, verb string, object map[string]any) (objectRequest, error) {
 	n := nameOf(object)
 	version, err := schema.ParseGroupVersion(n.apiVersion)
 	if err != nil || n.kind == "" || n.name == "" {
-		return place{}, fmt.Errorf("%s %s %s: missing apiVersion, kind or name", verb, n.kind, n.name)
+		return objectRequest{}, fmt.Errorf("%s %s %s: missing apiVersion, kind or name", verb, n.kind, n.name)
 	}
 	found, err := c.discover(ctx)
 	if err != nil {
-		return place{}, err
+		return objectRequest{}, err
 	}
 	list := found.lists[version]
 	if list == nil {
@@ -34,30 +34,30 @@ func (c *Client) place(ctx context.Context, verb string, object map[string]any) 
 	}
 	at := slices.IndexFunc(list.APIResources, func(r metav1.APIResource) bool { return r.Kind == n.kind && !strings.Contains(r.Name, "/") })
 	if at < 0 {
-		return place{}, fmt.Errorf("find kind %s in version %s: %w", kindName(version.Group, n.kind), version.Version, ErrUnserved)
+		return objectRequest{}, fmt.Errorf("find kind %s in version %s: %w", kindName(version.Group, n.kind), version.Version, ErrUnserved)
 	}
 	k := mapping{version.WithResource(list.APIResources[at].Name), list.APIResources[at].Namespaced}
 	switch {
 	case k.namespaced && n.namespace == "":
-		return place{}, fmt.Errorf("%s %s %s: a namespace is required", verb, n.kind, n.name)
+		return objectRequest{}, fmt.Errorf("%s %s %s: a namespace is required", verb, n.kind, n.name)
 	case !k.namespaced && verb == "get":
 		n.namespace = "" // an Application's status can list a namespace for a cluster-scoped object
 	case !k.namespaced && n.namespace != "":
-		return place{}, fmt.Errorf("%s %s %s: a cluster-scoped resource cannot have a namespace", verb, n.kind, n.name)
+		return objectRequest{}, fmt.Errorf("%s %s %s: a cluster-scoped resource cannot have a namespace", verb, n.kind, n.name)
 	}
-	return place{c.argoproj.Get().AbsPath(k.path(n.namespace), n.name), k.call(verb, n.namespace, n.name)}, nil
+	return objectRequest{c.argoproj.Get().AbsPath(k.path(n.namespace), n.name), k.call(verb, n.namespace, n.name)}, nil
 }
 
-func nameOf(object map[string]any) naming {
+func nameOf(object map[string]any) objectName {
 	text := func(m map[string]any, key string) string { s, _ := m[key].(string); return s }
 	metadata, _ := object["metadata"].(map[string]any)
-	return naming{text(object, "apiVersion"), text(object, "kind"), text(metadata, "namespace"), text(metadata, "name")}
+	return objectName{text(object, "apiVersion"), text(object, "kind"), text(metadata, "namespace"), text(metadata, "name")}
 }
 
 // Live reads the live object with the same apiVersion, kind, namespace and name as object. Numbers are json.Number. The
 // error can wrap ErrNotFound, ErrUnserved, ErrForbidden or ErrUnreachable.
 func (c *Client) Live(ctx context.Context, object map[string]any) (map[string]any, error) {
-	at, err := c.place(ctx, "get", object)
+	at, err := c.requestFor(ctx, "get", object)
 	if err != nil {
 		return nil, err
 	}
@@ -101,7 +101,7 @@ func (e *ConflictError) Error() string {
 // it takes over conflicting fields. Without force, it returns a *ConflictError for them. The error wraps ErrNotFound if
 // the namespace does not exist. Other errors are as for Live and Patch.
 func (c *Client) ServerSideApply(ctx context.Context, object map[string]any, options WriteOptions, force bool) (map[string]any, error) {
-	at, err := c.place(ctx, "patch", object)
+	at, err := c.requestFor(ctx, "patch", object)
 	if err != nil {
 		return nil, err
 	}

@@ -18,7 +18,7 @@ import (
 var ErrWebhook = errors.New("admission webhook unavailable")
 
 // webhookCallFailed precedes the webhook's quoted name in the API server's error message.
-const calling = "failed calling webhook"
+const webhookCallFailed = "failed calling webhook"
 
 // DenialError reports that an admission webhook denied a request. It wraps ErrRefused. Error omits Message, because an
 // arbitrary webhook may quote the request. Show Message only for a trusted webhook.
@@ -95,11 +95,11 @@ func readConfigMap(what call, body []byte) (*corev1.ConfigMap, error) {
 func explainSubmitted(ctx context.Context, what call, answer []byte, err error) error {
 	var s metav1.Status
 	if ctx.Err() == nil && json.Unmarshal(answer, &s) == nil && s.Kind == "Status" {
-		name, message, denied := denied(s.Message)
+		name, message, denied := parseDenial(s.Message)
 		switch {
 		case denied:
 			return &DenialError{what: what, Webhook: name, Message: message, Judged: s.Code == http.StatusForbidden}
-		case strings.Contains(s.Message, calling):
+		case strings.Contains(s.Message, webhookCallFailed):
 			return fmt.Errorf("%s: %w", what, ErrWebhook)
 		case s.Code == http.StatusNotFound && s.Details != nil && s.Details.Kind == "namespaces":
 			return fmt.Errorf("%s: namespace %w", what, ErrNotFound)
@@ -109,7 +109,7 @@ func explainSubmitted(ctx context.Context, what call, answer []byte, err error) 
 }
 
 // parseDenial extracts the webhook's name and message from the API server's denial message.
-func denied(text string) (name, message string, ok bool) {
+func parseDenial(text string) (name, message string, ok bool) {
 	rest, ok := strings.CutPrefix(text, `admission webhook "`)
 	if !ok {
 		return "", "", false

@@ -54,8 +54,8 @@ func (c *Client) DeclaredTracking(ctx context.Context, namespace string) (argocd
 		return argocd.Tracking{}, err
 	}
 	t := argocd.Tracking{LabelKey: instanceLabel(settings), InstallationID: settings["installationID"]}
-	if said := settings[trackingMethod]; said != "" {
-		if t.Method, err = argocd.ParseMethod(said); err != nil {
+	if method := settings[trackingMethod]; method != "" {
+		if t.Method, err = argocd.ParseMethod(method); err != nil {
 			return argocd.Tracking{}, fmt.Errorf("%w: %s in argocd-cm: %w", ErrTracking, trackingMethod, err)
 		}
 	}

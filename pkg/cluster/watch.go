@@ -69,7 +69,7 @@ var errExpired = errors.New("resource version too old")
 
 // applicationsAt lists the Applications at an API path and returns the list's resourceVersion.
 func (c *Client) applicationsAt(ctx context.Context, path string) (apps []*argocd.Application, version string, err error) {
-	err = c.read(ctx, listing{
+	err = c.readList(ctx, listing{
 		path:  path,
 		begin: func() { apps = nil },
 		take: func(body []byte) (err error) {

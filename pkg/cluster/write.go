@@ -117,7 +117,7 @@ func (c *Client) DeleteApplication(ctx context.Context, a *argocd.Application, o
 	return c.delete(ctx, c.applicationAt("delete", a.Namespace(), a.Name()), how, options)
 }
 
-func (c *Client) write(ctx context.Context, at place, content any, options WriteOptions) (*argocd.Application, error) {
+func (c *Client) write(ctx context.Context, at objectRequest, content any, options WriteOptions) (*argocd.Application, error) {
 	answer, err := c.patch(ctx, at, content, options, true)
 	if err != nil {
 		return nil, err
@@ -146,8 +146,8 @@ func (c *Client) explainWrite(ctx context.Context, what call, kind types.PatchTy
 	switch {
 	case strings.Contains(s.Message, "admission webhook"), strings.Contains(s.Message, "ValidatingAdmissionPolicy"): // any status code
 		return fmt.Errorf("%s: %w: %s", what, ErrRefused, denial(s.Message))
-	case strings.Contains(s.Message, calling):
-		_, name, _ := strings.Cut(s.Message, calling)
+	case strings.Contains(s.Message, webhookCallFailed):
+		_, name, _ := strings.Cut(s.Message, webhookCallFailed)
 		name, _, _ = strings.Cut(strings.TrimPrefix(name, ` "`), `"`)
 		return fmt.Errorf("%s: %w: %s", what, ErrWebhook, name)
 	case s.Code == http.StatusConflict, testFailed(kind, s), wrongUID(s):

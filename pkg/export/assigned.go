@@ -28,7 +28,7 @@ func withoutAssigned(out, object map[string]any) {
 		}
 	case "v1 Service":
 		// Node ports are kept, because clients outside the cluster depend on them.
-		if text(spec, "clusterIP") != "None" && !chosen(object, "clusterIP") && !chosen(object, "clusterIPs") {
+		if text(spec, "clusterIP") != "None" && !setByUser(object, "clusterIP") && !setByUser(object, "clusterIPs") {
 			drop(spec, "clusterIP", "clusterIPs")
 		}
 	case "v1 ServiceAccount":
@@ -71,8 +71,8 @@ func withoutAssigned(out, object map[string]any) {
 
 // setByUser reports whether a spec field is in the last-applied annotation or has a field manager. Fields that the API
 // server assigns have no manager.
-func chosen(object map[string]any, field string) bool {
-	if noted := at(applied(object), "spec")[field]; noted != nil && noted != "" { // "" lets the API server choose
+func setByUser(object map[string]any, field string) bool {
+	if noted := at(lastApplied(object), "spec")[field]; noted != nil && noted != "" { // "" lets the API server choose
 		return true
 	}
 	return managedBy(object, func(m map[string]any) bool { return at(m, "fieldsV1", "f:spec")["f:"+field] != nil })
@@ -110,7 +110,7 @@ func withoutInjectedCA(out, object map[string]any) {
 }
 
 // lastApplied decodes kubectl's last-applied annotation. It returns nil if that is not set.
-func applied(object map[string]any) map[string]any {
+func lastApplied(object map[string]any) map[string]any {
 	var out map[string]any
 	_ = json.Unmarshal([]byte(text(at(object, "metadata", "annotations"), argocd.LastApplied)), &out) // invalid JSON is ignored
 	return out

@@ -17,7 +17,7 @@ import (
 func Declared(object map[string]any, tracking Tracking) map[string]any {
 	out := argocd.DeclaredForm(object)
 	metadata := at(out, "metadata")
-	if list, there := metadata["finalizers"].([]any); there {
+	if list, ok := metadata["finalizers"].([]any); ok {
 		if list = declaredFinalizers(object, list); len(list) > 0 {
 			metadata["finalizers"] = list
 		} else {
@@ -25,7 +25,7 @@ func Declared(object map[string]any, tracking Tracking) map[string]any {
 		}
 	}
 	records := fluxLabels()
-	if key, there := tracking.label(object); there {
+	if key, ok := tracking.label(object); ok {
 		records = append(records, key)
 	}
 	dropFrom(metadata, "labels", records...)
@@ -47,7 +47,7 @@ func declaredFinalizers(object map[string]any, list []any) []any {
 	if !served(object) {
 		return list
 	}
-	declared, _ := at(applied(object), "metadata")["finalizers"].([]any)
+	declared, _ := at(lastApplied(object), "metadata")["finalizers"].([]any)
 	return slices.DeleteFunc(slices.Clone(list), func(finalizer any) bool {
 		name, _ := finalizer.(string)
 		switch {

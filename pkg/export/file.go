@@ -68,7 +68,7 @@ func untouched(text []byte) bool {
 }
 
 // decodesTo reports whether text holds exactly one object and that object equals tree.
-func says(text []byte, tree map[string]any) bool {
+func decodesTo(text []byte, tree map[string]any) bool {
 	held, err := values.DecodeObject("", text)
 	if err != nil || !values.Equal(held, tree) {
 		return false

@@ -37,19 +37,19 @@ type Kind struct {
 	// wanted reports whether an object matches the selection. nil matches all objects.
 	wanted func(object, Selection) bool
 	// skipReason returns why a selected object is skipped, or "" to export it. nil skips nothing.
-	passOver func(object) string
+	skipReason func(object) string
 }
 
 // Kinds returns the allow-list in the order in which objects are written: projects come before their Applications.
 // Other kinds, in particular Secrets, are never read, so there is no deny-list to keep complete.
 func Kinds() []Kind {
 	return []Kind{
-		{argoGroup, "AppProject", Platform, nil, project},
-		{argoGroup, argocd.Kind, Platform, named, application},
-		{argoGroup, "ApplicationSet", Platform, nil, applicationSet},
-		{"apps.vworkspace.io", "ApplicationInstance", Platform, nil, teamInstance}, // never an Operation: it would run again
-		{ichorGroup, kindTalosCluster, Ichor, talosCluster, nil},
-		{ichorGroup, "TalosMachine", Ichor, ofTalosCluster, talosMachine},
+		{argoGroup, "AppProject", Platform, nil, skipProject},
+		{argoGroup, argocd.Kind, Platform, named, skipApplication},
+		{argoGroup, "ApplicationSet", Platform, nil, skipApplicationSet},
+		{"apps.vworkspace.io", "ApplicationInstance", Platform, nil, skipTeamInstance}, // never an Operation: it would run again
+		{ichorGroup, kindTalosCluster, Ichor, isTalosCluster, nil},
+		{ichorGroup, "TalosMachine", Ichor, ofTalosCluster, skipTalosMachine},
 		{ichorGroup, "TalosConfigPatch", Ichor, ofTalosCluster, nil},
 		{ichorGroup, "TalosStorage", Ichor, ofTalosCluster, nil},
 		{ichorGroup, "TalosEtcdBackup", Ichor, ofTalosCluster, nil},
@@ -60,7 +60,7 @@ func Kinds() []Kind {
 func (k Kind) String() string { return k.Kind + "." + k.Group }
 
 // matches reports whether name refers to the kind. As in kubectl, case, plural and group suffix are optional.
-func (k Kind) called(name string) bool {
+func (k Kind) matches(name string) bool {
 	name, group, grouped := strings.Cut(strings.ToLower(name), ".")
 	kind := strings.ToLower(k.Kind)
 	return (!grouped || group == k.Group) && slices.Contains([]string{kind, kind + "s", kind + "es"}, name)
@@ -83,10 +83,10 @@ func ParseKinds(profile Profile, names []string) ([]Kind, error) {
 	}
 	wanted := map[string]bool{}
 	for _, name := range names {
-		i := slices.IndexFunc(own, func(k Kind) bool { return k.called(name) })
+		i := slices.IndexFunc(own, func(k Kind) bool { return k.matches(name) })
 		if i < 0 {
 			other := ""
-			if i := slices.IndexFunc(Kinds(), func(k Kind) bool { return k.called(name) }); i >= 0 {
+			if i := slices.IndexFunc(Kinds(), func(k Kind) bool { return k.matches(name) }); i >= 0 {
 				other = fmt.Sprintf("; %s is in profile %s", Kinds()[i].Kind, Kinds()[i].Profile)
 			}
 			return nil, fmt.Errorf("kind %q is not in profile %s; use one of %s%s",
@@ -98,21 +98,21 @@ func ParseKinds(profile Profile, names []string) ([]Kind, error) {
 }
 
 // skipApplication skips Applications that do not belong to the platform.
-func application(o object) string {
+func skipApplication(o object) string {
 	if class, why := o.app.Class(); class != argocd.Platform {
 		return why
 	}
 	return ""
 }
 
-func project(o object) string {
+func skipProject(o object) string {
 	if app.IsTeam(o.id.Name) {
 		return "team project"
 	}
 	return ""
 }
 
-func applicationSet(o object) string {
+func skipApplicationSet(o object) string {
 	made := at(o.tree, "spec", "template", "spec")
 	for _, name := range []string{o.id.Name, text(made, "project"), text(at(made, "destination"), "namespace")} {
 		if app.IsTeam(name) {
@@ -127,7 +127,7 @@ func named(o object, s Selection) bool {
 	return len(s.Apps) == 0 || slices.Contains(s.Apps, o.id.Name) || slices.Contains(s.Apps, o.name())
 }
 
-func talosCluster(o object, s Selection) bool {
+func isTalosCluster(o object, s Selection) bool {
 	return o.id.Name == s.TalosCluster && o.id.Namespace == s.Namespace
 }
 
@@ -138,14 +138,14 @@ func ofTalosCluster(o object, s Selection) bool {
 
 // skipTalosMachine skips unapproved machines, which were only discovered and not declared by a user. See
 // TalosMachineSpec.IsApproved in Ichor.
-func talosMachine(o object) string {
+func skipTalosMachine(o object) string {
 	if text(at(o.tree, "spec"), "approvalState") != "approved" {
 		return "not approved"
 	}
 	return ""
 }
 
-func teamInstance(o object) string {
+func skipTeamInstance(o object) string {
 	if app.IsTeam(o.id.Namespace) {
 		return "team instance"
 	}

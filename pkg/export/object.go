@@ -51,9 +51,9 @@ func (o object) name() string {
 	return o.app.Name()
 }
 
-func (o object) passOver() string {
-	if o.kind.passOver != nil {
-		if why := o.kind.passOver(o); why != "" {
+func (o object) skipReason() string {
+	if o.kind.skipReason != nil {
+		if why := o.kind.skipReason(o); why != "" {
 			return why
 		}
 	}
@@ -77,13 +77,13 @@ func Undeclared(object map[string]any) string {
 	if text(at(metadata, "labels"), apps.OwnerLabel) != "" { // an owner reference cannot cross namespaces
 		return "created by apl-webhook"
 	}
-	return byItself(object)
+	return createdByCluster(object)
 }
 
 // createdByCluster returns a reason if the object is one that controllers create without an owner reference. In git it
 // would conflict with the controller, and in another cluster it would be wrong: with a copied kube-root-ca.crt, for
 // example, pods would not trust the API server.
-func byItself(object map[string]any) string {
+func createdByCluster(object map[string]any) string {
 	metadata := at(object, "metadata")
 	switch text(object, "apiVersion") + " " + text(object, "kind") + " " + text(metadata, "name") {
 	case "v1 ConfigMap kube-root-ca.crt":

@@ -25,7 +25,7 @@ func (p *planner) read(ctx context.Context) ([]object, error) {
 			continue
 		case optional && errors.Is(err, cluster.ErrForbidden): // older roles do not cover instances
 			p.plan.Findings = append(p.plan.Findings, finding.Finding{Rule: "export-incomplete", Severity: finding.Warning, Message: err.Error()})
-			p.unread = kind.Kind
+			p.forbiddenKind = kind.Kind
 			continue
 		case errors.Is(err, cluster.ErrUnserved) && !p.wanted.Named:
 			p.plan.NotServed = append(p.plan.NotServed, kind.String())
@@ -84,7 +84,7 @@ func (p *planner) list(ctx context.Context, kind Kind) ([]object, error) {
 }
 
 // selectTalosCluster finds the named TalosCluster, or the only one, if any Ichor kind is selected.
-func (p *planner) choose(ctx context.Context) error {
+func (p *planner) selectTalosCluster(ctx context.Context) error {
 	if !slices.ContainsFunc(p.wanted.Kinds, func(k Kind) bool { return k.Profile == Ichor }) {
 		return nil
 	}
@@ -119,25 +119,25 @@ func (p *planner) choose(ctx context.Context) error {
 }
 
 // readTracking reads Argo CD's tracking settings. If they are forbidden or invalid, it warns and uses the defaults.
-func (p *planner) track(ctx context.Context, objects []object) error {
-	said, err := p.in.Cluster.DeclaredTracking(ctx, p.in.ArgoCD)
+func (p *planner) readTracking(ctx context.Context, objects []object) error {
+	declared, err := p.in.Cluster.DeclaredTracking(ctx, p.in.ArgoCD)
 	switch {
 	case errors.Is(err, cluster.ErrNotFound):
 		return nil // Argo CD is not installed
 	case errors.Is(err, cluster.ErrForbidden), errors.Is(err, cluster.ErrTracking):
 		p.plan.Findings = append(p.plan.Findings, finding.Finding{Rule: RuleUnknown, Severity: finding.Warning,
 			Message: "assuming Argo CD's default tracking annotation and label: " + err.Error()})
-		said = defaultTracking()
+		declared = defaultTracking()
 	case err != nil:
 		return err
 	}
-	p.tracking.ArgoCD = &said
+	p.tracking.ArgoCD = &declared
 	for _, o := range objects {
 		if o.app != nil {
 			p.tracking.Applications = append(p.tracking.Applications, o.id.Name)
 		}
 	}
-	labelled := func(o object) bool { return text(at(o.tree, "metadata", "labels"), said.LabelKey) != "" }
+	labelled := func(o object) bool { return text(at(o.tree, "metadata", "labels"), declared.LabelKey) != "" }
 	if p.tracking.Applications != nil || !slices.ContainsFunc(objects, labelled) {
 		return nil
 	}

@@ -28,12 +28,12 @@ func (t Tracking) owners(object map[string]any) []string {
 	metadata := at(object, "metadata")
 	if t.ArgoCD.Method != argocd.ByLabel {
 		name, what, _ := strings.Cut(text(at(metadata, "annotations"), argocd.TrackingID), ":")
-		if name != "" && what == self(object) {
+		if name != "" && what == trackingSuffix(object) {
 			out = append(out, name)
 		}
 	}
 	if t.ArgoCD.Method == argocd.ByLabel || t.ArgoCD.Method == "" {
-		if name := t.called(text(at(metadata, "labels"), t.ArgoCD.LabelKey)); name != "" && !slices.Contains(out, name) {
+		if name := t.applicationFor(text(at(metadata, "labels"), t.ArgoCD.LabelKey)); name != "" && !slices.Contains(out, name) {
 			out = append(out, name)
 		}
 	}
@@ -41,7 +41,7 @@ func (t Tracking) owners(object map[string]any) []string {
 }
 
 // applicationFor returns the name of the Application that an instance label refers to, or "".
-func (t Tracking) called(label string) string {
+func (t Tracking) applicationFor(label string) string {
 	if t.Applications == nil {
 		return label
 	}
@@ -54,7 +54,7 @@ func (t Tracking) called(label string) string {
 
 // trackingSuffix returns the part of a tracking ID that identifies object. Argo CD ignores an ID that identifies
 // another object, because it must have been copied.
-func self(object map[string]any) string {
+func trackingSuffix(object map[string]any) string {
 	group, _, grouped := strings.Cut(text(object, "apiVersion"), "/")
 	if !grouped {
 		group = ""
@@ -84,7 +84,7 @@ func fluxManagers() []string {
 }
 
 // appliedByFlux reports whether Flux manages fields of object. Writes to subresources such as status do not count.
-func flux(object map[string]any) bool {
+func appliedByFlux(object map[string]any) bool {
 	return managedBy(object, func(manager map[string]any) bool {
 		return text(manager, "subresource") == "" && slices.Contains(fluxManagers(), text(manager, "manager"))
 	})
@@ -99,7 +99,7 @@ func (t Tracking) By(object map[string]any, file string) string {
 			return "Argo CD Application " + owner
 		}
 	}
-	if flux(object) {
+	if appliedByFlux(object) {
 		return "Flux"
 	}
 	return ""

@@ -21,23 +21,23 @@ func (r Reader) files(ctx context.Context, files []argocd.ValueFile) (layers []*
 		doc, from, err := r.file(ctx, f)
 		switch {
 		case errors.Is(err, fs.ErrNotExist) && f.Optional:
-			r.atFile(f, finding.Warning, "value file "+f.Path+" is missing "+from+" and is ignored by the Application", "")
+			r.addFileFinding(f, finding.Warning, "value file "+f.Path+" is missing "+from+" and is ignored by the Application", "")
 			continue
 		case errors.Is(err, fs.ErrNotExist):
-			r.atFile(f, finding.Error, "value file "+f.Path+" is missing "+from+", so Argo CD cannot render the app",
+			r.addFileFinding(f, finding.Error, "value file "+f.Path+" is missing "+from+", so Argo CD cannot render the app",
 				"fix the entry and check that the Application syncs")
 			return nil, false
 		case err != nil:
-			r.atFile(f, finding.Error, "value file "+f.Path+" cannot be read: "+err.Error(), "make it readable, or move its content into helm.values")
+			r.addFileFinding(f, finding.Error, "value file "+f.Path+" cannot be read: "+err.Error(), "make it readable, or move its content into helm.values")
 			return nil, false
 		}
 		r.warn(doc)
 		if len(layers) == 0 && r.isDefaults(f) {
-			r.atFile(f, finding.Info, "value file "+f.Path+" holds the chart's defaults; only its nulls are copied", "")
+			r.addFileFinding(f, finding.Info, "value file "+f.Path+" holds the chart's defaults; only its nulls are copied", "")
 			layers = append(layers, &values.Document{Name: doc.Name, Values: nulls(doc.Values)})
 			continue
 		}
-		r.atFile(f, finding.Warning, "value file "+f.Path+" "+from+" is copied once; later edits are ignored and comments may be lost", "")
+		r.addFileFinding(f, finding.Warning, "value file "+f.Path+" "+from+" is copied once; later edits are ignored and comments may be lost", "")
 		layers = append(layers, doc)
 	}
 	return layers, true
@@ -72,7 +72,7 @@ func nulls(tree map[string]any) map[string]any {
 	return out
 }
 
-func (r Reader) atFile(f argocd.ValueFile, severity finding.Severity, message, next string) {
+func (r Reader) addFileFinding(f argocd.ValueFile, severity finding.Severity, message, next string) {
 	r.Add(finding.Finding{Rule: argocd.RuleValueFiles, Severity: severity, File: r.Application.File, Line: r.Application.Line, Path: f.At, Message: message, Next: next})
 }
 
@@ -121,7 +121,7 @@ func (p Places) File(ctx context.Context, f argocd.ValueFile) (data []byte, from
 	case p.Charts == nil:
 		return nil, "", errors.New("repo not found locally; use --charts")
 	case f.Source.At == own.At:
-		return p.beside(ctx, place, f.Path)
+		return p.readFromChartRepo(ctx, place, f.Path)
 	}
 	repo, err := p.Charts.Repo(ctx, place)
 	if err != nil {
@@ -135,7 +135,7 @@ func (p Places) File(ctx context.Context, f argocd.ValueFile) (data []byte, from
 }
 
 // readFromChartRepo reads a file from the repo or archive that contains the chart.
-func (p Places) beside(ctx context.Context, source chart.Source, file string) (data []byte, from string, err error) {
+func (p Places) readFromChartRepo(ctx context.Context, source chart.Source, file string) (data []byte, from string, err error) {
 	located, err := p.Charts.Locate(ctx, source)
 	if err != nil {
 		return nil, "", err

@@ -79,7 +79,7 @@ func (r Reader) Values(ctx context.Context) (*values.Document, error) {
 	}
 	layers, ok := r.files(ctx, from.Files)
 	if !ok {
-		return nil, stopped(ctx)
+		return nil, contextError(ctx)
 	}
 	inline, err := r.inline(from)
 	if err != nil {
@@ -106,7 +106,7 @@ func (r Reader) inline(from argocd.Live) (*values.Document, error) {
 }
 
 // contextError returns ctx's error, wrapped, or nil.
-func stopped(ctx context.Context) error {
+func contextError(ctx context.Context) error {
 	if err := ctx.Err(); err != nil {
 		return fmt.Errorf("read live values: %w", err)
 	}

@@ -41,11 +41,11 @@ func (r Reader) release(ctx context.Context) (*values.Document, error) {
 	case errors.Is(err, cluster.ErrNoRelease) && synced:
 		return r.inline(argocd.Live{})
 	case errors.Is(err, cluster.ErrNoRelease), errors.Is(err, cluster.ErrCorruptRelease), errors.Is(err, cluster.ErrForbidden):
-		elsewhere := ""
+		hint := ""
 		if errors.Is(err, cluster.ErrNoRelease) {
-			elsewhere = "; or copy them from: HELM_DRIVER=configmap helm get values " + r.ID.Release + " -n " + r.ID.Namespace
+			hint = "; or copy them from: HELM_DRIVER=configmap helm get values " + r.ID.Release + " -n " + r.ID.Namespace
 		}
-		r.block(RuleNone, "no inline values: "+err.Error(), next+elsewhere)
+		r.block(RuleNone, "no inline values: "+err.Error(), next+hint)
 		return nil, nil
 	case err != nil:
 		return nil, err

@@ -68,9 +68,9 @@ func (s Source) Inline() []string {
 // ResolveValueFile resolves an entry of a source's helm.valueFiles as Argo CD does. If Argo CD rejects the entry or the
 // result depends on its version, refused holds the reason.
 func (a *Application) ResolveValueFile(s Source, entry string) (file ValueFile, refused string) {
-	r := resolver{live: &live{app: a}, chart: s, environment: a.environment(s), seen: map[string]string{}}
+	r := resolver{liveBuilder: &liveBuilder{app: a}, chart: s, environment: a.environment(s), seen: map[string]string{}}
 	if s.At != "spec.source" {
-		r.many = true
+		r.multiSource = true
 		r.sources, _, _ = a.sources() // s came from a, so they are valid
 	}
 	return r.resolve(s.At+".helm.valueFiles", entry)
@@ -86,7 +86,7 @@ func (r ValuesRepo) Same(other ValuesRepo) bool {
 func (a *Application) Records() []string {
 	var out []string
 	for key := range child(a.metadata(), "annotations") {
-		if movedHere(key) {
+		if isTransient(key) {
 			out = append(out, key)
 		}
 	}

@@ -2,7 +2,7 @@ package artifact
 
 // platformKinds returns the custom kinds of the platform's components and of other common add-ons, mapped to true if
 // they are namespaced. The scopes of other kinds come from --crds or from a cluster.
-func known() map[GroupKind]bool {
+func platformKinds() map[GroupKind]bool {
 	return table([]row{
 		{"acme.cert-manager.io", "Challenge Order", ""},
 		{"app.k8s.io", "Application", ""},

@@ -27,33 +27,33 @@ func New(ctx context.Context, in Input, wanted Selection) (*Plan, error) {
 		return nil, err
 	}
 	p := &planner{in: in, wanted: wanted, scanner: scanner, plan: &Plan{APIVersion: APIVersion, Kind: PlanKind, Objects: []*Object{}, Findings: []finding.Finding{}}}
-	if err := p.choose(ctx); err != nil {
+	if err := p.selectTalosCluster(ctx); err != nil {
 		return nil, err
 	}
 	objects, err := p.read(ctx)
 	if err != nil {
 		return nil, err
 	}
-	if err := p.track(ctx, objects); err != nil {
+	if err := p.readTracking(ctx, objects); err != nil {
 		return nil, err
 	}
-	if err := p.fits(objects); err != nil {
+	if err := p.checkAppNames(objects); err != nil {
 		return nil, err
 	}
-	if err := p.gone(objects); err != nil {
+	if err := p.warnDeleted(objects); err != nil {
 		return nil, err
 	}
 	objects = slices.DeleteFunc(objects, func(o object) bool { return o.kind.wanted != nil && !o.kind.wanted(o, p.wanted) })
 	files := paths(objects)
 	for i, o := range objects {
-		if err := p.decide(o, files[i]); err != nil {
+		if err := p.planObject(o, files[i]); err != nil {
 			return nil, err
 		}
 	}
 	if err := p.validate(ctx); err != nil {
 		return nil, err
 	}
-	p.warn(objects)
+	p.warnTracked(objects)
 	p.plan.count()
 	if in.ArgoCD != argocd.Namespace && p.plan.Summary.Skipped == len(objects) &&
 		slices.ContainsFunc(objects, func(o object) bool { return o.app != nil }) {
@@ -64,16 +64,16 @@ func New(ctx context.Context, in Input, wanted Selection) (*Plan, error) {
 }
 
 type planner struct {
-	in       Input
-	wanted   Selection
-	scanner  *scan.Scanner
-	tracking Tracking
-	plan     *Plan
-	unread   string // kind whose listing was forbidden; its objects may still exist
+	in            Input
+	wanted        Selection
+	scanner       *scan.Scanner
+	tracking      Tracking
+	plan          *Plan
+	forbiddenKind string // kind whose listing was forbidden; its objects may still exist
 }
 
 // checkAppNames returns an error if a selected name matches no Application.
-func (p *planner) fits(objects []object) error {
+func (p *planner) checkAppNames(objects []object) error {
 	var known []app.ID
 	for _, o := range objects {
 		if o.app == nil {
@@ -111,10 +111,10 @@ func paths(objects []object) []string {
 }
 
 // planObject adds o to the plan and chooses its action. It returns an error only if a file cannot be read.
-func (p *planner) decide(o object, path string) error {
+func (p *planner) planObject(o object, path string) error {
 	out := &Object{Object: o.place(), Findings: []finding.Finding{}}
 	p.plan.Objects = append(p.plan.Objects, out)
-	switch out.Reason = p.passOver(o); {
+	switch out.Reason = p.skipReason(o); {
 	case out.Reason == "":
 	case len(p.wanted.Apps) > 0 && o.app != nil: // requested by name, so do not skip it silently
 		out.refuse(finding.Finding{Rule: RuleObject, App: o.name(), Message: out.Reason,
@@ -134,11 +134,11 @@ func (p *planner) decide(o object, path string) error {
 	if p.in.Files != nil {
 		out.File = path
 	}
-	if found := p.inline(o, out.File, tree); len(found) > 0 {
+	if found := p.checkInline(o, out.File, tree); len(found) > 0 {
 		out.refuse(found...)
 		return nil
 	}
-	p.search(o, out, tree, body)
+	p.scanSecrets(o, out, tree, body)
 	if out.Action == Refused {
 		return nil
 	}
@@ -147,12 +147,12 @@ func (p *planner) decide(o object, path string) error {
 		out.Action = Written
 		return nil
 	}
-	return p.place(o, out)
+	return p.compareFile(o, out)
 }
 
 // skipReason returns why o is skipped, including exclusions in .apl.yaml, or "" to export it.
-func (p *planner) passOver(o object) string {
-	if why := o.passOver(); why != "" || o.app == nil {
+func (p *planner) skipReason(o object) string {
+	if why := o.skipReason(); why != "" || o.app == nil {
 		return why
 	}
 	if id, err := o.app.ID(); err == nil {
@@ -174,7 +174,7 @@ func (o *Object) refuse(found ...finding.Finding) {
 
 // scanSecrets refuses an object that contains secrets. It runs for every target, even standard output, because the
 // output may be stored anywhere. The exceptions in .apl.yaml apply only to its own repo.
-func (p *planner) search(o object, out *Object, tree map[string]any, body []byte) {
+func (p *planner) scanSecrets(o object, out *Object, tree map[string]any, body []byte) {
 	var found []finding.Finding
 	if o.app != nil {
 		id, err := o.app.ID()
@@ -207,7 +207,7 @@ func (p *planner) search(o object, out *Object, tree map[string]any, body []byte
 
 // warnTracked warns about each object that Argo CD or Flux already manages. Applying an exported object would conflict
 // with that manager, and an object that is not exported can be found in the manager's source.
-func (p *planner) warn(objects []object) {
+func (p *planner) warnTracked(objects []object) {
 	for i, o := range objects {
 		out := p.plan.Objects[i]
 		by := p.tracking.By(o.tree, out.File)

@@ -20,21 +20,21 @@ func foldKind(id layout.ObjectID) string {
 }
 
 // prepare checks one object and sets its namespace and sync options.
-func (p *placer) place(i *Item) {
+func (p *preparer) prepare(i *Item) {
 	metadata, err := i.Object.metadata()
 	if err != nil {
-		i.note(finding.Error, ruleWrite, "cannot parse the resource: "+err.Error(), "simplify the YAML at its source")
+		i.addFinding(finding.Error, ruleWrite, "cannot parse the resource: "+err.Error(), "simplify the YAML at its source")
 		return
 	}
 	if i.Owner = owner(metadata); i.Release.Release == "" && (app.ID{Namespace: i.Release.Namespace, Release: i.Owner}).Validate() == nil {
 		i.Release.Release = i.Owner
 	}
 	if i.Object.Kind() == (GroupKind{"argoproj.io", "Application"}) {
-		i.note(finding.Error, ruleApplication, "an Application cannot be a release artifact",
+		i.addFinding(finding.Error, ruleApplication, "an Application cannot be a release artifact",
 			"remove it from the release, or use kubectl apl migrate")
 		return
 	}
-	changes, ok := p.home(i)
+	changes, ok := p.resolveNamespace(i)
 	if !ok {
 		return
 	}
@@ -44,58 +44,58 @@ func (p *placer) place(i *Item) {
 	}
 	if metadata, err = p.declare(i, metadata); err != nil || i.Left != "" {
 		if err != nil {
-			i.note(finding.Error, ruleWrite, "cannot write the resource as declared: "+err.Error(), "export it with kubectl apl export")
+			i.addFinding(finding.Error, ruleWrite, "cannot write the resource as declared: "+err.Error(), "export it with kubectl apl export")
 		}
 		return
 	}
-	annotations := texts(metadata["annotations"])
+	annotations := stringMap(metadata["annotations"])
 	if isTest(annotations) {
 		i.Left = "Helm test: Argo CD never creates it"
 		return
 	}
-	p.once(i)
+	p.checkDuplicate(i)
 	if i.Object.Kind() == (GroupKind{"", "Secret"}) {
 		if data, err := hasData(i.Object); err != nil || data {
-			i.note(finding.Error, RuleSecret, "a Secret with data must not be committed",
+			i.addFinding(finding.Error, RuleSecret, "a Secret with data must not be committed",
 				"use a SealedSecret or an ExternalSecret, or skip it under secrets: in .apl.yaml, with a reason")
 			i.Object.Text = nil
 			return
 		}
 	}
 	p.scan(i)
-	i.remark(annotations)
+	i.addWarnings(annotations)
 	i.Protected = protected(annotations[syncOptions])
-	if !i.Protected && p.wanted(i.Object.Kind()) {
+	if !i.Protected && p.shouldProtect(i.Object.Kind()) {
 		changes = append(changes, i.protect(annotations[syncOptions]))
 		i.Protected = true
 	}
 	p.write(i, changes)
 }
 
-func (p *placer) wanted(kind GroupKind) bool {
-	_, holds := p.data[kind]
+func (p *preparer) shouldProtect(kind GroupKind) bool {
+	_, holds := p.dataKinds[kind]
 	return p.Protect == ProtectAll || p.Protect != ProtectNone && holds
 }
 
 // resolveNamespace sets the object's namespace and returns the matching changes to its text. If the namespace cannot be
 // determined, it adds an error finding and returns false.
-func (p *placer) home(i *Item) (changes []change, ok bool) {
+func (p *preparer) resolveNamespace(i *Item) (changes []change, ok bool) {
 	kind := i.Object.Kind()
 	namespaced, known := p.Scopes.Namespaced(kind)
 	id := &i.Object.ID
 	switch {
 	case !known:
-		i.note(finding.Error, ruleUnknownKind, fmt.Sprintf("cannot tell whether kind %s is namespaced", kind),
+		i.addFinding(finding.Error, ruleUnknownKind, fmt.Sprintf("cannot tell whether kind %s is namespaced", kind),
 			"pass its CRD with --crds FILE, or use a cluster that serves it")
 		return nil, false
 	case !namespaced && id.Namespace != "":
 		// kubectl and Argo CD drop it too, and so does the API server.
 		stray := id.Namespace
 		id.Namespace = ""
-		i.note(finding.Warning, ruleNamespace, fmt.Sprintf("metadata.namespace %s is dropped: kind %s is cluster-scoped", stray, kind), "")
+		i.addFinding(finding.Warning, ruleNamespace, fmt.Sprintf("metadata.namespace %s is dropped: kind %s is cluster-scoped", stray, kind), "")
 		return []change{{path: []string{"metadata", "namespace"}, remove: true}}, true
 	case namespaced && id.Namespace == "" && i.Release.Namespace == "":
-		i.note(finding.Error, ruleNoRelease, "no namespace on the resource or its release", "set the release's namespace with -n")
+		i.addFinding(finding.Error, ruleNoRelease, "no namespace on the resource or its release", "set the release's namespace with -n")
 		return nil, false
 	case namespaced && id.Namespace == "":
 		id.Namespace = i.Release.Namespace
@@ -105,14 +105,14 @@ func (p *placer) home(i *Item) (changes []change, ok bool) {
 }
 
 // write applies changes to the object's text. The namespace is inserted last, so that it directly follows the name.
-func (p *placer) write(i *Item, changes []change) {
+func (p *preparer) write(i *Item, changes []change) {
 	if len(changes) == 2 {
 		changes[0], changes[1] = changes[1], changes[0]
 	}
 	if len(changes) > 0 {
 		out, err := i.Object.edit(changes...)
 		if err != nil {
-			i.note(finding.Error, ruleWrite, "cannot write the resource: "+err.Error(), "simplify the YAML at its source")
+			i.addFinding(finding.Error, ruleWrite, "cannot write the resource: "+err.Error(), "simplify the YAML at its source")
 			return
 		}
 		i.Object = out
@@ -125,7 +125,7 @@ func hasData(o Object) (bool, error) {
 }
 
 // scan searches the object for secrets. It runs before the text is edited, so that positions map to the stream.
-func (p *placer) scan(i *Item) {
+func (p *preparer) scan(i *Item) {
 	if p.Scanner == nil {
 		return
 	}
@@ -155,23 +155,23 @@ func isTest(annotations map[string]string) bool {
 }
 
 // addWarnings warns about hooks, quoted names, generated names and oversized objects.
-func (i *Item) remark(annotations map[string]string) {
+func (i *Item) addWarnings(annotations map[string]string) {
 	for _, key := range []string{"helm.sh/hook", "argocd.argoproj.io/hook"} {
 		if annotations[key] != "" && annotations[key] != "crd-install" { // not a hook in Argo CD
-			i.note(finding.Warning, ruleHook, fmt.Sprintf("hook (annotation %s): Argo CD recreates it on every sync of the folder", key),
+			i.addFinding(finding.Warning, ruleHook, fmt.Sprintf("hook (annotation %s): Argo CD recreates it on every sync of the folder", key),
 				"to make it permanent, remove the annotation at its source")
 		}
 	}
 	if words := i.Object.words; len(words) > 0 {
-		i.note(finding.Warning, ruleWord, strings.Join(words, " and ")+" would parse as a boolean, so it is written in quotes",
+		i.addFinding(finding.Warning, ruleWord, strings.Join(words, " and ")+" would parse as a boolean, so it is written in quotes",
 			"quote it at its source")
 	}
 	if i.Object.Generated {
-		i.note(finding.Warning, ruleGenerated, "only metadata.generateName is set: Argo CD creates a new resource on every sync",
+		i.addFinding(finding.Warning, ruleGenerated, "only metadata.generateName is set: Argo CD creates a new resource on every sync",
 			"set metadata.name at its source")
 	}
 	if size := len(i.Object.Text); size > maxObject {
-		i.note(finding.Warning, ruleSize, fmt.Sprintf("the resource is %.1f MiB, over etcd's limit of 1.5 MiB",
+		i.addFinding(finding.Warning, ruleSize, fmt.Sprintf("the resource is %.1f MiB, over etcd's limit of 1.5 MiB",
 			float64(size)/(1<<20)), "make it smaller at its source")
 	}
 }

@@ -17,18 +17,18 @@ var word = regexp.MustCompile(`^:[ \t]+([A-Za-z]+)(?:[ \t\r\n,}#]|$)`)
 func quoteWords(text []byte, tree map[string]any) (quoted []byte, keys []string) {
 	metadata, _ := tree["metadata"].(map[string]any)
 	quoted = text
-	was := map[string]any{}
+	original := map[string]any{}
 	for _, key := range []string{"name", "namespace"} {
 		if value, ok := metadata[key].(bool); ok {
-			plain, edited := quoteWord(quoted, key)
-			was[key], metadata[key], quoted, keys = value, plain, edited, append(keys, "metadata."+key)
+			scalar, edited := quoteWord(quoted, key)
+			original[key], metadata[key], quoted, keys = value, scalar, edited, append(keys, "metadata."+key)
 		}
 	}
 	if len(keys) == 0 {
 		return text, nil
 	}
 	if again, err := values.DecodeObject("", quoted); err != nil || !values.Equal(again, tree) {
-		for key, value := range was {
+		for key, value := range original {
 			metadata[key] = value // restore the boolean, which Identify rejects
 		}
 		return text, nil
@@ -37,7 +37,7 @@ func quoteWords(text []byte, tree map[string]any) (quoted []byte, keys []string)
 }
 
 // quoteWord quotes the value of one metadata key. It returns text unchanged if it cannot find the value.
-func quoteWord(text []byte, key string) (plain string, quoted []byte) {
+func quoteWord(text []byte, key string) (scalar string, quoted []byte) {
 	doc, err := values.Parse("", text)
 	if err != nil {
 		return "", text
@@ -51,8 +51,8 @@ func quoteWord(text []byte, key string) (plain string, quoted []byte) {
 	if found == nil {
 		return "", text
 	}
-	was := lines[line-1]
-	plain = string(was[at+found[2] : at+found[3]])
-	lines[line-1] = slices.Concat(was[:at+found[2]], []byte(`"`+plain+`"`), was[at+found[3]:])
-	return plain, bytes.Join(lines, nil)
+	original := lines[line-1]
+	scalar = string(original[at+found[2] : at+found[3]])
+	lines[line-1] = slices.Concat(original[:at+found[2]], []byte(`"`+scalar+`"`), original[at+found[3]:])
+	return scalar, bytes.Join(lines, nil)
 }

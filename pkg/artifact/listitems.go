@@ -13,9 +13,9 @@ const itemIndent = 2
 // cutter extracts the text of list items, with their comments, in a single pass. It supports only kubectl's list style,
 // in which each item starts with "- " in the first column.
 type cutter struct {
-	text    []byte // the unread text
-	line    int    // stream line at which text starts
-	waiting []byte // comment lines above the next item
+	text     []byte // the unread text
+	line     int    // stream line at which text starts
+	comments []byte // comment lines above the next item
 }
 
 // cut returns the text of an item and reports whether it decodes to item.Object. Items must be cut in order.
@@ -27,8 +27,8 @@ func (c *cutter) cut(item stream.Item) ([]byte, bool) {
 	if !bytes.HasPrefix(c.text, []byte("- ")) || c.line != item.Line {
 		return nil, false
 	}
-	out.Write(c.waiting)
-	c.waiting = nil
+	out.Write(c.comments)
+	c.comments = nil
 	out.Write(c.next()[itemIndent:])
 	for len(c.text) > 0 {
 		switch line := c.peek(); {
@@ -47,10 +47,10 @@ func (c *cutter) cut(item stream.Item) ([]byte, bool) {
 // keep collects an unindented comment line. Any other line discards the comments collected so far.
 func (c *cutter) keep(line []byte) {
 	if line[0] != '#' {
-		c.waiting = nil
+		c.comments = nil
 		return
 	}
-	c.waiting = append(c.waiting, line...)
+	c.comments = append(c.comments, line...)
 }
 
 func (c *cutter) peek() []byte {

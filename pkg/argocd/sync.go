@@ -65,8 +65,8 @@ func (a *Application) Automated() bool {
 	if err != nil || !set {
 		return false
 	}
-	enabled, said := automated["enabled"].(bool)
-	return !said || enabled
+	enabled, isSet := automated["enabled"].(bool)
+	return !isSet || enabled
 }
 
 // Syncing reports whether a sync is requested or in progress.

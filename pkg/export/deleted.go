@@ -14,7 +14,7 @@ import (
 // warnDeleted warns about each exported file whose object no longer exists, because applying the file would recreate
 // the object. The files are kept: the user may be connected to the wrong cluster. The check is skipped if apps were
 // selected by name.
-func (p *planner) gone(objects []object) error {
+func (p *planner) warnDeleted(objects []object) error {
 	if len(p.wanted.Apps) > 0 {
 		return nil
 	}
@@ -23,7 +23,7 @@ func (p *planner) gone(objects []object) error {
 		have[o.id] = true
 	}
 	for _, path := range p.in.Paths {
-		if !slices.ContainsFunc(p.wanted.Kinds, func(k Kind) bool { return k.at(path) }) {
+		if !slices.ContainsFunc(p.wanted.Kinds, func(k Kind) bool { return k.storedAt(path) }) {
 			continue
 		}
 		text, _, err := p.in.Files.ReadFile(path)
@@ -39,7 +39,7 @@ func (p *planner) gone(objects []object) error {
 		}
 		for _, kind := range p.wanted.Kinds {
 			o, err := newObject(kind, tree)
-			listed := kind.Kind != p.unread && (p.namespace(kind) == "" || p.namespace(kind) == o.id.Namespace)
+			listed := kind.Kind != p.forbiddenKind && (p.namespace(kind) == "" || p.namespace(kind) == o.id.Namespace)
 			if err != nil || have[o.id] || !listed || kind.wanted != nil && !kind.wanted(o, p.wanted) {
 				continue
 			}
@@ -52,7 +52,7 @@ func (p *planner) gone(objects []object) error {
 }
 
 // storedAt reports whether path is a location for files of this kind.
-func (k Kind) at(path string) bool {
+func (k Kind) storedAt(path string) bool {
 	place, _ := layout.Parse(path)
 	switch p := place.(type) {
 	case layout.Application:

@@ -16,19 +16,19 @@ type committing interface{ Uncommitted(path string) bool }
 
 // compareFile sets the action by comparing the object with its existing file. Only an unedited export may be
 // overwritten: files written by users or by migrate take precedence. It returns an error if the file cannot be read.
-func (p *planner) place(o object, out *Object) error {
-	there, found, err := p.in.Files.ReadFile(out.File)
+func (p *planner) compareFile(o object, out *Object) error {
+	existing, found, err := p.in.Files.ReadFile(out.File)
 	switch {
 	case err != nil:
 		return fmt.Errorf("read %s: %w", out.File, err)
 	case !found:
 		out.Action = Add
-	case says(there, out.tree):
+	case decodesTo(existing, out.tree):
 		out.Action = Unchanged
-		if repo, ok := p.in.Files.(committing); ok && untouched(there) && repo.Uncommitted(out.File) {
+		if repo, ok := p.in.Files.(committing); ok && untouched(existing) && repo.Uncommitted(out.File) {
 			out.Action = Change // left by a killed run, or by --no-commit
 		}
-	case untouched(there):
+	case untouched(existing):
 		out.Action = Change
 	default:
 		out.refuse(finding.Finding{Rule: RuleFile, App: o.name(), File: out.File,
@@ -40,7 +40,7 @@ func (p *planner) place(o object, out *Object) error {
 
 // checkInline returns the validation findings for an Application with inline values. It runs before compareFile, so
 // that a migrated app's file is never reverted to inline values.
-func (p *planner) inline(o object, file string, tree map[string]any) []finding.Finding {
+func (p *planner) checkInline(o object, file string, tree map[string]any) []finding.Finding {
 	if p.in.Repo == nil || o.app == nil {
 		return nil
 	}
@@ -87,19 +87,19 @@ func (p *planner) validate(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	against := map[*Object][]finding.Finding{}
+	errorsOf := map[*Object][]finding.Finding{}
 	for _, f := range result.Findings {
 		if f.Severity != finding.Error {
 			continue
 		}
 		for path, o := range written {
 			if f.File == path || f.File != "" && strings.Contains(f.Message, path) { // a duplicate is reported on the other file
-				against[o] = append(against[o], f)
+				errorsOf[o] = append(errorsOf[o], f)
 			}
 		}
 	}
 	for _, o := range p.plan.Objects {
-		if found := against[o]; len(found) > 0 {
+		if found := errorsOf[o]; len(found) > 0 {
 			o.refuse(found...)
 		}
 	}
