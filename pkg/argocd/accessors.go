@@ -71,7 +71,7 @@ func (a *Application) ResolveValueFile(s Source, entry string) (file ValueFile, 
 	r := resolver{liveBuilder: &liveBuilder{app: a}, chart: s, environment: a.environment(s), seen: map[string]string{}}
 	if s.At != "spec.source" {
 		r.multiSource = true
-		r.sources, _, _ = a.sources() // s came from a, so they are valid
+		r.sources, _, _ = a.sources() // cannot fail: s is one of these sources
 	}
 	return r.resolve(s.At+".helm.valueFiles", entry)
 }

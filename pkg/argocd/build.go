@@ -105,7 +105,7 @@ func buildChartSource(chart Source, id app.ID) map[string]any {
 	}
 	for _, tool := range []string{"kustomize", "directory"} {
 		if zero(out[tool]) {
-			delete(out, tool) // Argo CD would remove it and the root app restore it, endlessly
+			delete(out, tool) // Argo CD removes it, and the root app would keep restoring it
 		}
 	}
 	helm := cloneMap(chart.helm)

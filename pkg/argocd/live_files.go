@@ -52,7 +52,8 @@ func (l *liveBuilder) files(s Source) {
 	}
 }
 
-// valueFiles resolves the entries. An entry blocks if Argo CD rejects it or its versions treat it differently.
+// valueFiles resolves the entries of helm.valueFiles, and adds a blocking finding for each entry that it cannot
+// resolve.
 func (l *liveBuilder) valueFiles(s Source, entries []any, tolerate bool) {
 	r := resolver{liveBuilder: l, chart: s, environment: l.app.environment(s), seen: map[string]string{}}
 	if s.At != "spec.source" {

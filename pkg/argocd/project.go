@@ -16,7 +16,8 @@ type Project struct {
 }
 
 // Permits reports whether the project allows a repo as a source. As in Argo CD, some pattern must allow the URL and no
-// deny pattern may match it. A lone "*" matches every URL. Within a pattern, "*" stops at a slash and "**" does not.
+// deny pattern may match it. A deny pattern allows every URL that it does not match. A lone "*" matches every URL.
+// Within a pattern, "*" stops at a slash and "**" does not.
 func (p Project) Permits(repoURL string) bool {
 	url, permitted := normalURL(repoURL), false
 	for _, pattern := range p.SourceRepos {

@@ -51,7 +51,7 @@ func (c *Client) resourceOf(ctx context.Context, group, name string) (mapping, e
 			}
 		}
 	}
-	for gv := range found.failed { // versions omits the failed ones
+	for gv := range found.failed { // the loop above does not see failed versions
 		if gv.Group == group {
 			return mapping{}, fmt.Errorf("find kind %s: its API group is unavailable; check kubectl get apiservices", kindName(group, name))
 		}
