@@ -15,23 +15,24 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
-// Repo is the values repo to write to.
+// Repo is a values repo that can be written to. *gitrepo.Repo implements it.
 type Repo interface {
 	Files
-	// Check returns why Land would refuse to write; Land writes all changes, or none, and commits exactly them unless keep tells
-	// to leave them in the work tree. It returns the commit's id.
+	// Check returns the error with which Land would refuse the changes. Land writes all changes or none, commits only
+	// those, and returns the commit's hash. With keep, it leaves them uncommitted in the work tree.
 	Check(ctx context.Context, changes []gitrepo.Change, keep bool) error
 	Land(ctx context.Context, changes []gitrepo.Change, message string, keep bool) (hash string, err error)
-	// Delegates returns why Land would have the git binary make the commit, none when it does not.
+	// Delegates returns the reasons why Land would commit with the git binary, or none if it would not.
 	Delegates(ctx context.Context, changes []gitrepo.Change) ([]string, error)
-	// Push pushes a commit, "" for what HEAD names, fast-forward only. Commits of others on the inputs stand against it.
+	// Push pushes a commit, or HEAD if commit is empty, as a fast-forward. It fails if new commits on the remote changed
+	// any of the input paths.
 	Push(ctx context.Context, commit string, inputs []string) (gitrepo.Pushed, error)
 }
 
-// ErrHeld says that apps are blocked, and that the plan is all or nothing.
+// ErrHeld means that the plan must not be written. See Plan.Held.
 var ErrHeld = errors.New("apps are blocked")
 
-// Check returns why Carry would refuse to write, as gitrepo.RefusedError, or nil. It writes nothing.
+// Check returns a gitrepo.RefusedError if Carry would refuse to write. It writes nothing.
 //
 // Deprecated: Pass Changes to gitrepo.Repo.Check.
 func (p *Plan) Check(ctx context.Context, repo Repo, keep bool) error {
@@ -40,11 +41,9 @@ func (p *Plan) Check(ctx context.Context, repo Repo, keep bool) error {
 	return err
 }
 
-// Carry writes the plan's files, and commits them unless keep tells to leave them in the work tree. It does nothing
-// when there is nothing to write. The commit's id becomes part of the plan. A plan that is held writes nothing and returns
-// ErrHeld.
-//
-// It returns what the repo returns, gitrepo's errors, for a repo that must not be written: nothing is written then.
+// Carry writes and commits the plan's files, and sets p.Commit. With keep, it leaves them uncommitted in the work tree.
+// It does nothing if there are no changes. It writes nothing and returns an error if the plan is held (ErrHeld), or if
+// the repo refuses the changes (an error of package gitrepo).
 //
 // Deprecated: Pass Changes and Message to gitrepo.Repo.Land, unless the plan is Held.
 func (p *Plan) Carry(ctx context.Context, repo Repo, keep bool) error {
@@ -56,7 +55,7 @@ func (p *Plan) Carry(ctx context.Context, repo Repo, keep bool) error {
 	return err
 }
 
-// subject is the first line of the commit's message.
+// subject returns the first line of the commit message.
 func (p *Plan) subject() string {
 	applications := func(change FileChange) bool {
 		return slices.ContainsFunc(p.Apps, func(a App) bool {
@@ -75,8 +74,8 @@ func (p *Plan) subject() string {
 	return fmt.Sprintf("Move %s to managed and custom values", finding.Count(p.Summary.Migrate, "app"))
 }
 
-// Message returns the message of the commit: what moved, what is custom where, what was introduced, what is left. Each is
-// one line of text, whatever characters the live names hold.
+// Message returns the commit message. It lists the migrated apps with their custom and introduced keys, and the blocked
+// apps. Control characters in names cannot break a line of the list.
 func (p *Plan) Message() string {
 	var b strings.Builder
 	b.WriteString(p.subject() + "\n\n")

@@ -6,8 +6,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// handOver tells of the Applications whose objects are handed over apart from this plan, and in which order. It
-// says nothing where the plan is about some apps only.
+// artifactsNotice lists the -artifacts Applications, whose objects need a separate handover. It returns nothing if only
+// some apps are selected.
 func (p *planner) handOver() []finding.Finding {
 	if len(p.options.Apps) > 0 || p.options.Selected != nil {
 		return nil

@@ -7,10 +7,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// supersede keeps what a rollback needs of the Application that is about to be moved.
+// prepareBackup records the data that a rollback of this Application needs.
 func (d *decision) supersede(managed, custom []byte) {
 	source, id, root := d.source, d.id, d.options.RootApp
-	d.backup = sync.OnceValue(func() backup.Entry { // the digests are costly, and a dry run needs none
+	d.backup = sync.OnceValue(func() backup.Entry { // the digests are expensive, and a dry run needs none
 		files := map[string]string{}
 		for path, data := range map[string][]byte{layout.ManagedFile(id): managed, layout.CustomFile(id): custom} {
 			files[path] = backup.Digest(path, data)
@@ -21,8 +21,8 @@ func (d *decision) supersede(managed, custom []byte) {
 	})
 }
 
-// Superseded returns the Applications, as they are, that take another form once the plan is carried out and pushed. They hold
-// live values.
+// Superseded returns a backup entry for each Application that the plan migrates. The entries contain live values, which
+// may be secret.
 func (p *Plan) Superseded() []backup.Entry {
 	var entries []backup.Entry
 	for i := range p.Apps {
@@ -33,7 +33,7 @@ func (p *Plan) Superseded() []backup.Entry {
 	return entries
 }
 
-// back says how to go back.
+// undoSteps returns the instructions for undoing the migration.
 func (p *Plan) back() []string {
 	for i := range p.Apps {
 		if p.Apps[i].Action == Migrate {

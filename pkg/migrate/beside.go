@@ -10,7 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// note warns of what is to be known of a chart or repo that was read.
+// warnChartNote adds the note of a located chart or repo as a warning, once per app.
 func (d *decision) note(l *chart.Located) {
 	if note := l.Note(); note != "" && !d.noted[note] {
 		d.noted[note] = true
@@ -18,8 +18,8 @@ func (d *decision) note(l *chart.Located) {
 	}
 }
 
-// checkOverrides blocks an app whose chart has a file beside it that Argo CD merges over the Application's source: parameters
-// that image updaters write to git, mostly. It is called once the chart is at hand; where it never is, nobody can tell.
+// checkOverrides blocks an app if its chart folder has a file that Argo CD merges over the Application's source. Image
+// updaters write such files. The check runs only if the chart is located for another reason.
 func (d *decision) checkOverrides(l *chart.Located) {
 	if d.overrides {
 		return
@@ -33,8 +33,9 @@ func (d *decision) checkOverrides(l *chart.Located) {
 	}
 }
 
-// checkRevisions blocks an app whose chart is in the values repo at another revision: Argo CD takes one revision of a repo in
-// an Application. At the same one, a commit can still come between the two times that Argo CD asks what a branch is at (argo-cd issue 29716).
+// checkRevisions blocks an app whose chart is in the values repo at another revision, because Argo CD allows one
+// revision per repo in an Application. It warns if the revision is the same: Argo CD resolves the branch twice, and a
+// commit can arrive in between (argo-cd issue 29716).
 func (d *decision) checkRevisions() {
 	const rule = "values-repo-revision"
 	source, err := d.source.ChartSource()

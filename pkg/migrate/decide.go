@@ -22,8 +22,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// decide makes the part of the plan that is about one Application. It returns an error only when the repo cannot be
-// read, or the cluster no longer answers.
+// planApp plans the migration of one Application. It returns an error only if the repo or the cluster cannot be read.
 func (p *planner) decide(ctx context.Context, a *argocd.Application) (*decision, error) {
 	id, idErr := a.ID()
 	d := &decision{planner: p, source: a, noted: map[string]bool{}, App: App{
@@ -47,7 +46,7 @@ func (p *planner) decide(ctx context.Context, a *argocd.Application) (*decision,
 		return d, nil
 	}
 	err := d.run(ctx)
-	if p.options.Verify != VerifyManifests && len(d.Introduced) == 0 { // nothing reads the parsed values again
+	if p.options.Verify != VerifyManifests && len(d.Introduced) == 0 { // the parsed values are no longer needed
 		d.live, d.managed = nil, nil
 	}
 	d.computed, d.diff = nil, nil
@@ -55,29 +54,30 @@ func (p *planner) decide(ctx context.Context, a *argocd.Application) (*decision,
 	return d, err
 }
 
-// decision is one App in the making. Each stage may block; the first stages that do end it, the later ones collect.
+// decision holds the state of an App while it is planned. Any stage can block the app. An early stage then ends the
+// planning, while the later stages continue and collect more findings.
 type decision struct {
 	App
 	*planner
 	source *argocd.Application
 
 	live, managed *values.Document
-	computed      *values.Document // managed without the user's _rawValues: what the platform itself sets
+	computed      *values.Document // managed without the user's _rawValues
 	diff          *values.Diff
-	custom        map[string]any   // what the custom file will say; nil until the files are composed
-	kept          *values.Document // a custom file that says something else, and is not overwritten
+	custom        map[string]any   // the values of the custom file; nil until the files are composed
+	kept          *values.Document // an existing custom file with other values, which is not overwritten
 
-	loaded    *chart.Chart    // the app's chart, once it was needed
-	overrides bool            // files beside the chart were looked for
-	noted     map[string]bool // what was said of charts
+	loaded    *chart.Chart    // the app's chart; nil until it is needed
+	overrides bool            // checkOverrides has run
+	noted     map[string]bool // the chart notes that were already reported
 }
 
-// block records why the app cannot be moved. The first reason is the one that the table shows.
+// block adds an error and marks the app as blocked. The first error becomes the app's Reason.
 func (d *decision) block(rule, message, next string) {
 	d.add(finding.Finding{Rule: rule, Severity: finding.Error, Message: message, Next: next})
 }
 
-// add records a finding; one of severity error blocks.
+// add records a finding. An error blocks the app.
 func (d *decision) add(f finding.Finding) {
 	f.App = d.App.App
 	d.Findings = append(d.Findings, f)
@@ -88,7 +88,7 @@ func (d *decision) add(f finding.Finding) {
 
 func (d *decision) blocked() bool { return d.Action == Blocked }
 
-// run is the flow of one app: may it move, live values, managed values, split, files.
+// run plans one app: it checks the preconditions, reads live and managed values, splits them and composes the files.
 func (d *decision) run(ctx context.Context) error {
 	d.admit()
 	if d.blocked() {
@@ -98,7 +98,7 @@ func (d *decision) run(ctx context.Context) error {
 	form.ID = d.id
 	if d.source.Moved(form) {
 		d.Action, d.Reason = Unchanged, "already reads its values from git"
-		// A running operator's spec.source is no leftover: reconcile and rollback read it.
+		// While apl-operator runs, its spec.source is not a leftover: reconcile and rollback read it.
 		current := applied.OperatorOwns(d.source) && (d.applied != nil || d.source.HasManagedFields()) &&
 			(d.in.Cluster == nil || operator.Check(d.in.Cluster.Operator).Active)
 		for _, f := range d.source.LiveValues().Warnings {
@@ -133,7 +133,7 @@ func (d *decision) run(ctx context.Context) error {
 	return d.compose(form)
 }
 
-// admit blocks Applications that are not to be written, whatever their values are.
+// checkPreconditions blocks an Application that cannot be migrated, regardless of its values.
 func (d *decision) admit() {
 	if owner, owned := d.source.Owner(); owned {
 		d.block("application-owned", fmt.Sprintf("ApplicationSet %s owns the Application and would revert it", owner),
@@ -151,7 +151,7 @@ func (d *decision) admit() {
 			"rename one of the releases")
 	}
 	if _, err := d.source.ChartSource(); err != nil {
-		// What the app is called, and so all below, is read from the source.
+		// The checks below need the app ID, which comes from the chart source.
 		from := d.source.LiveValues()
 		for _, f := range slices.Concat(from.Blocking, from.Warnings) {
 			d.add(f)
@@ -165,7 +165,7 @@ func (d *decision) admit() {
 	}
 	r, known := d.in.Registry.Get(d.id)
 	switch {
-	case d.applied != nil: // the Applications are the releases
+	case d.applied != nil: // the releases were derived from the Applications
 	case !known:
 		d.block("application-without-release", "release not found in the registry",
 			"check that --releases matches this platform; apl-operator removes such Applications")
@@ -175,8 +175,7 @@ func (d *decision) admit() {
 	}
 }
 
-// wantFiles warns of files that a moved Application refers to and the repo does not have, and lists what people have set in the
-// custom file since.
+// checkMigratedFiles warns about missing files of a migrated app, and lists the keys in its custom file.
 func (d *decision) wantFiles() error {
 	for _, path := range paths(d.id) {
 		data, ok, err := repofiles.ReadOrFollow(d.in.Repo, path)
@@ -200,7 +199,7 @@ func (d *decision) wantFiles() error {
 		}
 		var managed map[string]any
 		if d.options.ListOverrides {
-			text, _, _ := d.in.Repo.ReadFile(layout.ManagedFile(d.id)) // read above
+			text, _, _ := d.in.Repo.ReadFile(layout.ManagedFile(d.id)) // an error was handled above
 			managed, _ = values.DecodeObject("", text)                 // validate reports a broken file
 		}
 		d.listCustom(managed, doc)
@@ -212,11 +211,11 @@ func paths(id app.ID) []string {
 	return []string{layout.ManagedFile(id), layout.CustomFile(id), layout.ApplicationFile(id)}
 }
 
-// readManaged reads what the platform computes.
+// readManaged reads the values that the platform computes for the app.
 func (d *decision) readManaged() {
 	doc, problem := valuesinput.For(d.helm).Managed(d.in.Managed.Read(d.id))
 	if doc == nil {
-		if d.applied == nil || d.live != nil { // else both were read from one field, and the cause is reported
+		if d.applied == nil || d.live != nil { // otherwise readLive has reported the same error
 			d.blockAt(problem)
 		}
 		return
@@ -227,7 +226,7 @@ func (d *decision) readManaged() {
 
 func (d *decision) unreadable(err error, next string) { d.blockAt(valuesinput.Unreadable(err, next)) }
 
-// blockAt adds a finding whose message needs its place to be understood, also in the plan's table.
+// blockAt adds a finding. If it becomes the app's Reason, the Reason includes its file and position.
 func (d *decision) blockAt(f finding.Finding) {
 	d.add(f)
 	if d.Reason == f.Message && f.File != "" {
@@ -241,8 +240,7 @@ func (d *decision) warn(doc *values.Document) {
 	}
 }
 
-// fileState compares a file that is to be with the one that is there, in the work tree and, when a commit is wanted, in
-// HEAD.
+// fileState compares the planned content of a file with the work tree and, unless Options.WorkTree is set, with HEAD.
 func (d *decision) fileState(path string, data []byte) (state FileChange, there []byte, err error) {
 	there, found, err := d.in.Repo.ReadFile(path)
 	if err != nil {
@@ -265,8 +263,8 @@ func (d *decision) fileState(path string, data []byte) (state FileChange, there 
 	return Update, there, nil
 }
 
-// sameFile reports whether a file needs no rewrite. Managed files are compared by the meaning of their values: the
-// operator and helmfile print them differently, and the header changes with unrelated settings.
+// sameFile reports whether a file needs no rewrite. Managed files are compared by their parsed values, because the
+// operator and helmfile format them differently, and the header changes with unrelated settings.
 func sameFile(path string, a, b []byte) bool {
 	if charset.SameText(a, b) {
 		return true

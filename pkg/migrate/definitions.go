@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// warnOfDefinitions names the committed files outside the layout that define the Application of a moved app, as in an
-// app-of-apps repo. It does not block: such a file can be a dump that nothing applies.
+// warnOfDefinitions warns about committed files outside the layout that also define a migrated Application, as in an
+// app-of-apps repo. It does not block the app, because such a file can be an unused dump.
 func (p *planner) warnOfDefinitions(ctx context.Context, decisions []*decision) error {
 	repo, ok := p.in.Repo.(interface {
 		HeadFiles(ctx context.Context, dir string) ([]string, error)
@@ -31,11 +31,11 @@ func (p *planner) warnOfDefinitions(ctx context.Context, decisions []*decision) 
 		if !repofiles.IsManifest(file) || repofiles.IsApplication(file) || strings.HasPrefix(file, layout.ValuesDir+"/") {
 			continue
 		}
-		text, _, _ := p.in.Repo.HeadFile(file) // a file that cannot be read or parsed, such as a template, names no app
+		text, _, _ := p.in.Repo.HeadFile(file) // skip unreadable files
 		if !bytes.Contains(text, []byte(argocd.APIVersion)) {
 			continue
 		}
-		_, _ = argocd.Read(file, bytes.NewReader(text), func(a *argocd.Application) error { // see above
+		_, _ = argocd.Read(file, bytes.NewReader(text), func(a *argocd.Application) error { // skip unparsable files
 			if d := moved[a.Name()]; d != nil && (a.Namespace() == argocd.Namespace || a.Namespace() == "") {
 				d.add(finding.Finding{Rule: "application-file", Severity: finding.Warning, File: file, Line: a.Line,
 					Message: "the repo has a second definition of the Application, which can undo the move",

@@ -11,7 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
 )
 
-// idle warns of entries of .apl.yaml that do nothing: what they were made for is gone, or they are misspelt.
+// unusedConfig warns about entries of .apl.yaml that have no effect because they are outdated or misspelt.
 func (p *planner) idle(plan *Plan) []finding.Finding {
 	read, scanned := map[app.ID]bool{}, map[string]bool{}
 	for _, a := range p.in.Applications {
@@ -34,7 +34,7 @@ func (p *planner) idle(plan *Plan) []finding.Finding {
 		}
 	}
 	for _, e := range p.in.Config.Secrets {
-		if e.File == "" && !read[e.App] { // one with a file is another command's
+		if e.File == "" && !read[e.App] { // an entry with a file is used by other commands
 			unknown(scan.RuleUnused, e.App, e.Line, e.Column)
 		}
 	}

@@ -19,7 +19,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// compose makes the three files of the app, scans all of them for secrets, and compares them with the repo.
+// compose builds the app's three files, scans them for secrets, and compares them with the repo.
 func (d *decision) compose(form argocd.Form) error {
 	text, err := d.diff.Text()
 	if err != nil {
@@ -52,7 +52,7 @@ func (d *decision) compose(form argocd.Form) error {
 	if doc == nil {
 		return nil
 	}
-	d.custom = cmp.Or(d.kept, doc).Values // the proof is about the file that stays
+	d.custom = cmp.Or(d.kept, doc).Values // verify the file that will be in the repo
 	d.checkRepoURLs(object)
 	d.scanned = true
 	d.addSecrets(d.scanner.Values(d.id, layout.ManagedFile(d.id), d.managed, aboveManaged))
@@ -62,7 +62,7 @@ func (d *decision) compose(form argocd.Form) error {
 	return d.place(managed, custom, application, text.Values)
 }
 
-// inputs are what the managed values come from.
+// inputs returns the origin of the managed values, for the header of the managed file.
 func (d *decision) inputs() valuefile.Inputs {
 	inputs := valuefile.Inputs{Version: d.platformVersion(), Settings: d.settings}
 	if r, _ := d.in.Registry.Get(d.id); d.applied == nil {
@@ -71,8 +71,8 @@ func (d *decision) inputs() valuefile.Inputs {
 	return inputs
 }
 
-// platformVersion is the version that the charts come from: that of the live Application, as the operator sets it. It
-// is "" when it is no name of a git revision: it goes into a comment, which a line break would end.
+// platformVersion returns the chart revision of the live Application, or else the version in the settings. It returns
+// "" for an invalid git revision, because a line break in it would end the header comment.
 func (d *decision) platformVersion() string {
 	version := d.platform
 	if source, err := d.source.ChartSource(); err == nil && source.Path != "" && source.TargetRevision != "" {
@@ -85,8 +85,8 @@ func (d *decision) platformVersion() string {
 	return version
 }
 
-// readBack reads both value files as they are composed, and returns the custom one. It blocks the app, and returns nil,
-// when the managed one does not mean what helmfile wrote, or the custom one cannot be read.
+// readBack parses both composed value files and returns the custom one. It blocks the app and returns nil if the
+// managed file no longer has the managed values, or if the custom file is invalid.
 func (d *decision) readBack(managed, custom []byte) *values.Document {
 	again, err := values.DecodeObject(layout.ManagedFile(d.id), managed)
 	if err != nil || !values.Equal(again, d.managed.Values) {
@@ -102,7 +102,7 @@ func (d *decision) readBack(managed, custom []byte) *values.Document {
 	return doc
 }
 
-// listCustom lists what the custom file sets over base, the managed values.
+// listCustom lists the keys that the custom file sets. base holds the managed values.
 func (d *decision) listCustom(base map[string]any, doc *values.Document) {
 	isSecret := d.secretTest(base, doc.Values, values.Merge(base, doc.Values))
 	for _, leaf := range values.Leaves(doc.Values, nil) {
@@ -126,7 +126,7 @@ func (d *decision) listCustom(base map[string]any, doc *values.Document) {
 	}
 }
 
-// place compares the files with those in the repo, and says what changes.
+// planFiles compares the composed files with the repo, and sets the app's changes and action.
 func (d *decision) place(managed, custom, application []byte, customValues map[string]any) error {
 	contents := [][]byte{managed, custom, application}
 	for i, path := range paths(d.id) {
@@ -148,7 +148,7 @@ func (d *decision) place(managed, custom, application []byte, customValues map[s
 				return err
 			}
 			if means {
-				state = Same // an edit of its look is left to whoever made it
+				state = Same // only comments or formatting differ, so leave the user's edit alone
 			}
 		}
 		if path == layout.ApplicationFile(d.id) && state == Update && respelled(there, contents[i]) {
@@ -177,17 +177,17 @@ func (d *decision) place(managed, custom, application []byte, customValues map[s
 	return nil
 }
 
-// respelled reports whether an Application file that migrate wrote differs from a new one in defaults alone, which
-// come and go in the cluster. One that a person has edited does not count: its comments were not searched for secrets.
+// differsOnlyInDefaults reports whether two generated Application files differ only in default values, which come and
+// go in the cluster. It is false for a manually edited file, whose comments were not scanned for secrets.
 func respelled(there, want []byte) bool {
-	was, _ := values.DecodeObject("", there) // what does not parse equals nothing
+	was, _ := values.DecodeObject("", there) // an invalid file equals nothing
 	is, _ := values.DecodeObject("", want)   // as above
 	again, err := values.Marshal(was)
 	return err == nil && charset.SameText(again, there) && values.Equal(argo.NormalizeSpec(was), argo.NormalizeSpec(is))
 }
 
-// warnOfEdits tells what an Application file in the repo says otherwise than the live Application, and so loses: an edit
-// that was never rolled out looks the same as a file that is older than the cluster.
+// warnOfEdits lists where the existing Application file differs from the live Application that overwrites it. An edit
+// that was never synced cannot be distinguished from an outdated file.
 func (d *decision) warnOfEdits(path string, there, want []byte) {
 	f := finding.Finding{Rule: "application-differs", Severity: finding.Warning, File: path,
 		Message: "the file is overwritten from the live Application",
@@ -200,15 +200,15 @@ func (d *decision) warnOfEdits(path string, there, want []byte) {
 			return
 		}
 		if !slices.ContainsFunc(differs, func(p values.Path) bool { return p[len(p)-1].Key != "targetRevision" }) {
-			f.Severity, f.Next = finding.Info, "" // the platform has another version since
+			f.Severity, f.Next = finding.Info, "" // only the platform version changed
 		}
 		f.Message += "; it differs at " + d.join(differs)
 	}
 	d.add(f)
 }
 
-// keepCustom returns the custom file that is to be: the one in the work tree when there is one that means the same, since
-// it belongs to people. One that means something else blocks the app.
+// keepCustom returns the content for the custom file. Users maintain that file, so an existing one is kept if its
+// values are equivalent. If they are not, the app is blocked.
 func (d *decision) keepCustom(custom []byte, want map[string]any) ([]byte, error) {
 	path := layout.CustomFile(d.id)
 	there, found, err := d.in.Repo.ReadFile(path)
@@ -219,7 +219,7 @@ func (d *decision) keepCustom(custom []byte, want map[string]any) ([]byte, error
 		return custom, nil
 	}
 	if _, encrypted := valuesinput.Encrypted(path, there); encrypted {
-		return custom, nil // place blocks the app
+		return custom, nil // planFiles blocks the app
 	}
 	doc, err := d.helm.Parse(path, there)
 	if err != nil {
@@ -237,7 +237,7 @@ func (d *decision) keepCustom(custom []byte, want map[string]any) ([]byte, error
 	return custom, nil
 }
 
-// committedMeans tells whether the custom file in HEAD has the meaning that is wanted.
+// committedIsEquivalent reports whether the custom file in HEAD is equivalent to want.
 func (d *decision) committedMeans(path string, want map[string]any) (bool, error) {
 	data, found, err := d.in.Repo.HeadFile(path)
 	if err != nil {
@@ -250,8 +250,8 @@ func (d *decision) committedMeans(path string, want map[string]any) (bool, error
 	return err == nil && d.sameLive(doc.Values, want), nil
 }
 
-// sameLive tells whether two custom values come to the same over the managed ones. They need not be equal: what the
-// platform has made managed since may still stand in a custom file.
+// equivalent reports whether two sets of custom values give the same result when merged over the managed values. They
+// need not be equal: a custom file may repeat a value that has since become managed.
 func (d *decision) sameLive(a, b map[string]any) bool {
 	return values.Equal(values.Merge(d.computed.Values, a), values.Merge(d.computed.Values, b))
 }

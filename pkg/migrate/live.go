@@ -10,7 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 )
 
-// readLive reads the live values. The error is for a cluster that no longer answers.
+// readLive reads the live values. It returns an error only if the cluster cannot be reached.
 func (d *decision) readLive(ctx context.Context) error {
 	places := live.Places{Application: d.source, Other: d.note, Beside: func(l *chart.Located) {
 		d.note(l)
@@ -50,7 +50,7 @@ func (d *decision) readLive(ctx context.Context) error {
 	return err
 }
 
-// onceLocated finds the chart of each source once, for all apps that share it.
+// cachedCharts locates each chart source once for all apps.
 type onceLocated struct{ *planner }
 
 // Local implements live.Charts.
@@ -67,7 +67,7 @@ func (o onceLocated) Repo(ctx context.Context, source chart.Source) (*chart.Loca
 	return o.in.Charts.Repo(ctx, source)
 }
 
-// localChart loads the app's chart where it is to be in a folder at hand.
+// localChart loads the app's chart if it is expected in the local charts folder, and returns nil otherwise.
 func (d *decision) localChart(ctx context.Context) *chart.Chart {
 	source, err := d.source.ChartSource()
 	if err != nil || d.in.Charts == nil || !d.in.Charts.Local(live.ChartSource(source)) {
@@ -76,8 +76,7 @@ func (d *decision) localChart(ctx context.Context) *chart.Chart {
 	return d.chart(ctx)
 }
 
-// inValuesRepo tells whether a source is the values repo at the revision that written Applications refer to, which is what is
-// planned on here.
+// inValuesRepo reports whether a source is the values repo, at the revision that migrated Applications refer to.
 func (d *decision) inValuesRepo(s argocd.Source) bool {
 	return s.Chart == "" && argocd.SameRepo(s.RepoURL, d.form.ValuesRepoURL) && argocd.SameRevision(s.TargetRevision, d.form.ValuesRevision)
 }

@@ -22,79 +22,78 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
-// Managed reads the values that the platform computes for an app, and names where they stand. An app without any is
-// an error that wraps fs.ErrNotExist.
+// Managed reads the values that the platform computes for an app. name identifies their source in messages. If the app
+// has no such values, the error wraps fs.ErrNotExist.
 type Managed interface {
 	Read(id app.ID) (data []byte, name string, err error)
 }
 
-// Files reads the values repo.
+// Files reads the values repo. Paths are relative to its root.
 type Files interface {
-	// List returns the paths of the files of the work tree below a folder.
+	// List returns the paths of the work tree's files under a folder.
 	List(folder string) ([]string, error)
-	// ReadFile returns a file of the work tree, false when there is none. Paths are relative to the repo's root.
+	// ReadFile returns a file of the work tree. found is false if it does not exist.
 	ReadFile(path string) (data []byte, found bool, err error)
-	// HeadFile returns a file of the commit that HEAD names, false when there is none.
+	// HeadFile returns a file of the HEAD commit. found is false if it does not exist.
 	HeadFile(path string) (data []byte, found bool, err error)
 }
 
-// Input is what a plan is made from.
+// Input holds the data and the dependencies of a plan.
 type Input struct {
-	// Applications are all that the cluster has, or those that were recorded.
+	// Applications lists all Applications of the cluster or of a recording.
 	Applications []*argocd.Application
 	Registry     *release.Registry
 	Managed      Managed
-	// Charts is nil when no chart is to be looked at.
+	// Charts locates charts. If it is nil, no chart is loaded.
 	Charts live.Charts
-	// Capabilities are what to render for; nil when that is not known.
+	// Capabilities describes the Kubernetes cluster to render for. It is nil if unknown.
 	Capabilities *Capabilities
-	// ArgoCD is the version of the cluster's Argo CD, "" when it is not known.
+	// ArgoCD is the cluster's Argo CD version, or empty if unknown.
 	ArgoCD string
-	// Releases is nil when there is no cluster.
+	// Releases reads Helm releases from the cluster. It is nil without a cluster.
 	Releases live.Releases
-	// Cluster is what the preflight looks at; nil when there is no cluster.
+	// Cluster holds the facts for the preflight checks. It is nil without a cluster.
 	Cluster *preflight.Facts
 	Repo    Files
 	Config  *config.Config
-	// Parts makes what is to land in the same commit, by the files that the apps' part writes; nil makes nothing.
+	// Parts, if not nil, plans further changes for the same commit. written holds the apps' planned files by path.
 	Parts func(ctx context.Context, written map[string][]byte) (Parts, error)
 }
 
-// DefaultRootApp is the Application that the platform's operator makes for the folder that holds the Application
-// files, and so the natural app-of-apps.
+// DefaultRootApp is the Application that apl-operator creates for the folder of the Application files.
 const DefaultRootApp = "gitops-ns-argocd"
 
-// Options are what the user chose.
+// Options configure a migration.
 type Options struct {
-	// Apps are the apps to move, as identities or app names; none means all platform apps.
+	// Apps selects apps by namespace/releaseName or by Application name. The default is all platform apps.
 	Apps []string
-	// Selected tells by its labels whether an Application is to be moved; nil means every one.
+	// Selected, if not nil, selects Applications by their labels.
 	Selected func(labels map[string]string) bool
-	// Exact neutralises introduced keys, except those of accepted apps.
+	// Exact pins the live values in the custom file, so that introduced keys have no effect. It skips accepted apps.
 	Exact bool
-	// AcceptAll and Accept let managed introduce keys.
+	// AcceptAll accepts the introduced keys of all apps, and Accept those of the listed apps.
 	AcceptAll bool
 	Accept    []app.ID
-	// KeepGoing lands what can be moved although other apps are blocked.
+	// KeepGoing commits the apps that are not blocked, even if others are.
 	KeepGoing bool
-	// WorkTree makes the work tree the end of it (--no-commit): a file that is right there is the same, committed or not.
+	// WorkTree compares the files only with the work tree, and ignores HEAD (--no-commit).
 	WorkTree bool
-	// Verify is how to show that nothing changes; VerifyValues unless it is set.
+	// Verify selects how to check that the apps do not change. It defaults to VerifyValues.
 	Verify Verify
-	// Progress is told how far a stage is; nil is fine.
+	// Progress, if not nil, is called with the progress of each stage.
 	Progress func(stage string, done, total int)
-	// ValuesRepoURL and ValuesRevision override what the live gitops Applications say.
+	// ValuesRepoURL and ValuesRevision override the URL and revision found in the live gitops Applications.
 	ValuesRepoURL, ValuesRevision string
 	RootApp                       string
-	// Push says that the commit is to be pushed. AcceptOperator allows a push of artifacts while the operator runs.
+	// Push means that the commit will be pushed. AcceptOperator allows pushing artifacts while apl-operator runs.
 	Push, AcceptOperator bool
-	// ListOverrides fills in App.Overrides, which costs another search for secrets.
+	// ListOverrides fills App.Overrides, at the cost of another search for secrets.
 	ListOverrides bool
 }
 
-// New plans the move: it decides for every Application and composes the files of those that move. It writes nothing.
-// It returns an error for what makes the whole plan impossible: an APP that is none, no or contradicting word on what
-// the values repo is, a repo that cannot be read.
+// New plans the migration and writes nothing. It chooses an action for every Application, and composes the files of
+// those that migrate. It returns an error if it cannot plan at all: a requested app does not exist, the URL of the
+// values repo is unknown or ambiguous, or the repo cannot be read.
 func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	options.Verify = cmp.Or(options.Verify, VerifyValues)
 	if options.Verify == VerifyManifests && in.Capabilities == nil {
@@ -152,7 +151,7 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 		}
 	}
 	slices.SortFunc(plan.Apps, func(a, b App) int {
-		// Two of one name are in different namespaces, and so left alone for different reasons.
+		// Applications with the same name are in different namespaces, so their skip reasons differ.
 		return cmp.Or(app.Compare(a.id, b.id), cmp.Compare(a.Application, b.Application), cmp.Compare(a.Reason, b.Reason))
 	})
 	plan.Findings = append(plan.Findings, p.withoutApplication()...)
@@ -169,28 +168,27 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	return plan, nil
 }
 
-// planner holds what all decisions share.
+// planner holds the state that all decisions share.
 type planner struct {
 	in       Input
 	options  Options
 	applied  *applied.Platform // nil when the managed values come from helmfile
 	helm     helm.Major
-	form     argocd.Form // less its ID
-	platform string      // the version that env/settings/otomi.yaml names
+	form     argocd.Form // without an ID
+	platform string      // the version in env/settings/otomi.yaml
 	settings string      // the digest of the settings
 	detector *secret.Detector
 	charts   map[chart.Source]*foundChart
 
 	scanner *scan.Scanner
 
-	named   map[*argocd.Application]bool // those that the user named
-	shared  map[app.ID][]string          // the Applications that claim an identity
-	remote  map[app.ID]bool              // one of them deploys to another cluster
+	named   map[*argocd.Application]bool // the Applications in Options.Apps
+	shared  map[app.ID][]string          // the names of the Applications that deploy each app
+	remote  map[app.ID]bool              // an Application of the app deploys to another cluster
 	clashes map[app.ID]app.ID
-	renamed map[string]string // by name, Applications that the repo has in another file than their own
+	renamed map[string]string // Application name to file, for Applications in an unexpected file
 }
 
-// progress tells how far a stage is.
 func (p *planner) progress(stage string, done, total int) {
 	if p.options.Progress != nil {
 		p.options.Progress(stage, done, total)

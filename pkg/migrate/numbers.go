@@ -10,9 +10,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// checkNumbers warns of whole numbers among the parameters that templates have only ever seen as such: Helm makes an int64 of --set's
-// number and a float64 of a file's, and one that compares it with a number of its own then fails. Where the chart has a number as
-// its default, its templates take a float64 already. Without the chart at hand nobody looks: --verify=manifests does.
+// checkNumbers warns about integer parameters whose type changes. Helm parses a number from --set as int64 but from a
+// file as float64, and a template that compares it with an integer then fails. A key with a numeric default is safe,
+// because templates already get a float64 for it. The check needs a local chart; --verify=manifests covers the rest.
 func (d *decision) checkNumbers(ctx context.Context) {
 	parameters := d.source.LiveValues().Parameters
 	if len(parameters) == 0 {
@@ -24,12 +24,12 @@ func (d *decision) checkNumbers(ctx context.Context) {
 	}
 	defaults, err := c.Effective(map[string]any{})
 	if err != nil {
-		return // the split says so
+		return // split reports it
 	}
 	for _, p := range parameters {
 		set, err := new(values.Document).Set([]values.Assignment{p})
 		if err != nil {
-			continue // folding has said so
+			continue // already reported by readLive
 		}
 		for _, leaf := range values.Leaves(set.Values, nil) {
 			number, _ := leaf.Value.(json.Number)

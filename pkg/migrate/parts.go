@@ -15,26 +15,27 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
 )
 
-// Parts are what lands in the same commit as the apps. Each is nil where it was not asked for, or there is nothing of it.
+// Parts holds the other plans that go into the same commit as the apps. A part is nil if it was not requested or has no
+// content.
 type Parts struct {
-	// Artifacts are the objects of -artifacts releases.
+	// Artifacts is the plan for the objects of -artifacts releases.
 	Artifacts *publish.Plan `json:"artifacts,omitempty"`
-	// Settings is env/settings/apps.yaml.
+	// Settings is the plan for env/settings/apps.yaml.
 	Settings *settings.Plan `json:"settings,omitempty"`
 }
 
-// GitOpsApp is an Application that applies a folder of the commit.
+// GitOpsApp is an Application that syncs a folder that the commit changes.
 type GitOpsApp struct {
 	Name   string `json:"name"`
 	Folder string `json:"folder"`
-	// Live tells whether it was among the Applications that were read.
+	// Live is true if the Application is in Input.Applications.
 	Live bool `json:"live"`
 }
 
-// PartRefused tells that something stands against a part.
+// PartRefused reports whether any part is refused.
 func (p Parts) PartRefused() bool { return len(p.RefusedParts()) > 0 }
 
-// RefusedParts names the parts that something stands against: of each, nothing is written.
+// RefusedParts returns the names of the refused parts. None of their files are written.
 func (p Parts) RefusedParts() (names []string) {
 	if p.Artifacts != nil && p.Artifacts.Refused() {
 		names = append(names, "artifacts")
@@ -45,7 +46,7 @@ func (p Parts) RefusedParts() (names []string) {
 	return names
 }
 
-// changes returns the files of the parts that nothing stands against.
+// changes returns the file changes of the parts that are not refused.
 func (p Parts) changes() (out []gitrepo.Change) {
 	if p.Settings != nil && !p.Settings.Refused() {
 		for _, c := range p.Settings.Changes() {
@@ -58,7 +59,7 @@ func (p Parts) changes() (out []gitrepo.Change) {
 	return out
 }
 
-// subject names the parts that change something.
+// subject names the parts that have changes, for the commit's subject.
 func (p Parts) subject() (out []string) {
 	if p.Artifacts != nil && len(p.Artifacts.Changes()) > 0 {
 		out = append(out, finding.Count(len(p.Artifacts.Changes()), "artifact"))
@@ -69,7 +70,7 @@ func (p Parts) subject() (out []string) {
 	return out
 }
 
-// message is what the commit's message says of the parts.
+// message describes the parts for the commit's body.
 func (p Parts) message() string {
 	var b strings.Builder
 	if p.Artifacts != nil && len(p.Artifacts.Changes()) > 0 {
@@ -81,7 +82,6 @@ func (p Parts) message() string {
 	return b.String()
 }
 
-// parts makes the other parts of the commit.
 func (p *planner) parts(ctx context.Context, plan *Plan) (err error) {
 	written := map[string][]byte{}
 	for _, c := range plan.Changes() {
@@ -94,7 +94,7 @@ func (p *planner) parts(ctx context.Context, plan *Plan) (err error) {
 	return nil
 }
 
-// gitOps returns the Applications that apply the folders of a plan's files, sorted.
+// gitOps returns the Applications that sync the folders of the changed files, sorted by name.
 func (p *planner) gitOps(changes []gitrepo.Change) []GitOpsApp {
 	out := []GitOpsApp{}
 	for _, c := range changes {
@@ -109,8 +109,8 @@ func (p *planner) gitOps(changes []gitrepo.Change) []GitOpsApp {
 	return out
 }
 
-// twoOwners tells of -artifacts Applications that sync by themselves while their objects are to be files: what is pushed is synced by a
-// second owner within seconds where its folder has an Application, and objects were deleted and made anew then.
+// checkArtifactOwners reports -artifacts Applications that still auto-sync objects that the plan writes to git. The
+// folder's Application can sync them within seconds of the push, and two owners can delete and recreate an object.
 func (p *planner) twoOwners(plan *Plan) {
 	if plan.Parts.Artifacts == nil || plan.Parts.Artifacts.Refused() {
 		return
@@ -152,7 +152,6 @@ func (p *Plan) addPreflight(f finding.Finding) {
 	p.Preflight = slices.Insert(p.Preflight, at, f)
 }
 
-// worse tells whether a severity stands before another one.
 func worse(a, b finding.Severity) bool {
 	order := []finding.Severity{finding.Error, finding.Warning, finding.Info}
 	return slices.Index(order, a) < slices.Index(order, b)

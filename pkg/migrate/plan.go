@@ -1,6 +1,6 @@
-// Package migrate owns the move of a living platform to the git layout: from live Applications to value files,
-// Application files and one commit. It decides; reading clusters, disks and git is what it is given (Charts,
-// Managed, Repo), and it knows no flags and prints nothing.
+// Package migrate plans the migration of a running platform to git. It turns live Applications with inline values into
+// value files and Application files for a single commit. The caller supplies the cluster's data, the charts and the
+// repo in Input.
 package migrate
 
 import (
@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
-// APIVersion and Kind name the shape of a Plan in JSON and YAML. A field keeps its name and meaning within a version;
-// new ones can come.
+// APIVersion and Kind identify a Plan in JSON and YAML output. Within a version, fields keep their names and meanings,
+// but new fields may be added.
 const (
 	APIVersion = "kubectl-apl/v1"
 	Kind       = "MigratePlan"
@@ -21,135 +21,135 @@ const (
 // Action is what a plan does with an Application.
 type Action string
 
-// The actions. Each Application that was read has exactly one.
+// The actions of an App.
 const (
-	// Migrate: its files are written.
+	// Migrate means that the app's files are written.
 	Migrate Action = "migrate"
-	// Unchanged: the repo has all of it already, or the live Application is in the new form.
+	// Unchanged means that the app's files are up to date, or that the live Application is already migrated.
 	Unchanged Action = "unchanged"
-	// Skipped: it is none of this run's business; it is left alone.
+	// Skipped means that the Application is not selected or is not eligible for migration.
 	Skipped Action = "skipped"
-	// Blocked: it should be moved and cannot be; Reason and Findings say why.
+	// Blocked means that the app is selected but cannot be migrated. Reason and Findings give the cause.
 	Blocked Action = "blocked"
 )
 
-// Plan says for every Application that was read what happens to it and why. It holds no secret's value.
+// Plan describes what happens to every Application of the input, and why. Its exported fields contain no secrets.
 type Plan struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`
-	// Helm is the version of Helm by whose library values were read, merged and compared.
+	// Helm is the version of the Helm library that parsed, merged and compared the values.
 	Helm string `json:"helm"`
-	// ManagedFrom says where releases and managed values come from: "spec.source" or "helmfile".
+	// ManagedFrom is the source of the releases and managed values: "spec.source" or "helmfile".
 	ManagedFrom string `json:"managedFrom"`
-	// Proof is what holds for the proofs of all apps.
+	// Proof summarises the proofs of all apps.
 	Proof ProofInfo `json:"proof"`
-	// ValuesRepo is what written Applications refer to as $values.
+	// ValuesRepo is the repo that migrated Applications refer to as $values.
 	ValuesRepo ValuesRepo `json:"valuesRepo"`
-	// RootApp is the app-of-apps that will reconcile the Application files.
+	// RootApp is the app-of-apps that will sync the Application files.
 	RootApp RootApp `json:"rootApp"`
-	// Apps are sorted by what they deploy, namespace and then release, and then by Application name.
+	// Apps is sorted by namespace, release name and Application name.
 	Apps    []App   `json:"apps"`
 	Summary Summary `json:"summary"`
-	// Parts land in the same commit (--all).
+	// Parts go into the same commit (--all).
 	Parts
-	// GitOps are the Applications that apply the folders of the commit, where parts were asked for.
+	// GitOps lists the Applications that sync the changed folders. It is set only with Input.Parts.
 	GitOps []GitOpsApp `json:"gitops,omitempty"`
-	// Preflight is what was found about the cluster and the plan as a whole, worst first. One of severity error stands
-	// against the plan: nothing is written.
+	// Preflight holds the findings of the preflight checks, most severe first. An error blocks the whole plan.
 	Preflight []finding.Finding `json:"preflight"`
-	// Findings are about no single Application.
+	// Findings holds the other findings that belong to no entry of Apps.
 	Findings []finding.Finding `json:"findings"`
-	// Commit is the commit that was made; "" for a dry run, with --no-commit, or when there was nothing to do.
+	// Commit is the hash of the new commit. It is empty after a dry run, with --no-commit, or without changes.
 	Commit string `json:"commit,omitempty"`
-	// Git is why the git binary made the commit, or would: hooks, signing, filters, a repository that only git reads. None
-	// where the commit is made without it.
+	// Git lists why the commit needs the git binary: hooks, signing, filters, or a repository format that only git reads.
+	// It is empty if the binary is not needed.
 	Git []string `json:"git,omitempty"`
-	// Pushed is where the commit was pushed to; nil without --push.
+	// Pushed describes the push. It is nil without --push.
 	Pushed *Pushed `json:"pushed,omitempty"`
 
-	// Back says how to go back; none when nothing is moved.
+	// Back explains how to undo the migration. It is empty if no app is migrated.
 	Back []string `json:"back"`
-	// Backup is the file that keeps the Applications as they are; "" in a dry run, or when there is none.
+	// Backup is the path of the backup of the live Applications. It is empty if no backup was written.
 	Backup string `json:"backup,omitempty"`
 
 	keepGoing bool
 }
 
-// Held tells whether the plan is held back: by the preflight, or by blocked apps (all or nothing, unless it was made to
-// keep going).
+// Held reports whether the plan must not be written: a preflight check failed, or the plan is Blocked and
+// Options.KeepGoing is not set.
 func (p *Plan) Held() bool { return p.Refused() || p.Blocked() && !p.keepGoing }
 
-// Blocked tells whether apps are blocked, or something stands against a part.
+// Blocked reports whether an app is blocked or a part is refused.
 func (p *Plan) Blocked() bool { return p.Summary.Blocked > 0 || p.PartRefused() }
 
 // ValuesRepo is the git repo that Argo CD reads value files from.
 type ValuesRepo struct {
 	URL      string `json:"url"`
 	Revision string `json:"revision"`
-	// Source says where URL and Revision come from: flags, Applications, or env/settings/otomi.yaml.
+	// Source is the origin of URL and Revision: flags, Applications, or env/settings/otomi.yaml.
 	Source string `json:"source"`
 }
 
 // RootApp is the Application that syncs the folder of Application files.
 type RootApp struct {
 	Name string `json:"name"`
-	// Live tells whether it was among the Applications that were read.
+	// Live is true if the root app is in Input.Applications.
 	Live bool `json:"live"`
-	// Note says what a push of the commit sets in motion.
+	// Note explains what happens after the commit is pushed.
 	Note string `json:"note"`
 }
 
-// App is the part of a plan that is about one Application.
+// App is the plan for one Application.
 type App struct {
-	// App is the identity, namespace/releaseName; "" where the Application has none.
+	// App is the app ID, namespace/releaseName. It is empty if the Application has none.
 	App string `json:"app,omitempty"`
 	// Application is the name of the Argo CD Application.
 	Application string `json:"application"`
 	Action      Action `json:"action"`
 	Reason      string `json:"reason"`
-	// Custom lists the leaf paths that values.custom.yaml holds.
+	// Custom lists the leaf paths in values.custom.yaml.
 	Custom []string `json:"custom"`
-	// Overrides has the values of Custom, with Options.ListOverrides.
+	// Overrides holds the values of the paths in Custom. It is set only with Options.ListOverrides.
 	Overrides []Override `json:"-"`
-	// Introduced lists what managed has and live has not.
+	// Introduced lists the keys that are in the managed values but not in the live values.
 	Introduced []Introduced `json:"introduced"`
-	// Findings are what blocks, and what a person should know.
+	// Findings holds the app's findings. An error blocks the app.
 	Findings []finding.Finding `json:"findings"`
-	// Files are those that the app is made of in the repo, whether they change or not; none for skipped apps.
+	// Files lists the app's files in the repo, changed or not. It is empty for skipped apps.
 	Files []File `json:"files"`
-	// Proof tells whether what runs stays the same; nil where there is nothing to compare.
+	// Proof is the result of verifying that the app does not change. It is nil if there is nothing to compare.
 	Proof *Proof `json:"proof,omitempty"`
 
 	id           app.ID
-	chartRelease bool     // a platform app that is no -artifacts release
+	chartRelease bool     // a platform app that is not an -artifacts release
 	scanned      bool     // its files were scanned for secrets
-	accepted     []string // the places of secrets that .apl.yaml accepts
+	accepted     []string // the paths of the secrets that .apl.yaml accepts
 	changes      []gitrepo.Change
-	backup       func() backup.Entry // what the plan supersedes; it is for apps that are moved
+	backup       func() backup.Entry // set only if Action is Migrate
 }
 
-// Override is a custom value beside the managed one, both as JSON: "***" for a secret, and "" where none is set.
+// Override is a custom value and the managed value that it overrides, both as JSON. A secret is shown as "***", and an
+// unset value as "".
 type Override struct{ Path, Managed, Custom string }
 
-// Effect is what a plan does about an introduced key.
+// Effect is how a plan handles an introduced key.
 type Effect string
 
-// The effects.
+// The effects of an introduced key.
 const (
-	// Blocks: nobody has accepted it yet.
+	// Blocks means that the key is not accepted, so the app is blocked.
 	Blocks Effect = "blocks"
-	// Accepted: it takes effect (--accept-introduced).
+	// Accepted means that the key takes effect (--accept-introduced).
 	Accepted Effect = "accepted"
-	// Pinned: custom holds what was there before, or managed brings nothing else (--exact).
+	// Pinned means that the custom file restores the previous value, or that the key changes nothing (--exact).
 	Pinned Effect = "pinned"
-	// Inexpressible: no override undoes it (--exact).
+	// Inexpressible means that no custom value can undo the key (--exact).
 	Inexpressible Effect = "inexpressible"
 )
 
-// Introduced is a key that managed has and live has not, as a leaf path.
+// Introduced is a leaf key that is in the managed values but not in the live values.
 type Introduced struct {
 	Path string `json:"path"`
-	// Value is managed's value as JSON; "***" where it is secret material.
+	// Value is the managed value as JSON, or "***" for a secret.
 	Value  string `json:"value"`
 	Effect Effect `json:"effect"`
 }
@@ -165,30 +165,30 @@ type File struct {
 // FileChange is what happens to a file.
 type FileChange string
 
-// The changes.
+// The kinds of FileChange.
 const (
 	Create FileChange = "create"
 	Update FileChange = "update"
 	Same   FileChange = "same"
 )
 
-// Summary counts a plan.
+// Summary holds the totals of a plan.
 type Summary struct {
-	// Applications is how many were read, Releases how many of them are platform chart releases.
+	// Applications counts all Applications, and Releases counts the platform's chart releases among them.
 	Applications int `json:"applications"`
 	Releases     int `json:"releases"`
 	Migrate      int `json:"migrate"`
 	Unchanged    int `json:"unchanged"`
 	Skipped      int `json:"skipped"`
 	Blocked      int `json:"blocked"`
-	// WithCustom is how many of the apps that are in the plan or unchanged have custom values.
+	// WithCustom counts the migrated and unchanged apps that have custom values.
 	WithCustom int `json:"withCustom"`
-	// Files is how many files are written.
+	// Files counts the files to write.
 	Files int `json:"files"`
 }
 
-// Changes returns the files that the plan writes, value files before Application files, each kind in the
-// order of the apps.
+// Changes returns the files to write: value files, then the files of the parts, then Application files. The apps' files
+// are in the order of Apps.
 func (p *Plan) Changes() []gitrepo.Change {
 	var valueFiles, applications []gitrepo.Change
 	for _, a := range p.Apps {
@@ -203,7 +203,7 @@ func (p *Plan) Changes() []gitrepo.Change {
 	return append(append(valueFiles, p.Parts.changes()...), applications...)
 }
 
-// finish counts what was decided.
+// finish computes the totals and replaces nil lists with empty ones.
 func (p *Plan) finish() {
 	p.Summary.Applications = len(p.Apps)
 	if p.Apps == nil {

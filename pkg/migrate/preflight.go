@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
 )
 
-// preflight looks at the cluster and at the plan as a whole. A plan that moves nothing, and is not held up in doing so, has
-// nothing to look at, unless it pushes what an earlier one has committed.
+// preflight checks the cluster and the plan as a whole. It runs only if an app is migrated or blocked, or if an
+// unchanged app is pushed, which may publish an earlier commit.
 func (p *planner) preflight(ctx context.Context, plan *Plan, decisions []*decision) {
 	var moving []*argocd.Application
 	for _, d := range decisions {
@@ -43,8 +43,8 @@ func (p *planner) preflight(ctx context.Context, plan *Plan, decisions []*decisi
 	}
 }
 
-// movesArtifacts reports whether a push would publish resources that a live -artifacts Application still deploys: those
-// of this plan, or of an earlier commit.
+// movesArtifacts reports whether a push would publish resources that a live -artifacts Application still deploys. They
+// may come from this plan or from an earlier commit.
 func (p *planner) movesArtifacts(plan *Plan) bool {
 	files, ok := p.in.Repo.(publish.Files)
 	if plan.Artifacts != nil || !ok {
@@ -57,8 +57,7 @@ func (p *planner) movesArtifacts(plan *Plan) bool {
 	})
 }
 
-// noteOperator corrects what the plan says of a root app that is not live yet, where the operator that would make it is
-// known not to.
+// noteOperator corrects the note of a missing root app if apl-operator, which would create it, is absent or stopped.
 func (p *planner) noteOperator(plan *Plan) {
 	facts := p.in.Cluster
 	if facts == nil || plan.RootApp.Live || plan.RootApp.Name != DefaultRootApp || facts.Operator.Unknown != "" {
@@ -72,5 +71,5 @@ func (p *planner) noteOperator(plan *Plan) {
 	}
 }
 
-// Refused tells whether the preflight found something that stands against the whole plan, --keep-going or not.
+// Refused reports whether a preflight check failed. That blocks the whole plan, even with Options.KeepGoing.
 func (p *Plan) Refused() bool { return preflight.Stops(p.Preflight) }

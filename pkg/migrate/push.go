@@ -8,27 +8,27 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// Pushed is where the commit went.
+// Pushed describes a completed push.
 type Pushed struct {
-	// Remote and Branch are the upstream; URL is without credentials.
+	// Remote and Branch name the upstream. URL contains no credentials.
 	Remote string `json:"remote"`
 	Branch string `json:"branch"`
 	URL    string `json:"url"`
-	// Commit is what the branch has there now.
+	// Commit is the tip of the remote branch after the push.
 	Commit string `json:"commit"`
-	// Onto is the remote's commit on top of which ours was made anew; "" when the remote had not moved on.
+	// Onto is the remote commit onto which the commit was rebased. It is empty if no rebase was needed.
 	Onto string `json:"onto,omitempty"`
-	// Already tells that the remote had the commit before.
+	// Already is true if the remote already had the commit.
 	Already bool `json:"already,omitempty"`
 }
 
-// NewPushed returns what gitrepo says of a push, as a plan shows it.
+// NewPushed converts the result of a push to the form that a Plan shows.
 func NewPushed(p gitrepo.Pushed) *Pushed {
 	return &Pushed{Remote: p.Remote, Branch: p.Branch, URL: p.URL, Commit: p.Commit, Onto: p.Onto, Already: p.Already}
 }
 
-// Push pushes the commit that Carry has made, or, when there was nothing to write, what the branch has: a run that could not
-// push is completed so. It returns gitrepo's errors; gitrepo.ErrNotPushed says that the commit stands here.
+// Push pushes the commit that Carry made. If there is none, it pushes the branch, which completes an earlier failed
+// push. It returns the errors of package gitrepo. gitrepo.ErrNotPushed means that the commit exists only locally.
 //
 // Deprecated: Use gitrepo.Repo.Push.
 func (p *Plan) Push(ctx context.Context, repo Repo) error {

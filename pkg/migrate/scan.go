@@ -12,7 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// checkRepoURLs blocks an Application whose sources hold credentials in their URLs: a user alone can be a token.
+// checkRepoURLs blocks an Application whose source URLs contain credentials. Even a user name alone can be a token.
 func (d *decision) checkRepoURLs(object map[string]any) {
 	list, _ := values.Lookup(object, values.Path{}.Key("spec").Key("sources"))
 	sources, _ := list.([]any)
@@ -27,24 +27,24 @@ func (d *decision) checkRepoURLs(object map[string]any) {
 	}
 }
 
-// addSecrets adds what was found in one of the app's files.
+// addSecrets adds the findings of the secret scan of one file.
 func (d *decision) addSecrets(found []finding.Finding) {
 	for _, f := range found {
 		if scan.Accepted(f) {
 			if slices.Contains(d.Findings, f) {
-				continue // in the file before
+				continue // already reported for the previous file
 			}
 			d.accepted = append(d.accepted, f.Path)
 		}
-		if f.Severity == finding.Error && f.File == layout.CustomFile(d.id) { // which is made from the live values
+		if f.Severity == finding.Error && f.File == layout.CustomFile(d.id) { // it is generated from the live values
 			f.Next = "in the live values, " + f.Next
 		}
 		d.add(f)
 	}
 }
 
-// secretTest returns a test of whether a value of the trees is, holds or repeats a secret. It takes the path as shown,
-// and searches the trees on first use.
+// secretTest returns a function that reports whether a value is, contains or repeats a secret of the trees. The
+// function takes the masked path, and searches the trees on first use.
 func (d *decision) secretTest(trees ...map[string]any) func(values.Path, any) bool {
 	search := sync.OnceValue(func() mask.Secrets { return mask.Find(d.detector, trees...) })
 	return func(path values.Path, value any) bool { return search().Hides(path, value) }

@@ -13,8 +13,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// selectApps finds the Applications that the user named. It returns an error for a name that fits none. Where a name
-// fits Applications of the platform and others (one of the same name in another namespace), the platform's are meant.
+// selectApps finds the Applications that the user named, and returns an error for a name without a match. If a name
+// matches a platform Application and one in another namespace, it selects only the platform Application.
 func (p *planner) selectApps() error {
 	p.named = map[*argocd.Application]bool{}
 	for _, want := range append(slices.Clone(p.options.Apps), ids(p.options.Accept)...) {
@@ -51,7 +51,7 @@ func ids(list []app.ID) []string {
 	return out
 }
 
-// suggest names the apps that a name which fits none may have meant.
+// suggest returns a "did you mean" hint for an unknown app name.
 func (p *planner) suggest(want string) string {
 	var known []app.ID
 	for _, a := range p.in.Applications {
@@ -62,7 +62,7 @@ func (p *planner) suggest(want string) string {
 	return suggest.App(want, known)
 }
 
-// findTwins finds identities that several Applications claim, and identities that would share an Application file.
+// findConflicts finds apps that several Applications deploy, and apps that would share an Application file.
 func (p *planner) findTwins() {
 	p.shared, p.clashes, p.remote = map[app.ID][]string{}, map[app.ID]app.ID{}, map[app.ID]bool{}
 	var all []app.ID
@@ -79,7 +79,7 @@ func (p *planner) findTwins() {
 	for _, names := range p.shared {
 		slices.Sort(names)
 	}
-	// helmfile names the managed values by the app name too, so that a release without an Application clashes as well.
+	// helmfile also names the managed values after the app name, so a release without an Application can clash too.
 	for r := range p.in.Registry.All() {
 		if r.Present() {
 			all = append(all, r.ID)
@@ -92,7 +92,7 @@ func (p *planner) findTwins() {
 	}
 }
 
-// passOver tells why an Application is left alone, "" when it is in the plan.
+// skipReason returns why an Application is skipped, or "" if it is not.
 func (p *planner) passOver(a *argocd.Application, id app.ID, idErr error) string {
 	class, why := a.Class()
 	named := p.named[a]
@@ -123,7 +123,7 @@ func (p *planner) passOver(a *argocd.Application, id app.ID, idErr error) string
 	return ""
 }
 
-// anythingToMove tells whether some Application is not passed over.
+// anythingToMove reports whether any Application is not skipped.
 func (p *planner) anythingToMove() bool {
 	return slices.ContainsFunc(p.in.Applications, func(a *argocd.Application) bool {
 		id, err := a.ID()
@@ -131,7 +131,7 @@ func (p *planner) anythingToMove() bool {
 	})
 }
 
-// withoutApplication warns of releases that the platform has installed and that no Application deploys.
+// withoutApplication warns about installed releases that have no Application.
 func (p *planner) withoutApplication() []finding.Finding {
 	if len(p.options.Apps) > 0 {
 		return nil

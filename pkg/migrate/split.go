@@ -16,17 +16,16 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// maxEffects bounds how many further effects of introduced keys are listed for an app.
+// maxEffects limits how many differing paths a finding lists.
 const maxEffects = 20
 
-// split divides the live values, and sees to the keys that managed introduces.
-// raw are the user's _rawValues, which are custom even where managed has them.
+// split divides the live values into managed and custom, and handles introduced keys. raw holds the user's _rawValues,
+// which count as custom even if the managed values contain them.
 func (d *decision) split(ctx context.Context, raw []values.Leaf) {
 	d.computed = rawvalues.Without(d.managed, raw, d.live.Values)
 	d.diff = values.Split(d.live, d.computed)
 	if len(d.diff.Introduced) == 0 {
-		// Merge(managed, custom) is live to the digit, so that whatever a chart makes of it is the same: no chart
-		// is needed here.
+		// Merge(managed, custom) equals the live values exactly, so any chart renders the same. No chart is needed.
 		return
 	}
 	accepted := d.options.AcceptAll || slices.Contains(d.options.Accept, d.id)
@@ -47,7 +46,7 @@ func (d *decision) split(ctx context.Context, raw []values.Leaf) {
 	}
 }
 
-// acceptRaw moves the accepted keys that are _rawValues to custom: overrides that the operator has not applied yet.
+// acceptRaw moves accepted keys that are _rawValues to custom. They are overrides that apl-operator has yet to apply.
 func (d *decision) acceptRaw(raw []values.Leaf) {
 	introduced, pending := d.diff.Introduced, map[string]any{}
 	for _, leaf := range introduced {
@@ -84,7 +83,7 @@ func (d *decision) acceptedBefore() bool {
 	return !slices.ContainsFunc(d.diff.Introduced, func(l values.Leaf) bool { return !rawvalues.Has(written, l) })
 }
 
-// mayPin is false when a local chart shows that --exact cannot undo the introduced keys. No chart is fetched for advice.
+// mayPin is false if a local chart shows that --exact cannot undo the introduced keys. It never downloads a chart.
 func (d *decision) mayPin(ctx context.Context) bool {
 	c := d.localChart(ctx)
 	if c == nil {
@@ -94,7 +93,7 @@ func (d *decision) mayPin(ctx context.Context) bool {
 	return err == nil && len(values.Split(d.live, d.computed).Pin(d.managed.Values, before)) == 0
 }
 
-// introduce lists the introduced keys. Those in other have the effect Inexpressible.
+// listIntroduced fills d.Introduced. The keys in inexpressible get the effect Inexpressible instead of effect.
 func (d *decision) introduce(effect Effect, other []values.Path) {
 	isSecret := d.secretTest(d.live.Values, d.managed.Values)
 	for _, leaf := range d.diff.Introduced {
@@ -110,8 +109,8 @@ func (d *decision) introduce(effect Effect, other []values.Path) {
 	}
 }
 
-// pin neutralises the introduced keys in custom, and blocks where that cannot be: what templates see of the two files
-// must be what they see of live.
+// pin adds custom values that undo the introduced keys. It blocks the app if the chart's templates would still get
+// other values than they do now.
 func (d *decision) pin(ctx context.Context) {
 	c := d.chart(ctx)
 	if c == nil {
@@ -119,7 +118,7 @@ func (d *decision) pin(ctx context.Context) {
 		return
 	}
 	before := d.effective(c, d.live.Values, "the live values")
-	if err := c.Incomplete(); err != nil { // a null would also delete a subchart's default, unseen
+	if err := c.Incomplete(); err != nil { // a null could delete an unknown subchart default
 		d.block("values-unproven", "--exact needs the defaults of all subcharts: "+err.Error(), "")
 		before = nil
 	}
@@ -130,7 +129,7 @@ func (d *decision) pin(ctx context.Context) {
 	inexpressible := d.diff.Pin(d.managed.Values, before)
 	d.introduce(Pinned, inexpressible)
 	if d.options.Verify == VerifyManifests {
-		d.diff.Null(inexpressible) // whether that is good enough, the objects will show
+		d.diff.Null(inexpressible) // the rendered manifests will show whether that is enough
 		return
 	}
 	if len(inexpressible) > 0 {
@@ -148,7 +147,7 @@ func (d *decision) pin(ctx context.Context) {
 	}
 }
 
-// effective returns what the chart's templates see of values. It blocks the app, and returns nil, where Helm refuses them.
+// effective returns the values that the chart's templates get. If Helm rejects them, it blocks the app and returns nil.
 func (d *decision) effective(c *chart.Chart, user map[string]any, whose string) map[string]any {
 	out, err := c.Effective(user)
 	if err != nil {
@@ -158,8 +157,8 @@ func (d *decision) effective(c *chart.Chart, user map[string]any, whose string) 
 	return out
 }
 
-// showEffects warns where accepted keys change more than themselves: conditions and tags of subcharts, globals, and
-// values that a chart imports.
+// showEffects warns if accepted keys also change other values, through subchart conditions and tags, globals or
+// imported values.
 func (d *decision) showEffects(ctx context.Context) {
 	if why := d.chartNotAtHand(ctx); why != "" {
 		d.add(finding.Finding{Rule: "introduced-effects", Severity: finding.Warning,
@@ -179,7 +178,7 @@ func (d *decision) showEffects(ctx context.Context) {
 		return
 	}
 	var further []values.Path
-	// All differences are looked at: an introduced null can delete more defaults than are listed.
+	// Get all differences, because an introduced null can delete more than maxEffects defaults.
 	for _, path := range values.Differences(before, after, math.MaxInt) {
 		known := slices.ContainsFunc(d.diff.Introduced, func(leaf values.Leaf) bool {
 			return path.HasPrefix(leaf.Path) || leaf.Path.HasPrefix(path)

@@ -9,8 +9,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 )
 
-// findValuesRepo decides by which URL and revision Argo CD reads the values repo. Where nobody says so, or gitops
-// Applications contradict each other, there is no plan.
+// findValuesRepo determines the URL and revision at which Argo CD reads the values repo. It returns an error if they
+// are unknown, or if the gitops Applications disagree.
 func (p *planner) findValuesRepo(plan *Plan) error {
 	data, found, err := p.in.Repo.ReadFile(layout.SettingsFile)
 	if err != nil {
@@ -37,7 +37,7 @@ func (p *planner) findValuesRepo(plan *Plan) error {
 	return nil
 }
 
-// rootApp tells what takes over the Application files once they are pushed.
+// rootApp describes the Application that will sync the Application files after the push.
 func (p *planner) rootApp() RootApp {
 	name := cmp.Or(p.options.RootApp, DefaultRootApp)
 	root := RootApp{Name: name}
