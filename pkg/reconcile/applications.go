@@ -15,15 +15,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// applicationFile is an Application in the repo.
+// applicationFile is an Application file in the repo. application is nil if the file is invalid.
 type applicationFile struct {
 	path        string
 	text        []byte
 	application *argocd.Application
 }
 
-// readApplications reads the Application files of platform apps. One that cannot be read blocks nothing but its app, which is known by
-// its file's name.
+// readApplications reads the Application files of platform apps. An invalid file blocks only its own app, which is
+// identified by the file name.
 func (p *planner) readApplications() error {
 	paths, err := p.in.Repo.List(layout.ApplicationsDir)
 	if err != nil {
@@ -58,7 +58,7 @@ func (p *planner) readApplications() error {
 	return nil
 }
 
-// byFile returns the identity of the release whose Application file has a path, and whether there is one.
+// appOfFile returns the ID of the release whose Application file has the given path.
 func byFile(p *planner, path string) (app.ID, bool) {
 	for r := range p.in.Registry.All() {
 		if layout.ApplicationFile(r.ID) == path {
@@ -68,7 +68,7 @@ func byFile(p *planner, path string) (app.ID, bool) {
 	return app.ID{}, false
 }
 
-// readApplication returns the Application of a platform app, nil for one of somebody else.
+// readApplication parses an Application file. It returns nil for an Application that is not a platform app.
 func readApplication(path string, text []byte) (*applicationFile, app.ID, error) {
 	object, err := values.DecodeObject(path, text)
 	if err != nil {
@@ -91,8 +91,8 @@ func readApplication(path string, text []byte) (*applicationFile, app.ID, error)
 	return &applicationFile{path: path, text: text, application: a}, id, nil
 }
 
-// readRepos finds which repos the Application files refer to: what a new one is to refer to as well. Of several charts' repos the one
-// that most apps come from is the platform's.
+// readRepos determines the values repo and the charts repo for new Application files from the existing ones. If they
+// use several charts repos, it takes the most common one as the platform's.
 func (p *planner) readRepos() error {
 	charts, repos := map[string]int{}, map[[2]string]int{}
 	for _, file := range p.files {
@@ -136,7 +136,7 @@ func (p *planner) readRepos() error {
 	return nil
 }
 
-// most returns the text that counts most, the first in order of several.
+// mostCommon returns the key with the highest count. On a tie, it returns the one that sorts first.
 func most(counts map[string]int) string {
 	best := ""
 	for text, n := range counts {

@@ -15,18 +15,18 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
-// Repo is the values repo to write to. Its errors are those of package gitrepo.
+// Repo is a values repo that can be written to. It returns the errors of package gitrepo.
 type Repo interface {
 	Check(ctx context.Context, changes []gitrepo.Change, keep bool) error
 	Land(ctx context.Context, changes []gitrepo.Change, message string, keep bool) (hash string, err error)
 	Delegates(ctx context.Context, changes []gitrepo.Change) ([]string, error)
 }
 
-// ErrHeld says that apps are blocked, and that the plan is all or nothing.
+// ErrHeld means that the plan must not be written. See Plan.Held.
 var ErrHeld = errors.New("apps are blocked")
 
-// Carry writes the plan's files, and commits them unless keep tells to leave them in the work tree. It does nothing when nothing
-// changes. A plan that is held writes nothing and returns ErrHeld; other errors are those of the repo, and nothing is written then.
+// Carry writes and commits the plan's files. With keep, it leaves them uncommitted in the work tree. It does nothing if
+// there are no changes. It writes nothing and returns an error if the plan is held (ErrHeld), or if the repo fails.
 //
 // Deprecated: Pass Changes and Message to gitrepo.Repo.Land, unless the plan is Held.
 func (p *Plan) Carry(ctx context.Context, repo Repo, keep bool) error {
@@ -38,8 +38,8 @@ func (p *Plan) Carry(ctx context.Context, repo Repo, keep bool) error {
 	return err
 }
 
-// Message returns the message of the commit: which inputs changed, and what that changes. [ci skip] keeps apl-operator
-// from starting a round for it.
+// Message returns the commit message, which lists the changed inputs and files. Its [ci skip] marker keeps apl-operator
+// from starting a round for the commit.
 func (p *Plan) Message() string {
 	var b strings.Builder
 	var what []string
@@ -71,7 +71,7 @@ func (p *Plan) Message() string {
 	return b.String()
 }
 
-// objects counts the files of artifacts that change.
+// changedArtifacts counts the artifact files that change.
 func (p *Plan) objects() int {
 	if p.Artifacts == nil || finding.HasError(p.Findings) {
 		return 0
@@ -79,7 +79,7 @@ func (p *Plan) objects() int {
 	return len(p.Artifacts.Changes())
 }
 
-// changedInputs gathers what has changed since the values that change were written.
+// changedInputs lists the inputs that changed since the outdated files were written.
 func (p *Plan) changedInputs() []string {
 	all, unknown := map[string]bool{}, false
 	for i := range p.Apps {
@@ -95,7 +95,7 @@ func (p *Plan) changedInputs() []string {
 	} else if unknown {
 		all["what apl-operator computes, or an edit by hand"] = true
 	}
-	inputs := slices.AppendSeq([]string{}, maps.Keys(all)) // never nil: it is a list in JSON
+	inputs := slices.AppendSeq([]string{}, maps.Keys(all)) // never nil, so that JSON shows []
 	slices.Sort(inputs)
 	return inputs
 }

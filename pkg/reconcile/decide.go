@@ -20,18 +20,18 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// decision is one App in the making.
+// decision holds the state of an App while it is planned.
 type decision struct {
 	App
 	*planner
 	id      app.ID
 	release release.Release
-	file    *applicationFile // nil when the repo has none
-	version string           // the revision of the app's chart that the platform wants; "" if unknown
+	file    *applicationFile // nil if the repo has none
+	version string           // the chart revision that the platform wants; "" if unknown
 }
 
-// decide makes the part of the plan that is about one release. It leaves no action for one that is off and has no Application file. It
-// returns an error only when the repo cannot be read.
+// decide plans one release. It sets no action for apl-operator, or for a disabled release without an Application file.
+// It returns an error only if the repo cannot be read.
 func (d *decision) decide() error {
 	reason, excluded := d.in.Config.Excluded(d.id)
 	switch {
@@ -64,8 +64,8 @@ func (d *decision) decide() error {
 	return nil
 }
 
-// come writes the files of an app that is on and has no Application file. Its value files tell that it was moved before. Without them
-// it can be one that was never moved, whose custom values would be lost: that has to be known.
+// planAdd plans the files of an enabled app that has no Application file. An existing custom file shows that the app
+// was migrated before. Without one, the app must be confirmed as new, or its live overrides could be lost.
 func (d *decision) come() error {
 	_, known, err := repofiles.ReadOrFollow(d.in.Repo, layout.CustomFile(d.id))
 	if err != nil {
@@ -145,7 +145,7 @@ func (d *decision) chartPath() string {
 	return ""
 }
 
-// keep brings the files of an app up to date.
+// planUpdate brings the files of an app up to date.
 func (d *decision) keep() error {
 	d.Action, d.Reason = Same, "up to date"
 	if d.file.application == nil {
@@ -161,7 +161,8 @@ func (d *decision) keep() error {
 	return d.chart()
 }
 
-// chart lets the Application file follow the platform's version, as the operator does. A chart from elsewhere is a person's choice.
+// planChart sets the chart in the Application file to the platform's version, as the operator does. It keeps a chart
+// from another repo, because a user chose that chart.
 func (d *decision) chart() error {
 	source, err := d.file.application.ChartSource()
 	if err != nil {
@@ -190,8 +191,8 @@ func (d *decision) chart() error {
 	return d.leftChart()
 }
 
-// change writes an Application file whose text is to be another, or that was never committed. What a person has not committed yet
-// of a file that is there is theirs to commit.
+// planApplicationFile writes the Application file if text differs from it, or if HEAD lacks it. It leaves other
+// uncommitted edits of a tracked file for the user to commit.
 func (d *decision) change(text []byte) error {
 	committed, err := d.inHead(d.file.path)
 	if err != nil {
@@ -209,7 +210,7 @@ func (d *decision) change(text []byte) error {
 	return nil
 }
 
-// inHead tells whether HEAD has a file; that counts only where a commit is wanted.
+// inHead reports whether HEAD has a file. It is always true with Options.WorkTree, which makes no commit.
 func (d *decision) inHead(path string) (bool, error) {
 	if d.options.WorkTree {
 		return true, nil
@@ -221,8 +222,8 @@ func (d *decision) inHead(path string) (bool, error) {
 	return found, nil
 }
 
-// remove takes the Application file of an app that is off. Argo CD deletes an Application whose file goes, with all that it runs, unless
-// it is protected; and what stands below the Application in the file would go too.
+// planRemove deletes the Application file of a disabled app. It blocks the app if the Application is unprotected,
+// because Argo CD would then delete it with its resources, or if the file also defines other objects.
 func (d *decision) remove() error {
 	d.Action, d.Reason = Remove, "disabled"
 	if d.file.application == nil {
@@ -253,7 +254,7 @@ func (d *decision) remove() error {
 	return nil
 }
 
-// write notes a file that changes.
+// write adds a file change to the plan. existing is nil for a new file.
 func (d *decision) write(path string, there, data []byte, reason string) {
 	change := UpdateFile
 	if there == nil {
@@ -270,7 +271,7 @@ func (d *decision) block(rule, message, next string) {
 	d.add(finding.Finding{Rule: rule, Severity: finding.Error, Message: message, Next: next})
 }
 
-// add records a finding; one of severity error blocks, and nothing of a blocked app is written.
+// add records a finding. An error blocks the app, and none of its files are written.
 func (d *decision) add(f finding.Finding) {
 	f.App = d.App.App
 	d.Findings = append(d.Findings, f)

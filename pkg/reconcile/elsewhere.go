@@ -8,7 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// readClashes notes which releases share their app name, and so their managed values and their Application file.
+// readClashes finds releases with the same app name. They would share their managed values and Application file.
 func (p *planner) readClashes() {
 	var present []app.ID
 	for r := range p.in.Registry.All() {
@@ -24,7 +24,7 @@ func (p *planner) readClashes() {
 	}
 }
 
-// clash blocks an app whose name another has too: nobody can tell whose the managed values are.
+// blockIfNameClash blocks an app that shares its app name with another, because its managed values are ambiguous.
 func (d *decision) clash() bool {
 	other, clash := d.clashes[d.id]
 	if clash {
@@ -34,8 +34,8 @@ func (d *decision) clash() bool {
 	return clash
 }
 
-// taken blocks an app whose Application file is not to come: a file of somebody else's stands there, or its Application stands in
-// another one.
+// blockIfFileConflict blocks a new app if its name clashes, if its Application is defined in another file, or if an
+// unrelated file has the path of its Application file.
 func (d *decision) taken() (bool, error) {
 	if d.clash() {
 		return true, nil
@@ -56,7 +56,8 @@ func (d *decision) taken() (bool, error) {
 	return there, nil
 }
 
-// holdsMore tells whether a file holds more than its first document, or something that only Argo CD may read.
+// hasMoreDocuments reports whether a file has several YAML documents. It also returns true if it cannot parse the file,
+// because Argo CD still might.
 func holdsMore(text []byte) bool {
 	doc, err := values.Parse("", text)
 	return err != nil || doc.MoreDocuments

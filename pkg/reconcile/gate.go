@@ -7,8 +7,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// gateDiffers tells of an app that the registry has and the settings do not, or the other way round: one of them is of another time, or
-// of another platform. It blocks the app where an Application file would come or go on the word of one of them.
+// checkGate adds a finding if the registry and the settings disagree on whether the app is enabled. One of them is then
+// outdated or from another platform. If an Application file would be added or removed, it blocks the app and returns
+// true.
 func (d *decision) gateDiffers(on bool) bool {
 	if d.in.Gate == nil {
 		return false
@@ -32,7 +33,7 @@ func (d *decision) gateDiffers(on bool) bool {
 	return f.Severity == finding.Error
 }
 
-// gateNext says what to do about a gate that differs. apps.yaml lags where people go on editing what it was made from.
+// gateNext returns the next step for such a finding. apps.yaml is outdated if users keep editing its source files.
 func gateNext(why string) string {
 	next := "regenerate the registry with helmfile, or fix the setting"
 	if strings.Contains(why, layout.AppsFile) {

@@ -14,9 +14,8 @@ import (
 
 const ruleHidden = "custom-hides-update"
 
-// reportHidden warns of the platform's values that have no effect because the custom file sets the same key: a raw value
-// that differs from the override, or a changed or removed value of which the custom file holds a copy. old is the body
-// of the managed file in the repo.
+// reportHidden warns about platform values that the custom file overrides: a raw value that differs from the override,
+// or a changed or removed value of which the custom file keeps a copy. old is the body of the managed file in the repo.
 func (d *decision) reportHidden(old []byte, updated *values.Document) error {
 	file := layout.CustomFile(d.id)
 	text, _, err := repofiles.ReadOrFollow(d.in.Repo, file)
@@ -27,8 +26,8 @@ func (d *decision) reportHidden(old []byte, updated *values.Document) error {
 	if custom == nil || len(custom.Values) == 0 {
 		return nil
 	}
-	before, _ := values.DecodeObject("", old)          // a file that does not parse was copied from nowhere
-	raw, _ := rawvalues.Read(d.id, d.in.Repo.ReadFile) // without them, copies are still found
+	before, _ := values.DecodeObject("", old)          // an invalid file has no values to copy
+	raw, _ := rawvalues.Read(d.id, d.in.Repo.ReadFile) // copies are found even without raw values
 	effective := values.Merge(updated.Values, custom.Values)
 	raw = slices.DeleteFunc(raw, func(r values.Leaf) bool { return !rawvalues.Has(updated.Values, r) || rawvalues.Has(effective, r) })
 	for _, leaf := range values.Leaves(custom.Values, nil) {

@@ -9,8 +9,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 )
 
-// leftChart writes an Application file whose chart an earlier run has brought up to date in the work tree, and nobody committed: HEAD's
-// text becomes that of the work tree by the same change.
+// planUncommittedChart commits a chart update that an earlier run left in the work tree. It recognises one by applying
+// the same update to the file in HEAD and comparing the results.
 func (d *decision) leftChart() error {
 	if d.options.WorkTree || len(d.changes) > 0 && d.changes[len(d.changes)-1].Path == d.file.path {
 		return nil
@@ -29,7 +29,7 @@ func (d *decision) leftChart() error {
 	return nil
 }
 
-// left writes managed values that an earlier run has left in the work tree, and nobody committed.
+// planUncommittedValues commits managed values that an earlier run left in the work tree.
 func (d *decision) left(path string, there []byte) error {
 	if d.options.WorkTree {
 		return nil
@@ -47,7 +47,7 @@ func (d *decision) left(path string, there []byte) error {
 	return nil
 }
 
-// search looks for secrets in a person's file that is in no commit yet, and blocks the app where there are any, or nobody can tell.
+// scanUncommitted scans a user's uncommitted file, and blocks the app if the file has secrets or is invalid.
 func (d *decision) search(path string, text []byte) {
 	doc, err := valuesinput.Parse(path, text)
 	if err != nil {

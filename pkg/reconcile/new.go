@@ -26,7 +26,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// The rules of findings that only reconcile has.
+// Rule IDs of findings.
 const (
 	ruleNew       = "app-not-in-git"
 	ruleGate      = "gate-differs"
@@ -37,62 +37,62 @@ const (
 	ruleCharts    = "charts-repo-unknown"
 )
 
-// Managed reads the values that the platform computes for an app, and names where they stand. An app without any is an error that
-// wraps fs.ErrNotExist.
+// Managed reads the values that the platform computes for an app. name identifies their source in messages. If the app
+// has no such values, the error wraps fs.ErrNotExist.
 type Managed interface {
 	Read(id app.ID) (data []byte, name string, err error)
 }
 
 // Files reads the values repo.
 type Files interface {
-	// List returns the paths of the files of the work tree below a folder.
+	// List returns the paths of the work tree's files under a folder.
 	List(folder string) ([]string, error)
-	// ReadFile returns a file of the work tree, false when there is none.
+	// ReadFile returns a file of the work tree. found is false if it does not exist.
 	ReadFile(path string) (data []byte, found bool, err error)
-	// HeadFile returns a file of the commit that HEAD names, false when there is none.
+	// HeadFile returns a file of the HEAD commit. found is false if it does not exist.
 	HeadFile(path string) (data []byte, found bool, err error)
 }
 
-// Gate tells whether the settings in the repo have a release: on or off by the flags that why names. known is false where they do not
-// say, or where nothing switches the release.
+// Gate reports whether the repo's settings enable a release. why names the deciding settings. known is false if they
+// are not set, or if no setting controls the release.
 type Gate func(id app.ID) (on, known bool, why string)
 
-// Input is what a plan is made from.
+// Input holds the data and the dependencies of a plan.
 type Input struct {
 	Registry *release.Registry
 	Managed  Managed
 	Gate     Gate
-	// Live are the identities that have a live Application, nil when nobody looked. One that does not tell its identity counts for
-	// each release whose app name it has.
+	// Live is the set of apps that have a live Application, or nil if the cluster was not read. An Application without a
+	// valid ID counts for every release with the same app name.
 	Live   map[app.ID]bool
 	Repo   Files
 	Config *config.Config
-	// Artifacts is what is to become of the objects of -artifacts releases; nil leaves them alone.
+	// Artifacts is the plan for the objects of -artifacts releases. If it is nil, their files do not change.
 	Artifacts *publish.Plan
-	// Unseen are -artifacts releases whose objects are in git, and of which nobody knows what they render by now.
+	// Unseen lists the -artifacts releases that have objects in git but could not be rendered.
 	Unseen []string
 }
 
-// Options are what the user chose.
+// Options configure a reconciliation.
 type Options struct {
-	// AcceptAll and Accept write the files of apps that are on and have none: they are new, and there is nothing to move.
+	// AcceptAll and Accept confirm that all, or the listed, enabled apps without files are new and need no migration.
 	AcceptAll bool
 	Accept    []app.ID
-	// Version overrides the platform's version that the settings name.
+	// Version overrides the platform version in the settings.
 	Version string
-	// ChartsURL, ValuesURL and ValuesRevision override what the Application files in the repo refer to.
+	// ChartsURL, ValuesURL and ValuesRevision override the repos found in the existing Application files.
 	ChartsURL, ValuesURL, ValuesRevision string
-	// KeepGoing lands what can be kept although other apps are blocked.
+	// KeepGoing commits the apps that are not blocked, even if others are.
 	KeepGoing bool
-	// WorkTree makes the work tree the end of it (--no-commit): a file that is right there is the same, committed or not.
+	// WorkTree compares the files only with the work tree, and ignores HEAD (--no-commit).
 	WorkTree bool
 }
 
-// New plans what makes the repo as the platform is. It writes nothing. It returns an error for a repo that cannot be read, and for a
-// version, URL, registry or exception that cannot be used.
+// New plans the changes that bring the repo up to date with the platform, and writes nothing. It returns an error if
+// the repo cannot be read, or if the version, a URL, the registry or a secret exception is invalid.
 func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	platform, _ := in.Managed.(*applied.Platform)
-	if platform == nil && in.Registry.Len() == 0 { // of a helmfile that failed: nothing would be looked at, and all be fine
+	if platform == nil && in.Registry.Len() == 0 { // a failed helmfile run must not pass as up to date
 		return nil, errors.New("the release registry is empty; generate it with helmfile list --output json")
 	}
 	detector := secret.New()
@@ -134,7 +134,7 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 			return nil, err
 		}
 		if d.Action == "" {
-			continue // off, and without a trace
+			continue // a disabled app without a file, or apl-operator
 		}
 		slices.SortStableFunc(d.Findings, finding.Compare)
 		p.plan.Apps = append(p.plan.Apps, d.App)
@@ -146,26 +146,26 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	return p.plan, nil
 }
 
-// planner holds what all decisions share.
+// planner holds the state that all decisions share.
 type planner struct {
 	in      Input
 	options Options
 	plan    *Plan
 	applied *applied.Platform // nil when the managed values come from helmfile
 	scanner *scan.Scanner
-	// detector finds keys that are secrets themselves.
+	// detector masks keys that are secrets themselves.
 	detector *secret.Detector
 
 	settings string // the digest of the settings
 	files    map[app.ID]*applicationFile
-	// elsewhere says by name in which file an Application stands, clashes which other release has an app's name.
+	// renamed maps an Application name to its file, for Applications in an unexpected file.
 	elsewhere map[string]string
 	clashes   map[app.ID]app.ID
-	form      argocd.Form // less its ID
-	charts    string      // the URL of the repo that the platform's charts come from
+	form      argocd.Form // without an ID
+	charts    string      // the URL of the platform's charts repo
 }
 
-// readSettings reads the platform's version.
+// readSettings reads the digest of the settings and the platform version.
 func (p *planner) readSettings() (err error) {
 	if p.settings, err = valuefile.Settings(p.in.Repo); err != nil {
 		return err
@@ -198,8 +198,8 @@ func (p *planner) readSettings() (err error) {
 	return nil
 }
 
-// artifacts takes the objects of -artifacts releases in. Where the settings have a release that the registry does not, its files do not
-// go on the word of one of them.
+// addArtifacts adds the plan for the -artifacts releases. It blocks the removal of a release's files if the registry
+// disables the release but the settings enable it.
 func (p *planner) artifacts() {
 	p.plan.Artifacts = p.in.Artifacts
 	if len(p.in.Unseen) > 0 {
@@ -225,8 +225,8 @@ func (p *planner) artifacts() {
 	}
 }
 
-// platformVersion reads the version that the settings name, "" for none. One that is no text is an error where it counts: of 1.10 a
-// number keeps 1.1.
+// platformVersion returns spec.version of the settings, or "" if it is unset. If the version is needed, it must be a
+// string, because YAML reads an unquoted 1.10 as 1.1.
 func platformVersion(settings []byte, counts bool) (string, error) {
 	doc, err := values.Parse(layout.SettingsFile, settings)
 	if err != nil {
@@ -243,7 +243,7 @@ func platformVersion(settings []byte, counts bool) (string, error) {
 		Message: "spec.version must be a string; quote it, or pass --revision"}
 }
 
-// orphans tells of Application files of platform apps that no release stands for.
+// warnOfOrphans warns about Application files of platform apps that have no release in the registry.
 func (p *planner) orphans() {
 	for id, file := range p.files {
 		if _, known := p.in.Registry.Get(id); known || operator.Is(id) || p.applied != nil {

@@ -14,7 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 )
 
-// releases returns the releases to decide on, sorted.
+// releases returns the releases to plan, sorted by ID.
 func (p *planner) releases() []release.Release {
 	all := slices.Collect(p.in.Registry.All())
 	for _, id := range p.withoutRelease() {
@@ -66,8 +66,8 @@ func (p *planner) checkOperator() {
 	p.plan.Findings = append(p.plan.Findings, f)
 }
 
-// followOperator decides on an app by what the operator has applied. Only the settings say that an app is disabled: an
-// Application that is missing, or has no spec.source, may have been deleted by mistake.
+// followOperator plans an app from the spec.source that the operator applied. Only the settings can disable an app,
+// because a missing Application or spec.source may have been deleted by mistake.
 func (d *decision) followOperator() error {
 	if d.in.Gate != nil {
 		if on, known, _ := d.in.Gate(d.id); known && !on {
@@ -97,8 +97,8 @@ func (d *decision) followOperator() error {
 	return nil
 }
 
-// otherRepository skips an app whose spec.source names another chart repository than git does. Whoever may patch an
-// Application must not gain a lasting change of repository, and the values may not fit the chart that git has.
+// skipOtherRepository skips an app whose spec.source has another chart repository than git. Permission to patch an
+// Application must not be enough to change its repository in git, and the values may not fit the chart in git.
 func (d *decision) otherRepository(written applied.Release) bool {
 	moved := written.Live
 	if d.file != nil && d.file.application != nil {
@@ -106,7 +106,7 @@ func (d *decision) otherRepository(written applied.Release) bool {
 	}
 	inGit, err := moved.ChartSource()
 	if err != nil || argocd.SameRepo(inGit.RepoURL, written.Source.RepoURL) && inGit.Chart == written.Source.Chart {
-		return false // keep reports the error
+		return false // planUpdate reports the error
 	}
 	d.Action, d.Reason = Skipped, "spec.source names another chart repository"
 	d.add(finding.Finding{Rule: "chart-repo-differs", Severity: finding.Warning, File: layout.ApplicationFile(d.id),

@@ -1,6 +1,6 @@
-// Package reconcile owns the steady state of a values repo: it keeps managed values, Application files and artifacts as the platform
-// computes them by now, in one commit or none. It decides; reading helmfile, charts and git is what it is given. What people own,
-// the custom values, it never touches, and it deletes nothing from a cluster.
+// Package reconcile keeps a migrated values repo up to date with the platform. It plans the changes to managed values,
+// Application files and artifacts as a single commit. It never edits custom values, and never changes a cluster. The
+// caller supplies the platform's releases and values, and the repo, in Input.
 package reconcile
 
 import (
@@ -10,7 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
 )
 
-// APIVersion and Kind name the shape of a Plan in JSON and YAML.
+// APIVersion and Kind identify a Plan in JSON and YAML output.
 const (
 	APIVersion = "kubectl-apl/v1"
 	Kind       = "ReconcilePlan"
@@ -19,62 +19,62 @@ const (
 // Action is what a plan does with an app.
 type Action string
 
-// The actions.
+// The actions of an App.
 const (
-	// Same: its files are as they are to be.
+	// Same means that the app's files are up to date.
 	Same Action = "same"
-	// Update: files of it change.
+	// Update means that some of the app's files change.
 	Update Action = "update"
-	// Add: it is on, and gets its Application file.
+	// Add means that the app is enabled and gets an Application file.
 	Add Action = "add"
-	// Remove: it is off, and loses its Application file. Its value files stay.
+	// Remove means that the app is disabled and its Application file is deleted. Its value files stay.
 	Remove Action = "remove"
-	// Blocked: it cannot be kept as it should be; the findings say why.
+	// Blocked means that the app cannot be updated. The findings give the reasons.
 	Blocked Action = "blocked"
-	// Skipped: it is none of this run's business.
+	// Skipped means that the app is left alone, for example because it is excluded or not migrated yet.
 	Skipped Action = "skipped"
 )
 
 // Change is what happens to a file.
 type Change string
 
-// The changes.
+// The kinds of Change.
 const (
 	CreateFile Change = "create"
 	UpdateFile Change = "update"
 	DeleteFile Change = "delete"
 )
 
-// Plan says what is written and why. It holds no secret's value.
+// Plan describes which files change, and why. Its exported fields contain no secrets.
 type Plan struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`
-	// Version is the platform's, which charts come from; "" when it is not known, and no chart changes then.
+	// Version is the platform version, which is also the charts' revision. If it is empty, no chart is updated.
 	Version string `json:"version"`
-	// ManagedFrom says where releases and managed values come from: "spec.source" or "helmfile".
+	// ManagedFrom is the source of the releases and managed values: "spec.source" or "helmfile".
 	ManagedFrom string `json:"managedFrom"`
-	// Inputs are those that are others since the values that change were written, in words.
+	// Inputs describes the inputs that changed since the outdated files were written.
 	Inputs []string `json:"inputs"`
-	// Apps are sorted by namespace and then release.
+	// Apps is sorted by namespace and release name.
 	Apps []App `json:"apps"`
-	// Artifacts is the part about the objects of -artifacts releases; nil when nobody looked at them.
+	// Artifacts is the plan for the objects of -artifacts releases. It is nil if they were not checked.
 	Artifacts *publish.Plan `json:"artifacts,omitempty"`
-	// Findings are about no single app.
+	// Findings holds the findings that belong to no entry of Apps.
 	Findings []finding.Finding `json:"findings"`
 	Summary  Summary           `json:"summary"`
-	// Commit is the commit that was made; "" when none was.
+	// Commit is the hash of the new commit, or empty if none was made.
 	Commit string `json:"commit,omitempty"`
-	// Git is why the git binary made the commit, or would.
+	// Git lists why the commit needs the git binary. It is empty if the binary is not needed.
 	Git []string `json:"git,omitempty"`
-	// Pushed is the remote branch that the commit was pushed to; "" without --push.
+	// Pushed is the remote branch that the commit was pushed to. It is empty without --push.
 	Pushed string `json:"pushed,omitempty"`
 
 	keepGoing bool
 }
 
-// App is the part of a plan that is about one app.
+// App is the plan for one app.
 type App struct {
-	// App is the identity, namespace/releaseName.
+	// App is the app ID, namespace/releaseName.
 	App      string            `json:"app"`
 	Action   Action            `json:"action"`
 	Reason   string            `json:"reason"`
@@ -91,7 +91,7 @@ type File struct {
 	Change Change `json:"change"`
 }
 
-// Summary counts a plan.
+// Summary counts the apps of a plan by action.
 type Summary struct {
 	Same    int `json:"same"`
 	Update  int `json:"update"`
@@ -99,20 +99,20 @@ type Summary struct {
 	Remove  int `json:"remove"`
 	Blocked int `json:"blocked"`
 	Skipped int `json:"skipped"`
-	// Files is how many files change.
+	// Files counts the files that change.
 	Files int `json:"files"`
 }
 
-// Blocked tells that apps are blocked, or something stands against the artifacts.
+// Blocked reports whether an app is blocked, the artifacts are refused, or Findings has an error.
 func (p *Plan) Blocked() bool {
 	return p.Summary.Blocked > 0 || p.Artifacts != nil && p.Artifacts.Refused() || finding.HasError(p.Findings)
 }
 
-// Held tells that something is blocked, and that the plan is all or nothing.
+// Held reports whether the plan must not be written: it is Blocked, and Options.KeepGoing is not set.
 func (p *Plan) Held() bool { return p.Blocked() && !p.keepGoing }
 
-// Changes returns the files that change: value files before Application files, and Application files go first of all. Of
-// artifacts that something stands against there are none.
+// Changes returns the file changes in this order: deleted Application files, value files, artifacts, and written
+// Application files. It omits the artifacts if they are blocked.
 func (p *Plan) Changes() []gitrepo.Change {
 	var removed, values, applications []gitrepo.Change
 	for i := range p.Apps {

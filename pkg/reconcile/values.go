@@ -15,7 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// values brings both value files up to date.
+// planValues brings both value files up to date.
 func (d *decision) values() error {
 	doc, problem := valuesinput.Managed(d.in.Managed.Read(d.id))
 	if doc == nil {
@@ -36,7 +36,7 @@ func (d *decision) values() error {
 	return d.custom()
 }
 
-// custom sees that there is a custom file, which is as people want it.
+// planCustom makes sure that the custom file exists and is committed. It never changes an existing file.
 func (d *decision) custom() error {
 	path := layout.CustomFile(d.id)
 	there, found, err := repofiles.ReadOrFollow(d.in.Repo, path)
@@ -47,7 +47,7 @@ func (d *decision) custom() error {
 		return d.newCustom(path)
 	}
 	if f, encrypted := valuesinput.Encrypted(path, there); encrypted {
-		f.Severity = finding.Warning // it is not written to
+		f.Severity = finding.Warning // only a warning, because the file is not changed
 		d.add(f)
 	}
 	committed, err := d.inHead(path)
@@ -70,7 +70,7 @@ func (d *decision) newCustom(file string) error {
 	return err
 }
 
-// managed writes the managed values where they are others than those in the repo.
+// planManaged writes the managed file if its values differ from those in the repo.
 func (d *decision) managed(doc *values.Document, file []byte, inputs valuefile.Inputs) error {
 	path := layout.ManagedFile(d.id)
 	there, found, err := d.in.Repo.ReadFile(path)
@@ -102,10 +102,10 @@ func (d *decision) managed(doc *values.Document, file []byte, inputs valuefile.I
 	return d.keepRawValues(body, doc)
 }
 
-// maxLost bounds how many keys of an edit are quoted.
+// maxLost limits how many edited keys a finding lists.
 const maxLost = 10
 
-// edited warns of a managed file that somebody edited, and quotes what is lost.
+// warnOfEdits warns that a managed file was edited by hand, and lists the keys that are overwritten.
 func (d *decision) edited(path string, body []byte, doc *values.Document) {
 	f := finding.Finding{Rule: "managed-edited", Severity: finding.Warning, File: path,
 		Message: "manual edits are overwritten", Next: "put overrides in " + layout.CustomFile(d.id)}
@@ -125,7 +125,7 @@ func (d *decision) edited(path string, body []byte, doc *values.Document) {
 	d.add(f)
 }
 
-// Why a file of an app that is kept changes. The first one of an app is its reason.
+// The reasons for an Update. An app's first change sets its Reason.
 const (
 	computed    = "managed values changed"
 	editedFile  = "managed values were edited by hand"
@@ -141,7 +141,7 @@ func (d *decision) keepRawValues(old []byte, updated *values.Document) error {
 	if err != nil {
 		d.add(valuesinput.Unreadable(err, "fix the file so that its _rawValues can be checked"))
 	}
-	if len(raw) == 0 || d.applied != nil { // the operator has read newer settings than this clone may have
+	if len(raw) == 0 || d.applied != nil { // the operator may have read newer settings than this clone has
 		return nil
 	}
 	path := layout.CustomFile(d.id)
@@ -149,7 +149,7 @@ func (d *decision) keepRawValues(old []byte, updated *values.Document) error {
 	if err != nil {
 		return fmt.Errorf("read %s: %w", path, err)
 	}
-	managed, _ := values.DecodeObject("", old) // a file that does not parse holds no override
+	managed, _ := values.DecodeObject("", old) // an invalid file holds no override
 	custom, _ := values.DecodeObject("", text) // as above
 	before, after := values.Merge(managed, custom), values.Merge(updated.Values, custom)
 	for _, leaf := range raw {
