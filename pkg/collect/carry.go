@@ -15,11 +15,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/submission"
 )
 
-// RuleChanged is the rule of a submission that changed while it was collected.
+// RuleChanged is the rule ID of the warning that a submission changed while it was being collected.
 const RuleChanged = "submission-changed"
 
-// Carry writes the custom files and commits exactly them, or, with keep, leaves them in the work tree. What a run that was killed has committed
-// already needs no commit. The errors are the repo's.
+// Carry writes the custom files and commits only those. With keep, it leaves them uncommitted in the work tree. It
+// makes no commit if an interrupted run already committed them. It returns the repo's errors.
 //
 // Deprecated: Pass Changes and Message to gitrepo.Repo.Land, and set Commit.
 func (p *Plan) Carry(ctx context.Context, repo Repo, keep bool) error {
@@ -28,7 +28,7 @@ func (p *Plan) Carry(ctx context.Context, repo Repo, keep bool) error {
 	return git.Failure(err)
 }
 
-// Message returns the message of the commit: whose values, and who submitted them.
+// Message returns the commit message, which lists each app and its submitter.
 func (p *Plan) Message() string {
 	var lines []string
 	title := ""
@@ -46,8 +46,8 @@ func (p *Plan) Message() string {
 	return "Take submitted custom values of " + title + "\n\nWritten by kubectl apl collect. Each custom file is what was submitted, to the letter.\n\n" + strings.Join(lines, "")
 }
 
-// Push pushes the commit, or, where there was nothing to write, what the branch has: a run that could not push is completed so. It returns
-// gitrepo's errors; gitrepo.ErrNotPushed says that the commit stands here.
+// Push pushes the commit that Carry made. If there is none, it pushes the branch, which completes an earlier failed
+// push. It returns the errors of package gitrepo. gitrepo.ErrNotPushed means that the commit exists only locally.
 //
 // Deprecated: Use gitrepo.Repo.Push.
 func (p *Plan) Push(ctx context.Context, repo Repo) error {
@@ -59,14 +59,15 @@ func (p *Plan) Push(ctx context.Context, repo Repo) error {
 	return err
 }
 
-// Mark tells each submission whose values a commit holds by now which one that is. One that has changed since it was read is left to be collected. One
-// that cannot be marked hinders no other; the error is that of the first.
+// Mark records in each collected submission the commit that contains its values. With keep, it marks only those whose
+// values are already in HEAD. A submission that changed since it was read is left for the next run. Mark continues
+// after a failure, and returns the first error.
 func (p *Plan) Mark(ctx context.Context, c Cluster, keep bool) error {
 	switch {
 	case p.Commit != "":
 	case p.Pushed != nil && p.Pushed.Onto != "":
 		p.head = p.Pushed.Commit
-	case p.Summary.Take > 0 && !keep: // another run has committed the same meanwhile
+	case p.Summary.Take > 0 && !keep: // another run committed the same values in the meantime
 		head, err := p.repo.Head()
 		if err != nil {
 			return fmt.Errorf("read HEAD: %w", err)
@@ -106,11 +107,11 @@ func (s *Submission) mark(ctx context.Context, c Cluster, commit string) error {
 	return nil
 }
 
-// maxLooks bounds how often a submission is looked at that others keep changing.
+// maxAttempts limits the updates of a submission that keeps changing.
 const maxLooks = 5
 
-// changed leaves a submission that has changed meanwhile to the next run. Whoever wrote it wrote it over what is committed by now, which is the custom
-// file that it stands on: without that, the next run would take it for a conflict.
+// rebase leaves a submission that changed during collection for the next run. The new text builds on the text that was
+// just committed, so rebase makes that text its base. Otherwise the next run would report a conflict.
 func (s *Submission) changed(ctx context.Context, c Cluster) error {
 	f := finding.Finding{Rule: RuleChanged, Severity: finding.Warning, App: s.App,
 		Message: "the submission changed during collection", Next: "run kubectl apl collect again"}

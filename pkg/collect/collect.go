@@ -1,6 +1,6 @@
-// Package collect owns the way of custom values from people to git: they are handed in as a ConfigMap of the cluster (Submit), and taken from there
-// into the values repo (New). What a submission is says pkg/submission, whether values are any good pkg/admission. It knows no flags and prints
-// nothing.
+// Package collect moves custom values from users to git by way of the cluster. Submit stores the values in a ConfigMap,
+// and New plans the commit that copies such submissions into the values repo. Package submission defines the
+// ConfigMap's format, and package admission validates the values.
 package collect
 
 import (
@@ -19,7 +19,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 )
 
-// APIVersion and Kind name the shape of a Plan in JSON and YAML.
+// APIVersion and Kind identify a Plan in JSON and YAML output.
 const (
 	APIVersion = "kubectl-apl/v1"
 	Kind       = "CollectPlan"
@@ -28,63 +28,63 @@ const (
 // Action is what a plan does with a submission.
 type Action string
 
-// The actions.
+// The actions of a Submission.
 const (
-	// Take: the custom file becomes what was submitted.
+	// Take means that the submitted text replaces the custom file.
 	Take Action = "take"
-	// Mark: the custom file is that already, and the submission is marked alone.
+	// Mark means that the submission only needs to be marked as collected: its text is in git, or is a duplicate.
 	Mark Action = "mark"
-	// Conflict: the custom file is not the one that the submitter has seen.
+	// Conflict means that the submitter may not have seen the current custom file.
 	Conflict Action = "conflict"
-	// Refused: it cannot be collected; the findings say why.
+	// Refused means that the submission cannot be collected. The findings give the reasons.
 	Refused Action = "refused"
 )
 
-// Plan says what becomes of each submission that nobody has collected yet. It holds no secret's value.
+// Plan describes what happens to each uncollected submission. Its exported fields contain no secrets.
 type Plan struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`
-	// Submissions are sorted by app, and then by the name of their ConfigMap.
+	// Submissions is sorted by app and ConfigMap name.
 	Submissions []Submission `json:"submissions"`
 	Summary     Summary      `json:"summary"`
-	// Commit is the commit that was made; "" when none was.
+	// Commit is the hash of the new commit, or empty if none was made.
 	Commit string `json:"commit,omitempty"`
-	// Git is why the git binary made the commit, or would.
+	// Git lists why the commit needs the git binary. It is empty if the binary is not needed.
 	Git []string `json:"git,omitempty"`
-	// Pushed is where the commit went; nil where it was not pushed.
+	// Pushed describes the push. It is nil if nothing was pushed.
 	Pushed *migrate.Pushed `json:"pushed,omitempty"`
 
 	repo Repo
-	head string // the commit that HEAD named when the plan was made
+	head string // the HEAD commit when the plan was made
 }
 
-// Submission is the part of a plan that is about one submission.
+// Submission is the plan for one submission.
 type Submission struct {
-	// App is the identity, namespace/releaseName; "" where the submission names none.
+	// App is the app ID, namespace/releaseName. It is empty if the submission names no app.
 	App string `json:"app"`
-	// ConfigMap is its name, in submission.Namespace.
+	// ConfigMap is the name of the submission's ConfigMap in submission.Namespace.
 	ConfigMap string `json:"configMap"`
-	// By is who has submitted, as the submission says; "" where it does not.
+	// By is the submitter that the submission names, or empty.
 	By     string `json:"by,omitempty"`
 	Action Action `json:"action"`
 	Reason string `json:"reason"`
-	// File is the custom file.
+	// File is the path of the app's custom file.
 	File     string            `json:"file,omitempty"`
 	Findings []finding.Finding `json:"findings"`
-	// Diff is what a conflict is about: lines of the custom file that would go, behind "-", and those that would come, behind "+". What can be a
-	// secret in them is masked.
+	// Diff shows a conflict as a diff from the custom file in HEAD ("-") to the submitted text ("+"). Possible secrets are
+	// masked.
 	Diff []string `json:"diff,omitempty"`
-	// Marked tells that the submission says by now which commit has it.
+	// Marked is true once Plan.Mark has recorded the commit in the ConfigMap.
 	Marked bool `json:"marked"`
 
 	id   app.ID
 	text string
 	base string
 	live *corev1.ConfigMap
-	held bool // HEAD has the text
+	held bool // HEAD already has the submitted text
 }
 
-// Summary counts a plan.
+// Summary counts the submissions of a plan by action.
 type Summary struct {
 	Take      int `json:"take"`
 	Mark      int `json:"mark"`
@@ -92,25 +92,25 @@ type Summary struct {
 	Refused   int `json:"refused"`
 }
 
-// Input is what a plan is made from.
+// Input holds the data and the dependencies of a plan.
 type Input struct {
-	// ConfigMaps are those with submission.Label of its namespace, those that were collected included.
+	// ConfigMaps lists the ConfigMaps with submission.Label in submission.Namespace, including collected ones.
 	ConfigMaps []corev1.ConfigMap
-	// Application reads the live Application of an app name; the error wraps cluster.ErrNotFound where there is none.
+	// Application returns the live Application with the given name, or an error that wraps cluster.ErrNotFound.
 	Application func(ctx context.Context, name string) (*argocd.Application, error)
 	Judge       *admission.Judge
 	Catalog     *catalog.Catalog
 	Repo        Repo
 	// Config is the repo's .apl.yaml.
 	Config *config.Config
-	// Accept are apps whose custom file may be replaced although nothing tells that the submitter has seen it. One that has changed since they have is
-	// never replaced.
+	// Accept lists the apps whose custom file may be replaced by a submission without a base digest. It has no effect on a
+	// submission with an outdated base.
 	Accept []app.ID
-	// WorkTree tells that the files are to be left in the work tree.
+	// WorkTree means that the files will be left uncommitted in the work tree (--no-commit).
 	WorkTree bool
 }
 
-// Repo is the values repo; gitrepo.Repo is one.
+// Repo is the values repo. *gitrepo.Repo implements it.
 type Repo interface {
 	ReadFile(path string) (data []byte, found bool, err error)
 	HeadFile(path string) (data []byte, found bool, err error)
@@ -121,13 +121,13 @@ type Repo interface {
 	Push(ctx context.Context, commit string, inputs []string) (gitrepo.Pushed, error)
 }
 
-// Cluster holds submissions; cluster.Client is one.
+// Cluster reads and writes the ConfigMaps of submissions. *cluster.Client implements it.
 type Cluster interface {
 	ConfigMap(ctx context.Context, namespace, name string) (*corev1.ConfigMap, error)
 	ApplyConfigMap(ctx context.Context, object *corev1.ConfigMap, options cluster.WriteOptions) (live *corev1.ConfigMap, warnings []string, err error)
 }
 
-// Blocked tells that there are submissions that a person has to look at.
+// Blocked reports whether any submission is refused or has a conflict.
 func (p *Plan) Blocked() bool { return p.Summary.Conflicts+p.Summary.Refused > 0 }
 
 // Changes returns the custom files that change.

@@ -12,21 +12,21 @@ import (
 )
 
 const (
-	// around is how many lines that both texts have are shown before and after others.
+	// contextLines is the number of unchanged lines shown around a change.
 	around = 2
-	// maxDiff bounds the lines of a difference.
+	// maxDiff limits the number of lines in a diff.
 	maxDiff = 200
 )
 
-// difference returns the lines that two texts do not have in common, behind "-" and "+", with some that they have around them, behind " ". What can be
-// a secret is masked; a line that changes in what is masked is shown as changed.
+// maskedDiff returns the lines of a unified diff, without headers and with possible secrets masked. A line is shown as
+// changed even if only its masked part differs.
 func difference(before, after string, detector *secret.Detector) (lines []string) {
 	if !strings.HasSuffix(before, "\n") || !strings.HasSuffix(after, "\n") {
-		before, after = before+"\n", after+"\n" // so that a line does not differ by being the last one
+		before, after = before+"\n", after+"\n" // a missing final newline must not change a line
 	}
 	unified, err := udiff.ToUnifiedDiff("", "", before, udiff.Lines(before, after), around)
 	if err != nil {
-		return []string{"…"} // cannot be: the edits are those of the text
+		return []string{"…"} // unreachable: the edits were computed from before
 	}
 	shownBefore, shownAfter := masked(before, detector), masked(after, detector)
 	for i, hunk := range unified.Hunks {
@@ -54,7 +54,7 @@ func difference(before, after string, detector *secret.Detector) (lines []string
 	return lines
 }
 
-// masked returns the lines of a text without what could be a secret in them.
+// maskedLines splits text into lines and masks possible secrets.
 func masked(text string, detector *secret.Detector) []string {
 	const name = "text"
 	excerpts := check.NewExcerpts(func(string) ([]byte, error) { return []byte(text), nil }, detector)

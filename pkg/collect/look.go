@@ -17,14 +17,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// look decides about a submission by itself.
+// decide validates one submission and sets its action, without regard to other submissions.
 func (s *Submission) look(ctx context.Context, in Input) error {
 	if reason, excluded := in.Config.Excluded(s.id); excluded {
 		s.refuse(fault(RuleExcluded, layout.ConfigFile+" excludes the app: "+reason,
 			"remove the exclusion, or withdraw the submission: "+s.withdraw()))
 		return nil
 	}
-	there, _, err := in.Repo.ReadFile(s.File) // the repo refuses to write over anything else than what was read
+	there, _, err := in.Repo.ReadFile(s.File) // the repo later refuses to write if the file has changed
 	if err != nil {
 		return fmt.Errorf("read %s: %w", s.File, err)
 	}
@@ -60,7 +60,7 @@ func (s *Submission) look(ctx context.Context, in Input) error {
 	return nil
 }
 
-// application returns the live Application of the app, nil where the submission is refused for lack of one.
+// application returns the app's live Application. If there is none, it refuses the submission and returns nil.
 func (s *Submission) application(ctx context.Context, in Input) (*argocd.Application, error) {
 	live, err := in.Application(ctx, s.id.Name())
 	if err != nil && !errors.Is(err, cluster.ErrNotFound) {
@@ -76,7 +76,8 @@ func (s *Submission) application(ctx context.Context, in Input) (*argocd.Applica
 	return nil, nil
 }
 
-// compare compares the custom file with the one that the submitter has seen. unseen accepts that nobody knows of any.
+// compare sets the action by comparing the custom file in HEAD with the submission's text and base. acceptUnseen allows
+// a submission without a base to replace existing values.
 func (s *Submission) compare(now string, unseen bool) {
 	const again = "resubmit with --repo, based on the file in git"
 	switch {
@@ -99,7 +100,7 @@ func (s *Submission) withdraw() string {
 	return "kubectl delete configmap " + s.ConfigMap + " -n " + submission.Namespace
 }
 
-// saysNothing tells that a custom file holds no values, as migrate writes one for an app that needs none.
+// hasNoValues reports whether a custom file is empty of values, as migrate writes it for an app without overrides.
 func saysNothing(text string) bool {
 	doc, err := values.Parse("", []byte(text))
 	return err == nil && len(doc.Values) == 0 && !doc.MoreDocuments

@@ -17,7 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/submission"
 )
 
-// The rules of what keeps a submission from being collected.
+// Rule IDs of the findings that keep a submission from being collected.
 const (
 	RuleExcluded   = "submission-excluded"
 	RuleNotMoved   = "submission-not-moved"
@@ -27,8 +27,9 @@ const (
 	RuleUnwritable = "submission-unwritable"
 )
 
-// New looks at each submission that is not collected, judges it again, and compares the custom file of the commit that HEAD names with the one that the
-// submitter has seen. It writes nothing. The error is for what makes the whole plan impossible: a repo or a cluster that cannot be read.
+// New plans the collection of all uncollected submissions, and writes nothing. It validates each submission again, and
+// checks that the submitter saw the custom file that is now in HEAD. It returns an error only if the repo or the
+// cluster cannot be read.
 func New(ctx context.Context, in Input) (*Plan, error) {
 	p := &Plan{APIVersion: APIVersion, Kind: Kind, Submissions: []Submission{}, repo: in.Repo}
 	head, err := in.Repo.Head()
@@ -41,7 +42,8 @@ func New(ctx context.Context, in Input) (*Plan, error) {
 			return nil, fmt.Errorf("plan: %w", err)
 		}
 		read, faults := submission.Read(&in.ConfigMaps[i])
-		// One that is on its way out is withdrawn. Nobody judges what is written into it, nor who writes: a finalizer keeps it for as long as one likes.
+		// A ConfigMap that is being deleted counts as withdrawn. The webhook checks neither its content nor its author, and a
+		// finalizer can keep it indefinitely.
 		if read.Collected != "" || in.ConfigMaps[i].DeletionTimestamp != nil {
 			continue
 		}
@@ -77,7 +79,7 @@ func newSubmission(read *submission.Submission, live *corev1.ConfigMap) *Submiss
 
 func (s *Submission) refuse(faults ...finding.Finding) { s.stop(Refused, faults...) }
 
-// stop says why a submission stays where it is. The first reason is the one that a table shows.
+// reject adds the findings that keep a submission from being collected. The first one becomes its Reason.
 func (s *Submission) stop(action Action, faults ...finding.Finding) {
 	if s.Action != Refused && s.Action != Conflict {
 		s.Action, s.Reason = action, strings.TrimPrefix(faults[0].Path+": "+faults[0].Message, ": ")
@@ -95,7 +97,7 @@ func fault(rule, message, next string) finding.Finding {
 	return finding.Finding{Rule: rule, Severity: finding.Error, Message: message, Next: next}
 }
 
-// twice refuses submissions of one app that do not say the same.
+// checkDuplicates refuses all submissions of an app if their texts differ.
 func (p *Plan) twice() {
 	byApp := map[app.ID][]*Submission{}
 	for i := range p.Submissions {
@@ -115,7 +117,7 @@ func (p *Plan) twice() {
 	}
 }
 
-// together has one of several submissions that say the same taken, if one can be, and the others marked with it.
+// takeOnce handles identical submissions. If one can be taken, the others are only marked.
 func together(list []*Submission) {
 	taken := slices.IndexFunc(list, func(s *Submission) bool { return s.Action == Take })
 	for i, s := range list {
@@ -126,8 +128,8 @@ func together(list []*Submission) {
 	}
 }
 
-// writable holds back what the repo would not take: changes that nobody has committed would be lost, or git would store another text. The others are
-// collected all the same. What stands against any commit is told when one is made.
+// checkWritable refuses each submission whose file the repo cannot write, because uncommitted changes would be lost or
+// git would store a different text. Problems that block every commit are reported later, when committing.
 func (p *Plan) writable(ctx context.Context, in Input) error {
 	for i := range p.Submissions {
 		s := &p.Submissions[i]

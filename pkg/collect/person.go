@@ -2,12 +2,12 @@ package collect
 
 import "strings"
 
-// maxPerson bounds a name, in characters.
+// maxPerson limits the length of a user name.
 const maxPerson = 100
 
-// Person returns the name of a user as it can stand in a commit message and in a table. The cluster's names are of any form, and where no webhook
-// holds the annotation to the user of the request, anybody can write anything: a line end would add lines to the message, and brackets or number
-// signs can be commands of CI systems and forges.
+// Person sanitises a user name for a commit message or a table. Kubernetes allows any name, and without the webhook
+// anyone can forge the submitter annotation. A line break would add lines to the message, and brackets or "#" can
+// trigger commands in CI systems and git hosts.
 func Person(name string) string {
 	clean := strings.Map(func(r rune) rune {
 		switch {

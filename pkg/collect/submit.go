@@ -19,61 +19,62 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/submission"
 )
 
-// ErrWaiting is wrapped where somebody else's values of the app wait to be collected, and would be lost.
+// ErrWaiting means that another user's submission for the app is not collected yet, and would be overwritten.
 var ErrWaiting = errors.New("not collected yet")
 
-// ErrLeaving is wrapped where the app's ConfigMap is being deleted, and something holds it: nobody judges or collects what is written into it.
+// ErrLeaving means that the app's ConfigMap is being deleted but is held by a finalizer. Values written to it would be
+// neither validated nor collected.
 var ErrLeaving = errors.New("deletion is blocked by finalizers")
 
-// Inbox takes submissions; cluster.Client is one.
+// Inbox is a cluster that accepts submissions. *cluster.Client implements it.
 type Inbox interface {
 	Cluster
-	// User returns who connects, "" where the cluster does not say.
+	// User returns the name of the authenticated user, or "" if the cluster does not report it.
 	User(ctx context.Context) (string, error)
 }
 
-// Request is what somebody wants to hand in.
+// Request holds the custom values to submit for an app.
 type Request struct {
 	App  app.ID
 	Text string
-	// Base is the digest of the custom file that the submitter has seen in a clone; "" where there is none, and then it is what the cluster tells: the
-	// values that were collected last.
+	// Base is the digest of the custom file that the submitter saw in a clone. If it is empty, Submit derives it from the
+	// app's previous submission.
 	Base string
-	// Replace takes the place of what somebody else has handed in and nobody has collected.
+	// Replace overwrites another user's uncollected submission.
 	Replace bool
-	// DryRun stops after the verdict.
+	// DryRun only validates the values on the server, and stores nothing.
 	DryRun bool
 }
 
-// Judged says who has looked at what was accepted.
+// Judged describes whether the webhook validated a submission.
 type Judged string
 
-// How values are judged.
+// The values of Judged.
 const (
-	// Enforced: the webhook refuses what is wrong.
+	// Enforced means that the webhook rejects invalid values.
 	Enforced Judged = "enforced"
-	// Warned: the webhook is there, and only warns.
+	// Warned means that the webhook only warns about invalid values.
 	Warned Judged = "warned"
-	// Nobody: no webhook has said anything, and it would not have of anything.
+	// Nobody means that no webhook validates submissions.
 	Nobody Judged = "nobody"
 )
 
-// Receipt is what became of a Request.
+// Receipt is the result of Submit.
 type Receipt struct {
-	// Object is what is handed in.
+	// Object is the submitted ConfigMap.
 	Object *corev1.ConfigMap
-	// Findings are what was said of it: the webhook's verdict.
+	// Findings holds the errors and warnings of the webhook, or the errors of NewSubmission.
 	Findings []finding.Finding
-	// Refused tells that the rules refuse it.
+	// Refused is true if the values failed validation and were not stored.
 	Refused bool
 	Judged  Judged
-	// Before is what was there; nil for nothing.
+	// Before is the app's previous submission, or nil.
 	Before *submission.Submission
 
-	sent *corev1.ConfigMap // Object, for the very one that was there
+	sent *corev1.ConfigMap // Object, with the uid and resourceVersion of the existing ConfigMap
 }
 
-// NewSubmission returns what a request hands in, and what is wrong with it before anybody is asked.
+// NewSubmission builds the submission for a request, and returns the errors that can be found without a cluster.
 func NewSubmission(r Request) (*submission.Submission, []finding.Finding) {
 	s := &submission.Submission{App: r.App, Text: r.Text, Base: r.Base}
 	_, faults := submission.Read(s.ConfigMap())
@@ -83,8 +84,11 @@ func NewSubmission(r Request) (*submission.Submission, []finding.Finding) {
 	return s, faults
 }
 
-// Submit hands values in: the API server is asked first whether it would take them, and with it the webhook; what it says is the Receipt. The error
-// wraps ErrWaiting or ErrLeaving, or is one of package cluster's; with ErrWaiting the Receipt says what was found.
+// Submit stores custom values in the app's ConfigMap. It first sends a server-side dry run, and returns the webhook's
+// verdict in the Receipt. Invalid values set Receipt.Refused and are not an error.
+//
+// The error wraps ErrWaiting, ErrLeaving or an error of package cluster. With ErrWaiting, Receipt.Before is the
+// uncollected submission.
 func Submit(ctx context.Context, inbox Inbox, r Request) (*Receipt, error) {
 	s, faults := NewSubmission(r)
 	if len(faults) > 0 {
@@ -115,7 +119,8 @@ func Submit(ctx context.Context, inbox Inbox, r Request) (*Receipt, error) {
 	return out, explained(err)
 }
 
-// waiting returns what the app's ConfigMap hands in, nil for none. One that somebody has taken the label off is none any more.
+// readPrevious returns the app's current submission and its ConfigMap. The submission is nil if the ConfigMap is
+// missing or lacks the submission label.
 func waiting(ctx context.Context, inbox Inbox, id app.ID) (*submission.Submission, *corev1.ConfigMap, error) {
 	live, err := inbox.ConfigMap(ctx, submission.Namespace, submission.NameFor(id))
 	switch {
@@ -133,11 +138,11 @@ func waiting(ctx context.Context, inbox Inbox, id app.ID) (*submission.Submissio
 	return read, live, nil
 }
 
-// baseOf returns the digest of the custom file that who has no clone stands on: what was collected last, as everybody can read it, or what they said
-// themselves when they handed in what still waits.
+// baseOf returns the base digest for a submitter without a clone. That is the digest of the last collected text, which
+// anyone can read, or else the base of the same user's uncollected submission.
 func baseOf(before *submission.Submission, id app.ID, by string) string {
 	switch {
-	case before == nil, before.App != id: // anybody can give another app's submission the name of this one's
+	case before == nil, before.App != id: // anyone can create another app's submission under this name
 		return ""
 	case before.Collected != "":
 		return submission.Digest(before.Text)
@@ -147,7 +152,7 @@ func baseOf(before *submission.Submission, id app.ID, by string) string {
 	return ""
 }
 
-// ask has the server say whether it would take the object, and finds out whether anybody judges it.
+// dryRun has the server validate the submission, and determines whether the webhook is active.
 func (r *Receipt) ask(ctx context.Context, inbox Inbox) error {
 	dry := cluster.WriteOptions{Manager: steps.Manager, DryRun: true}
 	_, warnings, err := inbox.ApplyConfigMap(ctx, r.sent, dry)
@@ -166,7 +171,7 @@ func (r *Receipt) ask(ctx context.Context, inbox Inbox) error {
 	return r.probe(ctx, inbox)
 }
 
-// explained adds what the webhook says to its denial: it quotes no value.
+// withDenialMessage appends the webhook's message to a denial. That message never quotes a value.
 func explained(err error) error {
 	var denial *cluster.DenialError
 	if !errors.As(err, &denial) || denial.Webhook != submission.Webhook {
@@ -175,8 +180,8 @@ func explained(err error) error {
 	return fmt.Errorf("%w: %s", err, finding.OneLine(denial.Message))
 }
 
-// probe asks the server for what nobody who judges submissions would take, and which it does not keep. That needs no other permission than to submit,
-// where to read the webhook's configuration would.
+// probe sets r.Judged with a dry run of a submission that the webhook always objects to. Unlike reading the webhook's
+// configuration, this needs no permission beyond submitting.
 func (r *Receipt) probe(ctx context.Context, inbox Inbox) error {
 	object := r.sent.DeepCopy()
 	object.Data[submission.ProbeKey] = ""
@@ -187,7 +192,7 @@ func (r *Receipt) probe(ctx context.Context, inbox Inbox) error {
 		r.Judged = Enforced
 	case slices.ContainsFunc(warnings, func(w string) bool { return strings.Contains(w, submission.ProbeKey) }):
 		r.Judged = Warned
-	case err == nil, errors.Is(err, cluster.ErrRefused): // by somebody else, who judges no values
+	case err == nil, errors.Is(err, cluster.ErrRefused): // refused by something other than our webhook
 		r.Judged = Nobody
 	default:
 		return err
@@ -195,8 +200,8 @@ func (r *Receipt) probe(ctx context.Context, inbox Inbox) error {
 	return nil
 }
 
-// Base returns the digest of an app's custom file in the commit that HEAD names: what who edits it in that clone has seen. The error is for an app
-// that has none there.
+// Base returns the digest of an app's custom file in HEAD, for use as Request.Base. It returns an error if HEAD has no
+// such file.
 func Base(repo Repo, id app.ID) (string, error) {
 	path := layout.CustomFile(id)
 	text, found, err := repo.HeadFile(path)

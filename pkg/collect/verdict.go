@@ -9,17 +9,18 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/submission"
 )
 
-// RuleVerdict is the rule of what a webhook says in a form that names none.
+// RuleVerdict is the rule ID for a webhook message that names no rule.
 const RuleVerdict = "submission-verdict"
 
 var (
-	// placed is the beginning of a violation: file:line:column, as far as they are known. What is wrong with the object itself names that.
+	// placePrefix matches "file:line:column: ", where line and column are optional. A violation in the ConfigMap itself
+	// names the ConfigMap instead of a file.
 	placed = regexp.MustCompile(`^(` + regexp.QuoteMeta(submission.Key) + `|ConfigMap [^\s:]+)(?::(\d{1,9}))?(?::(\d{1,9}))?: `)
-	// ruled is its end.
+	// ruleSuffix matches the " (rule)" at the end of a violation.
 	ruled = regexp.MustCompile(` \(([a-z][a-z0-9-]*)\)$`)
 )
 
-// verdict reads the violations that a webhook names, one a line, as admission.Verdict writes them.
+// parseVerdict parses a webhook's denial, which has one violation per line, as admission.Verdict writes it.
 func verdict(message string) []finding.Finding {
 	var list []finding.Finding
 	for line := range strings.Lines(message) {
@@ -33,12 +34,12 @@ func verdict(message string) []finding.Finding {
 	return list
 }
 
-// said reads one line: "file:line:column: path: message; next (rule)". The path stays before the message, as findings are shown.
+// parseViolation parses "file:line:column: path: message; next (rule)". The path stays part of the message.
 func said(line string, severity finding.Severity) finding.Finding {
 	f := finding.Finding{Rule: RuleVerdict, Severity: severity}
 	if m := placed.FindStringSubmatch(line); m != nil {
 		f.File, line = m[1], line[len(m[0]):]
-		f.Line, _ = strconv.Atoi(m[2])   // "" is 0: unknown
+		f.Line, _ = strconv.Atoi(m[2])   // 0 if absent
 		f.Column, _ = strconv.Atoi(m[3]) // as above
 	}
 	if m := ruled.FindStringSubmatch(line); m != nil {
