@@ -8,8 +8,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 )
 
-// The rules about an app's chart. None of them is ever a warning where the chart is needed: a chart that was not looked at
-// says nothing.
+// Rule IDs for an app's chart. A needed chart that cannot be loaded is always an error, because a check that did not
+// run proves nothing.
 const (
 	ruleNoChart          = "chart-missing"
 	ruleChartUnreadable  = "chart-unreadable"
@@ -17,14 +17,14 @@ const (
 	ruleChartNote        = "chart-offline"
 )
 
-// foundChart is what a source has come to, good or bad, for all apps that share it.
+// foundChart is the cached result of locating and loading a chart source.
 type foundChart struct {
 	located *chart.Located
 	loaded  *chart.Chart
 	err     error
 }
 
-// locate finds a source's chart, once.
+// locate finds a source's chart, and caches the result.
 func (p *planner) locate(ctx context.Context, source chart.Source) *foundChart {
 	if found, ok := p.charts[source]; ok {
 		return found
@@ -35,8 +35,8 @@ func (p *planner) locate(ctx context.Context, source chart.Source) *foundChart {
 	return found
 }
 
-// findChart blocks an app whose chart should be in the charts folder and is not, needed or not. Where charts come from
-// their own sources, none is fetched that is not needed.
+// findChart blocks an app whose chart is missing from the local charts folder, even if the chart is not needed. It
+// downloads no remote chart.
 func (d *decision) findChart(ctx context.Context) {
 	source, err := d.source.ChartSource()
 	if d.in.Charts == nil || err != nil || !d.in.Charts.Local(live.ChartSource(source)) {
@@ -50,7 +50,7 @@ func (d *decision) findChart(ctx context.Context) {
 	d.checkOverrides(found.located)
 }
 
-// noChart blocks for want of a chart, which is local when it was to be in the charts folder.
+// blockOnChart blocks the app because of a chart error. local means that the chart was expected in the charts folder.
 func (d *decision) noChart(err error, local bool) {
 	switch {
 	case errors.Is(err, chart.ErrOffline):
@@ -67,7 +67,8 @@ func (d *decision) noChart(err error, local bool) {
 	}
 }
 
-// chartNotAtHand tells why the app's chart cannot be had, where nobody asked for more: no charts at all, or no network.
+// chartUnavailable returns why the chart cannot be loaded if that is by choice: no charts, or --offline. It returns ""
+// otherwise.
 func (d *decision) chartNotAtHand(ctx context.Context) string {
 	if d.in.Charts == nil {
 		return "chart not found locally"
@@ -82,7 +83,7 @@ func (d *decision) chartNotAtHand(ctx context.Context) string {
 	return ""
 }
 
-// chart loads the app's chart, once for all apps that share it. It blocks the app, and returns nil, when there is none.
+// chart loads the app's chart, once for all apps that share it. If that fails, it blocks the app and returns nil.
 func (d *decision) chart(ctx context.Context) *chart.Chart {
 	source, err := d.source.ChartSource()
 	switch {
@@ -99,7 +100,7 @@ func (d *decision) chart(ctx context.Context) *chart.Chart {
 	switch {
 	case found.err == nil:
 	case d.blockedBy(ruleNoChart), d.blockedBy(ruleChartUnreachable), d.blockedBy(ruleChartUnreadable):
-		return nil // findChart has said it
+		return nil // findChart has reported it
 	default:
 		d.noChart(found.err, d.in.Charts.Local(live.ChartSource(source)))
 		return nil
@@ -110,7 +111,7 @@ func (d *decision) chart(ctx context.Context) *chart.Chart {
 	return found.loaded
 }
 
-// needChart loads the chart for a proof that renders. Without one the app is blocked.
+// needChart loads the chart for VerifyManifests, and blocks the app if that fails.
 func (d *decision) needChart(ctx context.Context) {
 	if d.loaded == nil {
 		d.chart(ctx)

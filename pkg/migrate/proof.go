@@ -18,75 +18,75 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Verify says by what it is shown that nothing changes.
+// Verify is a method of checking that a migration does not change an app.
 type Verify string
 
-// The ways.
+// The verification methods.
 const (
-	// VerifyValues compares what templates see (docs/design/values.md).
+	// VerifyValues compares the values that the chart's templates get (see docs/design/values.md).
 	VerifyValues Verify = "values"
-	// VerifyManifests renders both and compares the objects.
+	// VerifyManifests renders the chart with the live and with the new values, and compares the objects.
 	VerifyManifests Verify = "manifests"
-	// VerifyNone shows nothing.
+	// VerifyNone skips the verification.
 	VerifyNone Verify = "none"
 )
 
-// Result is what a proof came to.
+// Result is the outcome of a Proof.
 type Result string
 
-// The results.
+// The results of a Proof. Unproven means that the comparison was skipped or failed.
 const (
 	Equal    Result = "equal"
 	Differs  Result = "differs"
 	Unproven Result = "unproven"
 )
 
-// Proof tells whether what an app runs stays the same.
+// Proof is the result of comparing an app before and after the migration.
 type Proof struct {
 	Result Result `json:"result"`
-	// Reason says on what ground, or why not.
+	// Reason explains the result.
 	Reason string `json:"reason"`
-	// Objects counts those that the live values render; 0 where nothing was rendered. Hooks are those of them that Argo CD
-	// applies as hooks.
+	// Objects counts the objects rendered from the live values, and is 0 if nothing was rendered. Hooks counts those that
+	// Argo CD applies as hooks.
 	Objects int `json:"objects,omitempty"`
 	Hooks   int `json:"hooks,omitempty"`
-	// Differences are the places at which objects, or what templates see, differ.
+	// Differences lists where the rendered objects or the values differ.
 	Differences []ProofDifference `json:"differences,omitempty"`
-	// Random are the places that differ from one rendering of the same values to the next; they were left out.
+	// Random lists the fields that differ between two renderings of the same values. They are not compared.
 	Random []string `json:"random,omitempty"`
-	// Left says what else was left out.
+	// Left describes anything else that was not compared.
 	Left string `json:"left,omitempty"`
 
-	breaking  []string // what CustomResourceDefinitions take from objects that exist
-	immutable []string // the fields that differ and cannot be changed, each with its object
+	breaking  []string // CRD changes that break existing objects
+	immutable []string // changed immutable fields, each with its object
 }
 
-// ProofDifference is one place at which a proof found a difference.
+// ProofDifference is one difference that a proof found.
 type ProofDifference struct {
-	// Object is the object, "" where values were compared; Source is its template.
+	// Object names the object, and Source its template. Both are empty if values were compared.
 	Object string `json:"object,omitempty"`
 	Source string `json:"source,omitempty"`
 	Change string `json:"change"`
 	Path   string `json:"path,omitempty"`
-	// Before and After are JSON, shortened; "***" where they are or may be secret, "" where there is nothing.
+	// Before and After are shortened JSON. A possible secret is shown as "***", and an absent value as "".
 	Before string `json:"before,omitempty"`
 	After  string `json:"after,omitempty"`
 }
 
-// Capabilities are the Kubernetes that charts are rendered for.
+// Capabilities describes the Kubernetes cluster that charts are rendered for.
 type Capabilities struct {
 	KubeVersion string `json:"kubeVersion"`
-	// APIVersions come on top of those that Helm knows.
+	// APIVersions are added to Helm's built-in API versions.
 	APIVersions []string `json:"apiVersions,omitempty"`
-	// Source says where they come from: flags, or the cluster.
+	// Source is the origin of these values: flags, or the cluster.
 	Source string `json:"source"`
 }
 
-// ProofInfo is what holds for all proofs of a plan.
+// ProofInfo holds the settings and the totals of all proofs in a plan.
 type ProofInfo struct {
 	Mode Verify `json:"mode"`
-	// Helm is the version that read, merged and rendered; ArgoCD and ArgoCDHelm are the cluster's Argo CD and the Helm that it
-	// brings, "" when they cannot be told.
+	// Helm is the Helm version that the proofs used. ArgoCD and ArgoCDHelm are the versions of the cluster's Argo CD and
+	// of its bundled Helm, or empty if unknown.
 	Helm       string `json:"helm"`
 	ArgoCD     string `json:"argoCD,omitempty"`
 	ArgoCDHelm string `json:"argoCDHelm,omitempty"`
@@ -105,7 +105,6 @@ const (
 	ruleHelmNulls    = "helm-nulls"
 )
 
-// introduceProof says in the plan what holds for all proofs.
 func (p *planner) introduceProof(plan *Plan) {
 	plan.Proof = ProofInfo{
 		Mode: p.options.Verify, Helm: p.helm.Version(),
@@ -116,8 +115,8 @@ func (p *planner) introduceProof(plan *Plan) {
 	}
 }
 
-// warnOfHelm warns where the Helm that Argo CD brings would read the values of an app otherwise than the Helm of this proof. Values
-// that are equal to the digit come out equal in each of them, so that it is about the other apps, where there is a null (case A3).
+// warnOfHelm warns if Argo CD's bundled Helm treats nulls differently from the Helm that the proofs used. Identical
+// values give identical results in any version, so with VerifyValues only apps with introduced keys are affected.
 func (p *planner) warnOfHelm(plan *Plan, decisions []*decision) {
 	bundled := plan.Proof.ArgoCDHelm
 	differs, charts := chart.NullsOf(bundled)
@@ -146,7 +145,7 @@ func (p *planner) warnOfHelm(plan *Plan, decisions []*decision) {
 		Next: next})
 }
 
-// hasNull tells whether a null is among the values of the app, old or new.
+// hasNull reports whether the app's live, managed or custom values contain a null.
 func (d *decision) hasNull() bool {
 	for _, tree := range []map[string]any{d.live.Values, d.managed.Values, d.custom} {
 		for _, leaf := range values.Leaves(tree, nil) {
@@ -158,7 +157,7 @@ func (d *decision) hasNull() bool {
 	return false
 }
 
-// prove proves every app whose files are decided, several at once: rendering is what takes time.
+// prove verifies every app whose files are composed. It renders in parallel, because rendering is slow.
 func (p *planner) prove(ctx context.Context, decisions []*decision) error {
 	var open []*decision
 	for _, d := range decisions {
@@ -192,7 +191,7 @@ func (p *planner) prove(ctx context.Context, decisions []*decision) error {
 	return nil
 }
 
-// proofByValues tells on what ground templates see the same.
+// proofByValues derives the proof from the split of the values, without rendering.
 func (d *decision) proofByValues() *Proof {
 	switch {
 	case d.options.Verify == VerifyNone:
@@ -209,12 +208,12 @@ func (d *decision) proofByValues() *Proof {
 	return proof
 }
 
-// exact tells whether custom neutralises what managed introduces.
+// allPinned reports whether --exact has undone every introduced key.
 func (d *decision) exact() bool {
 	return d.options.Exact && !slices.ContainsFunc(d.Introduced, func(i Introduced) bool { return i.Effect != Pinned })
 }
 
-// judge blocks an app whose proof says that something changes which nobody accepted, or which could not be made.
+// checkProof blocks an app whose proof failed, or found a breaking CRD change or a change that was not accepted.
 func (d *decision) judge() {
 	if d.blocked() {
 		return
@@ -249,5 +248,5 @@ func (d *decision) judge() {
 	slices.SortFunc(d.Findings, finding.Compare)
 }
 
-// ErrNoKubernetes is returned by New where manifests are to be rendered, and nobody said for which Kubernetes.
+// ErrNoKubernetes is returned by New if Options.Verify is VerifyManifests and Input.Capabilities is nil.
 var ErrNoKubernetes = errors.New("--verify=manifests needs a cluster, or --kube-version (and --api-versions)")

@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// proofByManifests renders the live values and the two files as they will be written, and compares the objects. It only
-// reads the decision: several run at once.
+// proofByManifests renders the chart with the live values and with the two new files, and compares the objects. It runs
+// concurrently, so it must not modify d.
 func (d *decision) proofByManifests(ctx context.Context) *Proof {
 	if d.loaded == nil {
 		return &Proof{Result: Unproven, Reason: "no chart to render"}
@@ -47,7 +47,7 @@ func (d *decision) proofByManifests(ctx context.Context) *Proof {
 	return p
 }
 
-// rendering is how Argo CD renders the app with some values.
+// rendering returns the options with which Argo CD would render the app for the given values.
 func (d *decision) rendering(user map[string]any) chart.Rendering {
 	return live.Rendering(d.source, d.id, user, d.in.Capabilities.KubeVersion, d.in.Capabilities.APIVersions)
 }
