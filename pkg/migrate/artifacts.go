@@ -8,7 +8,7 @@ import (
 
 // artifactsNotice lists the -artifacts Applications, whose objects need a separate handover. It returns nothing if only
 // some apps are selected.
-func (p *planner) handOver() []finding.Finding {
+func (p *planner) artifactsNotice() []finding.Finding {
 	if len(p.options.Apps) > 0 || p.options.Selected != nil {
 		return nil
 	}

@@ -8,7 +8,7 @@ import (
 )
 
 // prepareBackup records the data that a rollback of this Application needs.
-func (d *decision) supersede(managed, custom []byte) {
+func (d *decision) prepareBackup(managed, custom []byte) {
 	source, id, root := d.source, d.id, d.options.RootApp
 	d.backup = sync.OnceValue(func() backup.Entry { // the digests are expensive, and a dry run needs none
 		files := map[string]string{}
@@ -34,7 +34,7 @@ func (p *Plan) Superseded() []backup.Entry {
 }
 
 // undoSteps returns the instructions for undoing the migration.
-func (p *Plan) back() []string {
+func (p *Plan) undoSteps() []string {
 	for i := range p.Apps {
 		if p.Apps[i].Action == Migrate {
 			return []string{

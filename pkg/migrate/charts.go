@@ -44,14 +44,14 @@ func (d *decision) findChart(ctx context.Context) {
 	}
 	found := d.locate(ctx, live.ChartSource(source))
 	if found.err != nil {
-		d.noChart(found.err, true)
+		d.blockOnChart(found.err, true)
 		return
 	}
 	d.checkOverrides(found.located)
 }
 
 // blockOnChart blocks the app because of a chart error. local means that the chart was expected in the charts folder.
-func (d *decision) noChart(err error, local bool) {
+func (d *decision) blockOnChart(err error, local bool) {
 	switch {
 	case errors.Is(err, chart.ErrOffline):
 		d.block(ruleChartUnreachable, "cannot load the chart: "+err.Error(),
@@ -69,7 +69,7 @@ func (d *decision) noChart(err error, local bool) {
 
 // chartUnavailable returns why the chart cannot be loaded if that is by choice: no charts, or --offline. It returns ""
 // otherwise.
-func (d *decision) chartNotAtHand(ctx context.Context) string {
+func (d *decision) chartUnavailable(ctx context.Context) string {
 	if d.in.Charts == nil {
 		return "chart not found locally"
 	}
@@ -102,10 +102,10 @@ func (d *decision) chart(ctx context.Context) *chart.Chart {
 	case d.blockedBy(ruleNoChart), d.blockedBy(ruleChartUnreachable), d.blockedBy(ruleChartUnreadable):
 		return nil // findChart has reported it
 	default:
-		d.noChart(found.err, d.in.Charts.Local(live.ChartSource(source)))
+		d.blockOnChart(found.err, d.in.Charts.Local(live.ChartSource(source)))
 		return nil
 	}
-	d.note(found.located)
+	d.warnChartNote(found.located)
 	d.checkOverrides(found.located)
 	d.loaded = found.loaded
 	return found.loaded

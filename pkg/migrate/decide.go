@@ -23,7 +23,7 @@ import (
 )
 
 // planApp plans the migration of one Application. It returns an error only if the repo or the cluster cannot be read.
-func (p *planner) decide(ctx context.Context, a *argocd.Application) (*decision, error) {
+func (p *planner) planApp(ctx context.Context, a *argocd.Application) (*decision, error) {
 	id, idErr := a.ID()
 	d := &decision{planner: p, source: a, noted: map[string]bool{}, App: App{
 		Application: a.Name(),
@@ -34,7 +34,7 @@ func (p *planner) decide(ctx context.Context, a *argocd.Application) (*decision,
 		r, _ := p.in.Registry.Get(id)
 		d.chartRelease = class == argocd.Platform && !r.Artifacts()
 	}
-	if reason := p.passOver(a, id, idErr); reason != "" {
+	if reason := p.skipReason(a, id, idErr); reason != "" {
 		d.Action, d.Reason = Skipped, reason
 		if p.named[a] {
 			d.block("not-movable", "cannot be migrated: "+reason, "omit it from the command, or fix the cause")
@@ -67,9 +67,9 @@ type decision struct {
 	custom        map[string]any   // the values of the custom file; nil until the files are composed
 	kept          *values.Document // an existing custom file with other values, which is not overwritten
 
-	loaded    *chart.Chart    // the app's chart; nil until it is needed
-	overrides bool            // checkOverrides has run
-	noted     map[string]bool // the chart notes that were already reported
+	loaded           *chart.Chart    // the app's chart; nil until it is needed
+	overridesChecked bool            // checkOverrides has run
+	noted            map[string]bool // the chart notes that were already reported
 }
 
 // block adds an error and marks the app as blocked. The first error becomes the app's Reason.
@@ -90,7 +90,7 @@ func (d *decision) blocked() bool { return d.Action == Blocked }
 
 // run plans one app: it checks the preconditions, reads live and managed values, splits them and composes the files.
 func (d *decision) run(ctx context.Context) error {
-	d.admit()
+	d.checkPreconditions()
 	if d.blocked() {
 		return nil
 	}
@@ -106,7 +106,7 @@ func (d *decision) run(ctx context.Context) error {
 				d.add(f)
 			}
 		}
-		return d.wantFiles()
+		return d.checkMigratedFiles()
 	}
 	if file, found := d.renamed[d.id.Name()]; found {
 		d.block("application-file", "the Application is already defined in "+file,
@@ -134,7 +134,7 @@ func (d *decision) run(ctx context.Context) error {
 }
 
 // checkPreconditions blocks an Application that cannot be migrated, regardless of its values.
-func (d *decision) admit() {
+func (d *decision) checkPreconditions() {
 	if owner, owned := d.source.Owner(); owned {
 		d.block("application-owned", fmt.Sprintf("ApplicationSet %s owns the Application and would revert it", owner),
 			"exclude the app in .apl.yaml")
@@ -176,7 +176,7 @@ func (d *decision) admit() {
 }
 
 // checkMigratedFiles warns about missing files of a migrated app, and lists the keys in its custom file.
-func (d *decision) wantFiles() error {
+func (d *decision) checkMigratedFiles() error {
 	for _, path := range paths(d.id) {
 		data, ok, err := repofiles.ReadOrFollow(d.in.Repo, path)
 		if err != nil {
@@ -241,12 +241,12 @@ func (d *decision) warn(doc *values.Document) {
 }
 
 // fileState compares the planned content of a file with the work tree and, unless Options.WorkTree is set, with HEAD.
-func (d *decision) fileState(path string, data []byte) (state FileChange, there []byte, err error) {
-	there, found, err := d.in.Repo.ReadFile(path)
+func (d *decision) fileState(path string, data []byte) (state FileChange, existing []byte, err error) {
+	existing, found, err := d.in.Repo.ReadFile(path)
 	if err != nil {
 		return "", nil, fmt.Errorf("read %s: %w", path, err)
 	}
-	committed, inHead := there, found
+	committed, inHead := existing, found
 	if !d.options.WorkTree {
 		if committed, inHead, err = d.in.Repo.HeadFile(path); err != nil {
 			return "", nil, fmt.Errorf("read %s in HEAD: %w", path, err)
@@ -255,12 +255,12 @@ func (d *decision) fileState(path string, data []byte) (state FileChange, there 
 	switch {
 	case !found && !inHead:
 		return Create, nil, nil
-	case found && inHead && sameFile(path, there, data) && sameFile(path, committed, data):
-		return Same, there, nil
+	case found && inHead && sameFile(path, existing, data) && sameFile(path, committed, data):
+		return Same, existing, nil
 	case !inHead:
-		return Create, there, nil
+		return Create, existing, nil
 	}
-	return Update, there, nil
+	return Update, existing, nil
 }
 
 // sameFile reports whether a file needs no rewrite. Managed files are compared by their parsed values, because the

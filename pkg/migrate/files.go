@@ -59,7 +59,7 @@ func (d *decision) compose(form argocd.Form) error {
 	d.listCustom(d.managed.Values, doc)
 	d.addSecrets(d.scanner.Values(d.id, layout.CustomFile(d.id), doc, 0))
 	d.addSecrets(d.scanner.Object(d.id, layout.ApplicationFile(d.id), object))
-	return d.place(managed, custom, application, text.Values)
+	return d.planFiles(managed, custom, application, text.Values)
 }
 
 // inputs returns the origin of the managed values, for the header of the managed file.
@@ -88,8 +88,8 @@ func (d *decision) platformVersion() string {
 // readBack parses both composed value files and returns the custom one. It blocks the app and returns nil if the
 // managed file no longer has the managed values, or if the custom file is invalid.
 func (d *decision) readBack(managed, custom []byte) *values.Document {
-	again, err := values.DecodeObject(layout.ManagedFile(d.id), managed)
-	if err != nil || !values.Equal(again, d.managed.Values) {
+	reread, err := values.DecodeObject(layout.ManagedFile(d.id), managed)
+	if err != nil || !values.Equal(reread, d.managed.Values) {
 		d.block("values-write", "the managed values change when the file header is added",
 			"take them from helmfile, with --helmfile DIR")
 		return nil
@@ -127,38 +127,38 @@ func (d *decision) listCustom(base map[string]any, doc *values.Document) {
 }
 
 // planFiles compares the composed files with the repo, and sets the app's changes and action.
-func (d *decision) place(managed, custom, application []byte, customValues map[string]any) error {
+func (d *decision) planFiles(managed, custom, application []byte, customValues map[string]any) error {
 	contents := [][]byte{managed, custom, application}
 	for i, path := range paths(d.id) {
-		state, there, err := d.fileState(path, contents[i])
+		state, existing, err := d.fileState(path, contents[i])
 		if err != nil {
 			return err
 		}
-		if f, encrypted := valuesinput.Encrypted(path, there); encrypted {
+		if f, encrypted := valuesinput.Encrypted(path, existing); encrypted {
 			d.blockAt(f)
 			continue
 		}
-		if _, _, intact := valuefile.ReadManaged(there); path == layout.ManagedFile(d.id) && there != nil && !intact {
+		if _, _, intact := valuefile.ReadManaged(existing); path == layout.ManagedFile(d.id) && existing != nil && !intact {
 			d.add(finding.Finding{Rule: "managed-edited", Severity: finding.Warning, File: path,
 				Message: "manual edits are overwritten", Next: "put overrides in " + layout.CustomFile(d.id)})
 		}
-		if path == layout.CustomFile(d.id) && state == Update && there != nil {
-			means, err := d.committedMeans(path, customValues)
+		if path == layout.CustomFile(d.id) && state == Update && existing != nil {
+			equivalent, err := d.committedIsEquivalent(path, customValues)
 			if err != nil {
 				return err
 			}
-			if means {
+			if equivalent {
 				state = Same // only comments or formatting differ, so leave the user's edit alone
 			}
 		}
-		if path == layout.ApplicationFile(d.id) && state == Update && respelled(there, contents[i]) {
-			contents[i] = there
-			if state, _, err = d.fileState(path, there); err != nil {
+		if path == layout.ApplicationFile(d.id) && state == Update && differsOnlyInDefaults(existing, contents[i]) {
+			contents[i] = existing
+			if state, _, err = d.fileState(path, existing); err != nil {
 				return err
 			}
 		}
-		if path == layout.ApplicationFile(d.id) && there != nil && state != Same {
-			d.warnOfEdits(path, there, contents[i])
+		if path == layout.ApplicationFile(d.id) && existing != nil && state != Same {
+			d.warnOfEdits(path, existing, contents[i])
 		}
 		d.Files = append(d.Files, File{Path: path, Change: state})
 		if state != Same {
@@ -172,27 +172,27 @@ func (d *decision) place(managed, custom, application []byte, customValues map[s
 		d.Action, d.Reason = Unchanged, "up to date"
 	default:
 		d.Action, d.Reason = Migrate, d.describe()
-		d.supersede(managed, custom)
+		d.prepareBackup(managed, custom)
 	}
 	return nil
 }
 
 // differsOnlyInDefaults reports whether two generated Application files differ only in default values, which come and
 // go in the cluster. It is false for a manually edited file, whose comments were not scanned for secrets.
-func respelled(there, want []byte) bool {
-	was, _ := values.DecodeObject("", there) // an invalid file equals nothing
-	is, _ := values.DecodeObject("", want)   // as above
-	again, err := values.Marshal(was)
-	return err == nil && charset.SameText(again, there) && values.Equal(argo.NormalizeSpec(was), argo.NormalizeSpec(is))
+func differsOnlyInDefaults(existing, want []byte) bool {
+	was, _ := values.DecodeObject("", existing) // an invalid file equals nothing
+	is, _ := values.DecodeObject("", want)      // as above
+	remarshaled, err := values.Marshal(was)
+	return err == nil && charset.SameText(remarshaled, existing) && values.Equal(argo.NormalizeSpec(was), argo.NormalizeSpec(is))
 }
 
 // warnOfEdits lists where the existing Application file differs from the live Application that overwrites it. An edit
 // that was never synced cannot be distinguished from an outdated file.
-func (d *decision) warnOfEdits(path string, there, want []byte) {
+func (d *decision) warnOfEdits(path string, existing, want []byte) {
 	f := finding.Finding{Rule: "application-differs", Severity: finding.Warning, File: path,
 		Message: "the file is overwritten from the live Application",
 		Next:    "to keep its edits, restore them from git and sync before migrating again"}
-	was, errWas := values.DecodeObject(path, there)
+	was, errWas := values.DecodeObject(path, existing)
 	is, errIs := values.DecodeObject(path, want)
 	if errWas == nil && errIs == nil {
 		differs := values.Differences(was, is, maxEffects)
@@ -211,23 +211,23 @@ func (d *decision) warnOfEdits(path string, there, want []byte) {
 // values are equivalent. If they are not, the app is blocked.
 func (d *decision) keepCustom(custom []byte, want map[string]any) ([]byte, error) {
 	path := layout.CustomFile(d.id)
-	there, found, err := d.in.Repo.ReadFile(path)
+	existing, found, err := d.in.Repo.ReadFile(path)
 	switch {
 	case err != nil:
 		return nil, fmt.Errorf("read %s: %w", path, err)
 	case !found:
 		return custom, nil
 	}
-	if _, encrypted := valuesinput.Encrypted(path, there); encrypted {
+	if _, encrypted := valuesinput.Encrypted(path, existing); encrypted {
 		return custom, nil // planFiles blocks the app
 	}
-	doc, err := d.helm.Parse(path, there)
+	doc, err := d.helm.Parse(path, existing)
 	if err != nil {
 		d.unreadable(err, "fix the file")
 		return custom, nil
 	}
-	if d.sameLive(doc.Values, want) {
-		return there, nil
+	if d.equivalent(doc.Values, want) {
+		return existing, nil
 	}
 	d.kept = doc
 	d.add(finding.Finding{Rule: "custom-differs", Severity: finding.Error, File: path,
@@ -238,7 +238,7 @@ func (d *decision) keepCustom(custom []byte, want map[string]any) ([]byte, error
 }
 
 // committedIsEquivalent reports whether the custom file in HEAD is equivalent to want.
-func (d *decision) committedMeans(path string, want map[string]any) (bool, error) {
+func (d *decision) committedIsEquivalent(path string, want map[string]any) (bool, error) {
 	data, found, err := d.in.Repo.HeadFile(path)
 	if err != nil {
 		return false, fmt.Errorf("read %s in HEAD: %w", path, err)
@@ -247,12 +247,12 @@ func (d *decision) committedMeans(path string, want map[string]any) (bool, error
 		return false, nil
 	}
 	doc, err := d.helm.Parse(path, data)
-	return err == nil && d.sameLive(doc.Values, want), nil
+	return err == nil && d.equivalent(doc.Values, want), nil
 }
 
 // equivalent reports whether two sets of custom values give the same result when merged over the managed values. They
 // need not be equal: a custom file may repeat a value that has since become managed.
-func (d *decision) sameLive(a, b map[string]any) bool {
+func (d *decision) equivalent(a, b map[string]any) bool {
 	return values.Equal(values.Merge(d.computed.Values, a), values.Merge(d.computed.Values, b))
 }
 

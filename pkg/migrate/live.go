@@ -12,12 +12,12 @@ import (
 
 // readLive reads the live values. It returns an error only if the cluster cannot be reached.
 func (d *decision) readLive(ctx context.Context) error {
-	places := live.Places{Application: d.source, Other: d.note, Beside: func(l *chart.Located) {
-		d.note(l)
+	places := live.Places{Application: d.source, Other: d.warnChartNote, Beside: func(l *chart.Located) {
+		d.warnChartNote(l)
 		d.checkOverrides(l)
 	}}
 	if d.in.Charts != nil {
-		places.Charts = onceLocated{d.planner}
+		places.Charts = cachedCharts{d.planner}
 	}
 	reader := live.Reader{
 		Application: d.source, ID: d.id, Add: d.add, Releases: d.in.Releases, Chart: d.localChart, Helm: d.helm,
@@ -51,19 +51,19 @@ func (d *decision) readLive(ctx context.Context) error {
 }
 
 // cachedCharts locates each chart source once for all apps.
-type onceLocated struct{ *planner }
+type cachedCharts struct{ *planner }
 
 // Local implements live.Charts.
-func (o onceLocated) Local(source chart.Source) bool { return o.in.Charts.Local(source) }
+func (o cachedCharts) Local(source chart.Source) bool { return o.in.Charts.Local(source) }
 
 // Locate implements live.Charts.
-func (o onceLocated) Locate(ctx context.Context, source chart.Source) (*chart.Located, error) {
+func (o cachedCharts) Locate(ctx context.Context, source chart.Source) (*chart.Located, error) {
 	found := o.locate(ctx, source)
 	return found.located, found.err
 }
 
 // Repo implements live.Charts.
-func (o onceLocated) Repo(ctx context.Context, source chart.Source) (*chart.Located, error) {
+func (o cachedCharts) Repo(ctx context.Context, source chart.Source) (*chart.Located, error) {
 	return o.in.Charts.Repo(ctx, source)
 }
 

@@ -82,7 +82,7 @@ func (p Parts) message() string {
 	return b.String()
 }
 
-func (p *planner) parts(ctx context.Context, plan *Plan) (err error) {
+func (p *planner) planParts(ctx context.Context, plan *Plan) (err error) {
 	written := map[string][]byte{}
 	for _, c := range plan.Changes() {
 		written[c.Path] = c.Data
@@ -111,7 +111,7 @@ func (p *planner) gitOps(changes []gitrepo.Change) []GitOpsApp {
 
 // checkArtifactOwners reports -artifacts Applications that still auto-sync objects that the plan writes to git. The
 // folder's Application can sync them within seconds of the push, and two owners can delete and recreate an object.
-func (p *planner) twoOwners(plan *Plan) {
+func (p *planner) checkArtifactOwners(plan *Plan) {
 	if plan.Parts.Artifacts == nil || plan.Parts.Artifacts.Refused() {
 		return
 	}
@@ -145,14 +145,14 @@ func (p *planner) twoOwners(plan *Plan) {
 
 // addPreflight adds a finding after the others of its severity.
 func (p *Plan) addPreflight(f finding.Finding) {
-	at := slices.IndexFunc(p.Preflight, func(other finding.Finding) bool { return worse(f.Severity, other.Severity) })
+	at := slices.IndexFunc(p.Preflight, func(other finding.Finding) bool { return moreSevere(f.Severity, other.Severity) })
 	if at < 0 {
 		at = len(p.Preflight)
 	}
 	p.Preflight = slices.Insert(p.Preflight, at, f)
 }
 
-func worse(a, b finding.Severity) bool {
+func moreSevere(a, b finding.Severity) bool {
 	order := []finding.Severity{finding.Error, finding.Warning, finding.Info}
 	return slices.Index(order, a) < slices.Index(order, b)
 }

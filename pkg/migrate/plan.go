@@ -1,250 +1,196 @@
-// Package migrate plans the migration of a running platform to git. It turns live Applications with inline values into
-// value files and Application files for a single commit. The caller supplies the cluster's data, the charts and the
-// repo in Input.
 package migrate
 
 import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/live"
+	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
+	"github.com/kubectl-apl/kubectl-apl/pkg/release"
+	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
-// APIVersion and Kind identify a Plan in JSON and YAML output. Within a version, fields keep their names and meanings,
-// but new fields may be added.
-const (
-	APIVersion = "kubectl-apl/v1"
-	Kind       = "MigratePlan"
-)
-
-// Action is what a plan does with an Application.
-type Action string
-
-// The actions of an App.
-const (
-	// Migrate means that the app's files are written.
-	Migrate Action = "migrate"
-	// Unchanged means that the app's files are up to date, or that the live Application is already migrated.
-	Unchanged Action = "unchanged"
-	// Skipped means that the Application is not selected or is not eligible for migration.
-	Skipped Action = "skipped"
-	// Blocked means that the app is selected but cannot be migrated. Reason and Findings give the cause.
-	Blocked Action = "blocked"
-)
-
-// Plan describes what happens to every Application of the input, and why. Its exported fields contain no secrets.
-type Plan struct {
-	APIVersion string `json:"apiVersion"`
-	Kind       string `json:"kind"`
-	// Helm is the version of the Helm library that parsed, merged and compared the values.
-	Helm string `json:"helm"`
-	// ManagedFrom is the source of the releases and managed values: "spec.source" or "helmfile".
-	ManagedFrom string `json:"managedFrom"`
-	// Proof summarises the proofs of all apps.
-	Proof ProofInfo `json:"proof"`
-	// ValuesRepo is the repo that migrated Applications refer to as $values.
-	ValuesRepo ValuesRepo `json:"valuesRepo"`
-	// RootApp is the app-of-apps that will sync the Application files.
-	RootApp RootApp `json:"rootApp"`
-	// Apps is sorted by namespace, release name and Application name.
-	Apps    []App   `json:"apps"`
-	Summary Summary `json:"summary"`
-	// Parts go into the same commit (--all).
-	Parts
-	// GitOps lists the Applications that sync the changed folders. It is set only with Input.Parts.
-	GitOps []GitOpsApp `json:"gitops,omitempty"`
-	// Preflight holds the findings of the preflight checks, most severe first. An error blocks the whole plan.
-	Preflight []finding.Finding `json:"preflight"`
-	// Findings holds the other findings that belong to no entry of Apps.
-	Findings []finding.Finding `json:"findings"`
-	// Commit is the hash of the new commit. It is empty after a dry run, with --no-commit, or without changes.
-	Commit string `json:"commit,omitempty"`
-	// Git lists why the commit needs the git binary: hooks, signing, filters, or a repository format that only git reads.
-	// It is empty if the binary is not needed.
-	Git []string `json:"git,omitempty"`
-	// Pushed describes the push. It is nil without --push.
-	Pushed *Pushed `json:"pushed,omitempty"`
-
-	// Back explains how to undo the migration. It is empty if no app is migrated.
-	Back []string `json:"back"`
-	// Backup is the path of the backup of the live Applications. It is empty if no backup was written.
-	Backup string `json:"backup,omitempty"`
-
-	keepGoing bool
+// Managed reads the values that the platform computes for an app. name identifies their source in messages. If the app
+// has no such values, the error wraps fs.ErrNotExist.
+type Managed interface {
+	Read(id app.ID) (data []byte, name string, err error)
 }
 
-// Held reports whether the plan must not be written: a preflight check failed, or the plan is Blocked and
-// Options.KeepGoing is not set.
-func (p *Plan) Held() bool { return p.Refused() || p.Blocked() && !p.keepGoing }
-
-// Blocked reports whether an app is blocked or a part is refused.
-func (p *Plan) Blocked() bool { return p.Summary.Blocked > 0 || p.PartRefused() }
-
-// ValuesRepo is the git repo that Argo CD reads value files from.
-type ValuesRepo struct {
-	URL      string `json:"url"`
-	Revision string `json:"revision"`
-	// Source is the origin of URL and Revision: flags, Applications, or env/settings/otomi.yaml.
-	Source string `json:"source"`
+// Files reads the values repo. Paths are relative to its root.
+type Files interface {
+	// List returns the paths of the work tree's files under a folder.
+	List(folder string) ([]string, error)
+	// ReadFile returns a file of the work tree. found is false if it does not exist.
+	ReadFile(path string) (data []byte, found bool, err error)
+	// HeadFile returns a file of the HEAD commit. found is false if it does not exist.
+	HeadFile(path string) (data []byte, found bool, err error)
 }
 
-// RootApp is the Application that syncs the folder of Application files.
-type RootApp struct {
-	Name string `json:"name"`
-	// Live is true if the root app is in Input.Applications.
-	Live bool `json:"live"`
-	// Note explains what happens after the commit is pushed.
-	Note string `json:"note"`
+// Input holds the data and the dependencies of a plan.
+type Input struct {
+	// Applications lists all Applications of the cluster or of a recording.
+	Applications []*argocd.Application
+	Registry     *release.Registry
+	Managed      Managed
+	// Charts locates charts. If it is nil, no chart is loaded.
+	Charts live.Charts
+	// Capabilities describes the Kubernetes cluster to render for. It is nil if unknown.
+	Capabilities *Capabilities
+	// ArgoCD is the cluster's Argo CD version, or empty if unknown.
+	ArgoCD string
+	// Releases reads Helm releases from the cluster. It is nil without a cluster.
+	Releases live.Releases
+	// Cluster holds the facts for the preflight checks. It is nil without a cluster.
+	Cluster *preflight.Facts
+	Repo    Files
+	Config  *config.Config
+	// Parts, if not nil, plans further changes for the same commit. written holds the apps' planned files by path.
+	Parts func(ctx context.Context, written map[string][]byte) (Parts, error)
 }
 
-// App is the plan for one Application.
-type App struct {
-	// App is the app ID, namespace/releaseName. It is empty if the Application has none.
-	App string `json:"app,omitempty"`
-	// Application is the name of the Argo CD Application.
-	Application string `json:"application"`
-	Action      Action `json:"action"`
-	Reason      string `json:"reason"`
-	// Custom lists the leaf paths in values.custom.yaml.
-	Custom []string `json:"custom"`
-	// Overrides holds the values of the paths in Custom. It is set only with Options.ListOverrides.
-	Overrides []Override `json:"-"`
-	// Introduced lists the keys that are in the managed values but not in the live values.
-	Introduced []Introduced `json:"introduced"`
-	// Findings holds the app's findings. An error blocks the app.
-	Findings []finding.Finding `json:"findings"`
-	// Files lists the app's files in the repo, changed or not. It is empty for skipped apps.
-	Files []File `json:"files"`
-	// Proof is the result of verifying that the app does not change. It is nil if there is nothing to compare.
-	Proof *Proof `json:"proof,omitempty"`
+// DefaultRootApp is the Application that apl-operator creates for the folder of the Application files.
+const DefaultRootApp = "gitops-ns-argocd"
 
-	id           app.ID
-	chartRelease bool     // a platform app that is not an -artifacts release
-	scanned      bool     // its files were scanned for secrets
-	accepted     []string // the paths of the secrets that .apl.yaml accepts
-	changes      []gitrepo.Change
-	backup       func() backup.Entry // set only if Action is Migrate
+// Options configure a migration.
+type Options struct {
+	// Apps selects apps by namespace/releaseName or by Application name. The default is all platform apps.
+	Apps []string
+	// Selected, if not nil, selects Applications by their labels.
+	Selected func(labels map[string]string) bool
+	// Exact pins the live values in the custom file, so that introduced keys have no effect. It skips accepted apps.
+	Exact bool
+	// AcceptAll accepts the introduced keys of all apps, and Accept those of the listed apps.
+	AcceptAll bool
+	Accept    []app.ID
+	// KeepGoing commits the apps that are not blocked, even if others are.
+	KeepGoing bool
+	// WorkTree compares the files only with the work tree, and ignores HEAD (--no-commit).
+	WorkTree bool
+	// Verify selects how to check that the apps do not change. It defaults to VerifyValues.
+	Verify Verify
+	// Progress, if not nil, is called with the progress of each stage.
+	Progress func(stage string, done, total int)
+	// ValuesRepoURL and ValuesRevision override the URL and revision found in the live gitops Applications.
+	ValuesRepoURL, ValuesRevision string
+	RootApp                       string
+	// Push means that the commit will be pushed. AcceptOperator allows pushing artifacts while apl-operator runs.
+	Push, AcceptOperator bool
+	// ListOverrides fills App.Overrides, at the cost of another search for secrets.
+	ListOverrides bool
 }
 
-// Override is a custom value and the managed value that it overrides, both as JSON. A secret is shown as "***", and an
-// unset value as "".
-type Override struct{ Path, Managed, Custom string }
-
-// Effect is how a plan handles an introduced key.
-type Effect string
-
-// The effects of an introduced key.
-const (
-	// Blocks means that the key is not accepted, so the app is blocked.
-	Blocks Effect = "blocks"
-	// Accepted means that the key takes effect (--accept-introduced).
-	Accepted Effect = "accepted"
-	// Pinned means that the custom file restores the previous value, or that the key changes nothing (--exact).
-	Pinned Effect = "pinned"
-	// Inexpressible means that no custom value can undo the key (--exact).
-	Inexpressible Effect = "inexpressible"
-)
-
-// Introduced is a leaf key that is in the managed values but not in the live values.
-type Introduced struct {
-	Path string `json:"path"`
-	// Value is the managed value as JSON, or "***" for a secret.
-	Value  string `json:"value"`
-	Effect Effect `json:"effect"`
-}
-
-// File is a file of an app.
-type File struct {
-	// Path is relative to the root of the values repo.
-	Path string `json:"path"`
-	// Change is create, update or same.
-	Change FileChange `json:"change"`
-}
-
-// FileChange is what happens to a file.
-type FileChange string
-
-// The kinds of FileChange.
-const (
-	Create FileChange = "create"
-	Update FileChange = "update"
-	Same   FileChange = "same"
-)
-
-// Summary holds the totals of a plan.
-type Summary struct {
-	// Applications counts all Applications, and Releases counts the platform's chart releases among them.
-	Applications int `json:"applications"`
-	Releases     int `json:"releases"`
-	Migrate      int `json:"migrate"`
-	Unchanged    int `json:"unchanged"`
-	Skipped      int `json:"skipped"`
-	Blocked      int `json:"blocked"`
-	// WithCustom counts the migrated and unchanged apps that have custom values.
-	WithCustom int `json:"withCustom"`
-	// Files counts the files to write.
-	Files int `json:"files"`
-}
-
-// Changes returns the files to write: value files, then the files of the parts, then Application files. The apps' files
-// are in the order of Apps.
-func (p *Plan) Changes() []gitrepo.Change {
-	var valueFiles, applications []gitrepo.Change
-	for _, a := range p.Apps {
-		for _, c := range a.changes {
-			if repofiles.IsApplication(c.Path) {
-				applications = append(applications, c)
-			} else {
-				valueFiles = append(valueFiles, c)
-			}
+// New plans the migration and writes nothing. It chooses an action for every Application, and composes the files of
+// those that migrate. It returns an error if it cannot plan at all: a requested app does not exist, the URL of the
+// values repo is unknown or ambiguous, or the repo cannot be read.
+func New(ctx context.Context, in Input, options Options) (*Plan, error) {
+	options.Verify = cmp.Or(options.Verify, VerifyValues)
+	if options.Verify == VerifyManifests && in.Capabilities == nil {
+		return nil, ErrNoKubernetes
+	}
+	p := &planner{in: in, options: options, detector: secret.New(), charts: map[chart.Source]*foundChart{}}
+	p.applied, _ = in.Managed.(*applied.Platform)
+	p.helm = cmp.Or(in.Config, &config.Config{}).Helm
+	var err error
+	if p.scanner, err = scan.New(in.Config, p.detector); err != nil {
+		return nil, err
+	}
+	if err := p.selectApps(); err != nil {
+		return nil, err
+	}
+	p.findConflicts()
+	if p.renamed, err = repofiles.RenamedApplications(in.Repo); err != nil {
+		return nil, err
+	}
+	plan := &Plan{APIVersion: APIVersion, Kind: Kind, Helm: p.helm.Version(), RootApp: p.rootApp(), keepGoing: options.KeepGoing}
+	plan.ManagedFrom = applied.Origin(p.applied)
+	p.setProofInfo(plan)
+	if p.anythingToMove() {
+		if err := p.findValuesRepo(plan); err != nil {
+			return nil, err
 		}
 	}
-	return append(append(valueFiles, p.Parts.changes()...), applications...)
+	var decisions []*decision
+	for i, a := range in.Applications {
+		if err := ctx.Err(); err != nil {
+			return nil, fmt.Errorf("plan: %w", err)
+		}
+		p.progress("planning", i+1, len(in.Applications))
+		decided, err := p.planApp(ctx, a)
+		if err != nil {
+			return nil, err
+		}
+		decisions = append(decisions, decided)
+	}
+	if err := p.prove(ctx, decisions); err != nil {
+		return nil, err
+	}
+	if err := p.warnOfDefinitions(ctx, decisions); err != nil {
+		return nil, err
+	}
+	p.warnOfHelm(plan, decisions)
+	for _, decided := range decisions {
+		plan.Apps = append(plan.Apps, decided.App)
+		if operator.Is(decided.id) && p.named[decided.source] {
+			plan.Findings = slices.Insert(plan.Findings, 0, finding.Finding{
+				Rule: "operator-moved", Severity: finding.Warning, App: decided.App.App,
+				Message: "migrating apl-operator stops its self-upgrades, which patch spec.source",
+				Next:    "leave it out, or upgrade it in git from now on",
+			})
+		}
+	}
+	slices.SortFunc(plan.Apps, func(a, b App) int {
+		// Applications with the same name are in different namespaces, so their skip reasons differ.
+		return cmp.Or(app.Compare(a.id, b.id), cmp.Compare(a.Application, b.Application), cmp.Compare(a.Reason, b.Reason))
+	})
+	plan.Findings = append(plan.Findings, p.withoutApplication()...)
+	plan.Findings = append(plan.Findings, p.unusedConfig(plan)...)
+	plan.Findings = append(plan.Findings, p.artifactsNotice()...)
+	if in.Parts != nil {
+		if err := p.planParts(ctx, plan); err != nil {
+			return nil, err
+		}
+	}
+	p.preflight(ctx, plan, decisions)
+	p.checkArtifactOwners(plan)
+	plan.finish()
+	return plan, nil
 }
 
-// finish computes the totals and replaces nil lists with empty ones.
-func (p *Plan) finish() {
-	p.Summary.Applications = len(p.Apps)
-	if p.Apps == nil {
-		p.Apps = []App{}
+// planner holds the state that all decisions share.
+type planner struct {
+	in       Input
+	options  Options
+	applied  *applied.Platform // nil when the managed values come from helmfile
+	helm     helm.Major
+	form     argocd.Form // without an ID
+	platform string      // the version in env/settings/otomi.yaml
+	settings string      // the digest of the settings
+	detector *secret.Detector
+	charts   map[chart.Source]*foundChart
+
+	scanner *scan.Scanner
+
+	named   map[*argocd.Application]bool // the Applications in Options.Apps
+	shared  map[app.ID][]string          // the names of the Applications that deploy each app
+	remote  map[app.ID]bool              // an Application of the app deploys to another cluster
+	clashes map[app.ID]app.ID
+	renamed map[string]string // Application name to file, for Applications in an unexpected file
+}
+
+func (p *planner) progress(stage string, done, total int) {
+	if p.options.Progress != nil {
+		p.options.Progress(stage, done, total)
 	}
-	if p.Findings == nil {
-		p.Findings = []finding.Finding{}
-	}
-	if p.Preflight == nil {
-		p.Preflight = []finding.Finding{}
-	}
-	p.Back = p.back()
-	for i := range p.Apps {
-		a := &p.Apps[i]
-		if a.chartRelease {
-			p.Summary.Releases++
-		}
-		switch a.Action {
-		case Migrate:
-			p.Summary.Migrate++
-		case Unchanged:
-			p.Summary.Unchanged++
-		case Skipped:
-			p.Summary.Skipped++
-		case Blocked:
-			p.Summary.Blocked++
-		}
-		if len(a.Custom) > 0 && a.Action != Blocked {
-			p.Summary.WithCustom++
-		}
-		if a.Proof == nil {
-			continue
-		}
-		switch a.Proof.Result {
-		case Equal:
-			p.Proof.Equal++
-		case Differs:
-			p.Proof.Differs++
-		case Unproven:
-			p.Proof.Unproven++
-		}
-	}
-	p.Summary.Files = len(p.Changes())
 }

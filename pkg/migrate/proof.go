@@ -105,7 +105,7 @@ const (
 	ruleHelmNulls    = "helm-nulls"
 )
 
-func (p *planner) introduceProof(plan *Plan) {
+func (p *planner) setProofInfo(plan *Plan) {
 	plan.Proof = ProofInfo{
 		Mode: p.options.Verify, Helm: p.helm.Version(),
 		ArgoCD: p.in.ArgoCD, ArgoCDHelm: argocd.BundledHelm(p.in.ArgoCD),
@@ -159,19 +159,19 @@ func (d *decision) hasNull() bool {
 
 // prove verifies every app whose files are composed. It renders in parallel, because rendering is slow.
 func (p *planner) prove(ctx context.Context, decisions []*decision) error {
-	var open []*decision
+	var toRender []*decision
 	for _, d := range decisions {
 		switch {
 		case d.custom == nil || d.blocked() && (d.kept == nil || p.options.Verify != VerifyManifests):
 		case p.options.Verify == VerifyManifests:
-			open = append(open, d)
+			toRender = append(toRender, d)
 		default:
 			d.Proof = d.proofByValues()
 		}
 	}
 	var group errgroup.Group
 	group.SetLimit(runtime.GOMAXPROCS(0))
-	for i, d := range open {
+	for i, d := range toRender {
 		if ctx.Err() != nil {
 			break
 		}
@@ -179,14 +179,14 @@ func (p *planner) prove(ctx context.Context, decisions []*decision) error {
 			d.Proof = d.proofByManifests(ctx)
 			return nil
 		})
-		p.progress("proving", i+1, len(open))
+		p.progress("proving", i+1, len(toRender))
 	}
 	_ = group.Wait()
 	if err := ctx.Err(); err != nil {
 		return fmt.Errorf("prove: %w", err)
 	}
-	for _, d := range open {
-		d.judge()
+	for _, d := range toRender {
+		d.checkProof()
 	}
 	return nil
 }
@@ -198,7 +198,7 @@ func (d *decision) proofByValues() *Proof {
 		return &Proof{Result: Unproven, Reason: "skipped (--verify=none)"}
 	case len(d.Introduced) == 0:
 		return &Proof{Result: Equal, Reason: "managed and custom values merge to exactly the live values"}
-	case d.exact():
+	case d.allPinned():
 		return &Proof{Result: Equal, Reason: "templates of chart " + d.loaded.Name() + " get the same values"}
 	}
 	proof := &Proof{Result: Differs, Reason: "the accepted keys change the values"}
@@ -209,12 +209,12 @@ func (d *decision) proofByValues() *Proof {
 }
 
 // allPinned reports whether --exact has undone every introduced key.
-func (d *decision) exact() bool {
+func (d *decision) allPinned() bool {
 	return d.options.Exact && !slices.ContainsFunc(d.Introduced, func(i Introduced) bool { return i.Effect != Pinned })
 }
 
 // checkProof blocks an app whose proof failed, or found a breaking CRD change or a change that was not accepted.
-func (d *decision) judge() {
+func (d *decision) checkProof() {
 	if d.blocked() {
 		return
 	}
@@ -229,7 +229,7 @@ func (d *decision) judge() {
 			"fix the cause, or compare only values with --verify=values")
 	case d.Proof.Result == Differs && !accepted:
 		next := "review the differences, then fix the custom file or the chart"
-		if d.options.Exact && !d.exact() {
+		if d.options.Exact && !d.allPinned() {
 			next = "--exact cannot undo the introduced keys; accept them with --accept-introduced=" + d.id.String()
 		}
 		d.block(ruleProofDiffers, "the app would change: "+d.Proof.Reason, next)

@@ -63,7 +63,7 @@ func (p *planner) suggest(want string) string {
 }
 
 // findConflicts finds apps that several Applications deploy, and apps that would share an Application file.
-func (p *planner) findTwins() {
+func (p *planner) findConflicts() {
 	p.shared, p.clashes, p.remote = map[app.ID][]string{}, map[app.ID]app.ID{}, map[app.ID]bool{}
 	var all []app.ID
 	for _, a := range p.in.Applications {
@@ -93,7 +93,7 @@ func (p *planner) findTwins() {
 }
 
 // skipReason returns why an Application is skipped, or "" if it is not.
-func (p *planner) passOver(a *argocd.Application, id app.ID, idErr error) string {
+func (p *planner) skipReason(a *argocd.Application, id app.ID, idErr error) string {
 	class, why := a.Class()
 	named := p.named[a]
 	switch {
@@ -127,7 +127,7 @@ func (p *planner) passOver(a *argocd.Application, id app.ID, idErr error) string
 func (p *planner) anythingToMove() bool {
 	return slices.ContainsFunc(p.in.Applications, func(a *argocd.Application) bool {
 		id, err := a.ID()
-		return p.passOver(a, id, err) == ""
+		return p.skipReason(a, id, err) == ""
 	})
 }
 

@@ -31,13 +31,13 @@ func (d *decision) split(ctx context.Context, raw []values.Leaf) {
 	accepted := d.options.AcceptAll || slices.Contains(d.options.Accept, d.id)
 	switch {
 	case accepted, !d.options.Exact && d.acceptedBefore():
-		d.introduce(Accepted, nil)
+		d.listIntroduced(Accepted, nil)
 		d.acceptRaw(raw)
 		d.showEffects(ctx)
 	case d.options.Exact:
 		d.pin(ctx)
 	default:
-		d.introduce(Blocks, nil)
+		d.listIntroduced(Blocks, nil)
 		next := "accept with --accept-introduced=" + d.id.String()
 		if d.mayPin(ctx) {
 			next += ", or keep the live values with --exact"
@@ -94,7 +94,7 @@ func (d *decision) mayPin(ctx context.Context) bool {
 }
 
 // listIntroduced fills d.Introduced. The keys in inexpressible get the effect Inexpressible instead of effect.
-func (d *decision) introduce(effect Effect, other []values.Path) {
+func (d *decision) listIntroduced(effect Effect, inexpressible []values.Path) {
 	isSecret := d.secretTest(d.live.Values, d.managed.Values)
 	for _, leaf := range d.diff.Introduced {
 		path := d.detector.MaskPath(leaf.Path)
@@ -102,7 +102,7 @@ func (d *decision) introduce(effect Effect, other []values.Path) {
 		if isSecret(path, leaf.Value) {
 			i.Value = redact.Mask
 		}
-		if slices.ContainsFunc(other, func(p values.Path) bool { return p.Compare(leaf.Path) == 0 }) {
+		if slices.ContainsFunc(inexpressible, func(p values.Path) bool { return p.Compare(leaf.Path) == 0 }) {
 			i.Effect = Inexpressible
 		}
 		d.Introduced = append(d.Introduced, i)
@@ -114,7 +114,7 @@ func (d *decision) introduce(effect Effect, other []values.Path) {
 func (d *decision) pin(ctx context.Context) {
 	c := d.chart(ctx)
 	if c == nil {
-		d.introduce(Blocks, nil)
+		d.listIntroduced(Blocks, nil)
 		return
 	}
 	before := d.effective(c, d.live.Values, "the live values")
@@ -123,11 +123,11 @@ func (d *decision) pin(ctx context.Context) {
 		before = nil
 	}
 	if before == nil {
-		d.introduce(Blocks, nil)
+		d.listIntroduced(Blocks, nil)
 		return
 	}
 	inexpressible := d.diff.Pin(d.managed.Values, before)
-	d.introduce(Pinned, inexpressible)
+	d.listIntroduced(Pinned, inexpressible)
 	if d.options.Verify == VerifyManifests {
 		d.diff.Null(inexpressible) // the rendered manifests will show whether that is enough
 		return
@@ -148,10 +148,10 @@ func (d *decision) pin(ctx context.Context) {
 }
 
 // effective returns the values that the chart's templates get. If Helm rejects them, it blocks the app and returns nil.
-func (d *decision) effective(c *chart.Chart, user map[string]any, whose string) map[string]any {
+func (d *decision) effective(c *chart.Chart, user map[string]any, name string) map[string]any {
 	out, err := c.Effective(user)
 	if err != nil {
-		d.block("values-unproven", "Helm cannot evaluate "+whose+": "+err.Error(), "fix the values or the chart")
+		d.block("values-unproven", "Helm cannot evaluate "+name+": "+err.Error(), "fix the values or the chart")
 		return nil
 	}
 	return out
@@ -160,7 +160,7 @@ func (d *decision) effective(c *chart.Chart, user map[string]any, whose string) 
 // showEffects warns if accepted keys also change other values, through subchart conditions and tags, globals or
 // imported values.
 func (d *decision) showEffects(ctx context.Context) {
-	if why := d.chartNotAtHand(ctx); why != "" {
+	if why := d.chartUnavailable(ctx); why != "" {
 		d.add(finding.Finding{Rule: "introduced-effects", Severity: finding.Warning,
 			Message: "side effects of the added keys not checked: " + why, Next: "pass --charts DIR"})
 		return

@@ -11,7 +11,7 @@ import (
 )
 
 // warnChartNote adds the note of a located chart or repo as a warning, once per app.
-func (d *decision) note(l *chart.Located) {
+func (d *decision) warnChartNote(l *chart.Located) {
 	if note := l.Note(); note != "" && !d.noted[note] {
 		d.noted[note] = true
 		d.add(finding.Finding{Rule: ruleChartNote, Severity: finding.Warning, Message: note})
@@ -21,10 +21,10 @@ func (d *decision) note(l *chart.Located) {
 // checkOverrides blocks an app if its chart folder has a file that Argo CD merges over the Application's source. Image
 // updaters write such files. The check runs only if the chart is located for another reason.
 func (d *decision) checkOverrides(l *chart.Located) {
-	if d.overrides {
+	if d.overridesChecked {
 		return
 	}
-	d.overrides = true
+	d.overridesChecked = true
 	for _, name := range d.source.OverrideFiles() {
 		if _, err := l.ReadFile(name); !errors.Is(err, fs.ErrNotExist) {
 			d.block(argocd.RuleSource, "cannot migrate the source overrides in "+name,

@@ -12,7 +12,7 @@ import (
 )
 
 // unusedConfig warns about entries of .apl.yaml that have no effect because they are outdated or misspelt.
-func (p *planner) idle(plan *Plan) []finding.Finding {
+func (p *planner) unusedConfig(plan *Plan) []finding.Finding {
 	read, scanned := map[app.ID]bool{}, map[string]bool{}
 	for _, a := range p.in.Applications {
 		if id, err := a.ID(); err == nil {
