@@ -48,7 +48,7 @@ func (p *planner) readApplications() error {
 				f.Line, f.Column, f.Message = at.Line, at.Column, at.Message
 			}
 			p.plan.Findings = append(p.plan.Findings, f)
-			if id, ok := byFile(p, path); ok {
+			if id, ok := appOfFile(p, path); ok {
 				p.files[id] = &applicationFile{path: path, text: text}
 			}
 		case file != nil:
@@ -59,7 +59,7 @@ func (p *planner) readApplications() error {
 }
 
 // appOfFile returns the ID of the release whose Application file has the given path.
-func byFile(p *planner, path string) (app.ID, bool) {
+func appOfFile(p *planner, path string) (app.ID, bool) {
 	for r := range p.in.Registry.All() {
 		if layout.ApplicationFile(r.ID) == path {
 			return r.ID, true
@@ -106,7 +106,7 @@ func (p *planner) readRepos() error {
 			repos[[2]string{url, strings.TrimPrefix(revision, "refs/heads/")}]++
 		}
 	}
-	p.charts = cmp.Or(p.options.ChartsURL, most(charts))
+	p.charts = cmp.Or(p.options.ChartsURL, mostCommon(charts))
 	p.form = argocd.Form{ValuesRepoURL: p.options.ValuesURL, ValuesRevision: p.options.ValuesRevision}
 	var all []string
 	for repo := range repos {
@@ -137,7 +137,7 @@ func (p *planner) readRepos() error {
 }
 
 // mostCommon returns the key with the highest count. On a tie, it returns the one that sorts first.
-func most(counts map[string]int) string {
+func mostCommon(counts map[string]int) string {
 	best := ""
 	for text, n := range counts {
 		if n > counts[best] || n == counts[best] && text < best {

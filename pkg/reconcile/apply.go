@@ -46,7 +46,7 @@ func (p *Plan) Message() string {
 	if n := p.Summary.Update + p.Summary.Add + p.Summary.Remove; n > 0 {
 		what = append(what, finding.Count(n, "app"))
 	}
-	if n := p.objects(); n > 0 {
+	if n := p.changedArtifacts(); n > 0 {
 		what = append(what, finding.Count(n, "artifact"))
 	}
 	fmt.Fprintf(&b, "Reconcile %s with the platform [ci skip]\n\nWritten by kubectl apl reconcile.\n", strings.Join(what, " and "))
@@ -65,14 +65,14 @@ func (p *Plan) Message() string {
 		}
 		fmt.Fprintf(&b, "* %s: %s\n  %s\n", a.App, a.Action, strings.Join(files, "\n  "))
 	}
-	if p.objects() > 0 {
+	if p.changedArtifacts() > 0 {
 		b.WriteString("\nArtifacts:\n" + p.Artifacts.Body())
 	}
 	return b.String()
 }
 
 // changedArtifacts counts the artifact files that change.
-func (p *Plan) objects() int {
+func (p *Plan) changedArtifacts() int {
 	if p.Artifacts == nil || finding.HasError(p.Findings) {
 		return 0
 	}

@@ -45,7 +45,7 @@ func (d *decision) decide() error {
 		return d.followOperator()
 	}
 	on := d.release.Present()
-	if d.gateDiffers(on) {
+	if d.checkGate(on) {
 		return nil
 	}
 	if on && strings.HasPrefix(d.release.Chart, chartsPrefix) && (!fs.ValidPath(d.chartPath()) || d.chartPath() == ".") {
@@ -55,18 +55,18 @@ func (d *decision) decide() error {
 	}
 	switch {
 	case on && d.file == nil:
-		return d.come()
+		return d.planAdd()
 	case on:
-		return d.keep()
+		return d.planUpdate()
 	case d.file != nil:
-		return d.remove()
+		return d.planRemove()
 	}
 	return nil
 }
 
 // planAdd plans the files of an enabled app that has no Application file. An existing custom file shows that the app
 // was migrated before. Without one, the app must be confirmed as new, or its live overrides could be lost.
-func (d *decision) come() error {
+func (d *decision) planAdd() error {
 	_, known, err := repofiles.ReadOrFollow(d.in.Repo, layout.CustomFile(d.id))
 	if err != nil {
 		return fmt.Errorf("read %s: %w", layout.CustomFile(d.id), err)
@@ -74,7 +74,7 @@ func (d *decision) come() error {
 	accepted := d.options.AcceptAll || slices.Contains(d.options.Accept, d.id)
 	switch {
 	case d.in.Live[d.id] && !known:
-		d.notMigrated()
+		d.skipNotMigrated()
 		return nil
 	case !known && !accepted && d.in.Live == nil:
 		d.Action, d.Reason = Skipped, "not in git: new, or not migrated yet"
@@ -84,7 +84,7 @@ func (d *decision) come() error {
 		return nil
 	}
 	d.Action, d.Reason = Add, "enabled"
-	if taken, err := d.taken(); taken || err != nil {
+	if blocked, err := d.blockIfFileConflict(); blocked || err != nil {
 		return err
 	}
 	inline, form := d.template()
@@ -105,7 +105,7 @@ func (d *decision) come() error {
 	for _, f := range d.scanner.Object(d.id, layout.ApplicationFile(d.id), object) {
 		d.add(f)
 	}
-	if err := d.values(); err != nil {
+	if err := d.planValues(); err != nil {
 		return err
 	}
 	d.write(layout.ApplicationFile(d.id), nil, text, "")
@@ -128,7 +128,7 @@ func (d *decision) template() (*argocd.Application, argocd.Form) {
 	return argocd.Made(d.id, d.charts, d.chartPath(), d.version), form
 }
 
-func (d *decision) notMigrated() {
+func (d *decision) skipNotMigrated() {
 	d.Action, d.Reason = Skipped, "live, but not migrated yet"
 	d.add(finding.Finding{Rule: ruleNew, Severity: finding.Warning, Message: "the app is live, but not migrated yet",
 		Next: "kubectl apl migrate " + d.id.String()})
@@ -146,24 +146,24 @@ func (d *decision) chartPath() string {
 }
 
 // planUpdate brings the files of an app up to date.
-func (d *decision) keep() error {
+func (d *decision) planUpdate() error {
 	d.Action, d.Reason = Same, "up to date"
 	if d.file.application == nil {
 		d.block(ruleOtherFile, "cannot read the Application file", "fix "+d.file.path)
 		return nil
 	}
-	if d.clash() {
+	if d.blockIfNameClash() {
 		return nil
 	}
-	if err := d.values(); err != nil {
+	if err := d.planValues(); err != nil {
 		return err
 	}
-	return d.chart()
+	return d.planChart()
 }
 
 // planChart sets the chart in the Application file to the platform's version, as the operator does. It keeps a chart
 // from another repo, because a user chose that chart.
-func (d *decision) chart() error {
+func (d *decision) planChart() error {
 	source, err := d.file.application.ChartSource()
 	if err != nil {
 		d.block(ruleOtherFile, err.Error(), "fix "+d.file.path)
@@ -171,9 +171,9 @@ func (d *decision) chart() error {
 	}
 	ownChart := source.Path == "" || source.RepoURL != d.charts || !strings.HasPrefix(d.release.Chart, chartsPrefix)
 	if d.version == "" || ownChart && d.applied == nil { // followOperator has compared the repositories
-		return d.change(d.file.text)
+		return d.planApplicationFile(d.file.text)
 	}
-	text, anew, err := argocd.WithChart(d.file.text, d.chartPath(), d.version)
+	text, rewritten, err := argocd.WithChart(d.file.text, d.chartPath(), d.version)
 	if err != nil {
 		d.block(ruleOtherFile, err.Error(), "fix "+d.file.path)
 		return nil
@@ -181,31 +181,31 @@ func (d *decision) chart() error {
 	if !argo.SameRevision(source.TargetRevision, d.version) {
 		d.inputs = append(d.inputs, valuefile.Inputs{Version: source.TargetRevision}.Changed(valuefile.Inputs{Version: d.version})...)
 	}
-	if anew {
+	if rewritten {
 		d.add(finding.Finding{Rule: ruleOtherFile, Severity: finding.Warning, File: d.file.path,
 			Message: "the file is rewritten and loses its comments"})
 	}
-	if err := d.change(text); err != nil {
+	if err := d.planApplicationFile(text); err != nil {
 		return err
 	}
-	return d.leftChart()
+	return d.planUncommittedChart()
 }
 
 // planApplicationFile writes the Application file if text differs from it, or if HEAD lacks it. It leaves other
 // uncommitted edits of a tracked file for the user to commit.
-func (d *decision) change(text []byte) error {
+func (d *decision) planApplicationFile(text []byte) error {
 	committed, err := d.inHead(d.file.path)
 	if err != nil {
 		return err
 	}
 	if !committed {
-		d.search(d.file.path, text)
+		d.scanUncommitted(d.file.path, text)
 	}
 	switch {
 	case !charset.SameText(d.file.text, text):
-		d.write(d.file.path, d.file.text, text, otherChart)
+		d.write(d.file.path, d.file.text, text, reasonChart)
 	case !committed:
-		d.write(d.file.path, d.file.text, text, uncommitted)
+		d.write(d.file.path, d.file.text, text, reasonUncommitted)
 	}
 	return nil
 }
@@ -224,7 +224,7 @@ func (d *decision) inHead(path string) (bool, error) {
 
 // planRemove deletes the Application file of a disabled app. It blocks the app if the Application is unprotected,
 // because Argo CD would then delete it with its resources, or if the file also defines other objects.
-func (d *decision) remove() error {
+func (d *decision) planRemove() error {
 	d.Action, d.Reason = Remove, "disabled"
 	if d.file.application == nil {
 		d.block(ruleOtherFile, "cannot read the Application file", "fix "+d.file.path)
@@ -236,7 +236,7 @@ func (d *decision) remove() error {
 				argocd.SyncOptionsAnnotation, d.file.application.Protection(), d.file.path))
 		return nil
 	}
-	if holdsMore(d.file.text) {
+	if hasMoreDocuments(d.file.text) {
 		d.block(ruleOtherFile, "the app is disabled, but its Application file has other resources",
 			"move the rest of "+d.file.path+" to separate files")
 		return nil
@@ -255,9 +255,9 @@ func (d *decision) remove() error {
 }
 
 // write adds a file change to the plan. existing is nil for a new file.
-func (d *decision) write(path string, there, data []byte, reason string) {
+func (d *decision) write(path string, existing, data []byte, reason string) {
 	change := UpdateFile
-	if there == nil {
+	if existing == nil {
 		change = CreateFile
 	}
 	d.changes = append(d.changes, gitrepo.Change{Path: path, Data: data})

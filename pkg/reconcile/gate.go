@@ -10,7 +10,7 @@ import (
 // checkGate adds a finding if the registry and the settings disagree on whether the app is enabled. One of them is then
 // outdated or from another platform. If an Application file would be added or removed, it blocks the app and returns
 // true.
-func (d *decision) gateDiffers(on bool) bool {
+func (d *decision) checkGate(on bool) bool {
 	if d.in.Gate == nil {
 		return false
 	}
@@ -23,10 +23,10 @@ func (d *decision) gateDiffers(on bool) bool {
 	if on {
 		f.Message = "enabled in the registry but not in the settings: " + why
 	}
-	switch here := d.file != nil; {
-	case here != on:
+	switch hasFile := d.file != nil; {
+	case hasFile != on:
 		f.Severity = finding.Error
-	case !here:
+	case !hasFile:
 		d.Action, d.Reason = Skipped, "disabled in the registry"
 	}
 	d.add(f)

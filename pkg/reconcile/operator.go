@@ -41,7 +41,7 @@ func (p *planner) appliedVersion() string {
 			counts[written.Source.TargetRevision]++
 		}
 	}
-	return most(counts)
+	return mostCommon(counts)
 }
 
 // checkOperator warns when spec.source may be out of date.
@@ -74,7 +74,7 @@ func (d *decision) followOperator() error {
 			if d.file == nil {
 				return nil
 			}
-			return d.remove()
+			return d.planRemove()
 		}
 	}
 	written, found := d.applied.Get(d.id)
@@ -83,23 +83,23 @@ func (d *decision) followOperator() error {
 	case !found:
 		d.Action, d.Reason = Skipped, applied.NoSource
 	case d.file == nil && !written.Live.HasSources():
-		d.notMigrated()
+		d.skipNotMigrated()
 	case d.applied.Stopped():
 		d.Action, d.Reason = Skipped, "apl-operator is not running"
 	case d.version != "" && argocd.CheckRevision(d.version) != nil:
 		d.block(ruleCharts, "spec.source.targetRevision is not a valid revision", "correct the platform's version")
-	case d.otherRepository(written):
+	case d.skipOtherRepository(written):
 	case d.file == nil:
-		return d.come()
+		return d.planAdd()
 	default:
-		return d.keep()
+		return d.planUpdate()
 	}
 	return nil
 }
 
 // skipOtherRepository skips an app whose spec.source has another chart repository than git. Permission to patch an
 // Application must not be enough to change its repository in git, and the values may not fit the chart in git.
-func (d *decision) otherRepository(written applied.Release) bool {
+func (d *decision) skipOtherRepository(written applied.Release) bool {
 	moved := written.Live
 	if d.file != nil && d.file.application != nil {
 		moved = d.file.application

@@ -1,155 +1,257 @@
-// Package reconcile keeps a migrated values repo up to date with the platform. It plans the changes to managed values,
-// Application files and artifacts as a single commit. It never edits custom values, and never changes a cluster. The
-// caller supplies the platform's releases and values, and the repo, in Input.
 package reconcile
 
 import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/confignames"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
+	"github.com/kubectl-apl/kubectl-apl/pkg/release"
+	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// APIVersion and Kind identify a Plan in JSON and YAML output.
+// Rule IDs of findings.
 const (
-	APIVersion = "kubectl-apl/v1"
-	Kind       = "ReconcilePlan"
+	ruleNew       = "app-not-in-git"
+	ruleGate      = "gate-differs"
+	ruleOrphan    = "orphan-application"
+	ruleRemoved   = "application-removed"
+	ruleOtherFile = "application-file"
+	ruleUnseen    = "artifacts-not-rendered"
+	ruleCharts    = "charts-repo-unknown"
 )
 
-// Action is what a plan does with an app.
-type Action string
-
-// The actions of an App.
-const (
-	// Same means that the app's files are up to date.
-	Same Action = "same"
-	// Update means that some of the app's files change.
-	Update Action = "update"
-	// Add means that the app is enabled and gets an Application file.
-	Add Action = "add"
-	// Remove means that the app is disabled and its Application file is deleted. Its value files stay.
-	Remove Action = "remove"
-	// Blocked means that the app cannot be updated. The findings give the reasons.
-	Blocked Action = "blocked"
-	// Skipped means that the app is left alone, for example because it is excluded or not migrated yet.
-	Skipped Action = "skipped"
-)
-
-// Change is what happens to a file.
-type Change string
-
-// The kinds of Change.
-const (
-	CreateFile Change = "create"
-	UpdateFile Change = "update"
-	DeleteFile Change = "delete"
-)
-
-// Plan describes which files change, and why. Its exported fields contain no secrets.
-type Plan struct {
-	APIVersion string `json:"apiVersion"`
-	Kind       string `json:"kind"`
-	// Version is the platform version, which is also the charts' revision. If it is empty, no chart is updated.
-	Version string `json:"version"`
-	// ManagedFrom is the source of the releases and managed values: "spec.source" or "helmfile".
-	ManagedFrom string `json:"managedFrom"`
-	// Inputs describes the inputs that changed since the outdated files were written.
-	Inputs []string `json:"inputs"`
-	// Apps is sorted by namespace and release name.
-	Apps []App `json:"apps"`
-	// Artifacts is the plan for the objects of -artifacts releases. It is nil if they were not checked.
-	Artifacts *publish.Plan `json:"artifacts,omitempty"`
-	// Findings holds the findings that belong to no entry of Apps.
-	Findings []finding.Finding `json:"findings"`
-	Summary  Summary           `json:"summary"`
-	// Commit is the hash of the new commit, or empty if none was made.
-	Commit string `json:"commit,omitempty"`
-	// Git lists why the commit needs the git binary. It is empty if the binary is not needed.
-	Git []string `json:"git,omitempty"`
-	// Pushed is the remote branch that the commit was pushed to. It is empty without --push.
-	Pushed string `json:"pushed,omitempty"`
-
-	keepGoing bool
+// Managed reads the values that the platform computes for an app. name identifies their source in messages. If the app
+// has no such values, the error wraps fs.ErrNotExist.
+type Managed interface {
+	Read(id app.ID) (data []byte, name string, err error)
 }
 
-// App is the plan for one app.
-type App struct {
-	// App is the app ID, namespace/releaseName.
-	App      string            `json:"app"`
-	Action   Action            `json:"action"`
-	Reason   string            `json:"reason"`
-	Files    []File            `json:"files"`
-	Findings []finding.Finding `json:"findings"`
-
-	changes []gitrepo.Change
-	inputs  []string
+// Files reads the values repo.
+type Files interface {
+	// List returns the paths of the work tree's files under a folder.
+	List(folder string) ([]string, error)
+	// ReadFile returns a file of the work tree. found is false if it does not exist.
+	ReadFile(path string) (data []byte, found bool, err error)
+	// HeadFile returns a file of the HEAD commit. found is false if it does not exist.
+	HeadFile(path string) (data []byte, found bool, err error)
 }
 
-// File is a file that changes.
-type File struct {
-	Path   string `json:"path"`
-	Change Change `json:"change"`
+// Gate reports whether the repo's settings enable a release. why names the deciding settings. known is false if they
+// are not set, or if no setting controls the release.
+type Gate func(id app.ID) (on, known bool, why string)
+
+// Input holds the data and the dependencies of a plan.
+type Input struct {
+	Registry *release.Registry
+	Managed  Managed
+	Gate     Gate
+	// Live is the set of apps that have a live Application, or nil if the cluster was not read. An Application without a
+	// valid ID counts for every release with the same app name.
+	Live   map[app.ID]bool
+	Repo   Files
+	Config *config.Config
+	// Artifacts is the plan for the objects of -artifacts releases. If it is nil, their files do not change.
+	Artifacts *publish.Plan
+	// Unseen lists the -artifacts releases that have objects in git but could not be rendered.
+	Unseen []string
 }
 
-// Summary counts the apps of a plan by action.
-type Summary struct {
-	Same    int `json:"same"`
-	Update  int `json:"update"`
-	Add     int `json:"add"`
-	Remove  int `json:"remove"`
-	Blocked int `json:"blocked"`
-	Skipped int `json:"skipped"`
-	// Files counts the files that change.
-	Files int `json:"files"`
+// Options configure a reconciliation.
+type Options struct {
+	// AcceptAll and Accept confirm that all, or the listed, enabled apps without files are new and need no migration.
+	AcceptAll bool
+	Accept    []app.ID
+	// Version overrides the platform version in the settings.
+	Version string
+	// ChartsURL, ValuesURL and ValuesRevision override the repos found in the existing Application files.
+	ChartsURL, ValuesURL, ValuesRevision string
+	// KeepGoing commits the apps that are not blocked, even if others are.
+	KeepGoing bool
+	// WorkTree compares the files only with the work tree, and ignores HEAD (--no-commit).
+	WorkTree bool
 }
 
-// Blocked reports whether an app is blocked, the artifacts are refused, or Findings has an error.
-func (p *Plan) Blocked() bool {
-	return p.Summary.Blocked > 0 || p.Artifacts != nil && p.Artifacts.Refused() || finding.HasError(p.Findings)
-}
-
-// Held reports whether the plan must not be written: it is Blocked, and Options.KeepGoing is not set.
-func (p *Plan) Held() bool { return p.Blocked() && !p.keepGoing }
-
-// Changes returns the file changes in this order: deleted Application files, value files, artifacts, and written
-// Application files. It omits the artifacts if they are blocked.
-func (p *Plan) Changes() []gitrepo.Change {
-	var removed, values, applications []gitrepo.Change
-	for i := range p.Apps {
-		for _, c := range p.Apps[i].changes {
-			switch {
-			case c.Delete:
-				removed = append(removed, c)
-			case repofiles.IsApplication(c.Path):
-				applications = append(applications, c)
-			default:
-				values = append(values, c)
-			}
+// New plans the changes that bring the repo up to date with the platform, and writes nothing. It returns an error if
+// the repo cannot be read, or if the version, a URL, the registry or a secret exception is invalid.
+func New(ctx context.Context, in Input, options Options) (*Plan, error) {
+	platform, _ := in.Managed.(*applied.Platform)
+	if platform == nil && in.Registry.Len() == 0 { // a failed helmfile run must not pass as up to date
+		return nil, errors.New("the release registry is empty; generate it with helmfile list --output json")
+	}
+	detector := secret.New()
+	scanner, err := scan.New(in.Config, detector)
+	if err != nil {
+		return nil, err
+	}
+	p := &planner{in: in, options: options, scanner: scanner, detector: detector, applied: platform,
+		plan: &Plan{APIVersion: APIVersion, Kind: Kind, ManagedFrom: applied.Origin(platform), Inputs: []string{}, keepGoing: options.KeepGoing}}
+	if err := p.readSettings(); err != nil {
+		return nil, err
+	}
+	if err := p.readApplications(); err != nil {
+		return nil, err
+	}
+	if p.renamed, err = repofiles.RenamedApplications(in.Repo); err != nil {
+		return nil, err
+	}
+	if err := p.readRepos(); err != nil {
+		return nil, err
+	}
+	p.readClashes()
+	for _, id := range options.Accept {
+		if _, known := in.Registry.Get(id); !known {
+			return nil, fmt.Errorf("--accept-new: the release registry has no release %s", id)
 		}
 	}
-	if p.Artifacts != nil && !finding.HasError(p.Findings) {
-		values = append(values, p.Artifacts.Changes()...)
+	p.checkOperator()
+	for _, r := range p.releases() {
+		if err := ctx.Err(); err != nil {
+			return nil, fmt.Errorf("plan: %w", err)
+		}
+		if r.Artifacts() || app.IsTeam(r.ID.Namespace) {
+			continue
+		}
+		d := &decision{planner: p, id: r.ID, release: r, file: p.files[r.ID], version: p.plan.Version}
+		d.App = App{App: r.ID.String(), Files: []File{}, Findings: []finding.Finding{}}
+		if err := d.decide(); err != nil {
+			return nil, err
+		}
+		if d.Action == "" {
+			continue // a disabled app without a file, or apl-operator
+		}
+		slices.SortStableFunc(d.Findings, finding.Compare)
+		p.plan.Apps = append(p.plan.Apps, d.App)
 	}
-	return append(append(removed, values...), applications...)
+	p.plan.Findings = append(p.plan.Findings, confignames.UnknownApps(in.Config, in.Registry, p.withoutRelease()...)...)
+	p.warnOfOrphans()
+	p.addArtifacts()
+	p.plan.finish()
+	return p.plan, nil
 }
 
-func (p *Plan) finish() {
-	if p.Apps == nil {
-		p.Apps = []App{}
+// planner holds the state that all decisions share.
+type planner struct {
+	in      Input
+	options Options
+	plan    *Plan
+	applied *applied.Platform // nil when the managed values come from helmfile
+	scanner *scan.Scanner
+	// detector masks keys that are secrets themselves.
+	detector *secret.Detector
+
+	settings string // the digest of the settings
+	files    map[app.ID]*applicationFile
+	// renamed maps an Application name to its file, for Applications in an unexpected file.
+	renamed map[string]string
+	clashes map[app.ID]app.ID
+	form    argocd.Form // without an ID
+	charts  string      // the URL of the platform's charts repo
+}
+
+// readSettings reads the digest of the settings and the platform version.
+func (p *planner) readSettings() (err error) {
+	if p.settings, err = valuefile.Settings(p.in.Repo); err != nil {
+		return err
 	}
-	if p.Findings == nil {
-		p.Findings = []finding.Finding{}
+	if p.applied != nil {
+		p.plan.Version = p.appliedVersion()
+		return nil
 	}
-	for i := range p.Apps {
-		if a := &p.Apps[i]; a.Action == Blocked {
-			a.changes, a.inputs, a.Files = nil, nil, []File{}
+	data, found, err := p.in.Repo.ReadFile(layout.SettingsFile)
+	if err != nil {
+		return fmt.Errorf("read %s: %w", layout.SettingsFile, err)
+	}
+	var version string
+	if found {
+		if version, err = platformVersion(data, p.options.Version == ""); err != nil {
+			return err
 		}
 	}
-	p.Inputs = p.changedInputs()
-	counts := map[Action]*int{Same: &p.Summary.Same, Update: &p.Summary.Update, Add: &p.Summary.Add,
-		Remove: &p.Summary.Remove, Blocked: &p.Summary.Blocked, Skipped: &p.Summary.Skipped}
-	for i := range p.Apps {
-		*counts[p.Apps[i].Action]++
+	from := "--revision"
+	if p.options.Version == "" {
+		from = layout.SettingsFile + ", spec.version"
 	}
-	p.Summary.Files = len(p.Changes())
+	p.plan.Version = strings.TrimSpace(cmp.Or(p.options.Version, version))
+	if p.plan.Version == "" {
+		return nil
+	}
+	if err := argocd.CheckRevision(p.plan.Version); err != nil {
+		return fmt.Errorf("platform version (%s): %w", from, err)
+	}
+	return nil
+}
+
+// addArtifacts adds the plan for the -artifacts releases. It blocks the removal of a release's files if the registry
+// disables the release but the settings enable it.
+func (p *planner) addArtifacts() {
+	p.plan.Artifacts = p.in.Artifacts
+	if len(p.in.Unseen) > 0 {
+		p.plan.Findings = append(p.plan.Findings, finding.Finding{Rule: ruleUnseen, Severity: finding.Error,
+			Message: "cannot render the artifacts of " + phrase.List(p.in.Unseen, 3),
+			Next:    "pass --charts DIR, --rendered DIR or --skip-artifacts"})
+	}
+	if p.in.Artifacts == nil || p.in.Gate == nil {
+		return
+	}
+	for _, r := range p.in.Artifacts.Releases {
+		id, err := app.Parse(r.App)
+		entry, _ := p.in.Registry.Get(id)
+		removes := slices.ContainsFunc(r.Objects, func(o publish.Object) bool { return o.Action == publish.Remove })
+		if err != nil || entry.Present() || !removes {
+			continue
+		}
+		if on, known, why := p.in.Gate(id); known && on {
+			p.plan.Findings = append(p.plan.Findings, finding.Finding{Rule: ruleGate, Severity: finding.Error, App: r.App,
+				Message: "enabled in the settings but not in the registry: " + why + "; its files would be removed",
+				Next:    gateNext(why)})
+		}
+	}
+}
+
+// platformVersion returns spec.version of the settings, or "" if it is unset. If the version is needed, it must be a
+// string, because YAML reads an unquoted 1.10 as 1.1.
+func platformVersion(settings []byte, needed bool) (string, error) {
+	doc, err := values.Parse(layout.SettingsFile, settings)
+	if err != nil {
+		return "", err
+	}
+	at := values.Path{}.Key("spec").Key("version")
+	v, _ := values.Lookup(doc.Values, at)
+	version, text := v.(string)
+	if v == nil || text || !needed {
+		return version, nil
+	}
+	line, column := doc.Position(at)
+	return "", &values.Error{Name: layout.SettingsFile, Line: line, Column: column,
+		Message: "spec.version must be a string; quote it, or pass --revision"}
+}
+
+// warnOfOrphans warns about Application files of platform apps that have no release in the registry.
+func (p *planner) warnOfOrphans() {
+	for id, file := range p.files {
+		if _, known := p.in.Registry.Get(id); known || operator.Is(id) || p.applied != nil {
+			continue
+		}
+		p.plan.Findings = append(p.plan.Findings, finding.Finding{Rule: ruleOrphan, Severity: finding.Warning, App: id.String(), File: file.path,
+			Message: "release not found in the registry; the file is kept",
+			Next:    "check that the registry matches this platform; if the app is gone, delete the file"})
+	}
+	slices.SortFunc(p.plan.Findings, finding.Compare)
 }

@@ -16,7 +16,7 @@ import (
 )
 
 // planValues brings both value files up to date.
-func (d *decision) values() error {
+func (d *decision) planValues() error {
 	doc, problem := valuesinput.Managed(d.in.Managed.Read(d.id))
 	if doc == nil {
 		d.add(problem)
@@ -30,30 +30,30 @@ func (d *decision) values() error {
 	for _, f := range d.scanner.Values(d.id, layout.ManagedFile(d.id), doc, above) {
 		d.add(f)
 	}
-	if err := d.managed(doc, file, inputs); err != nil {
+	if err := d.planManaged(doc, file, inputs); err != nil {
 		return err
 	}
-	return d.custom()
+	return d.planCustom()
 }
 
 // planCustom makes sure that the custom file exists and is committed. It never changes an existing file.
-func (d *decision) custom() error {
+func (d *decision) planCustom() error {
 	path := layout.CustomFile(d.id)
-	there, found, err := repofiles.ReadOrFollow(d.in.Repo, path)
+	existing, found, err := repofiles.ReadOrFollow(d.in.Repo, path)
 	if err != nil {
 		return fmt.Errorf("read %s: %w", path, err)
 	}
 	if !found {
 		return d.newCustom(path)
 	}
-	if f, encrypted := valuesinput.Encrypted(path, there); encrypted {
+	if f, encrypted := valuesinput.Encrypted(path, existing); encrypted {
 		f.Severity = finding.Warning // only a warning, because the file is not changed
 		d.add(f)
 	}
 	committed, err := d.inHead(path)
 	if err == nil && !committed {
-		d.search(path, there)
-		d.write(path, there, there, uncommitted)
+		d.scanUncommitted(path, existing)
+		d.write(path, existing, existing, reasonUncommitted)
 	}
 	return err
 }
@@ -61,44 +61,44 @@ func (d *decision) custom() error {
 // newCustom writes an empty custom file, unless the old one may have been renamed. Argo CD syncs nothing while the file
 // is missing; with an empty one it would sync the app without its overrides.
 func (d *decision) newCustom(file string) error {
-	beside, err := d.in.Repo.List(path.Dir(file))
-	if other := repofiles.RenamedValueFile(file, beside); other != "" {
+	siblings, err := d.in.Repo.List(path.Dir(file))
+	if other := repofiles.RenamedValueFile(file, siblings); other != "" {
 		d.block("value-file-missing", file+" is missing, and "+other+" may hold its overrides", "rename that file, or remove it")
 		return nil
 	}
-	d.write(file, nil, valuefile.Custom(nil), missing)
+	d.write(file, nil, valuefile.Custom(nil), reasonMissing)
 	return err
 }
 
 // planManaged writes the managed file if its values differ from those in the repo.
-func (d *decision) managed(doc *values.Document, file []byte, inputs valuefile.Inputs) error {
+func (d *decision) planManaged(doc *values.Document, file []byte, inputs valuefile.Inputs) error {
 	path := layout.ManagedFile(d.id)
-	there, found, err := d.in.Repo.ReadFile(path)
+	existing, found, err := d.in.Repo.ReadFile(path)
 	if err != nil {
 		return fmt.Errorf("read %s: %w", path, err)
 	}
-	body, was, intact := valuefile.ReadManaged(there)
+	body, was, intact := valuefile.ReadManaged(existing)
 	if err := d.reportHidden(body, doc); err != nil {
 		return err
 	}
 	if text := []byte(doc.Text()); intact && (charset.SameText(body, text) || valuesinput.SameMeaning(body, text)) {
-		return d.left(path, there)
+		return d.planUncommittedValues(path, existing)
 	}
 	if !found {
-		d.write(path, nil, file, missing)
+		d.write(path, nil, file, reasonMissing)
 		return nil
 	}
-	if f, encrypted := valuesinput.Encrypted(path, there); encrypted {
+	if f, encrypted := valuesinput.Encrypted(path, existing); encrypted {
 		d.add(f)
 		return nil
 	}
-	reason := computed
+	reason := reasonComputed
 	if !intact {
-		reason = editedFile
-		d.edited(path, body, doc)
+		reason = reasonEdited
+		d.warnOfEdits(path, body, doc)
 	}
 	d.inputs = was.Changed(inputs)
-	d.write(path, there, file, reason)
+	d.write(path, existing, file, reason)
 	return d.keepRawValues(body, doc)
 }
 
@@ -106,7 +106,7 @@ func (d *decision) managed(doc *values.Document, file []byte, inputs valuefile.I
 const maxLost = 10
 
 // warnOfEdits warns that a managed file was edited by hand, and lists the keys that are overwritten.
-func (d *decision) edited(path string, body []byte, doc *values.Document) {
+func (d *decision) warnOfEdits(path string, body []byte, doc *values.Document) {
 	f := finding.Finding{Rule: "managed-edited", Severity: finding.Warning, File: path,
 		Message: "manual edits are overwritten", Next: "put overrides in " + layout.CustomFile(d.id)}
 	if was, err := values.Parse(path, body); err == nil {
@@ -127,11 +127,11 @@ func (d *decision) edited(path string, body []byte, doc *values.Document) {
 
 // The reasons for an Update. An app's first change sets its Reason.
 const (
-	computed    = "managed values changed"
-	editedFile  = "managed values were edited by hand"
-	missing     = "a value file is missing"
-	uncommitted = "a file is not committed"
-	otherChart  = "chart path or version changed"
+	reasonComputed    = "managed values changed"
+	reasonEdited      = "managed values were edited by hand"
+	reasonMissing     = "a value file is missing"
+	reasonUncommitted = "a file is not committed"
+	reasonChart       = "chart path or version changed"
 )
 
 // keepRawValues blocks an update of the managed file that would drop an override: one of the app's _rawValues that the

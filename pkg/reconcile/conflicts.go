@@ -25,7 +25,7 @@ func (p *planner) readClashes() {
 }
 
 // blockIfNameClash blocks an app that shares its app name with another, because its managed values are ambiguous.
-func (d *decision) clash() bool {
+func (d *decision) blockIfNameClash() bool {
 	other, clash := d.clashes[d.id]
 	if clash {
 		d.block("app-name-twice", fmt.Sprintf("%s and %s have the same app name %s", d.id, other, d.id.Name()),
@@ -36,29 +36,29 @@ func (d *decision) clash() bool {
 
 // blockIfFileConflict blocks a new app if its name clashes, if its Application is defined in another file, or if an
 // unrelated file has the path of its Application file.
-func (d *decision) taken() (bool, error) {
-	if d.clash() {
+func (d *decision) blockIfFileConflict() (bool, error) {
+	if d.blockIfNameClash() {
 		return true, nil
 	}
 	own := layout.ApplicationFile(d.id)
-	if file, there := d.elsewhere[d.id.Name()]; there {
+	if file, found := d.renamed[d.id.Name()]; found {
 		d.block(ruleOtherFile, fmt.Sprintf("the Application is in %s, expected %s", file, own), "move it there")
 		return true, nil
 	}
-	_, there, err := d.in.Repo.ReadFile(own)
+	_, found, err := d.in.Repo.ReadFile(own)
 	if err != nil {
 		return false, fmt.Errorf("read %s: %w", own, err)
 	}
-	if there {
+	if found {
 		d.block(ruleOtherFile, own+" exists but is not a platform Application",
 			"set namespace argocd and label otomi.io/app=managed, or move the file")
 	}
-	return there, nil
+	return found, nil
 }
 
 // hasMoreDocuments reports whether a file has several YAML documents. It also returns true if it cannot parse the file,
 // because Argo CD still might.
-func holdsMore(text []byte) bool {
+func hasMoreDocuments(text []byte) bool {
 	doc, err := values.Parse("", text)
 	return err != nil || doc.MoreDocuments
 }

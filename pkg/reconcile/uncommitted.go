@@ -11,7 +11,7 @@ import (
 
 // planUncommittedChart commits a chart update that an earlier run left in the work tree. It recognises one by applying
 // the same update to the file in HEAD and comparing the results.
-func (d *decision) leftChart() error {
+func (d *decision) planUncommittedChart() error {
 	if d.options.WorkTree || len(d.changes) > 0 && d.changes[len(d.changes)-1].Path == d.file.path {
 		return nil
 	}
@@ -24,13 +24,13 @@ func (d *decision) leftChart() error {
 	}
 	text, _, err := argocd.WithChart(head, d.chartPath(), d.version)
 	if err == nil && charset.SameText(text, d.file.text) {
-		d.write(d.file.path, d.file.text, text, uncommitted)
+		d.write(d.file.path, d.file.text, text, reasonUncommitted)
 	}
 	return nil
 }
 
 // planUncommittedValues commits managed values that an earlier run left in the work tree.
-func (d *decision) left(path string, there []byte) error {
+func (d *decision) planUncommittedValues(path string, existing []byte) error {
 	if d.options.WorkTree {
 		return nil
 	}
@@ -38,17 +38,17 @@ func (d *decision) left(path string, there []byte) error {
 	if err != nil {
 		return fmt.Errorf("read %s in HEAD: %w", path, err)
 	}
-	body, now, _ := valuefile.ReadManaged(there)
+	body, now, _ := valuefile.ReadManaged(existing)
 	before, was, intact := valuefile.ReadManaged(head)
 	if !found || !intact || !charset.SameText(before, body) {
 		d.inputs = was.Changed(now)
-		d.write(path, there, there, uncommitted)
+		d.write(path, existing, existing, reasonUncommitted)
 	}
 	return nil
 }
 
 // scanUncommitted scans a user's uncommitted file, and blocks the app if the file has secrets or is invalid.
-func (d *decision) search(path string, text []byte) {
+func (d *decision) scanUncommitted(path string, text []byte) {
 	doc, err := valuesinput.Parse(path, text)
 	if err != nil {
 		d.block("values-parse", err.Error(), "fix it, or commit it yourself")
