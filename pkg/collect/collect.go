@@ -77,11 +77,11 @@ type Submission struct {
 	// Marked is true once Plan.Mark has recorded the commit in the ConfigMap.
 	Marked bool `json:"marked"`
 
-	id   app.ID
-	text string
-	base string
-	live *corev1.ConfigMap
-	held bool // HEAD already has the submitted text
+	id     app.ID
+	text   string
+	base   string
+	live   *corev1.ConfigMap
+	inHead bool // HEAD already has the submitted text
 }
 
 // Summary counts the submissions of a plan by action.

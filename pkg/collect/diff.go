@@ -13,22 +13,22 @@ import (
 
 const (
 	// contextLines is the number of unchanged lines shown around a change.
-	around = 2
+	contextLines = 2
 	// maxDiff limits the number of lines in a diff.
 	maxDiff = 200
 )
 
 // maskedDiff returns the lines of a unified diff, without headers and with possible secrets masked. A line is shown as
 // changed even if only its masked part differs.
-func difference(before, after string, detector *secret.Detector) (lines []string) {
+func maskedDiff(before, after string, detector *secret.Detector) (lines []string) {
 	if !strings.HasSuffix(before, "\n") || !strings.HasSuffix(after, "\n") {
 		before, after = before+"\n", after+"\n" // a missing final newline must not change a line
 	}
-	unified, err := udiff.ToUnifiedDiff("", "", before, udiff.Lines(before, after), around)
+	unified, err := udiff.ToUnifiedDiff("", "", before, udiff.Lines(before, after), contextLines)
 	if err != nil {
 		return []string{"…"} // unreachable: the edits were computed from before
 	}
-	shownBefore, shownAfter := masked(before, detector), masked(after, detector)
+	shownBefore, shownAfter := maskedLines(before, detector), maskedLines(after, detector)
 	for i, hunk := range unified.Hunks {
 		if i > 0 {
 			lines = append(lines, "…")
@@ -55,7 +55,7 @@ func difference(before, after string, detector *secret.Detector) (lines []string
 }
 
 // maskedLines splits text into lines and masks possible secrets.
-func masked(text string, detector *secret.Detector) []string {
+func maskedLines(text string, detector *secret.Detector) []string {
 	const name = "text"
 	excerpts := check.NewExcerpts(func(string) ([]byte, error) { return []byte(text), nil }, detector)
 	lines := make([]string, strings.Count(text, "\n"))

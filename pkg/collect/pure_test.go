@@ -42,7 +42,7 @@ func TestDifference(t *testing.T) {
 		text := rapid.SliceOfNDistinct(rapid.SampledFrom([]string{"a: 1", "b: 2", "c: 3", "d: 4", "e: 5", "f: 6", "g: 7", "h: 8", "i: 9"}), 1, 9, rapid.ID[string])
 		a, b := text.Draw(t, "before"), text.Draw(t, "after")
 		left, changed := slices.Clone(a), false
-		for _, line := range difference(strings.Join(a, "\n"), strings.Join(b, "\n"), detector) {
+		for _, line := range maskedDiff(strings.Join(a, "\n"), strings.Join(b, "\n"), detector) {
 			switch line[0] {
 			case '-':
 				i := slices.Index(left, line[1:])
@@ -86,12 +86,12 @@ func TestDifferenceIsShown(t *testing.T) {
 		"LineEnd": {"a line end that is missing is a difference", "a: 1\n", "a: 1", []string{" a: 1", "-"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if diff := cmp.Diff(tc.want, difference(tc.before, tc.after, detector)); diff != "" {
+			if diff := cmp.Diff(tc.want, maskedDiff(tc.before, tc.after, detector)); diff != "" {
 				t.Errorf("%s: (-want +got)\n%s", tc.reason, diff)
 			}
 		})
 	}
-	if got := difference(strings.Repeat("a: 1\n", 3000), strings.Repeat("b: 1\n", 3000), detector); len(got) != maxDiff+1 {
+	if got := maskedDiff(strings.Repeat("a: 1\n", 3000), strings.Repeat("b: 1\n", 3000), detector); len(got) != maxDiff+1 {
 		t.Errorf("a long one is cut: %d lines", len(got))
 	}
 }
@@ -109,10 +109,10 @@ func TestVerdict(t *testing.T) {
 		{Rule: "values-parse", Severity: finding.Error, File: submission.Key, Message: "no map", Next: "write one"},
 		{Rule: RuleVerdict, Severity: finding.Error, Message: "and 7 more"},
 	}
-	if diff := cmp.Diff(want, verdict(v.Message(4096)+"\nand 7 more")); diff != "" {
+	if diff := cmp.Diff(want, parseVerdict(v.Message(4096)+"\nand 7 more")); diff != "" {
 		t.Errorf("(-want +got)\n%s", diff)
 	}
-	if got := verdict(""); len(got) != 1 || got[0].Severity != finding.Error {
+	if got := parseVerdict(""); len(got) != 1 || got[0].Severity != finding.Error {
 		t.Errorf("a refusal without a word is one: %v", got)
 	}
 }

@@ -98,7 +98,7 @@ func Submit(ctx context.Context, inbox Inbox, r Request) (*Receipt, error) {
 	if s.By, err = inbox.User(ctx); err != nil {
 		return nil, err
 	}
-	before, live, err := waiting(ctx, inbox, r.App)
+	before, live, err := readPrevious(ctx, inbox, r.App)
 	if err != nil {
 		return nil, err
 	}
@@ -109,19 +109,19 @@ func Submit(ctx context.Context, inbox Inbox, r Request) (*Receipt, error) {
 	if live != nil {
 		out.sent.UID, out.sent.ResourceVersion = live.UID, live.ResourceVersion
 	}
-	if err := out.ask(ctx, inbox); err != nil || out.Refused || r.DryRun {
+	if err := out.dryRun(ctx, inbox); err != nil || out.Refused || r.DryRun {
 		return out, err
 	}
 	if before != nil && before.Collected == "" && !r.Replace && (s.By == "" || before.By != s.By) {
 		return out, ErrWaiting
 	}
 	_, _, err = inbox.ApplyConfigMap(ctx, out.sent, cluster.WriteOptions{Manager: steps.Manager})
-	return out, explained(err)
+	return out, withDenialMessage(err)
 }
 
 // readPrevious returns the app's current submission and its ConfigMap. The submission is nil if the ConfigMap is
 // missing or lacks the submission label.
-func waiting(ctx context.Context, inbox Inbox, id app.ID) (*submission.Submission, *corev1.ConfigMap, error) {
+func readPrevious(ctx context.Context, inbox Inbox, id app.ID) (*submission.Submission, *corev1.ConfigMap, error) {
 	live, err := inbox.ConfigMap(ctx, submission.Namespace, submission.NameFor(id))
 	switch {
 	case errors.Is(err, cluster.ErrNotFound):
@@ -153,26 +153,26 @@ func baseOf(before *submission.Submission, id app.ID, by string) string {
 }
 
 // dryRun has the server validate the submission, and determines whether the webhook is active.
-func (r *Receipt) ask(ctx context.Context, inbox Inbox) error {
+func (r *Receipt) dryRun(ctx context.Context, inbox Inbox) error {
 	dry := cluster.WriteOptions{Manager: steps.Manager, DryRun: true}
 	_, warnings, err := inbox.ApplyConfigMap(ctx, r.sent, dry)
 	for _, w := range warnings {
-		r.Findings = append(r.Findings, said(w, finding.Warning))
+		r.Findings = append(r.Findings, parseViolation(w, finding.Warning))
 	}
 	var denial *cluster.DenialError
 	switch {
 	case errors.As(err, &denial) && denial.Webhook == submission.Webhook && denial.Judged:
 		r.Refused, r.Judged = true, Enforced
-		r.Findings = append(verdict(denial.Message), r.Findings...)
+		r.Findings = append(parseVerdict(denial.Message), r.Findings...)
 		return nil
 	case err != nil:
-		return explained(err)
+		return withDenialMessage(err)
 	}
 	return r.probe(ctx, inbox)
 }
 
 // withDenialMessage appends the webhook's message to a denial. That message never quotes a value.
-func explained(err error) error {
+func withDenialMessage(err error) error {
 	var denial *cluster.DenialError
 	if !errors.As(err, &denial) || denial.Webhook != submission.Webhook {
 		return err

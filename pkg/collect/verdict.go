@@ -15,17 +15,17 @@ const RuleVerdict = "submission-verdict"
 var (
 	// placePrefix matches "file:line:column: ", where line and column are optional. A violation in the ConfigMap itself
 	// names the ConfigMap instead of a file.
-	placed = regexp.MustCompile(`^(` + regexp.QuoteMeta(submission.Key) + `|ConfigMap [^\s:]+)(?::(\d{1,9}))?(?::(\d{1,9}))?: `)
+	placePrefix = regexp.MustCompile(`^(` + regexp.QuoteMeta(submission.Key) + `|ConfigMap [^\s:]+)(?::(\d{1,9}))?(?::(\d{1,9}))?: `)
 	// ruleSuffix matches the " (rule)" at the end of a violation.
-	ruled = regexp.MustCompile(` \(([a-z][a-z0-9-]*)\)$`)
+	ruleSuffix = regexp.MustCompile(` \(([a-z][a-z0-9-]*)\)$`)
 )
 
 // parseVerdict parses a webhook's denial, which has one violation per line, as admission.Verdict writes it.
-func verdict(message string) []finding.Finding {
+func parseVerdict(message string) []finding.Finding {
 	var list []finding.Finding
 	for line := range strings.Lines(message) {
 		if line = strings.TrimSpace(line); line != "" {
-			list = append(list, said(line, finding.Error))
+			list = append(list, parseViolation(line, finding.Error))
 		}
 	}
 	if len(list) == 0 {
@@ -35,14 +35,14 @@ func verdict(message string) []finding.Finding {
 }
 
 // parseViolation parses "file:line:column: path: message; next (rule)". The path stays part of the message.
-func said(line string, severity finding.Severity) finding.Finding {
+func parseViolation(line string, severity finding.Severity) finding.Finding {
 	f := finding.Finding{Rule: RuleVerdict, Severity: severity}
-	if m := placed.FindStringSubmatch(line); m != nil {
+	if m := placePrefix.FindStringSubmatch(line); m != nil {
 		f.File, line = m[1], line[len(m[0]):]
 		f.Line, _ = strconv.Atoi(m[2])   // 0 if absent
 		f.Column, _ = strconv.Atoi(m[3]) // as above
 	}
-	if m := ruled.FindStringSubmatch(line); m != nil {
+	if m := ruleSuffix.FindStringSubmatch(line); m != nil {
 		f.Rule, line = m[1], strings.TrimSuffix(line, m[0])
 	}
 	f.Message = line

@@ -50,7 +50,7 @@ func New(ctx context.Context, in Input) (*Plan, error) {
 		s := newSubmission(read, &in.ConfigMaps[i])
 		if len(faults) > 0 {
 			s.refuse(faults...)
-		} else if err := s.look(ctx, in); err != nil {
+		} else if err := s.decide(ctx, in); err != nil {
 			return nil, err
 		}
 		p.Submissions = append(p.Submissions, *s)
@@ -58,10 +58,10 @@ func New(ctx context.Context, in Input) (*Plan, error) {
 	slices.SortFunc(p.Submissions, func(a, b Submission) int {
 		return cmp.Or(app.Compare(a.id, b.id), strings.Compare(a.ConfigMap, b.ConfigMap))
 	})
-	if err := p.writable(ctx, in); err != nil {
+	if err := p.checkWritable(ctx, in); err != nil {
 		return nil, err
 	}
-	p.twice()
+	p.checkDuplicates()
 	p.count()
 	if p.Git, err = in.Repo.Delegates(ctx, p.Changes()); err != nil {
 		return nil, fmt.Errorf("inspect the repo: %w", err)
@@ -77,10 +77,10 @@ func newSubmission(read *submission.Submission, live *corev1.ConfigMap) *Submiss
 	return s
 }
 
-func (s *Submission) refuse(faults ...finding.Finding) { s.stop(Refused, faults...) }
+func (s *Submission) refuse(faults ...finding.Finding) { s.reject(Refused, faults...) }
 
 // reject adds the findings that keep a submission from being collected. The first one becomes its Reason.
-func (s *Submission) stop(action Action, faults ...finding.Finding) {
+func (s *Submission) reject(action Action, faults ...finding.Finding) {
 	if s.Action != Refused && s.Action != Conflict {
 		s.Action, s.Reason = action, strings.TrimPrefix(faults[0].Path+": "+faults[0].Message, ": ")
 		if more := len(faults) - 1; more > 0 {
@@ -98,7 +98,7 @@ func fault(rule, message, next string) finding.Finding {
 }
 
 // checkDuplicates refuses all submissions of an app if their texts differ.
-func (p *Plan) twice() {
+func (p *Plan) checkDuplicates() {
 	byApp := map[app.ID][]*Submission{}
 	for i := range p.Submissions {
 		if s := &p.Submissions[i]; s.id != (app.ID{}) {
@@ -107,18 +107,18 @@ func (p *Plan) twice() {
 	}
 	for _, list := range byApp {
 		if !slices.ContainsFunc(list, func(s *Submission) bool { return s.text != list[0].text }) {
-			together(list)
+			takeOnce(list)
 			continue
 		}
 		for _, s := range list {
 			s.Diff = nil
-			s.refuse(fault(RuleTwice, "conflicting submissions for the app", "keep one, and withdraw the others: "+s.withdraw()))
+			s.refuse(fault(RuleTwice, "conflicting submissions for the app", "keep one, and withdraw the others: "+s.withdrawCommand()))
 		}
 	}
 }
 
 // takeOnce handles identical submissions. If one can be taken, the others are only marked.
-func together(list []*Submission) {
+func takeOnce(list []*Submission) {
 	taken := slices.IndexFunc(list, func(s *Submission) bool { return s.Action == Take })
 	for i, s := range list {
 		if taken >= 0 && i != taken && s.Action != Refused {
@@ -130,7 +130,7 @@ func together(list []*Submission) {
 
 // checkWritable refuses each submission whose file the repo cannot write, because uncommitted changes would be lost or
 // git would store a different text. Problems that block every commit are reported later, when committing.
-func (p *Plan) writable(ctx context.Context, in Input) error {
+func (p *Plan) checkWritable(ctx context.Context, in Input) error {
 	for i := range p.Submissions {
 		s := &p.Submissions[i]
 		if s.Action != Take {

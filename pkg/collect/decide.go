@@ -18,17 +18,17 @@ import (
 )
 
 // decide validates one submission and sets its action, without regard to other submissions.
-func (s *Submission) look(ctx context.Context, in Input) error {
+func (s *Submission) decide(ctx context.Context, in Input) error {
 	if reason, excluded := in.Config.Excluded(s.id); excluded {
 		s.refuse(fault(RuleExcluded, layout.ConfigFile+" excludes the app: "+reason,
-			"remove the exclusion, or withdraw the submission: "+s.withdraw()))
+			"remove the exclusion, or withdraw the submission: "+s.withdrawCommand()))
 		return nil
 	}
-	there, _, err := in.Repo.ReadFile(s.File) // the repo later refuses to write if the file has changed
+	existing, _, err := in.Repo.ReadFile(s.File) // the repo later refuses to write if the file has changed
 	if err != nil {
 		return fmt.Errorf("read %s: %w", s.File, err)
 	}
-	if f, encrypted := valuesinput.Encrypted(s.File, there); encrypted {
+	if f, encrypted := valuesinput.Encrypted(s.File, existing); encrypted {
 		s.refuse(f)
 		return nil
 	}
@@ -55,7 +55,7 @@ func (s *Submission) look(ctx context.Context, in Input) error {
 	}
 	s.Findings = append(s.Findings, verdict.Warnings...)
 	if s.compare(string(now), slices.Contains(in.Accept, s.id)); s.Action == Conflict {
-		s.Diff = difference(string(now), s.text, in.Judge.Detector)
+		s.Diff = maskedDiff(string(now), s.text, in.Judge.Detector)
 	}
 	return nil
 }
@@ -72,36 +72,36 @@ func (s *Submission) application(ctx context.Context, in Input) (*argocd.Applica
 		}
 	}
 	s.refuse(fault(RuleNoApp, "Application not found, so the values cannot be validated",
-		"check --context; if the app is gone, withdraw the submission: "+s.withdraw()))
+		"check --context; if the app is gone, withdraw the submission: "+s.withdrawCommand()))
 	return nil, nil
 }
 
 // compare sets the action by comparing the custom file in HEAD with the submission's text and base. acceptUnseen allows
 // a submission without a base to replace existing values.
-func (s *Submission) compare(now string, unseen bool) {
+func (s *Submission) compare(now string, acceptUnseen bool) {
 	const again = "resubmit with --repo, based on the file in git"
 	switch {
 	case charset.SameText([]byte(now), []byte(s.text)):
-		s.Action, s.Reason, s.held = Mark, "already in git", true
+		s.Action, s.Reason, s.inHead = Mark, "already in git", true
 		return
-	case isDigestOf(s.base, now), s.base == "" && (unseen || saysNothing(now)):
+	case isDigestOf(s.base, now), s.base == "" && (acceptUnseen || hasNoValues(now)):
 		s.Action, s.Reason = Take, "replaces the custom file"
 		return
 	case s.base == "":
-		s.stop(Conflict, fault(RuleConflict, "would replace values in git that the submitter may not have seen",
+		s.reject(Conflict, fault(RuleConflict, "would replace values in git that the submitter may not have seen",
 			again+"; or review the diff and pass --accept-unseen="+s.App))
 	default:
-		s.stop(Conflict, fault(RuleConflict, "the custom file changed in git after the submitter read it",
-			again+"; or merge it by hand and withdraw it: "+s.withdraw()))
+		s.reject(Conflict, fault(RuleConflict, "the custom file changed in git after the submitter read it",
+			again+"; or merge it by hand and withdraw it: "+s.withdrawCommand()))
 	}
 }
 
-func (s *Submission) withdraw() string {
+func (s *Submission) withdrawCommand() string {
 	return "kubectl delete configmap " + s.ConfigMap + " -n " + submission.Namespace
 }
 
 // hasNoValues reports whether a custom file is empty of values, as migrate writes it for an app without overrides.
-func saysNothing(text string) bool {
+func hasNoValues(text string) bool {
 	doc, err := values.Parse("", []byte(text))
 	return err == nil && len(doc.Values) == 0 && !doc.MoreDocuments
 }

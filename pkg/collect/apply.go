@@ -77,12 +77,12 @@ func (p *Plan) Mark(ctx context.Context, c Cluster, keep bool) error {
 	var failed error
 	for i := range p.Submissions {
 		s := &p.Submissions[i]
-		if s.Action != Mark && s.Action != Take || keep && !s.held {
+		if s.Action != Mark && s.Action != Take || keep && !s.inHead {
 			continue
 		}
 		if err := s.mark(ctx, c, cmp.Or(p.Commit, p.head)); err != nil && failed == nil {
 			failed = fmt.Errorf("mark the submission of %s as collected: %w; the commit is kept, rerun to finish",
-				s.App, explained(err))
+				s.App, withDenialMessage(err))
 		}
 		if ctx.Err() != nil {
 			break
@@ -99,7 +99,7 @@ func (s *Submission) mark(ctx context.Context, c Cluster, commit string) error {
 	_, _, err := c.ApplyConfigMap(ctx, object, cluster.WriteOptions{Manager: steps.Manager})
 	switch {
 	case errors.Is(err, cluster.ErrChanged):
-		return s.changed(ctx, c)
+		return s.rebase(ctx, c)
 	case err != nil:
 		return err
 	}
@@ -108,14 +108,14 @@ func (s *Submission) mark(ctx context.Context, c Cluster, commit string) error {
 }
 
 // maxAttempts limits the updates of a submission that keeps changing.
-const maxLooks = 5
+const maxAttempts = 5
 
 // rebase leaves a submission that changed during collection for the next run. The new text builds on the text that was
 // just committed, so rebase makes that text its base. Otherwise the next run would report a conflict.
-func (s *Submission) changed(ctx context.Context, c Cluster) error {
+func (s *Submission) rebase(ctx context.Context, c Cluster) error {
 	f := finding.Finding{Rule: RuleChanged, Severity: finding.Warning, App: s.App,
 		Message: "the submission changed during collection", Next: "run kubectl apl collect again"}
-	for range maxLooks {
+	for range maxAttempts {
 		live, err := c.ConfigMap(ctx, s.live.Namespace, s.live.Name)
 		if errors.Is(err, cluster.ErrNotFound) {
 			f.Message, f.Next = "the submission was withdrawn during collection", "check whether the commit is still wanted"
