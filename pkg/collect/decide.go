@@ -100,13 +100,13 @@ func (s *Submission) withdrawCommand() string {
 	return "kubectl delete configmap " + s.ConfigMap + " -n " + submission.Namespace
 }
 
-// hasNoValues reports whether a custom file is empty of values, as migrate writes it for an app without overrides.
+// hasNoValues reports whether a custom file sets no values, like the one migrate writes for an app without overrides.
 func hasNoValues(text string) bool {
 	doc, err := values.Parse("", []byte(text))
 	return err == nil && len(doc.Values) == 0 && !doc.MoreDocuments
 }
 
-// isDigestOf also accepts the digest of a submission with CRLF that git has committed with LF.
+// isDigestOf reports whether digest matches text with LF or CRLF line endings. git may have converted them to LF.
 func isDigestOf(digest, text string) bool {
 	return digest == submission.Digest(text) || digest == submission.Digest(strings.ReplaceAll(text, "\n", "\r\n"))
 }

@@ -22,11 +22,11 @@ const (
 // changed even if only its masked part differs.
 func maskedDiff(before, after string, detector *secret.Detector) (lines []string) {
 	if !strings.HasSuffix(before, "\n") || !strings.HasSuffix(after, "\n") {
-		before, after = before+"\n", after+"\n" // a missing final newline must not change a line
+		before, after = before+"\n", after+"\n" // so that a missing final newline is not shown as a change
 	}
 	unified, err := udiff.ToUnifiedDiff("", "", before, udiff.Lines(before, after), contextLines)
 	if err != nil {
-		return []string{"…"} // unreachable: the edits were computed from before
+		return []string{"…"} // unreachable: the edits come from the same text
 	}
 	shownBefore, shownAfter := maskedLines(before, detector), maskedLines(after, detector)
 	for i, hunk := range unified.Hunks {

@@ -86,7 +86,7 @@ func (p *Plan) serverDryRun(ctx context.Context, a *App) error {
 	return nil
 }
 
-// advance runs the steps of an Application up to and including last.
+// advance runs an app's pending steps, and stops after the step named last.
 func (p *Plan) advance(ctx context.Context, a *App, last StepName, onStep func(a *App, s Step)) error {
 	next := func(ctx context.Context) (*step, error) {
 		switch err := p.planApp(ctx, a); {

@@ -79,7 +79,7 @@ func (p *Plan) dropFinalizers(live *argocd.Application, policy map[string]any) s
 	return steps.Patch(p.in.Cluster, live, operations...)
 }
 
-// mark sets Prune=false,Delete=false. It tests all annotations, because the sync options annotation may be absent.
+// mark sets Prune=false,Delete=false. The patch tests the whole annotations map, because the key may be absent.
 func (p *Plan) mark(objects []*Object) steps.Write {
 	return func(ctx context.Context, options cluster.WriteOptions) error {
 		for _, o := range objects {

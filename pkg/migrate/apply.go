@@ -75,7 +75,7 @@ func (p *Plan) subject() string {
 }
 
 // Message returns the commit message. It lists the migrated apps with their custom and introduced keys, and the blocked
-// apps. Control characters in names cannot break a line of the list.
+// apps. Names that contain control characters are quoted.
 func (p *Plan) Message() string {
 	var b strings.Builder
 	b.WriteString(p.subject() + "\n\n")

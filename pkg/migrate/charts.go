@@ -67,15 +67,15 @@ func (d *decision) blockOnChart(err error, local bool) {
 	}
 }
 
-// chartUnavailable returns why the chart cannot be loaded if that is by choice: no charts, or --offline. It returns ""
-// otherwise.
+// chartUnavailable returns a reason if the user supplied no charts, or if --offline prevents the download. It returns
+// "" otherwise.
 func (d *decision) chartUnavailable(ctx context.Context) string {
 	if d.in.Charts == nil {
 		return "chart not found locally"
 	}
 	source, err := d.source.ChartSource()
 	if err != nil {
-		return "" // readLive has blocked the app
+		return "" // the app is already blocked
 	}
 	if found := d.locate(ctx, live.ChartSource(source)); errors.Is(found.err, chart.ErrOffline) {
 		return found.err.Error()
@@ -88,7 +88,7 @@ func (d *decision) chart(ctx context.Context) *chart.Chart {
 	source, err := d.source.ChartSource()
 	switch {
 	case err != nil:
-		return nil // readLive has blocked the app
+		return nil // the app is already blocked
 	case d.in.Charts == nil:
 		d.block(ruleNoChart, "cannot check for changes without the chart", "pass --charts DIR")
 		return nil

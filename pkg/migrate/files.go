@@ -180,8 +180,8 @@ func (d *decision) planFiles(managed, custom, application []byte, customValues m
 // differsOnlyInDefaults reports whether two generated Application files differ only in default values, which come and
 // go in the cluster. It is false for a manually edited file, whose comments were not scanned for secrets.
 func differsOnlyInDefaults(existing, want []byte) bool {
-	was, _ := values.DecodeObject("", existing) // an invalid file equals nothing
-	is, _ := values.DecodeObject("", want)      // as above
+	was, _ := values.DecodeObject("", existing) // nil if invalid
+	is, _ := values.DecodeObject("", want)      // nil if invalid
 	remarshaled, err := values.Marshal(was)
 	return err == nil && charset.SameText(remarshaled, existing) && values.Equal(argo.NormalizeSpec(was), argo.NormalizeSpec(is))
 }

@@ -213,7 +213,7 @@ func (d *decision) allPinned() bool {
 	return d.options.Exact && !slices.ContainsFunc(d.Introduced, func(i Introduced) bool { return i.Effect != Pinned })
 }
 
-// checkProof blocks an app whose proof failed, or found a breaking CRD change or a change that was not accepted.
+// checkProof blocks an app if it could not be verified, if a CRD change is breaking, or if a change was not accepted.
 func (d *decision) checkProof() {
 	if d.blocked() {
 		return

@@ -36,7 +36,7 @@ func (d *decision) addSecrets(found []finding.Finding) {
 			}
 			d.accepted = append(d.accepted, f.Path)
 		}
-		if f.Severity == finding.Error && f.File == layout.CustomFile(d.id) { // it is generated from the live values
+		if f.Severity == finding.Error && f.File == layout.CustomFile(d.id) { // the custom file is generated from live values
 			f.Next = "in the live values, " + f.Next
 		}
 		d.add(f)

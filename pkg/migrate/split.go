@@ -93,7 +93,7 @@ func (d *decision) mayPin(ctx context.Context) bool {
 	return err == nil && len(values.Split(d.live, d.computed).Pin(d.managed.Values, before)) == 0
 }
 
-// listIntroduced fills d.Introduced. The keys in inexpressible get the effect Inexpressible instead of effect.
+// listIntroduced fills d.Introduced with the given effect, except that it marks the listed paths as Inexpressible.
 func (d *decision) listIntroduced(effect Effect, inexpressible []values.Path) {
 	isSecret := d.secretTest(d.live.Values, d.managed.Values)
 	for _, leaf := range d.diff.Introduced {

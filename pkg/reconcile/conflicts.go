@@ -56,8 +56,8 @@ func (d *decision) blockIfFileConflict() (bool, error) {
 	return found, nil
 }
 
-// hasMoreDocuments reports whether a file has several YAML documents. It also returns true if it cannot parse the file,
-// because Argo CD still might.
+// hasMoreDocuments reports whether a file has several YAML documents. It also returns true for a file that it cannot
+// parse, because Argo CD may still find objects in it.
 func hasMoreDocuments(text []byte) bool {
 	doc, err := values.Parse("", text)
 	return err != nil || doc.MoreDocuments

@@ -112,8 +112,8 @@ func (d *decision) planAdd() error {
 	return nil
 }
 
-// template returns the inline Application from which a missing Application file is built, and the values repo that it
-// is to read. The Application is nil if a repo or a revision is unknown.
+// template returns the inline Application from which to build a missing Application file, and the values repo for that
+// file. The Application is nil if a repo or a revision is unknown.
 func (d *decision) template() (*argocd.Application, argocd.Form) {
 	if d.applied != nil {
 		written, _ := d.applied.Get(d.id)
@@ -134,7 +134,7 @@ func (d *decision) skipNotMigrated() {
 		Next: "kubectl apl migrate " + d.id.String()})
 }
 
-// chartsPrefix is how the registry names the folder of a chart, relative to the helmfile.
+// chartsPrefix starts the path of a local chart in the registry, which is relative to the helmfile.
 const chartsPrefix = "../"
 
 // chartPath returns the chart's folder in its repo, or "" for a chart from a Helm repository.

@@ -33,7 +33,8 @@ func (d *decision) checkGate(on bool) bool {
 	return f.Severity == finding.Error
 }
 
-// gateNext returns the next step for such a finding. apps.yaml is outdated if users keep editing its source files.
+// gateNext returns the next step for a finding of checkGate. apps.yaml is generated from other files, and goes out of
+// date if users keep editing those.
 func gateNext(why string) string {
 	next := "regenerate the registry with helmfile, or fix the setting"
 	if strings.Contains(why, layout.AppsFile) {

@@ -75,7 +75,8 @@ type Input struct {
 
 // Options configure a reconciliation.
 type Options struct {
-	// AcceptAll and Accept confirm that all, or the listed, enabled apps without files are new and need no migration.
+	// AcceptAll confirms that every enabled app without files is new and needs no migration. Accept does the same for the
+	// listed apps.
 	AcceptAll bool
 	Accept    []app.ID
 	// Version overrides the platform version in the settings.
@@ -153,7 +154,7 @@ type planner struct {
 	plan    *Plan
 	applied *applied.Platform // nil when the managed values come from helmfile
 	scanner *scan.Scanner
-	// detector masks keys that are secrets themselves.
+	// detector masks map keys that contain a secret.
 	detector *secret.Detector
 
 	settings string // the digest of the settings

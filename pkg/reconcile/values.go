@@ -134,8 +134,8 @@ const (
 	reasonChart       = "chart path or version changed"
 )
 
-// keepRawValues blocks an update of the managed file that would drop an override: one of the app's _rawValues that the
-// old file has, and neither the new one nor the custom file.
+// keepRawValues blocks an update that would drop one of the app's _rawValues: the old managed file has the value, but
+// neither the new one nor the custom file does.
 func (d *decision) keepRawValues(old []byte, updated *values.Document) error {
 	raw, err := rawvalues.Read(d.id, d.in.Repo.ReadFile)
 	if err != nil {

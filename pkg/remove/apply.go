@@ -77,7 +77,7 @@ func (p *Plan) recheck(ctx context.Context) error {
 	return nil
 }
 
-// unchanged reports whether now has the same uid and declared form as the Application in the plan.
+// unchanged reports whether a reread Application has the same uid and declared form as the one in the plan.
 func (p *Plan) unchanged(now *argocd.Application) bool {
 	return now.UID() == p.live.UID() && values.Equal(now.Declared(), p.live.Declared())
 }
@@ -133,7 +133,7 @@ func (p *Plan) deleteStep(live *argocd.Application) *step {
 	}}
 }
 
-// patch tests the resourceVersion, so that the patched Application can replace p.live without hiding another change.
+// patch fails if the Application changed since it was read. On success, the patched Application becomes p.live.
 func (p *Plan) patch(live *argocd.Application, operations []cluster.Operation) steps.Write {
 	operations = slices.Insert(operations, 0, cluster.Test(live.UID(), "metadata", "uid"),
 		cluster.Test(live.ResourceVersion(), "metadata", "resourceVersion"))

@@ -6,7 +6,7 @@ import (
 )
 
 // FromRegistry returns a Gate that reports an app as enabled if the registry would install its release. An unlisted app
-// is disabled. If the registry is empty, every app is unknown. name names the registry in messages.
+// is disabled. If the registry is empty, every app is unknown. Messages refer to the registry by name.
 func FromRegistry(registry *release.Registry, name string) Gate {
 	return func(id app.ID) (on, known bool, why string) {
 		r, listed := registry.Get(id)

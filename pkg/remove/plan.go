@@ -38,7 +38,7 @@ const (
 // ErrApp means that Options.App is neither namespace/releaseName nor a valid Application name.
 var ErrApp = errors.New("invalid app name")
 
-// ErrNamespace means that Input.Namespace is not argocd.Namespace. Any app would seem to be deleted already there.
+// ErrNamespace means that Input.Namespace is not argocd.Namespace. In another namespace, every app would look deleted.
 var ErrNamespace = errors.New("the platform's Applications are in namespace " + argocd.Namespace)
 
 // New plans the removal of an app and writes nothing. Failed preconditions are findings of the plan. New returns an

@@ -13,7 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// paths returns the app's files: the Application file, then the managed and the custom value file.
+// paths returns the app's files. The Application file comes first, because the value files are unused without it.
 func (a *App) paths() []string {
 	return []string{layout.ApplicationFile(a.id), layout.ManagedFile(a.id), layout.CustomFile(a.id)}
 }

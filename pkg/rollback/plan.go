@@ -231,12 +231,12 @@ func (p *Plan) refuseOtherUID(a *App) {
 	a.refuse(RuleAnew, message, "check --context; if the Application was recreated, pass --force")
 }
 
-// trackedByRoot reports whether the tracker by is the root app, also if by is only an instance label's value.
+// trackedByRoot reports whether by, an Application name or the value of an instance label, identifies the root app.
 func trackedByRoot(live *argocd.Application, by, root string) bool {
 	return by == root || live.TrackedBy() == "" && argocd.LabelNames(by, root)
 }
 
-// refuseLoss refuses an app because the changes at places would be lost. With Force, it only warns.
+// refuseLoss refuses an app if places lists any changes that the rollback would discard. With Force, it only warns.
 func (p *Plan) refuseLoss(a *App, places []string, rule, message, next string) {
 	if len(places) == 0 {
 		return

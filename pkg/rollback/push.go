@@ -15,8 +15,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// keepFile keeps the folder of the Application files in git. Without its folder, the root app cannot read the commit,
-// and apl-operator deletes it.
+// keepFile keeps the folder of the Application files in git. If the folder disappears, the root app cannot read the
+// commit, and apl-operator deletes the root app.
 const keepFile = layout.ApplicationsDir + "/.gitkeep"
 
 // pushes reports whether the file removal is pushed before the cluster is changed.

@@ -58,7 +58,7 @@ type Input struct {
 	Repo Repo
 	// Namespace is Argo CD's namespace.
 	Namespace string
-	// Live lists the Applications in Namespace. If Entries is empty, each is rolled back to its own spec.source.
+	// Live lists the Applications in Namespace. If Entries is empty, each Application goes back to its spec.source.
 	Live []*argocd.Application
 	// Await, if set, makes Carry push, and requires Repo to be a *gitrepo.Repo. It is called after each push. It must
 	// block until the root app has read the commit and is not syncing an older one.

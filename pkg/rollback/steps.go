@@ -39,8 +39,7 @@ func (t target) pending(live *argocd.Application, labelKey string) (list []step)
 	operations, text := t.switchOver(live)
 	toInline := live.HasSources() && !t.app.HasSources()
 	if toInline {
-		// The webhook needs the annotation in the same patch. The last step removes it, or it would permit another switch to
-		// inline values later.
+		// The webhook needs this annotation in the same patch. The last step removes it, so it permits only this switch.
 		operations = append(operations, steps.Annotate(live, argocd.AllowInlineAnnotation, inlineReason))
 	}
 	if len(operations) > 0 {
@@ -56,7 +55,7 @@ func (t target) pending(live *argocd.Application, labelKey string) (list []step)
 	return list
 }
 
-// protect sets the protection. It tests all annotations, because the sync options annotation may be absent.
+// protect sets Prune=false,Delete=false. The patch tests the whole annotations map, because the key may be absent.
 func (t target) protect(live *argocd.Application) (operations []cluster.Operation) {
 	if annotations := annotationsOf(live.Object()); annotations != nil {
 		operations = append(operations, cluster.Test(annotations, "metadata", "annotations"))
@@ -83,8 +82,8 @@ func (t target) release(live *argocd.Application, annotations []string, label, l
 	return append(operations, steps.Replace("labels", labelKey, label, t.app.Label(labelKey))...)
 }
 
-// disown removes status and operation from the owner's managedFields entry. Otherwise applying the declared form would
-// delete both fields, and with them Argo CD's history.
+// disown removes status and operation from the original manager's managedFields entry. Otherwise applying the backup
+// would delete both fields, and with them Argo CD's history.
 func (t target) disown(live *argocd.Application) (operations []cluster.Operation) {
 	for i, entry := range managedFields(live) {
 		if kube.NestedString(entry, "manager") != t.owner.Name || kube.NestedString(entry, "operation") != operationApply || kube.NestedString(entry, "subresource") != "" {
@@ -162,8 +161,8 @@ func (t target) inline(live *argocd.Application, tree map[string]any) steps.Writ
 	}
 }
 
-// apply applies tree as the owner. It sets the uid and resourceVersion, because an apply would overwrite concurrent
-// changes. A dry run omits the resourceVersion: it overwrites nothing, and would only conflict with status updates.
+// apply applies tree as the original field manager. It sets the uid and resourceVersion, so that it cannot overwrite a
+// concurrent change. A dry run omits the resourceVersion, which would only cause conflicts with status updates.
 func (t target) apply(ctx context.Context, live *argocd.Application, tree map[string]any, dryRun bool) (*argocd.Application, error) {
 	object := argocd.Copy(tree)
 	meta := kube.NestedMap(object, "metadata")
@@ -237,8 +236,8 @@ func (t target) switchOver(live *argocd.Application) (operations []cluster.Opera
 	return append(operations, records...), text
 }
 
-// dropMigrationManagers removes the managedFields entries left by the migration. Their fields are gone, or the original
-// manager owns them too. The entries would keep a field alive after the original manager drops it.
+// dropMigrationManagers removes the managedFields entries left by the migration. Otherwise a field that they share with
+// the original manager would remain after that manager stops applying it.
 func (t target) dropMigrationManagers(live *argocd.Application) (operations []cluster.Operation) {
 	all := managedFields(live)
 	if !slices.ContainsFunc(all, func(e map[string]any) bool { return !t.fromMigration(e) }) {
@@ -253,8 +252,8 @@ func (t target) dropMigrationManagers(live *argocd.Application) (operations []cl
 	return operations
 }
 
-// unprotect restores the sync options annotation of the backup and removes the allow-inline annotation. It first
-// applies the backup as the owner. If the sync options remain because another manager shares them, it patches them.
+// unprotect restores the backup's sync options and removes the allow-inline annotation. It first applies the backup as
+// the original manager, and falls back to a patch if another manager also owns the sync options annotation.
 func (t target) unprotect(live *argocd.Application) steps.Write {
 	is, was := live.Annotation(argocd.SyncOptionsAnnotation), t.app.Annotation(argocd.SyncOptionsAnnotation)
 	return func(ctx context.Context, options cluster.WriteOptions) error {

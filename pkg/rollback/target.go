@@ -25,7 +25,7 @@ const (
 type target struct {
 	// plain is the declared form of the backup. protected is the same with Prune=false,Delete=false.
 	plain, protected map[string]any
-	app              *argocd.Application // plain, parsed
+	app              *argocd.Application // plain as an Application
 	owner            argocd.Manager
 	// tracker is the Application that synced this one before the migration, and may keep doing so. It is empty if that was
 	// the root app, because the rollback removes the Application file.
@@ -113,7 +113,7 @@ func managedFields(a *argocd.Application) (list []map[string]any) {
 	return list
 }
 
-// ownsSource reports whether the owner owns spec.source again. It is always true for an owner that does not use Apply.
+// ownsSource reports whether t.owner owns the live spec.source. It is always true if t.owner does not use Apply.
 func (t target) ownsSource(live *argocd.Application) bool {
 	return t.owner.Operation != operationApply || slices.Contains(live.SourceOwners(), t.owner)
 }
@@ -186,7 +186,7 @@ func (t target) otherChart(live *argocd.Application) (paths []string) {
 
 // migrated reports whether an annotation has the value that the migration gave it.
 func (t target) migrated(key string, value any) bool {
-	if key == argocd.RefreshPaths { // stored Applications can have an empty value
+	if key == argocd.RefreshPaths { // an earlier migration may have stored it empty
 		id, _ := t.app.ID() // every Application in a plan has a valid ID
 		return value == "" || value == argo.WatchValueFiles(t.app.Annotation(key), id)
 	}
