@@ -12,23 +12,23 @@ import (
 )
 
 const (
-	// helmfileTime bounds one run of helmfile. A platform takes some two minutes on a slow machine.
+	// helmfileTimeout limits one run of helmfile. A full platform takes about two minutes on a slow machine.
 	helmfileTime = 30 * time.Minute
-	// maxManaged bounds all values files together, in bytes, and maxManagedFiles how many there are.
+	// maxManaged limits the total size of the values files in bytes, and maxManagedFiles their number.
 	maxManaged      = 256 << 20
 	maxManagedFiles = 10_000
 )
 
-// The errors of Helmfile.Read that callers tell apart.
+// Errors of Helmfile.Read, for use with errors.Is.
 var (
 	// ErrNoHelmfile means that there is no helmfile binary.
 	ErrNoHelmfile = errors.New("helmfile not found on the PATH")
-	// ErrHelmfile means that helmfile failed, or wrote what cannot be used.
+	// ErrHelmfile means that helmfile failed or produced unusable output.
 	ErrHelmfile = errors.New("helmfile failed")
 )
 
-// Helmfile runs the helmfile binary in a folder. What it computes, and from which values, is decided by the folder and the
-// environment: all of the environment is handed on, HELMFILE_* too.
+// Helmfile runs the helmfile binary in a folder. The folder and the environment determine its output: helmfile receives
+// the whole environment, including HELMFILE_* variables.
 type Helmfile struct {
 	dir     string
 	environ []string
@@ -40,24 +40,24 @@ type Helmfile struct {
 // HelmfileOption changes how helmfile is run.
 type HelmfileOption func(*Helmfile)
 
-// WithEnviron gives helmfile this environment; that of this process is the default. It is looked for on the PATH in it.
+// WithEnviron sets helmfile's environment, whose PATH is used to find the binary. The default is os.Environ().
 func WithEnviron(environ []string) HelmfileOption { return func(h *Helmfile) { h.environ = environ } }
 
-// WithTimeout bounds each run; half an hour is the default.
+// WithTimeout limits the duration of each helmfile command. The default is 30 minutes.
 func WithTimeout(timeout time.Duration) HelmfileOption {
 	return func(h *Helmfile) { h.timeout = timeout }
 }
 
-// WithMask hides secrets in what helmfile says when it fails: a failed template can be quoted with values in it. Without a
-// mask nothing of what it says is shown.
+// WithMask sets the function that hides secrets in helmfile's stderr, which can quote a failed template with its
+// values. Without a mask, errors omit stderr.
 func WithMask(mask func(string) string) HelmfileOption { return func(h *Helmfile) { h.mask = mask } }
 
-// WithStage is told of each run before it begins, and calls what is returned after it ended.
+// WithStage sets a hook that is called before each helmfile command. The function it returns is called afterwards.
 func WithStage(stage func(ctx context.Context, name string) (over func())) HelmfileOption {
 	return func(h *Helmfile) { h.stage = stage }
 }
 
-// NewHelmfile returns the helmfile of a folder: one that holds a helmfile.yaml, or a helmfile.d.
+// NewHelmfile returns a Helmfile for dir, which must contain helmfile.yaml or helmfile.d.
 func NewHelmfile(dir string, options ...HelmfileOption) *Helmfile {
 	h := &Helmfile{
 		dir: dir, environ: os.Environ(), timeout: helmfileTime,
@@ -69,10 +69,10 @@ func NewHelmfile(dir string, options ...HelmfileOption) *Helmfile {
 	return h
 }
 
-// Read runs `helmfile list` and `helmfile write-values`, and returns what they say. The values, which hold secrets, are on
-// disk only while it runs, in a folder that nobody else can read; helmfile's own temporary files are in it too.
+// Read runs `helmfile list` and `helmfile write-values` and returns their output. The values contain secrets, so they
+// and helmfile's temporary files go to a private folder that is removed before Read returns.
 //
-// The error wraps ErrNoHelmfile, ErrHelmfile, ErrRegistry, or that of ctx.
+// The error wraps ErrNoHelmfile, ErrHelmfile, ErrRegistry or ctx.Err().
 func (h *Helmfile) Read(ctx context.Context) (registry *Registry, managed Managed, err error) {
 	binary := h.find()
 	if binary == "" {
@@ -122,8 +122,8 @@ func (h *Helmfile) wantsValues(registry *Registry) bool {
 	return false
 }
 
-// find returns the helmfile binary of the PATH, "" when there is none. A folder that is relative is passed over: what lies in
-// the folder that we happen to be in is not the person's helmfile.
+// find returns the path of helmfile on the PATH, or "" if there is none. It skips relative PATH entries, because a
+// binary in the working directory is not trusted.
 func (h *Helmfile) find() string {
 	for _, entry := range h.environ {
 		list, ok := strings.CutPrefix(entry, "PATH=")
@@ -139,7 +139,7 @@ func (h *Helmfile) find() string {
 	return ""
 }
 
-// readValues reads what write-values has written.
+// readValues reads the files that write-values wrote to dir.
 func readValues(dir string) (map[string][]byte, error) {
 	files, left := map[string][]byte{}, int64(maxManaged)
 	err := fs.WalkDir(os.DirFS(dir), ".", func(path string, entry fs.DirEntry, err error) error {

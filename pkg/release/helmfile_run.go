@@ -15,15 +15,15 @@ import (
 )
 
 const (
-	// helmfileGrace is how long helmfile has to end after it was told to, and what it has started to close its output.
+	// helmfileGrace is how long to wait for helmfile to exit after a cancel, and for its children to close their output.
 	helmfileGrace = 5 * time.Second
-	// saidLines and saidBytes bound what of helmfile's messages is shown: the end, where errors stand.
+	// stderrLines and stderrBytes limit how much of stderr is shown. The end is kept, because errors come last.
 	saidLines = 20
 	saidBytes = 4000
 	keptBytes = 256 << 10
 )
 
-// executable returns the helmfile of a folder of the PATH, "" for none.
+// executable returns the path of helmfile in dir, or "" if there is none or dir is relative.
 func executable(dir string) string {
 	if !filepath.IsAbs(dir) {
 		return ""
@@ -35,8 +35,8 @@ func executable(dir string) string {
 	return path
 }
 
-// run runs helmfile and returns what it prints. It has no terminal to ask on, and ends, with all that it has started, with
-// ctx or after the timeout.
+// run runs helmfile without a terminal and returns its stdout. Helmfile and its child processes are stopped when ctx is
+// done or the timeout expires.
 func (h *Helmfile) run(ctx context.Context, binary, scratch string, args ...string) ([]byte, error) {
 	command := "helmfile " + args[0]
 	over := h.stage(ctx, command)
@@ -58,7 +58,7 @@ func (h *Helmfile) run(ctx context.Context, binary, scratch string, args ...stri
 	case limited.Err() != nil:
 		return nil, fmt.Errorf("%w: %s in %s timed out after %s%s", ErrHelmfile, command, h.dir, h.timeout, h.shown(said))
 	case errors.Is(err, exec.ErrWaitDelay):
-		err = nil // helmfile itself ended well
+		err = nil // helmfile itself succeeded
 	}
 	var exit *exec.ExitError
 	switch {
@@ -73,12 +73,12 @@ func (h *Helmfile) run(ctx context.Context, binary, scratch string, args ...stri
 	return out.data.Bytes(), nil
 }
 
-// shown returns the end of what helmfile said, masked, and without what a terminal would obey.
+// stderrExcerpt returns the end of stderr, with secrets masked and control characters removed.
 func (h *Helmfile) shown(said *ending) string {
 	if h.mask == nil {
 		return ""
 	}
-	// All of it is masked before it is cut: what makes a line a secret can stand in a line before.
+	// Mask before truncating: an earlier line may be needed to recognize a secret.
 	text := strings.Map(func(r rune) rune {
 		if r != '\n' && r != '\t' && !unicode.IsPrint(r) {
 			return -1
@@ -102,7 +102,7 @@ func (h *Helmfile) shown(said *ending) string {
 	return "; output:\n" + end
 }
 
-// bounded keeps the beginning of what is written to it.
+// headBuffer keeps the first limit bytes written to it.
 type bounded struct {
 	data  bytes.Buffer
 	limit int
@@ -118,7 +118,7 @@ func (b *bounded) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// ending keeps the end of what is written to it.
+// tailBuffer keeps at least the last keptBytes bytes written to it.
 type ending struct{ data []byte }
 
 func (e *ending) Write(p []byte) (int, error) {

@@ -8,28 +8,26 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
 
-// Managed reads the values that the platform computes, from a folder that
-// `helmfile write-values --output-file-template 'DIR/{{ .Release.Namespace }}-{{ .Release.Name }}.yaml'` filled,
-// or that Helmfile.Read has read.
+// Managed reads the values that the platform computes. They come from Helmfile.Read, or from a folder filled by
+// `helmfile write-values --output-file-template 'DIR/{{ .Release.Namespace }}-{{ .Release.Name }}.yaml'`.
 type Managed struct {
 	files  fs.FS
-	memory map[string][]byte // by name, when they are on disk no more
+	memory map[string][]byte // by file name; used if files is nil
 }
 
 // NewManaged returns a reader of the managed values in a folder.
 func NewManaged(folder fs.FS) Managed { return Managed{files: folder} }
 
-// ManagedFile returns what the file of an app is called within the folder. Like an Application's name it is not unique to
-// an identity: layout.SharedApplications tells which meet.
+// ManagedFile returns the name of an app's file in the folder. As with Application names, two apps can get the same
+// name; layout.SharedApplications finds such collisions.
 func ManagedFile(id app.ID) string { return id.Name() + ".yaml" }
 
-// Read returns the managed values of an app as helmfile wrote them, and the name of their file within the folder, which
-// is set beside an error too. The error wraps fs.ErrNotExist when the app has no such file; a file over MaxSize, and what is
-// no regular file, are refused.
+// Read returns an app's managed values as helmfile wrote them, and the name of their file. The name is set even on
+// error. The error wraps fs.ErrNotExist if the app has no file. Only regular files up to MaxSize are read.
 func (m Managed) Read(id app.ID) (data []byte, name string, err error) {
 	name = ManagedFile(id)
 	if err := id.Validate(); err != nil {
-		return nil, name, fmt.Errorf("read managed values: %w", err) // such a name could leave the folder
+		return nil, name, fmt.Errorf("read managed values: %w", err) // an invalid name could escape the folder
 	}
 	if m.files == nil {
 		if data, ok := m.memory[name]; ok {
@@ -41,7 +39,7 @@ func (m Managed) Read(id app.ID) (data []byte, name string, err error) {
 	if err != nil {
 		return nil, name, fmt.Errorf("read managed values of %s: %w", id, err)
 	}
-	defer file.Close() // nothing was written, so that closing cannot lose anything
+	defer file.Close() // read-only, so the error does not matter
 
 	info, err := file.Stat()
 	switch {
@@ -50,7 +48,7 @@ func (m Managed) Read(id app.ID) (data []byte, name string, err error) {
 	case !info.Mode().IsRegular():
 		return nil, name, fmt.Errorf("read managed values of %s: %s is not a regular file", id, name)
 	}
-	// The size that Stat tells can be another by now.
+	// The file may have grown since Stat.
 	data, err = io.ReadAll(io.LimitReader(file, MaxSize+1))
 	switch {
 	case err != nil:

@@ -1,6 +1,5 @@
-// Package release owns what the platform's helmfile says: which releases there are, and the values that the platform
-// computes for each. It reads the outputs of two helmfile commands, or runs them, and refuses to know how helmfile makes
-// them, or what the cluster runs.
+// Package release reads the platform's releases and their managed values from helmfile. It parses the output of
+// `helmfile list` and `helmfile write-values`, and can run both commands. It does not access a cluster.
 package release
 
 import (
@@ -16,25 +15,24 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
 
-// MaxSize bounds a file of helmfile's that is read, in bytes. A platform's registry has some 20 KB and its largest
-// values file some 100 KB; what is larger than this is some other file.
+// MaxSize is the largest helmfile output that is read, in bytes. A typical registry has about 20 KB and the largest
+// values file about 100 KB, so a file over the limit is almost certainly the wrong file.
 const MaxSize = 32 << 20
 
 // ErrRegistry is wrapped by every error of ParseRegistry.
 var ErrRegistry = errors.New("not a release registry")
 
-// Registry holds the releases that helmfile knows, by identity.
+// Registry holds the releases that helmfile lists, indexed by app ID.
 type Registry struct {
 	sorted []Release
 	byID   map[app.ID]int
 }
 
-// ParseRegistry reads what `helmfile list --output json` writes. name is how errors name the text. Fields that are not
-// known are ignored; null, which helmfile writes for no release at all, is an empty registry.
+// ParseRegistry parses the output of `helmfile list --output json`. name identifies the input in errors. Unknown fields
+// are ignored. JSON null, which helmfile prints if there are no releases, gives an empty registry.
 //
-// It returns an error that wraps ErrRegistry, and names the place as name:line:column, for text that is no such list, for a
-// release without a name, a namespace or its installed or enabled flag, for a name that Helm or Kubernetes would refuse,
-// and for an identity that stands twice.
+// Errors wrap ErrRegistry and start with name:line:column. They report malformed input, a release that lacks name,
+// namespace, installed or enabled, a name that Helm or Kubernetes would reject, and a duplicate release.
 func ParseRegistry(name string, data []byte) (*Registry, error) {
 	p := parser{name: name, data: data}
 	if len(data) > MaxSize {
@@ -43,7 +41,7 @@ func ParseRegistry(name string, data []byte) (*Registry, error) {
 	if charset.IsUTF16(data) {
 		return nil, p.errorAt(0, charset.UTF16Message)
 	}
-	p.data = bytes.TrimPrefix(data, []byte("\ufeff")) // PowerShell's redirection writes one
+	p.data = bytes.TrimPrefix(data, []byte("\ufeff")) // PowerShell redirection writes a BOM
 	p.decoder = json.NewDecoder(bytes.NewReader(p.data))
 	r, err := p.registry()
 	if err != nil {
@@ -55,7 +53,7 @@ func ParseRegistry(name string, data []byte) (*Registry, error) {
 	return r, nil
 }
 
-// Get returns the release of an identity, and whether there is one.
+// Get returns the release with the given ID and reports whether it exists.
 func (r *Registry) Get(id app.ID) (Release, bool) {
 	i, ok := r.byID[id]
 	if !ok {
@@ -64,13 +62,13 @@ func (r *Registry) Get(id app.ID) (Release, bool) {
 	return r.sorted[i], true
 }
 
-// All returns every release in the order of app.Compare, absent ones too.
+// All returns every release, including those that are not Present, sorted by app.Compare.
 func (r *Registry) All() iter.Seq[Release] { return slices.Values(r.sorted) }
 
-// Len returns the number of releases, absent ones too.
+// Len returns the number of releases, including those that are not Present.
 func (r *Registry) Len() int { return len(r.sorted) }
 
-// parser reads the list entry by entry, so that an error can say where its entry stands.
+// parser decodes the list entry by entry, so that errors can give the entry's position.
 type parser struct {
 	name    string
 	data    []byte
@@ -89,7 +87,7 @@ func (p *parser) registry() (*Registry, error) {
 		return nil, p.errorAt(p.start(0), "expected a JSON list; generate it with: helmfile list --output json")
 	}
 	places := map[app.ID]int{}
-	for p.decoder.More() { // bounded by the text
+	for p.decoder.More() {
 		at := p.start(int(p.decoder.InputOffset()))
 		release, err := p.release(at)
 		if err != nil {
@@ -133,7 +131,7 @@ func (p *parser) release(at int) (Release, error) {
 	return release, nil
 }
 
-// end returns an error unless nothing follows.
+// end returns an error if any data follows the list.
 func (p *parser) end() error {
 	at := p.start(int(p.decoder.InputOffset()))
 	if _, err := p.decoder.Token(); errors.Is(err, io.EOF) {
@@ -142,7 +140,7 @@ func (p *parser) end() error {
 	return p.errorAt(at, "unexpected data after the list")
 }
 
-// start returns the offset of the next value at or after offset: separators are no part of it.
+// start returns the offset of the next value at or after offset, skipping whitespace and commas.
 func (p *parser) start(offset int) int {
 	for offset < len(p.data) && bytes.IndexByte([]byte(" \t\r\n,"), p.data[offset]) >= 0 {
 		offset++
@@ -150,8 +148,8 @@ func (p *parser) start(offset int) int {
 	return offset
 }
 
-// syntax says where the text stops to be JSON. The whole text is read again for that: the offsets of a Decoder's errors
-// leave out what its Token consumed.
+// syntax returns an error with the position of the invalid JSON. It parses the whole text again, because the offsets in
+// a Decoder's errors omit the bytes that Token consumed.
 func (p *parser) syntax(err error) error {
 	var whole json.RawMessage
 	var syntax *json.SyntaxError
@@ -175,7 +173,7 @@ func (p *parser) errorAt(offset int, format string, args ...any) error {
 	return fmt.Errorf("%s:%d:%d: %w: %w", p.name, line, column, ErrRegistry, fmt.Errorf(format, args...))
 }
 
-// position counts lines and columns from 1; a column is a byte of the line.
+// position converts offset to a 1-based line and column. Columns count bytes.
 func (p *parser) position(offset int) (line, column int) {
 	before := p.data[:min(max(offset, 0), len(p.data))]
 	return bytes.Count(before, []byte("\n")) + 1, len(before) - bytes.LastIndexByte(before, '\n')

@@ -12,37 +12,37 @@ import (
 // Release is one entry of the registry.
 type Release struct {
 	ID app.ID
-	// Chart is the chart as the helmfile names it, relative to the helmfile: "../charts/gitea".
+	// Chart is the chart reference in the helmfile. A path is relative to the helmfile: "../charts/gitea".
 	Chart string
-	// Version is the chart version that the helmfile asks for; empty for a chart in a folder.
+	// Version is the chart version in the helmfile. It is empty for a chart in a folder.
 	Version string
 	// Installed and Enabled are helmfile's two flags; see Present.
 	Installed, Enabled bool
 	Labels             map[string]string
 }
 
-// artifactsChart renders whatever objects its values hold.
+// artifactsChart renders the objects listed in its values.
 const (
 	artifactsChart  = "raw"
 	artifactsSuffix = "-artifacts"
 )
 
-// Present reports whether the platform has the release at all: helmfile removes what is not installed, and leaves out
-// what its condition disables.
+// Present reports whether the release is both installed and enabled. Helmfile removes a release that is not installed,
+// and skips a release that its condition disables.
 func (r Release) Present() bool { return r.Installed && r.Enabled }
 
-// Artifacts reports whether the release only carries extra objects: its name ends in "-artifacts" and its chart is
-// "raw". One of both alone is an app like others: team-secrets-* use the raw chart too.
+// Artifacts reports whether the release holds only extra objects: its name ends in "-artifacts" and its chart is "raw".
+// Both are required, because ordinary apps such as team-secrets-* also use the raw chart.
 func (r Release) Artifacts() bool {
 	return strings.HasSuffix(r.ID.Release, artifactsSuffix) && r.ChartName() == artifactsChart
 }
 
-// ChartName returns the last part of Chart: "gitea" of "../charts/gitea".
+// ChartName returns the last element of Chart, such as "gitea" for "../charts/gitea".
 func (r Release) ChartName() string { return path.Base(r.Chart) }
 
-// Entry returns a text that says all of the release: two releases are equal if it is.
+// Entry returns the release encoded as JSON. Two releases are equal if their entries are equal.
 func (r Release) Entry() []byte {
-	text, _ := json.Marshal(r) // names, texts and flags, which always encode
+	text, _ := json.Marshal(r) // strings and booleans always encode
 	return text
 }
 
@@ -64,7 +64,7 @@ func (e entry) release() (Release, error) {
 	case e.Namespace == "":
 		return Release{}, errors.New("release " + e.Name + " has no namespace")
 	case e.Installed == nil || e.Enabled == nil:
-		// A guess either way would silently take a release in or leave it out.
+		// Any default would silently include or drop a release.
 		return Release{}, errors.New("release " + e.Name + " is missing the installed or enabled field")
 	}
 	id := app.ID{Namespace: e.Namespace, Release: e.Name}
@@ -81,7 +81,7 @@ func (e entry) release() (Release, error) {
 	}, nil
 }
 
-// labels reads "k:v,k:v". A label without a colon keeps an empty value.
+// labels parses "k:v,k:v". A label without a colon gets an empty value.
 func labels(text string) map[string]string {
 	out := map[string]string{}
 	for pair := range strings.SplitSeq(text, ",") {
