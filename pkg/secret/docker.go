@@ -7,13 +7,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// isDockerKey tells the keys whose whole value is a docker config.
+// isDockerKey reports whether key names a whole Docker config, as .dockerconfigjson does.
 func isDockerKey(key string) bool {
 	key = strings.TrimPrefix(key, ".")
 	return startsWithAny(key, "dD") && isOneOf(strings.ToLower(key), "dockerconfigjson", "dockercfg", "dockerconfig")
 }
 
-// auths reports the credentials under the key auths of a docker config; ok is false when v is none.
+// auths reports the credentials in v, the "auths" map of a Docker config. It returns false if v is not a map.
 func (w *walker) auths(v any) (ok bool) {
 	hosts, ok := v.(map[string]any)
 	for host, entry := range hosts {
@@ -34,11 +34,11 @@ func (w *walker) auths(v any) (ok bool) {
 	return ok
 }
 
-// dockerConfig judges the value of a key that is named for a docker config: its text, the text's base64 form, or a
-// tree. ok is false when the general rules have to look, because v is no such thing.
+// dockerConfig scans v as a Docker config, given as text, as base64 or as a map. It returns false if v is left to the
+// general rules.
 func (w *walker) dockerConfig(v any) (ok bool) {
 	if hosts, isMap := v.(map[string]any); isMap {
-		return hosts["auths"] == nil && w.auths(hosts) // the old form has no auths around the hosts
+		return hosts["auths"] == nil && w.auths(hosts) // the old format has hosts at the top level
 	}
 	s, isString := v.(string)
 	if !isString || classify(s) != literal {
@@ -49,7 +49,7 @@ func (w *walker) dockerConfig(v any) (ok bool) {
 	}
 	trees, _, err := parseDocuments(s)
 	if err != nil || len(s) > maxDocument || len(trees) != 1 || !isContainer(trees[0]) {
-		w.report(RuleDockerConfig, literal) // whatever it is, docker would read credentials from it
+		w.report(RuleDockerConfig, literal) // Docker would still read credentials from it
 		return true
 	}
 	inner := w.within()

@@ -13,14 +13,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// maxDocument bounds the text that is parsed as YAML or JSON; etcd takes no larger object. Beyond it the text rules,
-// which read line by line, still apply.
+// maxDocument is the size of the largest text that is parsed as YAML or JSON; etcd accepts no larger object. Larger
+// texts are still scanned line by line.
 const maxDocument = 2 << 20
 
 var errTooLarge = errors.New("document too deep, or too large with aliases expanded")
 
-// documents searches s as the YAML or JSON documents that it may hold: a manifest in extraObjects, a docker config, a
-// file of a ConfigMap. ok is false when s is none; then s is plain text for the text rules.
+// documents scans s as embedded YAML or JSON, such as a manifest in extraObjects or a file in a ConfigMap. ok is false
+// if s is plain text, which the caller must scan with the text rules.
 func (w *walker) documents(s string) (worst verdict, ok bool) {
 	if w.level >= maxLevel || !looksLikeDocument(s) {
 		return clean, false
@@ -43,11 +43,11 @@ func (w *walker) documents(s string) (worst verdict, ok bool) {
 			w.hits, worst = append(w.hits, h), max(worst, h.verdict())
 		}
 	}
-	// Comments are reported at the string itself.
+	// Hits in comments get the path of the enclosing string.
 	w.label, w.inComment = label{}, true
 	found := slices.DeleteFunc(w.search(comments, false), func(f result) bool { return f.rule == RuleObject })
 	w.inComment = false
-	// The parser's comments have lost their order and indentation, which secrets of several lines need.
+	// The parser loses the order and indentation of comments, which are needed to find multi-line secrets.
 	for _, block := range foldings(commentLines(s)) {
 		r := results{text: block}
 		w.findInOutline(&r)
@@ -57,8 +57,8 @@ func (w *walker) documents(s string) (worst verdict, ok bool) {
 	return max(worst, w.reportAll(found)), true
 }
 
-// holdsOnlyNames reports whether s is a document that only says where credentials are: each of its values is empty, a
-// switch, a reference, or words under a key such as secretName.
+// holdsOnlyNames reports whether s is a document that only refers to credentials: each of its values is empty, a
+// boolean, a reference, or a name under a key such as secretName.
 func holdsOnlyNames(s string) bool {
 	if !looksLikeDocument(s) {
 		return false
@@ -85,8 +85,8 @@ func onlyNames(key string, v any) bool {
 		last != "" && wordy(s) && namesAnother(key, "annotation", "label", "env", "var", "region", "bucket", "type")
 }
 
-// commentLines returns the lines of a text that are comments as a whole, without their signs and as many as they were.
-// What stands between them is an end of document.
+// commentLines returns the full-line comments of text without their "#". It keeps blank lines and replaces every other
+// line with "---", so line numbers do not change.
 func commentLines(text string) string {
 	if !strings.Contains(text, "#") {
 		return ""
@@ -101,8 +101,8 @@ func commentLines(text string) string {
 	return uncomment(b.String())
 }
 
-// within returns a walker for a document that the string at w.path holds. A document in a document keeps the outermost
-// string as its place, which is the one that has a line in a file, and Inside goes on into it.
+// embeddedWalker returns a walker for the document in the string at w.path. In nested documents, Hit.Path remains the
+// outermost string, which has a line in a file, and Hit.Inside continues through the inner documents.
 func (w *walker) within() *walker {
 	inner := *w
 	inner.hits, inner.label, inner.embedded, inner.level = nil, label{}, true, w.level+1
@@ -118,7 +118,7 @@ func isContainer(v any) bool {
 	return isMap || isList
 }
 
-// looksLikeDocument keeps the parser away from text in which it could find nothing.
+// looksLikeDocument is a quick test that avoids parsing text that is not structured or has no sign of a secret.
 func looksLikeDocument(s string) bool {
 	start := strings.TrimSpace(s)
 	isMap := (startsWithAny(start, "{") || strings.Contains(s, "\n")) && strings.Contains(s, ":")
@@ -132,7 +132,7 @@ func parseDocuments(text string) (trees []any, comments string, err error) {
 	if err == nil || errors.Is(err, errTooLarge) {
 		return trees, comments, err
 	}
-	// JSON may be indented with tabs, which YAML refuses.
+	// JSON may be indented with tabs, which YAML rejects.
 	decoder := jsonnum.NewDecoder(strings.NewReader(text))
 	var tree any
 	if jsonErr := decoder.Decode(&tree); jsonErr != nil || decoder.More() {
@@ -158,8 +158,8 @@ func parseYAML(text string) ([]any, string, error) {
 	}
 }
 
-// converter makes a plain tree of YAML nodes. Text without aliases has fewer nodes than bytes, so the budget stops only
-// aliases that multiply (or hold themselves).
+// converter converts YAML nodes to a plain tree. Text without aliases has fewer nodes than bytes, so only aliases that
+// multiply or recurse can exhaust the budget.
 type converter struct {
 	budget   int // negative once the document is too large or too deep
 	comments strings.Builder
@@ -217,13 +217,13 @@ func (c *converter) mapping(n *yaml.Node, depth int) any {
 			continue
 		}
 		if isContainer(key) {
-			value = []any{key, value} // a key that is no scalar: searched, though without a name
+			value = []any{key, value} // scan a non-scalar key too, as a value without a name
 		}
 		switch times[name]++; times[name] {
 		case 1:
 			m[name] = value
 		case 2:
-			m[name] = []any{m[name], value} // whichever one a reader takes, both are written
+			m[name] = []any{m[name], value} // duplicate key: scan both values
 		default:
 			m[name] = append(m[name].([]any), value)
 		}

@@ -1,8 +1,8 @@
 package secret
 
-// Exception accepts one place: hits of Rule at Path (as Hit.Place writes it) of App ("namespace/releaseName"). All three
-// have to match, so that an exception for a placeholder does not hide a private key that someone puts there later. Why
-// it is accepted stands in Reason.
+// Exception suppresses the hits of Rule at Path in App. Path has the format of Hit.Place, and App is
+// "namespace/releaseName". All three must match, so an exception for a placeholder does not hide a private key that is
+// later put at the same path. Reason explains why the hits are acceptable.
 type Exception struct {
 	App    string
 	Path   string
@@ -10,8 +10,8 @@ type Exception struct {
 	Reason string
 }
 
-// Filter returns the hits of an app that no exception accepts, and for each exception whether it accepted any; one that
-// is not used in any app is stale, which only the caller can know. hits is left as it is.
+// Filter returns the hits of app that match no exception; it does not modify hits. used[i] reports whether
+// exceptions[i] matched a hit. To find stale exceptions, combine used across all apps.
 func Filter(app string, hits []Hit, exceptions []Exception) (open []Hit, used []bool) {
 	type place struct{ path, rule string }
 	accepted := map[place][]int{}

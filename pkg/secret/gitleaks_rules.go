@@ -14,13 +14,13 @@ import (
 )
 
 const (
-	// leakPrefix starts the id of a rule of gitleaks; see RuleGitleaks.
+	// leakPrefix is the prefix of the rule IDs for gitleaks' rules; see RuleGitleaks.
 	leakPrefix = "secret-gitleaks-"
 	// genericRule matches random values near words such as key and api; see acceptLeak.
 	genericRule = "generic-api-key"
-	// maxReach stands for the length of a match that has no bound, such as a JWT's.
+	// maxReach is the length assumed for an unbounded match, such as a JWT.
 	maxReach = 8192
-	// namePrefix starts most rules and takes most of their time, but only widens the match. find does that instead.
+	// namePrefix starts most rules. It is slow and only extends the match, so it is removed and find emulates it.
 	namePrefix, maxPrefix = `[\w.-]{0,50}?`, 50
 )
 
@@ -39,7 +39,7 @@ type leakRule struct {
 	Entropy         float64
 	Allowlists      []*allowlist
 
-	loose    bool // the keyword is not part of the match: it may be anywhere in the file
+	loose    bool // the keyword may be anywhere in the file, not only in the match
 	compiled func() *regexp.Regexp
 	reach    func() int // how far from a keyword the rule reads
 }
@@ -53,7 +53,8 @@ type allowlist struct {
 	stopWords *keywords
 }
 
-// loadLeakRules leaves out the rules for other file types, and that for private keys, which also matches a mention.
+// loadLeakRules parses gitleaks' default rules. It drops the rules that are limited to file paths, and the private-key
+// rule, which also matches a mere mention of a key.
 func loadLeakRules() (*leakRules, error) {
 	l := &leakRules{}
 	if err := toml.Unmarshal([]byte(config.DefaultConfig), l); err != nil {
@@ -71,7 +72,7 @@ func loadLeakRules() (*leakRules, error) {
 		r.compiled = lazy(strings.ReplaceAll(r.Regex, namePrefix, ""))
 		r.reach = sync.OnceValue(func() int {
 			const lookaround = 8                                        // for the end of a word or line
-			tree, _ := syntax.Parse(r.compiled().String(), syntax.Perl) // it has compiled
+			tree, _ := syntax.Parse(r.compiled().String(), syntax.Perl) // cannot fail: it compiled
 			return longest(tree) + lookaround
 		})
 	}
@@ -100,7 +101,7 @@ func longest(e *syntax.Regexp) (n int) {
 	return min(maxReach, n)
 }
 
-// find returns the secrets that gitleaks' engine reports for the rule and acceptLeak confirms.
+// find returns the secrets that gitleaks would report for the rule, filtered by acceptLeak.
 func (r *leakRule) find(text string) (found []span) {
 	for _, groups := range r.compiled().FindAllStringSubmatchIndex(text, -1) {
 		at := span{groups[0], groups[1]}
@@ -131,7 +132,8 @@ func (r *leakRule) find(text string) (found []span) {
 	return found
 }
 
-// allows ignores lists with the condition AND: they are tied to file paths, which our texts do not have.
+// allows reports whether the list exempts a secret. Lists with the condition AND never do: they also require a file
+// path, which scanned texts do not have.
 func (a *allowlist) allows(secret, target string) bool {
 	a.once.Do(func() {
 		a.stopWords = new(keywords).add(0, a.StopWords)
@@ -143,7 +145,7 @@ func (a *allowlist) allows(secret, target string) bool {
 	return a.Condition != "AND" && (a.stopWords.in(secret) || slices.ContainsFunc(a.compiled, matches))
 }
 
-// entropy is Shannon's, in bits a byte.
+// entropy returns the Shannon entropy of s in bits per byte.
 func entropy(s string) (bits float64) {
 	var counts [256]int
 	for i := range len(s) {

@@ -9,13 +9,13 @@ import (
 // minGeneric is the length of the shortest secret that genericRule finds.
 const minGeneric = 10
 
-// leak is where a rule, by its index, found a secret.
+// leak is the position of a secret and the index of the gitleaks rule that found it.
 type leak struct {
 	span
 	rule int
 }
 
-// findLeaks adds what gitleaks' rules find on the lines that have no result yet.
+// findLeaks runs gitleaks' rules and adds their matches on lines that have no result yet.
 func (w *walker) findLeaks(r *results) {
 	if len(r.text) < minText || w.limit.spent() {
 		return
@@ -35,7 +35,7 @@ func (w *walker) findLeaks(r *results) {
 	}
 }
 
-// nearKeywords tries each rule around its keywords in the text. A rule whose keyword is in the text's label reads
+// nearKeywords runs each rule on the text around its keywords. If the keyword is in the text's label, the rule runs on
 // "label: text", as it would in a file.
 func (w *walker) nearKeywords(l *leakRules, text string) (leaks []leak) {
 	try := func(rule int, head string, part span) {
@@ -49,7 +49,7 @@ func (w *walker) nearKeywords(l *leakRules, text string) (leaks []leak) {
 			}
 		}
 	}
-	pending := map[int]span{} // grows while the keywords of a rule are near each other
+	pending := map[int]span{} // by rule; nearby keywords extend the span
 	l.index.find(text, func(rule int, at span) {
 		if l.Rules[rule].loose {
 			w.loose[rule] = true
@@ -87,7 +87,7 @@ func (w *walker) nearKeywords(l *leakRules, text string) (leaks []leak) {
 	return leaks
 }
 
-// distinct keeps one of the leaks that overlap: the first that is not of genericRule.
+// distinct removes overlapping leaks. It keeps the first, but prefers a specific rule to genericRule.
 func (l *leakRules) distinct(leaks []leak) (out []leak) {
 	slices.SortFunc(leaks, func(a, b leak) int { return cmp.Or(a.from-b.from, a.rule-b.rule) })
 	for _, m := range leaks {
@@ -114,7 +114,7 @@ func acceptLeak(id, before, secret string) bool {
 	case classify(secret) != literal, digestForm().MatchString(secret):
 		return false
 	}
-	// To the generic rule most keys of a chart and most API versions are secrets, so our own view of the name decides.
+	// The generic rule matches most chart keys and API versions, so confirm the match with this package's name rules.
 	before = strings.TrimRight(before, " \t\r\n\"'`=:>|?,")
 	name := before[len(strings.TrimRight(before, nameBytes)):]
 	if tierOf(name) != plain {
@@ -123,7 +123,7 @@ func acceptLeak(id, before, secret string) bool {
 	return !namesAnother(name) && isRandom(secret, minGeneric) && !uuidForm().MatchString(secret)
 }
 
-// mayBeGeneric spares most texts the slowest rule: it needs a long word with a digit.
+// mayBeGeneric is a quick test that skips genericRule, the slowest rule, unless text has a long word with a digit.
 func mayBeGeneric(text string) bool {
 	run, hasDigit := 0, false
 	for i := 0; i < len(text) && (!hasDigit || run < minGeneric); i++ {

@@ -2,10 +2,10 @@ package secret
 
 import "strings"
 
-// keywords finds ASCII words of two bytes or more in a text, in any case, in one pass. Words are filed under the low
-// five bits of their first two bytes, which upper and lower case share.
+// keywords finds ASCII words of two or more bytes in a text, ignoring case, in one pass. Words are indexed by the low
+// five bits of their first two bytes, which are the same in upper and lower case.
 type keywords struct {
-	third [1 << 10]uint32 // a bit for each third byte with which a word goes on
+	third [1 << 10]uint32 // bitmap of the third bytes of each bucket's words
 	words [1 << 10][]keyword
 }
 
@@ -28,7 +28,7 @@ func (k *keywords) add(id int, words []string) *keywords {
 	return k
 }
 
-// find calls found for each occurrence, in the order of their starts.
+// find calls found for each occurrence, in order of position.
 func (k *keywords) find(text string, found func(id int, at span)) {
 	for i := 0; i+1 < len(text); i++ {
 		b := bucket(text[i], text[i+1])

@@ -12,9 +12,9 @@ import (
 //nolint:gochecknoglobals // an expression, compiled on first use
 var longWordForm = lazy(`[\w+=~!$%^&*-]{8,}`)
 
-// Mask hides what may be secret in the output of another program: the lines in which ScanText finds something, with
-// the rest of a key, a block or a printed Go map that starts there, and every word that looks random. A digest and a
-// timestamp go too. It cannot recognise a password that is a plain word and has no name next to it.
+// Mask hides possible secrets in the output of another program. It replaces each line where ScanText finds a hit, the
+// rest of a PEM key, indented block or printed Go map that starts there, and every random-looking word, including
+// digests and timestamps. It cannot recognize a password that is a plain word with no name next to it.
 func (d *Detector) Mask(text string) string {
 	const none, pemEnd = math.MaxInt, "-----END "
 	hit := map[int]bool{}
@@ -53,7 +53,7 @@ func maskRandom(word string) string {
 	return redact.Mask
 }
 
-// MaskPath returns a copy of a path in which keys that hold a secret themselves are hidden, as they are in hits.
+// MaskPath returns a copy of path with "***" in place of each key that contains a secret, as in the paths of a Hit.
 func (d *Detector) MaskPath(path values.Path) values.Path {
 	out, above := slices.Clone(path), ""
 	for i, step := range path {

@@ -6,27 +6,27 @@ import (
 	"sync"
 )
 
-// tier says how a value is judged under a name.
+// tier classifies a name, and determines which values under that name count as secrets.
 type tier int8
 
 const (
-	plain        tier = iota // the name says nothing
-	password                 // any literal is the secret, a number too
-	passwords                // the same, and in a map under the name every entry is one
-	credential               // any literal is the secret: tokens, API keys, client secrets
-	accessID                 // an access key: public if it is a user's name, or the secret half is beside it
-	userPassword             // the secret is what stands behind the colon
-	secretOrPath             // the secret, or the namespace and the name of the object that holds it
-	eitherOr                 // the secret, or the name of the object that holds it
-	objectName               // as a rule the name of the object that holds the secret
-	keyName                  // as a rule the name of a key in that object
-	hinted                   // the name says nothing, the one above it says secret: what reads like one
+	plain        tier = iota // not a secret-like name
+	password                 // any literal is a secret, even a number
+	passwords                // like password, and also every entry of a map under the name
+	credential               // any literal text is a secret: tokens, API keys, client secrets
+	accessID                 // an access key; public if it reads as a user name or has a sibling secret key
+	userPassword             // the secret follows the colon
+	secretOrPath             // a secret, or the namespace/name of a Secret
+	eitherOr                 // a secret, or the name of a Secret
+	objectName               // usually the name of a Secret
+	keyName                  // usually the name of a key in a Secret
+	hinted                   // a plain name under a secret-like parent; only generated-looking values count
 )
 
 const (
-	// maxName is how much of the end of a name is read.
+	// maxName is the number of bytes at the end of a name that are examined.
 	maxName = 128
-	// nameStems has a part of every secret-like name.
+	// nameStems lists substrings; every secret-like name contains at least one of them.
 	nameStems = "pass pw psk secret token cred cookie key auth"
 	keyMap    = `key(s|_?names|_?map(pings?)?)`
 )
@@ -35,15 +35,15 @@ const (
 var (
 	stemIndex = sync.OnceValue(func() *keywords { return new(keywords).add(0, strings.Fields(nameStems)) })
 	nameTiers = sync.OnceValue(tiersByEnding)
-	// namedForm are names that look random: a host, a mail address, an object with a suffix, a time.
+	// namedForm matches harmless values that look random: hosts, email addresses, suffixed object names, timestamps.
 	namedForm     = lazy(`^(([\w.-]+@)?([a-z0-9-]+\.)+[a-z]{2,}(:\d+)?|[a-z0-9]+([-_/.][a-z0-9]+)+|[0-9TZ:.+-]+)$`)
 	shortWordForm = lazy(`(^|[-./])(s3|k8s|v\d)($|[-./])`)
 	envNameForm   = lazy(`^[A-Z][A-Z0-9_]+$`)
-	// keyMapForm ends the path of a map that says which key of a Secret holds what.
+	// keyMapForm matches the end of the path of a map whose values are key names in a Secret.
 	keyMapForm = lazy(`(?i)(secret[_-]?` + keyMap + `|(existing\w*secret|secret_?ref)(\.?` + keyMap + `)?)$`)
 )
 
-// tiersByEnding is the table of secret-like names, by their last two words. "*" is any other word, or none.
+// tiersByEnding maps the last two words of a secret-like name to its tier. "*" matches any other word, or no word.
 func tiersByEnding() map[[2]string]tier {
 	tiers := map[[2]string]tier{}
 	add := func(t tier, lasts, befores string) {
@@ -78,15 +78,15 @@ func tiersByEnding() map[[2]string]tier {
 	return tiers
 }
 
-// mentions reports whether s has one of nameStems. It keeps slower checks away from most strings.
+// hasNameStem reports whether s contains one of nameStems. Most strings do not, and skip the slower checks.
 func mentions(s string) bool { return stemIndex().in(s) }
 
-// tierOf judges a name by its last words, in any case style: adminPassword, DB_PASSWORD, client-secret, apikey. A
-// further word makes it something else: passwordMinLength, secretName, PASSWORD_FILE.
+// tierOf classifies a name by its last words, in any case style: adminPassword, DB_PASSWORD, client-secret, apikey. A
+// name with a further word is plain: passwordMinLength, secretName, PASSWORD_FILE.
 func tierOf(name string) tier {
 	name = name[max(0, len(name)-maxName):]
 	if name == "secureJsonData" || name == "secureSettings" {
-		return passwords // Grafana encrypts all that is there
+		return passwords // Grafana encrypts every value under these keys
 	}
 	if !mentions(name) {
 		return plain
@@ -100,7 +100,7 @@ func tierOf(name string) tier {
 	has := func(word string) bool { return slices.Contains(words, word) }
 	switch {
 	case t == plain, has("existing"), last == "tokens" && has("max"),
-		words[1] == "checksum", // checksum/secret is how charts restart pods
+		words[1] == "checksum", // charts use checksum/secret to restart pods
 		t == objectName && before == "env" && !has("secret") && last != "secrets":
 		return plain
 	case t == secretOrPath && has("token"): // tokenReviewerJwtSecret
@@ -112,8 +112,8 @@ func tierOf(name string) tier {
 	return t
 }
 
-// nameWords returns "" and the words of a name in lower case, and the last of these. It drops an ending that only
-// says how the value is written: VALUE, _B64, a number.
+// nameWords returns the lower-case words of a name, preceded by "", and the last word. It drops trailing words that
+// only describe the format, such as VALUE, _B64 or a number.
 func nameWords(name string) (words []string, last string) {
 	words = []string{""}
 	for _, w := range splitWords(name) {
@@ -129,7 +129,7 @@ func nameWords(name string) (words []string, last string) {
 	return words, ""
 }
 
-// appendParts splits words that are written as one: clientsecret, accesskeysecret, apikey.
+// appendParts appends w to words, splitting compounds such as clientsecret, accesskeysecret and apikey.
 func appendParts(words []string, w string) []string {
 	for _, tail := range [...]string{
 		"password", "passwords", "passwd", "passphrase", "secret", "secrets", "token", "tokens", "credentials", "key",
@@ -146,7 +146,7 @@ func appendParts(words []string, w string) []string {
 	return append(words, w)
 }
 
-// namesAnother reports whether a key holds a name, a location or a kind, or ends in one of the further words.
+// isMetadataKey reports whether a key's last word denotes a name, location or version, or is listed in further.
 func namesAnother(name string, further ...string) bool {
 	words, last := nameWords(name)
 	return isOneOf(last, "", "name", "names", "ref", "file", "path", "dir", "url", "uri", "class", "image", "tag",
@@ -154,10 +154,10 @@ func namesAnother(name string, further ...string) bool {
 		isOneOf(last, further...) || words[1] == "checksum" || last == "key" && slices.Contains(words, "remote")
 }
 
-// digits reports whether a number can be the secret.
+// allowsNumbers reports whether a number counts as a secret in this tier.
 func (t tier) digits() bool { return t == password || t == passwords }
 
-// judge gives the verdict on a value under a name of the tier; siblings is the map that holds it, or nil.
+// check returns the verdict for a value under a name of tier t. siblings is the enclosing map, or nil.
 func (t tier) judge(value string, siblings map[string]any) verdict {
 	if t == plain {
 		return clean
@@ -193,11 +193,11 @@ func (t tier) judge(value string, siblings map[string]any) verdict {
 	return literal.when(!named && !quantityForm().MatchString(value) && !digestForm().MatchString(value))
 }
 
-// isObjectName reports whether s reads like the name of a Kubernetes object, with or without its namespace.
+// isObjectName reports whether s looks like the name of a Kubernetes object, with or without a namespace.
 func isObjectName(s string) bool {
 	return len(s) <= 253 && strings.Count(s, "/") <= 1 && isAlnum(s[0]) && consistsOf(s, lowerCase+digits+"-./") &&
 		(wordy(s) || wordy(shortWordForm().ReplaceAllString(s, "${1}word${3}")))
 }
 
-// isKeyName reports whether s reads like the name of a key in a Secret's data.
+// isKeyName reports whether s looks like a key of a Secret's data.
 func isKeyName(s string) bool { return len(s) <= 253 && consistsOf(s, nameBytes) && wordy(s) }

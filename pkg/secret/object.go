@@ -7,12 +7,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// payloads reports the data of Secret objects and returns the keys of m that it has judged. Structure decides here, not
-// the look of a value: whatever a Secret holds is secret, down to a single byte. A stringData without a kind is judged
-// alike, since nothing but a Secret has one, unless it is among the properties of a schema.
+// payloads reports the data of m if m is a Secret or SecretList, and returns the keys that need no further scan. Every
+// literal in a Secret counts, however short. A map with stringData and no kind is treated as a Secret, because no other
+// kind has that field, unless the map is the properties of a schema.
 func (w *walker) payloads(m map[string]any, depth int) (judged []string) {
 	if isKind(m, "SecretList") {
-		// The items of a typed list name no kind of their own.
+		// The items of a typed list have no kind field.
 		items, _ := m["items"].([]any)
 		w.push(values.Step{Key: "items"})
 		for i, item := range items {
@@ -38,7 +38,7 @@ func (w *walker) payloads(m map[string]any, depth int) (judged []string) {
 	return judged
 }
 
-// payload reports everything below the key that is no reference.
+// payload reports every value under key that is not a reference.
 func (w *walker) payload(v any, key string, depth int) {
 	w.key(key)
 	defer w.pop()
@@ -76,13 +76,13 @@ func (w *walker) contents(v any, depth int) {
 	}
 }
 
-// isKind reports whether m is an object of the kind. A document that says kind twice has a list there.
+// isKind reports whether m is an object of the given kind. Duplicate kind keys are parsed as a list.
 func isKind(m map[string]any, kind string) bool {
 	kinds, _ := m["kind"].([]any)
 	return m["kind"] == kind || slices.Contains(kinds, any(kind))
 }
 
-// privatePart returns the key that makes a JSON Web Key a private one, or "" when m is none.
+// privatePart returns the key that holds the private part of the JSON Web Key m, or "" if m is not a private JWK.
 func privatePart(m map[string]any) string {
 	part := "d"
 	if m["kty"] == "oct" {

@@ -2,24 +2,24 @@ package secret
 
 import "strings"
 
-// outlineLine is a line of YAML that does not parse, because it is a template or commented out.
+// outlineLine is a line of YAML that cannot be parsed, because it is a template or is commented out.
 type outlineLine struct {
 	at, column       int
 	isItem           bool
-	body, key, value string // without a colon, the value is the body
+	body, key, value string // a line without a colon has only a value
 	parent           *outlineLine
 	siblings         *outlineMap
-	secret           *outlineMap // the Secret in whose data the line is
+	secret           *outlineMap // the Secret whose data contains the line, or nil
 }
 
-// outlineMap is what the keys of one map say about each other.
+// outlineMap is the state shared by the keys of one map.
 type outlineMap struct {
-	name               string // of a name/value entry
+	name               string // the name of a name/value entry
 	hasValue, isSecret bool
 	reported           verdict
 }
 
-// outline reads the structure of a text from its indentation.
+// outline infers the structure of a text from its indentation.
 func outline(text string) (lines []*outlineLine) {
 	var last *outlineLine
 	at := 0
@@ -37,7 +37,7 @@ func outline(text string) (lines []*outlineLine) {
 			last = nil
 			continue
 		} else if strings.HasPrefix(body, "{{") {
-			continue // the indentation of a template action means nothing
+			continue // the indentation of a template action is not significant
 		}
 		if key, value, ok := strings.Cut(body, ":"); ok {
 			l.key, body = unquote(key), value
@@ -60,8 +60,8 @@ func outline(text string) (lines []*outlineLine) {
 	return lines
 }
 
-// findInOutline finds what only indentation ties to its name: the data of a Secret, the value of a name/value entry,
-// and a value below its key.
+// findInOutline finds secrets that are linked to their name only by indentation: the data of a Secret, the value of a
+// name/value entry, and a value on the lines below its key.
 func (w *walker) findInOutline(r *results) {
 	if !strings.Contains(r.text, "\n") || !mentions(r.text) {
 		return
@@ -92,7 +92,7 @@ func (w *walker) findInOutline(r *results) {
 	}
 }
 
-// judgeBelow judges the block scalar, or the single word, in the lines that follow a key.
+// checkBelow checks the block scalar or single word on the lines that follow the key.
 func (l *outlineLine) judgeBelow(below []*outlineLine) verdict {
 	const maxBlock = 4096
 	var block []byte

@@ -6,7 +6,8 @@ import (
 	"strings"
 )
 
-// namedPair returns the name of an entry such as an env variable, and the key that holds its value; "" if m is none.
+// namedPair returns the name of a name/value entry, such as an env variable, and the key that holds its value. Both are
+// empty if m is not such an entry.
 func namedPair(m map[string]any) (name, valueKey string) {
 	if _, ok := m["value"]; !ok {
 		name, _ = m["name"].(string)
@@ -28,7 +29,7 @@ func namedPair(m map[string]any) (name, valueKey string) {
 	return "", ""
 }
 
-// parameterPairs gives a Helm parameter such as env[0].value the name that the parameter env[0].name holds.
+// parameterPairs renames each Helm parameter such as env[0].value to the value of the matching env[0].name.
 func parameterPairs(items []any) []any {
 	names := map[string]any{}
 	for _, item := range items {

@@ -11,29 +11,29 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// maxSteps bounds the path of a parameter. A longer one is judged by its name alone.
+// maxSteps limits the length of a parameter's path. A longer parameter is checked only by its name.
 const maxSteps = 64
 
 //nolint:gochecknoglobals // expressions, compiled on first use
 var (
 	stepForm = lazy(`\[(\d+)\]|(?:\\.|[^.\[\\])+`)
-	listForm = lazy(`^\{[^{}"]*\}$`) // neither JSON nor the template of an ApplicationSet
+	listForm = lazy(`^\{[^{}"]*\}$`) // a Helm list such as {a,b}; not JSON or an ApplicationSet template
 )
 
 // parameter is an entry of helm.parameters.
 type parameter struct {
 	index int
-	rest  values.Path // the steps of its name that are not taken yet
+	rest  values.Path // the remaining steps of its name
 	value any
 }
 
-// helmParameters reports the parameters of an Argo CD Helm source that are secrets only in the values that they build:
-// args[1] after args[0]=--password, or the data of a Secret. hits are those of the source so far; a parameter that has
-// one gets no second, which its exception would not cover.
+// helmParameters reports the parameters of an Argo CD Helm source that are recognizable as secrets only after they are
+// merged into the values: args[1] after args[0]=--password, or the data of a Secret. hits are the source's hits so far.
+// A parameter that already has a hit is skipped, because its exception would not cover a second hit.
 func (w *walker) helmParameters(helm map[string]any, hits []Hit, depth int) {
 	items, _ := helm["parameters"].([]any)
 	nested := slices.DeleteFunc(slices.Clone(w.path), func(s values.Step) bool { return s.Key != "helm" })
-	if len(items) == 0 || w.inParameters || len(nested) > maxLevel { // each level reads the inline values once more
+	if len(items) == 0 || w.inParameters || len(nested) > maxLevel { // each level rescans the inline values
 		return
 	}
 	inline := helm["valuesObject"]
@@ -41,7 +41,7 @@ func (w *walker) helmParameters(helm map[string]any, hits []Hit, depth int) {
 		inline = helm["values"]
 	}
 	if text, ok := inline.(string); ok && len(text) <= maxDocument {
-		if trees, _, _ := parseDocuments(text); len(trees) > 0 { // the walk has reported a text that is too large
+		if trees, _, _ := parseDocuments(text); len(trees) > 0 { // the walk already reported oversized text
 			inline = trees[0]
 		}
 	}
@@ -78,7 +78,7 @@ func (w *walker) helmParameters(helm map[string]any, hits []Hit, depth int) {
 	w.path = outer
 }
 
-// readParameters reads names as Helm's --set does, but refuses none: a secret in a broken parameter is still one.
+// readParameters parses names like Helm's --set, but accepts malformed names: their values can still be secrets.
 func readParameters(items []any) (list []parameter) {
 	for i, item := range items {
 		m, _ := item.(map[string]any)
@@ -105,8 +105,8 @@ func readParameters(items []any) (list []parameter) {
 	return list
 }
 
-// assign returns a copy of the value at a path with parameters set in it, and records in owners which of them stand
-// where. Unlike Helm it leaves no gaps in a list, so that a large index costs no memory.
+// assign returns a copy of value, located at path at, with the parameters applied. It records the indexes of the
+// parameters by path in owners. Unlike Helm, it leaves no gaps in a list, so a large index costs no memory.
 func (w *walker) assign(value any, list []parameter, at values.Path, owners map[string][]int) any {
 	below, ending := map[values.Step][]parameter{}, []int(nil)
 	for _, p := range list {
@@ -117,7 +117,7 @@ func (w *walker) assign(value any, list []parameter, at values.Path, owners map[
 		}
 	}
 	if len(ending) > 0 {
-		place := w.MaskPath(at).String() // as in hits
+		place := w.MaskPath(at).String() // masked like the paths of hits
 		owners[place] = append(owners[place], ending...)
 	}
 	old, _ := value.(map[string]any)

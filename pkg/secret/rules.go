@@ -7,7 +7,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// The ids of the rules. They are part of the product's interface: exceptions in .apl.yaml and SARIF reports name them.
+// Rule IDs. They are stable, because exceptions in .apl.yaml and SARIF reports refer to them.
 const (
 	RuleObject        = "secret-object"
 	RulePrivateKey    = "secret-private-key"
@@ -21,17 +21,17 @@ const (
 	RuleAssignment    = "secret-assignment"
 	RulePasswordHash  = "secret-password-hash"
 	RuleUnscanned     = "secret-unscanned"
-	// RuleGitleaks stands for all rules of gitleaks: a hit names one of them, by its id.
+	// RuleGitleaks represents all gitleaks rules. In a hit, <id> is replaced by the ID of the matching rule.
 	RuleGitleaks = "secret-gitleaks-<id>"
 )
 
-// Rule is one rule of the detector: its id, and what a hit of it says about the place.
+// Rule describes one rule of the detector. Doc is the message for its hits.
 type Rule struct {
 	ID  string
 	Doc string
 }
 
-// Rules lists every rule that a hit can name, the most specific first; those of gitleaks are one entry, RuleGitleaks.
+// Rules returns all rules, most specific first. The gitleaks rules share the single entry RuleGitleaks.
 func Rules() []Rule {
 	return []Rule{
 		{RuleObject, "Secret with plaintext data"},
@@ -50,8 +50,8 @@ func Rules() []Rule {
 	}
 }
 
-// Knows reports whether a hit can name the rule. RuleGitleaks itself is none: gitleaks has rules that are surer
-// than others, and what accepts one does not accept all.
+// Knows reports whether rule is an ID that a hit can have. It returns false for RuleGitleaks itself: gitleaks' rules
+// differ in precision, so an exception must name a specific rule.
 func (d *Detector) Knows(rule string) bool {
 	if id, ok := strings.CutPrefix(rule, leakPrefix); ok {
 		l, err := d.leaks()
@@ -86,7 +86,7 @@ func describe(h Hit) (message, next string) {
 	}
 }
 
-// verdict says what a rule thinks of a value, the worst last.
+// verdict is the result of checking a value. Higher verdicts are more severe.
 type verdict int8
 
 const (

@@ -1,5 +1,5 @@
-// Package secret finds secrets in Helm values, Kubernetes objects and text, by the names of keys (name.go), a table of
-// text shapes (shapes.go) and gitleaks' rules. It knows no files or apps. A Hit names place and rule, never the value.
+// Package secret finds secrets in Helm values, Kubernetes objects and text. It uses key names, a table of text patterns
+// and the rules of gitleaks. A Hit gives the location and the rule, never the value.
 package secret
 
 import (
@@ -11,24 +11,24 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Hit is one place that holds secret material, or that looks as if it did. It has no field for the value, so that no
-// way of printing a Hit can leak it; a map key that itself holds a secret stands in the paths as "***".
+// Hit is the location of a likely secret. It has no field for the value, so printing a Hit cannot leak the secret. A
+// map key that contains a secret appears in the paths as "***".
 type Hit struct {
-	// Path is the place in the tree; nil for a hit of ScanText.
+	// Path is the location in the tree. It is nil for hits from ScanText.
 	Path values.Path
-	// Inside is the place in the YAML or JSON document that the string at Path holds; nil when the hit is the string
-	// itself. Where the string holds several documents, its first step is the document's index.
+	// Inside is the location within the YAML or JSON document embedded in the string at Path. It is nil if the hit is the
+	// string itself. If the string has several documents, the first step is the document's index.
 	Inside values.Path
-	// Line is the line of the text that ScanText was given, from 1; 0 for a hit in a tree.
+	// Line is the 1-based line in the text passed to ScanText. It is 0 for hits from Scan.
 	Line int
-	// Rule is the id of one of Rules.
+	// Rule is the ID of the matching rule; see Rules.
 	Rule string
-	// Severity is Error for a literal secret, Warning for a default that everyone knows and Info for a placeholder.
+	// Severity is Error for a literal secret, Warning for a well-known default and Info for a placeholder.
 	Severity finding.Severity
 }
 
-// Place writes where the hit is, as the exceptions of .apl.yaml name it: auth.password, or extraObjects[0]#stringData.p
-// for a place inside a document that a string holds. A hit of ScanText stands at ".", as the text has no places.
+// Place returns the location in the format of the exceptions in .apl.yaml: auth.password, or
+// extraObjects[0]#stringData.p inside an embedded document. It returns "." for hits from ScanText.
 func (h Hit) Place() string {
 	if h.Inside == nil {
 		return h.Path.String()
@@ -36,8 +36,8 @@ func (h Hit) Place() string {
 	return h.Path.String() + "#" + h.Inside.String()
 }
 
-// Finding returns the hit as a finding with rule, severity, path, message and next step. Which app, file and line it
-// belongs to is the caller's to fill in; of a hit of ScanText, Line is set and Path is empty.
+// Finding converts the hit to a finding with rule, severity, path, message and next step. The caller fills in the app,
+// file and line. For hits from ScanText, Line is set and Path is empty.
 func (h Hit) Finding() finding.Finding {
 	message, next := describe(h)
 	f := finding.Finding{Rule: h.Rule, Severity: h.Severity, Line: h.Line, Message: message, Next: next}
@@ -47,7 +47,7 @@ func (h Hit) Finding() finding.Finding {
 	return f
 }
 
-// Compare orders hits by place, then by rule.
+// Compare orders hits by location, then by rule.
 func Compare(a, b Hit) int {
 	return cmp.Or(
 		a.Path.Compare(b.Path),
@@ -57,11 +57,11 @@ func Compare(a, b Hit) int {
 	)
 }
 
-// Detector finds secret material with the list of rules it was made with. One Detector may serve many goroutines.
+// Detector finds secrets. Create one with New. It is safe for concurrent use.
 type Detector struct {
 	shapes *shapeTable
 	leaks  func() (*leakRules, error)
-	limit  *limit // nil for none
+	limit  *limit // nil if unlimited
 }
 
 //nolint:gochecknoglobals // constant, and built on first use
@@ -70,13 +70,13 @@ var (
 	defaultLeaks  = sync.OnceValues(loadLeakRules)
 )
 
-// New returns a Detector with the structural rules and those of gitleaks; Rules lists them. A rule is compiled when it
-// is first needed, once in a process.
+// New returns a Detector with all the rules listed by Rules. Each rule is compiled on first use, once per process.
 func New() *Detector { return &Detector{shapes: defaultShapes(), leaks: defaultLeaks} }
 
-// Limited returns a Detector for one untrusted request. In all of its scans together, gitleaks' rules read at most
-// that many bytes, counted once for each rule. The scan that runs out has a hit of RuleUnscanned at its root, which no
-// exception accepts. The first hit after a thousand has that rule too, and later ones are left out.
+// Limited returns a copy of d for one untrusted request. Across all its scans, gitleaks' rules read at most the given
+// number of bytes, counted separately for each rule that reads them. The scan that exhausts this budget returns a
+// RuleUnscanned hit at its root, which no exception can suppress. After 1,000 hits, the next is reported as
+// RuleUnscanned and the rest are dropped.
 func (d *Detector) Limited(bytes int) *Detector {
 	out := *d
 	out.limit = &limit{}
@@ -84,25 +84,25 @@ func (d *Detector) Limited(bytes int) *Detector {
 	return &out
 }
 
-// Scan returns the hits of a tree as a YAML or JSON parser gives it: map[string]any, []any, string, bool, numbers
-// (json.Number, float64, int64, int, uint64) and nil; anything else is passed over. The hits are sorted, at most one
-// for each place and rule. The time is linear in the size of the tree.
+// Scan returns the hits in a parsed YAML or JSON tree, sorted, with at most one per location and rule. It handles
+// map[string]any, []any, string, json.Number, float64, int64, int and uint64, and ignores other types. It takes time
+// linear in the size of the tree.
 func (d *Detector) Scan(tree any) []Hit {
 	w, spent := d.newWalker(), d.limit.spent()
 	hits := w.root(tree)
-	if len(w.loose) > 0 { // these rules must also read the texts before their keyword
+	if len(w.loose) > 0 { // loose rules must also scan the strings visited before their keyword
 		hits = w.root(tree)
 	}
 	if !spent && d.limit.spent() {
-		// How far gitleaks' rules got depends on the order of maps. Walk again without them, so that every run agrees.
+		// Where gitleaks' rules stopped depends on map order. Rescan without them for a deterministic result.
 		hits = append(w.root(tree), Hit{Rule: RuleUnscanned, Severity: finding.Error})
 	}
 	return d.limit.truncate(tidy(hits))
 }
 
-// ScanText returns the hits of free text, such as the comments of a YAML file: PEM keys, URLs with a password,
-// "password: hunter2", "the password is hunter2", and Secret objects. A "#" that opens a line is skipped. The hits have
-// a Line and no Path. The time is linear in the text.
+// ScanText returns the hits in free text, such as the comments of a YAML file: PEM keys, URLs with a password,
+// "password: hunter2", "the password is hunter2", and Secret objects. It ignores a "#" at the start of a line. The hits
+// have a Line and no Path. It takes time linear in the length of the text.
 func (d *Detector) ScanText(text string) []Hit {
 	w := d.newWalker()
 	w.inComment = true
@@ -112,7 +112,7 @@ func (d *Detector) ScanText(text string) []Hit {
 	return d.limit.truncate(tidy(w.hits))
 }
 
-// tidy sorts the hits and keeps the worst one for each place and rule.
+// sortAndDedupe sorts the hits and keeps the most severe for each location and rule.
 func tidy(hits []Hit) []Hit {
 	slices.SortFunc(hits, func(a, b Hit) int {
 		return cmp.Or(Compare(a, b), cmp.Compare(b.verdict(), a.verdict()))

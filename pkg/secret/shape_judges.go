@@ -12,21 +12,21 @@ const (
 
 //nolint:gochecknoglobals // expressions, compiled on first use
 var (
-	// argumentsForm reads from a command's name to its end.
+	// argumentsForm matches the arguments of a shell command, from after its name to its end.
 	argumentsForm = lazy(`^(["']?[ \t](?:` + inQuotes + `|\x60[^\x60\n]*\x60|\{\{[^{}\n]*\}\}|` +
 		`\$\((?:[^()\n]|\([^()\n]*\))*\)|\\[ \t\r]*\n|.)*?)(?: && | \|\|? |; |\n|$)`)
-	// proseForm are the words that follow a flag or a directive in a sentence about it.
+	// proseForm matches words that follow a flag or directive in a sentence, as in "the --token flag".
 	proseForm = lazy(`^(?:(?:arg|argument|flag|option|parameter|param|setting|directive)s?|switch|command-line|` +
 		`is|are|was|were|has|have|does|can|cannot|may|must|should|will|not|and|or|but|if|when|unless|instead|the|an|` +
 		`to|for|with|without|in|of|as|by|from|that|which|requires?|required|needs|takes|sets|specifies)[.,:;)"']*$`)
-	// longFlagForm is the rest of -port or -path=x, or a JSON patch, where "mysql" was not the command.
+	// longFlagForm matches text after -p that is not a password: the rest of -port or -path=x, or a JSON patch.
 	longFlagForm = lazy(`^(?:[a-z]{0,2}|ort|rotocol|ath|rint0?|rune|erm|rofile|assword-file|[a-z][a-z.-]*=[^=].*|` +
 		`[a-z-]+-(?:interval|timeout|file|dir|path|address|size|url)|[\[{]["{].*)$`)
 	syntaxForm = lazy(`^(?:[&|<>]*|\d{2,5}:\d{2,5})$`) // an operator, or the ports of docker run
 	sqlForm    = lazy(`(?i)\b((create|alter)\s+(user|role)|grant .* on .* to)\b|\b(encrypted|with login) $|@\S+ $`)
 	portForm   = lazy(`^(?:\d*|(?i:port)|[$<{%][^/?#]*|[^/?#]{65,})[/?#]`)
 	headerForm = lazy(`^(` + authScheme + `)?([^\s"'\x60,;\\)]*)`)
-	// separatorForm is what joins a name and its value in a sentence. It captures a verb.
+	// separatorForm matches the separator between a name and its value in a sentence. It captures "is" or "was".
 	separatorForm = lazy(`[ \t"'\x60*_)]*(?:[:=][=>]?|->|[ \t](is|was)[ \t:])[ \t]*$`)
 )
 
@@ -38,7 +38,7 @@ func ofValue(judge func(string) verdict) func(match) verdict {
 	return func(m match) verdict { return judge(m.value) }
 }
 
-// judgeText judges a value in running text, which a shell or a program may expand.
+// checkText checks a value in free text, where a shell or a program may expand references.
 func judgeText(name, value string) verdict {
 	value = unquote(strings.TrimRight(templateLiteral(value), `;)]},`))
 	isUsage := value == "string" || value == "stringArray" || // --password string, --password PASSWORD
@@ -49,13 +49,13 @@ func judgeText(name, value string) verdict {
 	return tierOf(name).judge(value, nil)
 }
 
-// judgePassword judges a word whose position makes it a password.
+// checkPassword checks a word that is a password because of its position.
 func judgePassword(m match) verdict {
 	m.name = "password"
 	return judgeOperand(m)
 }
 
-// judgeOperand judges the word after a flag, unless that is the next flag or a sentence goes on.
+// checkOperand checks the word after a flag. It ignores another flag, shell syntax and prose.
 func judgeOperand(m match) verdict {
 	isProse := proseForm().MatchString(m.value) || startsWithAny(m.lead, "-") &&
 		strings.HasSuffix(strings.ToLower(m.before), "the ") && consistsOf(m.value, lowerCase+".,")
@@ -71,7 +71,7 @@ func judgeAttached(m match) verdict {
 	return judgeText("password", m.value).when(!isOther && !startsWithAny(m.value, " \t")) // "-p" "x"
 }
 
-// judgeFlag judges --name=value. The quote or list that the flag stands in ends the value.
+// checkFlag checks --name=value. If the flag is inside quotes or a list, the closing quote or a comma ends the value.
 func judgeFlag(m match) verdict {
 	switch opening := m.before[max(0, len(m.before)-1):]; {
 	case startsWithAny(opening, "[{,"):
@@ -82,7 +82,7 @@ func judgeFlag(m match) verdict {
 	return byName(m).when(!strings.HasPrefix(m.name, "-D"))
 }
 
-// judgeProperty judges -Dname=value. "changeit" is the password of every JDK's key store.
+// checkProperty checks -Dname=value. "changeit" is the default password of the JDK's key store.
 func judgeProperty(m match) verdict {
 	var isProperty bool
 	if m.name, isProperty = strings.CutPrefix(m.name, "-D"); unquote(strings.TrimRight(m.value, ",]}")) == "changeit" {
@@ -109,7 +109,7 @@ func judgeLiteral(m match) verdict {
 	return judgeText("password", value).when(!isPublic)
 }
 
-// judgeUser judges user:password. Two numbers are a user and a group, and date -u takes +%H:%M.
+// checkUser checks user:password. It ignores a numeric uid:gid, and formats such as date -u +%H:%M.
 func judgeUser(s string) verdict {
 	user, pass, _ := strings.Cut(unquote(s), ":")
 	return judgeText("password", pass).when(user != "" && user[0] != '+' && !consistsOf(user+pass, digits))
@@ -119,7 +119,7 @@ func judgeSetting(m match) verdict { return byName(m).when(m.quoted || !isCode(m
 func judgeClause(m match) verdict  { return judgeSetting(m).when(m.value != m.name) }
 func judgeInline(m match) verdict  { return byName(m).when(m.value != m.name && !isCode(m.value)) }
 
-// judgeSQL tells a statement from a sentence by its capitals, by how it starts, or by the value.
+// checkSQL checks a password in SQL. Upper case, the statement's start or the value distinguishes SQL from prose.
 func judgeSQL(m match) verdict {
 	name := strings.ToUpper(m.name)
 	if name != "PASSWORD" && name != "IDENTIFIED" {
@@ -131,7 +131,7 @@ func judgeSQL(m match) verdict {
 	return judgeText("password", m.value).when(isSQL && (m.quoted || !isOneOf(m.value, "RANDOM", "VALUES")))
 }
 
-// judgeBeside judges the word after "password": in a sentence, or in a line of two words as Fluent Bit has them.
+// checkNextWord checks the word after "password", in a sentence or in a two-word line as in Fluent Bit's config.
 func judgeBeside(m match) verdict {
 	name, value := strings.ToLower(m.name), m.word()
 	isLine := isOneOf(strings.TrimSpace(m.before), "", "ENV") && (m.after == "" || startsWithAny(m.after, "\r\n"))
@@ -141,7 +141,7 @@ func judgeBeside(m match) verdict {
 		isOneOf(name, "password", "passwd", "passphrase") && isMade(value))
 }
 
-// judgeSentence judges "the api key is x". Most such sentences hold no secret, so x must look like one, or be a
+// checkSentence checks "the api key is x". Most such sentences contain no secret, so x must look like a secret, or be a
 // single quoted word in a comment.
 func judgeSentence(m match) verdict {
 	inComment := m.walker.inComment || startsWithAny(strings.TrimSpace(m.before), "#")
@@ -153,7 +153,7 @@ func judgeSentence(m match) verdict {
 	separator := separatorForm().FindStringSubmatch(m.lead)
 	left := m.before + strings.TrimSuffix(m.lead, separator[0])
 	name, rest := "", left
-	for range 3 { // the shortest secret-like name, but "access key" may be the end of "secret access key"
+	for range 3 { // find the shortest secret-like name; "access key" may be the end of "secret access key"
 		rest = strings.TrimRight(strings.TrimRight(rest, " \t"), nameBytes)
 		if startsWithAny(left[len(rest):], "-") || rest != "" && !startsWithAny(rest[len(rest)-1:], " \t:,;(\"'`*#") {
 			break // a flag, a label matcher, an expansion, a path
@@ -165,7 +165,7 @@ func judgeSentence(m match) verdict {
 	return judgeText(name, value).when(separator[1] == "" || isNoted(value))
 }
 
-// word returns the value without the punctuation of a sentence.
+// word returns the value without surrounding punctuation.
 func (m match) word() string {
 	if m.quoted {
 		return m.value
@@ -173,7 +173,7 @@ func (m match) word() string {
 	return strings.Trim(strings.TrimRight(m.value, ".,;:)]}\"'"), "`*\"'")
 }
 
-// judgeURLPassword accepts an unescaped "/", "?" or "#" in a password, unless a port or a host precedes it.
+// checkURLPassword allows an unescaped "/", "?" or "#" in a password, unless a port or a host precedes it.
 func judgeURLPassword(m match) verdict {
 	s := m.value
 	isPath := strings.HasPrefix(m.lead, "://") && portForm().MatchString(s) ||
@@ -185,7 +185,7 @@ func judgeURLPassword(m match) verdict {
 	return judgePayload(s).when(!isPath && !isRegexp && !consistsOf(s, "*•"))
 }
 
-// judgeHeader judges the value of an Authorization header. A word without a scheme is a setting.
+// checkHeader checks the value of an Authorization header. A plain word without a scheme is treated as a setting.
 func judgeHeader(value string) verdict {
 	parts := headerForm().FindStringSubmatch(strings.TrimSpace(value))
 	scheme, credentials := parts[1], parts[2]
@@ -194,7 +194,7 @@ func judgeHeader(value string) verdict {
 	return classify(credentials).when(!isProse && !isTextReference(credentials) && (scheme != "" || !wordy(value)))
 }
 
-// judgePEM judges what follows the header of a private key, with real or escaped line breaks.
+// checkPEM checks the text after the header of a private key. Line breaks may be real or escaped.
 func judgePEM(m match) verdict {
 	body, footer, _ := strings.Cut(m.after, "-----")
 	body = strings.NewReplacer(`\r`, "\n", `\n`, "\n", "\r", "", `\`, "", `"`, "", "'", "").Replace(body)
@@ -210,7 +210,7 @@ func judgePEM(m match) verdict {
 				return literal.when(isBase64)
 			}
 		}
-		// Without a footer, a short word starts a key only on a line of its own.
+		// Without a footer, a short word counts as key data only if it is alone on its line.
 		return literal.when(strings.HasPrefix(footer, "END") || body[0] == '\n' && !strings.Contains(line, " "))
 	}
 	return clean

@@ -13,15 +13,15 @@ type shape struct {
 	rule     string
 	scope    scope
 	keywords string // separated by "|", in lower case; they match in any case
-	needs    string // a text without it is skipped
+	needs    string // a text without this substring is skipped
 	before   string // must match the line up to the name or command
-	// pattern captures the value in its last group that takes part, and may capture a group "name".
+	// pattern captures the value in its last matching group. It may also capture a group called "name".
 	pattern  string
-	judge    func(match) verdict // nil for judgePassword
-	argv     bool                // also spans the items of a list, as all of inCommand do
+	judge    func(match) verdict // nil means checkPassword
+	argv     bool                // also matches across list items, as inCommand shapes always do
 	fallback bool                // skips lines that an earlier row has reported
 
-	find, leave string // examples, which TestShapes runs
+	find, leave string // a matching and a non-matching example, for TestShapes
 
 	compiled, compiledBefore func() *regexp.Regexp
 }
@@ -33,12 +33,12 @@ const (
 	inLine    scope = iota // each line with a keyword
 	inText                 // the whole text, if it has a keyword
 	inCommand              // the arguments of each command that a keyword names
-	afterName              // what directly follows a secret-like name
-	afterFlag              // the same for a secret-like flag
-	afterStem              // the same for any word that contains one of nameStems
+	afterName              // the text right after a secret-like name
+	afterFlag              // the text right after a secret-like flag
+	afterStem              // the text right after any word that contains one of nameStems
 )
 
-// match is what a pattern captured, with its context.
+// match holds the captures of a pattern and their context.
 type match struct {
 	name, value   string
 	quoted        bool   // the value was in quotes, or is an item of a list
@@ -49,7 +49,7 @@ type match struct {
 
 type span struct{ from, to int }
 
-// shapeTable is textShapes with an index of their keywords. In the index, nameStems follow the last row.
+// shapeTable holds the shapes and an index of their keywords. nameStems are indexed under the ID len(rows).
 type shapeTable struct {
 	rows  []shape
 	index keywords
@@ -78,8 +78,8 @@ func newShapeTable(rows []shape) *shapeTable {
 	return t
 }
 
-// findShapes tries the rows that use selects, or all for nil. One pass over the text finds keywords and names; most
-// texts have none and meet no regular expression.
+// findShapes runs the shapes for which use returns true, or all shapes if use is nil. It first finds keywords and names
+// in one pass. Most texts have neither, so no regular expression runs on them.
 func (w *walker) findShapes(r *results, use func(*shape) bool) {
 	text, rows := r.text, w.shapes.rows
 	var parts map[int][]span
@@ -116,13 +116,13 @@ func (w *walker) findShapes(r *results, use func(*shape) bool) {
 			continue
 		}
 		for n, name := range names[s.scope] {
-			// A value may contain a few more names. Ending there bounds how often a byte is read.
+			// A value may contain a few more names. Stopping after them limits how often a byte is read.
 			const overlap = 6
 			end := len(text)
 			if later := names[s.scope][n:]; len(later) > overlap {
 				end = later[overlap].from
 			}
-			end = endOfLine(text[:end], min(end, endOfLine(text[:end], name.to)+1)) // it may be on the next line
+			end = endOfLine(text[:end], min(end, endOfLine(text[:end], name.to)+1)) // the value may be on the next line
 			w.try(s, r, text[name.from:name.to], span{name.to, end})
 		}
 		if len(parts[i]) == 0 || !strings.Contains(text, s.needs) {
@@ -138,7 +138,7 @@ func (w *walker) findShapes(r *results, use func(*shape) bool) {
 	}
 }
 
-// around returns what is read for a keyword.
+// around returns the part of text that the scope covers for a keyword.
 func (s scope) around(text string, keyword span) span {
 	switch s {
 	case inText:
@@ -154,7 +154,7 @@ func (s scope) around(text string, keyword span) span {
 	return span{keyword.from, keyword.from}
 }
 
-// try judges each match of a shape in a part of the text, which may follow a name or a command.
+// try checks each match of s in part of the text. name is the name or command before that part, if any.
 func (w *walker) try(s *shape, r *results, name string, part span) {
 	if s.fallback && r.worst[r.line(part.from)] >= wellKnown {
 		return
@@ -185,14 +185,14 @@ func (w *walker) try(s *shape, r *results, name string, part span) {
 }
 
 const (
-	// maxBefore is how much of a line a shape's before reads.
+	// maxBefore is the number of preceding bytes that shape.before is matched against.
 	maxBefore = 16
 	// itemSpace replaces white space in an item of a list, so that the item stays one word of the command line.
 	itemSpace = "\x1f"
 )
 
-// arguments reads a list as a command line, and returns the verdicts on items that an earlier item makes a secret.
-// command is what runs with the items as its arguments, if known.
+// arguments scans a list as a command line. It returns verdicts, by index, for items that are secrets because of an
+// earlier item, such as a flag. command is the command that takes the items as arguments, or nil.
 func (w *walker) arguments(command, items []any) map[int]verdict {
 	if !slices.ContainsFunc(items, func(item any) bool { s, _ := item.(string); return startsWithAny(s, "-") }) {
 		return nil

@@ -1,6 +1,6 @@
 package secret
 
-// Parts of patterns. An attempt that fails must not read past many later matches, or the search is quadratic.
+// Pattern fragments. A failing match must not read past many later matches, or the search becomes quadratic.
 const (
 	inQuotes  = `"[^"\n]*"|'[^'\n]*'`
 	gap       = `(?:[ \t]|\\\r?\n)+` // between the words of a command
@@ -20,7 +20,7 @@ const (
 	loginTools = "login|mongo|mongosh|mongodump|mongorestore|mongoexport|mongoimport|cqlsh|cypher-shell|rabbitmqadmin"
 )
 
-// textShapes is the table of the ways in which a secret is written in text. A new way is a new row.
+// textShapes returns the table of ways in which secrets are written in text. Add a row to detect another.
 func textShapes() []shape {
 	return []shape{
 		// Keys and hashes.
@@ -46,7 +46,7 @@ func textShapes() []shape {
 			pattern: `\b://(?P<name>(?:` + expansion + `|\{[^/]*?\}|<[^/>]*>|[^` + notInURL + `:/?#\[^{<])*):` +
 				`((?:` + expansion + `|/?[^` + notInURL + `@/])*/?(?:@[^` + notInURL + `/?#]*)?)@`,
 			find: "redis://:hunter@cache", leave: "https://host:8443/@scope"},
-		// Git hosts take a token as the user. The public key in a Sentry DSN is shorter.
+		// Git hosts accept a token as the user name. The public key in a Sentry DSN is too short to match.
 		{rule: RuleURLPassword, keywords: "://", needs: "@", judge: ifRandom,
 			pattern: `://([^` + notInURL + `:/?#]{40,})@`,
 			find:    "https://7f3a9c1e5b8d2f4a6c0e9b7d5a3f1c8e6b4d2a0f@git.test", leave: "https://7f3a9c1e@sentry.test"},

@@ -8,16 +8,16 @@ import (
 	"unicode/utf8"
 )
 
-// minText is the length of the shortest value that is searched: a URL with a password of one byte.
+// minText is the length of the shortest value that is scanned: a URL with a one-byte password.
 const minText = len("a://:b@c")
 
-// results collects what is found in one text.
+// results collects the matches in one text.
 type results struct {
 	isList       bool // the text is a list joined into a command line
 	text         string
 	found        []result
 	worst        map[int]verdict // by line
-	at, newlines int             // where line last counted to
+	at, newlines int             // the offset of the last call to line, and the newlines before it
 }
 
 type result struct {
@@ -37,14 +37,14 @@ func (r *results) add(rule string, at int, v verdict) {
 	r.found, r.worst[line] = append(r.found, result{rule, at, line, v}), max(r.worst[line], v)
 }
 
-// line returns the line of a byte, from 1. It counts from the byte that was asked for last.
+// line returns the 1-based line of offset at. It counts from the offset of the previous call.
 func (r *results) line(at int) int {
 	r.newlines += strings.Count(r.text[min(r.at, at):at], "\n") - strings.Count(r.text[at:max(r.at, at)], "\n")
 	r.at = at
 	return r.newlines + 1
 }
 
-// search tries all rules on a text. Those of gitleaks are left out if the text is already reported for its name.
+// search runs all rules on text. It skips gitleaks' rules if the text is already reported because of its name.
 func (w *walker) search(text string, judged bool) (found []result) {
 	for _, folded := range slices.Compact(foldings(text)) {
 		r := results{text: folded}
@@ -61,7 +61,7 @@ func (w *walker) search(text string, judged bool) (found []result) {
 	return found
 }
 
-// text judges a string by its content, and returns the worst verdict.
+// text scans the content of a string, reports the hits and returns the most severe verdict.
 func (w *walker) text(s string, judged bool) verdict {
 	if len(s) < minText {
 		return clean
@@ -78,7 +78,8 @@ func (w *walker) text(s string, judged bool) verdict {
 	return worst
 }
 
-// decodeBase64 decodes either alphabet, folded or not. Most long words are valid base64, so the result must be text.
+// decodeBase64 decodes standard or URL-safe base64, ignoring whitespace. Most long words are valid base64, so it
+// succeeds only if the result is text.
 func decodeBase64(s string) (string, bool) {
 	if len(s) < minText*4/3 || !consistsOf(s, base64Bytes+"-_ \t\r\n") {
 		return "", false
@@ -92,8 +93,8 @@ func decodeBase64(s string) (string, bool) {
 	return s, !strings.ContainsFunc(s, func(r rune) bool { return r < ' ' && !isOneOf(r, '\n', '\r', '\t') })
 }
 
-// foldings returns the readings of a text in which no Unicode blank hides an assignment. Blanks become spaces.
-// Invisible characters are a space in the first reading, and nothing in a second one.
+// foldings returns normalized versions of text, so that Unicode whitespace cannot hide an assignment. Whitespace
+// becomes spaces. Invisible characters become spaces in the first version and are removed in the second.
 func foldings(text string) []string {
 	if utf8.RuneCountInString(text) == len(text) {
 		return []string{text}
@@ -116,7 +117,7 @@ func fold(text string, invisible rune) string {
 	}, text)
 }
 
-// uncomment removes the comment signs that open each line, and keeps lines and indentation.
+// uncomment removes the leading "#" characters of each line, and keeps line breaks and indentation.
 func uncomment(text string) string {
 	var b strings.Builder
 	b.Grow(len(text))

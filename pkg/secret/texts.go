@@ -13,12 +13,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Texts are the literal secrets of values, in each form that a template can give them. They are never to be shown.
+// Texts lists the literal secrets found in values, in each encoding that a template might output. Never print it.
 type Texts []string
 
-// Texts returns the literal secrets of values trees.
+// Texts returns the literal secrets in the given values trees.
 func (d *Detector) Texts(trees ...map[string]any) Texts {
-	const shortest = 4 // less is found in everything
+	const shortest = 4 // shorter strings would match everywhere
 	var out Texts
 	for _, tree := range trees {
 		for _, hit := range d.Scan(tree) {
@@ -32,30 +32,31 @@ func (d *Detector) Texts(trees ...map[string]any) Texts {
 	return out
 }
 
-// Hide writes "***" for each of them.
+// Hide returns text with each secret replaced by "***".
 func (s Texts) Hide(text string) string {
-	// The longest goes first: one secret can contain another.
+	// Replace the longest first, because one secret can contain another.
 	for _, secret := range slices.SortedFunc(slices.Values(s), func(a, b string) int { return len(b) - len(a) }) {
 		text = strings.ReplaceAll(text, secret, redact.Mask)
 	}
 	return text
 }
 
-// In tells whether one of them is in a text of v, or in a key.
+// In reports whether any string or map key in v contains one of the secrets.
 func (s Texts) In(v any) bool { return redact.NewIndex(s).In(v) }
 
-// asJSON writes a value as JSON, and as it stands where it is text.
+// asJSON returns a string unchanged, and any other value encoded as JSON.
 func asJSON(v any) string {
 	if text, ok := v.(string); ok {
 		return text
 	}
-	text, _ := json.Marshal(v) // empty for what is no JSON
+	text, _ := json.Marshal(v) // empty if v cannot be encoded
 	return string(text)
 }
 
-// forms are how a template can write a secret: as it is, by line, in JSON, in a URL, and anywhere in base64.
+// encodings returns the ways a template can output a secret: unchanged, line by line, quoted, URL-escaped, and at any
+// offset in base64.
 func forms(text string) []string {
-	const longEnough = 8 // for what is a part of it
+	const longEnough = 8 // minimum length of a fragment
 	out := []string{text, url.QueryEscape(text), url.PathEscape(text)}
 	if inJSON, err := json.Marshal(text); err == nil {
 		out = append(out, string(inJSON[1:len(inJSON)-1]))
@@ -67,10 +68,10 @@ func forms(text string) []string {
 			out = append(out, line)
 		}
 	}
-	for before := range 3 { // bytes that share a group of base64 with its first
+	for before := range 3 { // the secret's offset in a 3-byte base64 group
 		bytes := append(make([]byte, before), text...)
 		for _, encoding := range []*base64.Encoding{base64.StdEncoding, base64.URLEncoding} {
-			// Characters that hold bits of a neighbour are left out.
+			// Drop the characters that also encode bits of adjacent bytes.
 			form := encoding.EncodeToString(bytes)[(before*8+5)/6 : len(bytes)*8/6]
 			if len(form) >= longEnough || before == 0 {
 				out = append(out, form)

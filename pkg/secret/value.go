@@ -6,7 +6,7 @@ const templateString = `("[^"]+"|'[^']+'|\x60[^\x60]+\x60)`
 
 //nolint:gochecknoglobals // expressions, compiled on first use
 var (
-	// variableForm are whole values that tools resolve: $VAR, Argo CD's $name:key, %(x)s, %ENV%, {env.X}.
+	// variableForm matches whole values that tools resolve: $VAR, Argo CD's $name:key, %(x)s, %ENV%, {env.X}.
 	variableForm = lazy(`^(\$[A-Za-z_]+|\$[A-Z][A-Z0-9_]*|\$[A-Za-z][A-Za-z-]*([.:][\w-]+)+|` +
 		`%\(\w+\)s|%[A-Z][A-Z0-9_]*%|%[sdvq]|\{[A-Za-z_][\w.:-]*\}|\$\{?[0-9@*#]\}?)$`)
 	storeForm = lazy(`^(ref\+[a-z0-9]+://|secretref\+|((>>)?vault|bao|env|file|pullsecret|awssm|ssm|secretsmanager|` +
@@ -14,14 +14,14 @@ var (
 		`arn:aws[a-z-]*:(secretsmanager|ssm|kms):|projects/[^/]+/secrets/|@Microsoft\.KeyVault\(|os\.environ/)`)
 	encryptedForm = lazy(`^(ENC\[\w+,|ENC\([A-Za-z0-9+/=]{16,}\)$|\{cipher\}|\$ANSIBLE_VAULT;\d|` +
 		`-----BEGIN (AGE ENCRYPTED FILE|PGP MESSAGE)-----)`)
-	// placeholderForm does not have "changeme": charts and people run with it.
+	// placeholderForm omits "changeme", because charts and users deploy it as a real password.
 	placeholderForm = lazy(`^(<[^<>]+>|[xX]{3,}|\.{3,}|__\w+__|@@?[A-Za-z][\w.-]*@@?|\[REDACTED\]|REDACTED|redacted|` +
 		`(CHANGE|REPLACE)[_-]ME|PLACEHOLDER|placeholder(-overridden-by-env)?|TODO|TBD|FIXME|` +
 		`YOUR_(PASSWORD|TOKEN|SECRET|API_KEY)|your-(password|token|secret|api-key))$`)
-	// pemForm is a PEM block around one short line, as documentation has it.
+	// pemForm matches a PEM block around one short line, as found in documentation.
 	pemForm = lazy(`^-----BEGIN [A-Z ]+-----(?:\s|\\n)*([^\n]{0,80}?)(?:\s|\\n)*-----END [A-Z ]+-----(?:\\n)?$`)
 
-	// fallbackForm is the inside of ${NAME:-x} and of Spring's ${NAME:x}. ${env:X} names a source.
+	// fallbackForm matches "NAME:-" in ${NAME:-x} and "NAME:" in Spring's ${NAME:x}, but not the lookup ${env:X}.
 	fallbackForm   = lazy(`^(?:[A-Za-z_]\w*:[-=]|[A-Z][A-Z0-9_]*:)\s*`)
 	expressionForm = lazy(`(?m)\{\{.*?(?:\}\}|$)|\$\{[^}]*\}?|\$\([^)]*\)?`)
 	defaultForm    = lazy(`\b(?:default|ternary|coalesce(?:\s+[.$][\w.]*)+)\s+` + templateString)
@@ -38,12 +38,12 @@ var (
 	quantityForm = lazy(`^\s*((\d+(\.\d+)?(ns|us|ms|s|m|h|d|w|y))+|\d{1,7})\s*$`)
 	digestForm   = lazy(`^sha(1|224|256|384|512)[:-]([0-9a-f]{40,128}|[A-Za-z0-9+/]{27,86}={0,2})$`)
 	uuidForm     = lazy(`^[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}$`)
-	// termForm are the words with digits in sentences about secrets: base64, SHA-256, oauth2, v1.2.
+	// termForm matches technical terms with digits that occur in prose about secrets: base64, SHA-256, oauth2, v1.2.
 	termForm = lazy(`(?i)^(base|sha|md|pbkdf|argon|scrypt|utf|oauth|pkcs|hs|rs|es|ps|aes|ed|x|s|k|v|tls|ipv|p|rfc|rsa|` +
 		`http|h|id|ec|hmac)?\d*(s|id|encoded|bits?|bytes?|chars?|th|nd|st)?$`)
 )
 
-// classify judges a value in the place of a secret. The credentials that a URL may have are left to textShapes.
+// classify checks a value where a secret is expected. URLs are clean here; textShapes finds credentials in them.
 func classify(s string) verdict {
 	s = strings.TrimSpace(s)
 	if isNothing(s) || isFile(s) || urlForm().MatchString(s) {
@@ -52,7 +52,7 @@ func classify(s string) verdict {
 	return judgePayload(s)
 }
 
-// judgePayload passes only references: in a Secret, a path or a URL is data too.
+// checkPayload checks the data of a Secret. Unlike classify, it treats paths and URLs as secrets too.
 func judgePayload(s string) verdict {
 	switch s = strings.TrimSpace(s); {
 	case s == "", isReference(s):
@@ -63,14 +63,14 @@ func judgePayload(s string) verdict {
 	return literal
 }
 
-// isNothing reports whether s is empty, a switch or a mask.
+// isTrivial reports whether s is empty, a keyword such as "true" or "none", or a mask such as "***".
 func isNothing(s string) bool {
 	return len(s) == 1 && !isAlnum(s[0]) || consistsOf(s, "*•") ||
 		isOneOf(strings.ToLower(s), "true", "false", "yes", "no", "on", "off", "null", "nil", "none", "undefined",
 			"{}", "[]", `""`, "''", "enabled", "disabled", "always", "never", "on_create")
 }
 
-// isPlaceholder matches whole values: what only starts like a placeholder is a secret that someone made of one.
+// isPlaceholder reports whether all of s is a placeholder. A value that only starts like one may be a real secret.
 func isPlaceholder(s string) bool {
 	if strings.HasPrefix(s, pemBegin) {
 		s = pemForm().ReplaceAllString(s, "$1")
@@ -93,13 +93,13 @@ func isReference(s string) bool {
 			return true
 		}
 	}
-	// What kubeseal --raw writes starts with the length of its session key, 512.
+	// The output of kubeseal --raw starts with the length of its session key, 512.
 	const minRaw = (2+512+16)*4/3 + 1
 	isSealed := len(s) >= minRaw && strings.HasPrefix(s, "Ag") && s[2] <= 'D' && consistsOf(s, base64Bytes)
 	return isSealed || variableForm().MatchString(s) || storeForm().MatchString(s) || encryptedForm().MatchString(s)
 }
 
-// isTextReference reports whether a shell or a program resolves a word of running text. $2a$10$... is a hash.
+// isTextReference reports whether a shell or a program would expand the word s. A hash such as $2a$10$... is literal.
 func isTextReference(s string) bool {
 	if inner, ok := strings.CutPrefix(s, "${"); ok {
 		inner, _, _ = strings.Cut(inner, "}")
@@ -109,13 +109,13 @@ func isTextReference(s string) bool {
 		startsWithAny(s, "$") && (len(s) == 2 || startsWithAny(s[1:], letters+"_("))
 }
 
-// hasLiteralDefault reports whether ${inner} has a secret that is used wherever the variable is not set.
+// hasLiteralDefault reports whether ${inner} has a literal default, as in ${PASSWORD:-hunter2}.
 func hasLiteralDefault(inner string) bool {
 	name := fallbackForm().FindString(inner)
 	return name != "" && !startsWithAny(inner[len(name):], "$?") && classify(inner[len(name):]) == literal
 }
 
-// judgeTemplate judges the literal parts of a template: a default, and text around the expressions that is no name.
+// checkTemplate checks the literal parts of a template: a default value, and random-looking text between expressions.
 func judgeTemplate(value string) verdict {
 	if !containsOneOf(value, "{{", "${", "$(") {
 		return clean

@@ -11,36 +11,36 @@ import (
 )
 
 const (
-	// maxDepth bounds the recursion; no chart nests its values a tenth as deep.
+	// maxDepth limits the recursion. Real charts stay below a tenth of it.
 	maxDepth = 500
-	// maxLevel bounds strings in documents in strings; each level reads the text once more.
+	// maxLevel limits the nesting of documents embedded in strings. Each level rescans the text.
 	maxLevel = 3
-	// minToken is the length of the shortest map key that is taken for a token.
+	// minToken is the length of the shortest random string, such as a map key, that is treated as a token.
 	minToken = 16
-	// minNumber is the number of digits from which a number can be a vendor's id.
+	// minNumber is the number of digits from which gitleaks' rules check a number, which could be a vendor's ID.
 	minNumber = 15
-	// minSealed is the length from which base64 in encryptedData counts as sealed.
+	// minSealed is the minimum length of base64 in encryptedData that counts as encrypted.
 	minSealed = 100
 )
 
-// walker is one scan. path is where the walk stands; it is pushed and popped, and copied only into a Hit.
+// walker holds the state of one scan. path is the current position; it is modified in place, so a Hit gets a copy.
 type walker struct {
 	*Detector
-	loose     map[int]bool // the loose rules of gitleaks whose keyword was seen
+	loose     map[int]bool // the loose gitleaks rules whose keyword was seen
 	tiers     map[string]tier
 	cleanKeys map[string]bool
 	path      values.Path
-	label     label       // the name of the string at path, as far as it has one
-	document  values.Path // the string whose document is being walked, when level > 0 and embedded
+	label     label       // the name of the string at path, if any
+	document  values.Path // the path of the string that holds the document, if embedded is set
 	embedded  bool
 	level     int
 	inComment bool
 	hits      []Hit
 
-	inParameters bool // the tree was built from Helm parameters, and has been walked without them
+	inParameters bool // the tree is the result of applying Helm parameters
 }
 
-// label is the name of a text. The name of a list says less about its items.
+// label is the name under which a string appears. listed marks a list item, for which the name is weaker evidence.
 type label struct {
 	name   string
 	listed bool
@@ -50,7 +50,7 @@ func (d *Detector) newWalker() *walker {
 	return &walker{Detector: d, loose: map[int]bool{}, tiers: map[string]tier{}}
 }
 
-// root walks a tree from the start.
+// root resets the walker and scans a tree.
 func (w *walker) root(tree any) []Hit {
 	w.hits, w.label, w.cleanKeys = nil, label{}, map[string]bool{}
 	w.entry(RuleNamedKey, plain, tree, nil, -1)
@@ -79,7 +79,7 @@ func (w *walker) reportAll(found []result) (worst verdict) {
 	return worst
 }
 
-// reportOrLeak reports a verdict on a string, and tries gitleaks' rules if that is clean.
+// reportOrLeak reports the verdict v for s. If v is clean, it runs gitleaks' rules on s instead.
 func (w *walker) reportOrLeak(rule string, v verdict, s string) {
 	if w.report(rule, v); v == clean {
 		r := results{text: s}
@@ -88,7 +88,7 @@ func (w *walker) reportOrLeak(rule string, v verdict, s string) {
 	}
 }
 
-// tier is tierOf with a memory: the same few keys stand everywhere.
+// tier caches tierOf, because the same few keys recur throughout a tree.
 func (w *walker) tier(name string) tier {
 	t, ok := w.tiers[name]
 	if !ok {
@@ -98,7 +98,7 @@ func (w *walker) tier(name string) tier {
 	return t
 }
 
-// mapping walks a map. outer is the tier of the key that holds it, so that password: {value: x} is seen.
+// mapping scans a map. outer is the tier of its parent key, which is needed to find password: {value: x}.
 func (w *walker) mapping(m map[string]any, outer tier, depth int) {
 	above := w.label
 	judged := w.payloads(m, depth)
@@ -148,8 +148,8 @@ func (w *walker) keyAbove(n int) string {
 	return w.path[len(w.path)-1-n].Key
 }
 
-// tierBelow judges a key that says nothing itself by the keys above it: secrets: {pin: x}, and the template of an
-// ExternalSecret or a SealedSecret.
+// tierBelow returns the tier of a key. A plain key becomes hinted under a secret-like parent, as in secrets: {pin: x},
+// and in the template of an ExternalSecret or a SealedSecret.
 func (w *walker) tierBelow(outer tier, name string) tier {
 	t := w.tier(name)
 	inSecret := isOneOf(outer, eitherOr, objectName) || w.keyAbove(1) == "data" && w.keyAbove(2) == "template"
@@ -160,7 +160,7 @@ func (w *walker) tierBelow(outer tier, name string) tier {
 	return t
 }
 
-// key steps into a map's entry. A key can hold a secret too (registries by URL); then no path may show it.
+// key pushes k onto the path. If k itself contains a secret, such as a registry URL, it is reported and masked.
 func (w *walker) key(k string) {
 	w.push(values.Step{Key: k})
 	if len(k) < minText || w.cleanKeys[k] {
@@ -174,7 +174,7 @@ func (w *walker) key(k string) {
 	}
 }
 
-// entry judges a value under a name of tier t; siblings is the map that holds it.
+// entry scans a value under a name of tier t. siblings is the enclosing map.
 func (w *walker) entry(rule string, t tier, v any, siblings map[string]any, depth int) {
 	if depth >= maxDepth && isContainer(v) {
 		w.report(RuleUnscanned, literal)
@@ -191,7 +191,7 @@ func (w *walker) entry(rule string, t tier, v any, siblings map[string]any, dept
 			w.report(rule, named)
 		}
 	case json.Number, float64, int64, int, uint64:
-		// A password of digits is a password; max_tokens: 4096 is none.
+		// A numeric password is a secret; max_tokens: 4096 is not.
 		if number := wholeNumber(v); t.digits() || len(number) >= minNumber {
 			w.reportOrLeak(rule, literal.when(t.digits()), number)
 		}
@@ -205,8 +205,8 @@ func (w *walker) entry(rule string, t tier, v any, siblings map[string]any, dept
 	}
 }
 
-// namesKey reports whether s names a key of a Secret, as in existingSecretKeys: {password: smtp-password}. A value that
-// looks like a password is one there too.
+// namesKey reports whether s names a key of a Secret, as in existingSecretKeys: {password: smtp-password}. It returns
+// false for a value that looks like a password.
 func (w *walker) namesKey(s string) bool {
 	above := w.keyAbove(2)[max(0, len(w.keyAbove(2))-maxName):] + "." + w.keyAbove(1)[:min(len(w.keyAbove(1)), maxName)]
 	if w.keyAbove(0) == "" || !isKeyName(s) || !keyMapForm().MatchString(above) {
@@ -216,7 +216,7 @@ func (w *walker) namesKey(s string) bool {
 	return strings.ContainsAny(s, "-_.") && tierOf(s) != plain || s == w.keyAbove(0) || saysKeys && !isNoted(s)
 }
 
-// list walks a list. t is the tier of the key that holds it: passwords: [a, b].
+// list scans a list. t is the tier of its parent key, as in passwords: [a, b].
 func (w *walker) list(items []any, t tier, siblings map[string]any, depth int) {
 	var command []any
 	if w.keyAbove(0) == "args" {
@@ -238,7 +238,7 @@ func (w *walker) list(items []any, t tier, siblings map[string]any, depth int) {
 	}
 }
 
-// wholeNumber writes a number without an exponent, and returns "" for anything else.
+// wholeNumber formats a number, rounding a float64 to avoid an exponent. It returns "" for other types.
 func wholeNumber(v any) string {
 	switch v.(type) {
 	case float64:

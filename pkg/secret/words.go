@@ -27,12 +27,12 @@ func containsOneOf(s string, parts ...string) bool {
 	return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(s, part) })
 }
 
-// unquote trims spaces and quotes, escaped ones too.
+// unquote trims spaces and quotes, including escaped quotes.
 func unquote(s string) string { return strings.Trim(s, " \t\"'\\") }
 
 func isSeparator(r rune) bool { return r >= utf8.RuneSelf || !isAlnum(byte(r)) }
 
-// splitWords splits at separators and at the humps of camel case: DBPassword is DB and Password.
+// splitWords splits at separators and camel-case boundaries: DBPassword gives DB and Password.
 func splitWords(name string) (words []string) {
 	for s := range strings.FieldsFuncSeq(name, isSeparator) {
 		start := 0
@@ -46,7 +46,7 @@ func splitWords(name string) (words []string) {
 	return words
 }
 
-// wordy reports whether s is made of words, as names are, and not of random letters and digits.
+// isWordLike reports whether s consists of words, as names do, rather than random letters and digits.
 func wordy(s string) bool {
 	letterCount, digitCount, wordCount := 0, 0, 0
 	for segment := range strings.FieldsFuncSeq(s, isSeparator) {
@@ -67,7 +67,7 @@ func wordy(s string) bool {
 	return letterCount > 0 && letterCount >= 2*max(digitCount, wordCount)
 }
 
-// isRandom reports whether s has at least that length, has digits among other characters, and is not made of words.
+// isRandom reports whether s has at least length bytes, mixes digits with other characters, and is not word-like.
 func isRandom(s string, length int) bool {
 	return len(s) >= length && strings.ContainsAny(s, digits) && !consistsOf(s, digits) && !wordy(s)
 }
@@ -77,8 +77,8 @@ func isCode(s string) bool {
 	return strings.ContainsAny(s, "([") || strings.Contains(s, ".") && consistsOf(s, letters+"._")
 }
 
-// isNoted tells a secret from a word of a sentence: by a digit, a symbol, or a case that no word has. It cannot tell
-// "hunter" from "required". Terms such as SHA-256, versions and code are words.
+// looksSecret reports whether s differs from an ordinary word by a digit, a symbol or unusual capitalization. It cannot
+// distinguish "hunter" from "required". Terms such as SHA-256, versions and code count as ordinary words.
 func isNoted(s string) bool {
 	bare, symbols := strings.TrimRight(s, "!?"), "#!@$%^&*+~?"
 	if strings.Contains(bare, "/") {
@@ -98,7 +98,7 @@ func isNoted(s string) bool {
 	})
 }
 
-// isMade reports whether a word looks made up as a secret, even where no name says so.
+// looksGenerated reports whether s looks like a generated secret, even without a secret-like name.
 func isMade(s string) bool {
 	return isRandom(s, minText) && isNoted(s) && !strings.ContainsAny(s, " \t\n") && !uuidForm().MatchString(s)
 }
