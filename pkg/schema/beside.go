@@ -2,15 +2,15 @@ package schema
 
 import "maps"
 
-// besideRef keeps what counts beside a $ref in drafts 6 and 7. All of it is to be ignored, but Helm's library holds values
-// to const, and compiles some subschemas: what these refer to has to be there.
+// refSiblings rewrites the siblings of a $ref in drafts 6 and 7. The drafts ignore all siblings, but Helm's library
+// enforces const, and compiles some of the subschemas, so their references must resolve.
 func (r *rewriter) besideRef(m map[string]any) any {
-	never := map[string]any{} // by keys that no values have, since YAML has no NUL
+	never := map[string]any{} // its keys start with NUL, so no YAML value matches
 	keys := []string{"contains", "propertyNames"}
 	if _, ok := m["if"]; ok && r.draft == 7 {
 		keys = append(keys, "if", "then", "else")
 	}
-	rest := maps.Clone(m) // for the metaschema to look at
+	rest := maps.Clone(m) // kept so that the metaschema checks them
 	for _, key := range keys {
 		if v, ok := m[key]; ok {
 			never["\x00"+key] = v

@@ -12,19 +12,19 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// maxLeaves bounds what one validation collects before it is sorted and cut.
+// maxLeaves limits the errors that one validation collects before they are sorted and truncated.
 const maxLeaves = 10_000
 
-// reader turns what the library says into violations.
+// reader converts the library's errors to violations.
 type reader struct {
 	schema *Schema
 	tree   map[string]any
-	late   func() bool // whether nobody waits for it any more
+	late   func() bool // reports whether the context is done
 	more   int
 	count  int
 }
 
-// leaves returns the violations at the ends of an error's tree. Of alternatives only the one that fits best is told.
+// leaves returns the violations for the leaves of an error tree. For anyOf and oneOf it uses only the closest branch.
 func (r *reader) leaves(e *jsonschema.ValidationError) []Violation {
 	switch {
 	case e.Message == "oneOf failed", e.Message == "anyOf failed":
@@ -43,8 +43,8 @@ func (r *reader) leaves(e *jsonschema.ValidationError) []Violation {
 	return list
 }
 
-// alternatives tells what is wrong with values that none of several schemas takes. Where none even takes the type, the
-// types that they would take are told; else the schema is told of that takes most of the values.
+// alternatives returns the violations for a value that matches no branch of an anyOf or oneOf. If every branch rejects
+// its type, the violation lists the allowed types. Otherwise the violations are those of the closest branch.
 func (r *reader) alternatives(e *jsonschema.ValidationError) []Violation {
 	list := r.fittest(e)
 	for i := range list {
@@ -62,7 +62,7 @@ func (r *reader) fittest(e *jsonschema.ValidationError) []Violation {
 	for _, cause := range e.Causes {
 		list := r.leaves(cause)
 		if len(list) == 0 {
-			continue // left out for their number
+			continue // dropped because of maxLeaves
 		}
 		if i := slices.IndexFunc(list, func(v Violation) bool { return v.Keyword == "type" && v.Path.Compare(path) == 0 }); i >= 0 {
 			wrongType++
@@ -95,8 +95,8 @@ func (r *reader) fittest(e *jsonschema.ValidationError) []Violation {
 	return best
 }
 
-// fit is how badly an alternative fits values: not at all when they are of another type, badly when it is told from the
-// others by a value that is not there, and the less the more is wrong.
+// mismatch scores a branch by its violations; lower is closer. A wrong type weighs most, then a const or enum mismatch,
+// which usually selects the branch, then the number of violations.
 func fit(list []Violation, at values.Path) int {
 	badness := len(list)
 	for _, v := range list {
@@ -113,7 +113,7 @@ func fit(list []Violation, at values.Path) int {
 	return badness
 }
 
-// keywordOf returns the keyword that a pointer into a schema ends in. Two have a key and an index behind them.
+// keywordOf returns the last keyword of a schema pointer. A key and an index follow dependencies and dependentRequired.
 func keywordOf(pointer string) string {
 	list := tokens(pointer)
 	if len(list) == 0 {
@@ -126,13 +126,13 @@ func keywordOf(pointer string) string {
 	return last
 }
 
-// pointerOf returns where in the schema an error is from, as a JSON pointer.
+// pointerOf returns the JSON pointer of the keyword that caused e.
 func pointerOf(e *jsonschema.ValidationError) string {
 	_, pointer, _ := strings.Cut(e.AbsoluteKeywordLocation, "#")
 	return pointer
 }
 
-// compareFold orders text without regard to case, and then with it.
+// compareFold compares ignoring case, and uses case to break ties.
 func compareFold(a, b string) int {
 	return cmp.Or(cmp.Compare(strings.ToLower(a), strings.ToLower(b)), cmp.Compare(a, b))
 }

@@ -9,29 +9,29 @@ import (
 	"sync/atomic"
 )
 
-// maxCached bounds how many schemas a Cache keeps. A platform has some sixty charts, and a cluster's catalog at most a thousand.
+// maxCached limits the schemas in a Cache. A platform has about 60 charts, and a cluster's catalog at most 1,000.
 const maxCached = 1_000
 
-// Cache compiles each schema once, by its content; failures are kept too. The zero Cache is ready, and may be used by
-// many goroutines. When it is full it starts anew.
+// Cache holds compiled schemas and compile errors, keyed by the schema's text. The zero Cache is ready to use and safe
+// for concurrent use. A full Cache is emptied before the next schema is added.
 type Cache struct {
-	documents fs.FS // what its schemas may refer to; it stays the same, so that a text says all that a schema is
+	documents fs.FS // for references; never changes, so the text alone identifies a schema
 
 	mu   sync.Mutex
-	kept map[string]*cached // by text
-	busy chan struct{}      // has room for as many compilations as there are processors
+	kept map[string]*cached // by schema text
+	busy chan struct{}      // limits concurrent compilations to GOMAXPROCS
 }
 
 type cached struct {
 	started atomic.Bool
-	ready   chan struct{} // closed when it is compiled, or cannot be
+	ready   chan struct{} // closed when compilation ends
 	schema  *Schema
 	err     error
 }
 
-// Compile is like the function, once for each content. A schema has the name that it was first compiled by. It returns an *Error of ErrTime
-// when ctx ends before the schema is compiled. That goes on meanwhile, not more than there are processors at a time, so that who asks again
-// finds it done.
+// Compile is like the Compile function, but compiles each distinct text once, under the name from the first call. If
+// ctx is done first, it returns an *Error wrapping ErrTime, and compilation continues in the background for later
+// calls. At most GOMAXPROCS schemas compile at a time.
 func (c *Cache) Compile(ctx context.Context, name string, data []byte) (*Schema, error) {
 	entry := c.entry(data)
 	if entry.started.CompareAndSwap(false, true) {
@@ -72,20 +72,20 @@ func (c *Cache) entry(data []byte) *cached {
 	return entry
 }
 
-// Len returns how many schemas are kept.
+// Len returns the number of cached schemas.
 func (c *Cache) Len() int {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return len(c.kept)
 }
 
-// Prepare compiles the schemas of charts and of all their subcharts one by one, and forgets all others, so that nobody has to wait for them later. It
-// returns when ctx ends.
+// Prepare warms the cache: it compiles the schemas of charts and their subcharts one at a time, and evicts all other
+// schemas. It returns early if ctx is done.
 func (c *Cache) Prepare(ctx context.Context, charts []Chart) {
 	wanted := map[*cached]bool{}
 	var compile []Chart
 	var add func(charts []Chart)
-	add = func(charts []Chart) { // whose depth pkg/chart has bounded
+	add = func(charts []Chart) { // pkg/chart limits the depth
 		for _, chart := range charts {
 			if chart.Schema != nil && len(compile) < maxCached {
 				if entry := c.entry(chart.Schema); !wanted[entry] {
@@ -100,7 +100,7 @@ func (c *Cache) Prepare(ctx context.Context, charts []Chart) {
 	maps.DeleteFunc(c.kept, func(_ string, entry *cached) bool { return !wanted[entry] })
 	c.mu.Unlock()
 	for _, chart := range compile {
-		_, _ = c.Compile(ctx, chart.Name, chart.Schema) // what is wrong with one is said to whoever asks for it
+		_, _ = c.Compile(ctx, chart.Name, chart.Schema) // the error is reported when the schema is used
 		if ctx.Err() != nil {
 			return
 		}

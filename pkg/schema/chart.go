@@ -10,27 +10,27 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// maxCharts bounds how deep subcharts may nest.
+// maxCharts limits the nesting depth of subcharts.
 const maxCharts = 50
 
-// Chart is what validation needs of a chart: its schema, and its subcharts once Helm has dropped the disabled ones.
+// Chart is the input of ForChart: a chart's schema and its enabled subcharts.
 type Chart struct {
-	Name      string // the key of its values in those of its parent
-	Schema    []byte // nil for none
+	Name      string // the key of its values in the parent's values
+	Schema    []byte // nil if the chart has no schema
 	Subcharts []Chart
 }
 
-// ChartReport is what ForChart found.
+// ChartReport is the result of ForChart.
 type ChartReport struct {
 	Report
-	Errors   []*Error // schemas that could not judge
-	Warnings []string // each begins with the name of the chart
-	Schemas  int      // how many schemas looked at values
+	Errors   []*Error // schemas that could not be applied
+	Warnings []string // each starts with the chart's name
+	Schemas  int      // the number of schemas applied
 }
 
-// ForChart puts coalesced values to the schemas of a chart and of those of its subcharts that have values, each to what
-// stands under its key, as Helm does. The paths of violations begin at the root. Helm takes the values when there is
-// neither a violation nor an error.
+// ForChart validates coalesced values as Helm does: against the chart's schema, and the values under each subchart's
+// key against that subchart's schema. Subcharts without values are skipped. Violation paths start at the root. Helm
+// accepts the values if the report has neither violations nor errors.
 func (c *Cache) ForChart(ctx context.Context, chart Chart, tree map[string]any) ChartReport {
 	var report ChartReport
 	c.chart(ctx, &report, chart, chart.Name, tree, nil)
@@ -79,7 +79,7 @@ func (c *Cache) one(ctx context.Context, report *ChartReport, text []byte, name 
 		if !errors.As(err, &e) {
 			e = &Error{Message: "the schema cannot be used", Err: ErrInvalid}
 		}
-		named := *e // the cached one has the name of the chart that came first
+		named := *e // the cached error has the name of the first chart with this schema
 		named.Name = name
 		report.Errors = append(report.Errors, &named)
 		return

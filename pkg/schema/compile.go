@@ -16,40 +16,40 @@ import (
 )
 
 const (
-	// MaxSize bounds the text of one schema, in bytes. Generated ones, with Kubernetes' types inlined, have a few MB.
+	// MaxSize is the size limit of a schema in bytes. Generated schemas that inline Kubernetes types have a few MB.
 	MaxSize = 8 << 20
 
-	maxNesting = 1_000  // of the schema's JSON
-	maxLatest  = 15_000 // subschemas by draft 2020-12, where compiling takes time by the square of their number
+	maxNesting = 1_000  // depth of the schema's JSON
+	maxLatest  = 15_000 // subschemas in draft 2020-12, which takes quadratic time to compile
 
-	// address is what Helm calls the schema, so that references by this name are found in itself.
+	// address is the URL that Helm gives the schema. References to it resolve to the schema itself.
 	address = "file:///values.schema.json"
 )
 
-// Schema is a compiled values.schema.json. It may be used by many goroutines; they take turns.
+// Schema is a compiled values.schema.json. It is safe for concurrent use, but runs one validation at a time.
 type Schema struct {
 	name     string
-	doc      any // as it was compiled
+	doc      any // the document after rewriting
 	warnings []string
 
-	documents fs.FS          // what it may refer to; nil for nothing
-	others    map[string]any // the documents that it does refer to, by URL, as they were compiled
-	last      string         // the copy that was read last
-	dynamic   string         // a keyword in it whose meaning depends on more than its place; "" for none
-	read      int            // bytes of them
-	parts     int            // subschemas, of the others too
+	documents fs.FS          // local copies for references; may be nil
+	others    map[string]any // the referenced documents after rewriting, by URL
+	last      string         // the path of the last document loaded
+	dynamic   string         // a keyword that Compare cannot follow, or ""
+	read      int            // total bytes of the referenced documents
+	parts     int            // total subschemas, including referenced documents
 
-	turn     chan struct{} // holds one while compiled is in use: budget is part of it
+	turn     chan struct{} // held while compiled is in use, which shares budget
 	compiled *jsonschema.Schema
 	budget   *budget
 }
 
-// Warnings says what of the schema was not looked at, sorted: references to URNs, which Helm lets pass too.
+// Warnings returns sorted messages about unchecked parts of the schema: references to URNs, which Helm skips too.
 func (s *Schema) Warnings() []string { return slices.Clone(s.warnings) }
 
-// Compile compiles a schema of draft 4 to 2020-12, the latter when it does not say. name is how errors name it.
-// It returns an *Error when values could not be judged by it. References to files and over the network are not followed,
-// where Helm would, but to local copies (WithDocuments).
+// Compile compiles a schema of draft 4 to 2020-12, which is the default. name identifies the schema in errors. It
+// returns an *Error if the schema is unusable. Unlike Helm, it does not follow references to files or URLs, except to
+// local copies; see WithDocuments.
 func Compile(name string, data []byte, options ...Option) (*Schema, error) {
 	fail := func(kind error, format string, args ...any) (*Schema, error) {
 		return nil, &Error{Name: name, Message: fmt.Sprintf(format, args...), Next: tellVendor, Err: kind}
@@ -93,7 +93,8 @@ func isLatest(doc any) bool {
 	return strings.Contains(draft, "/draft/2020-12/") || strings.Contains(draft, "json-schema.org/schema")
 }
 
-// olderDraft looks whether a schema that says no draft is one of the drafts that Helm up to 3.18.4 took it for.
+// olderDraft returns a hint if a schema without $schema compiles as draft 7 or 4, as it did up to Helm 3.18.4.
+// Otherwise it returns next.
 func (s *Schema) olderDraft(m map[string]any, next string) string {
 	for _, draft := range []string{"draft-07", "draft-04"} {
 		m["$schema"] = "http://json-schema.org/" + draft + "/schema#"
@@ -104,7 +105,7 @@ func (s *Schema) olderDraft(m map[string]any, next string) string {
 	return next
 }
 
-// decode reads one JSON text as Helm does: numbers keep their digits, nothing may follow.
+// decode parses JSON as Helm does: numbers keep their digits, and trailing content is an error.
 func decode(data []byte) (any, error) {
 	d := jsonnum.NewDecoder(bytes.NewReader(data))
 	var doc any
@@ -120,7 +121,7 @@ func decode(data []byte) (any, error) {
 	return doc, nil
 }
 
-// nesting returns how deep a tree is, or more than maxNesting.
+// nesting returns the depth of a tree. It stops descending beyond maxNesting.
 func nesting(v any, depth int) int {
 	deepest := depth
 	if depth > maxNesting {
@@ -139,7 +140,7 @@ func nesting(v any, depth int) int {
 	return deepest
 }
 
-// compile hands the rewritten schema to the library.
+// compile compiles the rewritten schema with the jsonschema library.
 func (s *Schema) compile() (failure *Error) {
 	text, err := json.Marshal(s.doc)
 	if err != nil {
@@ -148,11 +149,11 @@ func (s *Schema) compile() (failure *Error) {
 	c := jsonschema.NewCompiler()
 	c.LoadURL = s.load
 	c.Formats = formats()
-	// Content is never asserted by Helm; draft 7 of the library would.
+	// Helm never asserts content keywords, but the library would in draft 7.
 	c.Decoders["base64"], c.MediaTypes["application/json"] = nil, nil
 	c.RegisterExtension("budget", nil, s.budget)
 	defer func() {
-		// The library panics on what its metaschemas do not keep out, as it does for Helm, which says "unable to".
+		// The library panics on some schemas that pass its metaschema. Helm fails on them too, with "unable to".
 		if r := recover(); r != nil {
 			failure = &Error{Name: s.name, Message: "the schema has a keyword of the wrong type", Next: tellVendor, Err: ErrInvalid}
 		}
@@ -167,7 +168,7 @@ func (s *Schema) compile() (failure *Error) {
 	return nil
 }
 
-// findDynamic looks in the text of a document for keywords that Compare cannot follow.
+// findDynamic records whether a document has a keyword that Compare cannot follow.
 func (s *Schema) findDynamic(text []byte) {
 	for _, keyword := range []string{"$dynamicRef", "$recursiveRef", "$vocabulary"} {
 		if bytes.Contains(text, []byte(`"`+keyword+`":`)) {
@@ -180,7 +181,7 @@ func (s *Schema) warn(urn string) {
 	s.warnings = append(s.warnings, fmt.Sprintf("part of the schema was not checked: cannot resolve %q (Helm skips it too)", shorten(urn)))
 }
 
-// compileError says what the library found wrong with a schema.
+// compileError converts a compile error of the library to an *Error.
 func (s *Schema) compileError(err error) *Error {
 	e := &Error{Name: s.name, Message: "the schema does not compile", Next: tellVendor, Err: ErrInvalid}
 	var (
@@ -199,7 +200,7 @@ func (s *Schema) compileError(err error) *Error {
 			leaf = leaf.Causes[0]
 		}
 		e.Place, e.Message = leaf.InstanceLocation, "invalid JSON schema: "+shorten(leaf.Message)
-		if s.last != "" { // the library does not say which document it is about
+		if s.last != "" { // the library's error does not name the document
 			e.Place, e.Message = "", fmt.Sprintf("%s in %s or a document that refers to it: %s", leaf.InstanceLocation, shorten(s.last), e.Message)
 		}
 		if strings.HasSuffix(leaf.Message, "is not valid 'regex'") || strings.HasSuffix(leaf.Message, "is not valid regex") {

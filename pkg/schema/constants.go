@@ -7,11 +7,11 @@ import (
 	"slices"
 )
 
-// decimal is a text that Helm's library takes for a number where it compares a number with it.
+// decimal matches the strings that Helm's library treats as numbers when it compares them with a number.
 var decimal = regexp.MustCompile(`\A[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d{1,6})?\z`)
 
-// constants makes the library compare as Helm's does: a number of the values is equal to a text of the schema that looks
-// like it (the text of the values is not equal to a number of the schema).
+// constants rewrites const and enum to compare like Helm's library: the number 1 in the values equals "1" in the
+// schema, but "1" in the values does not equal 1 in the schema.
 func (r *rewriter) constants(m map[string]any) {
 	if v, ok := m["const"].(string); ok && r.draft != 4 {
 		if n, ok := numberOf(v); ok && also(m, map[string]any{"enum": []any{v, n}}) {
@@ -23,15 +23,15 @@ func (r *rewriter) constants(m map[string]any) {
 	case !ok:
 	case len(list) > 0:
 		m["enum"] = r.enum(list)
-	case r.draft == 0: // nothing fits; the library takes it for no enum at all
+	case r.draft == 0: // an empty enum allows nothing, but the library ignores it
 		if also(m, map[string]any{"not": map[string]any{}}) {
 			delete(m, "enum")
 		}
 	}
 }
 
-// enum adds the numbers that texts look like, where there are numbers: without any, Helm's library does not compare
-// numbers with texts. Drafts to 7 want the items unique, by the same comparison with those before.
+// enum adds the number for each numeric string in list. It does so only if list has a number, because otherwise Helm's
+// library does not compare numbers with strings. Drafts up to 7 require items that are unique by the same comparison.
 func (r *rewriter) enum(list []any) []any {
 	if !slices.ContainsFunc(list, isNumber) {
 		return list
@@ -45,7 +45,7 @@ func (r *rewriter) enum(list []any) []any {
 		}
 		has := func(v any) bool { return sameNumber(v, n) }
 		if r.draft != 0 && slices.ContainsFunc(list[i+1:], has) {
-			return []any{} // which the metaschema refuses too
+			return []any{} // a duplicate: the metaschema rejects an empty enum too
 		}
 		if !slices.ContainsFunc(out, has) {
 			out = append(out, n)
@@ -54,7 +54,7 @@ func (r *rewriter) enum(list []any) []any {
 	return out
 }
 
-// also holds values to one more schema, unless allOf is none.
+// addAllOf appends sub to the allOf of m. It returns false if m has an invalid allOf.
 func also(m, sub map[string]any) bool {
 	v, has := m["allOf"]
 	list, ok := v.([]any)
@@ -70,7 +70,7 @@ func isNumber(v any) bool {
 	return ok
 }
 
-// numberOf returns the number that a text looks like.
+// numberOf parses a numeric string.
 func numberOf(s string) (json.Number, bool) {
 	if !decimal.MatchString(s) {
 		return "", false

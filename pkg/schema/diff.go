@@ -9,73 +9,73 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Kind says how what a schema says of a key has changed.
+// Kind is the kind of a Change.
 type Kind string
 
 // The kinds of changes.
 const (
-	// Came and Went are keys that one of both schemas does not know.
+	// Came means that the key was added, and Went that it was removed.
 	Came Kind = "came"
 	Went Kind = "went"
-	// Narrowed takes fewer values, Widened more.
+	// Narrowed means that the key allows fewer values, and Widened that it allows more.
 	Narrowed Kind = "narrowed"
 	Widened  Kind = "widened"
-	// Retyped takes other types, Changed other values: some that were taken are not, and some are that were not.
+	// Retyped means that some types were added and others removed. Changed means the same for values.
 	Retyped Kind = "retyped"
 	Changed Kind = "changed"
 )
 
 const (
-	// maxChanges bounds what one comparison lists.
+	// maxChanges limits the changes in a Comparison.
 	maxChanges = 5_000
 
-	// maxDiffSteps bounds its work, in pairs of schemas that are put side by side.
+	// maxDiffSteps limits the work of a comparison, in pairs of subschemas.
 	maxDiffSteps = 400_000
 )
 
-// Change is one way in which two schemas differ. No field holds a value of a user's; the schemas' own text it can.
+// Change is one difference between two schemas. Its fields may quote the schemas, but never a user's values.
 type Change struct {
-	// Path is the key: controller.image.tag, with [] for the items of a list and * for keys that have no name of their own.
+	// Path is the key, such as controller.image.tag. [] means the items of a list, and * any unnamed key.
 	Path string
 	Kind Kind
-	// Keyword is the word of JSON schema that the change is about, "" for keys that came or went.
+	// Keyword is the JSON Schema keyword that changed. It is empty for Came and Went.
 	Keyword string
-	// Old and New are what both schemas say, "" for nothing.
+	// Old and New describe the constraint in each schema. They are empty if it is absent.
 	Old, New string
-	// Breaking tells that there can be values which the old schema takes, and the new one does not.
+	// Breaking is true if the new schema may reject values that the old schema accepts.
 	Breaking bool
-	// Unknown tells that nobody knows whether there are such values; it then counts as breaking.
+	// Unknown is true if the effect of the change cannot be determined. Such a change counts as breaking.
 	Unknown bool
-	// Defaulted tells that a key is required now, and that the chart's own values have it.
+	// Defaulted is true if the key became required, but the chart's default values set it.
 	Defaulted bool
 
 	path values.Path
 }
 
-// Comparison is what Compare found: nothing, when both schemas take the same values.
+// Comparison is the result of Compare. It is empty if both schemas accept the same values.
 type Comparison struct {
 	Changes []Change // sorted by path
-	// Cut tells that changes are left out for their number, others before breaking ones, or that the schemas are too large to be
-	// compared to the end; where that leaves open whether values break, one of the changes says so, and is breaking.
+	// Cut is true if Changes is incomplete: there were too many (breaking changes are kept first), or the schemas are too
+	// large to compare fully. If a breaking change may have been missed, Changes has a breaking entry for that.
 	Cut bool
 }
 
-// Breaking tells whether there can be values that the old schema takes and the new one does not.
+// Breaking reports whether the new schema may reject values that the old schema accepts.
 func (c Comparison) Breaking() bool {
 	return slices.ContainsFunc(c.Changes, func(c Change) bool { return c.Breaking })
 }
 
-// Compare compares two schemas key by key. When no change is breaking, the new one accepts all values that the old one
-// does, except under a key that came: one for which the old schema had no name, pattern or constraint. A change inside
-// anyOf, oneOf, if, not and the like is Unknown.
+// Compare compares two schemas key by key. If no change is breaking, after accepts all values that before accepts,
+// except under added keys: those for which before had no name, pattern or constraint. A change inside anyOf, oneOf, if,
+// not and similar keywords is Unknown.
 //
-// defaults are the values of the new chart itself: a key that is required and stands there is never missing, unless somebody
-// takes it out by a null.
+// defaults are the new chart's default values. A newly required key that they set is not breaking, because it is
+// missing only if a null deletes it.
 func Compare(before, after *Schema, defaults map[string]any) Comparison {
 	return compare(before, after, defaults, false)
 }
 
-// compare is Compare; strict makes no exception.
+// compare implements Compare. If strict is set, added keys are compared too.
 func compare(before, after *Schema, defaults map[string]any, strict bool) Comparison {
 	if reflect.DeepEqual(before.doc, after.doc) && reflect.DeepEqual(before.others, after.others) {
 		return Comparison{}

@@ -13,21 +13,21 @@ import (
 // column identifies a constraint within the row of a key.
 type column struct {
 	keyword string
-	key     values.Step // the key below that it is about, if hasKey
+	key     values.Step // the child key that it constrains, if hasKey is set
 	hasKey  bool
 }
 
 // constraint is one keyword of a subschema.
 type constraint struct {
 	column
-	on    types  // the values that it applies to
+	on    types  // the types that it applies to
 	text  string // as in Change.Old and Change.New
 	value any    // a bound or a factor; anything else is only compared for equality
-	// opaque means that value holds subschemas, so the effect of a change cannot be told.
+	// opaque means that value holds subschemas, so the effect of a change is unknown.
 	opaque bool
 }
 
-// bound is a lower bound. An upper one is stored negated.
+// bound is a lower bound. An upper bound is stored negated.
 type bound struct {
 	at        *big.Rat
 	exclusive bool
@@ -36,7 +36,7 @@ type bound struct {
 // factor is the value of multipleOf.
 type factor struct{ *big.Rat }
 
-// implies reports whether every value that meets have, of the same column, meets want.
+// implies reports whether every value that satisfies have also satisfies want. Both must be in the same column.
 func (e *equality) implies(have, want constraint) bool {
 	switch h := have.value.(type) {
 	case bound:
@@ -50,7 +50,7 @@ func (e *equality) implies(have, want constraint) bool {
 	return e.equal(have.value, want.value)
 }
 
-// constraints lists all keywords of a subschema except type, enum, const and those that lead to another key.
+// constraints lists all keywords of a subschema except type, enum, const and those that describe child values.
 func constraints(s *subschema) []constraint {
 	out := slices.Concat(bounds(s), requirements(s), opaques(s))
 	add := func(keyword string, on types, text string, value any) {
@@ -100,7 +100,7 @@ func bounds(s *subschema) (out []constraint) {
 	return out
 }
 
-// requirements lists the keys that must be set, and what setting a key requires.
+// requirements lists the constraints on child keys: required keys, dependencies and propertyNames.
 func requirements(s *subschema) (out []constraint) {
 	add := func(keyword, key, text string, value any) {
 		_, opaque := value.(*subschema)
@@ -139,7 +139,7 @@ func opaques(s *subschema) (out []constraint) {
 	add(cmp.Or(s.Then, s.Else) != nil, "if", allTypes, []*subschema{s.If, s.Then, s.Else})
 	add(s.Contains != nil, "contains", typeArray,
 		map[string]any{"schema": s.Contains, "min": s.MinContains, "max": s.MaxContains})
-	// What is left unevaluated depends on every keyword beside these two.
+	// These two keywords depend on all their siblings, so the whole subschema is compared.
 	add(!newNode(s.UnevaluatedProperties).allowsAll(), "unevaluatedProperties", typeObject, s)
 	add(!newNode(s.UnevaluatedItems).allowsAll(), "unevaluatedItems", typeArray, s)
 	return out
@@ -149,6 +149,6 @@ func number(r *big.Rat) string {
 	if r.IsInt() && r.Num().BitLen() <= 64 {
 		return r.Num().String()
 	}
-	f, _ := r.Float64() // to be shown, not compared
+	f, _ := r.Float64() // for display only
 	return strconv.FormatFloat(f, 'g', -1, 64)
 }

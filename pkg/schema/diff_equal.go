@@ -10,8 +10,8 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v5"
 )
 
-// keywords returns the constraints of a subschema by the names of the library's fields. Reflection makes sure that
-// none is overlooked. Annotations are not compiled.
+// keywords returns the constraints of a subschema, keyed by the library's field names. It uses reflection so that no
+// field is missed. Annotations are absent, because they are not compiled.
 func keywords(s *subschema) map[string]any {
 	if s.Always != nil {
 		return map[string]any{"Always": *s.Always}
@@ -44,7 +44,7 @@ func usesOnly(s *subschema, fields ...string) bool {
 	return true
 }
 
-// assertedFormat returns the format that strings must have: "" for an unknown one, and from draft 2019-09 on.
+// assertedFormat returns the format that is enforced on strings. It is "" if unknown, and from draft 2019-09 on.
 func assertedFormat(s *subschema) string {
 	if s.Format == "" || s.Draft == jsonschema.Draft2019 || s.Draft == jsonschema.Draft2020 {
 		return ""
@@ -55,11 +55,11 @@ func assertedFormat(s *subschema) string {
 	return s.Format
 }
 
-// equality compares subschemas keyword by keyword, through references, and remembers the results.
+// equality compares subschemas keyword by keyword, following references, and caches the results.
 type equality struct {
-	left    int // steps; once they are used up, nothing new is equal
+	left    int // remaining steps; when they run out, new pairs compare as unequal
 	results map[[2]*subschema]bool
-	assumed [][2]*subschema // the pairs that count as equal, in the order in which they were entered
+	assumed [][2]*subschema // the pairs assumed to be equal, in order of entry
 }
 
 func (e *equality) schemas(x, y *subschema) bool {
@@ -70,11 +70,11 @@ func (e *equality) schemas(x, y *subschema) bool {
 	if result, ok := e.results[pair]; ok {
 		return result
 	}
-	e.results[pair], e.assumed = true, append(e.assumed, pair) // ends a cycle of references
+	e.results[pair], e.assumed = true, append(e.assumed, pair) // breaks reference cycles
 	if e.left--; e.left >= 0 && e.equal(keywords(x), keywords(y)) {
 		return true
 	}
-	for _, later := range e.assumed[mark:] { // they may rest on this pair
+	for _, later := range e.assumed[mark:] { // they may depend on this pair being equal
 		delete(e.results, later)
 	}
 	e.results[pair], e.assumed = false, e.assumed[:mark]

@@ -7,21 +7,21 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Keyed is a key that a schema knows.
+// Keyed describes a key that a schema declares.
 type Keyed struct {
-	// Path is written as in Change.
+	// Path has the format of Change.Path.
 	Path string
-	// Type says what it may hold, "" for anything.
+	// Type lists the allowed types, such as "string or null". It is empty if any type is allowed.
 	Type string
-	// Keys is the path, nil where items or keys without a name are on the way.
+	// Keys is Path as steps. It is nil if Path contains [] or *.
 	Keys values.Path
 }
 
-// maxKeys bounds what Keys lists.
+// maxKeys limits the result of Keys.
 const maxKeys = 20_000
 
-// Keys lists the keys that a schema knows, sorted by path; those of branches too, and those of a subschema that refers to itself once. more
-// tells that there are others.
+// Keys returns the keys that the schema declares in any branch, sorted by path. The keys of a recursive subschema are
+// listed once. more reports whether the list was truncated.
 func (s *Schema) Keys() (keys []Keyed, more bool) {
 	k := &keyLister{open: map[string]bool{}}
 	k.list(newNode(s.compiled), nil)

@@ -7,7 +7,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Steps of a path that are no keys and no places in a list: pathText writes them.
+// Wildcard steps of a path, stored as negative indexes.
 const (
 	anyItem = -1 // []
 	anyKey  = -2 // *
@@ -16,7 +16,7 @@ const (
 func someItem(path values.Path) values.Path { return path.Index(anyItem) }
 func someKey(path values.Path) values.Path  { return path.Index(anyKey) }
 
-// pathText writes a path as values.Path does, with [] for items and * for keys without a name.
+// pathText formats a path like values.Path.String, with [] for anyItem and * for anyKey.
 func pathText(path values.Path) string {
 	var b strings.Builder
 	for i, step := range path {

@@ -14,11 +14,11 @@ import (
 )
 
 const (
-	maxEnum      = 1_000 // values of an enum that are validated one by one
-	maxEnumSteps = 2_000 // validation steps for each of them
+	maxEnum      = 1_000 // the largest enum whose values are validated one by one
+	maxEnumSteps = 2_000 // validation steps per enum value
 )
 
-// row is what one schema says about one key.
+// row holds the constraints of one schema on one key.
 type row struct {
 	owner   *Schema
 	must    []*subschema
@@ -43,7 +43,7 @@ func newRow(owner *Schema, n node, path values.Path) row {
 	return r
 }
 
-// text returns what a row says in a column, for Change.Old and Change.New.
+// text describes the row's constraints in a column, for Change.Old and Change.New.
 func (r row) text(c column) string {
 	var words []string
 	for _, one := range r.columns[c] {
@@ -55,7 +55,7 @@ func (r row) text(c column) string {
 	return cmp.Or(shorten(strings.Join(sortedSet(words), " and ")), absent[c.keyword])
 }
 
-// stricter lists the columns in which to can reject a value that from allows.
+// stricter returns a change for each column in which the row "to" can reject a value that the row "from" allows.
 func (e *equality) stricter(from, to row, path values.Path) (out []Change) {
 	if from.types&^to.types != 0 {
 		out = append(out, Change{path: path, Keyword: "type", Old: from.types.String(), New: to.types.String()})
@@ -88,7 +88,7 @@ func (e *equality) stricter(from, to row, path values.Path) (out []Change) {
 	return out
 }
 
-// lostValues validates each value of from's enum that has one of some types, and returns those that only to rejects.
+// lostValues returns the values of from.enum, of the given types, that "from" accepts and "to" rejects.
 func lostValues(from, to row, of types) (lost []any, unknown bool) {
 	if len(from.enum) > maxEnum {
 		return nil, true

@@ -9,21 +9,21 @@ import (
 // Values of Change.Keyword that JSON Schema does not have.
 const (
 	keywordFalse = "false" // no value is allowed
-	keywordSize  = "size"  // the comparison was cut off
+	keywordSize  = "size"  // the comparison was truncated
 )
 
 // table compares two schemas key by key, and holds at most one change for each key and keyword.
 type table struct {
 	equality
 	before, after *Schema
-	strict        bool               // new keys are compared like known ones
-	open          map[[2]string]bool // the nodes on the current path: a recursive schema is listed once
+	strict        bool               // compare added keys like existing keys
+	open          map[[2]string]bool // node pairs on the current path, to stop recursion
 	changes       map[[2]string]Change
 	breaking      int
 	cut           bool
 }
 
-// add records a change. Where one cell has several, the first breaking one stays.
+// add records a change. If a key and keyword have several, the first breaking change wins.
 func (t *table) add(c Change) {
 	c.Path = pathText(c.path)
 	cell := [2]string{c.Path, c.Keyword}
@@ -41,7 +41,7 @@ func (t *table) add(c Change) {
 	}
 }
 
-// compare compares the rows of one key, and then those below it.
+// compare compares the rows of one key, then those of its children.
 func (t *table) compare(a, b node, path values.Path) {
 	if a.never || b.never {
 		t.forbidden(a, b, path)
@@ -51,12 +51,12 @@ func (t *table) compare(a, b node, path values.Path) {
 	if t.cut || t.open[pair] || t.equal(a.must, b.must) {
 		return
 	}
-	t.left -= 1 + len(path)/4 // a deep path costs more to write down
+	t.left -= 1 + len(path)/4 // a deep path takes longer to format
 	if t.cut = t.left < 0 || len(path) > maxNesting || t.breaking > maxChanges; t.cut {
 		return
 	}
 	from, to := newRow(t.before, a, path), newRow(t.after, b, path)
-	if len(path) > 0 || (a.types()|b.types()) == typeObject { // else the root's row leaves out the other types
+	if len(path) > 0 || (a.types()|b.types()) == typeObject { // otherwise the root's row omits non-object types
 		t.open[pair] = true
 		defer delete(t.open, pair)
 	}
@@ -69,7 +69,7 @@ func (t *table) compare(a, b node, path values.Path) {
 		t.add(c)
 	}
 	if from.enum != nil || to.enum != nil {
-		return // its values were validated whole
+		return // the enum's values were validated as a whole
 	}
 	if from.types&to.types&typeObject != 0 {
 		t.namedKeys(a, b, path)
@@ -80,7 +80,7 @@ func (t *table) compare(a, b node, path values.Path) {
 	}
 }
 
-// forbidden compares nodes of which at least one allows no value.
+// forbidden compares two nodes, at least one of which allows no value.
 func (t *table) forbidden(a, b node, path values.Path) {
 	c := Change{path: path, Kind: Narrowed, Breaking: b.never, Keyword: keywordFalse, New: "nothing"}
 	if len(path) > 0 && path[len(path)-1].Index == anyKey {

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// Text says in a sentence what has changed, without the path.
+// Text describes the change in a short phrase, without the path.
 func (c Change) Text() string {
 	switch c.Kind {
 	case Came:
@@ -27,7 +27,7 @@ func (c Change) Text() string {
 	return text
 }
 
-// what says which word of the schema says something else.
+// describe describes the change of c.Keyword.
 func (c Change) what() string {
 	either := func(narrowed, widened string) string {
 		if c.Kind == Widened {

@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// types is a set of JSON types. A number is an integer or has a fraction.
+// types is a set of JSON types. Numbers are split into integers and fractions.
 type types uint8
 
 const (
@@ -36,7 +36,7 @@ func typeNames() []typeName {
 	}
 }
 
-// String returns "string or null", and "" for all types.
+// String returns a list such as "string or null", or "" for allTypes.
 func (t types) String() string {
 	if t == allTypes {
 		return ""
@@ -50,7 +50,7 @@ func (t types) String() string {
 	return cmp.Or(strings.Join(words, " or "), "nothing")
 }
 
-// namedTypes returns what the keyword "type" allows.
+// namedTypes returns the types that the "type" keyword allows.
 func namedTypes(s *subschema) (out types) {
 	for _, one := range typeNames() {
 		if slices.Contains(s.Types, one.name) {
@@ -60,7 +60,7 @@ func namedTypes(s *subschema) (out types) {
 	return cmp.Or(out, allTypes)
 }
 
-// branchTypes returns the types that an anyOf or a oneOf allows. plain means that it is only a list of distinct types.
+// branchTypes returns the types that an anyOf or oneOf allows. plain is true if the branches only list distinct types.
 func branchTypes(branches []*subschema) (out types, plain bool) {
 	plain = true
 	for _, s := range branches {
@@ -75,7 +75,7 @@ func branchTypes(branches []*subschema) (out types, plain bool) {
 	return cmp.Or(out, allTypes), plain
 }
 
-// valueTypes returns the types in an enum, and all types where there is none.
+// valueTypes returns the types of an enum's values, or allTypes for an empty enum.
 func valueTypes(enum []any) (out types) {
 	for _, v := range enum {
 		switch v := v.(type) {

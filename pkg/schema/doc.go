@@ -1,7 +1,7 @@
-// Package schema owns the vendor's values.schema.json: it compiles it, and says which values Helm would refuse by it and
-// why. It reads no files, fetches nothing, and knows no charts: it takes bytes and trees.
+// Package schema compiles a chart's values.schema.json, validates values against it, and compares schema versions. It
+// works on bytes and value trees, and never loads charts or accesses the network.
 //
-// Verdicts are those of Helm 3.21 and 4.2 (ValidateAgainstSchema), which validate with another version of the library
-// that is used here. Where the two versions part, this package follows Helm's; what is left is in docs/design/charts.md.
-// What cannot be judged is an *Error, and never counted as valid.
+// Results match those of Helm 3.21 and 4.2 (ValidateAgainstSchema), although Helm uses a different version of the
+// jsonschema library. docs/design/charts.md lists the remaining differences. If values cannot be validated, the result
+// is an *Error; they never count as valid.
 package schema

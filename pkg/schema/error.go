@@ -2,28 +2,28 @@ package schema
 
 import "errors"
 
-// What an Error is about. Each means that nothing is known of the values, good or bad.
+// The sentinel errors that an Error wraps. Each means that the values were not validated.
 var (
-	// ErrInvalid: the text is no JSON, or no JSON schema of its draft.
+	// ErrInvalid means that the text is not JSON, or not a valid schema of its draft.
 	ErrInvalid = errors.New("the schema does not compile")
-	// ErrReference: the schema refers to another document, which is never fetched.
+	// ErrReference means that the schema refers to a document that has no usable local copy.
 	ErrReference = errors.New("the schema refers to another document")
-	// ErrRegexp: a regular expression is of a kind that Go, and so Helm, does not have.
+	// ErrRegexp means that a regular expression uses syntax that Go, and therefore Helm, does not support.
 	ErrRegexp = errors.New("a regular expression of the schema does not compile")
-	// ErrLoop: the schema refers to itself without end.
+	// ErrLoop means that the schema has an infinite reference loop.
 	ErrLoop = errors.New("the schema has a reference loop")
-	// ErrLimit: a bound of this package was met, by the schema or by the work that values make with it.
+	// ErrLimit means that the schema, or validating the values against it, exceeds a limit of this package.
 	ErrLimit = errors.New("the schema exceeds a limit")
-	// ErrTime: it was not done in the time that was given.
+	// ErrTime means that the context was done before the work finished.
 	ErrTime = errors.New("schema validation timed out")
 )
 
-// Error says why values cannot be judged by a schema. It is about the vendor's schema, not about the user's values.
+// Error describes why a schema could not be used. Invalid values are reported as a Violation instead.
 type Error struct {
-	Name    string // how the caller named the schema
-	Place   string // a JSON pointer into the schema; "" for the whole of it
+	Name    string // the name that the caller gave the schema
+	Place   string // a JSON pointer into the schema; "" for the whole schema
 	Message string
-	Next    string // what to do about it
+	Next    string // the suggested next step
 	Err     error  // one of the sentinels
 }
 
@@ -36,7 +36,7 @@ func (e *Error) Error() string {
 	return place + ": " + e.Message
 }
 
-// Unwrap returns the sentinel that tells what kind of error it is.
+// Unwrap returns the sentinel error.
 func (e *Error) Unwrap() error { return e.Err }
 
 const tellVendor = "report the faulty values.schema.json to the chart's maintainers, or validate without it"

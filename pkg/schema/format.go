@@ -19,8 +19,8 @@ var (
 		`(\+[0-9A-Za-z-]+(\.[0-9A-Za-z-]+)*)?\z`)
 )
 
-// formats returns the formats that Helm's library reads otherwise than ours, each by Helm's reading; nil for those that
-// it does not know. Formats are about text: other values pass.
+// formats returns Helm's checks for the formats that its library version treats differently from ours. The check is nil
+// for a format that Helm does not support. Values that are not strings always pass.
 func formats() map[string]func(any) bool {
 	return map[string]func(any) bool{
 		"duration":     text(isDuration),
@@ -42,7 +42,7 @@ func text(is func(string) bool) func(any) bool {
 	}
 }
 
-// library asks one of the library's own formats, which Helm's reads alike.
+// libraryFormat checks s with a built-in format that behaves the same in Helm.
 func library(format, s string) bool { return jsonschema.Formats[format](s) }
 
 func isDuration(s string) bool {
@@ -85,7 +85,7 @@ func isEmail(s string) bool {
 	}
 	local, domain := s[:at], s[at+1:]
 	if len(local) > 1 && local[0] == '"' {
-		// Helm's library looks for the quote that opens only.
+		// Helm's library checks only the opening quote.
 		if strings.ContainsAny(local[1:len(local)-1], `\"`) {
 			return false
 		}

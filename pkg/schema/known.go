@@ -5,24 +5,24 @@ import (
 	"slices"
 )
 
-// maxTogether bounds how many subschemas are looked at for one place.
+// maxApplicable limits the subschemas collected for one Place.
 const maxTogether = 1_000
 
-// Place is what a schema says of one place in values: all of its subschemas that can speak of it. The zero Place says nothing.
+// Place holds the subschemas that can apply at one path in the values. The zero Place has no subschemas.
 type Place struct {
 	schemas []*subschema
 }
 
-// Root returns what the schema says of the values as a whole.
+// Root returns the Place of the top-level values.
 func (s *Schema) Root() Place { return together(s.compiled) }
 
-// Join returns what two schemas say of one place.
+// Join returns a Place with the subschemas of both p and other.
 func (p Place) Join(other Place) Place {
 	return Place{schemas: append(slices.Clip(p.schemas), other.schemas...)}
 }
 
-// Key returns what is said of the value under a key of a map at this place, and whether anything is: by name, by a pattern, or of all
-// keys that have no name.
+// Key returns the Place of a key in the map at p. It also reports whether the schema describes the key: by name, by
+// pattern, or with a subschema for additional or unevaluated properties.
 func (p Place) Key(key string) (Place, bool) {
 	var found []*subschema
 	for _, s := range p.schemas {
@@ -39,12 +39,12 @@ func (p Place) Key(key string) (Place, bool) {
 	return together(found...), len(found) > 0
 }
 
-// Names returns the keys that a map at this place can have by name, sorted.
+// Names returns the property names that are declared at p, sorted.
 func (p Place) Names() []string {
 	return sortedSet(collect(p.schemas, func(s *subschema) []string { return slices.Collect(maps.Keys(s.Properties)) }))
 }
 
-// Free tells whether something is said of this place, and nothing of the keys of a map there.
+// Free reports whether p has a subschema, but none that declares or restricts the keys of a map.
 func (p Place) Free() bool {
 	for _, s := range p.schemas {
 		open := s.AdditionalProperties == nil || s.AdditionalProperties == true
@@ -55,7 +55,7 @@ func (p Place) Free() bool {
 	return len(p.schemas) > 0
 }
 
-// together collects the subschemas that apply to the same values as those given, or can.
+// applicable returns the given subschemas and all that can apply to the same value, through references or branches.
 func together(list ...*subschema) Place {
 	seen := map[*subschema]bool{}
 	var out []*subschema

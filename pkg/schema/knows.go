@@ -6,21 +6,20 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Knowledge is what a schema knows of a path.
+// Knowledge is the result of Schema.Knows.
 type Knowledge int
 
-// What Knows returns.
+// The values of Knowledge.
 const (
-	// Silent: the schema says nothing of what is below some map or list on the way.
+	// Silent means that the schema does not describe the contents of some map or list on the path.
 	Silent Knowledge = iota
-	// Known: it names the path, or has a pattern or a schema for it.
+	// Known means that the schema declares the path by name, by pattern or with a subschema.
 	Known
-	// Unknown: it names other keys beside one on the way, and not this one.
+	// Unknown means that a key on the path is forbidden, or is missing from a map that declares other keys.
 	Unknown
 )
 
-// Knows tells whether a schema knows a path of keys and places in lists, be it in one branch of a choice only. It does not tell whether the
-// schema takes what stands there.
+// Knows looks up path in all branches of the schema. It does not validate the value at path.
 func (s *Schema) Knows(path values.Path) Knowledge {
 	here := newNode(s.compiled)
 	for _, step := range path {

@@ -11,21 +11,21 @@ import (
 	"strings"
 )
 
-// maxDocuments bounds how many other documents one schema reads, and MaxSize all of them together.
+// maxDocuments limits the documents that one schema loads. MaxSize limits their total size.
 const maxDocuments = 100
 
 // Option changes how Compile reads a schema.
 type Option func(*Schema)
 
-// WithDocuments lets a schema refer to local copies of other documents, which Helm would fetch over the network or read from
-// the disk: https://host/path is read at host/path, with host_port for a host with a port, and a relative name, as other.json
-// or file:///other.json, at that name. Nothing else is read. A document is JSON, and read as the schema itself is.
+// WithDocuments resolves references from local copies, where Helm would use the network or the disk. https://host/path
+// is read from host/path, or host_port/path if the URL has a port. Both other.json and file:///other.json are read from
+// other.json. No other references are resolved. Each document must be JSON and is processed like the schema.
 func WithDocuments(documents fs.FS) Option { return func(s *Schema) { s.documents = documents } }
 
-// NewCache returns a Cache whose schemas may refer to documents, as by WithDocuments; nil for none, as in the zero Cache.
+// NewCache returns a Cache that compiles with WithDocuments(documents). With nil, it is the same as the zero Cache.
 func NewCache(documents fs.FS) *Cache { return &Cache{documents: documents} }
 
-// load gives the library a document that the schema refers to. A URN allows anything, as in Helm.
+// load returns a referenced document to the library. A URN resolves to a schema that allows anything, as in Helm.
 func (s *Schema) load(ref string) (io.ReadCloser, error) {
 	e := &Error{Name: s.name, Err: ErrReference, Next: "ask the chart's maintainers to inline the reference",
 		Message: fmt.Sprintf("the schema refers to %q, which is not fetched", shorten(ref))}
@@ -55,7 +55,7 @@ func (s *Schema) load(ref string) (io.ReadCloser, error) {
 	return io.NopCloser(bytes.NewReader(text)), err
 }
 
-// also knows a document by the name that it gives itself, which the library calls it by.
+// registerID also stores a document under its own $id, which the library uses in error locations.
 func (s *Schema) also(u *url.URL, root any) {
 	m, _ := root.(map[string]any)
 	for _, key := range []string{"$id", "id"} {
@@ -72,7 +72,7 @@ func (s *Schema) also(u *url.URL, root any) {
 	}
 }
 
-// document reads the copy of a document. Its errors, but for fs.ErrNotExist, say what is wrong with it and no more.
+// document reads and rewrites a local copy. Its errors omit the path, which the caller adds.
 func (s *Schema) document(place string) (any, error) {
 	if s.documents == nil {
 		return nil, fs.ErrNotExist
@@ -111,8 +111,7 @@ func (s *Schema) document(place string) (any, error) {
 	return doc, err
 }
 
-// placeOf returns where the copy of a document is read, "" where none can be: a URL with a query, user or odd path has no
-// file of its own.
+// localPath returns the path of the local copy of u. It returns "" if u has a query, user info or an invalid path.
 func placeOf(u *url.URL) string {
 	if u.RawQuery != "" || u.User != nil || u.Opaque != "" {
 		return ""

@@ -13,8 +13,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// violations says in our words what one error of the library is about. The library's quote values, which can be secrets:
-// what is quoted here is the schema's text, and keys.
+// violations converts one library error to violations. It writes its own messages, because the library's quote values,
+// which can be secrets. The messages quote only keys and the schema.
 func (r *reader) violations(e *jsonschema.ValidationError) []Violation {
 	pointer := pointerOf(e)
 	path, value := resolve(r.tree, tokens(e.InstanceLocation))
@@ -51,7 +51,7 @@ func (r *reader) violations(e *jsonschema.ValidationError) []Violation {
 	return []Violation{v}
 }
 
-// retype says what makes a value one of a type that a subschema takes; "" where it does not help.
+// typeHint suggests how to fix a value of the wrong type. It returns "" if it has no suggestion.
 func retype(at map[string]any, value any) string {
 	_, truth := value.(bool)
 	switch {
@@ -63,7 +63,7 @@ func retype(at map[string]any, value any) string {
 	return ""
 }
 
-// ofName tells whether a keyword is about the name of a key: it stands in propertyNames, which is no name itself.
+// inPropertyNames reports whether a location is inside the keyword propertyNames, rather than a property of that name.
 func ofName(location string) bool {
 	list := tokens(location)
 	for i := 0; i < len(list); i++ {
@@ -71,13 +71,13 @@ func ofName(location string) bool {
 		case "propertyNames":
 			return true
 		case "properties", "patternProperties", "dependencies", "dependentSchemas", "definitions", "$defs":
-			i++ // a name follows
+			i++ // skip the name that follows
 		}
 	}
 	return false
 }
 
-// missing says of each key that is required and not there that it is missing.
+// missingKeys returns a violation for each required key that m lacks.
 func missing(v Violation, at, m map[string]any) []Violation {
 	names, _ := at["required"].([]any)
 	var list []Violation
@@ -97,7 +97,8 @@ func missing(v Violation, at, m map[string]any) []Violation {
 	return list
 }
 
-// dependent returns the places of a key that another one asks for, and of that one. location ends in that one, and an index.
+// dependent returns the paths of a missing key and of the key that depends on it. location ends in the dependent key
+// and an index into its list.
 func (s *Schema) dependent(path values.Path, location string) []values.Path {
 	list := tokens(location)
 	if len(list) < 2 {
@@ -113,11 +114,11 @@ func (s *Schema) dependent(path values.Path, location string) []values.Path {
 	return []values.Path{path.Key(asking)}
 }
 
-// messageOf says what a keyword wants.
+// messageOf returns the message for a violation of keyword. original is the library's message.
 func messageOf(keyword, said string, at map[string]any) string {
-	const unknown = "does not match the schema" // and not what the library says, which could quote the value
+	const unknown = "does not match the schema" // the library's message could quote the value
 	if _, there := at[keyword]; !there && slices.Contains([]string{"const", "enum", "format", "pattern", "multipleOf"}, keyword) {
-		return unknown // it stands in a metaschema
+		return unknown // the keyword is in a metaschema
 	}
 	switch keyword {
 	case "const":
@@ -150,12 +151,12 @@ func messageOf(keyword, said string, at map[string]any) string {
 		return "matches more than one oneOf alternative: " + strings.TrimPrefix(said, "valid against schemas at ")
 	case "type", "required", "minProperties", "maxProperties", "minItems", "maxItems", "uniqueItems", "additionalItems",
 		"dependencies", "dependentRequired":
-		return shorten(said) // types, counts and the names of keys
+		return shorten(said) // contains only types, counts and key names
 	}
 	return unknown
 }
 
-// additional says for each key that no keyword of the schema takes that it is not allowed, and what was meant.
+// unknownKeys returns a violation for each key of m that the schema does not allow, with a spelling suggestion.
 func additional(v Violation, at, m map[string]any) []Violation {
 	known, _ := at["properties"].(map[string]any)
 	byPattern, _ := at["patternProperties"].(map[string]any)
@@ -187,7 +188,7 @@ func additional(v Violation, at, m map[string]any) []Violation {
 	return list
 }
 
-// globalHint explains the one key that nobody wrote.
+// globalHint returns a hint for the "global" key, which Helm adds itself, and "" for other paths.
 func globalHint(path values.Path) string {
 	if len(path) == 1 && path[0].Key == "global" {
 		return `allow "global" in the schema: Helm adds it to every subchart's values`
@@ -195,18 +196,18 @@ func globalHint(path values.Path) string {
 	return ""
 }
 
-// quoteJSON writes a piece of the schema, shortened.
+// quoteJSON formats a value from the schema as JSON, shortened.
 func quoteJSON(v any) string {
 	var b strings.Builder
 	e := json.NewEncoder(&b)
-	e.SetEscapeHTML(false) // patterns are full of angle brackets
+	e.SetEscapeHTML(false) // patterns often contain angle brackets
 	if err := e.Encode(v); err != nil {
 		return "the schema's value"
 	}
 	return shorten(strings.TrimSuffix(b.String(), "\n"))
 }
 
-// quoteAll writes the first values of an enum.
+// quoteAll formats the first 20 values of an enum.
 func quoteAll(list []any) string {
 	var words []string
 	for _, item := range list[:min(len(list), 20)] {

@@ -5,11 +5,11 @@ import (
 	"strings"
 )
 
-// names are those that a schema gives itself and its parts. Helm's library refuses one that stands twice; ours does not see all of them.
+// idSet collects the IDs and anchors in a schema. Helm's library rejects duplicates, and our version misses some.
 type names struct {
-	base  string          // what names are relative to, at the place that is looked at
-	given map[string]bool // with the base of each
-	twice string          // one that stands twice, the first by its letters; "" for none
+	base  string          // the base URL of the current subschema
+	given map[string]bool // resolved against their base
+	twice string          // the alphabetically first duplicate, or ""
 }
 
 func (n *names) add(name string) {
@@ -19,7 +19,7 @@ func (n *names) add(name string) {
 	n.given[name] = true
 }
 
-// enter notes the names of a subschema by some draft, and makes its own the base. The function that it returns leaves it again.
+// enter records the ID and anchors of a subschema, and makes its ID the base. leave restores the previous base.
 func (n *names) enter(m map[string]any, draft int) (leave func()) {
 	before := n.base
 	leave = func() { n.base = before }
@@ -28,7 +28,7 @@ func (n *names) enter(m map[string]any, draft int) (leave func()) {
 		word = "id"
 	}
 	if _, ref := m["$ref"]; ref && draft != 0 {
-		return leave // nothing counts beside it
+		return leave // drafts up to 7 ignore the siblings of $ref
 	}
 	id, _ := m[word].(string)
 	id, anchor, _ := strings.Cut(id, "#")
@@ -42,7 +42,7 @@ func (n *names) enter(m map[string]any, draft int) (leave func()) {
 		n.add(id)
 	}
 	if len(n.given) == 0 {
-		n.add(n.base) // of the root that gives itself none
+		n.add(n.base) // a root without an ID
 	}
 	anchors := []string{anchor}
 	if draft == 0 {
@@ -53,7 +53,7 @@ func (n *names) enter(m map[string]any, draft int) (leave func()) {
 		}
 	}
 	for _, a := range anchors {
-		if a != "" && !strings.HasPrefix(a, "/") { // else it is a place
+		if a != "" && !strings.HasPrefix(a, "/") { // a leading slash makes it a JSON pointer
 			n.add(n.base + "#" + a)
 		}
 	}

@@ -9,13 +9,13 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v5"
 )
 
-// subschema is compiled: references are resolved, and keywords that its draft lacks are left out.
+// subschema is a compiled schema: references are resolved, and keywords that its draft lacks are dropped.
 type subschema = jsonschema.Schema
 
 // node holds the subschemas that apply to one key.
 type node struct {
 	must  []*subschema // apply to every value: $ref and allOf are flattened, and empty subschemas dropped
-	may   []*subschema // those, and the branches of choices and conditions
+	may   []*subschema // must, plus the branches of anyOf, oneOf and conditions
 	never bool         // no value is allowed
 }
 
@@ -41,7 +41,7 @@ func newNode(list ...*subschema) node {
 	return n
 }
 
-// id is the same for nodes of one schema that have the same constraints.
+// id returns a string that is equal for nodes of one schema that have the same constraints.
 func (n node) id() string {
 	locations := collect(n.must, func(s *subschema) []string { return []string{s.Location} })
 	return strings.Join(sortedSet(locations), " ")
@@ -56,7 +56,7 @@ func collect[T any](list []*subschema, pick func(*subschema) []T) (out []T) {
 	return out
 }
 
-// below returns the node of a part of the value, for which pick selects the subschemas.
+// below returns the node of a child value. pick selects the child's subschemas.
 func (n node) below(pick func(*subschema) []*subschema) node {
 	out := newNode(collect(n.must, pick)...)
 	out.may = together(collect(n.may, pick)...).schemas
@@ -82,15 +82,15 @@ func (n node) item(i int) node {
 	})
 }
 
-// declares reports whether a key has a name, a pattern or a constraint of its own, if only in a branch.
-// additionalProperties of true or {} declares nothing: it means the same as leaving the keyword out.
+// declares reports whether any branch has a name, a pattern or a constraint for key. additionalProperties of true or {}
+// does not count, because it is the same as omitting the keyword.
 func (n node) declares(key string) bool {
 	return slices.ContainsFunc(n.may, func(s *subschema) bool {
 		return len(matching(s, key)) > 0 || len(newNode(asList(s.AdditionalProperties)...).must) > 0
 	})
 }
 
-// freeForm reports whether a map has no key with a name or a pattern.
+// freeForm reports whether the node declares no keys, by name or by pattern.
 func (n node) freeForm() bool {
 	return !slices.ContainsFunc(n.may, func(s *subschema) bool { return len(s.Properties)+len(s.PatternProperties) > 0 })
 }
@@ -107,7 +107,7 @@ func matching(s *subschema, key string) []*subschema {
 	return list
 }
 
-// items returns the subschemas for the first items of a list, and for the rest, in any draft.
+// items returns the subschemas for the leading items of a list and for the remaining items, in any draft.
 func items(s *subschema) (first, rest []*subschema) {
 	if tuple, ok := s.Items.([]*subschema); ok {
 		return tuple, asList(s.AdditionalItems)
@@ -115,7 +115,7 @@ func items(s *subschema) (first, rest []*subschema) {
 	return s.PrefixItems, append(asList(s.Items), asList(s.Items2020)...)
 }
 
-// asList reads a keyword that the library stores as nil, a boolean or a subschema.
+// asList converts a keyword that the library stores as nil, a boolean or a subschema to a list.
 func asList(keyword any) []*subschema {
 	if always, ok := keyword.(bool); ok {
 		return []*subschema{{Always: &always}}
@@ -134,7 +134,7 @@ func byPattern(s *subschema) map[string]*subschema {
 	return out
 }
 
-// named returns the keys that subschemas name, sorted. Those that begin with NUL are our own (besideRef).
+// named returns the sorted property names of the subschemas, without the NUL-prefixed keys that refSiblings adds.
 func named(list []*subschema) []string {
 	return slices.DeleteFunc(Place{list}.Names(), func(key string) bool { return strings.HasPrefix(key, "\x00") })
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// tokens cuts a JSON pointer as the library writes it: percent-encoded, with ~0 and ~1.
+// tokens splits a JSON pointer from the library, and decodes percent-encoding, ~0 and ~1.
 func tokens(pointer string) []string {
 	pointer = strings.TrimPrefix(pointer, "/")
 	if pointer == "" {
@@ -24,7 +24,7 @@ func tokens(pointer string) []string {
 	return list
 }
 
-// index reads a token as an index into a list of some length, -1 when it is none.
+// index parses token as an index into a list of the given length. It returns -1 if the index is invalid.
 func index(token string, length int) int {
 	i, err := strconv.Atoi(token)
 	if err != nil || i < 0 || i >= length {
@@ -33,7 +33,7 @@ func index(token string, length int) int {
 	return i
 }
 
-// at returns the schema that holds the keyword at a location, nil when there is none.
+// at returns the subschema that contains the keyword at location, or nil.
 func (s *Schema) at(location string) map[string]any {
 	document, pointer, _ := strings.Cut(location, "#")
 	here, ok := s.others[document]
@@ -46,7 +46,7 @@ func (s *Schema) at(location string) map[string]any {
 	return m
 }
 
-// resolve follows the tokens of a JSON pointer into a tree, where a number can be an index or a key.
+// resolve follows the tokens of a JSON pointer into a tree. The tree determines whether a number is an index or a key.
 func resolve(here any, steps []string) (values.Path, any) {
 	var path values.Path
 	for _, token := range steps {
@@ -59,7 +59,7 @@ func resolve(here any, steps []string) (values.Path, any) {
 				return path, nil
 			}
 			path, here = path.Index(i), v[i]
-		default: // the name of a key, which propertyNames is about
+		default: // a key name, validated by propertyNames
 			return path.Key(token), nil
 		}
 	}

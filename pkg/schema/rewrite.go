@@ -10,27 +10,27 @@ import (
 
 const (
 	latestDraft = "https://json-schema.org/draft/2020-12/schema"
-	maxInteger  = 1 << 53 // up to here the library's float64 holds each integer
+	maxInteger  = 1 << 53 // the library's float64 is exact up to here
 )
 
-// rewriter makes a schema say to the library what it says to Helm's. It changes the tree that it is given.
+// rewriter modifies a schema in place, so that our version of the library interprets it as Helm's version does.
 type rewriter struct {
-	draft   int // 4, 6, 7, or 0 for the later ones
+	draft   int // 4, 6, 7, or 0 for later drafts
 	schemas int // subschemas seen
 	names   names
 }
 
-// rewrite prepares a document and counts its subschemas. The error is for a name that stands twice.
+// rewrite runs a rewriter on a document and counts its subschemas. It returns an error for a duplicate ID or anchor.
 func (s *Schema) rewrite(doc any) (root any, err error) {
 	r := rewriter{names: names{base: address, given: map[string]bool{}}}
 	if m, ok := doc.(map[string]any); ok {
 		draft, _ := m["$schema"].(string)
-		// Helm takes a URN that it cannot resolve for a dialect that allows all, and goes by the latest draft.
+		// Helm treats an unresolvable URN as a dialect that allows everything, and uses the latest draft.
 		if isURN(draft) {
 			s.warn(draft)
 			delete(m, "$schema")
 		}
-		// Without $schema the library asserts formats, and Helm's does not.
+		// Without $schema, our library asserts formats, but Helm's does not.
 		if _, ok := m["$schema"]; !ok {
 			m["$schema"] = latestDraft
 		}
@@ -50,7 +50,7 @@ func (s *Schema) rewrite(doc any) (root any, err error) {
 
 func isURN(ref string) bool { return len(ref) >= 4 && strings.EqualFold(ref[:4], "urn:") }
 
-// schema rewrites what stands where a schema is wanted.
+// schema rewrites one subschema and its descendants.
 func (r *rewriter) schema(v any) any {
 	m, ok := v.(map[string]any)
 	if !ok {
@@ -60,9 +60,9 @@ func (r *rewriter) schema(v any) any {
 	leave := r.names.enter(m, r.draft)
 	r.below(m)
 	leave()
-	delete(m, "regexProperties") // a keyword of the library's own
+	delete(m, "regexProperties") // a non-standard keyword of our library
 	if _, ok := m["contentSchema"]; ok {
-		delete(m, "contentMediaType") // content is not looked at, nor what its schema refers to
+		delete(m, "contentMediaType") // Helm does not check content or resolve its references
 	}
 	for _, key := range []string{"minLength", "maxLength", "minItems", "maxItems", "minProperties", "maxProperties",
 		"minContains", "maxContains"} {
@@ -78,7 +78,8 @@ func (r *rewriter) schema(v any) any {
 	return m
 }
 
-// below rewrites the subschemas of m, of whatever draft: where a draft lacks a keyword, nobody looks.
+// below rewrites the subschemas of m. It handles the keywords of all drafts; the library ignores those that do not
+// apply.
 func (r *rewriter) below(m map[string]any) {
 	for key, v := range m {
 		switch key {
@@ -105,7 +106,7 @@ func listOf(v any) []any {
 	return list
 }
 
-// clampInteger lowers a bound that the library would read as a negative number. No value is as long as what is left.
+// clampInteger lowers a bound that would overflow in the library. The new bound still exceeds any real length.
 func clampInteger(m map[string]any, key string) {
 	n, ok := m[key].(json.Number)
 	if !ok {

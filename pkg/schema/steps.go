@@ -3,32 +3,31 @@ package schema
 import "github.com/santhosh-tekuri/jsonschema/v5"
 
 const (
-	// maxSteps bounds the work of one validation, in schemas that are put to a value. The values of a release are under
-	// 1 MB, and an honest schema looks at each of them a few times; one that branches at each level of a deep tree asks
-	// for more than a machine has.
+	// maxSteps limits one validation. A step applies one subschema to one value. A release's values are under 1 MB and a
+	// normal schema visits each a few times, but branching at every level of a deep tree takes exponential time.
 	maxSteps = 500_000
 
-	// maxWork bounds it in deep trees: the library writes a place for each error, so that a step in the depth takes time
-	// by the square of it.
+	// maxWork lowers the limit for deep trees. The library formats a location for each error, so the cost of a step is
+	// quadratic in the depth.
 	maxWork = 400_000_000
 )
 
-// stepsFor returns how many steps a tree of some depth may take: some seconds' worth of them.
+// stepsFor returns the step limit for a tree of the given depth, which amounts to a few seconds.
 func stepsFor(depth int) int { return min(maxSteps, maxWork/max(1, depth*depth)) }
 
-// stepsPerLook is after how many steps a validation looks whether it is still waited for.
+// stepsPerCheck is the number of steps between checks for cancellation.
 const stepsPerLook = 256
 
-// budget counts the steps of one validation. The library has no way to stop it; what it calls can panic.
+// budget counts the steps of one validation. The library cannot be canceled, so budget stops it with a panic.
 type budget struct {
 	left int
-	late func() bool // whether nobody waits any more; nil for never
+	late func() bool // reports whether the context is done; may be nil
 }
 
-// overspent is what budget panics with, through the library, to the Schema that started it.
+// overspent is the panic value of budget. Schema.run recovers it.
 type overspent struct{}
 
-// Compile makes the budget part of every schema; there is no keyword that asks for it.
+// Compile attaches the budget to every subschema, whatever its keywords.
 func (b *budget) Compile(_ jsonschema.CompilerContext, m map[string]any) (jsonschema.ExtSchema, error) {
 	if m["uniqueItems"] == true {
 		return unique{b}, nil
@@ -36,7 +35,7 @@ func (b *budget) Compile(_ jsonschema.CompilerContext, m map[string]any) (jsonsc
 	return b, nil
 }
 
-// Validate takes one step.
+// Validate counts one step.
 func (b *budget) Validate(jsonschema.ValidationContext, any) error {
 	if b.left--; b.left < 0 || b.left%stepsPerLook == 0 && b.late != nil && b.late() {
 		panic(overspent{}) //nolint:forbidigo // recovered in run; an error would not stop the library

@@ -7,13 +7,13 @@ const (
 	maxKnown     = 2_000
 )
 
-// Nearest returns the key that was likely meant: the same but for case, or with few letters to change. "" for none; of
-// equally near ones the first.
+// Nearest returns the entry of known that key is most likely a misspelling of: one that differs only in case or by a
+// few edits. It returns the first of equally close entries, or "" if none is close.
 func Nearest(key string, known []string) string {
 	if len(key) > maxKeyLength || len(known) > maxKnown {
 		return ""
 	}
-	best, limit := "", min(max(1, len(key)/3)+1, len(key)) // not all of its letters
+	best, limit := "", min(max(1, len(key)/3)+1, len(key)) // at least one letter must remain
 	for _, name := range known {
 		if strings.EqualFold(name, key) {
 			return name
@@ -28,7 +28,7 @@ func Nearest(key string, known []string) string {
 	return best
 }
 
-// distance counts the letters to add, remove, change or swap with their neighbour to make b of a.
+// distance returns the number of insertions, deletions, substitutions and adjacent swaps that turn a into b.
 func distance(a, b string) int {
 	rows := make([]int, 3*(len(b)+1))
 	older, last, row := rows[:len(b)+1], rows[len(b)+1:2*len(b)+2], rows[2*len(b)+2:]

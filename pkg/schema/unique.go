@@ -2,14 +2,14 @@ package schema
 
 import "github.com/santhosh-tekuri/jsonschema/v5"
 
-// maxCompared is up to how many items Helm's library compares each with each. In longer lists it compares those of equal
-// hashes, as ours does, and texts have other hashes than numbers.
+// maxCompared is the longest list whose items Helm's library compares pairwise. In longer lists it compares only items
+// with equal hashes, as our version does, so a string never equals a number.
 const maxCompared = 20
 
-// unique holds lists to uniqueItems as Helm's library does: a number is equal to a text before it that looks like it.
+// unique enforces uniqueItems as Helm's library does: a number equals an earlier numeric string, as in ["1", 1].
 type unique struct{ *budget }
 
-// Validate takes a step, and compares the items.
+// Validate counts one step and compares the items.
 func (u unique) Validate(ctx jsonschema.ValidationContext, v any) error {
 	if err := u.budget.Validate(ctx, v); err != nil {
 		return err

@@ -13,36 +13,36 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// MaxViolations bounds what one Report lists.
+// MaxViolations is the maximum number of violations in a Report.
 const MaxViolations = 100
 
-// Violation is one thing that a schema refuses in values. No field holds a value; keys and the schema's own text it can.
+// Violation is one way in which values fail a schema. Its fields may quote keys and the schema, but never a value.
 type Violation struct {
 	Path       values.Path
-	SchemaPath string // a JSON pointer into the schema, to the keyword
+	SchemaPath string // a JSON pointer to the keyword in the schema
 	Keyword    string // "type", "required", ...; "false" where the schema allows nothing
 	Message    string
-	Next       string // what to do about it; "" when the message says all
+	Next       string // the suggested next step, or ""
 
-	// Near are places that say more than Path of where the fault can be, the best first: a key that is missing, which a null can have
-	// deleted, and one that asks for it.
+	// Near lists paths that locate the problem better than Path, best first: a missing key, which a null may have deleted,
+	// then the key that depends on it.
 	Near []values.Path
-	// Choice is where the outermost oneOf or anyOf stands that nothing of the values fits, as text; "" for a violation of none. Which
-	// branch fits best can change with the values, and Path with it.
+	// Choice identifies the outermost oneOf or anyOf in which no branch matched, or is "". It stays the same when a change
+	// of the values makes another branch the closest and so changes Path.
 	Choice string
 }
 
-// Report is what Validate found: nothing, when the values are valid.
+// Report is the result of Validate. It is empty if the values are valid.
 type Report struct {
 	Violations []Violation // sorted by path
-	More       int         // how many were left out, at least
+	More       int         // a lower bound on the number of omitted violations
 }
 
-// Validate puts values to the schema: those of a chart, coalesced as Helm does before it renders, with numbers
-// as json.Number. It returns an *Error when they cannot be judged.
+// Validate validates a chart's values, which must be coalesced as Helm does before rendering and have json.Number for
+// numbers. It returns an *Error if validation cannot be completed.
 //
-// That is one of ErrTime when ctx ends first. What is left of the work ends soon after; until then others wait for the schema, so that there
-// is never more of it than one validation for each.
+// If ctx is done first, the error wraps ErrTime. The abandoned validation stops soon afterwards. Other calls on s wait
+// until it does, so each Schema runs at most one validation.
 func (s *Schema) Validate(ctx context.Context, tree map[string]any) (Report, error) {
 	depth := nesting(tree, 0)
 	if depth > maxNesting {
@@ -61,7 +61,7 @@ func (s *Schema) Validate(ctx context.Context, tree map[string]any) (Report, err
 	select {
 	case o := <-done:
 		return o.report, o.err
-	case <-ctx.Done(): // one step can take long: a pattern on a long text
+	case <-ctx.Done(): // one step can be slow, such as a pattern on a long string
 		return Report{}, s.late()
 	}
 }
@@ -70,7 +70,7 @@ func (s *Schema) late() *Error {
 	return &Error{Name: s.name, Err: ErrTime, Message: "schema validation timed out", Next: tellVendor}
 }
 
-// judge puts a tree of some depth to the library, and reads what it says.
+// validate runs the library on tree and converts its errors to a Report.
 func (s *Schema) judge(ctx context.Context, tree map[string]any, depth int) (Report, error) {
 	err := s.run(ctx, s.compiled, tree, stepsFor(depth))
 	if err == nil {
@@ -96,7 +96,7 @@ func (v Violation) compare(w Violation) int {
 	return cmp.Or(v.Path.Compare(w.Path), cmp.Compare(v.Message, w.Message), cmp.Compare(v.SchemaPath, w.SchemaPath))
 }
 
-// run is the library's part. What it panics with can hold values, and is not shown.
+// run calls the library with a step limit. It never shows a recovered panic, which could contain values.
 func (s *Schema) run(ctx context.Context, sub *subschema, v any, steps int) (err error) {
 	select {
 	case s.turn <- struct{}{}:
@@ -132,7 +132,7 @@ func (s *Schema) run(ctx context.Context, sub *subschema, v any, steps int) (err
 	return err
 }
 
-// shorten bounds a text of the schema's or of a key's.
+// shorten truncates a key or a piece of the schema to 200 bytes.
 func shorten(text string) string {
 	const most = 200
 	text = strings.ToValidUTF8(text, "�")
