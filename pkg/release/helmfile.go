@@ -122,8 +122,8 @@ func (h *Helmfile) wantsValues(registry *Registry) bool {
 	return false
 }
 
-// find returns the path of helmfile on the PATH, or "" if there is none. It skips relative PATH entries, because a
-// binary in the working directory is not trusted.
+// find returns the path of helmfile on the PATH, or "". It skips relative PATH entries, because a binary in the
+// working directory is not trusted.
 func (h *Helmfile) find() string {
 	for _, entry := range h.environ {
 		list, ok := strings.CutPrefix(entry, "PATH=")

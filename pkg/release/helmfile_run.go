@@ -23,7 +23,7 @@ const (
 	keptBytes = 256 << 10
 )
 
-// executable returns the path of helmfile in dir, or "" if there is none or dir is relative.
+// executable returns the path of helmfile in dir, or "" if it is missing or dir is relative.
 func executable(dir string) string {
 	if !filepath.IsAbs(dir) {
 		return ""
