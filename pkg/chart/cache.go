@@ -12,40 +12,39 @@ import (
 	"time"
 )
 
-// cache is a folder of trees, each named by what it holds (a commit, a digest), and of notes on what a reference last stood
-// for. A tree is filled aside and moved to its place whole: who finds it there finds all of it. Two processes that fill the
-// same one do the same work twice, and the second finds the place taken. So nothing is ever locked.
+// cache stores content-addressed trees, and the tree that each reference last resolved to. A tree is written under tmp/
+// and then renamed, so readers never see a partial tree. No lock is needed: if two processes write the same tree, the
+// first rename wins.
 //
 //	trees/git-<commit>      a checkout
 //	trees/sha256-<digest>   an unpacked package
-//	trees/files-<digest>    what was pulled from a registry
-//	refs/<digest>.json      what a reference stood for
-//	tmp/                    what is being filled
+//	trees/files-<digest>    a pull from an OCI registry
+//	refs/<digest>.json      a resolved reference
+//	tmp/                    unfinished writes
 type cache struct{ dir string }
 
-// resolved is what a reference stands for.
+// resolved is the result of resolving a reference.
 type resolved struct {
 	Tree   string `json:"tree"`
-	Origin string `json:"origin"` // as it is shown: no credentials
-	// Fixed tells that the reference can never stand for anything else.
+	Origin string `json:"origin"` // for display, without credentials
+	// Fixed is true if the reference is immutable: a commit or a digest.
 	Fixed bool `json:"fixed,omitempty"`
 }
 
-// treeName is how trees are called. A note that says anything else was not written by us.
+// treeName matches valid tree names. A ref file with any other name in it is ignored.
 var treeName = regexp.MustCompile(`^(?:git|sha256|files)-[0-9a-f]{40,64}$`)
 
-// abandoned is how old something in tmp is that a killed process has left.
+// staleAfter is the age at which an entry in tmp/ is assumed to belong to a killed process.
 const abandoned = 24 * time.Hour
 
 func (c cache) place(tree string) string { return filepath.Join(c.dir, "trees", tree) }
 
-// has tells whether a tree is there.
 func (c cache) has(tree string) bool {
 	info, err := os.Stat(c.place(tree))
 	return treeName.MatchString(tree) && err == nil && info.IsDir()
 }
 
-// aside makes a folder that nobody else uses. What it holds is dropped by whoever asked for it.
+// tempDir creates a private folder under tmp/. The caller must remove it.
 func (c cache) aside() (string, error) {
 	for _, name := range []string{"tmp", "trees", "refs"} {
 		if err := os.MkdirAll(filepath.Join(c.dir, name), 0o700); err != nil {
@@ -60,31 +59,31 @@ func (c cache) aside() (string, error) {
 	return dir, nil
 }
 
-// sweep drops what killed processes left long before fresh was made.
+// sweep removes stale entries from tmp/, ignoring errors. It uses the mtime of fresh as the current time.
 func (c cache) sweep(fresh string) {
 	now, err := os.Stat(fresh)
 	if err != nil {
-		return // it is tidying only
+		return
 	}
 	entries, err := os.ReadDir(filepath.Join(c.dir, "tmp"))
 	if err != nil {
-		return // as above
+		return
 	}
 	for _, entry := range entries {
 		if info, err := entry.Info(); err == nil && now.ModTime().Sub(info.ModTime()) > abandoned {
-			_ = os.RemoveAll(filepath.Join(c.dir, "tmp", entry.Name())) // as above
+			_ = os.RemoveAll(filepath.Join(c.dir, "tmp", entry.Name()))
 		}
 	}
 }
 
-// fill has write fill an empty folder and name it, and moves it to its place unless another process was first.
+// fill calls write to populate an empty folder, then renames the folder to the tree name that write returns.
 func (c cache) fill(write func(dir string) (tree string, err error)) error {
 	dir, err := c.aside()
 	if err != nil {
 		return err
 	}
 	defer os.RemoveAll(dir)              //nolint:errcheck // sweep does it later
-	target := filepath.Join(dir, "tree") // a writer can keep temporary files beside it
+	target := filepath.Join(dir, "tree") // write may put temporary files in the parent folder
 	if err := os.Mkdir(target, 0o700); err != nil {
 		return fmt.Errorf("create a folder in the chart cache: %w", err)
 	}
@@ -112,13 +111,13 @@ func (c cache) withFile(data []byte, use func(file string) error) error {
 	return use(file)
 }
 
-// remember notes what a reference stands for.
+// saveRef records what a reference resolved to.
 func (c cache) remember(key string, r resolved) error {
-	data, _ := json.Marshal(r) // strings and a boolean
+	data, _ := json.Marshal(r) // strings and a boolean always encode
 	return c.withFile(data, func(file string) error { return os.Rename(file, c.note(key)) })
 }
 
-// recall returns what a reference last stood for. A damaged note counts as none.
+// loadRef returns what a reference last resolved to. A corrupt file counts as missing.
 func (c cache) recall(key string) (r resolved, ok bool, err error) {
 	data, err := os.ReadFile(c.note(key))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {

@@ -1,5 +1,4 @@
-// Package chart owns Helm charts: it loads them and tells what their templates see. It knows nothing of apps,
-// Argo CD or the values repo.
+// Package chart finds, downloads, loads and renders Helm charts, and computes the values that their templates see.
 package chart
 
 import (
@@ -18,25 +17,25 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 )
 
-// HelmVersion is the version of Helm 3's library, which answers unless Chart.For chooses Helm 4.
+// HelmVersion is the version of the Helm 3 library, which is used unless Chart.For selects Helm 4.
 const HelmVersion = "v3.21.4"
 
-// ErrNotFound is returned, wrapped, when there is no chart where a source says that it is.
+// ErrNotFound means that there is no chart at the given location.
 var ErrNotFound = errors.New("no chart")
 
-// Chart is a loaded chart, subcharts included. It is safe to ask again and again: nothing changes it.
+// Chart is a loaded chart with its subcharts. It is immutable, so it can be reused.
 type Chart struct {
 	chart   *chart.Chart
 	major   helm.Major
-	missing error // why dependencies that are not in charts/ could not be fetched
+	missing error // the error from fetching dependencies that are not in charts/
 
-	other struct { // the same chart for the other Helm
+	other struct { // the same chart for the other Helm major version
 		sync.Once
 		chart *Chart
 		err   error
 	}
 
-	once   sync.Once // guards spared
+	once   sync.Once // guards pruning
 	spared *spared
 }
 
@@ -46,18 +45,18 @@ func (c *Chart) Name() string { return c.chart.Name() + "-" + c.chart.Metadata.V
 // Version returns the chart's version.
 func (c *Chart) Version() string { return c.chart.Metadata.Version }
 
-// Folder is a folder that chart paths are relative to: the checkout that an Application's source.path names a folder
-// of (an apl-core checkout). The zero Folder has no charts.
+// Folder is a local checkout, such as apl-core, that an Application's source.path is relative to. The zero Folder has
+// no charts.
 type Folder struct {
 	dir string
 }
 
-// NewFolder returns the charts below dir.
+// NewFolder returns the Folder for dir.
 func NewFolder(dir string) Folder { return Folder{dir: dir} }
 
-// Find returns the folder of the chart at path. Where dir itself is the first folder of path (--charts .../charts for
-// charts/gitea) that folder is meant. It returns ErrNotFound, wrapped with the place, when there is no Chart.yaml, or
-// when path leaves the folder.
+// Find returns the directory of the chart at path. If the Folder is itself named like the first element of path, that
+// element may be skipped, so --charts .../charts finds charts/gitea. The error wraps ErrNotFound if there is no
+// Chart.yaml, or if path leads outside the Folder.
 func (f Folder) Find(path string) (string, error) {
 	local := filepath.FromSlash(strings.TrimPrefix(path, "./"))
 	if f.dir == "" || !filepath.IsLocal(local) {
@@ -79,10 +78,10 @@ func (f Folder) Find(path string) (string, error) {
 	return "", fmt.Errorf("%w folder %s", ErrNotFound, candidates[0])
 }
 
-// parent returns the folder above this one if this one has the given name, or is a symbolic link to a folder that has.
+// parent returns the parent directory if f, or its symlink target, has the given base name. Otherwise it returns "".
 func (f Folder) parent(name string) string {
-	absolute, _ := filepath.Abs(f.dir)           // "" has no such name
-	target, _ := filepath.EvalSymlinks(absolute) // as above
+	absolute, _ := filepath.Abs(f.dir)           // on error, "" matches no name
+	target, _ := filepath.EvalSymlinks(absolute) // likewise
 	for _, dir := range []string{target, absolute} {
 		if filepath.Base(dir) == name {
 			return filepath.Dir(dir)
@@ -91,8 +90,8 @@ func (f Folder) parent(name string) string {
 	return ""
 }
 
-// Load loads the chart at path, as Find finds it, with Helm's loader: .helmignore, requirements.yaml, packed and
-// unpacked subcharts. It returns ErrNotFound as Find does, and Helm's error for a folder that is no valid chart.
+// Load finds the chart at path and loads it with Helm's loader, which handles .helmignore, requirements.yaml and
+// packaged subcharts. It returns the errors of Find, or Helm's error for an invalid chart.
 func (f Folder) Load(path string) (*Chart, error) {
 	dir, err := f.Find(path)
 	if err != nil {
@@ -101,13 +100,13 @@ func (f Folder) Load(path string) (*Chart, error) {
 	return load(dir, dir)
 }
 
-// clone copies what ProcessDependencies changes: the list of subcharts, and names and switches of dependencies. The
-// values are shared: Helm copies them before it changes them.
+// clone copies the parts that ProcessDependencies modifies: the subchart list and the dependency metadata. Values are
+// shared, because Helm copies them before modifying them.
 func clone(c *chart.Chart) *chart.Chart {
 	out := *c
 	if c.Metadata != nil {
 		metadata := *c.Metadata
-		metadata.Dependencies = slices.Clone(c.Metadata.Dependencies) // nil stays nil: Helm tells it from empty
+		metadata.Dependencies = slices.Clone(c.Metadata.Dependencies) // Helm treats nil and empty differently
 		for i, d := range metadata.Dependencies {
 			if d != nil {
 				dependency := *d

@@ -9,13 +9,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Effective returns what the chart's templates see as .Values when the user supplies the values given: numbers are
-// float64, as templates have them. It returns a *RefusedError, wrapped, where Helm would not render.
+// Effective returns the .Values that the chart's templates see for the given user values. Numbers are float64, as in
+// templates. If Helm rejects the values, the error wraps a *RefusedError.
 func (c *Chart) Effective(user map[string]any) (map[string]any, error) {
 	return c.coalesce(clone(c.chart), values.Plain(user))
 }
 
-// coalesce is what Helm does first. It changes own, a clone of the chart, and neither the chart nor what is supplied.
+// coalesce processes dependencies and merges supplied with the defaults. It modifies only own, a clone of c.chart.
 func (c *Chart) coalesce(own *chart.Chart, supplied map[string]any) (map[string]any, error) {
 	if err := c.library().Process(own, supplied); err != nil {
 		return nil, fmt.Errorf("process dependencies of chart %s: %w", own.Name(), refusal(c.chart, err, supplied))
@@ -27,12 +27,13 @@ func (c *Chart) coalesce(own *chart.Chart, supplied map[string]any) (map[string]
 	return effective, nil
 }
 
-// RefusedError says that Helm renders nothing with values, since those of a subchart are no map. It quotes none of them.
+// RefusedError means that Helm cannot coalesce the values, usually because a subchart's values are not a map. It never
+// quotes a value.
 type RefusedError struct {
-	Path values.Path // of the subchart's values; empty where the reason is another
+	Path values.Path // the path of the subchart's values; empty for other causes
 }
 
-// Error says what is wrong.
+// Error returns the reason, with the path if it is known.
 func (e *RefusedError) Error() string {
 	if len(e.Path) == 0 {
 		return "Helm rejects the values"
@@ -40,10 +41,10 @@ func (e *RefusedError) Error() string {
 	return e.Path.String() + " is a subchart, so its values must be a map"
 }
 
-// typeMismatch is how Helm begins the one error that coalescing has; the value follows, which can be a secret.
+// typeMismatch matches the start of Helm's only coalescing error. The rest quotes the value, which can be a secret.
 var typeMismatch = regexp.MustCompile(`^type mismatch on ([^:]*): `)
 
-// refusal is Helm's error less what it quotes. Helm names the subchart without its parents.
+// redactCoalesceError replaces Helm's error with a *RefusedError. Helm names only the subchart, so it finds the path.
 func refusal(c *chart.Chart, err error, user map[string]any) error {
 	m := typeMismatch.FindStringSubmatch(err.Error())
 	if m == nil {
@@ -52,10 +53,10 @@ func refusal(c *chart.Chart, err error, user map[string]any) error {
 	if path := noMap(c, m[1], user, nil); path != nil {
 		return &RefusedError{Path: path}
 	}
-	return &RefusedError{Path: values.Path{}.Key(m[1])} // by a chart's own defaults
+	return &RefusedError{Path: values.Path{}.Key(m[1])} // the bad value is in the chart's defaults
 }
 
-// noMap finds values for a subchart that are no map.
+// findNonMap returns the path at which user gives the named subchart a value that is not a map, or nil.
 func noMap(c *chart.Chart, name string, user map[string]any, at values.Path) values.Path {
 	for _, sub := range c.Dependencies() {
 		for _, key := range keysOf(c, sub) {
@@ -75,7 +76,7 @@ func noMap(c *chart.Chart, name string, user map[string]any, at values.Path) val
 	return nil
 }
 
-// keysOf returns the keys of a subchart's values: the names that the chart gives it, or else its own.
+// keysOf returns the keys of a subchart's values: its aliases in c, or else its name.
 func keysOf(c, sub *chart.Chart) (keys []string) {
 	for _, d := range c.Metadata.Dependencies {
 		switch {

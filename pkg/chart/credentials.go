@@ -16,7 +16,7 @@ import (
 	"oras.land/oras-go/v2/registry/remote/credentials"
 )
 
-// helmConfig names Helm's own files that hold credentials.
+// helmConfig holds the paths of Helm's credential files.
 type helmConfig struct{ repositories, registry string }
 
 func defaultHelmConfig() helmConfig {
@@ -24,7 +24,7 @@ func defaultHelmConfig() helmConfig {
 	return helmConfig{settings.RepositoryConfig, settings.RegistryConfig}
 }
 
-// withoutUser takes user and password out of a URL. They are nil if it has none.
+// withoutUser splits a URL into the URL without user info, and the user info, which may be nil.
 func withoutUser(text string) (string, *url.Userinfo) {
 	u, err := url.Parse(text)
 	if err != nil || u.User == nil {
@@ -35,7 +35,7 @@ func withoutUser(text string) (string, *url.Userinfo) {
 	return u.String(), user
 }
 
-// find returns what helm repo add has saved for a repository, or an empty entry.
+// find returns the first matching entry saved by helm repo add, or an empty entry.
 func (h helmConfig) find(match func(*repo.Entry) bool) (*repo.Entry, error) {
 	file, err := repo.LoadFile(h.repositories)
 	if _, missing := os.Stat(h.repositories); err != nil && missing == nil {
@@ -74,7 +74,7 @@ func withTLS(client *http.Client, e *repo.Entry) (*http.Client, error) {
 			return nil, err
 		}
 		config.RootCAs = x509.NewCertPool()
-		config.RootCAs.AppendCertsFromPEM(pem) // with none, the server is not trusted
+		config.RootCAs.AppendCertsFromPEM(pem) // if none parse, no server is trusted
 	}
 	if e.CertFile != "" {
 		pair, err := tls.LoadX509KeyPair(e.CertFile, e.KeyFile)
@@ -88,7 +88,7 @@ func withTLS(client *http.Client, e *repo.Entry) (*http.Client, error) {
 	return &out, nil
 }
 
-// registryLogin returns the credentials of a URL, or else those of helm registry login and docker login.
+// registryLogin returns the credentials in user if set, or else those of helm registry login and docker login.
 func (h helmConfig) registryLogin(host string, user *url.Userinfo) (auth.CredentialFunc, error) {
 	if password, _ := user.Password(); user != nil {
 		return auth.StaticCredential(host, auth.Credential{Username: user.Username(), Password: password}), nil

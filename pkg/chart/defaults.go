@@ -12,12 +12,11 @@ import (
 
 // Defaults is the values.yaml of a chart or of one of its subcharts.
 type Defaults struct {
-	// Chart is the name that its Chart.yaml has.
+	// Chart is the name in Chart.yaml.
 	Chart string
-	// File is its path from the folder of the chart that was loaded; that of a packed subchart leads through the package:
-	// charts/db-1.0.0.tgz/values.yaml.
+	// File is the path relative to the top-level chart, such as charts/db-1.0.0.tgz/values.yaml for a packaged subchart.
 	File string
-	// Text is what it holds, nil where that is not known.
+	// Text is the content of the file, or nil if it is unavailable.
 	Text []byte
 }
 
@@ -36,12 +35,13 @@ func raw(c *chart.Chart, name string) []byte {
 	return nil
 }
 
-// in returns the defaults of a subchart of parent, whose own these are.
+// subchart returns the Defaults of sub. d must be the Defaults of parent.
 func (d *Defaults) in(parent, sub *chart.Chart) *Defaults {
 	return defaultsIn(sub, path.Join(path.Dir(d.File), chartutil.ChartsDir, folderOf(parent, sub)))
 }
 
-// folderOf returns the folder or package that Helm's loader has read a subchart from, by its Chart.yaml.
+// folderOf returns the name of the folder or package in charts/ that sub was loaded from, by comparing Chart.yaml
+// files.
 func folderOf(parent, sub *chart.Chart) string {
 	own := raw(sub, chartutil.ChartfileName)
 	for _, f := range parent.Raw {

@@ -12,8 +12,8 @@ import (
 	"helm.sh/helm/v3/pkg/chart"
 )
 
-// Incomplete returns an error that names the dependencies that are neither in charts/ nor could be fetched, or nil.
-// Such a chart does not render, and its values lack the defaults of those subcharts.
+// Incomplete returns an error naming the dependencies that are not in charts/ and could not be fetched, or nil. An
+// incomplete chart does not render, and its values lack the defaults of the missing subcharts.
 func (c *Chart) Incomplete() error {
 	var names []string
 	for _, d := range c.chart.Metadata.Dependencies {
@@ -32,7 +32,7 @@ func named(name string) func(*chart.Chart) bool {
 	return func(c *chart.Chart) bool { return c.Name() == name }
 }
 
-// withDependencies lets a located chart fetch its dependencies when it is loaded.
+// withDependencies sets up l to fetch missing dependencies when it is loaded. It passes err through.
 func (s *Store) withDependencies(ctx context.Context, l *Located, err error) (*Located, error) {
 	if err == nil {
 		l.build = new(func(c *chart.Chart) error { return s.build(ctx, l, c) })
@@ -40,8 +40,8 @@ func (s *Store) withDependencies(ctx context.Context, l *Located, err error) (*L
 	return l, err
 }
 
-// build does in memory what helm dependency build does, which Argo CD runs when a dependency is missing: it gets all
-// of them anew, at the versions of Chart.lock if there is one.
+// build is an in-memory helm dependency build, which Argo CD runs when a dependency is missing. It fetches all
+// dependencies again, at the versions in Chart.lock if there is one.
 func (s *Store) build(ctx context.Context, l *Located, c *chart.Chart) error {
 	kept, fetched := slices.Clone(c.Dependencies()), []*chart.Chart{}
 	for _, d := range c.Metadata.Dependencies {

@@ -13,9 +13,8 @@ import (
 	"helm.sh/helm/v3/pkg/releaseutil"
 )
 
-// documents takes apart what templates rendered, as releaseutil.SortManifests does, but for two things: it does not put
-// objects in the order of an installation, which a comparison has no use for, and it reads the annotations of those
-// documents only that can be hooks. Both are most of the time that Helm takes.
+// documents converts rendered files to Documents. It is like releaseutil.SortManifests, but skips the two slowest
+// steps: it does not sort by install order, and it reads annotations only in documents that can be hooks.
 func (in Rendering) documents(own *chart.Chart, files map[string][]string) ([]Document, error) {
 	var out []Document
 	if !in.SkipCRDs {
@@ -48,14 +47,14 @@ func (in Rendering) documents(own *chart.Chart, files map[string][]string) ([]Do
 	return out, nil
 }
 
-// document reads one document. Helm drops one whose hook it does not know.
+// document checks one document and detects hooks. Like Helm, it drops a document with an unknown hook type.
 func document(name, text string, known map[Document]bool) (d Document, keep bool, err error) {
 	d = Document{Source: name, Text: text}
 	if !strings.Contains(text, release.HookAnnotation) {
 		if known[d] {
 			return d, true, nil
 		}
-		if _, err := chartutil.ReadValues([]byte(text)); err != nil { // Helm's door to the parser
+		if _, err := chartutil.ReadValues([]byte(text)); err != nil { // uses Helm's YAML parser
 			return d, false, fmt.Errorf("YAML parse error on %s: %w", name, err)
 		}
 		return d, true, nil

@@ -15,14 +15,14 @@ import (
 )
 
 const (
-	// maxDownload bounds a package, in bytes. The largest charts of a platform have some 1 MB.
+	// maxDownload is the size limit of a package in bytes. The largest platform charts have about 1 MB.
 	maxDownload = 100 << 20
-	// maxRedirects is what Go's client follows by itself.
+	// maxRedirects is the default limit of Go's HTTP client.
 	maxRedirects = 10
 )
 
-// confined returns a client that follows a redirect without credentials unless it stays with the same scheme and host. Go's
-// own client passes them on to subdomains.
+// withSafeRedirects returns a client that drops credentials on a redirect to another scheme or host. Go's default
+// client forwards them to subdomains.
 func confined(client *http.Client) *http.Client {
 	out := *client
 	out.CheckRedirect = func(req *http.Request, via []*http.Request) error {
@@ -41,7 +41,7 @@ func confined(client *http.Client) *http.Client {
 	return &out
 }
 
-// transport is an http.RoundTripper. Helm's clients take neither a context nor a size limit, so it brings both.
+// transport is an http.RoundTripper function. It adds a context and a size limit, which Helm's clients lack.
 type transport func(*http.Request) (*http.Response, error)
 
 func (t transport) RoundTrip(r *http.Request) (*http.Response, error) { return t(r) }
@@ -57,7 +57,7 @@ func bounded(ctx context.Context, client *http.Client, limit int64) transport {
 	}
 }
 
-// get downloads a file of a Helm repository with Helm's getter, which decides where the credentials may go.
+// get downloads a file from a Helm repository. It uses Helm's getter, which decides which hosts get the credentials.
 func (s *Store) get(ctx context.Context, entry *repo.Entry, address string, limit int64) ([]byte, error) {
 	client, err := withTLS(s.http, entry)
 	if err != nil {
@@ -82,7 +82,7 @@ func (s *Store) get(ctx context.Context, entry *repo.Entry, address string, limi
 	return data.Bytes(), nil
 }
 
-// downloadError wraps the outcome that err stands for. It drops URLs and server texts, which can hold credentials.
+// downloadError wraps the matching sentinel error. It drops URLs and server messages, which can contain credentials.
 func downloadError(err error, login string) error {
 	if errors.Is(err, ErrNotFound) || errors.Is(err, ErrUnfit) {
 		return err
@@ -110,7 +110,7 @@ func downloadError(err error, login string) error {
 	return fmt.Errorf("%w: %w", ErrUnreachable, err)
 }
 
-// absent reports a 404, or a revision that is not a valid tag.
+// isNotFound reports whether err is a 404, or a revision that is not a valid tag.
 func absent(err error) bool {
 	response, answered := errors.AsType[*errcode.ErrorResponse](err)
 	return answered && response.StatusCode == http.StatusNotFound ||

@@ -8,7 +8,7 @@ import (
 	"regexp"
 )
 
-// commitID is a full commit id: the one revision that can never stand for anything else.
+// commitID matches a full commit ID, the only immutable kind of revision.
 var commitID = regexp.MustCompile(`^[0-9a-f]{40}(?:[0-9a-f]{24})?$`)
 
 func isCommit(revision string) bool { return commitID.MatchString(revision) }
@@ -19,7 +19,7 @@ func gitOrigin(source Source, commit string) string {
 	return fmt.Sprintf("%s at commit %.12s", redacted(source.RepoURL), commit)
 }
 
-// fromGit returns the checkout of a source's revision, fetched unless it is in the cache.
+// fromGit resolves a source's revision, and fetches it unless it is cached.
 func (s *Store) fromGit(ctx context.Context, source Source) (resolved, error) {
 	if s.git == nil {
 		return resolved{}, fmt.Errorf("%w: fetching from git is not enabled", ErrUnreachable)
@@ -27,7 +27,7 @@ func (s *Store) fromGit(ctx context.Context, source Source) (resolved, error) {
 	commit, err := s.git.Resolve(ctx, source.RepoURL, source.Revision)
 	if err == nil && !s.cache.has(gitTree(commit)) {
 		err = s.cache.fill(func(dir string) (string, error) {
-			// A branch can have moved since: what was fetched counts.
+			// The branch may have moved since Resolve, so use the fetched commit.
 			if commit, err = s.git.Fetch(ctx, source.RepoURL, source.Revision, dir); err == nil && !isCommit(commit) {
 				err = errors.New("git returned no commit id")
 			}

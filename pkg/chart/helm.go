@@ -11,11 +11,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/sdk"
 )
 
-// Helm returns "4" if Helm 4 coalesces and renders the chart, and "" for Helm 3, which charts are loaded for.
+// Helm returns "4" if the chart is coalesced and rendered with Helm 4, and "" for the default, Helm 3.
 func (c *Chart) Helm() helm.Major { return c.major }
 
-// For returns the chart as Helm "3" or "4" loads, coalesces and renders it. It fails for defaults that this Helm
-// cannot read.
+// For returns the chart as Helm "3" or "4" loads, coalesces and renders it. It returns an error if that Helm version
+// cannot parse a values.yaml.
 func (c *Chart) For(major helm.Major) (*Chart, error) {
 	if major.Is4() == c.major.Is4() {
 		return c, nil
@@ -34,7 +34,7 @@ func (c *Chart) For(major helm.Major) (*Chart, error) {
 
 func (c *Chart) library() sdk.Helm { return sdk.For(c.major) }
 
-// reload reads defaults again where the Helms can disagree: on several documents, and without a final newline.
+// reload parses values.yaml again if Helm 3 and 4 can disagree: it has several documents, or no final newline.
 func (c *Chart) reload(part *chart.Chart) (err error) {
 	text := raw(part, chartutil.ValuesfileName)
 	separated := bytes.HasPrefix(text, []byte("---")) || bytes.Contains(text, []byte("\n---"))

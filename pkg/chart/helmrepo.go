@@ -10,11 +10,11 @@ import (
 	"helm.sh/helm/v3/pkg/repo"
 )
 
-// maxIndex bounds the index of a Helm repository, in bytes. Old and large ones have some 20 MB.
+// maxIndex is the size limit of a Helm repository's index in bytes. Large indexes have about 20 MB.
 const maxIndex = 64 << 20
 
-// fromHelm returns the package of a chart in a Helm repository. A range of versions means its highest, an exact version wins
-// over its range ("1.2"): Helm decides, as it does for Argo CD, which hands it the highest version of a range.
+// fromHelm resolves and downloads a chart from a Helm repository. As under Argo CD, Helm picks the version: an exact
+// match if there is one ("1.2" can also be a range), or else the highest version in the range.
 func (s *Store) fromHelm(ctx context.Context, source Source) (resolved, error) {
 	plain, login := withoutUser(source.RepoURL)
 	if !strings.HasPrefix(plain, "https://") && !strings.HasPrefix(plain, "http://") {
@@ -52,7 +52,7 @@ func (s *Store) fromHelm(ctx context.Context, source Source) (resolved, error) {
 	answer := func(digest string) resolved {
 		return resolved{Tree: packageTree(digest), Origin: fmt.Sprintf("%s-%s of %s, sha256:%.12s", source.Chart, version.Version, redacted(plain), digest)}
 	}
-	// What the index says is a digest is one that was published: a package that differs is refused below.
+	// The digest in the index is a safe cache key, because a package that does not match it is rejected below.
 	want := strings.ToLower(strings.TrimPrefix(version.Digest, "sha256:"))
 	if s.cache.has(packageTree(want)) {
 		return answer(want), nil

@@ -9,20 +9,20 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 )
 
-// Interface is what of a chart judges values, without its templates: it can be written down as JSON, and a chart made of it judges as the
-// one that it was taken from.
+// Interface is the part of a chart that is needed to validate values; it omits the templates. It can be stored as JSON
+// and turned back into a Chart with FromInterface.
 type Interface struct {
 	Name         string         `json:"name"`
 	Version      string         `json:"version"`
-	Library      bool           `json:"library,omitempty"` // it renders nothing itself
+	Library      bool           `json:"library,omitempty"` // true for a library chart
 	Values       map[string]any `json:"values"`            // numbers are float64, as Helm reads them
-	Schema       []byte         `json:"schema"`            // nil for none
+	Schema       []byte         `json:"schema"`            // nil if the chart has no schema
 	Dependencies []Dependency   `json:"dependencies,omitempty"`
 	Subcharts    []Interface    `json:"subcharts,omitempty"`
 	Helm         helm.Major     `json:"helm,omitempty"` // see Chart.Helm; not set in subcharts
 }
 
-// Dependency is what Chart.yaml says of a subchart: how it is called and switched, and what the chart imports from it.
+// Dependency is an entry of the dependencies in Chart.yaml.
 type Dependency struct {
 	Name         string   `json:"name"`
 	Version      string   `json:"version,omitempty"`
@@ -32,10 +32,10 @@ type Dependency struct {
 	ImportValues []any    `json:"importValues,omitempty"`
 }
 
-// maxSubcharts bounds how deep subcharts of an Interface nest.
+// maxSubcharts limits the nesting depth of an Interface.
 const maxSubcharts = 50
 
-// Interface returns the chart's interface. It shares the chart's values, which nobody may change.
+// Interface returns the chart's Interface. It shares the chart's values, which the caller must not modify.
 func (c *Chart) Interface() Interface {
 	out := interfaceOf(c.chart)
 	out.Helm = c.major
@@ -58,8 +58,8 @@ func interfaceOf(c *chart.Chart) Interface {
 	return out
 }
 
-// FromInterface makes a chart of an interface: its Judged, Unjudged, Defaults, Effective and Switches are those of the chart that the interface
-// was taken from. It renders nothing. The error says what of it is no chart's.
+// FromInterface builds a Chart without templates. Its Judged, Unjudged, Defaults, Effective and Switches methods give
+// the same results as the original chart. It returns an error if a name is missing or subcharts nest too deeply.
 func FromInterface(i Interface) (*Chart, error) {
 	made, err := fromInterface(i, 0)
 	if err != nil {

@@ -8,10 +8,10 @@ import (
 	"helm.sh/helm/v3/pkg/chartutil"
 )
 
-// KubeVersion returns the range of versions of Kubernetes that the chart takes, "" for all.
+// KubeVersion returns the range of Kubernetes versions that the chart supports, or "" for all.
 func (c *Chart) KubeVersion() string { return c.chart.Metadata.KubeVersion }
 
-// Takes tells whether Helm would install the chart on a version of Kubernetes. It returns an error for text that is no version.
+// Takes reports whether Helm would install the chart on a Kubernetes version. It fails if the version is invalid.
 func (c *Chart) Takes(kubeVersion string) (bool, error) {
 	version, err := chartutil.ParseKubeVersion(kubeVersion)
 	if err != nil {
@@ -24,14 +24,14 @@ func (c *Chart) takes(version string) bool {
 	return c.KubeVersion() == "" || chartutil.IsCompatibleRange(c.KubeVersion(), version)
 }
 
-// The versions that are tried to compare two ranges: there is no other way to compare what is written by any number of operators.
+// Ranges can combine any number of operators, so Refused compares them by trying every version up to these limits.
 const (
 	lastMinor = 99
 	lastPatch = 40
-	suffix    = "-gke.1" // as managed clusters have; a range takes it only when it says so by "-0"
+	suffix    = "-gke.1" // as on managed clusters; only a range with "-0" accepts it
 )
 
-// Refused says which versions of Kubernetes a chart takes that another does not: "1.25 to 1.28"; "" for none.
+// Refused describes the Kubernetes versions that c supports and other does not, such as "1.25 to 1.28", or returns "".
 func (c *Chart) Refused(other *Chart) string {
 	var lost []int
 	suffixes := false

@@ -8,7 +8,7 @@ import (
 	"helm.sh/helm/v3/pkg/chart/loader"
 )
 
-// load loads the chart in a folder with Helm's loader. origin is how errors name it.
+// load loads the chart in dir with Helm's loader. origin identifies the chart in errors.
 func load(dir, origin string) (*Chart, error) {
 	if err := tooMany(dir); err != nil {
 		return nil, fmt.Errorf("load chart %s: %w", origin, err)
@@ -20,15 +20,15 @@ func load(dir, origin string) (*Chart, error) {
 	return &Chart{chart: loaded}, nil
 }
 
-// tooMany refuses a folder in which symbolic links lead to more files than a chart has: Helm's loader follows each link to a
-// folder, as often as it comes by it, and keeps all that it reads. Two links in each of thirty folders are a billion files.
+// checkSymlinks rejects a folder whose symlinks expand to more than maxFiles files. Helm's loader follows every link
+// and keeps all files in memory, so two links in each of 30 folders would make it read a billion files.
 func tooMany(dir string) error {
 	left := maxFiles
 	var walk func(dir string, linked bool) error
 	walk = func(dir string, linked bool) error {
 		entries, err := os.ReadDir(dir)
 		if err != nil {
-			return nil //nolint:nilerr // Helm's loader says it
+			return nil //nolint:nilerr // Helm's loader reports the error
 		}
 		for _, entry := range entries {
 			at, through := filepath.Join(dir, entry.Name()), linked || entry.Type()&os.ModeSymlink != 0

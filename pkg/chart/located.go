@@ -15,36 +15,36 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 )
 
-// maxValueFile bounds a value file, in bytes.
+// maxValueFile is the size limit of a value file in bytes.
 const maxValueFile = 10 << 20
 
-// Located is a chart that is at hand: a folder on disk. It is safe for several goroutines.
+// Located is a chart that is available in a folder on disk. It is safe for concurrent use.
 type Located struct {
-	root   string // of the checkout or package
-	dir    string // of the chart, slash path relative to root
+	root   string // the folder of the checkout or package
+	dir    string // the chart's folder, as a slash path relative to root
 	origin string
 	note   string
 
-	opened bool                      // the user named the folder, so dependencies may be beside it
+	opened bool                      // set by Store.Open; dependencies may be outside root
 	build  *func(*chart.Chart) error // fetches dependencies; a pointer keeps Located comparable
 }
 
-// Origin says where the chart is from: its folder, or its address and the commit or digest that was taken.
+// Origin describes where the chart came from: its folder, or its URL and the resolved commit or digest.
 func (l *Located) Origin() string { return l.origin }
 
-// Note says what is to be known of the chart besides; "" for nothing. Offline, a branch or a range means what it meant when
-// it was last looked up.
+// Note returns a notice for the user, or "". It is set when an offline lookup used a cached result for a reference that
+// can move, such as a branch or a range.
 func (l *Located) Note() string { return l.note }
 
 // Dir returns the chart's folder.
 func (l *Located) Dir() string { return filepath.Join(l.root, filepath.FromSlash(l.dir)) }
 
-// Load loads the chart with Helm's loader: .helmignore, requirements.yaml, packed and unpacked subcharts. It returns Helm's
-// error for a folder that is no valid chart. Dependencies that are not in charts/ are fetched, with the context that located the
-// chart; see Chart.Incomplete.
+// Load loads the chart with Helm's loader, which handles .helmignore, requirements.yaml and packaged subcharts. It
+// returns Helm's error for an invalid chart. Dependencies that are not in charts/ are fetched, using the context of the
+// call that returned l; see Chart.Incomplete.
 func (l *Located) Load() (*Chart, error) { return l.LoadFor(helm.V3) }
 
-// LoadFor is Load and then Chart.For.
+// LoadFor calls Load and then Chart.For.
 func (l *Located) LoadFor(major helm.Major) (*Chart, error) {
 	c, err := load(l.Dir(), l.origin)
 	if err != nil {
@@ -56,14 +56,14 @@ func (l *Located) LoadFor(major helm.Major) (*Chart, error) {
 	return c.For(major)
 }
 
-// ReadFile returns a file beside the chart: name is relative to the chart's folder, or with a leading slash to the root of the
-// checkout, as Argo CD takes a value file. It wraps fs.ErrNotExist when there is none. What leads out of the checkout, by ".."
-// or by a symbolic link, is refused, and so is a file over 10 MiB.
+// ReadFile reads a file as Argo CD reads a value file: name is relative to the chart's folder, or to the root of the
+// checkout if it starts with a slash. The error wraps fs.ErrNotExist if the file is missing. ReadFile rejects files
+// over 10 MiB, and paths that leave the checkout through ".." or a symlink.
 func (l *Located) ReadFile(name string) ([]byte, error) {
 	fail := func(err error) ([]byte, error) {
 		var at *fs.PathError
 		if errors.As(err, &at) {
-			err = at.Err // its path is one within the cache
+			err = at.Err // drop the path, which is internal to the cache
 		}
 		return nil, fmt.Errorf("read %s of %s: %w", name, l.origin, err)
 	}

@@ -6,14 +6,14 @@ import (
 	"strings"
 )
 
-// NullsOf says what a version of Helm makes of nulls in values otherwise than HelmVersion does: "" where they are alike, or
-// where the version is none. charts tells that nulls among a chart's own defaults suffice; otherwise it is about those that
-// a user supplies.
+// NullsOf describes how a Helm version handles nulls in values differently from HelmVersion. differs is "" if there is
+// no difference or the version is invalid. charts is true if nulls in a chart's defaults can trigger the difference,
+// and false if only nulls in user values can.
 //
-// It was found by running the 17 cases of TestNulls on the versions that Argo CD brings, 3.10.3 to 3.19.4, 4.2.1 and 4.3.1
-// (pkg/argocd), and on 3.19.5, where Helm's coalescing changed in between (helm/helm#31919, helm/helm#32093). Of those not
-// run, 3.20.0 has the coalesce.go and dependencies.go of 3.19.5 to the byte, and 3.20.1, 3.20.2, 3.21.0 and 3.22.0 have those
-// of HelmVersion. Other minor versions of 4, and later majors, were not run and are not taken for alike.
+// The results come from running TestNulls on the versions that Argo CD bundles (3.10.3 to 3.19.4, 4.2.1 and 4.3.1) and
+// on 3.19.5; coalescing changed in helm/helm#31919 and helm/helm#32093. 3.20.0 has the same coalesce.go and
+// dependencies.go as 3.19.5, and 3.20.1, 3.20.2, 3.21.0 and 3.22.0 have the same as HelmVersion. Other 4.x and later
+// versions are untested and are reported as different.
 func NullsOf(version string) (differs string, charts bool) {
 	const (
 		kept     = "drops a null set over a null default instead of keeping it"
@@ -41,7 +41,7 @@ func NullsOf(version string) (differs string, charts bool) {
 	return unknown, true
 }
 
-// numbers reads a version like v3.18.4; nil for what is none.
+// parseVersion parses a version such as v3.18.4. It returns nil if the version is invalid.
 func numbers(version string) []int {
 	var out []int
 	core, _, _ := strings.Cut(strings.TrimPrefix(version, "v"), "-")

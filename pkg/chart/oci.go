@@ -21,8 +21,8 @@ import (
 
 const maxTags = 100_000
 
-// fromRegistry returns the package of a chart in an OCI registry, or the files of an OCI artifact. As in Argo CD, oras
-// resolves the revision, because Helm's client skips tags such as v1.2.3; Helm's client pulls.
+// fromRegistry resolves and pulls a chart or an artifact from an OCI registry. As in Argo CD, oras resolves the
+// revision, because Helm's client skips tags such as v1.2.3. Helm's client does the pull.
 func (s *Store) fromRegistry(ctx context.Context, source Source) (resolved, error) {
 	const login = "helm registry login"
 	plain, user := withoutUser(ociScheme + strings.TrimPrefix(source.RepoURL, ociScheme))
@@ -60,7 +60,7 @@ func (s *Store) fromRegistry(ctx context.Context, source Source) (resolved, erro
 	return answer, s.cache.unpack(data, answer.Tree, isChart)
 }
 
-// pull returns the one layer that holds files, and whether it is a chart as Helm packs it.
+// pull returns the single content layer, and reports whether it is a Helm chart package.
 func pull(reference string, options []registry.ClientOption) (data []byte, isChart bool, err error) {
 	client, err := registry.NewClient(options...)
 	if err != nil {
@@ -89,8 +89,8 @@ func pull(reference string, options []registry.ClientOption) (data []byte, isCha
 	return data, isChart, err
 }
 
-// findTag finds what a revision means in a registry. For a chart that is a version, or a range of versions; "+" is written
-// "_" in a tag. For an artifact it is a tag or digest first, and a range when there is none (Argo CD's ResolveRevision).
+// findTag resolves a revision like Argo CD's ResolveRevision. For a chart, it is a version or a range. For an artifact,
+// it is tried as a tag or digest first, then as a range. Tags use "_" in place of "+".
 func findTag(ctx context.Context, repository *remote.Repository, source Source) (oci.Descriptor, error) {
 	resolve := func(revision string) (oci.Descriptor, error) {
 		return repository.Resolve(ctx, strings.ReplaceAll(revision, "+", "_"))
@@ -123,7 +123,7 @@ func findTag(ctx context.Context, repository *remote.Repository, source Source) 
 	return resolve(best)
 }
 
-// highest returns the highest version that a range allows, as Argo CD does (its MaxVersion).
+// highest returns the highest version in a range, like Argo CD's MaxVersion.
 func highest(wanted string, tags []string) (string, error) {
 	constraint, err := semver.NewConstraint(wanted)
 	if err != nil {

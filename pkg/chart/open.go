@@ -11,8 +11,8 @@ import (
 	"helm.sh/helm/v3/pkg/chartutil"
 )
 
-// Open makes the chart in a folder, or the one that a .tgz packs, available. It asks no network; a package is unpacked to the cache. The error
-// wraps ErrNotFound when there is nothing at the path, or no chart, and ErrUnfit or ErrUnreachable as that of Locate.
+// Open locates the chart in a local folder or .tgz file, without using the network. A package is unpacked into the
+// cache. The error wraps ErrNotFound if there is no chart at path, or else ErrUnfit or ErrUnreachable as for Locate.
 func (s *Store) Open(ctx context.Context, path string) (*Located, error) {
 	info, err := os.Stat(path)
 	switch {
@@ -31,7 +31,8 @@ func (s *Store) Open(ctx context.Context, path string) (*Located, error) {
 	return s.withDependencies(ctx, &Located{root: path, dir: ".", origin: path, opened: true}, nil)
 }
 
-// AtHand is Locate for the folder at hand alone: it asks no network, and wraps ErrNotFound where the folder does not have the chart.
+// AtHand is like Locate, but searches only the folder of WithFolder and does not use the network. The error wraps
+// ErrNotFound if the chart is not there.
 func (s *Store) AtHand(ctx context.Context, source Source) (*Located, error) {
 	if s.folder == nil {
 		return nil, fmt.Errorf("%w: no charts folder is set", ErrNotFound)

@@ -14,8 +14,8 @@ import (
 
 const packageSuffix = ".tgz"
 
-// inFolder looks for a source's chart in the folder at hand. A path that is not there is ErrNotFound; a chart of a Helm
-// repository that is not there is nil: its own source has it.
+// inFolder looks for a source's chart in a local folder. A missing git path gives ErrNotFound. A missing chart of a
+// Helm repository or registry gives nil, nil, so that the caller downloads it.
 func (s *Store) inFolder(ctx context.Context, folder Folder, source Source) (*Located, error) {
 	if source.kind() == kindGit {
 		dir, err := folder.Find(source.Path)
@@ -28,7 +28,7 @@ func (s *Store) inFolder(ctx context.Context, folder Folder, source Source) (*Lo
 		return nil, err
 	}
 	if source.Chart == "" {
-		return nil, nil //nolint:nilnil // the folder has nothing to say about an OCI artifact
+		return nil, nil //nolint:nilnil // OCI artifacts are never read from the folder
 	}
 	name := filepath.Base(filepath.FromSlash(source.Chart))
 	for _, dir := range []string{filepath.Join(folder.dir, name), filepath.Join(folder.dir, "charts", name)} {
@@ -39,26 +39,25 @@ func (s *Store) inFolder(ctx context.Context, folder Folder, source Source) (*Lo
 	if file := folder.packed(name, source.Revision); file != "" {
 		return s.unpackFile(ctx, file)
 	}
-	return nil, nil //nolint:nilnil // see above
+	return nil, nil //nolint:nilnil // not in the folder
 }
 
-// located is the chart in a folder that Find has found for path. The root, which value files with a leading slash are relative
-// to, is the checkout: where --charts names its folder charts, that is one up.
+// located returns the Located for dir, the result of Find(path). Its root is the checkout, which value files with a
+// leading slash are relative to. If f is the checkout's charts folder, the root is its parent.
 func (f Folder) located(dir, path string) *Located {
 	local := filepath.FromSlash(strings.TrimPrefix(path, "./"))
 	out := &Located{root: f.dir, dir: filepath.ToSlash(local), origin: dir}
 	if dir != filepath.Join(f.dir, local) {
 		first, rest, _ := strings.Cut(out.dir, "/")
 		out.root = f.parent(first)
-		if _, err := os.Readlink(filepath.Join(out.root, first)); err == nil { // what is above a link is no checkout
+		if _, err := os.Readlink(filepath.Join(out.root, first)); err == nil { // a symlink's parent is not the checkout
 			out.root, out.dir = f.dir, rest
 		}
 	}
 	return out
 }
 
-// packedAt returns the package of the chart at a path: path.tgz, or the one path-VERSION.tgz; "" when there is none, or
-// several.
+// packedAt returns the package for a chart path: path.tgz, or path-VERSION.tgz if there is exactly one, or else "".
 func (f Folder) packedAt(path string) string {
 	local := filepath.FromSlash(strings.TrimPrefix(path, "./"))
 	if !filepath.IsLocal(local) {
@@ -77,7 +76,7 @@ func (f Folder) packedAt(path string) string {
 	return ""
 }
 
-// packed returns the package of a chart that a revision asks for: that version, or the highest in the range.
+// packed returns the package of a chart with the exact version, or else the highest version in the range, or "".
 func (f Folder) packed(name, revision string) string {
 	for _, at := range []string{filepath.Join(f.dir, name), filepath.Join(f.dir, "charts", name)} {
 		found := versions(at)
@@ -95,12 +94,12 @@ func (f Folder) packed(name, revision string) string {
 	return ""
 }
 
-// versions returns the packages NAME-VERSION.tgz by version. The rest of a name has to be a version: harbor-operator-1.0.0 is
-// none of harbor.
+// versions returns the packages NAME-VERSION.tgz by version. VERSION must parse, so harbor-operator-1.0.0.tgz is not a
+// package of harbor.
 func versions(at string) map[string]string {
 	entries, err := os.ReadDir(filepath.Dir(at))
 	if err != nil {
-		return nil // no folder, no packages
+		return nil
 	}
 	out := map[string]string{}
 	for _, entry := range entries {
@@ -113,7 +112,7 @@ func versions(at string) map[string]string {
 	return out
 }
 
-// fits tells whether a version is what a revision asks for.
+// satisfies reports whether version equals revision or is in its range.
 func fits(version, revision string) bool {
 	if version == revision {
 		return true
@@ -122,7 +121,7 @@ func fits(version, revision string) bool {
 	return err == nil
 }
 
-// unpackFile makes a package on disk available by way of the cache.
+// unpackFile unpacks a local package into the cache.
 func (s *Store) unpackFile(ctx context.Context, file string) (*Located, error) {
 	if s.cache.dir == "" {
 		return nil, fmt.Errorf("%w: no cache folder to unpack %s into", ErrUnreachable, file)

@@ -9,21 +9,21 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Part is a chart or a subchart as its values are judged: each by its own schema, under its own key.
+// Part is a chart or subchart with its schema. The schema applies to the values under the part's key.
 type Part struct {
-	Name    string // the key of its values in those of its parent: an alias, where Chart.yaml gives one
+	Name    string // the key of its values in the parent's values: the alias, if there is one
 	Version string
-	Library bool   // it renders nothing itself
-	Schema  []byte // its values.schema.json; nil for none
+	Library bool   // true for a library chart
+	Schema  []byte // its values.schema.json, or nil
 	Parts   []Part // its subcharts, sorted by name
 }
 
-// Title returns the name that Chart.yaml gives the chart.
+// Title returns the name in Chart.yaml.
 func (c *Chart) Title() string { return c.chart.Name() }
 
-// Judged returns what Helm puts to the schemas before it renders: the values that templates see for the user-supplied ones, with numbers as
-// json.Number, and the chart with those of its subcharts that are on. It returns the errors of Effective. The values share the chart's
-// defaults, and are not to be changed.
+// Judged returns the inputs of Helm's schema validation: the coalesced values, with numbers as json.Number, and the
+// chart with its enabled subcharts. It returns the same errors as Effective. The values share memory with the chart's
+// defaults and must not be modified.
 func (c *Chart) Judged(user map[string]any) (map[string]any, Part, error) {
 	supplied, _ := spelled(user).(map[string]any)
 	if supplied == nil {
@@ -38,8 +38,7 @@ func (c *Chart) Judged(user map[string]any) (map[string]any, Part, error) {
 	return effective, partOf(own), nil
 }
 
-// Defaults returns the values of the chart itself and of all its subcharts, and these too, whether they are on or not. Errors are those of
-// Effective.
+// Defaults is like Judged without user values, but includes disabled subcharts and their default values.
 func (c *Chart) Defaults() (map[string]any, Part, error) {
 	own := clone(c.spare().chart)
 	switchOn(own)
@@ -50,7 +49,7 @@ func (c *Chart) Defaults() (map[string]any, Part, error) {
 	return effective, partOf(own), nil
 }
 
-// switchOn takes away what can switch subcharts off.
+// enableAll removes the conditions and tags that can disable subcharts.
 func switchOn(c *chart.Chart) {
 	if c.Metadata != nil {
 		for _, d := range c.Metadata.Dependencies {
@@ -64,7 +63,7 @@ func switchOn(c *chart.Chart) {
 	}
 }
 
-// Whole returns the chart with all of its subcharts, whether they are on or not.
+// Whole returns the chart with all its subcharts, including disabled ones.
 func (c *Chart) Whole() Part { return partOf(c.spare().chart) }
 
 func partOf(c *chart.Chart) Part {
@@ -79,12 +78,13 @@ func partOf(c *chart.Chart) Part {
 	return out
 }
 
-// library is the type of charts that Chart.yaml calls so.
+// library is the type of a library chart in Chart.yaml.
 const library = "library"
 
 func isLibrary(c *chart.Chart) bool { return c.Metadata.Type == library }
 
-// Switches returns the paths that decide which subcharts are on: their conditions and tags, at any depth, sorted. Defaults need not have them.
+// Switches returns the sorted value paths of all conditions and tags that enable subcharts, at any depth. The paths
+// need not exist in the defaults.
 func (c *Chart) Switches() []values.Path {
 	var out []values.Path
 	var walk func(c *chart.Chart, at values.Path)
@@ -126,7 +126,7 @@ func keys(at values.Path, more []string) values.Path {
 	return at
 }
 
-// CRDs returns what lies in the folders crds/ of the chart and of all its subcharts, which no template renders.
+// CRDs returns the files in the crds/ folders of the chart and all its subcharts. They are not templates.
 func (c *Chart) CRDs() []Document {
 	var out []Document
 	for _, crd := range c.chart.CRDObjects() {

@@ -15,46 +15,45 @@ import (
 )
 
 const (
-	// maxRender bounds what one rendering writes, in bytes. The largest chart of a platform comes to some 4 MB, CRDs included.
+	// maxRender limits the output of a render, in bytes. The largest platform chart renders about 4 MB with CRDs.
 	maxRender = 256 << 20
-	// maxRenderTime bounds one rendering. Argo CD gives its repo server 60 seconds.
+	// maxRenderTime matches the 60 seconds that Argo CD gives its repo server.
 	maxRenderTime = time.Minute
 )
 
-// ErrRender is wrapped where Helm refuses to render: a template fails, the values break the chart's schema, or the chart
-// wants another Kubernetes.
+// ErrRender means that Helm refuses to render: for example, a template fails, the values violate the schema, or the
+// chart does not support the Kubernetes version.
 var ErrRender = errors.New("the chart does not render")
 
-// Rendering is what a chart is rendered with. Kubernetes is an input: Helm's own default is years old.
+// Rendering is the input of Render. KubeVersion is required, because Helm's default is years old.
 type Rendering struct {
 	Release, Namespace string
-	// Values are the user-supplied ones.
+	// Values are the user-supplied values.
 	Values map[string]any
-	// KubeVersion is the cluster's version, with or without "v"; APIVersions come on top of those that Helm knows.
+	// KubeVersion is the cluster's version, with or without "v". APIVersions are added to Helm's built-in list.
 	KubeVersion string
 	APIVersions []string
-	// SkipCRDs leaves out the folders crds/, SkipSchema does not validate.
+	// SkipCRDs omits the crds/ folders. SkipSchema disables schema validation.
 	SkipCRDs, SkipSchema bool
-	// Known are documents of an earlier rendering: those that come out the same are not read again.
+	// Known holds documents from an earlier Render. Identical documents are not parsed again.
 	Known []Document
 }
 
 // Document is one rendered document.
 type Document struct {
-	// Source is the template, from the chart's name on: web/templates/service.yaml.
+	// Source is the template's path, starting with the chart's name: web/templates/service.yaml.
 	Source string
 	Text   string
-	// Hook tells that Helm's annotation makes it a hook, Test that it is one of helm test alone.
+	// Hook is true for a Helm hook. Test is true for a hook that runs only in helm test.
 	Hook, Test bool
 }
 
-// Render renders the chart as `helm template --include-crds` does, which is how Argo CD calls Helm: disabled subcharts
-// dropped, values validated, CRDs and hooks too, no NOTES. lookup finds nothing. Documents come in the order of their
-// templates, CRDs first, and each of them is YAML. Templates can be random: two renderings of the same input need not be
-// equal.
+// Render renders the chart like `helm template --include-crds`, which Argo CD runs. It validates the values, skips
+// disabled subcharts and NOTES.txt, and includes hooks. The lookup function finds nothing. CRDs come first, then the
+// YAML documents in template order. Templates can use random functions, so equal inputs may give different output.
 //
-// The error wraps ErrRender, and says where in which template; it quotes no value. A rendering that does not end within a
-// minute, or with ctx, is given up; its goroutine cannot be killed, and ends when the template does.
+// If Helm fails, the error wraps ErrRender and gives the location, but never quotes a value. Render returns after one
+// minute or when ctx is done; a running template cannot be stopped, and finishes in the background.
 func (c *Chart) Render(ctx context.Context, in Rendering) ([]Document, error) {
 	ctx, cancel := context.WithTimeout(ctx, maxRenderTime)
 	defer cancel()
@@ -84,7 +83,7 @@ func (c *Chart) render(in Rendering) ([]Document, error) {
 		return nil, err
 	case isLibrary(c.chart):
 		return nil, fmt.Errorf("%w: library charts are not installable", ErrRender)
-	case c.Incomplete() != nil: // the engine would go on without the subcharts, on both sides of a comparison
+	case c.Incomplete() != nil: // Helm's engine would silently render without the subcharts
 		return nil, fmt.Errorf("%w: %w", ErrRender, c.Incomplete())
 	case !fits:
 		return nil, fmt.Errorf("%w: requires Kubernetes %s, got v%s",
@@ -111,7 +110,7 @@ func (c *Chart) render(in Rendering) ([]Document, error) {
 	return in.documents(own, files)
 }
 
-// Where Helm's errors say that something went wrong, before they say what, which can quote values.
+// These patterns extract the location from Helm's errors. The rest of an error can quote values.
 var (
 	templatePlace = regexp.MustCompile(`(?:at|in) \(([^()\s]+?\.(?:ya?ml|tpl|txt|json)(?::\d+)*(?::\d+)?)\)`)
 	templateName  = regexp.MustCompile(`(?:^|template: )([^\s:]+/[^\s:]+(?::\d+){0,2})`)
@@ -122,8 +121,8 @@ var (
 	function      = regexp.MustCompile(`error calling ([A-Za-z0-9]+)`)
 )
 
-// templateRefusal is the engine's error less what it quotes: where, and which function of the template failed. What a chart
-// itself says by `fail` or `required` is often made of values, so that it is left out too.
+// redactTemplateError reduces a template error to its location and the function that failed. It also drops the messages
+// of `fail` and `required`, which often contain values.
 func templateRefusal(err error) error {
 	text := err.Error()
 	where := "a template"
@@ -146,7 +145,7 @@ func templateRefusal(err error) error {
 	return fmt.Errorf("%s: %s; run helm template for details", where, what)
 }
 
-// schemaRefusal is what the schema's validation says, less the values.
+// redactSchemaError reduces a validation error to the paths of the invalid values.
 func schemaRefusal(text string) error {
 	var places []string
 	for _, m := range schemaPath.FindAllStringSubmatch(text, -1) {
@@ -164,7 +163,7 @@ func schemaRefusal(text string) error {
 	return fmt.Errorf("values.schema.json rejects the values at %s", strings.Join(places, ", "))
 }
 
-// yamlRefusal says which rendered file is no YAML.
+// redactYAMLError reduces a YAML error to the rendered file and line.
 func yamlRefusal(err error) error {
 	where, text := "a rendered file", err.Error()
 	if m := yamlPlace.FindStringSubmatch(text); m != nil {

@@ -6,8 +6,8 @@ import (
 	"path"
 )
 
-// Repo makes a git repo available on disk, whether it holds a chart or not: value files can be in one of their own. Path and
-// Chart of the source say nothing here. Errors are those of Locate.
+// Repo makes a git repo available on disk even if it has no chart, because value files can be in a separate repo. It
+// ignores source.Path and source.Chart, and returns the same errors as Locate.
 func (s *Store) Repo(ctx context.Context, source Source) (*Located, error) {
 	source = Source{RepoURL: source.RepoURL, Revision: source.Revision, Path: "."}
 	t, err := s.tree(ctx, source)
@@ -17,8 +17,8 @@ func (s *Store) Repo(ctx context.Context, source Source) (*Located, error) {
 	return &Located{root: t.dir, dir: ".", origin: t.origin, note: t.note}, nil
 }
 
-// StandsIn reports whether a package was taken in place of the source's folder in a git repo (--charts with packages). It need
-// not hold all that lies in the folder, and nothing of the rest of the repo.
+// StandsIn reports whether l is a local package that was used in place of the source's folder in a git repo. The
+// package may lack files of that folder, and has none from the rest of the repo.
 func (l *Located) StandsIn(source Source) bool {
 	return source.kind() == kindGit && l.dir == "." && path.Clean(source.Path) != "."
 }

@@ -8,13 +8,12 @@ import (
 	"helm.sh/helm/v3/pkg/chart"
 )
 
-// outsideRef returns a reference of a values.schema.json, the chart's or a subchart's, to something that is in none of them,
-// and "" where there is none. Helm's validation would fetch it from the network, or read it from this machine, whatever
-// --offline says. References by urn: are no such: Helm lets them pass.
+// outsideRef returns an external reference from the schema of c or a subchart, or "". Helm's validation would fetch it
+// from the network or the local disk, even with --offline. URNs do not count, because Helm skips them.
 func outsideRef(c *chart.Chart) string {
 	if len(c.Schema) > 0 {
 		var schema any
-		if json.Unmarshal(c.Schema, &schema) == nil { // what does not parse is Helm's to say
+		if json.Unmarshal(c.Schema, &schema) == nil { // Helm reports invalid JSON itself
 			s := schemaRefs{known: map[string]bool{schemaRoot: true}}
 			s.walk(schema, schemaRoot, s.id)
 			s.walk(schema, schemaRoot, s.ref)
@@ -31,16 +30,16 @@ func outsideRef(c *chart.Chart) string {
 	return ""
 }
 
-// schemaRoot is by what name Helm compiles a schema: relative references are resolved against it.
+// schemaRoot is the URL that Helm gives a schema. Relative references are resolved against it.
 const schemaRoot = "file:///values.schema.json"
 
-// schemaRefs goes through a schema: first for what it names itself, then for what it refers to.
+// schemaRefs holds the state of two passes over a schema: the first collects its IDs, the second checks its references.
 type schemaRefs struct {
 	known   map[string]bool
 	outside string
 }
 
-// walk visits every object of a schema, less those that are data, with the base that its references are resolved against.
+// walk visits each object of a schema with its base URL. It skips data, such as defaults and examples.
 func (s *schemaRefs) walk(node any, base string, visit func(object map[string]any, base string)) {
 	switch x := node.(type) {
 	case map[string]any:
@@ -80,13 +79,13 @@ func (s *schemaRefs) ref(object map[string]any, base string) {
 	}
 }
 
-// isMetaschema tells whether it is one of those that the validator brings.
+// isMetaschema reports whether target is a metaschema that is built into the validator.
 func isMetaschema(target string) bool {
 	rest, ok := strings.CutPrefix(strings.TrimPrefix(strings.TrimPrefix(target, "https://"), "http://"), "json-schema.org/")
 	return ok && (rest == "schema" || strings.HasPrefix(rest, "draft"))
 }
 
-// resolveRef resolves a reference against a base, and leaves the fragment out.
+// resolveRef resolves ref against base and drops the fragment.
 func resolveRef(base, ref string) string {
 	b, err := url.Parse(base)
 	if err != nil {

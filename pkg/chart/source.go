@@ -8,28 +8,27 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 )
 
-// Outcomes of Locate besides ErrNotFound. None of them may be counted as a chart that is fine.
+// Errors of Locate, in addition to ErrNotFound. A chart with any of them must not count as checked.
 var (
-	// ErrOffline means that the network is forbidden, and the cache does not have the chart.
+	// ErrOffline means that the Store is offline and the chart is not cached.
 	ErrOffline = errors.New("not cached for offline use")
-	// ErrUnreachable means that who has the chart did not answer, or refused.
+	// ErrUnreachable means that the repository or registry could not be reached, or denied access.
 	ErrUnreachable = errors.New("unreachable")
-	// ErrUnfit means that what was found is no chart, or is too large, or would leave its folder.
+	// ErrUnfit means that the chart is invalid, is too large, or has paths that lead outside its folder.
 	ErrUnfit = errors.New("invalid chart")
 )
 
-// Source is where an Application's chart is, in its own words: a path in a git repo, or a chart in a Helm repository or an OCI
-// registry.
+// Source is the location of an Application's chart: a path in a git repo, or a chart in a Helm repository or registry.
 type Source struct {
-	// RepoURL can hold credentials; it is shown by Redacted only.
+	// RepoURL can contain credentials. Use String for display.
 	RepoURL string
-	// Path is the chart's folder in a git repo (or in an OCI artifact), Chart its name in a Helm repository: one of both is set.
+	// Path is the chart's folder in a git repo or OCI artifact. Chart is its name in a Helm repository. Set only one.
 	Path, Chart string
 	// Revision is a branch, tag, commit, version or range of versions.
 	Revision string
 }
 
-// String returns the source as it can be shown.
+// String describes the source without credentials.
 func (s Source) String() string {
 	where := "path " + s.Path
 	if s.Chart != "" {
@@ -42,7 +41,7 @@ func (s Source) String() string {
 	return where + " of " + redacted(s.RepoURL) + " at " + revision
 }
 
-// kind is who has the chart.
+// kind is the type of server that hosts a chart.
 type kind int
 
 const (
@@ -54,7 +53,7 @@ const (
 
 const ociScheme = "oci://"
 
-// kind tells who has the chart, as Argo CD does (its IsHelmOciRepo): the address of a registry has no scheme, or is oci://.
+// kind classifies the source like Argo CD's IsHelmOciRepo: a registry URL has no scheme, or starts with oci://.
 func (s Source) kind() kind {
 	oci := strings.HasPrefix(s.RepoURL, ociScheme)
 	switch {
@@ -68,15 +67,14 @@ func (s Source) kind() kind {
 	return kindGit
 }
 
-// redacted returns a URL without what could be a secret: user, password, query and fragment. In one that does not
-// parse, they are masked.
+// redacted removes the user, password, query and fragment from a URL. If the URL does not parse, it masks them.
 func redacted(text string) string {
 	u, err := url.Parse(text)
 	if err == nil && (u.Host != "" || u.Scheme == "file") {
 		user := u.User
 		u.User, u.RawQuery, u.Fragment = nil, "", ""
 		if _, secret := user.Password(); u.Scheme == "ssh" && user != nil && !secret {
-			u.User = user // the login name, and no more
+			u.User = user // an SSH login name is not a secret
 		}
 		return u.String()
 	}

@@ -11,28 +11,28 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 )
 
-// What Helm does to values takes most of its time for copying them, and a chart's defaults, which can be thousands of lines, several times
-// over. Of a default that nothing lies over, and of a value that lies over none, Helm makes nothing else than itself. So it is spared
-// those: it gets a chart and values in which each of them is a hole, and the holes are filled when it is done. What lies over what, and who
-// is asked for, it decides itself. This file knows only what nobody looks at (TestJudgedOfAnyChart compares with Helm alone).
+// Helm spends most of its coalescing time copying values, and copies a chart's defaults several times. A subtree that
+// exists in only one layer passes through unchanged, so this file replaces such subtrees with placeholders before
+// calling Helm and restores them afterwards. Helm still does all merging. TestJudgedOfAnyChart compares the result with
+// plain Helm.
 
-// hole stands for a value that Helm is spared, by its place in a list.
+// placeholder replaces a pruned subtree. It holds an index into a stash.
 type hole string
 
-// spared is a chart as Helm gets it: numbers are spelled, and defaults shared.
+// pruner holds a chart that is prepared for pruning. Its defaults have json.Number numbers and are shared between runs.
 type spared struct {
 	chart *chart.Chart
-	// reserved are the keys that Helm looks for by itself, at whatever depth.
+	// reserved holds the keys that Helm reads itself. They are never pruned, at any depth.
 	reserved map[string]bool
-	// whole tells that Helm moves defaults about, or has those of several subcharts in one place, so that all of them have to be there.
+	// disabled turns pruning off. It is set if the chart uses import-values, or two subcharts share a key.
 	whole bool
-	// schemas tells that the chart or a subchart has one.
+	// hasSchema is true if the chart or a subchart has a schema.
 	schemas bool
-	// places are all keys at which values of subcharts can be, at whatever depth.
+	// subchartKeys holds the keys of all subcharts, at any depth.
 	places map[string]bool
 }
 
-// spare prepares a chart, once.
+// pruner returns the chart's pruner, which is built on first use.
 func (c *Chart) spare() *spared {
 	c.once.Do(func() {
 		s := &spared{chart: clone(c.chart), reserved: map[string]bool{"global": true, "tags": true}, places: map[string]bool{}}
@@ -73,10 +73,10 @@ func (s *spared) prepare(c *chart.Chart) {
 	}
 }
 
-// holes are the values that Helm is spared in one run.
+// stash holds the subtrees that were pruned in one run.
 type holes []any
 
-// dig returns the chart for one run with a user's values, and these, with holes.
+// prune returns pruned copies of the chart and the user values, and the stash that restores them.
 func (s *spared) dig(user map[string]any, major helm.Major) (*chart.Chart, map[string]any, *holes) {
 	own, h := clone(s.chart), &holes{}
 	if s.whole {
@@ -88,7 +88,7 @@ func (s *spared) dig(user map[string]any, major helm.Major) (*chart.Chart, map[s
 	return own, s.digUser(h, s.chart, user, []map[string]any{s.chart.Values}), h
 }
 
-// digUser makes holes in a user's values for a chart, or in those below one of their keys, where c is nil. under is what lies under them.
+// pruneUser prunes the user values for chart c, or a nested map if c is nil. under holds the defaults at that path.
 func (s *spared) digUser(h *holes, c *chart.Chart, user map[string]any, under []map[string]any) map[string]any {
 	out := make(map[string]any, len(user))
 	for key, v := range user {
@@ -121,10 +121,10 @@ func subchart(c *chart.Chart, name string) *chart.Chart {
 	return nil
 }
 
-// placesOf returns the keys at which Helm coalesces a subchart: under its own name too, before it knows of aliases.
+// coalesceKeys returns the keys under which Helm coalesces a subchart: its aliases, and its name before they apply.
 func placesOf(c, sub *chart.Chart) []string { return append(keysOf(c, sub), sub.Name()) }
 
-// digChart makes holes in a chart and its subcharts. over is what Helm lays over the chart's values.
+// pruneChart prunes the defaults of c and its subcharts. over holds the values that override the defaults of c.
 func (s *spared) digChart(h *holes, c *chart.Chart, over []map[string]any) {
 	above := append(over[:len(over):len(over)], c.Values)
 	for _, sub := range c.Dependencies() {
@@ -161,7 +161,7 @@ func (s *spared) digMap(h *holes, defaults map[string]any, over []map[string]any
 	return out
 }
 
-// at returns the maps that trees have under a key, and whether any of them has the key at all.
+// childMaps reports whether any of the trees has key, and returns the maps under it.
 func at(trees []map[string]any, key string) (known bool, below []map[string]any) {
 	for _, tree := range trees {
 		v, ok := tree[key]
@@ -178,7 +178,7 @@ func (h *holes) add(v any) hole {
 	return hole(strconv.Itoa(len(*h) - 1))
 }
 
-// fill puts the defaults back into what Helm made.
+// restore replaces the placeholders in tree with the original subtrees.
 func (h holes) fill(tree map[string]any) {
 	if len(h) == 0 {
 		return
@@ -188,13 +188,13 @@ func (h holes) fill(tree map[string]any) {
 		case map[string]any:
 			h.fill(x)
 		case hole:
-			i, _ := strconv.Atoi(string(x)) // add wrote it
+			i, _ := strconv.Atoi(string(x)) // always a number; see add
 			tree[key] = h[i]
 		}
 	}
 }
 
-// spelled copies a tree, with numbers as JSON has those of Helm, which are float64.
+// withJSONNumbers copies a tree, converting each number to a json.Number with Helm's float64 precision.
 func spelled(v any) any {
 	switch x := v.(type) {
 	case map[string]any:
@@ -217,7 +217,7 @@ func spelled(v any) any {
 	case json.Number:
 		f, err := strconv.ParseFloat(string(x), 64)
 		if err != nil {
-			return string(x) // cannot be: Helm's parser has read it
+			return string(x) // unreachable: Helm has parsed the number
 		}
 		return spelled(f)
 	}

@@ -15,21 +15,21 @@ import (
 	"helm.sh/helm/v3/pkg/chartutil"
 )
 
-// networkTime bounds all that one chart needs of the network.
+// networkTimeout limits the time to resolve and download one chart.
 const networkTime = 5 * time.Minute
 
-// Git reads repos of others; pkg/gitrepo does.
+// Git fetches remote repos. pkg/gitrepo implements it.
 type Git interface {
-	// Resolve returns the commit that a revision names at the remote: a branch, a tag, HEAD (also ""), a range of versions, or
-	// a full commit id, which needs no network. A revision that the remote does not have is an error that wraps
-	// fs.ErrNotExist. Errors never hold credentials.
+	// Resolve returns the commit of a revision on the remote: a branch, a tag, HEAD (or ""), a version range, or a full
+	// commit ID, which needs no network. The error wraps fs.ErrNotExist if the remote lacks the revision, and never
+	// contains credentials.
 	Resolve(ctx context.Context, url, revision string) (commit string, err error)
-	// Fetch writes the tree of a revision into an empty folder, and returns its commit. No symbolic link leads out of it.
+	// Fetch writes a revision's tree to the empty folder dir and returns its commit. No symlink may lead outside dir.
 	Fetch(ctx context.Context, url, revision, dir string) (commit string, err error)
 }
 
-// Store finds charts: in a folder at hand, or where an Application's source says, by way of a cache. It is safe for several
-// goroutines, and its cache for several processes.
+// Store finds charts in a local folder, or downloads them from their source into a cache. It is safe for concurrent
+// use, and several processes can share the cache.
 type Store struct {
 	folder  *Folder
 	at      func(ctx context.Context, revision string) string
@@ -39,14 +39,14 @@ type Store struct {
 	offline bool
 	helm    helmConfig
 
-	trees, indexes sync.Map // for once
+	trees, indexes sync.Map // results memoized by once
 }
 
-// Option changes where a Store looks.
+// Option configures a Store.
 type Option func(*Store)
 
-// WithFolder lets charts come from a folder: the checkout that source.path is relative to, whatever the source's repo. Charts
-// of Helm repositories are taken from it too where it has one that fits, unpacked or as a .tgz.
+// WithFolder reads git sources from a local checkout, whatever their repo; source.path is relative to dir. A chart of a
+// Helm repository is also read from dir if it has a matching version, as a folder or a .tgz.
 func WithFolder(dir string) Option {
 	return func(s *Store) {
 		folder := NewFolder(dir)
@@ -54,30 +54,29 @@ func WithFolder(dir string) Option {
 	}
 }
 
-// WithFolderAt lets at choose the folder that Locate reads a git revision from, in place of the one of WithFolder.
+// WithFolderAt sets a function that picks the folder from which Locate reads a git revision. It requires WithFolder.
 func WithFolderAt(at func(ctx context.Context, revision string) (dir string)) Option {
 	return func(s *Store) { s.at = at }
 }
 
-// WithCache keeps what is fetched below a folder, which is made when it is needed. Without one nothing can be fetched.
+// WithCache stores downloads under dir, which is created when needed. Without a cache, nothing can be downloaded.
 func WithCache(dir string) Option { return func(s *Store) { s.cache = cache{dir: dir} } }
 
-// WithGit reads git repos. Without it, a chart in a git repo is unreachable.
+// WithGit sets the git client. Without one, fetching a git source fails with ErrUnreachable.
 func WithGit(git Git) Option { return func(s *Store) { s.git = git } }
 
-// WithHTTP uses a client's transport; the default is one with the proxy of the environment.
+// WithHTTP sets the HTTP client, but replaces its redirect policy. The default uses the environment's proxy settings.
 func WithHTTP(client *http.Client) Option { return func(s *Store) { s.http = confined(client) } }
 
-// WithOffline forbids the network.
+// WithOffline disables network access.
 func WithOffline() Option { return func(s *Store) { s.offline = true } }
 
-// WithHelmConfig names Helm's own files that hold credentials, repositories.yaml and the registry's config.json; the
-// defaults are where Helm has them.
+// WithHelmConfig sets the paths of Helm's repositories.yaml and registry config.json. The defaults are Helm's own.
 func WithHelmConfig(repositories, registry string) Option {
 	return func(s *Store) { s.helm = helmConfig{repositories, registry} }
 }
 
-// NewStore returns a store. It reads nothing yet.
+// NewStore returns a Store. It does no I/O.
 func NewStore(options ...Option) *Store {
 	s := &Store{http: confined(&http.Client{}), helm: defaultHelmConfig()}
 	for _, option := range options {
@@ -86,13 +85,13 @@ func NewStore(options ...Option) *Store {
 	return s
 }
 
-// Local tells whether a source's chart is to be in the folder at hand and nowhere else, so that to look for it costs nothing.
+// Local reports whether the source's chart can come only from the local folder, so locating it needs no download.
 func (s *Store) Local(source Source) bool { return s.folder != nil && source.kind() == kindGit }
 
-// Locate makes a source's chart available on disk. A reference that can move (a branch, a range, a tag) is looked up anew by
-// each Store, once; what it stands for comes from the cache when it is there. Offline, it stands for what it last did.
+// Locate makes a source's chart available on disk. Each Store resolves a branch, tag or range once, and downloads the
+// result unless it is cached. An offline Store uses the last cached resolution.
 //
-// The error wraps ErrNotFound, ErrOffline, ErrUnreachable or ErrUnfit, and shows no credentials.
+// The error wraps ErrNotFound, ErrOffline, ErrUnreachable or ErrUnfit, and never contains credentials.
 func (s *Store) Locate(ctx context.Context, source Source) (found *Located, err error) {
 	if s.at != nil && s.Local(source) {
 		found, err = s.inFolder(ctx, NewFolder(s.at(ctx, source.Revision)), source)
@@ -128,7 +127,7 @@ func (s *Store) fetch(ctx context.Context, source Source) (*Located, error) {
 	return out, nil
 }
 
-// hasChart returns ErrNotFound when a folder within root holds no Chart.yaml.
+// hasChart returns ErrNotFound if the folder inside, relative to root, has no Chart.yaml.
 func hasChart(root, inside string) error {
 	within, err := os.OpenRoot(root)
 	if err != nil {
@@ -145,22 +144,22 @@ func hasChart(root, inside string) error {
 	return nil
 }
 
-// tree is what a source stands for: a folder in the cache.
+// tree is the cache folder that a source resolved to.
 type tree struct{ dir, origin, note string }
 
-// tree returns the tree that holds the chart; several charts of one repo and revision share it.
+// tree returns the tree that holds the source's chart. Charts of the same repo and revision share a tree.
 func (s *Store) tree(ctx context.Context, source Source) (*tree, error) {
 	key := s.key(source)
 	return once(&s.trees, key, func() (*tree, error) { return s.lookUp(ctx, source, key) })
 }
 
-// once returns what compute returned for the first caller with that key.
+// once calls compute for the first caller with a given key, and returns the same result to all later callers.
 func once[T any](results *sync.Map, key string, compute func() (T, error)) (T, error) {
 	result, _ := results.LoadOrStore(key, sync.OnceValues(compute))
 	return result.(func() (T, error))()
 }
 
-// key tells apart what is looked up. The path within a repo is no part of it.
+// key returns the cache key of a source. It omits the path, so charts of one repo share a checkout.
 func (s *Store) key(source Source) string {
 	plain, _ := withoutUser(source.RepoURL)
 	return digestOf(fmt.Appendf(nil, "%d\n%s\n%s\n%s", source.kind(), plain, source.Chart, source.Revision))
@@ -196,7 +195,7 @@ func (s *Store) lookUp(ctx context.Context, source Source, key string) (*tree, e
 	return &tree{dir: s.cache.place(r.Tree), origin: r.Origin}, nil
 }
 
-// remembered returns what the source stood for when it was last looked up.
+// fromCache returns the tree that the source last resolved to, or ErrOffline.
 func (s *Store) remembered(source Source, key string) (*tree, error) {
 	r, ok, err := s.cache.recall(key)
 	if err != nil {

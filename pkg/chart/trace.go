@@ -10,40 +10,40 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Leaf is one leaf of what templates see as .Values (values.Leaves), or a key that a null has taken away.
+// Leaf is a leaf of the .Values that templates see (as in values.Leaves), or a key that a null deleted.
 type Leaf struct {
 	Path values.Path
-	// Value is what templates see, with numbers as json.Number; nil where Gone.
+	// Value is the effective value, with numbers as json.Number. It is nil if Gone is set.
 	Value any
-	// Entries are the places in files that have something to say about the leaf, the one that decides first. There is none for an empty map
-	// that Helm itself puts there.
+	// Entries lists the keys in values files that set the leaf, the winning entry first. It is empty for an empty map that
+	// Helm adds itself.
 	Entries []Entry
-	// Gone tells that there is no such key, since the first entry is a null.
+	// Gone is true if the key does not exist, because the first entry is a null.
 	Gone bool
 }
 
 // Entry is a key of a values file.
 type Entry struct {
-	// Layer is which of the user's layers the file is, -1 for the defaults of a chart.
+	// Layer is the index of the user's layer, or -1 for a chart's defaults.
 	Layer int
-	// Defaults is the file, where it is that of a chart.
+	// Defaults is the chart's values.yaml if Layer is -1, and nil otherwise.
 	Defaults *Defaults
-	// Path is the place in the file. It is another than the leaf's in a subchart's file, for globals, and for values that are imported.
+	// Path is the path in the file. It differs from the leaf's path for subchart defaults, globals and imported values.
 	Path values.Path
-	// Value is what stands there, with the digits that a layer has.
+	// Value is the value in the file. Numbers in a user's layer keep their digits.
 	Value any
 }
 
-// ErrUntraced says that Helm makes of a chart what Trace cannot follow. It is known only of generated charts that use a
-// nested subchart under two aliases, with import-values.
+// ErrUntraced means that Trace cannot reproduce Helm's result. The only known cause is a nested subchart that is used
+// under two aliases with import-values, seen only in generated charts.
 var ErrUntraced = errors.New("cannot trace the origin of its values")
 
-// Trace tells where what templates see comes from, for the user-supplied values that layers come to, the lowest first. Leaves are sorted by
-// path. Errors are those of Effective, and ErrUntraced, wrapped.
+// Trace returns the origin of each value that templates see, sorted by path. layers are the user's values files, lowest
+// precedence first. It returns the errors of Effective, or an error that wraps ErrUntraced.
 //
-// It is Helm that answers: its coalescing is run on files in which each value is replaced by a mark that says where it stands, and each map has
-// one more key that does. Helm looks at no value but for switches of subcharts, which it is asked for first. What comes out is compared with
-// what Effective says.
+// Trace runs Helm's coalescing on copies of the files in which each value is replaced by a mark that identifies it, and
+// each map has an extra marker key. This works because Helm reads values only to enable subcharts, which is done
+// beforehand with the real values. The result is checked against Effective.
 func (c *Chart) Trace(layers ...map[string]any) ([]Leaf, error) {
 	user, marked := map[string]any{}, map[string]any{}
 	t := &tracer{layers: len(layers)}
@@ -59,7 +59,7 @@ func (c *Chart) Trace(layers ...map[string]any) ([]Leaf, error) {
 	if err != nil {
 		return nil, err
 	}
-	err = c.library().Process(own, places(own)) // which imports values; the user's have no say in that
+	err = c.library().Process(own, places(own)) // applies import-values, which ignores user values
 	var out map[string]any
 	if err == nil {
 		out, err = c.library().Coalesce(own, marked)
@@ -74,9 +74,9 @@ func (c *Chart) Trace(layers ...map[string]any) ([]Leaf, error) {
 	return t.leaves, nil
 }
 
-// walk lists the leaves of a marked map, which has to say what templates see. The error says where it does not.
+// walk collects the leaves of a marked map. It returns an error with the path if marked does not match effective.
 func (t *tracer) walk(marked, effective map[string]any, at values.Path) error {
-	var from []source // the maps that came together here
+	var from []source // the maps that were merged into this one
 	keys := map[string]bool{}
 	for key, v := range marked {
 		if id, ok := v.(mark); ok && strings.HasPrefix(key, markKey) {
@@ -118,7 +118,7 @@ func (t *tracer) walk(marked, effective map[string]any, at values.Path) error {
 	return nil
 }
 
-// leaf adds a leaf that is no map. v is its mark, nil for a null; from are the maps that came together where it stands.
+// leaf adds a leaf that is not a map. v is its mark, or nil for a null. from lists the maps merged into its parent.
 func (t *tracer) leaf(v any, leaf Leaf, from []source) error {
 	key := leaf.Path[len(leaf.Path)-1].Key
 	var say []source

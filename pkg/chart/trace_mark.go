@@ -9,21 +9,21 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// mark stands for a value, by its place in a list.
+// mark replaces a value. It is an index into tracer.sources.
 type mark int
 
-// markKey begins the keys that tell where a map is from. No text that a parser reads begins so: it is not UTF-8.
+// markKey is the prefix of the keys that mark a map's origin. It is invalid UTF-8, so no parsed key starts with it.
 const markKey = "\xff"
 
-// source is what a mark stands for.
+// source is the origin and value of a mark.
 type source struct {
 	layer int    // -1 for a chart's defaults
-	node  *place // whose they are
+	node  *place // the chart, if layer is -1
 	path  values.Path
 	value any
 }
 
-// place is a chart, and where its values stand: at several places where it has several aliases.
+// chartNode is a chart and the paths of its values. A chart with several aliases has several paths.
 type place struct {
 	defaults *Defaults
 	values   map[string]any
@@ -42,7 +42,7 @@ func (t *tracer) add(s source, path values.Path, v any) mark {
 	return mark(len(t.sources) - 1)
 }
 
-// mark copies a tree with marks for values. Nulls stay, which Helm looks for.
+// mark copies a tree and replaces its values with marks. Nulls are kept, because Helm acts on them.
 func (t *tracer) mark(tree map[string]any, at values.Path, s source) map[string]any {
 	if tree == nil {
 		return nil
@@ -62,11 +62,11 @@ func (t *tracer) mark(tree map[string]any, at values.Path, s source) map[string]
 	return out
 }
 
-// processed returns the chart as Helm has it once subcharts are switched on or off and named, with marks for all defaults.
+// processed returns the chart after Helm has applied conditions, tags and aliases, with marks in place of all defaults.
 func (t *tracer) processed(c *Chart, user map[string]any) (*chart.Chart, error) {
 	own := clone(c.chart)
-	known := map[*chart.Lock]*place{} // Helm copies charts about, and leaves this alone
-	imports := map[string][]any{}     // by a number in Repository, which Helm leaves alone too
+	known := map[*chart.Lock]*place{} // Helm copies charts, but keeps the Lock pointer
+	imports := map[string][]any{}     // keyed by a number stored in Repository, which Helm also keeps
 	var note func(c *chart.Chart, file *Defaults)
 	note = func(c *chart.Chart, file *Defaults) {
 		c.Lock = &chart.Lock{}
@@ -93,7 +93,7 @@ func (t *tracer) processed(c *Chart, user map[string]any) (*chart.Chart, error) 
 		if !done[c] {
 			done[c], c.Values = true, t.mark(p.values, nil, source{layer: -1, node: p})
 		}
-		for _, d := range c.Metadata.Dependencies { // Helm finds no chart for such a version, and leaves those that are there as they are
+		for _, d := range c.Metadata.Dependencies { // version "none" matches no chart, so Helm keeps the subcharts as is
 			d.Condition, d.Tags, d.Version, d.ImportValues = "", nil, "none", imports[d.Repository]
 		}
 		for _, sub := range c.Dependencies() {
@@ -104,8 +104,8 @@ func (t *tracer) processed(c *Chart, user map[string]any) (*chart.Chart, error) 
 	return own, nil
 }
 
-// places returns a map for the values of each subchart, in those of its parent and in those of all charts above: to see which of its subcharts
-// are on, Helm looks at a subchart's values in both.
+// subchartMaps returns values with a map for each subchart, both under its parent and under every ancestor. Helm reads
+// both places to decide which nested subcharts are enabled.
 func places(c *chart.Chart) map[string]any {
 	own, out := map[string]any{}, map[string]any{}
 	for _, sub := range c.Dependencies() {

@@ -7,8 +7,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// entries orders what is said of the leaf at a path by what Helm gives way to: the highest layer first, then the chart and its subcharts; of
-// globals those of charts further up; last what is imported from subcharts.
+// entries sorts the sources of the leaf at a path by Helm's precedence: the highest layer, then the chart, then its
+// subcharts. Globals of an outer chart win over those of an inner chart. Imported values come last.
 func (t *tracer) entries(say []source, at values.Path) []Entry {
 	type ranked struct {
 		Entry
@@ -33,13 +33,13 @@ func (t *tracer) entries(say []source, at values.Path) []Entry {
 	return out
 }
 
-// rank says how soon an entry is heard at a path, the soonest first.
+// rank returns the sort key of a source for the leaf at a path. A lower key has higher precedence.
 func (t *tracer) rank(s source, at values.Path) []int {
 	bases := []values.Path{nil}
 	if s.node != nil {
 		bases = s.node.at
 	}
-	best := []int{1, 0, 0} // it is imported
+	best := []int{1, 0, 0} // the rank of an imported value
 	for _, base := range bases {
 		if up, ok := above(slices.Concat(base, s.path), at); ok {
 			best = slices.MinFunc([][]int{best, {0, up, 0}}, slices.Compare)
@@ -51,7 +51,8 @@ func (t *tracer) rank(s source, at values.Path) []int {
 	return best
 }
 
-// above tells whether a value that stands at from is seen at a path: there, or as a global of a chart further up. depth is how far down that is.
+// visibleAt reports whether a value at the path "from" applies at the path "at", directly or as the global of an outer
+// chart. depth is the nesting depth of the chart whose global it is.
 func above(from, at values.Path) (depth int, ok bool) {
 	const global = "global"
 	isGlobal := func(s values.Step) bool { return s.Key == global }

@@ -2,15 +2,15 @@ package chart
 
 import "helm.sh/helm/v3/pkg/chart"
 
-// Unjudged tells that no schema would look at values, and that Helm refuses none of them: Judged of them returns no error, and nothing that
-// anybody could find fault with.
+// Unjudged reports whether validation can be skipped: neither the chart nor a subchart has a schema, and Judged(user)
+// is certain to succeed.
 func (c *Chart) Unjudged(user map[string]any) bool {
 	s := c.spare()
 	return !s.schemas && !s.whole && s.mapsAt(user) && s.onlyMaps(s.chart, []map[string]any{user})
 }
 
-// mapsAt tells that at no key of subcharts, whosever, there is anything but a map: to see which subcharts of a subchart are on, Helm lays
-// the values of the chart above over those of the subchart.
+// mapsAt reports whether tree has only maps under the keys of subcharts of any depth. Nested subcharts count because
+// Helm merges a chart's values over those of a subchart to decide which nested subcharts are enabled.
 func (s *spared) mapsAt(tree map[string]any) bool {
 	for key := range s.places {
 		v, there := tree[key]
@@ -21,7 +21,7 @@ func (s *spared) mapsAt(tree map[string]any) bool {
 	return true
 }
 
-// onlyMaps tells that nothing but maps is where values of subcharts are.
+// onlyMaps reports whether the values of every subchart of c are maps, in the defaults and in over.
 func (s *spared) onlyMaps(c *chart.Chart, over []map[string]any) bool {
 	if !s.mapsAt(c.Values) {
 		return false

@@ -15,13 +15,13 @@ import (
 )
 
 const (
-	maxUnpacked = 100 << 20 // bytes, as Helm
+	maxUnpacked = 100 << 20 // bytes, the same as Helm's limit
 	maxFiles    = 20_000
 )
 
 func packageTree(digest string) string { return "sha256-" + digest }
 
-// unpack puts an archive into the cache as a tree. A chart's package has one top folder, which is left out.
+// unpack extracts an archive into the cache as a tree. It strips the top folder of a chart package.
 func (c cache) unpack(data []byte, tree string, isChart bool) error {
 	if c.has(tree) {
 		return nil
@@ -36,8 +36,8 @@ func (c cache) unpack(data []byte, tree string, isChart bool) error {
 	})
 }
 
-// untar refuses, with ErrUnfit, a path or link that leaves the folder, a device, two files at one path, and too many or
-// too large files. Helm's reader checks only paths and sizes, and cannot read Argo CD's OCI artifacts.
+// untar extracts an archive. It returns ErrUnfit for a path or link that escapes the folder, a device, a duplicate
+// path, or too many or too large files. Helm's reader checks only paths and sizes, and cannot read OCI artifacts.
 func untar(from io.Reader, to string, strip bool) error {
 	root, err := os.OpenRoot(to)
 	if err != nil {
@@ -57,7 +57,7 @@ func untar(from io.Reader, to string, strip bool) error {
 		case files == maxFiles:
 			return fmt.Errorf("%w: more than %d files", ErrUnfit, maxFiles)
 		case header.Typeflag == tar.TypeXGlobalHeader || header.Typeflag == tar.TypeDir:
-			continue // a folder without files is nothing to a chart
+			continue // empty folders do not matter in a chart
 		}
 		name, err := entryPath(header.Name, strip)
 		if err != nil {
@@ -78,7 +78,7 @@ func untar(from io.Reader, to string, strip bool) error {
 	}
 }
 
-// entryPath returns where an entry of the archive goes.
+// entryPath returns the validated, relative path of an archive entry.
 func entryPath(text string, strip bool) (string, error) {
 	name := strings.ReplaceAll(text, `\`, "/") // packed on Windows
 	name = strings.TrimPrefix(name, "./")
@@ -95,7 +95,7 @@ func entryPath(text string, strip bool) (string, error) {
 	return "", fmt.Errorf("%w: entry %q escapes the chart's folder", ErrUnfit, text)
 }
 
-// writeFile writes one file, and returns its size. Through root it cannot leave the folder.
+// writeFile writes one file under root and returns its size.
 func writeFile(root *os.Root, name string, from io.Reader, left int64) (int64, error) {
 	if dir := path.Dir(name); dir != "." {
 		if err := root.MkdirAll(filepath.FromSlash(dir), 0o700); err != nil {
@@ -122,7 +122,7 @@ func writeFile(root *os.Root, name string, from io.Reader, left int64) (int64, e
 	return n, nil
 }
 
-// link makes the symbolic links, after all files so that none of them is written through one, and sees where each leads.
+// createLinks creates the symlinks and checks their targets. It runs last, so that no file is written through a link.
 func link(root *os.Root, links map[string]string) error {
 	for name, target := range links {
 		if err := root.MkdirAll(filepath.FromSlash(path.Dir(name)), 0o700); err != nil {
