@@ -44,7 +44,7 @@ func (e *RefusedError) Error() string {
 // typeMismatch matches the start of Helm's only coalescing error. The rest quotes the value, which can be a secret.
 var typeMismatch = regexp.MustCompile(`^type mismatch on ([^:]*): `)
 
-// redactCoalesceError replaces Helm's error with a *RefusedError. Helm names only the subchart, so it finds the path.
+// redactCoalesceError replaces Helm's error, which names only the subchart, with a *RefusedError with the full path.
 func refusal(c *chart.Chart, err error, user map[string]any) error {
 	m := typeMismatch.FindStringSubmatch(err.Error())
 	if m == nil {

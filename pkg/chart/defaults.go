@@ -40,8 +40,7 @@ func (d *Defaults) in(parent, sub *chart.Chart) *Defaults {
 	return defaultsIn(sub, path.Join(path.Dir(d.File), chartutil.ChartsDir, folderOf(parent, sub)))
 }
 
-// folderOf returns the name of the folder or package in charts/ that sub was loaded from, by comparing Chart.yaml
-// files.
+// folderOf returns the folder or package in charts/ that sub was loaded from, by comparing Chart.yaml files.
 func folderOf(parent, sub *chart.Chart) string {
 	own := raw(sub, chartutil.ChartfileName)
 	for _, f := range parent.Raw {

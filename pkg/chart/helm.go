@@ -14,8 +14,7 @@ import (
 // Helm returns "4" if the chart is coalesced and rendered with Helm 4, and "" for the default, Helm 3.
 func (c *Chart) Helm() helm.Major { return c.major }
 
-// For returns the chart as Helm "3" or "4" loads, coalesces and renders it. It returns an error if that Helm version
-// cannot parse a values.yaml.
+// For returns the chart as Helm "3" or "4" loads, coalesces and renders it. It fails if Helm cannot parse values.yaml.
 func (c *Chart) For(major helm.Major) (*Chart, error) {
 	if major.Is4() == c.major.Is4() {
 		return c, nil

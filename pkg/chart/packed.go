@@ -94,8 +94,7 @@ func (f Folder) packed(name, revision string) string {
 	return ""
 }
 
-// versions returns the packages NAME-VERSION.tgz by version. VERSION must parse, so harbor-operator-1.0.0.tgz is not a
-// package of harbor.
+// versions maps versions to NAME-VERSION.tgz files. VERSION must parse, so harbor does not match harbor-operator.
 func versions(at string) map[string]string {
 	entries, err := os.ReadDir(filepath.Dir(at))
 	if err != nil {

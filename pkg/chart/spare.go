@@ -121,7 +121,7 @@ func subchart(c *chart.Chart, name string) *chart.Chart {
 	return nil
 }
 
-// coalesceKeys returns the keys under which Helm coalesces a subchart: its aliases, and its name before they apply.
+// coalesceKeys returns a subchart's aliases and its own name, which Helm uses before it applies the aliases.
 func placesOf(c, sub *chart.Chart) []string { return append(keysOf(c, sub), sub.Name()) }
 
 // pruneChart prunes the defaults of c and its subcharts. over holds the values that override the defaults of c.

@@ -122,8 +122,7 @@ func (h *Helmfile) wantsValues(registry *Registry) bool {
 	return false
 }
 
-// find returns the path of helmfile on the PATH, or "". It skips relative PATH entries, because a binary in the
-// working directory is not trusted.
+// find returns helmfile's path, or "". It skips relative PATH entries: the working directory is not trusted.
 func (h *Helmfile) find() string {
 	for _, entry := range h.environ {
 		list, ok := strings.CutPrefix(entry, "PATH=")

@@ -93,8 +93,7 @@ func isLatest(doc any) bool {
 	return strings.Contains(draft, "/draft/2020-12/") || strings.Contains(draft, "json-schema.org/schema")
 }
 
-// olderDraft returns a hint if a schema without $schema compiles as draft 7 or 4, as it did up to Helm 3.18.4.
-// Otherwise it returns next.
+// olderDraft returns a hint if m compiles as draft 7 or 4, as it did up to Helm 3.18.4, and next otherwise.
 func (s *Schema) olderDraft(m map[string]any, next string) string {
 	for _, draft := range []string{"draft-07", "draft-04"} {
 		m["$schema"] = "http://json-schema.org/" + draft + "/schema#"

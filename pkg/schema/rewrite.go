@@ -78,8 +78,7 @@ func (r *rewriter) schema(v any) any {
 	return m
 }
 
-// below rewrites the subschemas of m. It handles the keywords of all drafts; the library ignores those that do not
-// apply.
+// below rewrites the subschemas of m for all drafts. The library ignores keywords of other drafts.
 func (r *rewriter) below(m map[string]any) {
 	for key, v := range m {
 		switch key {

@@ -34,8 +34,7 @@ func (w *walker) auths(v any) (ok bool) {
 	return ok
 }
 
-// dockerConfig scans v as a Docker config, given as text, as base64 or as a map. It returns false if v is left to the
-// general rules.
+// dockerConfig scans a Docker config given as text, base64 or a map. It returns false if the general rules apply.
 func (w *walker) dockerConfig(v any) (ok bool) {
 	if hosts, isMap := v.(map[string]any); isMap {
 		return hosts["auths"] == nil && w.auths(hosts) // the old format has hosts at the top level

@@ -132,8 +132,7 @@ func (r *leakRule) find(text string) (found []span) {
 	return found
 }
 
-// allows reports whether the list exempts a secret. Lists with the condition AND never do: they also require a file
-// path, which scanned texts do not have.
+// allows reports whether the list exempts a secret. AND lists never do, because they also need a file path.
 func (a *allowlist) allows(secret, target string) bool {
 	a.once.Do(func() {
 		a.stopWords = new(keywords).add(0, a.StopWords)

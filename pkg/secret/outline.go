@@ -92,7 +92,7 @@ func (w *walker) findInOutline(r *results) {
 	}
 }
 
-// checkBelow checks the block scalar or single word on the lines that follow the key.
+// checkBelow checks a value that starts below its key: a block scalar or a single word.
 func (l *outlineLine) judgeBelow(below []*outlineLine) verdict {
 	const maxBlock = 4096
 	var block []byte

@@ -6,8 +6,7 @@ import (
 	"strings"
 )
 
-// namedPair returns the name of a name/value entry, such as an env variable, and the key that holds its value. Both are
-// empty if m is not such an entry.
+// namedPair returns the name and the value's key if m is a name/value entry, such as an env variable, and else "".
 func namedPair(m map[string]any) (name, valueKey string) {
 	if _, ok := m["value"]; !ok {
 		name, _ = m["name"].(string)

@@ -20,7 +20,7 @@ var (
 	listForm = lazy(`^\{[^{}"]*\}$`) // a Helm list such as {a,b}; not JSON or an ApplicationSet template
 )
 
-// parameter is an entry of helm.parameters.
+// parameter is an entry of an Application's helm.parameters.
 type parameter struct {
 	index int
 	rest  values.Path // the remaining steps of its name

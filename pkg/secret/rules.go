@@ -60,7 +60,6 @@ func (d *Detector) Knows(rule string) bool {
 	return slices.ContainsFunc(Rules(), func(r Rule) bool { return r.ID == rule })
 }
 
-// describe returns the message and the next step of a hit.
 func describe(h Hit) (message, next string) {
 	message = h.Rule
 	for _, r := range Rules() {

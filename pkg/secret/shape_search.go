@@ -38,7 +38,6 @@ const (
 	afterStem              // the text right after any word that contains one of nameStems
 )
 
-// match holds the captures of a pattern and their context.
 type match struct {
 	name, value   string
 	quoted        bool   // the value was in quotes, or is an item of a list

@@ -11,7 +11,6 @@ import (
 // minText is the length of the shortest value that is scanned: a URL with a one-byte password.
 const minText = len("a://:b@c")
 
-// results collects the matches in one text.
 type results struct {
 	isList       bool // the text is a list joined into a command line
 	text         string

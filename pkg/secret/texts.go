@@ -53,8 +53,7 @@ func asJSON(v any) string {
 	return string(text)
 }
 
-// encodings returns the ways a template can output a secret: unchanged, line by line, quoted, URL-escaped, and at any
-// offset in base64.
+// encodings returns the forms in which a template can output a secret: raw, by line, quoted, URL-escaped or base64.
 func forms(text string) []string {
 	const longEnough = 8 // minimum length of a fragment
 	out := []string{text, url.QueryEscape(text), url.PathEscape(text)}

@@ -50,7 +50,6 @@ func (d *Detector) newWalker() *walker {
 	return &walker{Detector: d, loose: map[int]bool{}, tiers: map[string]tier{}}
 }
 
-// root resets the walker and scans a tree.
 func (w *walker) root(tree any) []Hit {
 	w.hits, w.label, w.cleanKeys = nil, label{}, map[string]bool{}
 	w.entry(RuleNamedKey, plain, tree, nil, -1)
