@@ -13,7 +13,7 @@ import (
 
 const (
 	// helmfileTimeout limits one run of helmfile. A full platform takes about two minutes on a slow machine.
-	helmfileTime = 30 * time.Minute
+	helmfileTimeout = 30 * time.Minute
 	// maxManaged limits the total size of the values files in bytes, and maxManagedFiles their number.
 	maxManaged      = 256 << 20
 	maxManagedFiles = 10_000
@@ -60,7 +60,7 @@ func WithStage(stage func(ctx context.Context, name string) (over func())) Helmf
 // NewHelmfile returns a Helmfile for dir, which must contain helmfile.yaml or helmfile.d.
 func NewHelmfile(dir string, options ...HelmfileOption) *Helmfile {
 	h := &Helmfile{
-		dir: dir, environ: os.Environ(), timeout: helmfileTime,
+		dir: dir, environ: os.Environ(), timeout: helmfileTimeout,
 		stage: func(context.Context, string) func() { return func() {} },
 	}
 	for _, option := range options {

@@ -18,9 +18,9 @@ const (
 	// helmfileGrace is how long to wait for helmfile to exit after a cancel, and for its children to close their output.
 	helmfileGrace = 5 * time.Second
 	// stderrLines and stderrBytes limit how much of stderr is shown. The end is kept, because errors come last.
-	saidLines = 20
-	saidBytes = 4000
-	keptBytes = 256 << 10
+	stderrLines = 20
+	stderrBytes = 4000
+	keptBytes   = 256 << 10
 )
 
 // executable returns the path of helmfile in dir, or "" if it is missing or dir is relative.
@@ -39,16 +39,16 @@ func executable(dir string) string {
 // done or the timeout expires.
 func (h *Helmfile) run(ctx context.Context, binary, scratch string, args ...string) ([]byte, error) {
 	command := "helmfile " + args[0]
-	over := h.stage(ctx, command)
-	defer over()
+	done := h.stage(ctx, command)
+	defer done()
 	limited, cancel := context.WithTimeout(ctx, h.timeout)
 	defer cancel()
 	cmd := exec.CommandContext(limited, binary, args...)
 	cmd.Dir = h.dir
 	cmd.Env = append(h.environ[:len(h.environ):len(h.environ)], "TMPDIR="+scratch)
 	cmd.WaitDelay = helmfileGrace
-	out, said := &bounded{limit: MaxSize}, &ending{}
-	cmd.Stdout, cmd.Stderr = out, said
+	out, stderr := &headBuffer{limit: MaxSize}, &tailBuffer{}
+	cmd.Stdout, cmd.Stderr = out, stderr
 	procgroup.Isolate(cmd)
 	err := cmd.Run()
 	procgroup.Kill(cmd)
@@ -56,7 +56,7 @@ func (h *Helmfile) run(ctx context.Context, binary, scratch string, args ...stri
 	case ctx.Err() != nil:
 		return nil, fmt.Errorf("%s in %s: %w", command, h.dir, ctx.Err())
 	case limited.Err() != nil:
-		return nil, fmt.Errorf("%w: %s in %s timed out after %s%s", ErrHelmfile, command, h.dir, h.timeout, h.shown(said))
+		return nil, fmt.Errorf("%w: %s in %s timed out after %s%s", ErrHelmfile, command, h.dir, h.timeout, h.stderrExcerpt(stderr))
 	case errors.Is(err, exec.ErrWaitDelay):
 		err = nil // helmfile itself succeeded
 	}
@@ -64,17 +64,17 @@ func (h *Helmfile) run(ctx context.Context, binary, scratch string, args ...stri
 	switch {
 	case errors.As(err, &exit):
 		return nil, fmt.Errorf("%w: %s in %s: %w%s\ncheck that it runs there with the same ENV_DIR and environment",
-			ErrHelmfile, command, h.dir, exit, h.shown(said))
+			ErrHelmfile, command, h.dir, exit, h.stderrExcerpt(stderr))
 	case err != nil:
 		return nil, fmt.Errorf("%w: run %s: %w", ErrHelmfile, command, err)
-	case out.over:
+	case out.truncated:
 		return nil, fmt.Errorf("%w: %s in %s printed more than %d MiB", ErrHelmfile, command, h.dir, MaxSize>>20)
 	}
 	return out.data.Bytes(), nil
 }
 
 // stderrExcerpt returns the end of stderr, with secrets masked and control characters removed.
-func (h *Helmfile) shown(said *ending) string {
+func (h *Helmfile) stderrExcerpt(stderr *tailBuffer) string {
 	if h.mask == nil {
 		return ""
 	}
@@ -84,17 +84,17 @@ func (h *Helmfile) shown(said *ending) string {
 			return -1
 		}
 		return r
-	}, strings.ToValidUTF8(string(said.data), "?"))
+	}, strings.ToValidUTF8(string(stderr.data), "?"))
 	var lines []string
 	for line := range strings.SplitSeq(h.mask(text), "\n") {
 		if strings.TrimSpace(line) != "" {
 			lines = append(lines, "  "+strings.TrimRight(line, " \t"))
 		}
 	}
-	lines = lines[max(0, len(lines)-saidLines):]
+	lines = lines[max(0, len(lines)-stderrLines):]
 	end := strings.Join(lines, "\n")
-	if len(end) > saidBytes {
-		end = "  ..." + strings.ToValidUTF8(end[len(end)-saidBytes:], "")
+	if len(end) > stderrBytes {
+		end = "  ..." + strings.ToValidUTF8(end[len(end)-stderrBytes:], "")
 	}
 	if end == "" {
 		return "; no output"
@@ -103,25 +103,25 @@ func (h *Helmfile) shown(said *ending) string {
 }
 
 // headBuffer keeps the first limit bytes written to it.
-type bounded struct {
-	data  bytes.Buffer
-	limit int
-	over  bool
+type headBuffer struct {
+	data      bytes.Buffer
+	limit     int
+	truncated bool
 }
 
-func (b *bounded) Write(p []byte) (int, error) {
+func (b *headBuffer) Write(p []byte) (int, error) {
 	room := b.limit - b.data.Len()
 	if len(p) > room {
-		b.over = true
+		b.truncated = true
 	}
 	b.data.Write(p[:min(len(p), room)])
 	return len(p), nil
 }
 
 // tailBuffer keeps at least the last keptBytes bytes written to it.
-type ending struct{ data []byte }
+type tailBuffer struct{ data []byte }
 
-func (e *ending) Write(p []byte) (int, error) {
+func (e *tailBuffer) Write(p []byte) (int, error) {
 	e.data = append(e.data, p...)
 	if len(e.data) > 2*keptBytes {
 		e.data = bytes.Clone(e.data[len(e.data)-keptBytes:])
