@@ -51,7 +51,7 @@ func (w *walker) dockerConfig(v any) (ok bool) {
 		w.report(RuleDockerConfig, literal) // Docker would still read credentials from it
 		return true
 	}
-	inner := w.within()
+	inner := w.embeddedWalker()
 	if m, isMap := trees[0].(map[string]any); !isMap || m["auths"] != nil || !inner.auths(m) {
 		inner.entry(RuleNamedKey, plain, trees[0], nil, 0)
 	}

@@ -34,7 +34,7 @@ func (w *walker) documents(s string) (worst verdict, ok bool) {
 		return clean, false
 	}
 	for i, tree := range trees {
-		inner := w.within()
+		inner := w.embeddedWalker()
 		if len(trees) > 1 {
 			inner.push(values.Step{Index: i, IsIndex: true})
 		}
@@ -71,7 +71,7 @@ func onlyNames(key string, v any) bool {
 	switch v := v.(type) {
 	case map[string]any:
 		for key, item := range v {
-			if !wordy(key) && len(key) >= minText || !onlyNames(key, item) {
+			if !isWordLike(key) && len(key) >= minText || !onlyNames(key, item) {
 				return false
 			}
 		}
@@ -82,7 +82,7 @@ func onlyNames(key string, v any) bool {
 	s := asJSON(v)
 	_, last := nameWords(key)
 	return classify(s) != literal && !strings.Contains(s, "://") || isOneOf(s, "0", "1") ||
-		last != "" && wordy(s) && namesAnother(key, "annotation", "label", "env", "var", "region", "bucket", "type")
+		last != "" && isWordLike(s) && isMetadataKey(key, "annotation", "label", "env", "var", "region", "bucket", "type")
 }
 
 // commentLines returns the full-line comments of text without their "#". It keeps blank lines and replaces every other
@@ -103,7 +103,7 @@ func commentLines(text string) string {
 
 // embeddedWalker returns a walker for the document in the string at w.path. In nested documents, Hit.Path remains the
 // outermost string, which has a line in a file, and Hit.Inside continues through the inner documents.
-func (w *walker) within() *walker {
+func (w *walker) embeddedWalker() *walker {
 	inner := *w
 	inner.hits, inner.label, inner.embedded, inner.level = nil, label{}, true, w.level+1
 	if inner.path = slices.Clone(w.path); !w.embedded {
@@ -123,7 +123,7 @@ func looksLikeDocument(s string) bool {
 	start := strings.TrimSpace(s)
 	isMap := (startsWithAny(start, "{") || strings.Contains(s, "\n")) && strings.Contains(s, ":")
 	return len(s) <= maxDocument && (isMap || startsWithAny(start, "[")) &&
-		(containsOneOf(s, "://", `"kty"`) || mentions(s))
+		(containsOneOf(s, "://", `"kty"`) || hasNameStem(s))
 }
 
 // parseDocuments returns the documents of a YAML or JSON text as trees, and the text of the YAML's comments.

@@ -72,7 +72,7 @@ func (w *walker) nearKeywords(l *leakRules, text string) (leaks []leak) {
 			w.loose[rule] = true
 		}
 		if slices.Contains(tried, rule) ||
-			r.ID == genericRule && (w.label.listed || !mayBeGeneric(text) || w.tier(name) != plain || namesAnother(name)) {
+			r.ID == genericRule && (w.label.listed || !mayBeGeneric(text) || w.tier(name) != plain || isMetadataKey(name)) {
 			return
 		}
 		tried = append(tried, rule)
@@ -106,7 +106,7 @@ func acceptLeak(id, before, secret string) bool {
 	case isReference(secret), isPlaceholder(secret):
 		return false
 	case id == "curl-auth-user":
-		return judgeUser(secret) == literal
+		return checkUser(secret) == literal
 	case id == "curl-auth-header":
 		return !isTextReference(secret)
 	case id != genericRule:
@@ -118,9 +118,9 @@ func acceptLeak(id, before, secret string) bool {
 	before = strings.TrimRight(before, " \t\r\n\"'`=:>|?,")
 	name := before[len(strings.TrimRight(before, nameBytes)):]
 	if tierOf(name) != plain {
-		return judgeText(name, secret) == literal
+		return checkText(name, secret) == literal
 	}
-	return !namesAnother(name) && isRandom(secret, minGeneric) && !uuidForm().MatchString(secret)
+	return !isMetadataKey(name) && isRandom(secret, minGeneric) && !uuidForm().MatchString(secret)
 }
 
 // mayBeGeneric is a quick test that skips genericRule, the slowest rule, unless text has a long word with a digit.

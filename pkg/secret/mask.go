@@ -34,7 +34,7 @@ func (d *Detector) Mask(text string) string {
 		case body == "":
 			lines[i] = line
 		case indentation(line) > block:
-		case hit[i+1], begin >= 0, strings.Contains(body, "map[") && mentions(body):
+		case hit[i+1], begin >= 0, strings.Contains(body, "map[") && hasNameStem(body):
 			block, inPEM = min(key, indentation(line)), begin >= 0 && !strings.Contains(body[begin:], pemEnd)
 		default:
 			block, lines[i] = none, longWordForm().ReplaceAllStringFunc(line, maskRandom)
@@ -47,7 +47,7 @@ func (d *Detector) Mask(text string) string {
 }
 
 func maskRandom(word string) string {
-	if wordy(word) || consistsOf(word, digits+"-_+=*~") {
+	if isWordLike(word) || consistsOf(word, digits+"-_+=*~") {
 		return word
 	}
 	return redact.Mask

@@ -17,7 +17,7 @@ const (
 	accessID                 // an access key; public if it reads as a user name or has a sibling secret key
 	userPassword             // the secret follows the colon
 	secretOrPath             // a secret, or the namespace/name of a Secret
-	eitherOr                 // a secret, or the name of a Secret
+	secretOrName             // a secret, or the name of a Secret
 	objectName               // usually the name of a Secret
 	keyName                  // usually the name of a key in a Secret
 	hinted                   // a plain name under a secret-like parent; only generated-looking values count
@@ -61,8 +61,8 @@ func tiersByEnding() map[[2]string]tier {
 	add(plain, "token tokens", "max min num")
 	add(credential, "cookie", "erlang")
 	add(userPassword, "auth", "basic")
-	add(eitherOr, "secret secrets credential credentials creds cred", "*")
-	add(eitherOr, "id", "secret")
+	add(secretOrName, "secret secrets credential credentials creds cred", "*")
+	add(secretOrName, "id", "secret")
 	add(secretOrPath, "secret secrets", `client cookie app application consumer oauth oauth2 oidc jwt session shared
 		signing encryption hmac core jobservice api admin root user master access state bot xsrf csrf turn http rpc
 		authenticator hash`)
@@ -79,7 +79,7 @@ func tiersByEnding() map[[2]string]tier {
 }
 
 // hasNameStem reports whether s contains one of nameStems. Most strings do not, and skip the slower checks.
-func mentions(s string) bool { return stemIndex().in(s) }
+func hasNameStem(s string) bool { return stemIndex().in(s) }
 
 // tierOf classifies a name by its last words, in any case style: adminPassword, DB_PASSWORD, client-secret, apikey. A
 // name with a further word is plain: passwordMinLength, secretName, PASSWORD_FILE.
@@ -88,7 +88,7 @@ func tierOf(name string) tier {
 	if name == "secureJsonData" || name == "secureSettings" {
 		return passwords // Grafana encrypts every value under these keys
 	}
-	if !mentions(name) {
+	if !hasNameStem(name) {
 		return plain
 	}
 	words, last := nameWords(name)
@@ -147,7 +147,7 @@ func appendParts(words []string, w string) []string {
 }
 
 // isMetadataKey reports whether a key's last word denotes a name, location or version, or is listed in further.
-func namesAnother(name string, further ...string) bool {
+func isMetadataKey(name string, further ...string) bool {
 	words, last := nameWords(name)
 	return isOneOf(last, "", "name", "names", "ref", "file", "path", "dir", "url", "uri", "class", "image", "tag",
 		"digest", "version", "checksum", "fingerprint", "revision", "commit", "host", "endpoint", "namespace") ||
@@ -155,40 +155,40 @@ func namesAnother(name string, further ...string) bool {
 }
 
 // allowsNumbers reports whether a number counts as a secret in this tier.
-func (t tier) digits() bool { return t == password || t == passwords }
+func (t tier) allowsNumbers() bool { return t == password || t == passwords }
 
 // check returns the verdict for a value under a name of tier t. siblings is the enclosing map, or nil.
-func (t tier) judge(value string, siblings map[string]any) verdict {
+func (t tier) check(value string, siblings map[string]any) verdict {
 	if t == plain {
 		return clean
 	}
 	if value = templateLiteral(value); t == userPassword {
-		return judgeUser(value)
+		return checkUser(value)
 	}
-	if v := judgeTemplate(value); v != clean && isOneOf(t, password, passwords, credential, secretOrPath) {
+	if v := checkTemplate(value); v != clean && isOneOf(t, password, passwords, credential, secretOrPath) {
 		return v
 	}
-	if v := classify(value); v != literal || t.digits() {
+	if v := classify(value); v != literal || t.allowsNumbers() {
 		return v
 	}
-	beside := func(keys ...string) bool {
+	hasSibling := func(keys ...string) bool {
 		return slices.ContainsFunc(keys, func(k string) bool { return siblings[k] != nil && siblings[k] != "" })
 	}
 	named := false
 	switch t {
 	case hinted:
-		named = !isMade(value) || namedForm().MatchString(value)
+		named = !looksGenerated(value) || namedForm().MatchString(value)
 	case accessID:
-		named = wordy(value) ||
-			beside("secretKey", "secret_key", "secretAccessKey", "secret_access_key", "secretkey", "secret")
+		named = isWordLike(value) ||
+			hasSibling("secretKey", "secret_key", "secretAccessKey", "secret_access_key", "secretkey", "secret")
 	case secretOrPath:
 		named = isObjectName(value) && strings.Contains(value, "/")
-	case eitherOr:
+	case secretOrName:
 		named = isObjectName(value) && strings.ContainsAny(value, "-./")
 	case objectName:
 		named = isObjectName(value)
 	case keyName:
-		named = isKeyName(value) && !beside("accessKey", "access_key", "accesskey") || beside("remoteRef", "remoteKey")
+		named = isKeyName(value) && !hasSibling("accessKey", "access_key", "accesskey") || hasSibling("remoteRef", "remoteKey")
 	}
 	return literal.when(!named && !quantityForm().MatchString(value) && !digestForm().MatchString(value))
 }
@@ -196,8 +196,8 @@ func (t tier) judge(value string, siblings map[string]any) verdict {
 // isObjectName reports whether s looks like the name of a Kubernetes object, with or without a namespace.
 func isObjectName(s string) bool {
 	return len(s) <= 253 && strings.Count(s, "/") <= 1 && isAlnum(s[0]) && consistsOf(s, lowerCase+digits+"-./") &&
-		(wordy(s) || wordy(shortWordForm().ReplaceAllString(s, "${1}word${3}")))
+		(isWordLike(s) || isWordLike(shortWordForm().ReplaceAllString(s, "${1}word${3}")))
 }
 
 // isKeyName reports whether s looks like a key of a Secret's data.
-func isKeyName(s string) bool { return len(s) <= 253 && consistsOf(s, nameBytes) && wordy(s) }
+func isKeyName(s string) bool { return len(s) <= 253 && consistsOf(s, nameBytes) && isWordLike(s) }

@@ -10,7 +10,7 @@ import (
 // payloads reports the data of m if m is a Secret or SecretList, and returns the keys that need no further scan. Every
 // literal in a Secret counts, however short. A map with stringData and no kind is treated as a Secret, because no other
 // kind has that field, unless the map is the properties of a schema.
-func (w *walker) payloads(m map[string]any, depth int) (judged []string) {
+func (w *walker) payloads(m map[string]any, depth int) (scanned []string) {
 	if isKind(m, "SecretList") {
 		// The items of a typed list have no kind field.
 		items, _ := m["items"].([]any)
@@ -32,10 +32,10 @@ func (w *walker) payloads(m map[string]any, depth int) (judged []string) {
 		_, isMap := m[k].(map[string]any)
 		if isKind(m, "Secret") || k == "stringData" && isMap && m["kind"] == nil && w.keyAbove(0) != "properties" {
 			w.payload(m[k], k, depth)
-			judged = append(judged, k)
+			scanned = append(scanned, k)
 		}
 	}
-	return judged
+	return scanned
 }
 
 // payload reports every value under key that is not a reference.
@@ -57,7 +57,7 @@ func (w *walker) contents(v any, depth int) {
 	}
 	switch v := v.(type) {
 	case string:
-		w.reportOrLeak(RuleObject, judgePayload(v), v) // a token may be next to an expression
+		w.reportOrLeak(RuleObject, checkPayload(v), v) // a token may be next to an expression
 	case json.Number, float64, int64, int, uint64:
 		w.report(RuleObject, literal)
 	case []any:

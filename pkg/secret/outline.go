@@ -63,7 +63,7 @@ func outline(text string) (lines []*outlineLine) {
 // findInOutline finds secrets that are linked to their name only by indentation: the data of a Secret, the value of a
 // name/value entry, and a value on the lines below its key.
 func (w *walker) findInOutline(r *results) {
-	if !strings.Contains(r.text, "\n") || !mentions(r.text) {
+	if !strings.Contains(r.text, "\n") || !hasNameStem(r.text) {
 		return
 	}
 	lines := outline(r.text)
@@ -76,24 +76,24 @@ func (w *walker) findInOutline(r *results) {
 			_, data, _ = strings.Cut(strings.Trim(l.value, "{} "), ":")
 		}
 		if l.secret != nil && !isBlock && (l.key != "" || l.parent.siblings != l.secret) {
-			if v := judgePayload(unquote(data)); v > l.secret.reported {
+			if v := checkPayload(unquote(data)); v > l.secret.reported {
 				l.secret.reported = v
 				r.add(RuleObject, l.at, v)
 			}
 		}
 		if word, _, _ := strings.Cut(l.value, " #"); l.key == "value" && startsWithAny(word, `"'`) {
-			r.add(RuleAssignment, l.at, judgeText(l.siblings.name, l.value))
+			r.add(RuleAssignment, l.at, checkText(l.siblings.name, l.value))
 		} else if l.key == "value" && isScalar(strings.TrimSpace(word)) && !startsWithAny(word, "|>{&*") {
-			r.add(RuleAssignment, l.at, judgeText(l.siblings.name, word))
+			r.add(RuleAssignment, l.at, checkText(l.siblings.name, word))
 		}
 		if (isBlock || l.value == "") && i+1 < len(lines) && consistsOf(l.key, nameBytes) && w.tier(l.key) != plain {
-			r.add(RuleAssignment, lines[i+1].at, l.judgeBelow(lines[i+1:]))
+			r.add(RuleAssignment, lines[i+1].at, l.checkBelow(lines[i+1:]))
 		}
 	}
 }
 
 // checkBelow checks a value that starts below its key: a block scalar or a single word.
-func (l *outlineLine) judgeBelow(below []*outlineLine) verdict {
+func (l *outlineLine) checkBelow(below []*outlineLine) verdict {
 	const maxBlock = 4096
 	var block []byte
 	for i := 0; i < len(below) && below[i].column > l.column && len(block) < maxBlock; i++ {
@@ -105,8 +105,8 @@ func (l *outlineLine) judgeBelow(below []*outlineLine) verdict {
 			return clean
 		}
 	}
-	namesObjects := tierOf(l.key) >= eitherOr && (first.isItem || strings.ContainsAny(value, " \n"))
-	return judgeText(l.key, value).when(!namesObjects && !strings.Contains(value, pemBegin))
+	namesObjects := tierOf(l.key) >= secretOrName && (first.isItem || strings.ContainsAny(value, " \n"))
+	return checkText(l.key, value).when(!namesObjects && !strings.Contains(value, pemBegin))
 }
 
 func isScalar(s string) bool { return !strings.ContainsAny(s, " \t") && !isCode(s) }

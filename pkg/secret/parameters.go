@@ -61,7 +61,7 @@ func (w *walker) helmParameters(helm map[string]any, hits []Hit, depth int) {
 		}
 	}
 	outer := w.path
-	for _, h := range tidy(inner.hits) {
+	for _, h := range sortAndDedupe(inner.hits) {
 		field := "value"
 		if len(h.Path) > 0 && h.Path[len(h.Path)-1].Key == redact.Mask {
 			field = "name"

@@ -97,7 +97,7 @@ func (d *Detector) Scan(tree any) []Hit {
 		// Where gitleaks' rules stopped depends on map order. Rescan without them for a deterministic result.
 		hits = append(w.root(tree), Hit{Rule: RuleUnscanned, Severity: finding.Error})
 	}
-	return d.limit.truncate(tidy(hits))
+	return d.limit.truncate(sortAndDedupe(hits))
 }
 
 // ScanText returns the hits in free text, such as the comments of a YAML file: PEM keys, URLs with a password,
@@ -109,11 +109,11 @@ func (d *Detector) ScanText(text string) []Hit {
 	for _, f := range w.search(text, false) {
 		w.hits = append(w.hits, Hit{Line: f.line, Rule: f.rule, Severity: f.verdict.severity()})
 	}
-	return d.limit.truncate(tidy(w.hits))
+	return d.limit.truncate(sortAndDedupe(w.hits))
 }
 
 // sortAndDedupe sorts the hits and keeps the most severe for each location and rule.
-func tidy(hits []Hit) []Hit {
+func sortAndDedupe(hits []Hit) []Hit {
 	slices.SortFunc(hits, func(a, b Hit) int {
 		return cmp.Or(Compare(a, b), cmp.Compare(b.verdict(), a.verdict()))
 	})

@@ -17,7 +17,7 @@ type shape struct {
 	before   string // must match the line up to the name or command
 	// pattern captures the value in its last matching group. It may also capture a group called "name".
 	pattern  string
-	judge    func(match) verdict // nil means checkPassword
+	check    func(match) verdict // nil means checkPassword
 	argv     bool                // also matches across list items, as inCommand shapes always do
 	fallback bool                // skips lines that an earlier row has reported
 
@@ -68,8 +68,8 @@ func newShapeTable(rows []shape) *shapeTable {
 		} else {
 			t.index.add(i, strings.Split(s.keywords, "|"))
 		}
-		if s.judge == nil {
-			s.judge = judgePassword
+		if s.check == nil {
+			s.check = checkPassword
 		}
 		s.compiled, s.compiledBefore = lazy(`(?m)`+s.pattern), lazy(s.before)
 	}
@@ -177,7 +177,7 @@ func (w *walker) try(s *shape, r *results, name string, part span) {
 		}
 		m.before, m.lead = r.text[max(0, start-2*maxName):start], r.text[start:at]
 		m.before = m.before[strings.LastIndexByte(m.before, '\n')+1:]
-		if v := s.judge(m); v != clean && s.compiledBefore().MatchString(m.before[max(0, len(m.before)-maxBefore):]) {
+		if v := s.check(m); v != clean && s.compiledBefore().MatchString(m.before[max(0, len(m.before)-maxBefore):]) {
 			r.add(s.rule, at, v)
 		}
 	}

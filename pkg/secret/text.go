@@ -44,7 +44,7 @@ func (r *results) line(at int) int {
 }
 
 // search runs all rules on text. It skips gitleaks' rules if the text is already reported because of its name.
-func (w *walker) search(text string, judged bool) (found []result) {
+func (w *walker) search(text string, reported bool) (found []result) {
 	for _, folded := range slices.Compact(foldings(text)) {
 		r := results{text: folded}
 		if w.inComment {
@@ -52,7 +52,7 @@ func (w *walker) search(text string, judged bool) (found []result) {
 		}
 		w.findInOutline(&r)
 		w.findShapes(&r, nil)
-		if !judged {
+		if !reported {
 			w.findLeaks(&r)
 		}
 		found = append(found, r.found...)
@@ -61,17 +61,17 @@ func (w *walker) search(text string, judged bool) (found []result) {
 }
 
 // text scans the content of a string, reports the hits and returns the most severe verdict.
-func (w *walker) text(s string, judged bool) verdict {
+func (w *walker) text(s string, reported bool) verdict {
 	if len(s) < minText {
 		return clean
 	}
 	if v, ok := w.documents(s); ok {
 		return v
 	}
-	worst := w.reportAll(w.search(s, judged))
+	worst := w.reportAll(w.search(s, reported))
 	if decoded, ok := decodeBase64(s); ok && w.level < maxLevel {
 		w.level++
-		worst = max(worst, w.text(decoded, judged))
+		worst = max(worst, w.text(decoded, reported))
 		w.level--
 	}
 	return worst

@@ -25,7 +25,7 @@ func (d *Detector) Texts(trees ...map[string]any) Texts {
 			v, _ := values.Lookup(tree, hit.Path)
 			text := strings.TrimSpace(asJSON(v))
 			if hit.Severity == finding.Error && hit.Inside == nil && len(text) >= shortest {
-				out = append(out, forms(text)...)
+				out = append(out, encodings(text)...)
 			}
 		}
 	}
@@ -54,7 +54,7 @@ func asJSON(v any) string {
 }
 
 // encodings returns the forms in which a template can output a secret: raw, by line, quoted, URL-escaped or base64.
-func forms(text string) []string {
+func encodings(text string) []string {
 	const longEnough = 8 // minimum length of a fragment
 	out := []string{text, url.QueryEscape(text), url.PathEscape(text)}
 	if inJSON, err := json.Marshal(text); err == nil {

@@ -46,14 +46,14 @@ var (
 // classify checks a value where a secret is expected. URLs are clean here; textShapes finds credentials in them.
 func classify(s string) verdict {
 	s = strings.TrimSpace(s)
-	if isNothing(s) || isFile(s) || urlForm().MatchString(s) {
+	if isTrivial(s) || isFile(s) || urlForm().MatchString(s) {
 		return clean
 	}
-	return judgePayload(s)
+	return checkPayload(s)
 }
 
 // checkPayload checks the data of a Secret. Unlike classify, it treats paths and URLs as secrets too.
-func judgePayload(s string) verdict {
+func checkPayload(s string) verdict {
 	switch s = strings.TrimSpace(s); {
 	case s == "", isReference(s):
 		return clean
@@ -64,7 +64,7 @@ func judgePayload(s string) verdict {
 }
 
 // isTrivial reports whether s is empty, a keyword such as "true" or "none", or a mask such as "***".
-func isNothing(s string) bool {
+func isTrivial(s string) bool {
 	return len(s) == 1 && !isAlnum(s[0]) || consistsOf(s, "*•") ||
 		isOneOf(strings.ToLower(s), "true", "false", "yes", "no", "on", "off", "null", "nil", "none", "undefined",
 			"{}", "[]", `""`, "''", "enabled", "disabled", "always", "never", "on_create")
@@ -75,12 +75,12 @@ func isPlaceholder(s string) bool {
 	if strings.HasPrefix(s, pemBegin) {
 		s = pemForm().ReplaceAllString(s, "$1")
 	}
-	return placeholderForm().MatchString(s) && (s[0] != '<' || !isMade(s[1:len(s)-1]))
+	return placeholderForm().MatchString(s) && (s[0] != '<' || !looksGenerated(s[1:len(s)-1]))
 }
 
 // isFile reports whether s names a file. Random base64 may start with a slash, so the parts must look like names.
 func isFile(s string) bool {
-	return len(s) <= 512 && fileForm().MatchString(s) && (rootForm().MatchString(s) || wordy(s))
+	return len(s) <= 512 && fileForm().MatchString(s) && (rootForm().MatchString(s) || isWordLike(s))
 }
 
 // isReference reports whether s is encrypted, or is or holds an expression that is resolved later.
@@ -116,7 +116,7 @@ func hasLiteralDefault(inner string) bool {
 }
 
 // checkTemplate checks the literal parts of a template: a default value, and random-looking text between expressions.
-func judgeTemplate(value string) verdict {
+func checkTemplate(value string) verdict {
 	if !containsOneOf(value, "{{", "${", "$(") {
 		return clean
 	}

@@ -100,7 +100,7 @@ func (w *walker) tier(name string) tier {
 // mapping scans a map. outer is the tier of its parent key, which is needed to find password: {value: x}.
 func (w *walker) mapping(m map[string]any, outer tier, depth int) {
 	above := w.label
-	judged := w.payloads(m, depth)
+	scanned := w.payloads(m, depth)
 	pair, valueKey := namedPair(m)
 	private := privatePart(m)
 	for k, v := range m {
@@ -112,7 +112,7 @@ func (w *walker) mapping(m map[string]any, outer tier, depth int) {
 		}
 		s, isString := v.(string)
 		switch {
-		case slices.Contains(judged, k):
+		case slices.Contains(scanned, k):
 		case w.keyAbove(1) == "encryptedData" && len(s) >= minSealed && consistsOf(s, base64Bytes):
 		case private != "" && k == private:
 			w.report(RulePrivateKey, literal)
@@ -120,18 +120,18 @@ func (w *walker) mapping(m map[string]any, outer tier, depth int) {
 		case isDockerKey(k) && w.dockerConfig(v):
 		case k == valueKey:
 			t := w.tier(pair)
-			if t == plain && outer != eitherOr { // credentials: [{name: user, value: admin}]
+			if t == plain && outer != secretOrName { // credentials: [{name: user, value: admin}]
 				t = outer
 			}
 			w.label = label{name: pair}
 			w.entry(RuleNamedEnv, t, v, m, depth)
 		case outer == passwords, isOneOf(k, "value", "plaintext", "plainText", "literal", "raw", "content"),
 			// Charts make a Secret of the variables under secrets: or secretEnv:.
-			isOneOf(outer, eitherOr, objectName) && envNameForm().MatchString(k):
+			isOneOf(outer, secretOrName, objectName) && envNameForm().MatchString(k):
 			w.label = above
 			w.entry(RuleNamedKey, outer, v, m, depth)
 		case isString && strings.EqualFold(k, "authorization"):
-			w.reportOrLeak(RuleAuthorization, judgeHeader(s), s)
+			w.reportOrLeak(RuleAuthorization, checkHeader(s), s)
 		default:
 			w.entry(RuleNamedKey, w.tierBelow(outer, k), v, m, depth)
 		}
@@ -151,8 +151,8 @@ func (w *walker) keyAbove(n int) string {
 // and in the template of an ExternalSecret or a SealedSecret.
 func (w *walker) tierBelow(outer tier, name string) tier {
 	t := w.tier(name)
-	inSecret := isOneOf(outer, eitherOr, objectName) || w.keyAbove(1) == "data" && w.keyAbove(2) == "template"
-	if t == plain && inSecret && !namesAnother(name, "user", "username", "login", "email", "account", "id", "key",
+	inSecret := isOneOf(outer, secretOrName, objectName) || w.keyAbove(1) == "data" && w.keyAbove(2) == "template"
+	if t == plain && inSecret && !isMetadataKey(name, "user", "username", "login", "email", "account", "id", "key",
 		"keys", "realm", "tenant", "domain", "region", "bucket") {
 		return hinted
 	}
@@ -181,9 +181,9 @@ func (w *walker) entry(rule string, t tier, v any, siblings map[string]any, dept
 	}
 	switch v := v.(type) {
 	case string:
-		named := t.judge(v, siblings)
+		named := t.check(v, siblings)
 		isScript := w.embedded && strings.Contains(w.keyAbove(0), " ") && isTextReference(v) // echo "password: $PW"
-		if named == literal && (isScript || w.namesKey(v) || isOneOf(t, eitherOr, objectName) && holdsOnlyNames(v)) {
+		if named == literal && (isScript || w.namesKey(v) || isOneOf(t, secretOrName, objectName) && holdsOnlyNames(v)) {
 			named = clean
 		}
 		if w.text(v, named != clean) < wellKnown { // a PEM key under "password" is one hit, not two
@@ -191,8 +191,8 @@ func (w *walker) entry(rule string, t tier, v any, siblings map[string]any, dept
 		}
 	case json.Number, float64, int64, int, uint64:
 		// A numeric password is a secret; max_tokens: 4096 is not.
-		if number := wholeNumber(v); t.digits() || len(number) >= minNumber {
-			w.reportOrLeak(rule, literal.when(t.digits()), number)
+		if number := wholeNumber(v); t.allowsNumbers() || len(number) >= minNumber {
+			w.reportOrLeak(rule, literal.when(t.allowsNumbers()), number)
 		}
 	case []any:
 		w.list(v, t, siblings, depth+1)
@@ -211,8 +211,8 @@ func (w *walker) namesKey(s string) bool {
 	if w.keyAbove(0) == "" || !isKeyName(s) || !keyMapForm().MatchString(above) {
 		return false
 	}
-	saysKeys := strings.Contains(strings.ToLower(above), "key") // a bare existingSecret could hold the password itself
-	return strings.ContainsAny(s, "-_.") && tierOf(s) != plain || s == w.keyAbove(0) || saysKeys && !isNoted(s)
+	mentionsKeys := strings.Contains(strings.ToLower(above), "key") // a bare existingSecret could hold the password itself
+	return strings.ContainsAny(s, "-_.") && tierOf(s) != plain || s == w.keyAbove(0) || mentionsKeys && !looksSecret(s)
 }
 
 // list scans a list. t is the tier of its parent key, as in passwords: [a, b].

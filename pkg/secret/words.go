@@ -47,7 +47,7 @@ func splitWords(name string) (words []string) {
 }
 
 // isWordLike reports whether s consists of words, as names do, rather than random letters and digits.
-func wordy(s string) bool {
+func isWordLike(s string) bool {
 	letterCount, digitCount, wordCount := 0, 0, 0
 	for segment := range strings.FieldsFuncSeq(s, isSeparator) {
 		humps, inHumps := 0, 0
@@ -69,7 +69,7 @@ func wordy(s string) bool {
 
 // isRandom reports whether s has at least length bytes, mixes digits with other characters, and is not word-like.
 func isRandom(s string, length int) bool {
-	return len(s) >= length && strings.ContainsAny(s, digits) && !consistsOf(s, digits) && !wordy(s)
+	return len(s) >= length && strings.ContainsAny(s, digits) && !consistsOf(s, digits) && !isWordLike(s)
 }
 
 // isCode reports whether an unquoted value is an expression of a program: a call, an index or a field.
@@ -79,7 +79,7 @@ func isCode(s string) bool {
 
 // looksSecret reports whether s differs from an ordinary word by a digit, a symbol or unusual capitalization. It cannot
 // distinguish "hunter" from "required". Terms such as SHA-256, versions and code count as ordinary words.
-func isNoted(s string) bool {
+func looksSecret(s string) bool {
 	bare, symbols := strings.TrimRight(s, "!?"), "#!@$%^&*+~?"
 	if strings.Contains(bare, "/") {
 		symbols = symbols[1:] // namespace/name#key is a reference
@@ -90,7 +90,7 @@ func isNoted(s string) bool {
 	case consistsOf(s, digits), strings.ContainsAny(bare, symbols):
 		return true
 	case !strings.ContainsAny(bare, digits):
-		return len(bare) >= minText && consistsOf(bare, letters) && !wordy(bare)
+		return len(bare) >= minText && consistsOf(bare, letters) && !isWordLike(bare)
 	}
 	parts := strings.FieldsFunc(bare, func(r rune) bool { return strings.ContainsRune("-_./:,", r) })
 	return slices.ContainsFunc(parts, func(part string) bool {
@@ -99,6 +99,6 @@ func isNoted(s string) bool {
 }
 
 // looksGenerated reports whether s looks like a generated secret, even without a secret-like name.
-func isMade(s string) bool {
-	return isRandom(s, minText) && isNoted(s) && !strings.ContainsAny(s, " \t\n") && !uuidForm().MatchString(s)
+func looksGenerated(s string) bool {
+	return isRandom(s, minText) && looksSecret(s) && !strings.ContainsAny(s, " \t\n") && !uuidForm().MatchString(s)
 }

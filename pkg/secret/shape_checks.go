@@ -31,32 +31,32 @@ var (
 )
 
 func always(match) verdict     { return literal }
-func byName(m match) verdict   { return judgeText(m.name, m.value) }
+func byName(m match) verdict   { return checkText(m.name, m.value) }
 func ifRandom(m match) verdict { return literal.when(isRandom(m.value, minToken)) }
 
-func ofValue(judge func(string) verdict) func(match) verdict {
-	return func(m match) verdict { return judge(m.value) }
+func ofValue(check func(string) verdict) func(match) verdict {
+	return func(m match) verdict { return check(m.value) }
 }
 
 // checkText checks a value in free text, where a shell or a program may expand references.
-func judgeText(name, value string) verdict {
+func checkText(name, value string) verdict {
 	value = unquote(strings.TrimRight(templateLiteral(value), `;)]},`))
 	isUsage := value == "string" || value == "stringArray" || // --password string, --password PASSWORD
 		strings.EqualFold(value, strings.TrimLeft(name, "-")) && value != strings.ToLower(value)
 	if isUsage || isTextReference(value) {
 		return clean
 	}
-	return tierOf(name).judge(value, nil)
+	return tierOf(name).check(value, nil)
 }
 
 // checkPassword checks a word that is a password because of its position.
-func judgePassword(m match) verdict {
+func checkPassword(m match) verdict {
 	m.name = "password"
-	return judgeOperand(m)
+	return checkOperand(m)
 }
 
 // checkOperand checks the word after a flag. It ignores another flag, shell syntax and prose.
-func judgeOperand(m match) verdict {
+func checkOperand(m match) verdict {
 	isProse := proseForm().MatchString(m.value) || startsWithAny(m.lead, "-") &&
 		strings.HasSuffix(strings.ToLower(m.before), "the ") && consistsOf(m.value, lowerCase+".,")
 	lead := strings.TrimRight(m.lead, " \t\r\n\\")
@@ -65,14 +65,14 @@ func judgeOperand(m match) verdict {
 	return byName(m).when(!isSyntax && (m.quoted || !isProse))
 }
 
-func judgeAttached(m match) verdict {
+func checkAttached(m match) verdict {
 	isOther := longFlagForm().MatchString(m.value) || syntaxForm().MatchString(m.value) ||
 		strings.HasSuffix(m.before, " -h ") || strings.HasSuffix(m.before, "/var/lib/")
-	return judgeText("password", m.value).when(!isOther && !startsWithAny(m.value, " \t")) // "-p" "x"
+	return checkText("password", m.value).when(!isOther && !startsWithAny(m.value, " \t")) // "-p" "x"
 }
 
 // checkFlag checks --name=value. If the flag is inside quotes or a list, the closing quote or a comma ends the value.
-func judgeFlag(m match) verdict {
+func checkFlag(m match) verdict {
 	switch opening := m.before[max(0, len(m.before)-1):]; {
 	case startsWithAny(opening, "[{,"):
 		m.value, _, _ = strings.Cut(m.value, ",")
@@ -83,15 +83,15 @@ func judgeFlag(m match) verdict {
 }
 
 // checkProperty checks -Dname=value. "changeit" is the default password of the JDK's key store.
-func judgeProperty(m match) verdict {
+func checkProperty(m match) verdict {
 	var isProperty bool
 	if m.name, isProperty = strings.CutPrefix(m.name, "-D"); unquote(strings.TrimRight(m.value, ",]}")) == "changeit" {
-		return min(judgeFlag(m), wellKnown).when(isProperty)
+		return min(checkFlag(m), wellKnown).when(isProperty)
 	}
-	return judgeFlag(m).when(isProperty)
+	return checkFlag(m).when(isProperty)
 }
 
-func judgeList(m match) (worst verdict) {
+func checkList(m match) (worst verdict) {
 	var items []any
 	for item := range strings.SplitSeq(m.value, ",") {
 		items = append(items, unquote(item))
@@ -102,52 +102,52 @@ func judgeList(m match) (worst verdict) {
 	return worst
 }
 
-func judgeLiteral(m match) verdict {
+func checkLiteral(m match) verdict {
 	key, value, _ := strings.Cut(m.value, "=")
 	_, last := nameWords(key)
 	isPublic := isOneOf(last, "user", "username", "name", "namespace", "host", "port", "type", "database", "region")
-	return judgeText("password", value).when(!isPublic)
+	return checkText("password", value).when(!isPublic)
 }
 
 // checkUser checks user:password. It ignores a numeric uid:gid, and formats such as date -u +%H:%M.
-func judgeUser(s string) verdict {
+func checkUser(s string) verdict {
 	user, pass, _ := strings.Cut(unquote(s), ":")
-	return judgeText("password", pass).when(user != "" && user[0] != '+' && !consistsOf(user+pass, digits))
+	return checkText("password", pass).when(user != "" && user[0] != '+' && !consistsOf(user+pass, digits))
 }
 
-func judgeSetting(m match) verdict { return byName(m).when(m.quoted || !isCode(m.value)) }
-func judgeClause(m match) verdict  { return judgeSetting(m).when(m.value != m.name) }
-func judgeInline(m match) verdict  { return byName(m).when(m.value != m.name && !isCode(m.value)) }
+func checkSetting(m match) verdict { return byName(m).when(m.quoted || !isCode(m.value)) }
+func checkClause(m match) verdict  { return checkSetting(m).when(m.value != m.name) }
+func checkInline(m match) verdict  { return byName(m).when(m.value != m.name && !isCode(m.value)) }
 
 // checkSQL checks a password in SQL. Upper case, the statement's start or the value distinguishes SQL from prose.
-func judgeSQL(m match) verdict {
+func checkSQL(m match) verdict {
 	name := strings.ToUpper(m.name)
 	if name != "PASSWORD" && name != "IDENTIFIED" {
 		return clean
 	}
-	looksSet := isNoted(m.value) || startsWithAny(m.after, ";")
+	looksSet := looksSecret(m.value) || startsWithAny(m.after, ";")
 	isSQL := name == m.name || name == "IDENTIFIED" && m.quoted && looksSet ||
 		(m.quoted || looksSet) && sqlForm().MatchString(m.before)
-	return judgeText("password", m.value).when(isSQL && (m.quoted || !isOneOf(m.value, "RANDOM", "VALUES")))
+	return checkText("password", m.value).when(isSQL && (m.quoted || !isOneOf(m.value, "RANDOM", "VALUES")))
 }
 
 // checkNextWord checks the word after "password", in a sentence or in a two-word line as in Fluent Bit's config.
-func judgeBeside(m match) verdict {
+func checkNextWord(m match) verdict {
 	name, value := strings.ToLower(m.name), m.word()
 	isLine := isOneOf(strings.TrimSpace(m.before), "", "ENV") && (m.after == "" || startsWithAny(m.after, "\r\n"))
 	isSet := isLine && strings.Contains(name, "passw") && tierOf(name) == password ||
 		isOneOf(name, "requirepass", "masterauth")
-	return judgeText("password", value).when(isSet && isNoted(value) && isAlnum(value[0]) ||
-		isOneOf(name, "password", "passwd", "passphrase") && isMade(value))
+	return checkText("password", value).when(isSet && looksSecret(value) && isAlnum(value[0]) ||
+		isOneOf(name, "password", "passwd", "passphrase") && looksGenerated(value))
 }
 
 // checkSentence checks "the api key is x". Most such sentences contain no secret, so x must look like a secret, or be a
 // single quoted word in a comment.
-func judgeSentence(m match) verdict {
+func checkSentence(m match) verdict {
 	inComment := m.walker.inComment || startsWithAny(strings.TrimSpace(m.before), "#")
 	value := m.word()
 	isQuote := inComment && m.quoted && !strings.ContainsAny(value, " \t")
-	if !isQuote && !isNoted(value) {
+	if !isQuote && !looksSecret(value) {
 		return clean
 	}
 	separator := separatorForm().FindStringSubmatch(m.lead)
@@ -162,7 +162,7 @@ func judgeSentence(m match) verdict {
 			break
 		}
 	}
-	return judgeText(name, value).when(separator[1] == "" || isNoted(value))
+	return checkText(name, value).when(separator[1] == "" || looksSecret(value))
 }
 
 // word returns the value without surrounding punctuation.
@@ -174,7 +174,7 @@ func (m match) word() string {
 }
 
 // checkURLPassword allows an unescaped "/", "?" or "#" in a password, unless a port or a host precedes it.
-func judgeURLPassword(m match) verdict {
+func checkURLPassword(m match) verdict {
 	s := m.value
 	isPath := strings.HasPrefix(m.lead, "://") && portForm().MatchString(s) ||
 		strings.ContainsAny(s, "/?#") && strings.Contains(expressionForm().ReplaceAllString(m.name, ""), "@")
@@ -182,20 +182,20 @@ func judgeURLPassword(m match) verdict {
 		s = plain
 	}
 	isRegexp := containsOneOf(s, "[^", ".*", ".+")
-	return judgePayload(s).when(!isPath && !isRegexp && !consistsOf(s, "*•"))
+	return checkPayload(s).when(!isPath && !isRegexp && !consistsOf(s, "*•"))
 }
 
 // checkHeader checks the value of an Authorization header. A plain word without a scheme is treated as a setting.
-func judgeHeader(value string) verdict {
+func checkHeader(value string) verdict {
 	parts := headerForm().FindStringSubmatch(strings.TrimSpace(value))
 	scheme, credentials := parts[1], parts[2]
 	isProse := isOneOf(strings.ToLower(credentials),
 		"token", "auth", "authentication", "authorization", "credentials", "bearer", "basic", "required", "header")
-	return classify(credentials).when(!isProse && !isTextReference(credentials) && (scheme != "" || !wordy(value)))
+	return classify(credentials).when(!isProse && !isTextReference(credentials) && (scheme != "" || !isWordLike(value)))
 }
 
 // checkPEM checks the text after the header of a private key. Line breaks may be real or escaped.
-func judgePEM(m match) verdict {
+func checkPEM(m match) verdict {
 	body, footer, _ := strings.Cut(m.after, "-----")
 	body = strings.NewReplacer(`\r`, "\n", `\n`, "\n", "\r", "", `\`, "", `"`, "", "'", "").Replace(body)
 	for line := range strings.Lines(body) {
