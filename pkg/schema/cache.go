@@ -17,9 +17,9 @@ const maxCached = 1_000
 type Cache struct {
 	documents fs.FS // for references; never changes, so the text alone identifies a schema
 
-	mu   sync.Mutex
-	kept map[string]*cached // by schema text
-	busy chan struct{}      // limits concurrent compilations to GOMAXPROCS
+	mu      sync.Mutex
+	entries map[string]*cached // by schema text
+	slots   chan struct{}      // limits concurrent compilations to GOMAXPROCS
 }
 
 type cached struct {
@@ -36,9 +36,9 @@ func (c *Cache) Compile(ctx context.Context, name string, data []byte) (*Schema,
 	entry := c.entry(data)
 	if entry.started.CompareAndSwap(false, true) {
 		go func() {
-			c.busy <- struct{}{}
+			c.slots <- struct{}{}
 			entry.schema, entry.err = Compile(name, data, WithDocuments(c.documents))
-			<-c.busy
+			<-c.slots
 			close(entry.ready)
 		}()
 	}
@@ -58,17 +58,17 @@ func (c *Cache) Compile(ctx context.Context, name string, data []byte) (*Schema,
 func (c *Cache) entry(data []byte) *cached {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if entry, ok := c.kept[string(data)]; ok {
+	if entry, ok := c.entries[string(data)]; ok {
 		return entry
 	}
-	if c.kept == nil || len(c.kept) >= maxCached {
-		c.kept = map[string]*cached{}
+	if c.entries == nil || len(c.entries) >= maxCached {
+		c.entries = map[string]*cached{}
 	}
-	if c.busy == nil {
-		c.busy = make(chan struct{}, runtime.GOMAXPROCS(0))
+	if c.slots == nil {
+		c.slots = make(chan struct{}, runtime.GOMAXPROCS(0))
 	}
 	entry := &cached{ready: make(chan struct{})}
-	c.kept[string(data)] = entry
+	c.entries[string(data)] = entry
 	return entry
 }
 
@@ -76,7 +76,7 @@ func (c *Cache) entry(data []byte) *cached {
 func (c *Cache) Len() int {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return len(c.kept)
+	return len(c.entries)
 }
 
 // Prepare warms the cache: it compiles the schemas of charts and their subcharts one at a time, and evicts all other
@@ -97,7 +97,7 @@ func (c *Cache) Prepare(ctx context.Context, charts []Chart) {
 	}
 	add(charts)
 	c.mu.Lock()
-	maps.DeleteFunc(c.kept, func(_ string, entry *cached) bool { return !wanted[entry] })
+	maps.DeleteFunc(c.entries, func(_ string, entry *cached) bool { return !wanted[entry] })
 	c.mu.Unlock()
 	for _, chart := range compile {
 		_, _ = c.Compile(ctx, chart.Name, chart.Schema) // the error is reported when the schema is used

@@ -33,21 +33,21 @@ type ChartReport struct {
 // accepts the values if the report has neither violations nor errors.
 func (c *Cache) ForChart(ctx context.Context, chart Chart, tree map[string]any) ChartReport {
 	var report ChartReport
-	c.chart(ctx, &report, chart, chart.Name, tree, nil)
+	c.validateChart(ctx, &report, chart, chart.Name, tree, nil)
 	slices.SortStableFunc(report.Violations, Violation.compare)
 	report.Report = truncated(report.Violations, report.More)
 	slices.SortFunc(report.Errors, func(a, b *Error) int { return cmp.Compare(a.Name, b.Name) })
 	return report
 }
 
-func (c *Cache) chart(ctx context.Context, report *ChartReport, chart Chart, name string, tree map[string]any, at values.Path) {
+func (c *Cache) validateChart(ctx context.Context, report *ChartReport, chart Chart, name string, tree map[string]any, at values.Path) {
 	if len(at) > maxCharts {
 		report.Errors = append(report.Errors, &Error{Name: name, Err: ErrLimit,
 			Message: fmt.Sprintf("subcharts nest deeper than %d", maxCharts), Next: "tell the chart's maintainers"})
 		return
 	}
 	if chart.Schema != nil {
-		c.one(ctx, report, chart.Schema, name, tree, at)
+		c.validateSchema(ctx, report, chart.Schema, name, tree, at)
 	}
 	for _, sub := range chart.Subcharts {
 		v := tree[sub.Name]
@@ -60,11 +60,11 @@ func (c *Cache) chart(ctx context.Context, report *ChartReport, chart Chart, nam
 				Message: "subchart values must be a map"})
 			continue
 		}
-		c.chart(ctx, report, sub, name+"/"+sub.Name, m, at.Key(sub.Name))
+		c.validateChart(ctx, report, sub, name+"/"+sub.Name, m, at.Key(sub.Name))
 	}
 }
 
-func (c *Cache) one(ctx context.Context, report *ChartReport, text []byte, name string, tree map[string]any, at values.Path) {
+func (c *Cache) validateSchema(ctx context.Context, report *ChartReport, text []byte, name string, tree map[string]any, at values.Path) {
 	s, err := c.Compile(ctx, name, text)
 	var found Report
 	if err == nil {

@@ -39,7 +39,7 @@ type Schema struct {
 	read      int            // total bytes of the referenced documents
 	parts     int            // total subschemas, including referenced documents
 
-	turn     chan struct{} // held while compiled is in use, which shares budget
+	lock     chan struct{} // held while compiled is in use, which shares budget
 	compiled *jsonschema.Schema
 	budget   *budget
 }
@@ -52,7 +52,7 @@ func (s *Schema) Warnings() []string { return slices.Clone(s.warnings) }
 // local copies; see WithDocuments.
 func Compile(name string, data []byte, options ...Option) (*Schema, error) {
 	fail := func(kind error, format string, args ...any) (*Schema, error) {
-		return nil, &Error{Name: name, Message: fmt.Sprintf(format, args...), Next: tellVendor, Err: kind}
+		return nil, &Error{Name: name, Message: fmt.Sprintf(format, args...), Next: reportToVendor, Err: kind}
 	}
 	if len(data) > MaxSize {
 		return fail(ErrLimit, "the schema is too large: %d bytes, limit %d", len(data), MaxSize)
@@ -64,9 +64,9 @@ func Compile(name string, data []byte, options ...Option) (*Schema, error) {
 	if nesting(doc, 0) > maxNesting {
 		return fail(ErrLimit, "the schema is nested deeper than %d", maxNesting)
 	}
-	said, isMap := doc.(map[string]any)
-	_, drafted := said["$schema"]
-	s := &Schema{name: name, turn: make(chan struct{}, 1), budget: &budget{}, others: map[string]any{}}
+	root, isMap := doc.(map[string]any)
+	_, drafted := root["$schema"]
+	s := &Schema{name: name, lock: make(chan struct{}, 1), budget: &budget{}, others: map[string]any{}}
 	for _, option := range options {
 		option(s)
 	}
@@ -78,7 +78,7 @@ func Compile(name string, data []byte, options ...Option) (*Schema, error) {
 	}
 	if e := s.compile(); e != nil {
 		if !drafted && isMap && !errors.Is(e, ErrReference) {
-			e.Next = s.olderDraft(said, e.Next)
+			e.Next = s.olderDraft(root, e.Next)
 		}
 		return nil, e
 	}
@@ -154,7 +154,7 @@ func (s *Schema) compile() (failure *Error) {
 	defer func() {
 		// The library panics on some schemas that pass its metaschema. Helm fails on them too, with "unable to".
 		if r := recover(); r != nil {
-			failure = &Error{Name: s.name, Message: "the schema has a keyword of the wrong type", Next: tellVendor, Err: ErrInvalid}
+			failure = &Error{Name: s.name, Message: "the schema has a keyword of the wrong type", Next: reportToVendor, Err: ErrInvalid}
 		}
 	}()
 	if err := c.AddResource(address, bytes.NewReader(text)); err != nil {
@@ -182,7 +182,7 @@ func (s *Schema) warn(urn string) {
 
 // compileError converts a compile error of the library to an *Error.
 func (s *Schema) compileError(err error) *Error {
-	e := &Error{Name: s.name, Message: "the schema does not compile", Next: tellVendor, Err: ErrInvalid}
+	e := &Error{Name: s.name, Message: "the schema does not compile", Next: reportToVendor, Err: ErrInvalid}
 	var (
 		refused *Error
 		loop    jsonschema.InfiniteLoopError
@@ -204,7 +204,7 @@ func (s *Schema) compileError(err error) *Error {
 		}
 		if strings.HasSuffix(leaf.Message, "is not valid 'regex'") || strings.HasSuffix(leaf.Message, "is not valid regex") {
 			e.Err, e.Message = ErrRegexp, "a regular expression does not compile: "+shorten(leaf.Message)
-			e.Next = "Helm does not support lookahead or backreferences; " + tellVendor
+			e.Next = "Helm does not support lookahead or backreferences; " + reportToVendor
 		}
 	default:
 		var schemaError *jsonschema.SchemaError

@@ -14,7 +14,7 @@ var decimal = regexp.MustCompile(`\A[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d{1,6})?\
 // schema, but "1" in the values does not equal 1 in the schema.
 func (r *rewriter) constants(m map[string]any) {
 	if v, ok := m["const"].(string); ok && r.draft != 4 {
-		if n, ok := numberOf(v); ok && also(m, map[string]any{"enum": []any{v, n}}) {
+		if n, ok := numberOf(v); ok && addAllOf(m, map[string]any{"enum": []any{v, n}}) {
 			delete(m, "const")
 		}
 	}
@@ -24,7 +24,7 @@ func (r *rewriter) constants(m map[string]any) {
 	case len(list) > 0:
 		m["enum"] = r.enum(list)
 	case r.draft == 0: // an empty enum allows nothing, but the library ignores it
-		if also(m, map[string]any{"not": map[string]any{}}) {
+		if addAllOf(m, map[string]any{"not": map[string]any{}}) {
 			delete(m, "enum")
 		}
 	}
@@ -55,7 +55,7 @@ func (r *rewriter) enum(list []any) []any {
 }
 
 // addAllOf appends sub to the allOf of m. It returns false if m has an invalid allOf.
-func also(m, sub map[string]any) bool {
+func addAllOf(m, sub map[string]any) bool {
 	v, has := m["allOf"]
 	list, ok := v.([]any)
 	if has && (!ok || len(list) == 0) {
@@ -89,6 +89,6 @@ func numberOf(s string) (json.Number, bool) {
 func sameNumber(v any, n json.Number) bool {
 	m, _ := v.(json.Number)
 	a, ok := new(big.Rat).SetString(m.String())
-	b, also := new(big.Rat).SetString(n.String())
-	return ok && also && a.Cmp(b) == 0
+	b, okB := new(big.Rat).SetString(n.String())
+	return ok && okB && a.Cmp(b) == 0
 }

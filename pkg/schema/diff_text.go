@@ -17,7 +17,7 @@ func (c Change) Text() string {
 		}
 		return "removed; setting it has no effect"
 	}
-	text := c.what()
+	text := c.describe()
 	switch {
 	case c.Unknown:
 		text += "; cannot tell whether values break"
@@ -28,7 +28,7 @@ func (c Change) Text() string {
 }
 
 // describe describes the change of c.Keyword.
-func (c Change) what() string {
+func (c Change) describe() string {
 	either := func(narrowed, widened string) string {
 		if c.Kind == Widened {
 			return widened

@@ -39,4 +39,4 @@ func (e *Error) Error() string {
 // Unwrap returns the sentinel error.
 func (e *Error) Unwrap() error { return e.Err }
 
-const tellVendor = "report the faulty values.schema.json to the chart's maintainers, or validate without it"
+const reportToVendor = "report the faulty values.schema.json to the chart's maintainers, or validate without it"

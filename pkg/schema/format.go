@@ -43,7 +43,7 @@ func text(is func(string) bool) func(any) bool {
 }
 
 // libraryFormat checks s with a built-in format that behaves the same in Helm.
-func library(format, s string) bool { return jsonschema.Formats[format](s) }
+func libraryFormat(format, s string) bool { return jsonschema.Formats[format](s) }
 
 func isDuration(s string) bool {
 	return durationForm.MatchString(s) && s != "P" && !strings.HasSuffix(s, "T")
@@ -55,11 +55,11 @@ func isPeriod(s string) bool {
 	case !ok:
 		return false
 	case strings.HasPrefix(start, "P"):
-		return isDuration(start) && library("date-time", end)
+		return isDuration(start) && libraryFormat("date-time", end)
 	case strings.HasPrefix(end, "P"):
-		return library("date-time", start) && isDuration(end)
+		return libraryFormat("date-time", start) && isDuration(end)
 	}
-	return library("date-time", start) && library("date-time", end)
+	return libraryFormat("date-time", start) && libraryFormat("date-time", end)
 }
 
 func isHostname(s string) bool {
@@ -97,14 +97,14 @@ func isEmail(s string) bool {
 	}
 	address := domain[1 : len(domain)-1]
 	if six, ok := strings.CutPrefix(address, "IPv6:"); ok {
-		return library("ipv6", six)
+		return libraryFormat("ipv6", six)
 	}
 	return isIPv4(address)
 }
 
 func isURITemplate(s string) bool {
 	u, err := url.Parse(s)
-	if err != nil || !library("uri-template", s) {
+	if err != nil || !libraryFormat("uri-template", s) {
 		return false
 	}
 	for item := range strings.SplitSeq(u.RawPath, "/") {

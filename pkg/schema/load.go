@@ -34,10 +34,10 @@ func (s *Schema) load(ref string) (io.ReadCloser, error) {
 	case err == nil && u.Scheme == "urn":
 		s.warn(ref)
 		return io.NopCloser(strings.NewReader("true")), nil
-	case err != nil || placeOf(u) == "":
+	case err != nil || localPath(u) == "":
 		return nil, e
 	}
-	place := placeOf(u)
+	place := localPath(u)
 	root, err := s.document(place)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
@@ -49,14 +49,14 @@ func (s *Schema) load(ref string) (io.ReadCloser, error) {
 		return nil, e
 	}
 	s.others[ref], s.last = root, place
-	s.also(u, root)
+	s.registerID(u, root)
 	text, err := json.Marshal(root)
 	s.findDynamic(text)
 	return io.NopCloser(bytes.NewReader(text)), err
 }
 
 // registerID also stores a document under its own $id, which the library uses in error locations.
-func (s *Schema) also(u *url.URL, root any) {
+func (s *Schema) registerID(u *url.URL, root any) {
 	m, _ := root.(map[string]any)
 	for _, key := range []string{"$id", "id"} {
 		id, ok := m[key].(string)
@@ -112,7 +112,7 @@ func (s *Schema) document(place string) (any, error) {
 }
 
 // localPath returns the path of the local copy of u. It returns "" if u has a query, user info or an invalid path.
-func placeOf(u *url.URL) string {
+func localPath(u *url.URL) string {
 	if u.RawQuery != "" || u.User != nil || u.Opaque != "" {
 		return ""
 	}

@@ -29,9 +29,9 @@ func (r *reader) violations(e *jsonschema.ValidationError) []Violation {
 		var list []Violation
 		switch v.Keyword {
 		case "additionalProperties":
-			list = additional(v, at, m)
+			list = unknownKeys(v, at, m)
 		case "required":
-			list = missing(v, at, m)
+			list = missingKeys(v, at, m)
 		}
 		if len(list) > 0 {
 			return list
@@ -41,18 +41,18 @@ func (r *reader) violations(e *jsonschema.ValidationError) []Violation {
 	if v.Keyword == "dependencies" || v.Keyword == "dependentRequired" {
 		v.Near = r.schema.dependent(path, e.AbsoluteKeywordLocation)
 	}
-	if ofName(e.KeywordLocation) {
+	if inPropertyNames(e.KeywordLocation) {
 		v.Keyword, v.Message, v.Next = "propertyNames", "invalid key name: "+v.Message, globalHint(path)
 		return []Violation{v}
 	}
 	if v.Keyword == "type" {
-		v.Next = retype(at, value)
+		v.Next = typeHint(at, value)
 	}
 	return []Violation{v}
 }
 
 // typeHint suggests how to fix a value of the wrong type. It returns "" if it has no suggestion.
-func retype(at map[string]any, value any) string {
+func typeHint(at map[string]any, value any) string {
 	_, truth := value.(bool)
 	switch {
 	case value == nil && at["nullable"] == true:
@@ -64,7 +64,7 @@ func retype(at map[string]any, value any) string {
 }
 
 // inPropertyNames reports whether a location is inside the keyword propertyNames, rather than a property of that name.
-func ofName(location string) bool {
+func inPropertyNames(location string) bool {
 	list := tokens(location)
 	for i := 0; i < len(list); i++ {
 		switch list[i] {
@@ -78,7 +78,7 @@ func ofName(location string) bool {
 }
 
 // missingKeys returns a violation for each required key that m lacks.
-func missing(v Violation, at, m map[string]any) []Violation {
+func missingKeys(v Violation, at, m map[string]any) []Violation {
 	names, _ := at["required"].([]any)
 	var list []Violation
 	for _, item := range names {
@@ -104,18 +104,18 @@ func (s *Schema) dependent(path values.Path, location string) []values.Path {
 	if len(list) < 2 {
 		return nil
 	}
-	asking, last := list[len(list)-2], list[len(list)-1]
-	wanted, _ := s.at(location[:strings.LastIndexByte(location, '/')])[asking].([]any)
+	dependent, last := list[len(list)-2], list[len(list)-1]
+	wanted, _ := s.at(location[:strings.LastIndexByte(location, '/')])[dependent].([]any)
 	if i := index(last, len(wanted)); i >= 0 {
 		if key, ok := wanted[i].(string); ok {
-			return []values.Path{path.Key(key), path.Key(asking)}
+			return []values.Path{path.Key(key), path.Key(dependent)}
 		}
 	}
-	return []values.Path{path.Key(asking)}
+	return []values.Path{path.Key(dependent)}
 }
 
 // messageOf returns the message for a violation of keyword. original is the library's message.
-func messageOf(keyword, said string, at map[string]any) string {
+func messageOf(keyword, original string, at map[string]any) string {
 	const unknown = "does not match the schema" // the library's message could quote the value
 	if _, there := at[keyword]; !there && slices.Contains([]string{"const", "enum", "format", "pattern", "multipleOf"}, keyword) {
 		return unknown // the keyword is in a metaschema
@@ -134,13 +134,13 @@ func messageOf(keyword, said string, at map[string]any) string {
 	case "pattern":
 		return "does not match the pattern " + quoteJSON(at["pattern"])
 	case "minimum", "exclusiveMinimum", "maximum", "exclusiveMaximum":
-		said, _, _ = strings.Cut(said, " but found ")
-		return said
+		original, _, _ = strings.Cut(original, " but found ")
+		return original
 	case "multipleOf":
 		return "must be a multiple of " + quoteJSON(at["multipleOf"])
 	case "minLength", "maxLength":
-		said, _, _ = strings.Cut(said, ", but got ")
-		return said
+		original, _, _ = strings.Cut(original, ", but got ")
+		return original
 	case "minContains":
 		return "too few items match \"contains\""
 	case "maxContains":
@@ -148,16 +148,16 @@ func messageOf(keyword, said string, at map[string]any) string {
 	case "not":
 		return "forbidden by the schema's \"not\""
 	case "oneOf":
-		return "matches more than one oneOf alternative: " + strings.TrimPrefix(said, "valid against schemas at ")
+		return "matches more than one oneOf alternative: " + strings.TrimPrefix(original, "valid against schemas at ")
 	case "type", "required", "minProperties", "maxProperties", "minItems", "maxItems", "uniqueItems", "additionalItems",
 		"dependencies", "dependentRequired":
-		return shorten(said) // contains only types, counts and key names
+		return shorten(original) // contains only types, counts and key names
 	}
 	return unknown
 }
 
 // unknownKeys returns a violation for each key of m that the schema does not allow, with a spelling suggestion.
-func additional(v Violation, at, m map[string]any) []Violation {
+func unknownKeys(v Violation, at, m map[string]any) []Violation {
 	known, _ := at["properties"].(map[string]any)
 	byPattern, _ := at["patternProperties"].(map[string]any)
 	var patterns []*regexp.Regexp

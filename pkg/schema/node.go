@@ -20,7 +20,7 @@ type node struct {
 }
 
 func newNode(list ...*subschema) node {
-	n := node{may: together(slices.Clone(list)...).schemas}
+	n := node{may: applicable(slices.Clone(list)...).schemas}
 	seen := map[*subschema]bool{}
 	var add func(list ...*subschema)
 	add = func(list ...*subschema) {
@@ -59,7 +59,7 @@ func collect[T any](list []*subschema, pick func(*subschema) []T) (out []T) {
 // below returns the node of a child value. pick selects the child's subschemas.
 func (n node) below(pick func(*subschema) []*subschema) node {
 	out := newNode(collect(n.must, pick)...)
-	out.may = together(collect(n.may, pick)...).schemas
+	out.may = applicable(collect(n.may, pick)...).schemas
 	return out
 }
 

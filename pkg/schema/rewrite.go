@@ -17,12 +17,12 @@ const (
 type rewriter struct {
 	draft   int // 4, 6, 7, or 0 for later drafts
 	schemas int // subschemas seen
-	names   names
+	ids     idSet
 }
 
 // rewrite runs a rewriter on a document and counts its subschemas. It returns an error for a duplicate ID or anchor.
 func (s *Schema) rewrite(doc any) (root any, err error) {
-	r := rewriter{names: names{base: address, given: map[string]bool{}}}
+	r := rewriter{ids: idSet{base: address, seen: map[string]bool{}}}
 	if m, ok := doc.(map[string]any); ok {
 		draft, _ := m["$schema"].(string)
 		// Helm treats an unresolvable URN as a dialect that allows everything, and uses the latest draft.
@@ -41,8 +41,8 @@ func (s *Schema) rewrite(doc any) (root any, err error) {
 		}
 	}
 	root = r.schema(doc)
-	if r.names.twice != "" {
-		err = fmt.Errorf("two subschemas are named %q", shorten(r.names.twice))
+	if r.ids.duplicate != "" {
+		err = fmt.Errorf("two subschemas are named %q", shorten(r.ids.duplicate))
 	}
 	s.parts += r.schemas
 	return root, err
@@ -57,7 +57,7 @@ func (r *rewriter) schema(v any) any {
 		return v
 	}
 	r.schemas++
-	leave := r.names.enter(m, r.draft)
+	leave := r.ids.enter(m, r.draft)
 	r.below(m)
 	leave()
 	delete(m, "regexProperties") // a non-standard keyword of our library
@@ -72,7 +72,7 @@ func (r *rewriter) schema(v any) any {
 		if list, ok := m["enum"].([]any); ok {
 			m["enum"] = r.enum(list) // for the metaschema
 		}
-		return r.besideRef(m)
+		return r.refSiblings(m)
 	}
 	r.constants(m)
 	return m

@@ -55,23 +55,23 @@ func (s *Schema) Validate(ctx context.Context, tree map[string]any) (Report, err
 	}
 	done := make(chan outcome, 1)
 	go func() {
-		report, err := s.judge(ctx, tree, depth)
+		report, err := s.validate(ctx, tree, depth)
 		done <- outcome{report, err}
 	}()
 	select {
 	case o := <-done:
 		return o.report, o.err
 	case <-ctx.Done(): // one step can be slow, such as a pattern on a long string
-		return Report{}, s.late()
+		return Report{}, s.timeoutError()
 	}
 }
 
-func (s *Schema) late() *Error {
-	return &Error{Name: s.name, Err: ErrTime, Message: "schema validation timed out", Next: tellVendor}
+func (s *Schema) timeoutError() *Error {
+	return &Error{Name: s.name, Err: ErrTime, Message: "schema validation timed out", Next: reportToVendor}
 }
 
 // validate runs the library on tree and converts its errors to a Report.
-func (s *Schema) judge(ctx context.Context, tree map[string]any, depth int) (Report, error) {
+func (s *Schema) validate(ctx context.Context, tree map[string]any, depth int) (Report, error) {
 	err := s.run(ctx, s.compiled, tree, stepsFor(depth))
 	if err == nil {
 		return Report{}, nil
@@ -80,7 +80,7 @@ func (s *Schema) judge(ctx context.Context, tree map[string]any, depth int) (Rep
 	if !errors.As(err, &invalid) {
 		return Report{}, err
 	}
-	r := reader{schema: s, tree: tree, late: func() bool { return ctx.Err() != nil }}
+	r := reader{schema: s, tree: tree, canceled: func() bool { return ctx.Err() != nil }}
 	list := r.leaves(invalid)
 	slices.SortFunc(list, Violation.compare)
 	list = slices.CompactFunc(list, func(a, b Violation) bool { return a.compare(b) == 0 })
@@ -99,24 +99,24 @@ func (v Violation) compare(w Violation) int {
 // run calls the library with a step limit. It never shows a recovered panic, which could contain values.
 func (s *Schema) run(ctx context.Context, sub *subschema, v any, steps int) (err error) {
 	select {
-	case s.turn <- struct{}{}:
+	case s.lock <- struct{}{}:
 	case <-ctx.Done():
-		return s.late()
+		return s.timeoutError()
 	}
-	defer func() { <-s.turn }()
-	*s.budget = budget{left: steps, late: func() bool { return ctx.Err() != nil }}
+	defer func() { <-s.lock }()
+	*s.budget = budget{left: steps, canceled: func() bool { return ctx.Err() != nil }}
 	defer func() {
 		switch r := recover(); r.(type) {
 		case nil:
 		case overspent:
 			if ctx.Err() != nil {
-				err = s.late()
+				err = s.timeoutError()
 				return
 			}
-			err = &Error{Name: s.name, Err: ErrLimit, Next: tellVendor,
+			err = &Error{Name: s.name, Err: ErrLimit, Next: reportToVendor,
 				Message: fmt.Sprintf("schema validation exceeded %d steps", steps)}
 		default:
-			err = &Error{Name: s.name, Err: ErrInvalid, Next: tellVendor,
+			err = &Error{Name: s.name, Err: ErrInvalid, Next: reportToVendor,
 				Message: "a number in the schema or the values is out of range"}
 		}
 	}()
@@ -125,7 +125,7 @@ func (s *Schema) run(ctx context.Context, sub *subschema, v any, steps int) (err
 	var wrong jsonschema.InvalidJSONTypeError
 	switch {
 	case errors.As(err, &loop):
-		return &Error{Name: s.name, Err: ErrLoop, Next: tellVendor, Message: "the schema has a reference loop"}
+		return &Error{Name: s.name, Err: ErrLoop, Next: reportToVendor, Message: "the schema has a reference loop"}
 	case errors.As(err, &wrong):
 		return &Error{Name: s.name, Err: ErrInvalid, Message: "the values contain a non-JSON type: " + string(wrong)}
 	}

@@ -17,11 +17,11 @@ const maxLeaves = 10_000
 
 // reader converts the library's errors to violations.
 type reader struct {
-	schema *Schema
-	tree   map[string]any
-	late   func() bool // reports whether the context is done
-	more   int
-	count  int
+	schema   *Schema
+	tree     map[string]any
+	canceled func() bool // reports whether the context is done
+	more     int
+	count    int
 }
 
 // leaves returns the violations for the leaves of an error tree. For anyOf and oneOf it uses only the closest branch.
@@ -30,7 +30,7 @@ func (r *reader) leaves(e *jsonschema.ValidationError) []Violation {
 	case e.Message == "oneOf failed", e.Message == "anyOf failed":
 		return r.alternatives(e)
 	case len(e.Causes) == 0, keywordOf(pointerOf(e)) == "minContains":
-		if r.count++; r.count > maxLeaves || r.late() {
+		if r.count++; r.count > maxLeaves || r.canceled() {
 			r.more++
 			return nil
 		}
@@ -46,14 +46,14 @@ func (r *reader) leaves(e *jsonschema.ValidationError) []Violation {
 // alternatives returns the violations for a value that matches no branch of an anyOf or oneOf. If every branch rejects
 // its type, the violation lists the allowed types. Otherwise the violations are those of the closest branch.
 func (r *reader) alternatives(e *jsonschema.ValidationError) []Violation {
-	list := r.fittest(e)
+	list := r.closest(e)
 	for i := range list {
 		list[i].Choice = e.InstanceLocation + " " + pointerOf(e)
 	}
 	return list
 }
 
-func (r *reader) fittest(e *jsonschema.ValidationError) []Violation {
+func (r *reader) closest(e *jsonschema.ValidationError) []Violation {
 	path, _ := resolve(r.tree, tokens(e.InstanceLocation))
 	var best []Violation
 	var wanted []string
@@ -72,7 +72,7 @@ func (r *reader) fittest(e *jsonschema.ValidationError) []Violation {
 			types, _, _ := strings.Cut(strings.TrimPrefix(list[i].Message, "expected "), ", but got ")
 			wanted = append(wanted, strings.Split(types, " or ")...)
 		}
-		if best == nil || fit(list, path) < fit(best, path) {
+		if best == nil || mismatch(list, path) < mismatch(best, path) {
 			best = list
 		}
 	}
@@ -97,7 +97,7 @@ func (r *reader) fittest(e *jsonschema.ValidationError) []Violation {
 
 // mismatch scores a branch by its violations; lower is closer. A wrong type weighs most, then a const or enum mismatch,
 // which usually selects the branch, then the number of violations.
-func fit(list []Violation, at values.Path) int {
+func mismatch(list []Violation, at values.Path) int {
 	badness := len(list)
 	for _, v := range list {
 		depth := len(v.Path) - len(at)

@@ -6,7 +6,7 @@ import (
 )
 
 // maxApplicable limits the subschemas collected for one Place.
-const maxTogether = 1_000
+const maxApplicable = 1_000
 
 // Place holds the subschemas that can apply at one path in the values. The zero Place has no subschemas.
 type Place struct {
@@ -14,7 +14,7 @@ type Place struct {
 }
 
 // Root returns the Place of the top-level values.
-func (s *Schema) Root() Place { return together(s.compiled) }
+func (s *Schema) Root() Place { return applicable(s.compiled) }
 
 // Join returns a Place with the subschemas of both p and other.
 func (p Place) Join(other Place) Place {
@@ -36,7 +36,7 @@ func (p Place) Key(key string) (Place, bool) {
 			}
 		}
 	}
-	return together(found...), len(found) > 0
+	return applicable(found...), len(found) > 0
 }
 
 // Names returns the property names that are declared at p, sorted.
@@ -56,10 +56,10 @@ func (p Place) Free() bool {
 }
 
 // applicable returns the given subschemas and all that can apply to the same value, through references or branches.
-func together(list ...*subschema) Place {
+func applicable(list ...*subschema) Place {
 	seen := map[*subschema]bool{}
 	var out []*subschema
-	for len(list) > 0 && len(out) < maxTogether {
+	for len(list) > 0 && len(out) < maxApplicable {
 		s := list[0]
 		list = list[1:]
 		if s == nil || seen[s] {

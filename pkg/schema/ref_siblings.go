@@ -4,7 +4,7 @@ import "maps"
 
 // refSiblings rewrites the siblings of a $ref in drafts 6 and 7. The drafts ignore all siblings, but Helm's library
 // enforces const, and compiles some of the subschemas, so their references must resolve.
-func (r *rewriter) besideRef(m map[string]any) any {
+func (r *rewriter) refSiblings(m map[string]any) any {
 	never := map[string]any{} // its keys start with NUL, so no YAML value matches
 	keys := []string{"contains", "propertyNames"}
 	if _, ok := m["if"]; ok && r.draft == 7 {

@@ -16,12 +16,12 @@ const (
 func stepsFor(depth int) int { return min(maxSteps, maxWork/max(1, depth*depth)) }
 
 // stepsPerCheck is the number of steps between checks for cancellation.
-const stepsPerLook = 256
+const stepsPerCheck = 256
 
 // budget counts the steps of one validation. The library cannot be canceled, so budget stops it with a panic.
 type budget struct {
-	left int
-	late func() bool // reports whether the context is done; may be nil
+	left     int
+	canceled func() bool // reports whether the context is done; may be nil
 }
 
 // overspent is the panic value of budget. Schema.run recovers it.
@@ -37,7 +37,7 @@ func (b *budget) Compile(_ jsonschema.CompilerContext, m map[string]any) (jsonsc
 
 // Validate counts one step.
 func (b *budget) Validate(jsonschema.ValidationContext, any) error {
-	if b.left--; b.left < 0 || b.left%stepsPerLook == 0 && b.late != nil && b.late() {
+	if b.left--; b.left < 0 || b.left%stepsPerCheck == 0 && b.canceled != nil && b.canceled() {
 		panic(overspent{}) //nolint:forbidigo // recovered in run; an error would not stop the library
 	}
 	return nil

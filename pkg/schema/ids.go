@@ -6,21 +6,21 @@ import (
 )
 
 // idSet collects the IDs and anchors in a schema. Helm's library rejects duplicates, and our version misses some.
-type names struct {
-	base  string          // the base URL of the current subschema
-	given map[string]bool // resolved against their base
-	twice string          // the alphabetically first duplicate, or ""
+type idSet struct {
+	base      string          // the base URL of the current subschema
+	seen      map[string]bool // resolved against their base
+	duplicate string          // the alphabetically first duplicate, or ""
 }
 
-func (n *names) add(name string) {
-	if n.given[name] && (n.twice == "" || name < n.twice) {
-		n.twice = name
+func (n *idSet) add(name string) {
+	if n.seen[name] && (n.duplicate == "" || name < n.duplicate) {
+		n.duplicate = name
 	}
-	n.given[name] = true
+	n.seen[name] = true
 }
 
 // enter records the ID and anchors of a subschema, and makes its ID the base. leave restores the previous base.
-func (n *names) enter(m map[string]any, draft int) (leave func()) {
+func (n *idSet) enter(m map[string]any, draft int) (leave func()) {
 	before := n.base
 	leave = func() { n.base = before }
 	word := "$id"
@@ -41,7 +41,7 @@ func (n *names) enter(m map[string]any, draft int) (leave func()) {
 		n.base = id
 		n.add(id)
 	}
-	if len(n.given) == 0 {
+	if len(n.seen) == 0 {
 		n.add(n.base) // a root without an ID
 	}
 	anchors := []string{anchor}
