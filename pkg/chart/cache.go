@@ -35,17 +35,17 @@ type resolved struct {
 var treeName = regexp.MustCompile(`^(?:git|sha256|files)-[0-9a-f]{40,64}$`)
 
 // staleAfter is the age at which an entry in tmp/ is assumed to belong to a killed process.
-const abandoned = 24 * time.Hour
+const staleAfter = 24 * time.Hour
 
-func (c cache) place(tree string) string { return filepath.Join(c.dir, "trees", tree) }
+func (c cache) treeDir(tree string) string { return filepath.Join(c.dir, "trees", tree) }
 
 func (c cache) has(tree string) bool {
-	info, err := os.Stat(c.place(tree))
+	info, err := os.Stat(c.treeDir(tree))
 	return treeName.MatchString(tree) && err == nil && info.IsDir()
 }
 
 // tempDir creates a private folder under tmp/. The caller must remove it.
-func (c cache) aside() (string, error) {
+func (c cache) tempDir() (string, error) {
 	for _, name := range []string{"tmp", "trees", "refs"} {
 		if err := os.MkdirAll(filepath.Join(c.dir, name), 0o700); err != nil {
 			return "", fmt.Errorf("create the chart cache: %w", err)
@@ -70,7 +70,7 @@ func (c cache) sweep(fresh string) {
 		return
 	}
 	for _, entry := range entries {
-		if info, err := entry.Info(); err == nil && now.ModTime().Sub(info.ModTime()) > abandoned {
+		if info, err := entry.Info(); err == nil && now.ModTime().Sub(info.ModTime()) > staleAfter {
 			_ = os.RemoveAll(filepath.Join(c.dir, "tmp", entry.Name()))
 		}
 	}
@@ -78,7 +78,7 @@ func (c cache) sweep(fresh string) {
 
 // fill calls write to populate an empty folder, then renames the folder to the tree name that write returns.
 func (c cache) fill(write func(dir string) (tree string, err error)) error {
-	dir, err := c.aside()
+	dir, err := c.tempDir()
 	if err != nil {
 		return err
 	}
@@ -91,7 +91,7 @@ func (c cache) fill(write func(dir string) (tree string, err error)) error {
 	if err != nil {
 		return err
 	}
-	if err := os.Rename(target, c.place(tree)); err != nil && !c.has(tree) {
+	if err := os.Rename(target, c.treeDir(tree)); err != nil && !c.has(tree) {
 		return fmt.Errorf("put %s into the chart cache: %w", tree, err)
 	}
 	return nil
@@ -99,7 +99,7 @@ func (c cache) fill(write func(dir string) (tree string, err error)) error {
 
 // withFile calls use with a temporary file that holds data.
 func (c cache) withFile(data []byte, use func(file string) error) error {
-	dir, err := c.aside()
+	dir, err := c.tempDir()
 	if err != nil {
 		return err
 	}
@@ -112,14 +112,14 @@ func (c cache) withFile(data []byte, use func(file string) error) error {
 }
 
 // saveRef records what a reference resolved to.
-func (c cache) remember(key string, r resolved) error {
+func (c cache) saveRef(key string, r resolved) error {
 	data, _ := json.Marshal(r) // strings and a boolean always encode
-	return c.withFile(data, func(file string) error { return os.Rename(file, c.note(key)) })
+	return c.withFile(data, func(file string) error { return os.Rename(file, c.refFile(key)) })
 }
 
 // loadRef returns what a reference last resolved to. A corrupt file counts as missing.
-func (c cache) recall(key string) (r resolved, ok bool, err error) {
-	data, err := os.ReadFile(c.note(key))
+func (c cache) loadRef(key string) (r resolved, ok bool, err error) {
+	data, err := os.ReadFile(c.refFile(key))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return resolved{}, false, fmt.Errorf("read the chart cache: %w", err)
 	}
@@ -127,6 +127,6 @@ func (c cache) recall(key string) (r resolved, ok bool, err error) {
 	return r, ok, nil
 }
 
-func (c cache) note(key string) string { return filepath.Join(c.dir, "refs", key+".json") }
+func (c cache) refFile(key string) string { return filepath.Join(c.dir, "refs", key+".json") }
 
 func digestOf(data []byte) string { return fmt.Sprintf("%x", sha256.Sum256(data)) }

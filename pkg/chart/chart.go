@@ -35,8 +35,8 @@ type Chart struct {
 		err   error
 	}
 
-	once   sync.Once // guards pruning
-	spared *spared
+	once    sync.Once // guards pruning
+	pruning *pruner
 }
 
 // Name returns the chart's name and version: web-1.2.3.

@@ -18,11 +18,11 @@ func (c *Chart) Effective(user map[string]any) (map[string]any, error) {
 // coalesce processes dependencies and merges supplied with the defaults. It modifies only own, a clone of c.chart.
 func (c *Chart) coalesce(own *chart.Chart, supplied map[string]any) (map[string]any, error) {
 	if err := c.library().Process(own, supplied); err != nil {
-		return nil, fmt.Errorf("process dependencies of chart %s: %w", own.Name(), refusal(c.chart, err, supplied))
+		return nil, fmt.Errorf("process dependencies of chart %s: %w", own.Name(), redactCoalesceError(c.chart, err, supplied))
 	}
 	effective, err := c.library().Coalesce(own, supplied)
 	if err != nil {
-		return nil, fmt.Errorf("coalesce values of chart %s: %w", own.Name(), refusal(c.chart, err, supplied))
+		return nil, fmt.Errorf("coalesce values of chart %s: %w", own.Name(), redactCoalesceError(c.chart, err, supplied))
 	}
 	return effective, nil
 }
@@ -45,19 +45,19 @@ func (e *RefusedError) Error() string {
 var typeMismatch = regexp.MustCompile(`^type mismatch on ([^:]*): `)
 
 // redactCoalesceError replaces Helm's error, which names only the subchart, with a *RefusedError with the full path.
-func refusal(c *chart.Chart, err error, user map[string]any) error {
+func redactCoalesceError(c *chart.Chart, err error, user map[string]any) error {
 	m := typeMismatch.FindStringSubmatch(err.Error())
 	if m == nil {
 		return &RefusedError{}
 	}
-	if path := noMap(c, m[1], user, nil); path != nil {
+	if path := findNonMap(c, m[1], user, nil); path != nil {
 		return &RefusedError{Path: path}
 	}
 	return &RefusedError{Path: values.Path{}.Key(m[1])} // the bad value is in the chart's defaults
 }
 
 // findNonMap returns the path at which user gives the named subchart a value that is not a map, or nil.
-func noMap(c *chart.Chart, name string, user map[string]any, at values.Path) values.Path {
+func findNonMap(c *chart.Chart, name string, user map[string]any, at values.Path) values.Path {
 	for _, sub := range c.Dependencies() {
 		for _, key := range keysOf(c, sub) {
 			v, ok := user[key]
@@ -68,7 +68,7 @@ func noMap(c *chart.Chart, name string, user map[string]any, at values.Path) val
 			case !isMap:
 				continue
 			}
-			if path := noMap(sub, name, m, at.Key(key)); path != nil {
+			if path := findNonMap(sub, name, m, at.Key(key)); path != nil {
 				return path
 			}
 		}

@@ -36,7 +36,7 @@ func raw(c *chart.Chart, name string) []byte {
 }
 
 // subchart returns the Defaults of sub. d must be the Defaults of parent.
-func (d *Defaults) in(parent, sub *chart.Chart) *Defaults {
+func (d *Defaults) subchart(parent, sub *chart.Chart) *Defaults {
 	return defaultsIn(sub, path.Join(path.Dir(d.File), chartutil.ChartsDir, folderOf(parent, sub)))
 }
 
@@ -51,7 +51,7 @@ func folderOf(parent, sub *chart.Chart) string {
 		case inside && rest == chartutil.ChartfileName && bytes.Equal(f.Data, own):
 			return folder
 		case !inside && strings.HasSuffix(name, packageSuffix) && strings.HasPrefix(name, sub.Name()):
-			if files, err := loader.LoadArchiveFiles(bytes.NewReader(f.Data)); err == nil && holds(files, own) {
+			if files, err := loader.LoadArchiveFiles(bytes.NewReader(f.Data)); err == nil && hasChartfile(files, own) {
 				return name
 			}
 		}
@@ -59,7 +59,7 @@ func folderOf(parent, sub *chart.Chart) string {
 	return sub.Name()
 }
 
-func holds(files []*loader.BufferedFile, chartfile []byte) bool {
+func hasChartfile(files []*loader.BufferedFile, chartfile []byte) bool {
 	for _, f := range files {
 		if f.Name == chartutil.ChartfileName {
 			return bytes.Equal(f.Data, chartfile)

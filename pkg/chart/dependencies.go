@@ -51,7 +51,7 @@ func (s *Store) build(ctx context.Context, l *Located, c *chart.Chart) error {
 		source := Source{RepoURL: d.Repository, Chart: d.Name, Revision: d.Version}
 		if c.Lock != nil {
 			i := slices.IndexFunc(c.Lock.Dependencies, func(locked *chart.Dependency) bool {
-				return locked != nil && locked.Name == d.Name && fits(locked.Version, d.Version)
+				return locked != nil && locked.Name == d.Name && satisfies(locked.Version, d.Version)
 			})
 			if i < 0 {
 				return errors.New("the lock file is out of sync with the dependencies; run helm dependency update")
@@ -90,7 +90,7 @@ func (s *Store) dependency(ctx context.Context, parent *Located, source Source) 
 		return nil, fmt.Errorf("dependency %s is outside the chart's repo", source.RepoURL)
 	}
 	sub, err := load(filepath.Join(parent.Dir(), path), source.RepoURL)
-	if err == nil && !fits(sub.Version(), source.Revision) {
+	if err == nil && !satisfies(sub.Version(), source.Revision) {
 		err = fmt.Errorf("dependency %s has version %s, not %s", source.RepoURL, sub.Version(), source.Revision)
 	}
 	return sub, err

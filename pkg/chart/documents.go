@@ -37,7 +37,7 @@ func (in Rendering) documents(own *chart.Chart, files map[string][]string) ([]Do
 			}
 			d, keep, err := document(name, text, known)
 			if err != nil {
-				return nil, fmt.Errorf("%w: %w", ErrRender, yamlRefusal(err))
+				return nil, fmt.Errorf("%w: %w", ErrRender, redactYAMLError(err))
 			}
 			if keep {
 				out = append(out, d)

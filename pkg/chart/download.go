@@ -23,7 +23,7 @@ const (
 
 // withSafeRedirects returns a client that drops credentials on a redirect to another scheme or host. Go's default
 // client forwards them to subdomains.
-func confined(client *http.Client) *http.Client {
+func withSafeRedirects(client *http.Client) *http.Client {
 	out := *client
 	out.CheckRedirect = func(req *http.Request, via []*http.Request) error {
 		first := via[0].URL
@@ -90,7 +90,7 @@ func downloadError(err error, login string) error {
 	if large, ok := errors.AsType[*http.MaxBytesError](err); ok {
 		return fmt.Errorf("%w: larger than %d MiB", ErrUnfit, large.Limit>>20)
 	}
-	if absent(err) {
+	if isNotFound(err) {
 		return fmt.Errorf("%w: the server has no such chart or version", ErrNotFound)
 	}
 	if response, ok := errors.AsType[*errcode.ErrorResponse](err); ok {
@@ -111,7 +111,7 @@ func downloadError(err error, login string) error {
 }
 
 // isNotFound reports whether err is a 404, or a revision that is not a valid tag.
-func absent(err error) bool {
+func isNotFound(err error) bool {
 	response, answered := errors.AsType[*errcode.ErrorResponse](err)
 	return answered && response.StatusCode == http.StatusNotFound ||
 		errors.Is(err, errdef.ErrNotFound) || errors.Is(err, errdef.ErrInvalidReference)

@@ -10,7 +10,7 @@ import (
 
 // load loads the chart in dir with Helm's loader. origin identifies the chart in errors.
 func load(dir, origin string) (*Chart, error) {
-	if err := tooMany(dir); err != nil {
+	if err := checkSymlinks(dir); err != nil {
 		return nil, fmt.Errorf("load chart %s: %w", origin, err)
 	}
 	loaded, err := loader.LoadDir(dir)
@@ -22,7 +22,7 @@ func load(dir, origin string) (*Chart, error) {
 
 // checkSymlinks rejects a folder whose symlinks expand to more than maxFiles files. Helm's loader follows every link
 // and keeps all files in memory, so two links in each of 30 folders would make it read a billion files.
-func tooMany(dir string) error {
+func checkSymlinks(dir string) error {
 	left := maxFiles
 	var walk func(dir string, linked bool) error
 	walk = func(dir string, linked bool) error {

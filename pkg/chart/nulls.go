@@ -22,7 +22,7 @@ func NullsOf(version string) (differs string, charts bool) {
 		own      = "drops a null in chart defaults instead of keeping it or deleting the subchart's default"
 		unknown  = "is a different major version with untested null handling"
 	)
-	v := numbers(version)
+	v := parseVersion(version)
 	older := func(than ...int) bool { return slices.Compare(v, than) < 0 }
 	switch {
 	case v == nil:
@@ -42,7 +42,7 @@ func NullsOf(version string) (differs string, charts bool) {
 }
 
 // parseVersion parses a version such as v3.18.4. It returns nil if the version is invalid.
-func numbers(version string) []int {
+func parseVersion(version string) []int {
 	var out []int
 	core, _, _ := strings.Cut(strings.TrimPrefix(version, "v"), "-")
 	for part := range strings.SplitSeq(core, ".") {

@@ -99,7 +99,7 @@ func findTag(ctx context.Context, repository *remote.Repository, source Source) 
 	_, notRange := semver.NewConstraint(source.Revision)
 	if source.Chart == "" || notVersion == nil || notRange != nil {
 		found, err := resolve(source.Revision)
-		if err == nil || source.Chart != "" || notVersion == nil || notRange != nil || !absent(err) {
+		if err == nil || source.Chart != "" || notVersion == nil || notRange != nil || !isNotFound(err) {
 			return found, err
 		}
 	}

@@ -25,23 +25,23 @@ func (c *Chart) Title() string { return c.chart.Name() }
 // chart with its enabled subcharts. It returns the same errors as Effective. The values share memory with the chart's
 // defaults and must not be modified.
 func (c *Chart) Judged(user map[string]any) (map[string]any, Part, error) {
-	supplied, _ := spelled(user).(map[string]any)
+	supplied, _ := withJSONNumbers(user).(map[string]any)
 	if supplied == nil {
 		supplied = map[string]any{}
 	}
-	own, dug, holes := c.spare().dig(supplied, c.major)
-	effective, err := c.coalesce(own, dug)
+	own, pruned, stashed := c.pruner().prune(supplied, c.major)
+	effective, err := c.coalesce(own, pruned)
 	if err != nil {
 		return nil, Part{}, err
 	}
-	holes.fill(effective)
+	stashed.restore(effective)
 	return effective, partOf(own), nil
 }
 
 // Defaults is like Judged without user values, but includes disabled subcharts and their default values.
 func (c *Chart) Defaults() (map[string]any, Part, error) {
-	own := clone(c.spare().chart)
-	switchOn(own)
+	own := clone(c.pruner().chart)
+	enableAll(own)
 	effective, err := c.coalesce(own, map[string]any{})
 	if err != nil {
 		return nil, Part{}, err
@@ -50,7 +50,7 @@ func (c *Chart) Defaults() (map[string]any, Part, error) {
 }
 
 // enableAll removes the conditions and tags that can disable subcharts.
-func switchOn(c *chart.Chart) {
+func enableAll(c *chart.Chart) {
 	if c.Metadata != nil {
 		for _, d := range c.Metadata.Dependencies {
 			if d != nil {
@@ -59,12 +59,12 @@ func switchOn(c *chart.Chart) {
 		}
 	}
 	for _, sub := range c.Dependencies() {
-		switchOn(sub)
+		enableAll(sub)
 	}
 }
 
 // Whole returns the chart with all its subcharts, including disabled ones.
-func (c *Chart) Whole() Part { return partOf(c.spare().chart) }
+func (c *Chart) Whole() Part { return partOf(c.pruner().chart) }
 
 func partOf(c *chart.Chart) Part {
 	out := Part{Name: c.Name(), Schema: c.Schema}

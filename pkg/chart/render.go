@@ -99,13 +99,13 @@ func (c *Chart) render(in Rendering) ([]Document, error) {
 			return nil, fmt.Errorf("%w: values.schema.json refers to %q outside the chart, which is not fetched", ErrRender, ref)
 		}
 		if err := c.library().Validate(own, coalesced); err != nil {
-			return nil, fmt.Errorf("%w: %w", ErrRender, schemaRefusal(err.Error()))
+			return nil, fmt.Errorf("%w: %w", ErrRender, redactSchemaError(err.Error()))
 		}
 	}
 	release := sdk.Release{Name: in.Release, Namespace: in.Namespace, KubeVersion: in.KubeVersion, APIVersions: in.APIVersions}
 	files, err := c.library().Render(own, coalesced, release)
 	if err != nil {
-		return nil, fmt.Errorf("%w: %w", ErrRender, templateRefusal(err))
+		return nil, fmt.Errorf("%w: %w", ErrRender, redactTemplateError(err))
 	}
 	return in.documents(own, files)
 }
@@ -123,7 +123,7 @@ var (
 
 // redactTemplateError reduces a template error to its location and the function that failed. It also drops the messages
 // of `fail` and `required`, which often contain values.
-func templateRefusal(err error) error {
+func redactTemplateError(err error) error {
 	text := err.Error()
 	where := "a template"
 	if m := templatePlace.FindStringSubmatch(text); m != nil {
@@ -146,7 +146,7 @@ func templateRefusal(err error) error {
 }
 
 // redactSchemaError reduces a validation error to the paths of the invalid values.
-func schemaRefusal(text string) error {
+func redactSchemaError(text string) error {
 	var places []string
 	for _, m := range schemaPath.FindAllStringSubmatch(text, -1) {
 		places = append(places, "."+strings.ReplaceAll(strings.Trim(m[1], "/"), "/", "."))
@@ -164,7 +164,7 @@ func schemaRefusal(text string) error {
 }
 
 // redactYAMLError reduces a YAML error to the rendered file and line.
-func yamlRefusal(err error) error {
+func redactYAMLError(err error) error {
 	where, text := "a rendered file", err.Error()
 	if m := yamlPlace.FindStringSubmatch(text); m != nil {
 		where = path.Clean(m[1])

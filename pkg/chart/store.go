@@ -16,7 +16,7 @@ import (
 )
 
 // networkTimeout limits the time to resolve and download one chart.
-const networkTime = 5 * time.Minute
+const networkTimeout = 5 * time.Minute
 
 // Git fetches remote repos. pkg/gitrepo implements it.
 type Git interface {
@@ -66,7 +66,9 @@ func WithCache(dir string) Option { return func(s *Store) { s.cache = cache{dir:
 func WithGit(git Git) Option { return func(s *Store) { s.git = git } }
 
 // WithHTTP sets the HTTP client, but replaces its redirect policy. The default uses the environment's proxy settings.
-func WithHTTP(client *http.Client) Option { return func(s *Store) { s.http = confined(client) } }
+func WithHTTP(client *http.Client) Option {
+	return func(s *Store) { s.http = withSafeRedirects(client) }
+}
 
 // WithOffline disables network access.
 func WithOffline() Option { return func(s *Store) { s.offline = true } }
@@ -78,7 +80,7 @@ func WithHelmConfig(repositories, registry string) Option {
 
 // NewStore returns a Store. It does no I/O.
 func NewStore(options ...Option) *Store {
-	s := &Store{http: confined(&http.Client{}), helm: defaultHelmConfig()}
+	s := &Store{http: withSafeRedirects(&http.Client{}), helm: defaultHelmConfig()}
 	for _, option := range options {
 		option(s)
 	}
@@ -170,9 +172,9 @@ func (s *Store) lookUp(ctx context.Context, source Source, key string) (*tree, e
 		return nil, fmt.Errorf("%w: no cache folder to download into", ErrUnreachable)
 	}
 	if s.offline {
-		return s.remembered(source, key)
+		return s.fromCache(source, key)
 	}
-	ctx, cancel := context.WithTimeout(ctx, networkTime)
+	ctx, cancel := context.WithTimeout(ctx, networkTimeout)
 	defer cancel()
 	var (
 		r   resolved
@@ -189,15 +191,15 @@ func (s *Store) lookUp(ctx context.Context, source Source, key string) (*tree, e
 	if err != nil {
 		return nil, err
 	}
-	if err := s.cache.remember(key, r); err != nil {
+	if err := s.cache.saveRef(key, r); err != nil {
 		return nil, err
 	}
-	return &tree{dir: s.cache.place(r.Tree), origin: r.Origin}, nil
+	return &tree{dir: s.cache.treeDir(r.Tree), origin: r.Origin}, nil
 }
 
 // fromCache returns the tree that the source last resolved to, or ErrOffline.
-func (s *Store) remembered(source Source, key string) (*tree, error) {
-	r, ok, err := s.cache.recall(key)
+func (s *Store) fromCache(source Source, key string) (*tree, error) {
+	r, ok, err := s.cache.loadRef(key)
 	if err != nil {
 		return nil, err
 	}
@@ -207,7 +209,7 @@ func (s *Store) remembered(source Source, key string) (*tree, error) {
 	if !ok || !s.cache.has(r.Tree) {
 		return nil, ErrOffline
 	}
-	out := &tree{dir: s.cache.place(r.Tree), origin: r.Origin}
+	out := &tree{dir: s.cache.treeDir(r.Tree), origin: r.Origin}
 	if !r.Fixed {
 		out.note = fmt.Sprintf("offline: using the cached version of %s: %s", source, r.Origin)
 	}

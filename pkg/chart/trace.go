@@ -59,7 +59,7 @@ func (c *Chart) Trace(layers ...map[string]any) ([]Leaf, error) {
 	if err != nil {
 		return nil, err
 	}
-	err = c.library().Process(own, places(own)) // applies import-values, which ignores user values
+	err = c.library().Process(own, subchartMaps(own)) // applies import-values, which ignores user values
 	var out map[string]any
 	if err == nil {
 		out, err = c.library().Coalesce(own, marked)
@@ -109,7 +109,7 @@ func (t *tracer) walk(marked, effective map[string]any, at values.Path) error {
 		case isMap:
 			err = t.walk(m, below, at.Key(key))
 		default:
-			err = t.leaf(v, Leaf{Path: at.Key(key), Value: spelled(seen), Gone: !there}, from)
+			err = t.leaf(v, Leaf{Path: at.Key(key), Value: withJSONNumbers(seen), Gone: !there}, from)
 		}
 		if err != nil {
 			return err
@@ -121,19 +121,19 @@ func (t *tracer) walk(marked, effective map[string]any, at values.Path) error {
 // leaf adds a leaf that is not a map. v is its mark, or nil for a null. from lists the maps merged into its parent.
 func (t *tracer) leaf(v any, leaf Leaf, from []source) error {
 	key := leaf.Path[len(leaf.Path)-1].Key
-	var say []source
+	var sources []source
 	for _, s := range from {
 		m, _ := s.value.(map[string]any)
 		if item, has := m[key]; has {
 			s.path, s.value = s.path.Key(key), item
-			say = append(say, s)
+			sources = append(sources, s)
 		}
 	}
-	leaf.Entries = t.entries(say, leaf.Path)
+	leaf.Entries = t.entries(sources, leaf.Path)
 	decides := func(e Entry) bool { return e.Value == nil }
 	if id, ok := v.(mark); ok {
 		winner := t.sources[id]
-		if !values.Equal(leaf.Value, spelled(winner.value)) {
+		if !values.Equal(leaf.Value, withJSONNumbers(winner.value)) {
 			return fmt.Errorf("unexpected value at %s", leaf.Path)
 		}
 		decides = func(e Entry) bool {

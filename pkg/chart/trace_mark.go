@@ -17,14 +17,14 @@ const markKey = "\xff"
 
 // source is the origin and value of a mark.
 type source struct {
-	layer int    // -1 for a chart's defaults
-	node  *place // the chart, if layer is -1
+	layer int        // -1 for a chart's defaults
+	node  *chartNode // the chart, if layer is -1
 	path  values.Path
 	value any
 }
 
 // chartNode is a chart and the paths of its values. A chart with several aliases has several paths.
-type place struct {
+type chartNode struct {
 	defaults *Defaults
 	values   map[string]any
 	at       []values.Path
@@ -65,12 +65,12 @@ func (t *tracer) mark(tree map[string]any, at values.Path, s source) map[string]
 // processed returns the chart after Helm has applied conditions, tags and aliases, with marks in place of all defaults.
 func (t *tracer) processed(c *Chart, user map[string]any) (*chart.Chart, error) {
 	own := clone(c.chart)
-	known := map[*chart.Lock]*place{} // Helm copies charts, but keeps the Lock pointer
-	imports := map[string][]any{}     // keyed by a number stored in Repository, which Helm also keeps
+	known := map[*chart.Lock]*chartNode{} // Helm copies charts, but keeps the Lock pointer
+	imports := map[string][]any{}         // keyed by a number stored in Repository, which Helm also keeps
 	var note func(c *chart.Chart, file *Defaults)
 	note = func(c *chart.Chart, file *Defaults) {
 		c.Lock = &chart.Lock{}
-		known[c.Lock] = &place{defaults: file, values: c.Values}
+		known[c.Lock] = &chartNode{defaults: file, values: c.Values}
 		for _, d := range c.Metadata.Dependencies {
 			if d != nil {
 				d.Repository = strconv.Itoa(len(imports))
@@ -78,12 +78,12 @@ func (t *tracer) processed(c *Chart, user map[string]any) (*chart.Chart, error) 
 			}
 		}
 		for _, sub := range c.Dependencies() {
-			note(sub, file.in(c, sub))
+			note(sub, file.subchart(c, sub))
 		}
 	}
 	note(own, newDefaults(own))
 	if err := c.library().Process(own, values.Plain(user)); err != nil {
-		return nil, fmt.Errorf("process dependencies of chart %s: %w", own.Name(), refusal(c.chart, err, user))
+		return nil, fmt.Errorf("process dependencies of chart %s: %w", own.Name(), redactCoalesceError(c.chart, err, user))
 	}
 	done := map[*chart.Chart]bool{}
 	var restore func(c *chart.Chart, at values.Path)
@@ -106,10 +106,10 @@ func (t *tracer) processed(c *Chart, user map[string]any) (*chart.Chart, error) 
 
 // subchartMaps returns values with a map for each subchart, both under its parent and under every ancestor. Helm reads
 // both places to decide which nested subcharts are enabled.
-func places(c *chart.Chart) map[string]any {
+func subchartMaps(c *chart.Chart) map[string]any {
 	own, out := map[string]any{}, map[string]any{}
 	for _, sub := range c.Dependencies() {
-		below := places(sub)
+		below := subchartMaps(sub)
 		own[sub.Name()] = below
 		out = values.Merge(out, below)
 	}

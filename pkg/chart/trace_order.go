@@ -9,15 +9,15 @@ import (
 
 // entries sorts the sources of the leaf at a path by Helm's precedence: the highest layer, then the chart, then its
 // subcharts. Globals of an outer chart win over those of an inner chart. Imported values come last.
-func (t *tracer) entries(say []source, at values.Path) []Entry {
+func (t *tracer) entries(sources []source, at values.Path) []Entry {
 	type ranked struct {
 		Entry
 		rank []int
 	}
-	list := make([]ranked, 0, len(say))
-	for _, s := range say {
+	list := make([]ranked, 0, len(sources))
+	for _, s := range sources {
 		if s.layer < 0 {
-			s.value = spelled(s.value)
+			s.value = withJSONNumbers(s.value)
 		}
 		list = append(list, ranked{Entry{Layer: s.layer, Defaults: s.file(), Path: s.path, Value: s.value}, t.rank(s, at)})
 	}
@@ -41,7 +41,7 @@ func (t *tracer) rank(s source, at values.Path) []int {
 	}
 	best := []int{1, 0, 0} // the rank of an imported value
 	for _, base := range bases {
-		if up, ok := above(slices.Concat(base, s.path), at); ok {
+		if up, ok := visibleAt(slices.Concat(base, s.path), at); ok {
 			best = slices.MinFunc([][]int{best, {0, up, 0}}, slices.Compare)
 		}
 	}
@@ -53,7 +53,7 @@ func (t *tracer) rank(s source, at values.Path) []int {
 
 // visibleAt reports whether a value at the path "from" applies at the path "at", directly or as the global of an outer
 // chart. depth is the nesting depth of the chart whose global it is.
-func above(from, at values.Path) (depth int, ok bool) {
+func visibleAt(from, at values.Path) (depth int, ok bool) {
 	const global = "global"
 	isGlobal := func(s values.Step) bool { return s.Key == global }
 	i, j := slices.IndexFunc(from, isGlobal), slices.IndexFunc(at, isGlobal)

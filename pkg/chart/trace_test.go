@@ -34,7 +34,7 @@ func TestTraceOfAnyChart(t *testing.T) {
 				got = append(got, values.Leaf{Path: l.Path, Value: l.Value})
 			}
 		}
-		if diff := cmp.Diff(values.Leaves(spelled(want), nil), got); diff != "" && len(want) > 0 {
+		if diff := cmp.Diff(values.Leaves(withJSONNumbers(want), nil), got); diff != "" && len(want) > 0 {
 			t.Fatalf("other leaves (-effective +trace)\n%s", diff)
 		}
 		if diff := cmp.Diff(describe(build()), describe(c.chart)); diff != "" {
@@ -94,7 +94,7 @@ func without(c *chart.Chart, layers []map[string]any, l Leaf, to any) (v any, th
 				put(c.Values, e.Path, to)
 			}
 			for _, sub := range c.Dependencies() {
-				walk(sub, d.in(c, sub))
+				walk(sub, d.subchart(c, sub))
 			}
 		}
 		walk(c, newDefaults(c))

@@ -51,7 +51,7 @@ func untar(from io.Reader, to string, strip bool) error {
 		header, err := archive.Next()
 		switch {
 		case errors.Is(err, io.EOF):
-			return link(root, links)
+			return createLinks(root, links)
 		case err != nil:
 			return fmt.Errorf("%w: invalid or truncated tar archive", ErrUnfit)
 		case files == maxFiles:
@@ -123,7 +123,7 @@ func writeFile(root *os.Root, name string, from io.Reader, left int64) (int64, e
 }
 
 // createLinks creates the symlinks and checks their targets. It runs last, so that no file is written through a link.
-func link(root *os.Root, links map[string]string) error {
+func createLinks(root *os.Root, links map[string]string) error {
 	for name, target := range links {
 		if err := root.MkdirAll(filepath.FromSlash(path.Dir(name)), 0o700); err != nil {
 			return fmt.Errorf("%w: cannot create a folder for %q", ErrUnfit, name)

@@ -32,7 +32,7 @@ func (s *Store) inFolder(ctx context.Context, folder Folder, source Source) (*Lo
 	}
 	name := filepath.Base(filepath.FromSlash(source.Chart))
 	for _, dir := range []string{filepath.Join(folder.dir, name), filepath.Join(folder.dir, "charts", name)} {
-		if metadata, err := chartutil.LoadChartfile(filepath.Join(dir, chartutil.ChartfileName)); err == nil && metadata.Name == name && fits(metadata.Version, source.Revision) {
+		if metadata, err := chartutil.LoadChartfile(filepath.Join(dir, chartutil.ChartfileName)); err == nil && metadata.Name == name && satisfies(metadata.Version, source.Revision) {
 			return &Located{root: dir, dir: ".", origin: dir}, nil
 		}
 	}
@@ -112,7 +112,7 @@ func versions(at string) map[string]string {
 }
 
 // satisfies reports whether version equals revision or is in its range.
-func fits(version, revision string) bool {
+func satisfies(version, revision string) bool {
 	if version == revision {
 		return true
 	}
@@ -139,7 +139,7 @@ func (s *Store) unpackFile(ctx context.Context, file string) (*Located, error) {
 	if err := s.cache.unpack(data, packageTree(digest), true); err != nil {
 		return nil, fmt.Errorf("%s: %w", file, err)
 	}
-	root := s.cache.place(packageTree(digest))
+	root := s.cache.treeDir(packageTree(digest))
 	if err := hasChart(root, "."); err != nil {
 		return nil, fmt.Errorf("%s: %w", file, err)
 	}

@@ -17,43 +17,43 @@ import (
 // plain Helm.
 
 // placeholder replaces a pruned subtree. It holds an index into a stash.
-type hole string
+type placeholder string
 
 // pruner holds a chart that is prepared for pruning. Its defaults have json.Number numbers and are shared between runs.
-type spared struct {
+type pruner struct {
 	chart *chart.Chart
 	// reserved holds the keys that Helm reads itself. They are never pruned, at any depth.
 	reserved map[string]bool
 	// disabled turns pruning off. It is set if the chart uses import-values, or two subcharts share a key.
-	whole bool
+	disabled bool
 	// hasSchema is true if the chart or a subchart has a schema.
-	schemas bool
+	hasSchema bool
 	// subchartKeys holds the keys of all subcharts, at any depth.
-	places map[string]bool
+	subchartKeys map[string]bool
 }
 
 // pruner returns the chart's pruner, which is built on first use.
-func (c *Chart) spare() *spared {
+func (c *Chart) pruner() *pruner {
 	c.once.Do(func() {
-		s := &spared{chart: clone(c.chart), reserved: map[string]bool{"global": true, "tags": true}, places: map[string]bool{}}
+		s := &pruner{chart: clone(c.chart), reserved: map[string]bool{"global": true, "tags": true}, subchartKeys: map[string]bool{}}
 		s.prepare(s.chart)
-		c.spared = s
+		c.pruning = s
 	})
-	return c.spared
+	return c.pruning
 }
 
-func (s *spared) prepare(c *chart.Chart) {
-	if values, ok := spelled(c.Values).(map[string]any); ok {
+func (s *pruner) prepare(c *chart.Chart) {
+	if values, ok := withJSONNumbers(c.Values).(map[string]any); ok {
 		c.Values = values
 	}
-	s.schemas = s.schemas || c.Schema != nil
+	s.hasSchema = s.hasSchema || c.Schema != nil
 	if c.Metadata != nil {
 		for _, d := range c.Metadata.Dependencies {
 			if d == nil {
 				continue
 			}
 			s.reserved[d.Name], s.reserved[d.Alias] = true, true
-			s.whole = s.whole || len(d.ImportValues) > 0
+			s.disabled = s.disabled || len(d.ImportValues) > 0
 			for condition := range strings.SplitSeq(d.Condition, ",") {
 				for key := range strings.SplitSeq(strings.TrimSpace(condition), ".") {
 					s.reserved[key] = true
@@ -63,10 +63,10 @@ func (s *spared) prepare(c *chart.Chart) {
 	}
 	owner := map[string]*chart.Chart{}
 	for _, sub := range c.Dependencies() {
-		for _, key := range placesOf(c, sub) {
-			s.whole = s.whole || owner[key] != nil && owner[key] != sub
+		for _, key := range coalesceKeys(c, sub) {
+			s.disabled = s.disabled || owner[key] != nil && owner[key] != sub
 			owner[key] = sub
-			s.places[key] = true
+			s.subchartKeys[key] = true
 		}
 		s.reserved[sub.Name()] = true
 		s.prepare(sub)
@@ -74,36 +74,36 @@ func (s *spared) prepare(c *chart.Chart) {
 }
 
 // stash holds the subtrees that were pruned in one run.
-type holes []any
+type stash []any
 
 // prune returns pruned copies of the chart and the user values, and the stash that restores them.
-func (s *spared) dig(user map[string]any, major helm.Major) (*chart.Chart, map[string]any, *holes) {
-	own, h := clone(s.chart), &holes{}
-	if s.whole {
+func (s *pruner) prune(user map[string]any, major helm.Major) (*chart.Chart, map[string]any, *stash) {
+	own, h := clone(s.chart), &stash{}
+	if s.disabled {
 		return own, user, h
 	}
 	if !major.Is4() { // Helm 4 drops nulls at any depth of the defaults, so it needs them all
-		s.digChart(h, own, []map[string]any{user})
+		s.pruneChart(h, own, []map[string]any{user})
 	}
-	return own, s.digUser(h, s.chart, user, []map[string]any{s.chart.Values}), h
+	return own, s.pruneUser(h, s.chart, user, []map[string]any{s.chart.Values}), h
 }
 
 // pruneUser prunes the user values for chart c, or a nested map if c is nil. under holds the defaults at that path.
-func (s *spared) digUser(h *holes, c *chart.Chart, user map[string]any, under []map[string]any) map[string]any {
+func (s *pruner) pruneUser(h *stash, c *chart.Chart, user map[string]any, under []map[string]any) map[string]any {
 	out := make(map[string]any, len(user))
 	for key, v := range user {
 		out[key] = v
-		known, below := at(under, key)
+		known, below := childMaps(under, key)
 		m, isMap := v.(map[string]any)
 		_, isList := v.([]any)
 		switch sub := subchart(c, key); {
 		case isMap && sub != nil:
-			out[key] = s.digUser(h, sub, m, append(below, sub.Values))
+			out[key] = s.pruneUser(h, sub, m, append(below, sub.Values))
 		case s.reserved[key]:
 		case isList, isMap && !known:
 			out[key] = h.add(v)
 		case isMap && len(below) > 0:
-			out[key] = s.digUser(h, nil, m, below)
+			out[key] = s.pruneUser(h, nil, m, below)
 		}
 	}
 	return out
@@ -114,7 +114,7 @@ func subchart(c *chart.Chart, name string) *chart.Chart {
 		return nil
 	}
 	for _, sub := range c.Dependencies() {
-		if slices.Contains(placesOf(c, sub), name) {
+		if slices.Contains(coalesceKeys(c, sub), name) {
 			return sub
 		}
 	}
@@ -122,47 +122,47 @@ func subchart(c *chart.Chart, name string) *chart.Chart {
 }
 
 // coalesceKeys returns a subchart's aliases and its own name, which Helm uses before it applies the aliases.
-func placesOf(c, sub *chart.Chart) []string { return append(keysOf(c, sub), sub.Name()) }
+func coalesceKeys(c, sub *chart.Chart) []string { return append(keysOf(c, sub), sub.Name()) }
 
 // pruneChart prunes the defaults of c and its subcharts. over holds the values that override the defaults of c.
-func (s *spared) digChart(h *holes, c *chart.Chart, over []map[string]any) {
+func (s *pruner) pruneChart(h *stash, c *chart.Chart, over []map[string]any) {
 	above := append(over[:len(over):len(over)], c.Values)
 	for _, sub := range c.Dependencies() {
 		var below []map[string]any
-		for _, key := range placesOf(c, sub) {
+		for _, key := range coalesceKeys(c, sub) {
 			for _, tree := range above {
 				if m, ok := tree[key].(map[string]any); ok {
 					below = append(below, m)
 				}
 			}
 		}
-		s.digChart(h, sub, below)
+		s.pruneChart(h, sub, below)
 	}
-	c.Values = s.digMap(h, c.Values, over)
+	c.Values = s.pruneDefaults(h, c.Values, over)
 }
 
-func (s *spared) digMap(h *holes, defaults map[string]any, over []map[string]any) map[string]any {
+func (s *pruner) pruneDefaults(h *stash, defaults map[string]any, over []map[string]any) map[string]any {
 	out := make(map[string]any, len(defaults))
 	for key, v := range defaults {
 		out[key] = v
 		if s.reserved[key] {
 			continue
 		}
-		touched, below := at(over, key)
+		touched, below := childMaps(over, key)
 		m, isMap := v.(map[string]any)
 		_, isList := v.([]any)
 		switch {
 		case !touched && (isMap || isList):
 			out[key] = h.add(v)
 		case isMap && len(below) > 0:
-			out[key] = s.digMap(h, m, below)
+			out[key] = s.pruneDefaults(h, m, below)
 		}
 	}
 	return out
 }
 
 // childMaps reports whether any of the trees has key, and returns the maps under it.
-func at(trees []map[string]any, key string) (known bool, below []map[string]any) {
+func childMaps(trees []map[string]any, key string) (known bool, below []map[string]any) {
 	for _, tree := range trees {
 		v, ok := tree[key]
 		known = known || ok
@@ -173,21 +173,21 @@ func at(trees []map[string]any, key string) (known bool, below []map[string]any)
 	return known, below
 }
 
-func (h *holes) add(v any) hole {
+func (h *stash) add(v any) placeholder {
 	*h = append(*h, v)
-	return hole(strconv.Itoa(len(*h) - 1))
+	return placeholder(strconv.Itoa(len(*h) - 1))
 }
 
 // restore replaces the placeholders in tree with the original subtrees.
-func (h holes) fill(tree map[string]any) {
+func (h stash) restore(tree map[string]any) {
 	if len(h) == 0 {
 		return
 	}
 	for key, v := range tree {
 		switch x := v.(type) {
 		case map[string]any:
-			h.fill(x)
-		case hole:
+			h.restore(x)
+		case placeholder:
 			i, _ := strconv.Atoi(string(x)) // always a number; see add
 			tree[key] = h[i]
 		}
@@ -195,7 +195,7 @@ func (h holes) fill(tree map[string]any) {
 }
 
 // withJSONNumbers copies a tree, converting each number to a json.Number with Helm's float64 precision.
-func spelled(v any) any {
+func withJSONNumbers(v any) any {
 	switch x := v.(type) {
 	case map[string]any:
 		if x == nil {
@@ -203,13 +203,13 @@ func spelled(v any) any {
 		}
 		out := make(map[string]any, len(x))
 		for key, item := range x {
-			out[key] = spelled(item)
+			out[key] = withJSONNumbers(item)
 		}
 		return out
 	case []any:
 		out := make([]any, len(x))
 		for i := range x {
-			out[i] = spelled(x[i])
+			out[i] = withJSONNumbers(x[i])
 		}
 		return out
 	case float64:
@@ -219,7 +219,7 @@ func spelled(v any) any {
 		if err != nil {
 			return string(x) // unreachable: Helm has parsed the number
 		}
-		return spelled(f)
+		return withJSONNumbers(f)
 	}
 	return v
 }

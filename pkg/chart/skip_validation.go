@@ -5,14 +5,14 @@ import "helm.sh/helm/v3/pkg/chart"
 // Unjudged reports whether validation can be skipped: neither the chart nor a subchart has a schema, and Judged(user)
 // is certain to succeed.
 func (c *Chart) Unjudged(user map[string]any) bool {
-	s := c.spare()
-	return !s.schemas && !s.whole && s.mapsAt(user) && s.onlyMaps(s.chart, []map[string]any{user})
+	s := c.pruner()
+	return !s.hasSchema && !s.disabled && s.mapsAt(user) && s.onlyMaps(s.chart, []map[string]any{user})
 }
 
 // mapsAt reports whether tree has only maps under the keys of subcharts of any depth. Nested subcharts count because
 // Helm merges a chart's values over those of a subchart to decide which nested subcharts are enabled.
-func (s *spared) mapsAt(tree map[string]any) bool {
-	for key := range s.places {
+func (s *pruner) mapsAt(tree map[string]any) bool {
+	for key := range s.subchartKeys {
 		v, there := tree[key]
 		if _, isMap := v.(map[string]any); there && !isMap {
 			return false
@@ -22,14 +22,14 @@ func (s *spared) mapsAt(tree map[string]any) bool {
 }
 
 // onlyMaps reports whether the values of every subchart of c are maps, in the defaults and in over.
-func (s *spared) onlyMaps(c *chart.Chart, over []map[string]any) bool {
+func (s *pruner) onlyMaps(c *chart.Chart, over []map[string]any) bool {
 	if !s.mapsAt(c.Values) {
 		return false
 	}
 	over = append(over[:len(over):len(over)], c.Values)
 	for _, sub := range c.Dependencies() {
 		var below []map[string]any
-		for _, key := range placesOf(c, sub) {
+		for _, key := range coalesceKeys(c, sub) {
 			for _, tree := range over {
 				v, there := tree[key]
 				m, isMap := v.(map[string]any)
