@@ -11,19 +11,22 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Application judges what becomes of an Application: old is nil for one that is created. The rules are check.Application's, for the Applications that
-// check.Binds names, before or after the update; all others are allowed, and nothing is said. Who writes plays no part, and neither does status or operation.
+// Application validates the creation or update of an Application; old is nil on creation. It runs check.Application if
+// check.Binds selects the new Application. Any other Application is allowed, unless the update reverts a migration. The
+// requesting user, status and operation are ignored.
 //
-// Always allowed is an update that leaves what the rules read of the spec as it is, and any of an Application that is being deleted: Argo CD writes
-// its status through the same resource, and whoever stops the syncs of a broken app must not have to mend it first. One that is not moved yet gets
-// a warning. One that was moved may not go back to spec.source alone, unless it says why (argocd.AllowInlineAnnotation). Findings about metadata are warnings, since a change of metadata alone is never refused; the name of one that is
-// created is none of them, since it cannot be changed later.
+// An update is always allowed if it changes no spec field that a rule reads, or if the Application is being deleted.
+// Argo CD writes its status through the same resource, and users must be able to pause a broken app without fixing it.
+//
+// An unmigrated Application gets a warning. A migrated one may revert to spec.source only if it gives a reason in
+// argocd.AllowInlineAnnotation. Findings in metadata are warnings, because a change of metadata alone is never denied.
+// The exception is a wrong name on creation, because a name cannot be changed later.
 func Application(old, updated *argocd.Application) Verdict {
 	switch {
 	case old != nil && (old.Deleting() || sameJudged(old, updated)):
 		return Verdict{}
 	case !check.Binds(updated):
-		// Dropping the label and the value files in one update is a way back too.
+		// Removing the label and the value files in one update also reverts the migration.
 		return inlineVerdict(Verdict{}, old != nil && old.HasSources() && check.Binds(old), updated.AllowsInline())
 	}
 	created := old == nil
@@ -47,7 +50,8 @@ func Application(old, updated *argocd.Application) Verdict {
 	return out
 }
 
-// sameJudged tells that two Applications have the same in all parts of the spec that a rule reads. config/base/webhooks.yaml has the same list.
+// sameCheckedSpec reports whether a and b agree in every spec field that a rule reads. Keep the list in sync with
+// config/base/webhooks.yaml.
 func sameJudged(a, b *argocd.Application) bool {
 	for _, keys := range [][]string{{"source"}, {"sources"}, {"sourceHydrator"}, {"destination"}, {"project"}, {"syncPolicy", "syncOptions"}} {
 		at := values.Path{}.Key("spec")
@@ -63,7 +67,8 @@ func sameJudged(a, b *argocd.Application) bool {
 	return true
 }
 
-// denies tells whether an error of check.Application refuses an object: that of its spec, and the name of one that is made.
+// denies reports whether an error from check.Application denies the request. Errors in the spec do, and so does a wrong
+// name on creation.
 func denies(f finding.Finding, created bool) bool {
 	if !slices.Contains([]string{check.RuleShape, check.RuleOrder, check.RuleInline}, f.Rule) {
 		return false
@@ -71,7 +76,7 @@ func denies(f finding.Finding, created bool) bool {
 	return !strings.HasPrefix(f.Path, "metadata.") || created && f.Path == "metadata.name"
 }
 
-// advice is a finding that refuses nothing.
+// nonBlocking downgrades an error to a warning.
 func advice(f finding.Finding) finding.Finding {
 	if f.Severity == finding.Error {
 		f.Severity = finding.Warning
@@ -88,13 +93,13 @@ func inline(a *argocd.Application) bool {
 
 const sourcePath = "spec.source"
 
-// inlineVerdict is what is said to an Application of which Argo CD reads spec.source: nothing refuses one that is not moved yet, and the way back
-// of one that was needs a reason.
+// inlineVerdict adjusts v for an Application that uses spec.source, by turning its denials into warnings. If the update
+// reverts a migration, it adds a denial, or a warning if the Application gives a reason.
 func inlineVerdict(v Verdict, back, reason bool) Verdict {
 	var out Verdict
 	for _, f := range v.Denied {
 		if back && f.Rule == check.RuleInline && f.Path == sourcePath {
-			continue // which is told below
+			continue // replaced by the finding below
 		}
 		out.Warnings = append(out.Warnings, advice(f))
 	}
@@ -117,7 +122,8 @@ func inlineVerdict(v Verdict, back, reason bool) Verdict {
 	return out
 }
 
-// generated has the next step of each finding name what makes the Application: what is changed in the Application itself is put back.
+// referToApplicationSet points the next step of each finding at the ApplicationSet that generates the Application,
+// because its controller reverts direct edits.
 func generated(list []finding.Finding, set string) {
 	for i := range list {
 		next := fmt.Sprintf("change ApplicationSet %q, which generates this Application", set)

@@ -14,38 +14,41 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
-// DefaultBudget is how long schemas may take at admission: answers are to be there within a second, and the largest texts take half of one before.
+// DefaultBudget is the default time limit for schema validation. The webhook should respond within a second, and the
+// largest values take half a second before schema validation starts.
 const DefaultBudget = 400 * time.Millisecond
 
-// Judge judges custom values that are handed in. It is safe for goroutines.
+// Judge validates submitted custom values. It is safe for concurrent use.
 type Judge struct {
 	Detector *secret.Detector
 	Schemas  *schema.Cache
-	// UnknownChart is for values of a chart that nobody published, Unevaluable for those that its schema cannot judge, or not in time.
+	// UnknownChart applies when no schema is published for the chart. Unevaluable applies when the schema cannot be
+	// evaluated, or exceeds Budget.
 	UnknownChart, Unevaluable Policy
-	// Budget is how long schemas may take before Unevaluable holds; 0 is DefaultBudget. Whoever has no webhook's hurry gives more.
+	// Budget is the time limit for schema validation; 0 means DefaultBudget. Callers other than the webhook can allow
+	// more.
 	Budget time.Duration
-	// Helm is "3" or "4"; "" takes the version that each chart was published for.
+	// Helm is the major version, "3" or "4". If empty, each chart uses the version that it was published for.
 	Helm helm.Major
 }
 
-// Values are custom values of an app, and what they are judged by.
+// Values is the input of Judge.Values: an app's custom values and the context needed to validate them.
 type Values struct {
 	App app.ID
-	// Name is what findings call the text; "" is submission.Key.
+	// Name is the file name used in findings; it defaults to submission.Key. Text is the YAML to validate.
 	Name, Text string
-	// Application is the app's, as it lives: it names the chart.
+	// Application is the app's live Application, which identifies the chart.
 	Application *argocd.Application
 	Catalog     *catalog.Catalog
 }
 
-// Submission is a request that makes or changes a ConfigMap with submission.Label.
+// Submission is a request to create or update a ConfigMap that has submission.Label.
 type Submission struct {
-	Old, New *corev1.ConfigMap // Old is nil for one that is made
-	User     string            // who asks
+	Old, New *corev1.ConfigMap // Old is nil on creation
+	User     string            // the requesting user
 	Catalog  *catalog.Catalog
-	// Application returns the live Application of a name in Argo CD's namespace, nil for none.
+	// Application returns the named live Application in Argo CD's namespace, or nil if it does not exist.
 	Application func(ctx context.Context, name string) (*argocd.Application, error)
-	// MayPatch tells whether who asks may patch the Application of a name.
+	// MayPatch reports whether User may patch the named Application.
 	MayPatch func(ctx context.Context, name string) (bool, error)
 }

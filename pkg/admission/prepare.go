@@ -8,9 +8,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
 
-// Prepare does ahead what no request is to wait for: it compiles the schemas of a catalog, one by one, and forgets those of others. It takes up to
-// minutes, and returns early when ctx ends. Call it after each change of the catalog, beside the requests; those that come meanwhile for a chart that
-// is not ready wait within their budget.
+// Prepare compiles the schemas of c one by one, so that requests need not wait, and evicts all other schemas from the
+// cache. It can take minutes, and returns early if ctx is done. Call it in the background after each change of the
+// catalog. Meanwhile, a request whose schema is not compiled yet waits for at most Budget.
 func (j *Judge) Prepare(ctx context.Context, c *catalog.Catalog) {
 	var charts []schema.Chart
 	for _, loaded := range c.Charts() {

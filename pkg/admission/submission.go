@@ -15,10 +15,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/submission"
 )
 
-// Submission judges a ConfigMap: whether it is a submission, who hands it in, and its values. The error is for who could not be asked.
+// Submission validates a submitted ConfigMap: its structure, the user's permission and the values. It returns an error
+// if s.MayPatch or s.Application fails.
 //
-// Allowed without a look are a ConfigMap that is none any more, one that is being deleted, and an update that changes nothing of what is handed in. For all
-// others, whoever asks must be allowed to patch the app's Application, and hears nothing of the app before.
+// It skips validation if the ConfigMap is no longer labelled as a submission, is being deleted, or keeps its data and
+// submission annotations. Otherwise the user needs permission to patch the app's Application. The verdict reveals
+// nothing about the app to a user without that permission.
 func (j *Judge) Submission(ctx context.Context, s Submission) (Verdict, error) {
 	if !submission.Is(s.New) || s.Old != nil && s.Old.DeletionTimestamp != nil {
 		return Verdict{}, nil
@@ -70,7 +72,7 @@ func (j *Judge) Submission(ctx context.Context, s Submission) (Verdict, error) {
 	return out, nil
 }
 
-// sameSubmission tells that two ConfigMaps hand in the same: whatever else changes (metadata of controllers, other annotations) is nobody's business here.
+// sameSubmission reports whether a and b have the same data and submission annotations. It ignores other metadata.
 func sameSubmission(a, b *corev1.ConfigMap) bool {
 	for _, key := range []string{submission.AppAnnotation, submission.ByAnnotation, submission.BaseAnnotation, submission.CollectedAnnotation} {
 		if a.Annotations[key] != b.Annotations[key] {
@@ -80,7 +82,8 @@ func sameSubmission(a, b *corev1.ConfigMap) bool {
 	return maps.Equal(a.Data, b.Data) && maps.EqualFunc(a.BinaryData, b.BinaryData, bytes.Equal)
 }
 
-// wrongApplication tells why an Application, nil for none, is not that of an app that values can be submitted for; "" where it is.
+// wrongApplication explains why values for id cannot be submitted to Application a, which may be nil. It returns empty
+// strings if they can.
 func wrongApplication(a *argocd.Application, id app.ID) (message, next string) {
 	if a == nil {
 		return fmt.Sprintf("Application %s not found in namespace %s", id.Name(), argocd.Namespace), "check the app name, or create the app first"
@@ -88,13 +91,13 @@ func wrongApplication(a *argocd.Application, id app.ID) (message, next string) {
 	if class, reason := a.Class(); class != argocd.Platform {
 		return fmt.Sprintf("Application %s is not a platform app: %s", a.Name(), reason), "submit values for platform apps only"
 	}
-	if own, err := a.ID(); err != nil || own != id { // two apps can have one name: a-b/c and a/b-c
+	if own, err := a.ID(); err != nil || own != id { // a-b/c and a/b-c share an app name
 		return fmt.Sprintf("Application %s does not deploy %s", a.Name(), id), "use its destination namespace and release name"
 	}
 	return "", ""
 }
 
-// shown bounds a user's name.
+// quoteUser truncates and quotes a user name.
 func shown(user string) string {
 	const most = 200
 	return fmt.Sprintf("%q", Cut(user, most))

@@ -16,11 +16,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// maxText bounds a text of custom values, in bytes: a ConfigMap holds no more.
+// maxText is the size limit of custom values in bytes, which is the capacity of a ConfigMap.
 const maxText = 1 << 20
 
-// Values judges custom values as kubectl apl validate does: what Helm reads of them, secrets, and the chart's schema. Every violation is denied in one
-// verdict, with its line; also one that is there without them, since Helm installs nothing then. Of what cannot be told there are warnings.
+// Values validates custom values as kubectl apl validate does: it parses them as Helm would, scans them for secrets and
+// checks them against the chart's schema. The verdict lists every violation with its line. That includes schema
+// violations that the custom values did not cause, because Helm would still refuse to install. A check that cannot run
+// produces a warning, or a denial under PolicyDeny.
 func (j *Judge) Values(ctx context.Context, v Values) Verdict {
 	v.Name = cmp.Or(v.Name, submission.Key)
 	if v.Catalog == nil {
@@ -41,7 +43,7 @@ func (j *Judge) Values(ctx context.Context, v Values) Verdict {
 		config.Helm = loaded.Helm()
 	}
 	config.Helm = cmp.Or(j.Helm, config.Helm)
-	// A text can be written to keep the webhook busy, so the search for secrets is bounded. Real values stay far below.
+	// Limit the secret scan, because crafted text could keep the webhook busy. Real values stay far below the limit.
 	limited := check.NewCustom(&config, j.Detector.Limited(1<<20+2*len(v.Text)), j.Schemas)
 	doc, found := limited.Text(v.App, v.Name, []byte(v.Text))
 	for _, f := range found {
@@ -52,7 +54,7 @@ func (j *Judge) Values(ctx context.Context, v Values) Verdict {
 		r.take([]finding.Finding{f})
 	}
 	if known && doc != nil {
-		loaded, _ = loaded.For(config.Helm) // a published chart has no files that could fail to load
+		loaded, _ = loaded.For(config.Helm) // cannot fail: a published chart has no files to load
 		managed, _ := v.Catalog.Managed(v.App)
 		ctx, cancel := context.WithTimeout(ctx, cmp.Or(j.Budget, DefaultBudget))
 		defer cancel()
@@ -63,14 +65,15 @@ func (j *Judge) Values(ctx context.Context, v Values) Verdict {
 	return r.verdict
 }
 
-// Unjudged tells that values were let through by a Policy: their chart is not known, or its schema could not judge them.
+// Unjudged reports whether a Policy allowed the values although their exact chart is not published or its schema could
+// not be evaluated.
 func (v Verdict) Unjudged() bool {
 	return len(v.Denied) == 0 && slices.ContainsFunc(v.Warnings, func(f finding.Finding) bool {
 		return f.Rule == check.RuleChart || f.Rule == check.RuleSchemaUnusable
 	})
 }
 
-// ruling is the making of one verdict on values.
+// valuesReview builds the verdict of one call to Judge.Values.
 type ruling struct {
 	Values
 
@@ -90,7 +93,6 @@ func (r *ruling) warn(rule, message, next string) {
 	r.verdict.Warnings = append(r.verdict.Warnings, advice(r.finding(rule, message, next)))
 }
 
-// by denies or warns, as a policy has it.
 func (r *ruling) by(policy Policy, rule, message, next string) {
 	if policy == PolicyDeny {
 		r.deny(rule, message, next)
@@ -99,21 +101,22 @@ func (r *ruling) by(policy Policy, rule, message, next string) {
 	r.warn(rule, message, next)
 }
 
-// renamed tells that a finding warns of a key that Helm reads as another: it does so in the chart's own values too, so that such a key can be right.
+// isRenamedKey reports whether f warns about a key that Helm reads under another name. Helm reads the chart's default
+// values the same way, so such a key can be correct.
 func renamed(doc *values.Document, f finding.Finding) bool {
 	return doc != nil && slices.ContainsFunc(doc.Renamed, func(w values.Warning) bool {
 		return w.Line == f.Line && w.Column == f.Column && w.Message == f.Message
 	})
 }
 
-// take sorts findings of the shared rules into what is refused, what is told, and what is passed over.
+// classify adds each finding to the verdict as a denial or a warning. It drops infos.
 func (r *ruling) take(list []finding.Finding) {
 	for _, f := range list {
 		denied := f.Severity == finding.Error && f.File == r.Name
 		switch f.Rule {
-		case check.RuleParse: // where Helm reads a part of the text, what is installed is not what stands there
+		case check.RuleParse: // even a warning means that Helm would install other values than were written
 			denied, f.Severity = true, finding.Error
-		case check.RuleSchema: // Helm refuses to install with the values, whoever is to blame for it
+		case check.RuleSchema: // Helm refuses to install, whichever file causes the violation
 			denied = f.Severity == finding.Error
 		case check.RuleSchemaUnusable:
 			denied = f.Severity == finding.Error && r.judge.Unevaluable == PolicyDeny
@@ -129,7 +132,8 @@ func (r *ruling) take(list []finding.Finding) {
 	}
 }
 
-// chart finds the chart that the Application renders, or the nearest one. It tells what is not as it should be with either.
+// chart looks up the Application's chart in the catalog, falling back to the closest published version. It adds a
+// finding if the Application is missing, invalid or unmigrated, or if the exact chart is not published.
 func (r *ruling) chart() (source argocd.Source, loaded *chart.Chart, ok bool) {
 	const publish = "ask a platform admin to run kubectl apl schema publish"
 	if r.Application == nil {

@@ -1,5 +1,6 @@
-// Package admission owns what the webhook says to one object: which rules hold for it, by what it was before, and which findings refuse it. The
-// rules themselves are pkg/check's. It knows no HTTP and no cluster; who else asks it (kubectl apl collect) gets the same verdict.
+// Package admission decides whether the webhook allows an Application or submitted custom values. It selects the rules
+// of package check that apply to a request, and sorts their findings into denials and warnings. It uses neither HTTP
+// nor a cluster client, so other callers, such as kubectl apl collect, get the same verdict.
 package admission
 
 import (
@@ -10,30 +11,32 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// Verdict is what is said to an object. It is refused where Denied holds something, whatever the mode.
+// Verdict is the result of validating an object. The object is invalid if Denied is not empty, regardless of the
+// webhook's mode.
 type Verdict struct {
-	Denied   []finding.Finding // sorted; each a violation, with its path and line where it has one
-	Warnings []finding.Finding // sorted; advice, also to who is refused
+	Denied   []finding.Finding // violations, sorted
+	Warnings []finding.Finding // sorted; also set when the object is denied
 }
 
-// Policy is what happens to values that cannot be judged: those of a chart that nobody published, or by a schema that cannot be evaluated.
+// Policy decides what happens to values whose chart is not published or whose schema cannot be evaluated.
 type Policy string
 
-// The policies. The zero Policy is PolicyWarn.
+// The policies. An empty Policy means PolicyWarn.
 const (
 	PolicyWarn Policy = "warn"
 	PolicyDeny Policy = "deny"
 )
 
-// Message returns every violation in one text of at most limit bytes, one a line: "file:line:column: path: message; next (rule)". What does not
-// fit is counted on a last line, "and N more"; a first violation that does not fit by itself is cut within. It is "" where nothing is denied.
+// Message formats the denials in at most limit bytes, one per line: "file:line:column: path: message; next (rule)". A
+// final line, "and N more", counts those that do not fit. The first denial is truncated if it does not fit by itself.
+// Message returns "" if nothing is denied.
 func (v Verdict) Message(limit int) string {
 	var lines []string
 	size := 0
 	for i, f := range v.Denied {
 		line := Line(f)
 		more := ""
-		if left := len(v.Denied) - i - 1; left > 0 { // room for the last line, should the next one not fit
+		if left := len(v.Denied) - i - 1; left > 0 { // reserve room for "and N more"
 			more = andMore(left)
 		}
 		if size+len(line)+len(more) > limit {
@@ -49,7 +52,7 @@ func (v Verdict) Message(limit int) string {
 
 func andMore(n int) string { return fmt.Sprintf("\nand %d more", n) }
 
-// Line returns one finding on one line, as Message writes it.
+// Line formats a finding as one line, as in Verdict.Message.
 func Line(f finding.Finding) string {
 	var b strings.Builder
 	for _, part := range []string{f.Place(), f.Path} {
@@ -67,7 +70,7 @@ func Line(f finding.Finding) string {
 	return finding.OneLine(b.String())
 }
 
-// Cut cuts text to at most limit bytes, between characters.
+// Cut truncates text to at most limit bytes, including a trailing ellipsis. It never splits a character.
 func Cut(text string, limit int) string {
 	const mark = "…"
 	switch {

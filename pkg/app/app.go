@@ -1,5 +1,4 @@
-// Package app owns what an app is called: its identity and the names made from it.
-// It knows nothing of Argo CD, files or values.
+// Package app defines the identity of a platform app and the names derived from it.
 package app
 
 import (
@@ -10,18 +9,17 @@ import (
 	"strings"
 )
 
-// ID identifies an app: the namespace its release is deployed to and the release's name.
-// An app name is made from an ID and never split back into one, because
-// both halves may hold hyphens.
+// ID identifies an app by the namespace and name of its release. An app name cannot be split back into an ID, because
+// both parts may contain hyphens.
 type ID struct {
 	Namespace string
 	Release   string
 }
 
-// ErrInvalid is returned, wrapped with the reason, for text that is no identity.
+// ErrInvalid is wrapped by the errors of Parse and Validate.
 var ErrInvalid = errors.New("invalid app name")
 
-// Namespaces are RFC 1123 labels (Kubernetes), release names what Helm's chartutil.ValidateReleaseName takes.
+// Namespaces are RFC 1123 labels. Release names follow Helm's chartutil.ValidateReleaseName.
 var (
 	namespacePattern = regexp.MustCompile(`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`)
 	releasePattern   = regexp.MustCompile(`^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`)
@@ -32,8 +30,7 @@ const (
 	maxRelease   = 53 // Helm: maxReleaseNameLen
 )
 
-// Parse reads an identity in the form that String writes, "namespace/releaseName".
-// It returns ErrInvalid for anything else.
+// Parse parses an ID of the form "namespace/releaseName". For any other text, the error wraps ErrInvalid.
 func Parse(text string) (ID, error) {
 	namespace, release, ok := strings.Cut(text, "/")
 	if !ok {
@@ -43,7 +40,7 @@ func Parse(text string) (ID, error) {
 	return id, id.Validate()
 }
 
-// Validate returns ErrInvalid, with the reason, unless both halves are names that Kubernetes and Helm accept.
+// Validate returns an error that wraps ErrInvalid unless Kubernetes accepts the namespace and Helm the release name.
 func (id ID) Validate() error {
 	switch {
 	case len(id.Namespace) > maxNamespace || !namespacePattern.MatchString(id.Namespace):
@@ -57,13 +54,13 @@ func (id ID) Validate() error {
 // String returns "namespace/releaseName".
 func (id ID) String() string { return id.Namespace + "/" + id.Release }
 
-// Name returns the app name, "namespace-releaseName", which is what the app's Application is called.
+// Name returns the app name, "namespace-releaseName", which is also the name of the app's Application.
 func (id ID) Name() string { return id.Namespace + "-" + id.Release }
 
-// Compare orders identities by namespace, then by release name.
+// Compare orders IDs by namespace, then by release name.
 func Compare(a, b ID) int {
 	return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Release, b.Release))
 }
 
-// IsTeam reports whether a namespace is that of a team, whose apps are none of this tool's business.
+// IsTeam reports whether namespace belongs to a team. kubectl apl does not manage team apps.
 func IsTeam(namespace string) bool { return strings.HasPrefix(namespace, "team-") }

@@ -16,21 +16,21 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// What is read of one bundle, and of all. The largest chart of the platform has some 300 KB compressed, and 8 MB as JSON.
+// Limits on reading bundles. The platform's largest chart takes about 300 KB compressed and 8 MB as JSON.
 const (
 	maxInflated = 32 << 20
-	maxValues   = 1 << 20   // maps, lists and what is in them; the largest chart has some thousand
-	maxManaged  = 1 << 18   // lines, items and keys of managed values, which take a hundred times their size; a platform has some ten thousand
-	maxTotal    = 128 << 20 // of all bundles, in memory: the webhook has four times as much
+	maxValues   = 1 << 20   // JSON values per bundle; the largest chart has a few thousand
+	maxManaged  = 1 << 18   // lines, items and keys, which grow 100-fold when parsed; a platform has about 10,000
+	maxTotal    = 128 << 20 // bytes of memory for all bundles, a quarter of the webhook's
 	maxBundles  = 1000
 	maxApps     = 5000
-	maxDepth    = 500 // of maps and lists in JSON
+	maxDepth    = 500 // JSON nesting
 )
 
-// managedKey is the key of the one bundle with all managed values. A chart's has an equals sign.
+// managedKey is the key of the bundle of managed values. It cannot clash with chart keys, which contain "=".
 const managedKey = "managed"
 
-// written is a bundle as JSON: a chart's, or the one with managed values.
+// bundleJSON is the stored form of a bundle. It holds either one chart or all managed values.
 type written struct {
 	Key     string           `json:"key"`
 	Source  *writtenSource   `json:"source,omitempty"`
@@ -51,22 +51,22 @@ type writtenApp struct {
 	Text string `json:"text"` // the body of values.managed.yaml
 }
 
-// loaded is a bundle that can be looked things up in.
+// loaded is a decoded bundle.
 type loaded struct {
-	size    int // in memory, about
+	size    int // approximate bytes of memory
 	chart   *published
 	managed map[app.ID]*values.Document
 	config  *config.Config
 }
 
-// pack makes the bytes of a bundle: the same for the same bundle. The error is for a bundle that nobody could read back.
+// pack encodes and compresses a bundle deterministically. It returns an error if unpack would reject the result.
 func pack(w written) ([]byte, error) {
 	text, err := json.Marshal(w)
 	if err != nil {
 		return nil, fmt.Errorf("encode JSON: %w", err)
 	}
 	var b bytes.Buffer
-	z, err := gzip.NewWriterLevel(&b, gzip.BestCompression) // without a name or a time
+	z, err := gzip.NewWriterLevel(&b, gzip.BestCompression) // the header has no name or timestamp
 	if err != nil {
 		return nil, fmt.Errorf("compress: %w", err)
 	}
@@ -80,7 +80,7 @@ func pack(w written) ([]byte, error) {
 	return b.Bytes(), err
 }
 
-// unpack reads a bundle, of whoever wrote it. The error quotes nothing of it.
+// unpack decodes an untrusted bundle. Its errors never quote the bundle's content.
 func unpack(key string, data []byte) (*loaded, error) {
 	text, err := inflate(data)
 	if err != nil {
@@ -95,12 +95,12 @@ func unpack(key string, data []byte) (*loaded, error) {
 	}
 	var w written
 	if err := json.Unmarshal(text, &w); err != nil {
-		return nil, errors.New("invalid bundle JSON") // the error can quote it
+		return nil, errors.New("invalid bundle JSON") // err can quote the content
 	}
 	if w.Key != key {
 		return nil, errors.New("the bundle does not match its key annotation")
 	}
-	const each = 64 // what an empty map takes, of which three bytes of JSON tell
+	const each = 64 // bytes of memory for an empty map, which takes only three bytes of JSON
 	out := &loaded{size: len(text) + each*count}
 	if key == managedKey {
 		return out, out.readManaged(w)
@@ -123,7 +123,7 @@ func inflate(data []byte) ([]byte, error) {
 	return text, nil
 }
 
-// extent tells how deep a JSON text nests, and of how many values it is at most. What is no JSON is left to the parser.
+// measureJSON returns the nesting depth of text and an upper bound on its number of values. It does not check syntax.
 func extent(text []byte) (deepest, count int) {
 	depth, quoted := 0, false
 	for i := 0; i < len(text); i++ {
@@ -162,7 +162,7 @@ func (l *loaded) readChart(w written) error {
 	return nil
 }
 
-// hasSchema looks through subcharts, whose depth chart.FromInterface has bounded.
+// hasSchema reports whether the chart or any subchart has a schema. chart.FromInterface limits the recursion depth.
 func hasSchema(i chart.Interface) bool {
 	if i.Schema != nil {
 		return true

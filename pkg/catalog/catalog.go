@@ -1,5 +1,7 @@
-// Package catalog owns the charts' interfaces as a cluster keeps them: what of a chart judges values, and each app's managed values, in
-// ConfigMaps that kubectl apl schema publish writes and the webhook reads. It touches no cluster: it takes and returns objects.
+// Package catalog encodes chart schemas and managed values as ConfigMaps, and decodes them again. kubectl apl schema
+// publish writes the ConfigMaps and the webhook reads them. The package does not access a cluster.
+//
+// A bundle is the compressed form of one chart, or of all managed values. It is split into parts, one per ConfigMap.
 package catalog
 
 import (
@@ -10,44 +12,44 @@ import (
 )
 
 const (
-	// Namespace is where the webhook and its catalog are, unless it is installed elsewhere.
+	// Namespace is the default namespace of the webhook and its catalog.
 	Namespace = "apl-webhook"
-	// Label is what all ConfigMaps of a catalog carry; its value says what they hold.
+	// Label marks the ConfigMaps of a catalog. Its value is LabelChart or LabelManaged.
 	Label = "apl.io/schemas"
-	// LabelChart is on a part of a chart's bundle.
+	// LabelChart marks a part of a chart's bundle.
 	LabelChart = "chart"
-	// LabelManaged is on a part of the bundle with all managed values.
+	// LabelManaged marks a part of the bundle of managed values.
 	LabelManaged = "managed"
 )
 
-// Catalog is what was published, as a Store had it at one moment. Nothing changes it; the zero Catalog is empty.
+// Catalog is an immutable snapshot of a Store. The zero Catalog is empty.
 type Catalog struct {
-	charts  map[place][]*published // by path or chart, of all repos and revisions
+	charts  map[place][]*published // all repos and revisions of each chart
 	managed map[app.ID]*values.Document
 	config  *config.Config
 }
 
-// published is a chart, loaded.
+// published is a decoded chart.
 type published struct {
 	source   key
 	chart    *chart.Chart
 	noSchema bool
 }
 
-// Found is a chart of the catalog.
+// Found is the result of Catalog.Chart.
 type Found struct {
 	Chart *chart.Chart
-	// Exact tells that this chart was published for the very repo, path or chart, and revision. A revision that moves (a branch, HEAD, a range
-	// of versions) is compared by its text: the chart is the one that it stood for when it was published.
+	// Exact is true if the chart was published for the requested repo, path or name, and revision. A moving revision (a
+	// branch, HEAD or a version range) is compared as text, so it matches the chart as of the time of publishing.
 	Exact bool
-	// Revision is the one that the chart was published for, and Repo its repo, without credentials.
+	// Revision and Repo are the source that the chart was published for. Repo has no credentials.
 	Revision, Repo string
-	// NoSchema tells that neither the chart nor a subchart has a schema, whether it is on or not.
+	// NoSchema is true if neither the chart nor any subchart, enabled or not, has a schema.
 	NoSchema bool
 }
 
-// Chart returns the chart of a source: the one that was published for it, or else the nearest one of the same path or chart, as nearer
-// tells. Paths are compared as paths: ./charts/x/ is charts/x.
+// Chart returns the chart published for source, or else the closest chart with the same path or name. It prefers the
+// same repo, then the nearest version. Paths are cleaned first, so ./charts/x/ matches charts/x.
 func (c *Catalog) Chart(source chart.Source) (Found, bool) {
 	wanted := keyOf(source)
 	var best *published
@@ -65,13 +67,14 @@ func (c *Catalog) Chart(source chart.Source) (Found, bool) {
 	}, true
 }
 
-// Managed returns an app's managed values, as they were published with --repo. They are not to be changed.
+// Managed returns an app's managed values, as published with --repo. The caller must not modify them.
 func (c *Catalog) Managed(id app.ID) (*values.Document, bool) {
 	doc, ok := c.managed[id]
 	return doc, ok
 }
 
-// Config returns the .apl.yaml that was published with --repo: its exceptions hold at admission as in CI. It is never nil.
+// Config returns the .apl.yaml published with --repo, so that admission applies the same exceptions as CI. It never
+// returns nil.
 func (c *Catalog) Config() *config.Config {
 	if c.config == nil {
 		return &config.Config{}
@@ -79,7 +82,7 @@ func (c *Catalog) Config() *config.Config {
 	return c.config
 }
 
-// Charts returns all charts, in no order.
+// Charts returns all charts in unspecified order.
 func (c *Catalog) Charts() []*chart.Chart {
 	var out []*chart.Chart
 	for _, list := range c.charts {
@@ -90,7 +93,7 @@ func (c *Catalog) Charts() []*chart.Chart {
 	return out
 }
 
-// Len returns how many charts there are.
+// Len returns the number of charts.
 func (c *Catalog) Len() int {
 	n := 0
 	for _, list := range c.charts {

@@ -11,18 +11,19 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
-// Changes is what to do to a cluster so that it holds what is to be published, each sorted by name.
+// Changes lists the ConfigMaps to apply, keep and delete in order to publish a catalog. Each list is sorted by name.
 type Changes struct {
-	Apply  []*corev1.ConfigMap // new, or other than they are
+	Apply  []*corev1.ConfigMap // new or changed
 	Same   []*corev1.ConfigMap
-	Delete []corev1.ConfigMap // as they were read
+	Delete []corev1.ConfigMap // as read from the cluster
 }
 
-// Key returns the text by which bundles are told apart: sources with one Key are one chart.
+// Key returns the key of a chart's bundle. Sources with the same key refer to the same chart.
 func Key(source chart.Source) string { return keyOf(source).String() }
 
-// Compare tells what is to be done where live are the ConfigMaps with Label that a namespace has. Those that are in no wanted
-// bundle go, but for those of the kept keys: charts that could not be found now. managed tells that managed values are published: otherwise theirs stay too.
+// Compare returns the changes that turn live, a namespace's ConfigMaps with Label, into wanted. Unwanted ConfigMaps are
+// deleted, unless their key is in kept, which lists the charts that could not be fetched this time. If managed is
+// false, the ConfigMaps of managed values are not deleted either.
 func Compare(live []corev1.ConfigMap, wanted []*corev1.ConfigMap, kept []string, managed bool) Changes {
 	var c Changes
 	there := make(map[string]*corev1.ConfigMap, len(live))
@@ -40,7 +41,7 @@ func Compare(live []corev1.ConfigMap, wanted []*corev1.ConfigMap, kept []string,
 	}
 	for _, o := range live {
 		switch {
-		case o.Labels[Label] == "", names[o.Name]: // none of ours, or written anew
+		case o.Labels[Label] == "", names[o.Name]: // unrelated, or still wanted
 		case slices.Contains(kept, o.Annotations[keyAnnotation]):
 		case o.Labels[Label] == LabelManaged && !managed:
 		default:
@@ -51,7 +52,7 @@ func Compare(live []corev1.ConfigMap, wanted []*corev1.ConfigMap, kept []string,
 	return c
 }
 
-// says tells that an object has all that is wanted of it, and no data besides.
+// upToDate reports whether o has the labels and annotations of wanted, and exactly its data.
 func says(o, wanted *corev1.ConfigMap) bool {
 	has := func(all, some map[string]string) bool {
 		for k, v := range some {
@@ -65,7 +66,7 @@ func says(o, wanted *corev1.ConfigMap) bool {
 		has(o.Labels, wanted.Labels) && has(o.Annotations, wanted.Annotations)
 }
 
-// Row is one bundle of what is published, for people.
+// Row describes one published bundle for display.
 type Row struct {
 	Chart     string   `json:"chart"`
 	Version   string   `json:"version,omitempty"`
@@ -77,7 +78,7 @@ type Row struct {
 	Parts     int      `json:"parts"`
 }
 
-// NewRow tells of the objects of one chart.
+// NewRow describes chart c, given the apps that use it and the ConfigMaps that store it.
 func NewRow(c Chart, apps []string, objects []*corev1.ConfigMap) Row {
 	k := keyOf(c.Source)
 	row := Row{Chart: c.Interface.Name, Version: c.Interface.Version, Source: c.Source.String(), Revision: k.revision,

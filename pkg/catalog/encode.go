@@ -11,18 +11,19 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
-// Input is what is to be published.
+// Input is the content to publish.
 type Input struct {
-	// Namespace is that of the ConfigMaps; "" is Namespace.
+	// Namespace is the namespace of the ConfigMaps. It defaults to the constant Namespace.
 	Namespace string
-	// Charts has one entry for each source. Two sources that differ in credentials or spelling only are one.
+	// Charts has one entry per source. Sources that differ only in credentials or spelling count as one.
 	Charts []Chart
-	// Managed are the managed values of the apps, and Config the text of .apl.yaml: none of both makes no bundle of them.
+	// Managed holds the apps' managed values, and Config the text of .apl.yaml. They share one bundle, which is omitted if
+	// both are empty.
 	Managed []Managed
 	Config  []byte
 }
 
-// Chart is a chart, and where Applications say that it is.
+// Chart is a chart and the source from which Applications load it.
 type Chart struct {
 	Source    chart.Source
 	Interface chart.Interface
@@ -34,8 +35,9 @@ type Managed struct {
 	Text []byte
 }
 
-// Encode returns the ConfigMaps that hold the input, sorted by name: the same for the same input, in whatever order it comes. All of it can be read back by a
-// Store. The error names what is too large, or said twice.
+// Encode returns the ConfigMaps that store in, sorted by name. The result is deterministic, does not depend on the
+// order of the input, and can be read back by a Store. Encode fails if a limit is exceeded, if two different charts
+// have the same source, or if an app is listed twice.
 func Encode(in Input) ([]*corev1.ConfigMap, error) {
 	namespace := cmp.Or(in.Namespace, Namespace)
 	var out []*corev1.ConfigMap
@@ -76,10 +78,10 @@ func Encode(in Input) ([]*corev1.ConfigMap, error) {
 	return out, nil
 }
 
-// inOrder returns the interface with its subcharts by name and version: Helm's loader has them in the order of a map, another one each time.
+// sortSubcharts sorts subcharts recursively by name and version, because Helm's loader returns them in random order.
 func inOrder(i chart.Interface) chart.Interface {
 	subcharts := make([]chart.Interface, 0, len(i.Subcharts))
-	for _, sub := range i.Subcharts { // Helm has loaded them: their depth is that of folders
+	for _, sub := range i.Subcharts { // the depth is limited by the chart's folder depth
 		subcharts = append(subcharts, inOrder(sub))
 	}
 	slices.SortStableFunc(subcharts, func(a, b chart.Interface) int {

@@ -13,16 +13,17 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
-// place is what a chart is called, whatever its repo and revision: a path in a git repo, or a name in a Helm repository.
+// place identifies a chart regardless of repo and revision: by its path in git, or by its name in a Helm repository.
 type place struct{ path, chart string }
 
-// key tells bundles apart. The repo is in it since two repos can have charts of one name; without one it is any repo's.
+// key identifies a chart's bundle. It includes the repo, because two repos can have charts of the same name. An empty
+// repo matches any repo.
 type key struct {
 	place
 	repo, revision string
 }
 
-// head is what Argo CD makes of no revision.
+// head is Argo CD's default revision.
 const head = "HEAD"
 
 func keyOf(s chart.Source) key {
@@ -42,7 +43,7 @@ func keyOf(s chart.Source) key {
 	return k
 }
 
-// bare returns a repo's address as it is compared and written down: without credentials.
+// normalizeRepo returns the canonical form of a repo URL, without credentials.
 func bare(text string) string {
 	normal := argocd.NormalURL(text)
 	u, err := url.Parse(normal)
@@ -53,7 +54,7 @@ func bare(text string) string {
 	return u.String()
 }
 
-// String writes a key such that no two have one text.
+// String encodes k so that different keys have different strings.
 func (k key) String() string {
 	v := url.Values{"revision": {k.revision}}
 	for name, text := range map[string]string{"path": k.path, "chart": k.chart, "repo": k.repo} {
@@ -61,10 +62,10 @@ func (k key) String() string {
 			v.Set(name, text)
 		}
 	}
-	return v.Encode() // sorted
+	return v.Encode() // sorted by parameter
 }
 
-// titleOf is the last part of what the chart is called whose key is written here.
+// titleOf returns the last element of the chart name or path in an encoded key.
 func titleOf(text string) string {
 	v, err := url.ParseQuery(text)
 	if err != nil || text == managedKey {
@@ -77,15 +78,15 @@ func (k key) sameRepo(other key) bool {
 	return k.repo == "" || other.repo == "" || k.repo == other.repo
 }
 
-// takes tells that a chart which was published as other is the one that is wanted.
+// matches reports whether a chart published under other is an exact match for k.
 func (k key) takes(other key) bool {
 	return k.place == other.place && k.sameRepo(other) && argo.SameRevision(k.revision, other.revision)
 }
 
-// nearer tells whether a is nearer than b to the key that is wanted, all three of one path or chart. First come those of its repo; then
-// its own revision; then, of a version, the one whose major version is least far, then minor, then patch, and of two as far the higher; of
-// a range of versions those that it takes, the highest first; of anything else (a branch, a commit, HEAD) the highest version. Revisions that are no version come last, in
-// the order of their text. So the order is total, and the same on all replicas.
+// nearer reports whether a is a closer match for k than b; all three have the same place. It prefers k's repo, then k's
+// revision, then versions over other revisions. If k is a version, the smallest difference in major, minor and patch
+// wins. If k is a range, versions within it win. Ties go to the higher version, then to text order, so that the order
+// is total and all replicas agree.
 func (k key) nearer(a, b key) bool {
 	x, y := k.rank(a), k.rank(b)
 	for i := range x {
@@ -102,7 +103,7 @@ func (k key) nearer(a, b key) bool {
 	return cmp.Or(cmp.Compare(a.revision, b.revision), cmp.Compare(a.repo, b.repo)) < 0
 }
 
-// rank is how far another key is; less is nearer.
+// rank returns the distance from k to other. Ranks compare lexicographically, and lower is closer.
 func (k key) rank(other key) [7]uint64 {
 	var r [7]uint64
 	if !k.sameRepo(other) {
@@ -128,7 +129,8 @@ func (k key) rank(other key) [7]uint64 {
 
 func distance(a, b uint64) uint64 { return max(a, b) - min(a, b) }
 
-// version reads a whole version, with or without the v of a tag; nil for anything else: 1.2 is a range to Helm and to Argo CD.
+// version parses a full semantic version with an optional "v" prefix. It returns nil for anything else, including
+// "1.2", which Helm and Argo CD treat as a range.
 func version(text string) *semver.Version {
 	v, err := semver.StrictNewVersion(strings.TrimPrefix(argo.ShortRevision(text), "v"))
 	if err != nil {

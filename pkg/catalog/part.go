@@ -12,8 +12,8 @@ import (
 )
 
 const (
-	// partSize is how much of a bundle one ConfigMap holds. Kubernetes takes 1 MiB of data, and etcd requests of 1.5 MB, in which binary data
-	// stands as base64.
+	// partSize is the number of bundle bytes per ConfigMap. Kubernetes accepts 1 MiB of data and etcd accepts requests of
+	// 1.5 MB, in which binary data is base64-encoded.
 	partSize = 512 << 10
 	maxParts = 16
 	format   = 1
@@ -23,7 +23,7 @@ const (
 	formatAnnotation  = "apl.io/format"
 	keyAnnotation     = "apl.io/schema-key"
 	digestAnnotation  = "apl.io/digest" // of the whole bundle
-	partAnnotation    = "apl.io/part"   // 1/3
+	partAnnotation    = "apl.io/part"   // for example "1/3"
 	chartAnnotation   = "apl.io/chart"
 	versionAnnotation = "apl.io/chart-version"
 
@@ -31,13 +31,13 @@ const (
 	manager   = "kubectl-apl"
 )
 
-// bundle is what the parts of one say of it. Name and version are for people.
+// bundle is the metadata that every part of a bundle repeats. name and version are informational.
 type bundle struct{ key, label, name, version string }
 
-// part is one ConfigMap, read.
+// part is a parsed ConfigMap.
 type part struct {
 	key, digest string
-	number, of  int // number counts from 1
+	number, of  int // number starts at 1
 	data        []byte
 }
 
@@ -68,7 +68,8 @@ func split(b bundle, data []byte) ([]*corev1.ConfigMap, error) {
 	return out, nil
 }
 
-// partName is the same for a part of a bundle in all its generations: what people read of it, and what tells it apart.
+// partName returns the ConfigMap name of a part: a readable title, a hash of the key and the part number. The name
+// stays the same when the bundle's content changes.
 func partName(key string, number int) string {
 	sum := sha256.Sum256([]byte(key))
 	const longest = 40
@@ -85,7 +86,7 @@ func partName(key string, number int) string {
 	return "apl-schemas-" + strings.Trim(b.String(), "-") + "-" + hex.EncodeToString(sum[:8]) + "-" + strconv.Itoa(number)
 }
 
-// readPart reads one ConfigMap. The text of the error says what is wrong, and what to do next is said by the Problem.
+// readPart parses and validates a ConfigMap. Its errors give only the cause; Store.Problems adds the next step.
 func readPart(o *corev1.ConfigMap) (part, error) {
 	p := part{key: o.Annotations[keyAnnotation], digest: o.Annotations[digestAnnotation], data: o.BinaryData[dataKey]}
 	version, err := strconv.Atoi(o.Annotations[formatAnnotation])
@@ -105,7 +106,7 @@ func readPart(o *corev1.ConfigMap) (part, error) {
 	switch {
 	case err != nil || p.number < 1 || p.number > p.of || p.of > maxParts:
 		return part{}, fmt.Errorf("invalid annotation %s (at most %d parts)", partAnnotation, maxParts)
-	case o.Name != partName(p.key, p.number): // so that two objects never claim one part
+	case o.Name != partName(p.key, p.number): // prevents two ConfigMaps from claiming the same part
 		return part{}, fmt.Errorf("the name does not match part %d of its key", p.number)
 	case (p.key == managedKey) != (o.Labels[Label] == LabelManaged):
 		return part{}, fmt.Errorf("label %s does not match the key", Label)

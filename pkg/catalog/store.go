@@ -12,18 +12,18 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// errNewer is wrapped for a ConfigMap of a later kubectl apl.
+// errNewer marks a ConfigMap written by a newer kubectl apl.
 var errNewer = errors.New("the format is newer than this program")
 
-// Problem is a ConfigMap that says nothing, or nothing whole. What was known before of the same chart still holds.
+// Problem describes an invalid ConfigMap or an incomplete bundle. The last valid version of the bundle stays in use.
 type Problem struct {
-	ConfigMap string // its name
-	Message   string // holds no values
+	ConfigMap string // the ConfigMap's name
+	Message   string // never contains values
 	Next      string
 }
 
-// Store takes the ConfigMaps of a namespace as they come and go, and has the Catalog of what they say. It is safe for goroutines. The zero
-// Store is empty. All that is expensive happens in Put: Catalog is a read of a pointer.
+// Store builds a Catalog from the ConfigMaps of a namespace as they are added, changed and deleted. It is safe for
+// concurrent use, and the zero Store is empty. Decoding happens in Put, so Catalog only reads a pointer.
 type Store struct {
 	current atomic.Pointer[Catalog]
 
@@ -32,22 +32,22 @@ type Store struct {
 	bundles map[string]*state  // by key
 }
 
-// object is a ConfigMap: a part, or why it is none.
+// object is a ConfigMap in the Store: a part, or the error from parsing it.
 type object struct {
-	key  string // of the bundle that it is a part of, or was when it was last good; "" for none
+	key  string // the bundle of its last valid version; "" if it never had one
 	part part
 	err  error
 }
 
-// state is a bundle: which generation of it is in the Catalog, and why no later one is.
+// state records which version of a bundle is in the Catalog, and why a newer version failed to load.
 type state struct {
 	digest string
 	good   *loaded
-	failed string // the digest of a generation that cannot be read
+	failed string // digest of the version that failed to load
 	err    error
 }
 
-// Put takes a ConfigMap that was made or changed. One without Label is taken for deleted.
+// Put records a created or updated ConfigMap. A ConfigMap without Label is treated as deleted.
 func (s *Store) Put(o *corev1.ConfigMap) {
 	if o.Labels[Label] == "" {
 		s.Delete(o.Name)
@@ -62,7 +62,7 @@ func (s *Store) Put(o *corev1.ConfigMap) {
 	before := s.objects[o.Name]
 	now := &object{key: read.key, part: read, err: err}
 	if err != nil && before != nil {
-		now.key = before.key // it still stands for what it was: the last good one stays
+		now.key = before.key // keeps the last valid bundle in the Catalog
 	}
 	s.objects[o.Name] = now
 	if before != nil && before.key != now.key {
@@ -71,7 +71,7 @@ func (s *Store) Put(o *corev1.ConfigMap) {
 	s.settle(now.key)
 }
 
-// Delete takes away the ConfigMap of a name. A bundle goes with the last of its ConfigMaps.
+// Delete removes the named ConfigMap. A bundle leaves the Catalog when its last ConfigMap is deleted.
 func (s *Store) Delete(name string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -83,7 +83,7 @@ func (s *Store) Delete(name string) {
 	s.settle(before.key)
 }
 
-// Catalog returns what is known now. It does not change any more.
+// Catalog returns the current snapshot. Later changes to the Store do not affect it.
 func (s *Store) Catalog() *Catalog {
 	if c := s.current.Load(); c != nil {
 		return c
@@ -91,7 +91,7 @@ func (s *Store) Catalog() *Catalog {
 	return &Catalog{}
 }
 
-// settle brings the Catalog up to date with the ConfigMaps of one bundle.
+// reload updates the Catalog from the ConfigMaps of one bundle.
 func (s *Store) settle(key string) {
 	if key == "" {
 		return
@@ -116,7 +116,7 @@ func (s *Store) settle(key string) {
 		b.failed, b.err = sum, errors.New("digest mismatch: the data was edited or truncated")
 		return
 	}
-	if b.good != nil && b.digest == sum { // it was never replaced, or has come back
+	if b.good != nil && b.digest == sum { // unchanged, or restored after a failed update
 		b.failed, b.err = "", nil
 		return
 	}
@@ -129,10 +129,10 @@ func (s *Store) settle(key string) {
 	s.publish()
 }
 
-// partsOf returns the good parts of a bundle by their number, and whether there are any ConfigMaps of it at all.
+// partsOf returns the valid parts of a bundle by number, and whether the bundle has any ConfigMap, valid or not.
 func (s *Store) partsOf(key string) (parts map[int]part, any bool) {
 	parts = map[int]part{}
-	for _, o := range s.objects { // at most some hundred
+	for _, o := range s.objects { // a few hundred at most
 		if o.key != key {
 			continue
 		}
@@ -144,7 +144,7 @@ func (s *Store) partsOf(key string) (parts map[int]part, any bool) {
 	return parts, any
 }
 
-// join returns the bundle if all parts of one generation are there: those that the first part is of.
+// join concatenates the parts. whole is false if a part is missing or belongs to a different version than part 1.
 func join(parts map[int]part) (data []byte, sum string, whole bool) {
 	first, ok := parts[1]
 	if !ok {
@@ -177,7 +177,7 @@ func (s *Store) load(key string, data []byte) (*loaded, error) {
 	return good, err
 }
 
-// publish makes the Catalog anew; what is in it is shared with the one before.
+// publish replaces the Catalog. The new Catalog shares its charts and documents with the old one.
 func (s *Store) publish() {
 	c := &Catalog{charts: map[place][]*published{}}
 	for _, b := range s.bundles {
@@ -193,13 +193,13 @@ func (s *Store) publish() {
 	s.current.Store(c)
 }
 
-// Problems returns what is wrong with the ConfigMaps, sorted by their names.
+// Problems returns the current problems, sorted by ConfigMap name.
 func (s *Store) Problems() []Problem {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	const again = "run kubectl apl schema publish again"
 	var out []Problem
-	reported := map[string]bool{} // bundles with a part that tells enough
+	reported := map[string]bool{} // bundles already reported through an invalid part
 	for name, o := range s.objects {
 		if o.err == nil {
 			continue

@@ -6,16 +6,16 @@ import (
 	"strings"
 )
 
-// FailOn says which findings make a run fail, so that it exits with 1. The zero FailOn is FailOnError.
+// FailOn selects the findings that fail a run with exit code 1. An empty FailOn means FailOnError.
 type FailOn string
 
 // The values of --fail-on.
 const (
-	// FailOnError lets findings of severity error fail a run. It is the default.
+	// FailOnError fails a run on errors. It is the default.
 	FailOnError FailOn = "error"
-	// FailOnWarning lets warnings fail a run too.
+	// FailOnWarning fails a run on errors and warnings.
 	FailOnWarning FailOn = "warning"
-	// FailOnNever lets no finding fail a run.
+	// FailOnNever never fails a run because of findings.
 	FailOnNever FailOn = "never"
 )
 
@@ -24,7 +24,7 @@ func FailOns() []string {
 	return []string{string(FailOnError), string(FailOnWarning), string(FailOnNever)}
 }
 
-// ParseFailOn reads the value of --fail-on.
+// ParseFailOn parses the value of --fail-on.
 func ParseFailOn(text string) (FailOn, error) {
 	if !slices.Contains(FailOns(), text) {
 		return "", fmt.Errorf("--fail-on %q: use one of %s", text, strings.Join(FailOns(), ", "))
@@ -32,10 +32,10 @@ func ParseFailOn(text string) (FailOn, error) {
 	return FailOn(text), nil
 }
 
-// Fails tells whether a finding of the report makes the run fail.
+// Fails reports whether any finding in the report fails the run.
 func (r *Report) Fails(on FailOn) bool { return slices.ContainsFunc(r.Findings, on.fails) }
 
-// fails tells whether a finding makes a run fail. A severity that nobody knows counts as an error: it is no reason to pass.
+// fails reports whether f fails a run. An unknown severity counts as an error.
 func (on FailOn) fails(f Finding) bool {
 	switch on {
 	case FailOnNever:

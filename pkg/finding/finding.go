@@ -1,5 +1,4 @@
-// Package finding owns the result of a check: which rule, how bad, where, and what to do next.
-// It knows no rule and checks nothing.
+// Package finding defines the results of checks, and writes reports of them as SARIF, JUnit or GitHub annotations.
 package finding
 
 import (
@@ -7,19 +6,19 @@ import (
 	"slices"
 )
 
-// Severity says how bad a finding is.
+// Severity is how serious a finding is.
 type Severity string
 
-// The severities, worst last.
+// The severities, from least to most serious.
 const (
 	Info    Severity = "info"
 	Warning Severity = "warning"
 	Error   Severity = "error"
 )
 
-// Finding is one result of a check. Message and Next never hold a secret's value.
-// File is relative to the root of the values repo, or names an input. Line and Column count from 1; 0 means unknown.
-// Path is a place in a values tree or an object, as values.Path writes it.
+// Finding is one result of a check. Message and Next never contain a secret's value. File is relative to the root of
+// the values repo, or names another input. Line and Column start at 1; 0 means unknown. Path is a location in the
+// values or object, in the format of values.Path.
 type Finding struct {
 	Rule     string   `json:"rule"`
 	Severity Severity `json:"severity"`
@@ -32,12 +31,12 @@ type Finding struct {
 	Next     string   `json:"next,omitempty"`
 }
 
-// HasError tells whether one of severity error is among findings.
+// HasError reports whether any finding has severity Error.
 func HasError(list []Finding) bool {
 	return slices.ContainsFunc(list, func(f Finding) bool { return f.Severity == Error })
 }
 
-// Compare orders findings by app, file, place, rule and text, so that a list of them is stable.
+// Compare orders findings by app, file, line, column, path, rule and message.
 func Compare(a, b Finding) int {
 	return cmp.Or(
 		cmp.Compare(a.App, b.App),

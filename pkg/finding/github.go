@@ -9,15 +9,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
-// maxAnnotations is how many annotations of each severity GitHub shows of a step.
+// maxAnnotations is the number of annotations per severity that GitHub shows for a step.
 const maxAnnotations = 10
 
-// maxTitle bounds the title of an annotation; GitHub refuses one of more than 255 characters.
+// maxTitle limits an annotation's title. GitHub rejects titles over 255 characters.
 const maxTitle = 200
 
-// GitHub writes a report as commands of GitHub's workflows, one a line, which become annotations of the files of a pull request:
-// errors, then warnings, as many of each as GitHub shows. Infos are none: nobody has to act on them, and a custom file can
-// have one on each line. The last line is no command; it counts all findings. It returns what out returns.
+// GitHub writes a report as GitHub Actions workflow commands, which annotate the files of a pull request. It writes
+// errors, then warnings, up to the number that GitHub shows. It omits infos, because they need no action and a custom
+// file can have one on every line. The last line is a plain summary of all findings.
 func GitHub(out io.Writer, r *Report) error {
 	var b strings.Builder
 	left := 0
@@ -45,7 +45,7 @@ func GitHub(out io.Writer, r *Report) error {
 	return nil
 }
 
-// githubCommand is a finding as a command: ::error file=f,line=1,col=2,title=t::message.
+// githubCommand formats a finding as ::error file=f,line=1,col=2,title=t::message.
 func githubCommand(f Finding) string {
 	var properties []string
 	add := func(name, value string) { properties = append(properties, name+"="+githubProperty(value)) }
@@ -67,7 +67,7 @@ func githubData(text string) string {
 	return strings.NewReplacer("%", "%25", "\r", "%0D", "\n", "%0A").Replace(text)
 }
 
-// githubProperty escapes a property: what ends it or the list of them, too.
+// githubProperty escapes a property value. Unlike githubData, it also escapes the separators ":" and ",".
 func githubProperty(text string) string {
 	return strings.NewReplacer("%", "%25", "\r", "%0D", "\n", "%0A", ":", "%3A", ",", "%2C").Replace(text)
 }

@@ -8,13 +8,12 @@ import (
 	"strings"
 )
 
-// noApp is the suite of files that belong to no app.
+// noApp names the suite for files that belong to no app.
 const noApp = "files of no app"
 
-// JUnit writes a report as JUnit's XML, in the form of the schema junit-10.xsd of Jenkins' xUnit plugin, which other CI systems
-// read as well. Each app is a suite, and each unit that was checked a test case, which has failed when a finding of it makes the
-// run fail; other findings stand in its output. A case has one failure at most, with all findings in it: Jenkins and GitLab
-// show the first one only. It returns what out returns.
+// JUnit writes a report as JUnit XML, following junit-10.xsd of the Jenkins xUnit plugin, which other CI systems also
+// read. Each app is a suite and each checked Unit a test case. Findings that fail the run are combined into one failure
+// per case, because Jenkins and GitLab show only the first. Other findings go to the case's output.
 func JUnit(out io.Writer, r *Report) error {
 	text, err := xml.MarshalIndent(newJUnit(r), "", "  ")
 	if err != nil {

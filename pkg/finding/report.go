@@ -7,27 +7,27 @@ import (
 	"strings"
 )
 
-// The version and kind of a Report, as its JSON says them.
+// The apiVersion and kind in the JSON of a Report.
 const (
 	APIVersion = "kubectl-apl/v1"
 	ReportKind = "ValidationReport"
 )
 
-// Unit is something that was checked: a file, an app, or a file that belongs to an app. What it is not is "".
+// Unit is something that was checked: a file, an app, or a file of an app. A field that does not apply is empty.
 type Unit struct {
 	App  string
 	File string
 }
 
-// Run says what was run to come to a report, and on what. Formats other than JSON show it.
+// Run describes the run that produced a report. It is not part of the report's JSON; the other formats use it.
 type Run struct {
-	// Version is that of the tool.
+	// Version is the version of kubectl apl.
 	Version string
-	// Rules are all that were run, those that found nothing too.
+	// Rules lists every rule that ran, with or without findings.
 	Rules []Rule
-	// Checked are all units that were checked, those that are clean too.
+	// Checked lists every unit that was checked, with or without findings.
 	Checked []Unit
-	// FailOn says which findings make the run fail; "" is FailOnError.
+	// FailOn selects the findings that fail the run. It defaults to FailOnError.
 	FailOn FailOn
 }
 
@@ -40,7 +40,7 @@ type Report struct {
 	Run        Run       `json:"-"`
 }
 
-// Summary counts what was found, and what was looked at.
+// Summary counts the findings, and the apps and files that were checked.
 type Summary struct {
 	Errors   int `json:"errors"`
 	Warnings int `json:"warnings"`
@@ -49,8 +49,8 @@ type Summary struct {
 	Files    int `json:"files"`
 }
 
-// NewReport returns the report of a run: the findings in the order of Compare, each once, and how many there are. Apps and
-// files are counted among what was checked. The lists that it is given stay as they are.
+// NewReport returns a report with the findings sorted by Compare, deduplicated and counted. It counts the apps and
+// files in run.Checked. It does not modify its arguments.
 func NewReport(run Run, findings []Finding) *Report {
 	list := slices.Clone(findings)
 	slices.SortFunc(list, func(a, b Finding) int {
@@ -85,7 +85,7 @@ func distinct(units []Unit, name func(Unit) string) int {
 	return len(seen)
 }
 
-// String counts in words: "2 errors, 1 warning and 41 notes in 43 apps and 221 files".
+// String returns a summary such as "2 errors, 1 warning and 41 notes in 43 apps and 221 files".
 func (s Summary) String() string {
 	if s == (Summary{}) {
 		return "Nothing to check"
@@ -116,7 +116,7 @@ func (s Summary) found() (list []string) {
 	return list
 }
 
-// Count says how many of something there are: 1 app, 2 apps.
+// Count returns n followed by word, in the plural if needed: "1 app", "2 apps".
 func Count(n int, word string) string {
 	if n == 1 {
 		return "1 " + word

@@ -10,26 +10,25 @@ import (
 	"strings"
 )
 
-// What SARIF says of the tool. GitHub shows the name beside each alert.
+// The tool's identity in SARIF. GitHub shows the name with each alert.
 const (
 	toolName = "kubectl-apl"
 	toolURL  = "https://github.com/kubectl-apl/kubectl-apl"
 )
 
-// sarifSchema is the address of the schema of what SARIF writes: the version of the standard with its errata.
+// sarifSchema is the URL of the SARIF 2.1.0 schema, including its errata.
 const sarifSchema = "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json"
 
-// root is what the addresses of files are relative to: the root of the values repo. The name is GitHub's.
+// root is GitHub's name for the base of file URIs, here the root of the values repo.
 const root = "%SRCROOT%"
 
-// nowhere stands for the file of a finding that is about none. GitHub refuses a whole report for one result without a place.
+// fallbackFile is the location of findings without a file. GitHub rejects a report if any result has no location.
 const nowhere = "env"
 
-// fingerprint names the method of the fingerprints, with its version, as the standard asks for.
+// fingerprint is the versioned name of the fingerprint method, as SARIF requires.
 const fingerprint = "ruleAppFilePath/v1"
 
-// SARIF writes a report in the Static Analysis Results Interchange Format 2.1.0, which GitHub's code scanning, among others,
-// reads. It returns what out returns.
+// SARIF writes a report in the Static Analysis Results Interchange Format 2.1.0, which GitHub code scanning reads.
 func SARIF(out io.Writer, r *Report) error {
 	encoder := json.NewEncoder(out)
 	encoder.SetEscapeHTML(false)
@@ -63,7 +62,7 @@ func newSARIF(r *Report) sarifLog {
 	}}}
 }
 
-// sarifRules returns the rules of the run and those that findings name besides, and where in the list each stands.
+// sarifRules returns the run's rules and any others that findings refer to, and the index of each rule by id.
 func sarifRules(r *Report) (list []sarifRule, index map[string]int) {
 	list, index = []sarifRule{}, map[string]int{}
 	add := func(rule Rule) {
@@ -90,7 +89,6 @@ func sarifRules(r *Report) (list []sarifRule, index map[string]int) {
 	return list, index
 }
 
-// sarifLevel is a severity by SARIF's name.
 func sarifLevel(s Severity) string {
 	switch s {
 	case Info:
@@ -104,7 +102,7 @@ func sarifLevel(s Severity) string {
 func sarifPlace(f Finding) sarifLocation {
 	file := sarifArtifact{URI: escapeURI(cmp.Or(f.File, nowhere)), URIBaseID: root}
 	if strings.HasPrefix(f.File, "/") {
-		file.URIBaseID = "" // an input from elsewhere
+		file.URIBaseID = "" // an input outside the repo
 	}
 	place := sarifLocation{PhysicalLocation: sarifPhysical{ArtifactLocation: file}}
 	if f.File != "" && f.Line > 0 {
@@ -121,11 +119,11 @@ func sarifPlace(f Finding) sarifLocation {
 	return place
 }
 
-// noLinks keeps brackets in a message from being a link, which a viewer makes of [text](address).
+// noLinks escapes "](" so that viewers do not render [text](address) as a link.
 func noLinks(text string) string { return strings.ReplaceAll(text, "](", `\](`) }
 
-// fingerprint is the same for a finding that moved to another line, or whose message says it with other values.
+// fingerprint identifies a finding across runs. It ignores the line and the message, which often change.
 func (f Finding) fingerprint() string {
-	sum := sha256.Sum256(fmt.Appendf(nil, "%q", []string{f.Rule, f.App, f.File, f.Path})) // quoted, so that no two of them meet
+	sum := sha256.Sum256(fmt.Appendf(nil, "%q", []string{f.Rule, f.App, f.File, f.Path})) // quoting keeps the fields apart
 	return hex.EncodeToString(sum[:16])
 }

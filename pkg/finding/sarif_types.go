@@ -1,7 +1,7 @@
 package finding
 
-// These are the parts of SARIF 2.1.0 that SARIF writes. The libraries for it have all of the standard, and write empty lists and
-// ranks that say something else than nothing.
+// These types cover the subset of SARIF 2.1.0 that we write. SARIF libraries emit empty lists and default ranks, which
+// do not mean the same as omitted fields.
 
 type sarifLog struct {
 	Schema  string     `json:"$schema"`

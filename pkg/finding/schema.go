@@ -6,8 +6,8 @@ import (
 	"fmt"
 )
 
-// ReportSchema returns the JSON schema (draft 07) of a Report: what readers can rely on within APIVersion. Further fields can come, so
-// that it refuses none. docs/schema/validation-report.schema.json is a copy.
+// ReportSchema returns the JSON schema (draft 07) of a Report, which is stable within APIVersion. The schema allows
+// unknown fields, because fields may be added. docs/schema/validation-report.schema.json is a copy.
 func ReportSchema() ([]byte, error) {
 	number := func(description string) map[string]any {
 		return map[string]any{"type": "integer", "minimum": 0, "description": description}
@@ -39,7 +39,6 @@ func ReportSchema() ([]byte, error) {
 	return b.Bytes(), nil
 }
 
-// findingSchema is the schema of a Finding. What is unknown is absent.
 func findingSchema() map[string]any {
 	text := func(description string) map[string]any {
 		return map[string]any{"type": "string", "description": description}

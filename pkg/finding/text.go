@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 )
 
-// Place names where a finding is as compilers do, file:line:column, as far as it is known; "" where it is in no file.
+// Place returns the position as file:line:column, omitting unknown parts. It returns "" if the finding has no file.
 func (f Finding) Place() string {
 	place := f.File
 	if place != "" && f.Line > 0 {
@@ -20,8 +20,7 @@ func (f Finding) Place() string {
 	return place
 }
 
-// text is all that there is to read about a finding but its place: what is wrong at which path, and the next step on a line of
-// its own.
+// text returns the path and the message, followed by the next step on its own line.
 func (f Finding) text() string {
 	text := f.Message
 	if f.Path != "" {
@@ -33,7 +32,7 @@ func (f Finding) text() string {
 	return Visible(text)
 }
 
-// level names a severity; one that nobody knows is an error.
+// level returns the severity, treating an unknown severity as Error.
 func (f Finding) level() Severity {
 	if f.Severity == Info || f.Severity == Warning {
 		return f.Severity
@@ -41,8 +40,8 @@ func (f Finding) level() Severity {
 	return Error
 }
 
-// Visible spells out what a reader cannot see, as Go does: control characters other than tabs and line feeds, characters that turn the
-// direction of text, and the like. What is no UTF-8 becomes U+FFFD. XML has no way to write many of these, a terminal obeys some.
+// Visible replaces unprintable characters other than tabs and line feeds with Go escapes, and invalid UTF-8 with
+// U+FFFD. XML cannot represent many of these characters, and terminals interpret some, such as bidirectional controls.
 func Visible(text string) string {
 	if utf8.ValidString(text) && !strings.ContainsFunc(text, hidden) {
 		return text
@@ -60,8 +59,7 @@ func Visible(text string) string {
 
 func hidden(r rune) bool { return r != '\n' && r != '\t' && !unicode.IsPrint(r) }
 
-// OneLine folds text into one line, as Visible shows it.
+// OneLine applies Visible to text and collapses all white space to single spaces.
 func OneLine(text string) string { return strings.Join(strings.Fields(Visible(text)), " ") }
 
-// about names what a finding is about, as far as that is known: its app, or its file.
 func (f Finding) about() string { return cmp.Or(f.App, f.File, "the repo") }

@@ -5,17 +5,16 @@ import (
 	"slices"
 )
 
-// unitFindings are the findings of a unit that was checked.
 type unitFindings struct {
 	unit     Unit
 	findings []Finding
 }
 
-// name is what a unit is called within its app.
+// name returns the unit's display name within its app.
 func (u Unit) name() string { return cmp.Or(u.File, u.App, "the repo") }
 
-// cases sorts findings to the units that were checked, each unit once. A finding whose unit is not among them brings its own, so that
-// none is lost; one that says no app goes to the unit of its file, where there is one only.
+// groupByUnit groups findings by checked unit. It adds a unit for any finding that matches none, so that no finding is
+// lost. A finding without an app joins the unit of its file, if exactly one unit has that file.
 func cases(r *Report) []unitFindings {
 	var list []unitFindings
 	at := map[Unit]int{}
@@ -42,7 +41,7 @@ func cases(r *Report) []unitFindings {
 		list[i].findings = append(list[i].findings, f)
 	}
 	if len(list) == 0 {
-		add(Unit{}) // CI systems take a report without any test for a broken one
+		add(Unit{}) // CI systems treat a report without tests as broken
 	}
 	slices.SortStableFunc(list, func(a, b unitFindings) int {
 		return cmp.Or(cmp.Compare(a.unit.App, b.unit.App), cmp.Compare(a.unit.File, b.unit.File))

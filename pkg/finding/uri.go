@@ -2,8 +2,8 @@ package finding
 
 import "strings"
 
-// escapeURI writes a path for a URI (RFC 3986): slashes stay, and every byte that could mean something else is percent-encoded,
-// a colon too: what stands before one in a relative reference is a scheme.
+// escapeURI percent-encodes a path for a URI (RFC 3986), keeping slashes and unreserved characters. It encodes colons,
+// because the text before a colon in a relative reference would be read as a scheme.
 func escapeURI(path string) string {
 	const hex = "0123456789ABCDEF"
 	var b strings.Builder

@@ -1,5 +1,5 @@
-// Package inventory owns what a values repo says of its apps: which there are, and of each its Application and its two value files. It
-// reads through the functions that it is given, and judges nothing: pkg/check does.
+// Package inventory lists the apps of a values repo and reads each app's Application and two value files. It reads
+// through a function that the caller supplies, and leaves validation to package check.
 package inventory
 
 import (
@@ -21,29 +21,29 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// ErrNoApp is wrapped where a name fits no app of the repo.
+// ErrNoApp is wrapped by Select when a name matches no app in the repo.
 var ErrNoApp = errors.New("no such app in the values repo")
 
-// Repo is a values repo, as far as it is looked at.
+// Repo is a read-only view of a values repo.
 type Repo struct {
-	// Files are the paths of its files, relative to the root.
+	// Files lists the repo's files, relative to its root.
 	Files []string
-	// Read returns the text of one; the error wraps fs.ErrNotExist where there is none.
+	// Read returns the content of a file. The error wraps fs.ErrNotExist if the file is missing.
 	Read func(path string) ([]byte, error)
-	// Helm is the major version that reads value files; "" is 3.
+	// Helm is the major version whose rules are used to parse value files. It defaults to 3.
 	Helm helm.Major
 }
 
-// App is an app as the repo has it.
+// App holds the parsed files of one app.
 type App struct {
 	ID app.ID
-	// Application is what its Application file holds; nil where there is no such file.
+	// Application is nil if the app has no Application file.
 	Application *argocd.Application
-	// Managed and Custom are the value files, named by their paths; nil where there is no such file.
+	// Managed and Custom are the value files, named by their paths. Each is nil if its file is missing.
 	Managed, Custom *values.Document
 }
 
-// User returns the user-supplied values of the app, as helm -f managed -f custom has them. A file that is missing brings none.
+// User returns the app's user-supplied values, merged as by helm -f managed -f custom. It skips missing files.
 func (a App) User() map[string]any {
 	var layers []*values.Document
 	for _, layer := range []*values.Document{a.Managed, a.Custom} {
@@ -54,7 +54,7 @@ func (a App) User() map[string]any {
 	return values.Overlay(a.ID.String(), layers...).Values
 }
 
-// Apps returns the identities of all apps that have value files, sorted. It reads none of them. Apps of teams are left out.
+// Apps returns the sorted IDs of all apps that have value files, except team apps. It reads no file.
 func (r Repo) Apps() []app.ID {
 	var ids []app.ID
 	for _, file := range r.Files {
@@ -68,8 +68,8 @@ func (r Repo) Apps() []app.ID {
 	return slices.Compact(ids)
 }
 
-// Select returns the apps that names stand for, each an identity or an app name; all of them for no name. The error wraps ErrNoApp, and
-// says which apps are near.
+// Select returns the sorted apps that match names, or all apps if names is empty. A name is "namespace/releaseName" or
+// an app name. For an unknown name, the error wraps ErrNoApp and suggests similar apps.
 func (r Repo) Select(names []string) ([]app.ID, error) {
 	all := r.Apps()
 	if len(names) == 0 {
@@ -87,7 +87,7 @@ func (r Repo) Select(names []string) ([]app.ID, error) {
 	return slices.Compact(out), nil
 }
 
-// App reads an app. The error names the file that cannot be read, and quotes no value; see values.Error.
+// App reads the files of an app. An error names the file and never quotes a value; see values.Error.
 func (r Repo) App(id app.ID) (App, error) {
 	out := App{ID: id}
 	for _, layer := range []struct {
@@ -130,20 +130,20 @@ func (r Repo) application(a *App) error {
 	return fmt.Errorf("%s: no Application found for app %s; run kubectl apl validate", file, a.ID)
 }
 
-// renamed returns the Applications of the files that have an app's release in their names. Argo CD reads the whole
+// renamed returns the Applications in all files whose names contain the app's release name. Argo CD reads the whole
 // folder, so a renamed file still counts.
 func (r Repo) renamed(id app.ID) (all []*argocd.Application) {
 	for _, file := range r.Files {
 		if name, ok := strings.CutPrefix(file, layout.ApplicationsDir+"/"); ok && strings.Contains(name, id.Release) && repofiles.IsManifest(file) {
-			found, _ := r.Applications(file) // it may be another app's, and validate reports it
+			found, _ := r.Applications(file) // the file may be another app's; validate reports the error
 			all = append(all, found...)
 		}
 	}
 	return all
 }
 
-// Applications returns the Applications that a file holds; it should be one. With an error, a *values.Error where the text is at fault, it
-// returns those before.
+// Applications returns the Applications in a file, normally exactly one. On error, it also returns those read so far.
+// If the text is invalid, the error is a *values.Error.
 func (r Repo) Applications(file string) ([]*argocd.Application, error) {
 	text, err := r.Read(file)
 	if err != nil {

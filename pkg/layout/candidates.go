@@ -1,7 +1,7 @@
 package layout
 
-// Files returns the places that the object's file can have: the plain one, and for an object outside of the core group the one
-// whose folder has the group, which ObjectFiles takes where the plain one is shared.
+// Files returns the files that ObjectFiles may choose for the object: the one in the kind's plain folder and, outside
+// the core group, the one whose folder name includes the group.
 func (id ObjectID) Files() []Object {
 	plain := objectFile(id, false)
 	if id.Group == "" {

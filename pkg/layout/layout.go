@@ -1,7 +1,6 @@
-// Package layout owns the paths of a values repo: it makes the path of a thing from the thing's identity, and reads
-// the path back. It knows no contents, and never touches a disk.
+// Package layout builds and parses the file paths of a values repo. It does not read or write files.
 //
-// Every path is relative to the root of the values repo and is separated by slashes, on every operating system.
+// All paths are relative to the root of the repo and use slashes on every operating system.
 package layout
 
 import (
@@ -10,9 +9,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
 
-// The fixed places of a values repo.
+// The fixed paths and names of a values repo.
 const (
-	// ValuesDir holds the value files, a folder for each namespace and in it one for each release.
+	// ValuesDir holds the value files, in folders named <namespace>/<release>.
 	ValuesDir = "env/values"
 	// ManifestsDir holds everything that Argo CD reconciles as plain manifests.
 	ManifestsDir = "env/manifests"
@@ -20,16 +19,17 @@ const (
 	ApplicationsDir = NamespacesDir + "/argocd/applications"
 	// SettingsFile names the platform's version and, on older platforms, the values repo's own URL.
 	SettingsFile = "env/settings/otomi.yaml"
-	// AppsFile says which of the platform's apps are on, and holds their settings.
+	// AppsFile records which platform apps are enabled, and their settings.
 	AppsFile = "env/settings/apps.yaml"
-	// AppsDir is what AppsFile takes the place of: an envelope for each app. It is read, and removed; nothing is written there.
+	// AppsDir holds one settings file per app, in the format that AppsFile replaces. It is read and removed, never
+	// written.
 	AppsDir = "env/apps"
-	// AlertsFile, DNSFile and VersionsFile are settings that are only read: what some releases depend on besides the apps,
-	// and the version of the settings themselves.
+	// AlertsFile, DNSFile and VersionsFile are read but never written. Some releases depend on the first two, and
+	// VersionsFile holds the version of the settings format.
 	AlertsFile   = "env/settings/alerts.yaml"
 	DNSFile      = "env/settings/dns.yaml"
 	VersionsFile = "env/settings/versions.yaml"
-	// ConfigFile holds the exceptions and exclusions that people keep for this tool.
+	// ConfigFile holds the user's exceptions and exclusions for kubectl apl.
 	ConfigFile = ".apl.yaml"
 
 	// ValuesRef is the name by which an Application's chart source refers to the values repo.
@@ -43,24 +43,24 @@ const (
 // ManagedFile returns the path of the values that the platform computes for an app.
 func ManagedFile(id app.ID) string { return valueFolder(id) + "/" + managedName }
 
-// CustomFile returns the path of the values that people own for an app.
+// CustomFile returns the path of the values that users maintain for an app.
 func CustomFile(id app.ID) string { return valueFolder(id) + "/" + customName }
 
-// ApplicationFile returns the path of an app's Application. It is named by the app name, so two identities can meet
-// here: see SharedApplications.
+// ApplicationFile returns the path of an app's Application. The file is named after the app name, so two IDs can map to
+// the same path; see SharedApplications.
 func ApplicationFile(id app.ID) string { return ApplicationsDir + "/" + id.Name() + extension }
 
-// ValueFiles returns what spec.sources[].helm.valueFiles of an app's Application must hold, exactly and in this order:
-// managed, then custom, which therefore wins.
+// ValueFiles returns the exact list required in spec.sources[].helm.valueFiles of an app's Application: the managed
+// file, then the custom file, which takes precedence.
 func ValueFiles(id app.ID) []string {
 	return []string{"$" + ValuesRef + "/" + ManagedFile(id), "$" + ValuesRef + "/" + CustomFile(id)}
 }
 
 func valueFolder(id app.ID) string { return ValuesDir + "/" + id.Namespace + "/" + id.Release }
 
-// SharedApplications returns the groups of identities that would share one Application file, because their app names are
-// the same: "a-b/c" and "a/b-c" are both called "a-b-c". Groups and their members are sorted; an identity that is
-// given twice counts once. Their value files never meet.
+// SharedApplications returns the groups of IDs that would share an Application file because they have the same app
+// name, such as "a-b/c" and "a/b-c". Groups and their members are sorted, and duplicate IDs count once. Value files
+// never collide in this way.
 func SharedApplications(ids []app.ID) [][]app.ID {
 	sorted := slices.Clone(ids)
 	slices.SortFunc(sorted, app.Compare)

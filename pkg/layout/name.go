@@ -4,10 +4,10 @@ import "strings"
 
 const upperHex = "0123456789ABCDEF"
 
-// EncodeName makes a file name of an object's name: every byte outside [a-z0-9._-] becomes %XX, the percent sign too, so that
-// no two names meet on a file system that ignores case, and no name leaves its folder. "." and ".." are encoded whole, and so is
-// the first byte of a name that Windows takes for a device: neither it nor go-git, on any system, checks out such a file. The
-// result can be three times as long as the name; whether a file system takes it is for the caller to see.
+// EncodeName converts an object name to a file name. Every byte outside [a-z0-9._-] becomes %XX, so names cannot
+// collide on a case-insensitive file system or escape their folder. "." and ".." are encoded entirely. So is the first
+// byte of a Windows device name, because neither Windows nor go-git, on any system, checks out such a file. The result
+// can be three times as long as name; the caller must check that it fits the file system.
 func EncodeName(name string) string {
 	if name == "." || name == ".." {
 		return strings.Repeat("%2E", len(name))
@@ -26,7 +26,7 @@ func EncodeName(name string) string {
 	return b.String()
 }
 
-// DecodeName gives back the name that EncodeName was given. It returns false for a file name that EncodeName does not make.
+// DecodeName reverses EncodeName. It returns false for a file name that EncodeName cannot produce.
 func DecodeName(file string) (string, bool) {
 	var b strings.Builder
 	for i := 0; i < len(file); i++ {
@@ -52,7 +52,7 @@ func isPlain(c byte) bool {
 	return c >= 'a' && c <= 'z' || c >= '0' && c <= '9' || c == '.' || c == '_' || c == '-'
 }
 
-// isDevice reports whether Windows takes a name for a device, whatever extension it has: con, aux.yaml, com1.
+// isDevice reports whether Windows reserves name for a device, with any extension: con, aux.yaml, com1.
 func isDevice(name string) bool {
 	name, _, _ = strings.Cut(name, ".")
 	switch name {

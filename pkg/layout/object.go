@@ -7,25 +7,23 @@ import (
 	"strings"
 )
 
-// The folders of objects.
+// The folders for Kubernetes objects.
 const (
-	// NamespacesDir holds a folder for each namespace; the platform's operator syncs each of them by an Application of its own.
+	// NamespacesDir holds one folder per namespace. The platform's operator syncs each with a separate Application.
 	NamespacesDir = ManifestsDir + "/namespaces"
 	// GlobalDir holds the cluster-scoped objects.
 	GlobalDir = ManifestsDir + "/global"
 )
 
-// ObjectID names an object as Kubernetes does, less the version: an object in two versions of its group is one object. Group
-// is "" for the core group, Namespace for a cluster-scoped object.
+// ObjectID identifies a Kubernetes object regardless of its API version. Group is empty for the core group, and
+// Namespace is empty for a cluster-scoped object.
 type ObjectID struct{ Group, Kind, Namespace, Name string }
 
-// Object is the file of one object. It knows the names of folder and file only; which group and kind they stand for is in the
-// file.
+// Object is the location of a Kubernetes object's file. The exact group and kind are only in the file's content.
 type Object struct {
-	// Namespace is that of the folder, "" for a cluster-scoped object.
+	// Namespace is empty for a cluster-scoped object.
 	Namespace string
-	// Folder is the kind in lower case, with its group behind a dot where that is needed; File is the file's name without
-	// its extension.
+	// Folder is the kind in lower case, followed by ".group" if needed. File is the file name without its extension.
 	Folder, File string
 }
 
@@ -40,9 +38,9 @@ func (o Object) Path() string {
 
 func (Object) place() {}
 
-// ObjectFiles returns the file of each object, in the order given, whatever that is. Where objects of different groups would
-// share a path, each one outside of the core group has its group in its folder's name. Two entries share a file only if they
-// name one object, or kinds of one group that differ in case alone.
+// ObjectFiles returns the file of each object, in the order of ids; the order does not affect the paths. If objects of
+// different groups would share a path, those outside the core group get the group in their folder name. Two entries
+// share a file only if they are the same object, or if their kinds differ only in case.
 func ObjectFiles(ids []ObjectID) []Object {
 	groups := map[Object]map[string]bool{}
 	for _, id := range ids {
@@ -70,14 +68,14 @@ func objectFile(id ObjectID, withGroup bool) Object {
 }
 
 const (
-	// maxFileName is what file systems take for a name, in bytes.
+	// maxFileName is the longest file name that file systems accept, in bytes.
 	maxFileName = 255
-	// cut stands before the hash of a name that was too long: no encoded name has it.
+	// hashSeparator precedes the hash in a shortened name. It never occurs in an encoded name.
 	cut        = "~"
 	hashLength = 16
 )
 
-// fileName encodes an object's name, and shortens what no file system takes: the rest is told by a hash.
+// fileName encodes an object's name. If the result is too long, it is truncated and ends in a hash of the name.
 func fileName(name string) string {
 	file := EncodeName(name)
 	if len(file)+len(extension) <= maxFileName {
@@ -86,12 +84,12 @@ func fileName(name string) string {
 	sum := sha256.Sum256([]byte(name))
 	file = file[:maxFileName-len(extension)-len(cut)-hashLength]
 	if at := strings.LastIndexByte(file, '%'); at > len(file)-len("%XX") {
-		file = file[:at] // half an encoded byte
+		file = file[:at] // drop an incomplete %XX
 	}
 	return file + cut + hex.EncodeToString(sum[:])[:hashLength]
 }
 
-// parseObject reads what stands below ManifestsDir.
+// parseObject parses a path relative to ManifestsDir.
 func parseObject(rest string) (Place, bool) {
 	parts := strings.Split(rest, "/")
 	o := Object{}
@@ -115,7 +113,7 @@ func parseObject(rest string) (Place, bool) {
 	return o, true
 }
 
-// isFolder reports whether some kind, with or without a group, has that folder.
+// isFolder reports whether name is a valid folder name for a kind, with or without a group.
 func isFolder(name string) bool {
 	plain, ok := DecodeName(name)
 	return ok && plain != "" && plain == strings.ToLower(plain) && !strings.HasPrefix(plain, ".") && !strings.HasSuffix(plain, ".")

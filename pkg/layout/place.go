@@ -6,14 +6,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
 
-// Place is what stands at a path: one of Values, Application, Object, Settings, Apps and Config, and nothing else.
+// Place is a parsed path of a values repo: a Values, Application, Object, Settings, Apps or Config.
 type Place interface {
-	// Path returns the path of the place; Parse of it gives the same Place.
+	// Path returns the file's path, which Parse maps back to the same Place.
 	Path() string
 	place()
 }
 
-// Layer says which of an app's two value files is meant.
+// Layer selects one of an app's two value files.
 type Layer string
 
 // The layers, in the order in which Helm reads them.
@@ -28,17 +28,17 @@ type Values struct {
 	Layer Layer
 }
 
-// Application is the file of an Application. It knows the app name only: a name is never split back into an identity,
-// which stands in the file.
+// Application is the file of an Application. It holds only the app name, which cannot be split into an app.ID; the ID
+// is in the file's content.
 type Application struct{ Name string }
 
 // Settings is the platform's settings file.
 type Settings struct{}
 
-// Apps is the file of the platform's apps.
+// Apps is the settings file of the platform's apps.
 type Apps struct{}
 
-// Config is this tool's own file of exceptions.
+// Config is the configuration file of kubectl apl.
 type Config struct{}
 
 // Path returns the path of the value file.
@@ -67,8 +67,8 @@ func (Settings) place()    {}
 func (Apps) place()        {}
 func (Config) place()      {}
 
-// Parse reads a path that is relative to the values repo's root. It returns false for a path that this package does not
-// make, and so for anything that is spelled otherwise ("./env/...", upper case, a doubled slash): one place has one path.
+// Parse parses a path relative to the root of the values repo. It returns false for any path that this package would
+// not produce, including other spellings such as "./env/...", upper case or a doubled slash.
 func Parse(path string) (Place, bool) {
 	switch path {
 	case SettingsFile:
@@ -108,13 +108,13 @@ func parseValues(rest string) (Place, bool) {
 	default:
 		return nil, false
 	}
-	if v.ID.Validate() != nil { // the reason does not matter here: such a folder holds no app
+	if v.ID.Validate() != nil { // the folder does not belong to an app
 		return nil, false
 	}
 	return v, true
 }
 
-// isAppName reports whether some identity has that name. It says nothing of which: more than one can.
+// isAppName reports whether at least one valid app.ID has this app name.
 func isAppName(name string) bool {
 	for i, c := range name {
 		if c != '-' {

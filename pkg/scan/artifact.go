@@ -10,11 +10,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// RuleLeftOut is pkg/artifact's rule for a Secret with data. It is none of pkg/secret's: what an exception accepts by it is left out of
-// git, and not written.
+// RuleLeftOut is the rule that package artifact reports for a Secret with data. Unlike an exception for a rule of
+// package secret, an exception for this rule keeps the object out of git.
 const RuleLeftOut = "artifact-secret"
 
-// LeftOut tells whether .apl.yaml leaves a Secret of a release out of git, and why. place names the Secret, as its finding does.
+// LeftOut reports whether an exception in .apl.yaml keeps a Secret of release id out of git. If so, it marks the
+// exception as used and returns an info finding and the reason. place names the Secret, as in its finding.
 func (s *Scanner) LeftOut(id app.ID, place string) (f finding.Finding, reason string, ok bool) {
 	for i, e := range s.config.Secrets {
 		if e.App == id && e.Path == place && e.Rule == RuleLeftOut {
@@ -26,24 +27,25 @@ func (s *Scanner) LeftOut(id app.ID, place string) (f finding.Finding, reason st
 	return f, "", false
 }
 
-// Artifact returns what an object of a release holds: in its values, in its comments, and in what its parser does not read. place names
-// the object; findings and exceptions have it before the path within the object, with a colon between them. Lines are those of
-// the text, File is "" but for exceptions that accepted something.
+// Artifact scans an object of a release for secrets, including its comments and text that the parser skips. place names
+// the object; paths in findings and exceptions have the form "place:path". Line numbers refer to text. File is empty,
+// except in findings for accepted exceptions.
 func (s *Scanner) Artifact(id app.ID, place string, text []byte) []finding.Finding {
 	doc, err := values.Parse("", text)
 	if err != nil {
 		r := report{Scanner: s.of(place), id: id}
-		// Kubernetes' parser takes it all the same: two keys of which one is a number and one its text.
+		// Kubernetes may still accept the text, for example if it has both the keys 1 and "1".
 		r.add(unread(s.detector.Scan(string(text)), nil), func(secret.Hit, *finding.Finding) {})
 		return named(r.findings, place)
 	}
 	return s.Part(id, place, Part{Document: doc, Object: doc.Values, Comments: Comments(doc)})
 }
 
-// of returns a Scanner with the exceptions for one object alone, by their path within it. It notes in s what they accept.
+// forObject returns a Scanner with only the exceptions for one object, with their paths made relative to it. It shares
+// the record of used exceptions with s.
 func (s *Scanner) of(place string) *Scanner {
 	out := *s
-	out.exceptions = make([]secret.Exception, len(s.exceptions)) // as many, so that each keeps its index
+	out.exceptions = make([]secret.Exception, len(s.exceptions)) // same length, to keep the indexes
 	for i, e := range s.exceptions {
 		if inside, ok := strings.CutPrefix(e.Path, place+":"); ok {
 			e.Path = inside
@@ -53,11 +55,11 @@ func (s *Scanner) of(place string) *Scanner {
 	return &out
 }
 
-// named gives findings about an object the path that tells it from others.
+// prefixPaths prefixes the path of each finding with the object's place.
 func named(list []finding.Finding, place string) []finding.Finding {
 	for i := range list {
 		switch f := &list[i]; {
-		case f.File != "": // of .apl.yaml, which names it already
+		case f.File != "": // a finding in .apl.yaml already has the prefix
 		case f.Path == "":
 			f.Path = place + ":."
 		default:

@@ -10,17 +10,17 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Part is an object in a document: the document's own, or an item of a list.
+// Part is an object in a YAML document: either the whole document or an item of a list.
 type Part struct {
 	Document *values.Document
-	// Object is what is searched, and At its path in the document.
+	// Object is the data to scan, and At is its path in the document.
 	Object map[string]any
 	At     values.Path
-	// Comments are those that are the object's.
+	// Comments are the comments that belong to the object.
 	Comments []Comment
 }
 
-// Comment is a comment of a document, and its first line there.
+// Comment is a YAML comment and the line on which it starts.
 type Comment struct {
 	Line int
 	Text string
@@ -33,8 +33,8 @@ func Comments(doc *values.Document) []Comment {
 	return out
 }
 
-// Part returns what an object in a document of manifests holds, as Artifact does; with place "", paths are those in the object alone. Lines are
-// those of the document. The App of the findings is "" where id is none.
+// Part scans one object of a manifest for secrets, as Artifact does. If place is empty, paths are relative to the
+// object. Line numbers refer to the document. If id is zero, the findings have no App.
 func (s *Scanner) Part(id app.ID, place string, p Part) []finding.Finding {
 	r := report{Scanner: s, id: id}
 	if place != "" {
@@ -50,10 +50,11 @@ func (s *Scanner) Part(id app.ID, place string, p Part) []finding.Finding {
 	return named(r.findings, place)
 }
 
-// File returns what a settings file holds, which belongs to no app: exceptions name it. tree is what of the document is searched.
+// File scans a settings file for secrets. The file belongs to no app, so exceptions match it by file name. tree is the
+// part of doc to scan.
 func (s *Scanner) File(file string, doc *values.Document, tree map[string]any) []finding.Finding {
 	own := *s
-	own.exceptions = make([]secret.Exception, len(s.exceptions)) // as many, so that each keeps its index
+	own.exceptions = make([]secret.Exception, len(s.exceptions)) // same length, to keep the indexes
 	for i, e := range s.config.Secrets {
 		if e.File == file {
 			own.exceptions[i] = s.exceptions[i]
@@ -68,14 +69,13 @@ func (s *Scanner) File(file string, doc *values.Document, tree map[string]any) [
 	return r.findings
 }
 
-// unowned takes the app off the findings, where there is none.
 func (r *report) unowned() {
 	for i := range r.findings {
 		r.findings[i].App = ""
 	}
 }
 
-// part searches an object, the comments that are its, and what is not read of its document.
+// part scans an object, its comments, and any text of its document that the parser skipped.
 func (r *report) part(p Part) {
 	hits := r.detector.Scan(p.Object)
 	r.add(hits, func(h secret.Hit, f *finding.Finding) {
@@ -93,7 +93,7 @@ func (r *report) part(p Part) {
 	}
 }
 
-// Left tells whether .apl.yaml leaves an object of any release out of git, by its place.
+// Left reports whether an exception in .apl.yaml, for any release, keeps the object at place out of git.
 func (s *Scanner) Left(place string) bool {
 	left := false
 	for _, e := range s.config.Secrets {
@@ -106,8 +106,8 @@ func (s *Scanner) Left(place string) bool {
 	return left
 }
 
-// ReleaseOf returns the release by which exceptions of .apl.yaml name the object at a place. Places name objects of a whole cluster, so that
-// one name is as good as another.
+// ReleaseOf returns the release of the first exception in .apl.yaml that refers to the object at place. A place is
+// unique in the cluster, so any matching exception will do.
 func (s *Scanner) ReleaseOf(place string) (app.ID, bool) {
 	for _, e := range s.config.Secrets {
 		if e.File == "" && (e.Path == place || strings.HasPrefix(e.Path, place+":")) {

@@ -10,33 +10,32 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
 
-// Submission is what one ConfigMap hands in.
+// Submission is the content of a submission ConfigMap.
 type Submission struct {
-	Name string // of the ConfigMap
+	Name string // the ConfigMap's name
 	App  app.ID
-	Text string // the custom values, as they were written
-	By   string // who submits; "" where it does not say
-	// Base is the Digest of the custom file that the submitter has seen; "" for none.
+	Text string // the custom values, verbatim
+	By   string // the submitting user; may be empty
+	// Base is the Digest of the custom file that the submitter last saw. It may be empty.
 	Base string
-	// Collected is the commit that holds Text; "" where it is not collected.
+	// Collected is the commit that contains Text, or "" if Text has not been collected.
 	Collected string
 }
 
-// Digest returns the SHA-256 of a text, in hexadecimal.
+// Digest returns the SHA-256 of text in hexadecimal.
 func Digest(text string) string {
 	sum := sha256.Sum256([]byte(text))
 	return hex.EncodeToString(sum[:])
 }
 
-// prefix begins the name of every ConfigMap that this package makes.
 const prefix = "values."
 
-// NameFor returns the name of an app's ConfigMap. No two apps share one: a namespace holds no dot, so that the first dot after the prefix
-// ends it. With a namespace of 63 bytes and a release name of 53 it has 124, and 253 are allowed.
+// NameFor returns the name of an app's ConfigMap. The name is unique to the app, because a namespace cannot contain a
+// dot. It has at most 124 bytes, within the Kubernetes limit of 253.
 func NameFor(id app.ID) string { return prefix + id.Namespace + "." + id.Release }
 
-// ConfigMap returns the object that hands the submission in, ready for server-side apply: its type is filled in, and nothing stands in it that
-// the server assigns. It has the name of the app, whatever s.Name is, so that an app has one. Annotations that would be empty are left out.
+// ConfigMap returns the submission as an object for server-side apply, with its type set and no server-assigned fields.
+// It is named NameFor(s.App), not s.Name, so each app has one ConfigMap. Empty annotations are omitted.
 func (s *Submission) ConfigMap() *corev1.ConfigMap {
 	annotations, collected := map[string]string{AppAnnotation: s.App.String()}, ""
 	if s.Collected != "" {
@@ -57,5 +56,5 @@ func (s *Submission) ConfigMap() *corev1.ConfigMap {
 	}
 }
 
-// Is reports whether a ConfigMap says that it is a submission, by its label alone.
+// Is reports whether object is labelled as a submission. It returns false for nil.
 func Is(object *corev1.ConfigMap) bool { return object != nil && object.Labels[Label] == LabelCustom }

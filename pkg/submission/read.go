@@ -13,14 +13,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// Rule is the rule of what Read finds.
+// Rule is the rule id of the findings that Read returns.
 const Rule = "submission"
 
-// maxKeys bounds how many keys too many are told one by one.
+// maxKeys limits how many unexpected keys are reported individually.
 const maxKeys = 20
 
-// Read returns what a ConfigMap hands in, and what is wrong with it as a submission; each finding is of severity error, and they are sorted.
-// Where some are wrong, the Submission holds what is right. Nothing is said of the values. No finding quotes a value.
+// Read parses a ConfigMap as a submission and returns its structural errors as sorted findings. Even with errors, the
+// Submission holds the fields that could be read. Read does not check the values, and never quotes them.
 func Read(object *corev1.ConfigMap) (*Submission, []finding.Finding) {
 	s := &Submission{
 		Name: object.Name, Text: object.Data[Key],
@@ -57,7 +57,7 @@ func (r *faults) add(path, message, next string) {
 	r.list = append(r.list, finding.Finding{Rule: Rule, Severity: finding.Error, File: r.file, Path: path, Message: message, Next: next})
 }
 
-// app returns the app that the annotation names, the zero ID where it names none.
+// app returns the app that AppAnnotation names, or the zero ID if the annotation is missing or invalid.
 func (r *faults) app(object *corev1.ConfigMap) app.ID {
 	const path, next = "metadata.annotations", "set " + AppAnnotation + ": namespace/releaseName"
 	text, there := object.Annotations[AppAnnotation]
@@ -76,7 +76,7 @@ func (r *faults) app(object *corev1.ConfigMap) app.ID {
 	return id
 }
 
-// keys: the values stand in one key, and nothing that nobody would read stands beside it.
+// keys checks that Key is the ConfigMap's only key. Any other key would be ignored silently.
 func (r *faults) keys(object *corev1.ConfigMap) {
 	if _, there := object.Data[Key]; !there {
 		r.add("data", "missing key "+Key, "put the values in data, under the key "+Key)

@@ -1,27 +1,28 @@
-// Package submission owns the ConfigMap by which people hand in custom values of an app: what it is called, where it is, and what it says. It
-// knows nothing of values, and of whether they are any good; and no cluster.
+// Package submission defines the ConfigMap through which users submit an app's custom values, and builds and parses it.
+// The package neither validates the values nor accesses a cluster.
 package submission
 
 const (
-	// Namespace is the only namespace that submissions are taken in.
+	// Namespace is the only namespace in which submissions are accepted.
 	Namespace = "apl-submissions"
-	// Label with LabelCustom is what makes a ConfigMap a submission, and what brings it before the webhook.
+	// Label, set to LabelCustom, marks a ConfigMap as a submission and routes it to the webhook.
 	Label = "apl.io/values"
 	// LabelCustom is the value of Label.
 	LabelCustom = "custom"
 	// AppAnnotation names the app, as namespace/releaseName.
 	AppAnnotation = "apl.io/app"
-	// Key is the one key of data, which holds the values.
+	// Key is the only key in the ConfigMap's data. It holds the values.
 	Key = "values.custom.yaml"
-	// ByAnnotation names who submits. It may be left out; where it stands, it is the user of the request that wrote the values.
+	// ByAnnotation names the submitter. It is optional, but if set it must match the user who wrote the values.
 	ByAnnotation = "apl.io/submitted-by"
-	// BaseAnnotation is the SHA-256, in hexadecimal, of the custom file in the values repo that the submitter has seen.
+	// BaseAnnotation is the hexadecimal SHA-256 of the custom file in the values repo, as the submitter last saw it.
 	BaseAnnotation = "apl.io/base"
-	// CollectedAnnotation is the commit that holds what was submitted, and behind a space the SHA-256 of that: so values that are edited afterwards
-	// are no longer collected. It is set by kubectl apl collect, and goes with the next submission.
+	// CollectedAnnotation is "<commit> <SHA-256 of the values>". kubectl apl collect sets it, and the next submission
+	// removes it. The digest ensures that values edited afterwards no longer count as collected.
 	CollectedAnnotation = "apl.io/collected"
-	// Webhook is the name of the admission webhook that judges submissions.
+	// Webhook is the name of the admission webhook that validates submissions.
 	Webhook = "values.apl.io"
-	// ProbeKey is a key of data that no submission has. kubectl apl submit writes it in a dry run, to learn whether anybody would refuse it.
+	// ProbeKey is a data key that no valid submission has. kubectl apl submit sends it in a dry run to test whether the
+	// webhook responds.
 	ProbeKey = "is-anybody-there"
 )
