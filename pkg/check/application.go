@@ -10,16 +10,16 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// placed is a finding about something in a document, and where in it that is.
+// placed is a finding and its path in the Application.
 type placed struct {
 	finding.Finding
 
 	at values.Path
 }
 
-// Application checks a platform app's Application by itself: its shape, the order of its value files, and that nothing is inline. It is
-// what admission asks too. The findings have a path in the Application, which can be that of what it lacks, and no file. See Binds for
-// which Applications that is.
+// Application checks a platform app's Application in isolation: its shape, the order of its value files, and the
+// absence of inline values. The webhook uses it too. Findings have no file, and their path may name a missing field.
+// Use Binds to decide whether an Application should be checked.
 func Application(a *argocd.Application) []finding.Finding {
 	var out []finding.Finding
 	s := newSubject(a)
@@ -30,30 +30,30 @@ func Application(a *argocd.Application) []finding.Finding {
 	return out
 }
 
-// subject is an Application, and what several rules need to know of it.
+// subject is an Application under check, with derived facts that several rules share.
 type subject struct {
 	*argocd.Application
 
-	// id is the app that the Application is meant for: see meant. known is false where nothing tells.
+	// id is the app that the Application is meant for (see intendedApp). known is false if it cannot be determined.
 	id    app.ID
 	known bool
-	// sources are those that Argo CD renders. broken tells that one of them cannot be read, and that there are none here.
+	// sources are the sources that Argo CD uses. If any of them is malformed, broken is true and sources is empty.
 	sources []argocd.Source
 	broken  bool
-	// inline tells that spec.source stands alone: the Application is not moved.
+	// inline is true if the Application has only spec.source, and so is not migrated.
 	inline bool
-	// dead tells that spec.source stands beside sources.
+	// unusedSource is true if spec.source is set in addition to spec.sources.
 	dead bool
-	// chart is the index in sources of the one that renders the app's chart, -1 for none; refs are those that $values refers to.
+	// chart is the index of the chart's source, or -1. refs are the indexes of the sources that $values refers to.
 	chart int
 	refs  []int
 }
 
-// maxFaults bounds what is told of one Application.
+// maxFaults limits the findings for one Application or file.
 const maxFaults = 100
 
-// application lists what is wrong with an Application. Rules are asked in this order; a place that has a value of the wrong type is
-// told as that, and as nothing else.
+// application runs all rules for a single Application. A value of the wrong type suppresses other findings at or below
+// its path.
 func application(s *subject) []placed {
 	if crowd := s.crowd(); crowd != nil {
 		return crowd
@@ -73,11 +73,11 @@ func application(s *subject) []placed {
 	return out
 }
 
-// maxEntries bounds the sources that are looked at, and the value files of the chart: an app has two of each. Each file is looked for in all sources, and
-// of lists that fill an object that would take minutes.
+// maxEntries limits the number of sources and of value files; a valid app has two of each. Every file is resolved
+// against every source, which would take minutes for the longest lists that fit in an object.
 const maxEntries = 100
 
-// crowd tells of a list that is too long to be looked at.
+// tooManyEntries reports a list of sources or value files that exceeds maxEntries.
 func (s *subject) crowd() []placed {
 	if n := len(s.sources); n > maxEntries {
 		return shape(s.at(-1), fmt.Sprintf("too many sources (%d)", n), "keep only the chart and the values repo")
@@ -96,14 +96,14 @@ func newSubject(a *argocd.Application) *subject {
 	s.id, s.known = meant(a)
 	sources, dead, err := a.Sources()
 	if s.sources, s.dead, s.broken = sources, dead, err != nil; s.broken {
-		return s // wrongTypes tells where
+		return s // wrongTypes reports the cause
 	}
 	s.inline = len(sources) == 1 && sources[0].At == inlineSource().String()
 	s.chart, s.refs = chartAndRefs(sources)
 	return s
 }
 
-// name is how findings call the app.
+// name returns the app name to use in findings.
 func (s *subject) name() string {
 	if s.known {
 		return s.id.String()
@@ -111,17 +111,16 @@ func (s *subject) name() string {
 	return s.Name()
 }
 
-// found makes a finding of severity error.
+// errorAt returns an error finding at a path.
 func found(at values.Path, rule, message, next string) placed {
 	return placed{at: at, Finding: finding.Finding{Rule: rule, Severity: finding.Error, Message: message, Next: next}}
 }
 
-// shape is found of the rule application-shape, alone in a list.
+// shape returns a list with one application-shape error.
 func shape(at values.Path, message, next string) []placed {
 	return []placed{found(at, RuleShape, message, next)}
 }
 
-// warned makes warnings of findings.
 func warned(list []placed) []placed {
 	for i := range list {
 		list[i].Severity = finding.Warning
@@ -129,7 +128,6 @@ func warned(list []placed) []placed {
 	return list
 }
 
-// keys is the path of nested keys.
 func keys(names ...string) values.Path {
 	var out values.Path
 	for _, name := range names {

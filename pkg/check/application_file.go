@@ -15,7 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// checkApplications checks the files of the folder of Application files, each by itself and against the files that it names.
+// checkApplications checks each selected Application file, on its own and against the files that it refers to.
 func (r *run) checkApplications(ctx context.Context) error {
 	var list []*applicationFile
 	for _, a := range r.applications {
@@ -33,7 +33,7 @@ func (r *run) checkApplications(ctx context.Context) error {
 	return r.each(ctx, len(list), func(_ context.Context, i int) []finding.Finding { return r.checkApplication(list[i]) })
 }
 
-// checkApplication checks one file. Applications that are none of the platform's apps are left alone.
+// checkApplication checks one file. It skips Applications that do not belong to a platform app.
 func (r *run) checkApplication(a *applicationFile) []finding.Finding {
 	id := r.appOf(a)
 	switch {
@@ -45,13 +45,13 @@ func (r *run) checkApplication(a *applicationFile) []finding.Finding {
 	s := a.subject()
 	secrets := r.secretsOf(a)
 	list := slices.Concat(application(s), a.undeclared(), credentials(s, secrets), r.otherRepo(s), r.missingFiles(s), r.misplaced(a))
-	if r.second[a.path] { // which says it all about names
+	if r.second[a.path] { // the duplicate finding already covers the name
 		list = slices.DeleteFunc(list, func(p placed) bool { return p.at.Compare(keys("metadata", "name")) == 0 })
 	}
 	return slices.Concat(a.told(list, s.name()), secrets, a.written())
 }
 
-// told gives findings about the Application their app, and their places in the file.
+// locate adds the app, file, line and column to findings about the file's Application.
 func (a *applicationFile) told(list []placed, who string) []finding.Finding {
 	var out []finding.Finding
 	for _, p := range list {
@@ -63,8 +63,8 @@ func (a *applicationFile) told(list []placed, who string) []finding.Finding {
 	return out
 }
 
-// appOf returns whose file it is: by its Application or else by its name, which one of the repo's apps has. It is the zero ID where
-// nothing tells.
+// appOf returns the app that a file belongs to, or the zero ID. If the file has no readable Application, the file name
+// decides.
 func (r *run) appOf(a *applicationFile) app.ID {
 	if a.id != (app.ID{}) || a.app != nil {
 		return a.id
@@ -77,7 +77,7 @@ func (r *run) appOf(a *applicationFile) app.ID {
 	return app.ID{}
 }
 
-// unitOf returns the unit of an app, nil where the repo has none, or excludes it.
+// unitOf returns the unit of an app, or nil if the app is not in the repo or is excluded.
 func (r *run) unitOf(id app.ID) *unit {
 	i, there := slices.BinarySearchFunc(r.units, id, func(u *unit, id app.ID) int { return app.Compare(u.id, id) })
 	if !there {
@@ -93,7 +93,7 @@ func name(id app.ID) string {
 	return id.String()
 }
 
-// unusable tells of a file that holds no Application which could be checked.
+// unusable returns the finding for a file without a readable Application.
 func (a *applicationFile) unusable(who string) finding.Finding {
 	f := finding.Finding{Rule: RuleManifest, Severity: finding.Error, App: who, File: a.path,
 		Next: "fix the file: it stops Argo CD from syncing its folder"}
@@ -114,7 +114,7 @@ func (a *applicationFile) unusable(who string) finding.Finding {
 	return f
 }
 
-// mistaken says why an object that is meant for an Application is none.
+// whyInvalid explains why an object that resembles an Application is not a valid one.
 func (a *applicationFile) mistaken() placed {
 	version, _ := a.object["apiVersion"].(string)
 	kind, _ := a.object["kind"].(string)
@@ -133,7 +133,7 @@ func (a *applicationFile) mistaken() placed {
 	return found(keys("spec"), RuleShape, "spec is missing or not a map", "regenerate it: kubectl apl migrate")
 }
 
-// written tells what is odd about the text: keys that stand twice, and further documents.
+// textFindings reports extra documents, Argo CD's skip marker and duplicate keys.
 func (a *applicationFile) written() []finding.Finding {
 	var out []finding.Finding
 	tell := func(severity finding.Severity, line, column int, message, next string) {

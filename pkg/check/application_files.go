@@ -9,7 +9,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// valueFiles: the list is the app's managed and custom file, in this order, each once (docs/design/argocd.md says what Argo CD makes of others).
+// valueFiles checks that helm.valueFiles is exactly the app's managed file, then its custom file. docs/design/argocd.md
+// describes how Argo CD treats other lists.
 func (s *subject) valueFiles() []placed {
 	if !s.known {
 		return nil
@@ -27,7 +28,8 @@ func (s *subject) valueFiles() []placed {
 	return s.order(list, at)
 }
 
-// order reports each wrong entry, and a file that the list lacks unless a wrong entry may stand for it.
+// order reports each wrong entry. It also reports a missing file, unless a wrong entry may have been meant as that
+// file.
 func (s *subject) order(list []any, at values.Path) (out []placed) {
 	slots, why := make([]int, len(list)), make([]string, len(list))
 	for i, item := range list {
@@ -36,7 +38,7 @@ func (s *subject) order(list []any, at values.Path) (out []placed) {
 	}
 	managed, custom := slices.Index(slots, 0), slices.Index(slots, 1)
 	if behind := slices.Index(slots[managed+1:], 1); behind >= 0 {
-		custom = managed + 1 + behind // of several, the one in the right order stays
+		custom = managed + 1 + behind // among duplicates, keep the one in the right order
 	}
 	kept := []int{managed, custom}
 	for i, slot := range slots {
@@ -50,7 +52,7 @@ func (s *subject) order(list []any, at values.Path) (out []placed) {
 			out = append(out, found(at.Index(i), RuleOrder, why[i], s.wanted()))
 		}
 	}
-	single := len(list) == 1 && !strings.Contains(fmt.Sprint(list[0]), "*") // only a glob stands for both
+	single := len(list) == 1 && !strings.Contains(fmt.Sprint(list[0]), "*") // only a glob can match both files
 	if slot := slices.Index(kept, -1); slot >= 0 && (single || !slices.Contains(slots, -1)) {
 		out = append(out, found(at, RuleOrder, [...]string{
 			"the managed file is not listed, so platform values are not applied",
@@ -59,10 +61,11 @@ func (s *subject) order(list []any, at values.Path) (out []placed) {
 	return out
 }
 
-// slotOf returns 0 for an entry that names the managed file, 1 for the custom file, or -1, and what is wrong with it.
+// slotOf returns 0 if entry names the managed file, 1 if it names the custom file, and -1 otherwise. why describes any
+// problem with the entry.
 func (s *subject) slotOf(entry string) (slot int, why string) {
 	if slot := slices.Index(layout.ValueFiles(s.id), entry); slot >= 0 {
-		return slot, "" // whether the ref is there is for reference to say
+		return slot, "" // subject.reference checks that the ref exists
 	}
 	file, refused := s.ResolveValueFile(s.sources[s.chart], entry)
 	switch slot = slices.Index([]string{layout.ManagedFile(s.id), layout.CustomFile(s.id)}, file.Path); {
@@ -80,13 +83,13 @@ func (s *subject) slotOf(entry string) (slot int, why string) {
 	return slot, "non-canonical path: kubectl apl does not recognize the Application"
 }
 
-// wanted is the next step for a list that is wrong.
+// valueFilesHint returns the next step for a wrong valueFiles list.
 func (s *subject) wanted() string {
 	files := layout.ValueFiles(s.id)
 	return fmt.Sprintf("set valueFiles to exactly %s, then %s", files[0], files[1])
 }
 
-// inlineValues: nothing in the Application overrides its value files, or lets a sync go on without them.
+// inlineValues checks that no Helm option overrides the value files or allows a sync without them.
 func (s *subject) inlineValues() (out []placed) {
 	next := "move the values to the app's custom file"
 	if s.known {

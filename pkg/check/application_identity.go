@@ -12,8 +12,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Binds reports whether the rules hold for an Application: one of a platform app, and one that reads an app's value files
-// but lacks what would make it one, be it by mistake. Those of teams, gitops Applications and all others are left alone.
+// Binds reports whether the rules apply to an Application. They apply to the Applications of platform apps. They also
+// apply to one that resembles those, for example by reading an app's value files, but has the wrong label or namespace.
+// They do not apply to team, gitops or unrelated Applications.
 func Binds(a *argocd.Application) bool {
 	files := reads(a)
 	ours := func(id app.ID) bool { return id.Name() == a.Name() && !app.IsTeam(id.Namespace) }
@@ -24,11 +25,12 @@ func Binds(a *argocd.Application) bool {
 	case class != argocd.Other, app.IsTeam(a.DestinationNamespace()):
 		return false
 	}
-	// Not in the namespace argocd, or without the label: one of both is wrong where the other one tells.
+	// The namespace or the label is wrong. The label or the value files can still identify a platform app.
 	return a.Label(argocd.OwnerLabel) == argocd.LabelManaged || len(files) > 0 || readsCustom(a)
 }
 
-// reads returns the apps whose value files an Application names, each once, by the paths alone: the ref can be wrong.
+// valueFileApps returns the distinct apps whose value files the Application lists. It ignores the $ref prefix, which
+// may be wrong.
 func reads(a *argocd.Application) []app.ID {
 	var out []app.ID
 	for _, entry := range entriesOf(a) {
@@ -41,7 +43,7 @@ func reads(a *argocd.Application) []app.ID {
 	return out
 }
 
-// readsCustom reports whether an Application reads values that are called as custom ones are, wherever they are.
+// readsCustom reports whether the Application lists a values.custom.yaml in any folder.
 func readsCustom(a *argocd.Application) bool {
 	name := path.Base(layout.CustomFile(app.ID{}))
 	return slices.ContainsFunc(entriesOf(a), func(entry string) bool { return path.Base(entry) == name })
@@ -60,7 +62,7 @@ func entriesOf(a *argocd.Application) []string {
 	return out
 }
 
-// helms returns the Helm options of all sources, also of such that Argo CD does not read, or cannot.
+// helmOptions returns the Helm options of all sources, including sources that Argo CD ignores or cannot read.
 func helms(a *argocd.Application) []map[string]any {
 	spec, _ := a.Object()["spec"].(map[string]any)
 	list, _ := spec["sources"].([]any)
@@ -74,8 +76,9 @@ func helms(a *argocd.Application) []map[string]any {
 	return out
 }
 
-// meant returns the app that an Application is for. Name, destination namespace and release name, and value files say it; where one of
-// them is at odds with the others, it is the one that is wrong. What Argo CD deploys says the Application's ID.
+// intendedApp returns the app that an Application is meant for. It compares three clues: the name, the destination
+// namespace with the release name, and the value files. A clue that contradicts the others is assumed to be the
+// mistake. In contrast, Application.ID returns the app that Argo CD actually deploys.
 func meant(a *argocd.Application) (id app.ID, known bool) {
 	own, err := a.ID()
 	if err == nil && own.Name() == a.Name() {
@@ -87,7 +90,7 @@ func meant(a *argocd.Application) (id app.ID, known bool) {
 	}
 	if named := releaseName(a) != ""; (err != nil || !named) && len(files) == 1 {
 		return files[0], true
-	} else if !named { // Argo CD takes the Application's name
+	} else if !named { // Argo CD would use the Application's name as the release name
 		release, ok := strings.CutPrefix(a.Name(), a.DestinationNamespace()+"-")
 		if id := (app.ID{Namespace: a.DestinationNamespace(), Release: release}); ok && id.Validate() == nil {
 			return id, true
@@ -96,7 +99,7 @@ func meant(a *argocd.Application) (id app.ID, known bool) {
 	return own, err == nil
 }
 
-// releaseName returns what the Application says as that, "" where it says nothing.
+// releaseName returns the first helm.releaseName of any source, or "".
 func releaseName(a *argocd.Application) string {
 	for _, helm := range helms(a) {
 		if name, _ := helm["releaseName"].(string); name != "" {
@@ -106,7 +109,7 @@ func releaseName(a *argocd.Application) string {
 	return ""
 }
 
-// namespace: Argo CD looks for the platform's Applications in one namespace.
+// namespace checks that the Application is in Argo CD's namespace.
 func (s *subject) namespace() []placed {
 	if s.Namespace() == argocd.Namespace {
 		return nil
@@ -115,7 +118,7 @@ func (s *subject) namespace() []placed {
 		"set namespace: "+argocd.Namespace)
 }
 
-// identity: the name is that of what is deployed, and nothing deploys as another app than the rest says.
+// identity checks that the name, the destination namespace and the release name all match the intended app.
 func (s *subject) identity() []placed {
 	atNamespace := keys("spec", "destination", "namespace")
 	own, err := s.ID()
@@ -127,7 +130,7 @@ func (s *subject) identity() []placed {
 	case s.DestinationNamespace() != s.id.Namespace:
 		return shape(atNamespace, fmt.Sprintf("destination namespace %q does not match app %s", s.DestinationNamespace(), s.id),
 			"set namespace: "+s.id.Namespace)
-	case s.chart < 0 || s.sources[s.chart].Helm() == nil: // which is told as that
+	case s.chart < 0 || s.sources[s.chart].Helm() == nil: // other rules report this
 	case releaseName(s.Application) == "":
 		return shape(s.releaseAt(), fmt.Sprintf("releaseName is missing, so Argo CD deploys release %s instead of %s", s.Name(), s.id.Release),
 			"set releaseName: "+s.id.Release)
@@ -141,10 +144,10 @@ func (s *subject) identity() []placed {
 	return nil
 }
 
-// releaseAt is where the release name stands, or should.
+// releaseAt returns the path of helm.releaseName in the chart source.
 func (s *subject) releaseAt() values.Path { return s.at(s.chart).Key("helm").Key("releaseName") }
 
-// at is the path of a source, that of all sources for -1.
+// at returns the path of source i, or of spec.sources if i is -1.
 func (s *subject) at(i int) values.Path {
 	switch {
 	case s.inline:

@@ -9,7 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// label: what the platform's operator, and this tool, know the Application by.
+// label checks for the label by which the platform's operator and kubectl apl recognize the Application.
 func (s *subject) label() []placed {
 	if s.Label(argocd.OwnerLabel) == argocd.LabelManaged {
 		return nil
@@ -19,7 +19,8 @@ func (s *subject) label() []placed {
 		"add the label "+want)
 }
 
-// protection: the Application outlives its file and the root app. An Application that is not moved gets it by the move.
+// protection checks that the Application survives the removal of its file or of the root app. It skips unmigrated
+// Applications, because migrate adds the protection.
 func (s *subject) protection() []placed {
 	if s.inline {
 		return nil
@@ -45,7 +46,7 @@ func (s *subject) protection() []placed {
 	return out
 }
 
-// finalizers: those of Argo CD's own domain that it does not know keep the Application from ever going.
+// finalizers reports unknown finalizers in Argo CD's domain. Nothing removes them, so they block deletion forever.
 func (s *subject) finalizers() []placed {
 	known := []string{argocd.ResourcesFinalizer, argocd.ResourcesFinalizer + "/background", argocd.ResourcesFinalizer + "/foreground"}
 	const domain = "argocd.argoproj.io"
@@ -59,7 +60,7 @@ func (s *subject) finalizers() []placed {
 	return out
 }
 
-// destination: one cluster, the platform's own.
+// destination checks that the Application names exactly one cluster, the platform's own.
 func (s *subject) destination() []placed {
 	at := keys("spec", "destination")
 	server, name := s.text(at.Key("server")), s.text(at.Key("name"))
@@ -77,7 +78,7 @@ func (s *subject) destination() []placed {
 	return nil
 }
 
-// project: the CustomResourceDefinition requires one, if only an empty text, which is the project default.
+// project checks that spec.project is set, as the CRD requires. An empty string is valid and means the default project.
 func (s *subject) project() []placed {
 	at := keys("spec", "project")
 	if v, _ := values.Lookup(s.Object(), at); v != nil {
@@ -86,7 +87,7 @@ func (s *subject) project() []placed {
 	return shape(at, "spec.project is required", "set project: default, or the app's own project")
 }
 
-// syncPolicy: options that make anew what the app runs.
+// syncPolicy warns about sync options that recreate the app's resources.
 func (s *subject) syncPolicy() []placed {
 	var out []placed
 	s.texts(keys("spec", "syncPolicy", "syncOptions"), func(at values.Path, option string) {
@@ -98,14 +99,14 @@ func (s *subject) syncPolicy() []placed {
 	return warned(out)
 }
 
-// text returns the text at a path, "" for none.
+// text returns the string at a path, or "".
 func (s *subject) text(at values.Path) string {
 	value, _ := values.Lookup(s.Object(), at)
 	text, _ := value.(string)
 	return text
 }
 
-// texts calls each for every text of the list at a path.
+// texts calls each for every string in the list at a path.
 func (s *subject) texts(at values.Path, each func(at values.Path, text string)) {
 	value, _ := values.Lookup(s.Object(), at)
 	list, _ := value.([]any)

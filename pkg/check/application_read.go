@@ -16,36 +16,35 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// applicationFile is a file of the folder of Application files.
+// applicationFile is a file in layout.ApplicationsDir.
 type applicationFile struct {
 	path string
 	text []byte
-	// doc tells places within the document that holds the Application, which above lines stand above; nil where nothing tells.
+	// doc is the YAML document of the Application, or nil if positions are unknown. above counts the lines before it.
 	doc   *values.Document
 	above int
-	// object is what is meant for an Application. app is nil where it is none, or the file cannot be read; err says why.
+	// object is the object that resembles an Application. If it is invalid or unreadable, app is nil and err is set.
 	object map[string]any
 	app    *argocd.Application
 	err    error
-	// bound tells that the rules hold for the Application, and id which app it is meant for: the zero ID where nothing tells.
+	// bound is true if the rules apply to the Application. id is its intended app, or zero if that is unknown.
 	bound bool
 	id    app.ID
-	// first is the line of the first document that holds something, more are those of further ones.
+	// first is the line of the first non-empty document, and more holds the lines of the following ones.
 	first int
 	more  []int
-	// other tells that no document is about an Application.
+	// other is true if no document resembles an Application.
 	other bool
 }
 
-// errEmpty is the err of a file that holds nothing.
 var errEmpty = errors.New("the file is empty")
 
-// maxMore bounds how many further documents of a file are told.
+// maxMore limits how many extra documents of a file are recorded.
 const maxMore = 20
 
-// read reads the file and its Application, that of a platform app where there are several.
+// read parses the file. If it has several Applications, read prefers the first that belongs to a platform app.
 func (a *applicationFile) read(read func(string) ([]byte, error)) {
-	if path.Ext(a.path) == ".jsonnet" { // which Argo CD evaluates
+	if path.Ext(a.path) == ".jsonnet" { // only Argo CD can evaluate it
 		a.other = true
 		return
 	}
@@ -54,7 +53,7 @@ func (a *applicationFile) read(read func(string) ([]byte, error)) {
 	}
 	about, err := a.documents()
 	switch {
-	case err != nil: // one document that cannot be read keeps Argo CD from reading the others
+	case err != nil: // one invalid document makes Argo CD reject the whole file
 		*a = applicationFile{path: a.path, text: a.text, err: err}
 	case a.first == 0:
 		a.err = errEmpty
@@ -63,7 +62,7 @@ func (a *applicationFile) read(read func(string) ([]byte, error)) {
 	}
 }
 
-// documents reads up to the first document that is invalid, and reports whether any is about an Application.
+// documents parses the documents up to the first invalid one, and reports whether any resembles an Application.
 func (a *applicationFile) documents() (about bool, err error) {
 	docs := stream.New(a.path, bytes.NewReader(a.text), values.MaxSize)
 	for {
@@ -84,7 +83,7 @@ func (a *applicationFile) documents() (about bool, err error) {
 	}
 }
 
-// document takes a document of the file, and tells whether it is about an Application.
+// document records one document and reports whether it resembles an Application.
 func (a *applicationFile) document(d stream.Document, object map[string]any, doc *values.Document) (about bool) {
 	if a.first == 0 {
 		a.first = d.First()
@@ -101,13 +100,13 @@ func (a *applicationFile) document(d stream.Document, object map[string]any, doc
 	}
 	a.object, a.app, a.err, a.bound = object, application, err, bound
 	if bound {
-		a.id, _ = meant(application) // a rule tells of one that nothing tells of
+		a.id, _ = meant(application) // subject.identity reports an unknown app
 	}
 	a.doc, a.above = doc, d.Line-1
 	return true
 }
 
-// position returns the line and column in the file of a place in the Application.
+// position returns the line and column in the file of a path in the Application.
 func (a *applicationFile) position(at values.Path) (line, column int) {
 	if a.doc == nil {
 		return a.first, min(a.first, 1)
@@ -118,7 +117,7 @@ func (a *applicationFile) position(at values.Path) (line, column int) {
 	return line, column
 }
 
-// likeApplication tells whether an object is an Application, or meant to be one: kind or apiVersion can be mistyped, or it can be a
+// likeApplication reports whether object resembles an Application. That includes a mistyped kind or apiVersion, and a
 // list of Applications.
 func likeApplication(object map[string]any) bool {
 	version, _ := object["apiVersion"].(string)
@@ -135,7 +134,7 @@ func likeApplication(object map[string]any) bool {
 	return schema.Nearest(kind, []string{"AppProject", argocd.Kind, "ApplicationSet"}) == argocd.Kind && schema.Nearest(group, []string{ours}) == ours
 }
 
-// handOver makes manifests like others of the files of the folder that are not about Applications.
+// splitManifests moves the files that contain no Application from r.applications to r.manifests.
 func (r *run) handOver() {
 	var kept []*applicationFile
 	for _, a := range r.applications {
@@ -149,8 +148,8 @@ func (r *run) handOver() {
 	slices.Sort(r.manifests)
 }
 
-// claim binds Applications that nothing but their file or their name tells to be an app's, whose values the repo has: one that has lost its
-// label and its value files would deploy the chart's defaults, and no rule would look at it.
+// bindByName binds an unrecognized Application to an app with value files if its name or file name matches. Otherwise
+// an Application that lost its label and value files would deploy the chart's defaults, and no rule would check it.
 func (r *run) claim(units map[app.ID]*unit) {
 	for _, a := range r.applications {
 		if a.app == nil || a.bound {
@@ -170,7 +169,7 @@ func (r *run) claim(units map[app.ID]*unit) {
 	}
 }
 
-// subject is the Application of the file, for the app that the file is bound to.
+// subject returns the file's Application for checking, with the app that the file is bound to.
 func (a *applicationFile) subject() *subject {
 	s := newSubject(a.app)
 	if a.id != (app.ID{}) {

@@ -6,7 +6,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// reference: exactly one source is called as $values refers to it. It is the values repo, and deploys nothing.
+// reference checks that exactly one source has "ref: values", and that it is a git repo that deploys nothing.
 func (s *subject) reference() []placed {
 	if len(s.refs) == 0 {
 		return s.noReference()
@@ -46,7 +46,7 @@ func (s *subject) valuesRepo(source argocd.Source, at values.Path) []placed {
 	return nil
 }
 
-// noReference reports that $values refers to nothing, at the second source if that lacks only the ref.
+// noReference reports that no source has "ref: values". It points at the non-chart source if that lacks only the ref.
 func (s *subject) noReference() []placed {
 	const message = "no source has ref: values, so value files cannot be read"
 	if other := 1 - s.chart; len(s.sources) == 2 && (s.lacksRef(other) || !s.sources[other].Renders()) {

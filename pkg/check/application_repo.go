@@ -13,7 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// misplaced: the file is called as the app is.
+// misplaced checks that the file is named after its app.
 func (r *run) misplaced(a *applicationFile) []placed {
 	if a.id == (app.ID{}) || a.path == layout.ApplicationFile(a.id) || r.second[a.path] {
 		return nil
@@ -21,7 +21,8 @@ func (r *run) misplaced(a *applicationFile) []placed {
 	return shape(keys("metadata", "name"), "the Application is in the wrong file", gitMove(a.path, layout.ApplicationFile(a.id)))
 }
 
-// undeclared finds what a server or a controller wrote, and nobody declares: in git it is applied for ever.
+// clusterFields warns about fields that the API server or a controller sets, because Argo CD would reapply them from
+// git on every sync. It also warns about refresh paths that omit the value files.
 func (a *applicationFile) undeclared() []placed {
 	var out []placed
 	tell := func(at values.Path, message string) {
@@ -58,7 +59,7 @@ func (r *run) secretsOf(a *applicationFile) []finding.Finding {
 	return told(RuleArtifactSecret, a.path, "app: "+a.id.String(), 0, r.scanner.Values(a.id, a.path, a.doc, a.above))
 }
 
-// credentials finds URLs of repos that hold a user or a password, which the search for secrets has not found.
+// credentials reports repo URLs with a user or password, unless the secret scan has already reported them.
 func credentials(s *subject, secrets []finding.Finding) []placed {
 	var out []placed
 	for i, source := range s.sources {
@@ -71,7 +72,8 @@ func credentials(s *subject, secrets []finding.Finding) []placed {
 	return out
 }
 
-// mostNamed returns the values repo that most Application files refer to, the first in the order of files where as many refer to another. It is the zero ValuesRepo where none does.
+// commonValuesRepo returns the values repo that most Applications refer to, or the zero ValuesRepo if none does. On a
+// tie, the first in file order wins.
 func (r *run) mostNamed() argocd.ValuesRepo {
 	var repos []argocd.ValuesRepo
 	var counts []int
@@ -96,7 +98,8 @@ func (r *run) mostNamed() argocd.ValuesRepo {
 	return repos[slices.Index(counts, slices.Max(counts))]
 }
 
-// readsFrom returns the repo that the Application reads its value files from, and where it says so; false where that is not clear.
+// readsFrom returns the repo of the value files and the path of its source. ok is false unless there is exactly one
+// such source.
 func (s *subject) readsFrom() (repo argocd.ValuesRepo, at values.Path, ok bool) {
 	if len(s.refs) != 1 || s.refs[0] == s.chart || s.sources[s.refs[0]].RepoURL == "" {
 		return repo, nil, false
@@ -105,7 +108,7 @@ func (s *subject) readsFrom() (repo argocd.ValuesRepo, at values.Path, ok bool) 
 	return argocd.ValuesRepo{URL: source.RepoURL, Revision: source.TargetRevision}, s.at(s.refs[0]), true
 }
 
-// otherRepo: all Applications read their values from one repo.
+// otherRepo warns if the Application reads its values from a different repo or revision than most others.
 func (r *run) otherRepo(s *subject) []placed {
 	repo, at, ok := s.readsFrom()
 	if !ok || r.valuesRepo.Same(repo) {
@@ -118,7 +121,7 @@ func (r *run) otherRepo(s *subject) []placed {
 	return warned(shape(at.Key(key), fmt.Sprintf("values are read from %s; most other Applications use %s", repo, r.valuesRepo), "use the same repo and revision"))
 }
 
-// missingFiles: the app's value files are there. A list that is wrong is told as that.
+// missingFiles reports listed value files that do not exist. subject.valueFiles reports a wrong list.
 func (r *run) missingFiles(s *subject) []placed {
 	u := r.unitOf(s.id)
 	if s.chart < 0 || u == nil {
@@ -147,7 +150,7 @@ func (r *run) missingFiles(s *subject) []placed {
 	return out
 }
 
-// has tells whether the repo has a file, or a link.
+// has reports whether the repo has a file or link at the path.
 func (r *run) has(file string) bool {
 	_, there := slices.BinarySearch(r.paths, file)
 	return there

@@ -7,8 +7,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// chartAndRefs tells the sources of an Application apart: the one that renders the app's chart, -1 for none, and those that $values
-// refers to. Where several render, the chart is the one that has value files.
+// chartAndRefs returns the index of the chart's source, or -1, and the indexes of the sources that $values refers to.
+// If several sources render resources, the one with value files is the chart.
 func chartAndRefs(sources []argocd.Source) (chart int, refs []int) {
 	chart = -1
 	for i, s := range sources {
@@ -26,7 +26,7 @@ func chartAndRefs(sources []argocd.Source) (chart int, refs []int) {
 	return chart, refs
 }
 
-// hydrator: it decides what is synced, whatever the sources say.
+// hydrator rejects spec.sourceHydrator, which takes precedence over all sources.
 func (s *subject) hydrator() []placed {
 	at := keys("spec", "sourceHydrator")
 	spec, _ := s.Object()["spec"].(map[string]any)
@@ -36,7 +36,7 @@ func (s *subject) hydrator() []placed {
 	return shape(at, "spec.sourceHydrator overrides the sources, so no value files are read", "remove it")
 }
 
-// form: the sources stand in spec.sources. What stands in spec.source beside them is dead.
+// sourceFields checks that the Application uses spec.sources and not spec.source.
 func (s *subject) form() []placed {
 	switch {
 	case s.inline:
@@ -53,7 +53,7 @@ func (s *subject) form() []placed {
 	return nil
 }
 
-// charts: one source renders the app's chart, and none anything else.
+// charts checks that exactly one source renders resources.
 func (s *subject) charts() []placed {
 	if len(s.sources) == 0 || s.inline {
 		return nil
@@ -71,13 +71,14 @@ func (s *subject) charts() []placed {
 	return out
 }
 
-// lacksRef tells whether a source can be the values repo's that has lost its ref: it names a repo, and nothing in it.
+// lacksRef reports whether source i looks like the values source without its ref: it has no chart, path or Helm
+// options.
 func (s *subject) lacksRef(i int) bool {
 	source := s.sources[i]
 	return len(s.refs) == 0 && source.Chart == "" && source.Path == "" && !source.OCI() && source.Helm() == nil
 }
 
-// tool: Helm renders the chart, and what it is can be told.
+// tool checks that the chart source uses Helm and identifies a chart.
 func (s *subject) tool() []placed {
 	source, at := s.sources[s.chart], s.at(s.chart)
 	switch other := source.OtherTool(); {

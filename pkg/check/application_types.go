@@ -16,12 +16,12 @@ const (
 	aBoolean = "a boolean"
 )
 
-// fields gives the types in a map: a type's name, fields, or listOf. The key "*" stands for every key.
+// fields maps each key to its expected type: a type name, a fields or a listOf. The key "*" matches any key.
 type fields map[string]any
 
 type listOf struct{ item any }
 
-// applicationFields follows the Application's CRD for the fields that other rules read, or that people edit most.
+// applicationFields returns the CRD's types for the Application fields that rules read or users often edit.
 func applicationFields() fields {
 	source := fields{
 		"repoURL": aText, "path": aText, "chart": aText, "targetRevision": aText, "ref": aText,
@@ -41,7 +41,7 @@ func applicationFields() fields {
 	}
 }
 
-// wrongTypes appends the values of the wrong type: the API server refuses the whole Application for each of them.
+// wrongTypes appends a finding for each value of the wrong type. The API server would reject the whole Application.
 func wrongTypes(out []placed, v, want any, at values.Path) []placed {
 	switch inner := want.(type) {
 	case fields:

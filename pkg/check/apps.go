@@ -7,7 +7,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// checkApps checks each app that is selected: its values. Their Applications are a stage of their own.
+// checkApps checks the values of each selected app. checkApplications checks their Applications.
 func (r *run) checkApps(ctx context.Context) error {
 	var selected []*unit
 	for _, u := range r.units {
@@ -23,7 +23,8 @@ func (r *run) checkApps(ctx context.Context) error {
 	return err
 }
 
-// copiedManaged warns of managed files whose headers name one release. A copy keeps its checksum, so it looks unedited.
+// copiedManaged warns about managed files whose headers name the same release. A copy keeps a valid checksum, so it
+// would otherwise look unedited.
 func copiedManaged(units []*unit) (out []finding.Finding) {
 	first := map[string]string{}
 	for _, u := range units {

@@ -14,51 +14,53 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Custom has the rules for custom values that are in no repo yet: those of Run for a custom file, with the exceptions and severities of one
-// .apl.yaml. It is safe for goroutines.
+// Custom checks custom values that are not in a repo yet. It applies the same rules as Run does to a custom file, with
+// the exceptions and severities of one .apl.yaml. It is safe for concurrent use.
 type Custom struct {
 	run        *run
 	severities severities
 }
 
-// NewCustom returns the rules as .apl.yaml has them. What it says of rules that do not exist is passed over, of which Run returns an error. No severity
-// is given to values-parse: nothing can be said of a text that Helm does not read as it stands.
+// NewCustom returns a Custom configured by c. Unlike Run, it ignores entries for unknown rules. It also ignores a
+// severity set for values-parse, because text that Helm misreads cannot be validated.
 func NewCustom(c *config.Config, detector *secret.Detector, schemas *schema.Cache) *Custom {
-	severities, _ := newSeverities(c)   // passed over, as the comment says
-	scanner, _ := scan.New(c, detector) // such an exception accepts nothing
+	severities, _ := newSeverities(c)   // unknown rules are ignored
+	scanner, _ := scan.New(c, detector) // an exception for an unknown rule matches nothing
 	delete(severities, RuleParse)
 	return &Custom{run: &run{in: Input{Config: c, Detector: detector, Schemas: schemas}, scanner: scanner}, severities: severities}
 }
 
-// Text reads custom values of an app, and returns what is wrong with them by themselves, sorted: what Helm does not read, and secrets. name is how
-// findings call the text. There is no document where Helm cannot read it. The search for secrets reads all of the text, unless the
-// detector is a limited one.
+// Text parses an app's custom values and returns sorted findings about syntax and secrets. name is the file name used
+// in findings. The document is nil if Helm cannot parse the text. The whole text is scanned for secrets, unless the
+// detector is limited.
 func (c *Custom) Text(id app.ID, name string, text []byte) (*values.Document, []finding.Finding) {
 	check := c.of(id, nil)
 	doc := check.text(name, text)
 	return doc, c.told(check)
 }
 
-// Chart puts custom values, over the app's managed ones, to the chart that the Application renders, and returns what its schemas say, sorted. The file
-// of a finding tells what is to blame: the custom text, by its name, the managed file, or the Application, also for its chart. A schema that has not
-// judged when ctx ends is a finding of schema-unusable. The source is that of the Application's chart; managed is nil for none.
+// Chart merges custom over managed, validates the result against the chart's schemas, and returns sorted findings.
+// source is the Application's chart source, and managed may be nil. The File of a finding names the cause: the custom
+// document, the managed file, or the Application if the chart itself is at fault. If ctx ends before validation
+// finishes, Chart reports schema-unusable.
 func (c *Custom) Chart(
 	ctx context.Context, a *argocd.Application, source argocd.Source, loaded *chart.Chart, id app.ID, managed, custom *values.Document,
 ) []finding.Finding {
 	own := values.Document{}
 	if managed != nil {
-		own = *managed // which others look at too, and a document remembers the places that it is asked for
+		own = *managed // copy: a Document caches positions, and this one is shared
 	}
 	check := c.of(id, a)
 	j := &judge{check: check, source: source, loaded: loaded, layers: []*values.Document{&own, custom}}
 	j.judge(ctx)
-	if c.severities[ruleType] == finding.Error && ctx.Err() == nil { // what fails validate must not be admitted
+	if c.severities[ruleType] == finding.Error && ctx.Err() == nil { // deny whatever would fail validate
 		check.types(loaded, custom)
 	}
 	return c.told(check)
 }
 
-// Unknown returns the keys of custom values that neither the chart's defaults nor its schemas have, nor managed values, sorted. Managed is nil for none.
+// Unknown returns sorted findings for the custom keys that are not in the chart's defaults, its schemas or the managed
+// values. managed may be nil.
 func (c *Custom) Unknown(loaded *chart.Chart, id app.ID, managed, custom *values.Document) []finding.Finding {
 	if managed == nil {
 		managed = &values.Document{}

@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Notes returns what Chart leaves unsaid about custom values at paths: a note of schema-missing for each that no schema
-// checks, whatever severity .apl.yaml gives that rule, and the findings of values-type.
+// Notes returns extra findings about the custom values at paths, which Chart does not report: values-type findings, and
+// a schema-missing info for each path that no schema checks. The info ignores the severities in .apl.yaml.
 func (c *Custom) Notes(source argocd.Source, loaded *chart.Chart, id app.ID, custom *values.Document, paths []values.Path) []finding.Finding {
 	unchecked, types := c.of(id, nil), c.of(id, nil)
 	list := keyFindings{check: unchecked, doc: custom, rule: RuleSchemaMissing, severity: finding.Info}
@@ -27,7 +27,7 @@ func (c *Custom) Notes(source argocd.Source, loaded *chart.Chart, id app.ID, cus
 		}
 	}
 	list.close("values that no schema checked")
-	if c.severities[ruleType] != finding.Error { // or Chart has them
+	if c.severities[ruleType] != finding.Error { // otherwise Chart reports them
 		types.types(loaded, custom)
 	}
 	elsewhere := func(f finding.Finding) bool {

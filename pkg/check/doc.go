@@ -1,5 +1,6 @@
-// Package check owns the rules that a values repo keeps: what is in it, and what is wrong with that. It reads what it is given, and
-// touches no disk, cluster or network; where charts come from is its caller's business. Admission asks it the same of single objects.
+// Package check validates a values repo: its value files, Applications, manifests and settings. Run checks a whole
+// repo. Application and Custom apply the same rules to single objects, for admission. The caller supplies files and
+// charts; the package does not access the disk, a cluster or the network.
 //
-// One file holds one rule, or rules that look at the same thing. A rule finds; how bad it is says Rules, and .apl.yaml.
+// Rules lists the rules with their default severities, which .apl.yaml can override.
 package check

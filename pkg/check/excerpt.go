@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Excerpts shows the lines that findings are about, without what could be a secret in them: it is the reader of a log who sees them,
-// not the reader of the repo. It keeps the file that was asked for last, and serves one goroutine.
+// Excerpts returns the source lines of findings with possible secrets masked, because logs can have more readers than
+// the repo. It caches the last file read and is not safe for concurrent use.
 type Excerpts struct {
 	read     func(path string) ([]byte, error)
 	detector *secret.Detector
@@ -22,16 +22,16 @@ type Excerpts struct {
 	shaded shade
 }
 
-// NewExcerpts returns the excerpts of files that read reads.
+// NewExcerpts returns an Excerpts that loads files with read.
 func NewExcerpts(read func(path string) ([]byte, error), detector *secret.Detector) *Excerpts {
 	return &Excerpts{read: read, detector: detector}
 }
 
-// maxExcerpt bounds the files whose lines are shown, in bytes.
+// maxExcerpt is the size in bytes of the largest file whose lines are shown.
 const maxExcerpt = 1 << 20
 
-// Line returns the line of a finding's file that it is about; false where it has none, or the file is larger than 1 MiB. What hides in it is
-// "***": columns up to there stay those of the file.
+// Line returns the source line of a finding, or false if there is no such line or the file is larger than 1 MiB. Masked
+// text becomes "***"; the columns before it match the file.
 func (e *Excerpts) Line(f finding.Finding) (string, bool) {
 	if f.File == "" || f.Line < 1 {
 		return "", false
@@ -42,7 +42,7 @@ func (e *Excerpts) Line(f finding.Finding) (string, bool) {
 			return "", false
 		}
 		e.path, e.lines = f.File, nil
-		if len(text) <= maxExcerpt { // to look for secrets takes long, and nobody reads the lines of larger ones
+		if len(text) <= maxExcerpt { // larger files take too long to scan for secrets
 			e.lines, e.shaded = strings.Split(string(text), "\n"), e.look(text)
 		}
 	}
@@ -52,26 +52,25 @@ func (e *Excerpts) Line(f finding.Finding) (string, bool) {
 	return e.mask(f.Line, strings.TrimSuffix(e.lines[f.Line-1], "\r")), true
 }
 
-// shade is what of a file is not shown.
+// redactions records which parts of a file to mask.
 type shade struct {
-	all   bool            // values at all: nothing can tell which of them are secret
-	lines map[int]bool    // lines that a secret begins in
-	texts map[string]bool // lines that a secret consists of, trimmed
-	whole []string        // the secrets: a line of a folded one is a part of it
+	all   bool            // mask every value, because the secrets cannot be located
+	lines map[int]bool    // lines on which a secret starts
+	texts map[string]bool // the trimmed lines of each secret
+	whole []string        // the complete secrets, to match the lines of folded scalars
 }
 
-// look finds what of a file is not shown.
 func (e *Excerpts) look(text []byte) shade {
 	out := shade{lines: map[int]bool{}, texts: map[string]bool{}}
 	doc, err := values.Parse("", text)
-	if err != nil || len(doc.Warnings) > 0 { // Helm does not read all of it
+	if err != nil || len(doc.Warnings) > 0 { // part of the text was not parsed
 		return shade{all: true}
 	}
 	for _, h := range e.detector.Scan(doc.Values) {
 		value, ok := values.Lookup(doc.Values, h.Path)
 		line, _ := doc.Position(h.Path)
 		if !ok || line == 0 {
-			return shade{all: true} // a key that is a secret
+			return shade{all: true} // the secret is a key
 		}
 		out.lines[line] = true
 		said, _ := value.(string)
@@ -99,7 +98,7 @@ func (e *Excerpts) look(text []byte) shade {
 	return out
 }
 
-// repeats hides the lines of values that are one of the secrets, however they are written there.
+// repeats masks the line of every value that equals a secret, however it is quoted or escaped.
 func (s *shade) repeats(doc *values.Document, secrets map[string]bool, v any, at values.Path) {
 	switch v := v.(type) {
 	case map[string]any:
@@ -119,13 +118,13 @@ func (s *shade) repeats(doc *values.Document, secrets map[string]bool, v any, at
 }
 
 var (
-	// indented is a line's indentation, and the dashes of the list items that begin in it.
+	// indented matches a line's indentation and any list dashes.
 	indented = regexp.MustCompile(`^[ \t]*(?:- +)*`)
-	// keyed is the same, and the key behind it.
+	// keyed matches the same as indented, followed by a key.
 	keyed = regexp.MustCompile(`^[ \t]*(?:- +)*(?:[A-Za-z0-9_./-]+|"[A-Za-z0-9_./ -]+"|'[A-Za-z0-9_./ -]+'):(?:[ \t]+|$)`)
 )
 
-// minRepeated is how long a secret has to be, in bytes, for another line that has the same text to be hidden too.
+// minRepeated is the minimum length in bytes of a secret whose other occurrences are masked too.
 const minRepeated = 4
 
 func (e *Excerpts) mask(line int, text string) string {
@@ -140,7 +139,7 @@ func (e *Excerpts) mask(line int, text string) string {
 		return shown + redact.Mask
 	}
 	switch {
-	case e.shaded.texts[strings.TrimSpace(text)], e.continues(text): // text of a scalar of several lines, in which nothing is a key
+	case e.shaded.texts[strings.TrimSpace(text)], e.continues(text): // part of a multi-line scalar, so no key
 		return rest(indented)
 	case e.shaded.all, e.shaded.lines[line], len(e.detector.ScanText(text)) > 0:
 		return rest(keyed)
@@ -153,7 +152,7 @@ func (e *Excerpts) mask(line int, text string) string {
 	return text
 }
 
-// continues tells whether a line can be one of a secret that was folded into one.
+// continues reports whether text could be a line of a folded secret.
 func (e *Excerpts) continues(text string) bool {
 	text = strings.Trim(text, " \t'\"\\")
 	return len(text) >= minRepeated && slices.ContainsFunc(e.shaded.whole, func(secret string) bool { return strings.Contains(secret, text) })

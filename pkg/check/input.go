@@ -10,19 +10,19 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
-// Input is a values repo, and what is known besides.
+// Input is a values repo and the dependencies needed to check it.
 type Input struct {
 	// Files are all files below env/, sorted by path.
 	Files []File
-	// Read returns the text of one of them, by its path. Several goroutines call it.
+	// Read returns the content of a file. It must be safe for concurrent use.
 	Read func(path string) ([]byte, error)
-	// Select names the files and folders that are checked, by their paths from the root, those that are gone included; nil is
-	// everything. What depends on them is checked too.
+	// Select lists the files and folders to check, relative to the root; nil selects everything. It may include deleted
+	// paths. Files that depend on a selected path are checked too.
 	Select []string
 	Config *config.Config
-	// Charts finds the charts that Applications name; nil leaves out what needs them.
+	// Charts loads the charts that Applications refer to. If it is nil, checks that need a chart are skipped.
 	Charts Charts
-	// Registry is the platform's release registry; nil when nobody gave it.
+	// Registry is the platform's release registry. It may be nil.
 	Registry *release.Registry
 	Detector *secret.Detector
 	Schemas  *schema.Cache
@@ -32,18 +32,18 @@ type Input struct {
 type File struct {
 	// Path is relative to the root, with slashes.
 	Path string
-	// Irregular tells that it is a symbolic link that is not followed, or something else that is no regular file. Such a file is never read.
+	// Irregular is true for a symbolic link that is not followed, or any other non-regular file. It is never read.
 	Irregular bool
 }
 
-// Charts finds charts. Errors wrap chart.ErrNotFound, ErrOffline, ErrUnreachable or ErrUnfit where they apply. Several goroutines call it,
-// and it finds a chart once for all apps that share its source.
+// Charts loads charts. An implementation must be safe for concurrent use and load each source only once. Its errors
+// wrap chart.ErrNotFound, ErrOffline, ErrUnreachable or ErrUnfit where they apply.
 type Charts interface {
 	Chart(ctx context.Context, source chart.Source) (*chart.Chart, error)
 }
 
-// Options say how strict a run is.
+// Options enables optional checks.
 type Options struct {
-	// StrictKeys reports keys of custom values that neither the chart's defaults nor its schema know.
+	// StrictKeys reports custom keys that are in neither the chart's defaults nor its schema.
 	StrictKeys bool
 }

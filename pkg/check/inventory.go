@@ -12,24 +12,23 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// inventory is what the repo holds, by what it is for. Team trees are no part of it.
+// inventory groups the repo's files by purpose. It omits the files of teams.
 type inventory struct {
-	// units are the apps that have any file, sorted.
+	// units are the apps that have at least one file, sorted.
 	units []*unit
-	// applications are the files of the folder of Application files, but for those that hold something else.
+	// applications are the files in layout.ApplicationsDir, except those that contain only other objects.
 	applications []*applicationFile
 	// manifests are the other files that Argo CD reads as manifests.
 	manifests []string
-	// parsed is what the manifests hold, and after them the files of Applications.
+	// parsed holds the parsed manifests, followed by the parsed Application files.
 	parsed []*manifest
-	// strays are the files of the folders of values and manifests that neither the layout nor Argo CD knows, and links, in those of the settings
-	// too.
+	// strays are unrecognized files in the values and manifests folders, and links there or in the settings folders.
 	strays []File
 	// settings are the files below env/settings and env/apps.
 	settings []string
-	// paths are all files but those of teams.
+	// paths lists all files, sorted.
 	paths []string
-	// second are the files whose Application, or app, another file holds too and is the one to keep.
+	// duplicated marks the files whose Application or release is also defined in another, preferred file.
 	second map[string]bool
 	// valuesRepo is the values repo that most Applications refer to.
 	valuesRepo argocd.ValuesRepo
@@ -38,15 +37,15 @@ type inventory struct {
 // unit is an app and its files.
 type unit struct {
 	id              app.ID
-	managed, custom bool // whether the value file is there
-	// application is nil where no file holds the app's Application.
+	managed, custom bool // whether each value file exists
+	// application is nil if the app has no Application file.
 	application *applicationFile
 	selected    bool
-	searched    bool   // whether both value files have been searched for secrets
+	searched    bool   // both value files were scanned for secrets
 	release     string // the digest of its registry entry, from the header of its managed file
 }
 
-// files returns the paths of the unit's files, there or not.
+// files returns the paths of the unit's files, whether or not they exist.
 func (u *unit) files() []string {
 	list := []string{layout.ManagedFile(u.id), layout.CustomFile(u.id), layout.ApplicationFile(u.id)}
 	if u.application != nil {
@@ -55,7 +54,7 @@ func (u *unit) files() []string {
 	return list
 }
 
-// valueFile returns the custom file, or the managed one if there is only that.
+// valueFile returns the custom file if it exists, and otherwise the managed file.
 func (u *unit) valueFile() string {
 	if u.custom {
 		return layout.CustomFile(u.id)
@@ -63,7 +62,7 @@ func (u *unit) valueFile() string {
 	return layout.ManagedFile(u.id)
 }
 
-// checked returns the files of the unit that are there.
+// checked returns the unit's existing files.
 func (u *unit) checked() []finding.Unit {
 	var list []finding.Unit
 	add := func(there bool, file string) {
@@ -79,7 +78,7 @@ func (u *unit) checked() []finding.Unit {
 	return list
 }
 
-// take sorts the repo's files, and reads the Applications, which say whose they are.
+// readInventory classifies the repo's files, and reads the Applications to assign them to apps.
 func (r *run) take(ctx context.Context) error {
 	units := map[app.ID]*unit{}
 	of := func(id app.ID) *unit {
@@ -125,7 +124,7 @@ func (r *run) take(ctx context.Context) error {
 			continue
 		}
 		if u := of(a.id); u.application == nil || a.path == layout.ApplicationFile(a.id) {
-			u.application = a // of two files for one app the one that has its name; the other is a finding
+			u.application = a // of two files for one app, prefer the correctly named one; the other is reported
 		}
 	}
 	r.claim(units)
@@ -140,7 +139,6 @@ func (r *run) take(ctx context.Context) error {
 	return nil
 }
 
-// isTeams tells whether a path belongs to a team.
 func isTeams(file string) bool {
 	if strings.HasPrefix(file, "env/teams/") {
 		return true
@@ -154,7 +152,7 @@ func isTeams(file string) bool {
 	return false
 }
 
-// isManifest tells whether Argo CD reads a file of a folder that it recurses into (its manifestFile, in reposerver/repository).
+// isManifest reports whether Argo CD reads the file as a manifest (see manifestFile in its reposerver/repository).
 func isManifest(file string) bool {
 	switch path.Ext(file) {
 	case ".yaml", ".yml", ".json", ".jsonnet":

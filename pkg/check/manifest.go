@@ -18,31 +18,31 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// manifest is a file of manifests that was read.
+// manifest is a parsed manifest file.
 type manifest struct {
 	path string
-	// folder is the namespace in whose folder the file is, "" for one that is in none.
+	// folder is the namespace whose folder contains the file, or "".
 	folder string
-	// applied tells that Argo CD applies what is in the file, silent that others report its faults: here it is searched for secrets alone.
+	// applied is true if Argo CD applies the file. silent suppresses all findings except those about secrets.
 	applied bool
 	silent  bool
-	// lost tells that something of the file is not read, so that what it holds is not all known.
+	// incomplete is true if part of the file could not be read, so some of its objects may be unknown.
 	lost     bool
 	objects  []*object
 	declares []*declared
 	findings []finding.Finding
 }
 
-// object is an object of a manifest: what it says it is, and where it says so.
+// object is the identity of a Kubernetes object in a manifest, with the positions of its identifying fields.
 type object struct {
 	*manifest
 	artifact.Identity
-	release app.ID // the zero ID where nobody knows whose it is
-	// searched tells that it was searched for secrets.
+	release app.ID // zero if unknown
+	// searched is true if the object was scanned for secrets.
 	searched bool
-	// platformApp tells that it is the Application of a platform app.
+	// platformApp is true for the Application of a platform app.
 	platformApp bool
-	// defines is the kind that the object defines, and namespaced where that lives; no kind where it defines none.
+	// defines and namespaced are the kind and scope that a CRD defines. They are zero for other objects.
 	defines    artifact.GroupKind
 	namespaced bool
 
@@ -56,23 +56,22 @@ type manifestReader struct {
 	*run
 	*manifest
 	text []byte
-	held bool // whether an object was read
-	// documented counts the documents that hold something.
+	held bool // at least one object was read
+	// nonEmpty counts the non-empty documents.
 	documented int
 	faults     int
-	// application tells that another searches the file's Application for secrets.
+	// application is true if checkApplication scans the file's Application for secrets.
 	application bool
 	done        bool
 }
 
-// takeIn reads the file.
 func (m *manifestReader) takeIn() {
 	name, folder := argocd.FolderAppOf(m.path)
 	m.applied = name != ""
 	m.folder, _ = layout.DecodeName(folder)
 	var err error
 	m.text, err = m.in.Read(m.path)
-	switch { // the last case: what Argo CD does not apply is searched for secrets all the same
+	switch { // in the last case, files that Argo CD does not apply are still scanned for secrets
 	case err != nil:
 		m.fault(RuleManifest, finding.Error, position{}, "cannot read the file: "+err.Error(), "make it a regular UTF-8 file")
 	case path.Ext(m.path) == ".jsonnet":
@@ -83,7 +82,7 @@ func (m *manifestReader) takeIn() {
 	}
 }
 
-// jsonnet tells of a file that Argo CD evaluates. Of what it comes to nothing is known; a secret can stand in its text.
+// jsonnet warns that a jsonnet file cannot be validated, and scans its text for secrets.
 func (m *manifestReader) jsonnet() {
 	m.fault(RuleStray, finding.Warning, position{}, "jsonnet is applied by Argo CD but not validated", "commit its output as YAML")
 	if rule := m.secretOf(m.text[:min(len(m.text), maxStray)], false); rule != "" {
@@ -91,8 +90,9 @@ func (m *manifestReader) jsonnet() {
 	}
 }
 
-// parameters tells of a file from which Argo CD takes parameters of the Application that applies the folder, such as which of its files count
-// (mergeSourceParameters, in reposerver/repository): at the root of the folder by its name, and in no sub-folder.
+// parameters reports an .argocd-source*.yaml file, which overrides the source of the Application that applies the
+// folder (see mergeSourceParameters in Argo CD's reposerver/repository). Argo CD reads it only at the root of the
+// folder.
 func (m *manifestReader) parameters() bool {
 	dir, name := path.Split(m.path)
 	root := dir == layout.GlobalDir+"/" || path.Dir(path.Clean(dir)) == layout.NamespacesDir
@@ -103,10 +103,10 @@ func (m *manifestReader) parameters() bool {
 	return true
 }
 
-// skipMarker is what Argo CD looks for in a file to pass it over (3.2, in reposerver/repository).
+// skipMarker makes Argo CD skip any file that contains it (Argo CD 3.2, reposerver/repository).
 const skipMarker = "+argocd:skip-file-rendering"
 
-// skipped notes that Argo CD passes the file over, since the file says so.
+// skipped reports whether the file contains skipMarker, and adds a finding if so.
 func (m *manifestReader) skipped() bool {
 	if !bytes.Contains(m.text, []byte(skipMarker)) {
 		return false
@@ -116,7 +116,7 @@ func (m *manifestReader) skipped() bool {
 	return true
 }
 
-// unapplied notes that no Application applies the file.
+// unapplied warns that no Application applies the file. It always returns true.
 func (m *manifestReader) unapplied() bool {
 	m.fault(RuleStray, finding.Warning, position{}, "no Application applies this file: it is not in a subfolder of "+layout.NamespacesDir+" or in "+layout.GlobalDir,
 		"move it to "+layout.NamespacesDir+"/<namespace>/<kind>/ or "+layout.GlobalDir+"/<kind>/")
@@ -124,10 +124,9 @@ func (m *manifestReader) unapplied() bool {
 	return true
 }
 
-// documents reads the documents one by one.
 func (m *manifestReader) documents() {
 	documents := stream.New("", bytes.NewReader(m.text), values.MaxSize)
-	json, unparted := false, 0 // whether the last document is JSON, and the first one that follows such
+	json, unparted := false, 0 // unparted is the line of the first document that follows a JSON document
 	for !m.done {
 		d, err := documents.Next()
 		switch {
@@ -137,18 +136,17 @@ func (m *manifestReader) documents() {
 		case errors.Is(err, stream.ErrDocument):
 			m.unreadable(err)
 		case err != nil:
-			return // not reached: bytes do not fail
+			return // not reached: reading from memory cannot fail
 		default:
 			if json && unparted == 0 && !d.Blank() {
 				unparted = d.First()
 			}
 			json = d.JSON
-			m.document(d) // a blank one too: what looks blank can be a character that no parser takes
+			m.document(d) // even if blank: it may contain an invisible character that parsers reject
 		}
 	}
 }
 
-// document reads one document.
 func (m *manifestReader) document(d stream.Document) {
 	tree, doc, err := d.Parse()
 	if err != nil {
@@ -165,7 +163,7 @@ func (m *manifestReader) document(d stream.Document) {
 	}
 	l.warn()
 	m.dashes(d)
-	_ = d.Objects(tree, func(item stream.Item) error { // neither returns an error
+	_ = d.Objects(tree, func(item stream.Item) error { // the callbacks never fail
 		l.object(item)
 		return nil
 	}, func(bad *values.Error) error {

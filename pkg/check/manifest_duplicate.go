@@ -9,9 +9,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// duplicates reports objects that two files hold, or two documents, and returns the ones to go: those that are not at their own path, or else
-// all but the first. An object has one version in a cluster, so that two versions are one object, and so are kinds that differ in case alone.
-// Two Applications of one name are for the rules about Applications.
+// duplicates reports objects that are defined more than once, and returns the copies to remove. It keeps the copy at
+// the correct path, or else the first. Objects that differ only in API version or in the case of their kind are the
+// same object. checkOwners reports duplicate Applications.
 func (p *placer) duplicates(files []*manifest) (again map[*object]bool) {
 	again = map[*object]bool{}
 	groups := map[layout.ObjectID][]*object{}
@@ -42,7 +42,7 @@ func (p *placer) duplicates(files []*manifest) (again map[*object]bool) {
 	return again
 }
 
-// identity is what an object is in a cluster.
+// identity returns the key that identifies an object in a cluster.
 func (p *placer) identity(o *object) layout.ObjectID {
 	id := o.ID
 	id.Kind = strings.ToLower(id.Kind)

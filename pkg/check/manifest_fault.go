@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// oddLine returns the offset of the first line that Argo CD reads differently, or -1: the end of a document, a
-// directive, the byte order mark of a concatenated file, or a comment right behind dashes.
+// oddLine returns the offset of the first line that Argo CD reads differently, or -1. Such a line starts with a
+// document end marker, a directive, a byte order mark or "---#".
 func oddLine(text []byte) int {
 	at := 0
 	for line := range strings.Lines(string(text)) {
@@ -26,8 +26,8 @@ func oddLine(text []byte) int {
 	return -1
 }
 
-// otherwise notes a file that Argo CD does not read as it was read here, by reading it as Argo CD does. It can be one with such a line, or one in
-// which something follows JSON; unparted is where that is, 0 for none.
+// checkSplitting parses the file again as Argo CD does, and reports an error if it gets different documents. That can
+// happen only if the file has an oddLine, or if a document follows JSON. unparted is the line of that document, or 0.
 func (m *manifestReader) otherwise(unparted int) {
 	text := bytes.TrimPrefix(m.text, []byte("\ufeff"))
 	odd := oddLine(text)
@@ -50,7 +50,8 @@ func (m *manifestReader) otherwise(unparted int) {
 	m.fault(RuleManifest, finding.Error, at, message, next)
 }
 
-// dashes finds lines that part documents for Argo CD, and for nobody else.
+// checkSeparators reports a line that starts with "---" and continues with anything but a comment. Argo CD treats it as
+// a malformed separator.
 func (m *manifestReader) dashes(d stream.Document) {
 	if d.JSON || !bytes.Contains(d.Text, []byte("---")) {
 		return
@@ -69,7 +70,7 @@ func (m *manifestReader) dashes(d stream.Document) {
 	}
 }
 
-// unreadable notes a document that cannot be read.
+// unreadable reports a document that cannot be parsed.
 func (m *manifestReader) unreadable(err error) {
 	var at *values.Error
 	if !errors.As(err, &at) {
@@ -78,12 +79,12 @@ func (m *manifestReader) unreadable(err error) {
 	m.broken(position{at.Line, at.Column}, at.Message, true)
 }
 
-// broken notes what is wrong at a place. unread tells that Argo CD stops reading there: it syncs nothing of the folder then; but a file whose first
-// document it cannot read, and that does not look like a manifest, it passes over (its getObjsFromYAMLOrJSON). Where the layout has an object, that
-// object then goes.
+// broken reports an error at a position. unread is true if Argo CD stops reading there, which normally blocks the sync
+// of the whole folder. But if the first document is unreadable and the file does not look like a manifest, Argo CD
+// skips the file (see its getObjsFromYAMLOrJSON) and prunes any object that it used to define.
 func (m *manifestReader) broken(at position, message string, unread bool) {
 	if unread && m.lost || m.faults >= maxFaults {
-		return // the first can be the cause of the second
+		return // an earlier error may have caused this one
 	}
 	m.lost = m.lost || unread
 	next := "fix the file: it stops Argo CD from syncing its folder"
@@ -101,10 +102,10 @@ func (m *manifestReader) broken(at position, message string, unread bool) {
 	m.fault(RuleManifest, finding.Error, at, forKubernetes(message), next)
 }
 
-// forKubernetes returns what pkg/values says of a text, which Kubernetes reads by Helm's parser.
+// forKubernetes rewords a message of package values for a manifest. Kubernetes and Helm use the same parser.
 func forKubernetes(message string) string { return strings.ReplaceAll(message, "Helm", "Kubernetes") }
 
-// looksLikeManifest tells whether Argo CD refuses a file that it cannot read.
+// looksLikeManifest reports whether Argo CD fails on the file, rather than skipping it, if it cannot be parsed.
 func looksLikeManifest(file string, text []byte) bool {
 	for _, word := range []string{"apiVersion:", "kind:", "metadata:"} {
 		if !bytes.Contains(text, []byte(word)) {
@@ -114,7 +115,7 @@ func looksLikeManifest(file string, text []byte) bool {
 	return true
 }
 
-// fault notes what is wrong with the file, unless others do.
+// fault adds a finding about the file, up to maxFaults, unless the file is silent.
 func (m *manifestReader) fault(rule string, severity finding.Severity, at position, message, next string) {
 	if m.silent {
 		return

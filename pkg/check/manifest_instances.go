@@ -9,15 +9,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// instance applies the rules of admission to an ApplicationInstance or an Operation. One that is not selected is still
-// read, since it can be the target of one that is.
+// instance applies the webhook's rules to an ApplicationInstance or an Operation. It parses unselected objects too,
+// because a selected Operation may target them.
 func (l *located) instance(o *object, item stream.Item) {
 	var problems instances.Problems
 	if o.instance, problems = instances.CheckManifest(item.Object, o.home()); !l.selected.touches(l.path) {
 		return
 	}
 	for _, f := range problems {
-		path, _ := values.ParsePath(f.Path) // without it, the place is the object's
+		path, _ := values.ParsePath(f.Path) // on error, the finding points at the object
 		l.fault(ruleInstance, f.Severity, l.at(slices.Concat(item.At, path), item.Line), f.Path+": "+f.Message, cmp.Or(f.Next, "correct it, or remove it"))
 	}
 }

@@ -9,7 +9,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// json tells whether the file can be read on. Of a file that is called .json Argo CD reads one JSON value, and nothing may stand behind it.
+// json checks that a .json file contains exactly one JSON value, as Argo CD requires. It reports whether reading can
+// continue.
 func (m *manifestReader) json() bool {
 	if !strings.HasSuffix(m.path, ".json") {
 		return true

@@ -18,15 +18,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// located is a document of a file that is read, with what tells places in it.
+// documentReader reads the objects of one document in a manifest.
 type located struct {
 	*manifestReader
-	doc      *values.Document // nil where nothing tells
-	above    int              // the lines of the file above the document
-	comments []scan.Comment   // those that no object had so far
+	doc      *values.Document // nil if positions are unknown
+	above    int              // lines in the file before the document
+	comments []scan.Comment   // comments not yet assigned to an object
 }
 
-// at returns the place of a path in the document, or of what begins at a line of the file.
+// at returns the file position of a path in the document, falling back to the start of line.
 func (l *located) at(path values.Path, line int) position {
 	if l.doc == nil {
 		return position{line, 1}
@@ -37,10 +37,11 @@ func (l *located) at(path values.Path, line int) position {
 	return position{line, 1}
 }
 
-// headKey begins a line with a key that an object begins with.
+// headKey matches a line that starts with kind, apiVersion or metadata.
 var headKey = regexp.MustCompile(`^["']?(kind|apiVersion|metadata)["']?[ \t]*:`)
 
-// warn tells of what parsers pass over in silence. Keys that an object begins with, at the line's start, are those of another object.
+// warn reports problems that parsers ignore silently, such as duplicate keys. A duplicate top-level kind, apiVersion or
+// metadata means that a separator between two objects is missing.
 func (l *located) warn() {
 	if l.doc == nil {
 		return
@@ -63,7 +64,7 @@ func (l *located) warn() {
 	}
 }
 
-// object reads an object of the document.
+// object records and checks one object of the document.
 func (l *located) object(item stream.Item) {
 	identity, err := artifact.Identify(item.Object)
 	if err != nil {
@@ -82,7 +83,7 @@ func (l *located) object(item stream.Item) {
 	case artifact.CRDKind():
 		if kind, namespaced, err := artifact.Definition(item.Object); err == nil {
 			o.defines, o.namespaced = kind, namespaced
-		} // else it defines nothing, which the API server says
+		} // an invalid CRD defines nothing; the API server reports it
 	case applicationKind():
 		if a, err := argocd.New(item.Object); err == nil {
 			class, _ := a.Class()
@@ -110,7 +111,7 @@ func (l *located) object(item stream.Item) {
 	}
 }
 
-// assigned warns of what an API server assigns: what another object has, or this one had, is a conflict with each sync.
+// serverFields warns about metadata that the API server assigns. A stale or copied value makes every sync conflict.
 func (l *located) assigned(item stream.Item, metadata values.Path) {
 	for _, key := range []string{"uid", "resourceVersion", "managedFields"} {
 		at := metadata.Key(key)
@@ -120,7 +121,8 @@ func (l *located) assigned(item stream.Item, metadata values.Path) {
 	}
 }
 
-// hasApp tells whether an app of the repo has a name. An Application that is called so is that app's, whatever its labels say.
+// hasApp reports whether the repo has an app with this app name. An Application of that name belongs to the app,
+// regardless of its labels.
 func (r *run) hasApp(name string) bool {
 	return slices.ContainsFunc(r.units, func(u *unit) bool { return u.id.Name() == name })
 }
@@ -129,17 +131,18 @@ func (o *object) groupKind() artifact.GroupKind {
 	return artifact.GroupKind{Group: o.ID.Group, Kind: o.ID.Kind}
 }
 
-// home is the namespace that the object names, or else that of its folder, where Argo CD puts it.
+// home returns the namespace that Argo CD applies the object to: its own, or else its folder's.
 func (o *object) home() string { return cmp.Or(o.ID.Namespace, o.folder) }
 
-// place names the object as the command that writes objects does, and .apl.yaml.
+// place returns the object's name as kubectl apl artifacts and .apl.yaml write it.
 func (o *object) place() string {
 	id := o.ID
 	id.Namespace = o.home()
 	return artifact.PlaceOf(id)
 }
 
-// whose says in an exception what it is about. Where nobody knows the object's release, any of its namespace's will do.
+// exceptionScope returns the "app:" field of an exception for the object. If the release is unknown, any release in its
+// namespace works.
 func (o *object) whose() string {
 	if o.release != (app.ID{}) {
 		return "app: " + o.release.String()
@@ -147,7 +150,6 @@ func (o *object) whose() string {
 	return "app: " + cmp.Or(o.home(), "<namespace>") + "/<release>"
 }
 
-// secrets looks for secret material in an object.
 func (l *located) secrets(o *object, item stream.Item, place string) {
 	if keys := artifact.SecretData(item.Object); len(keys) > 0 {
 		message := "plaintext Secret in git"
@@ -166,7 +168,7 @@ func (l *located) secrets(o *object, item stream.Item, place string) {
 	l.findings = append(l.findings, told(RuleArtifactSecret, l.path, o.whose(), l.above, l.scanner.Part(o.release, place, part))...)
 }
 
-// places returns those of top-level keys of an object.
+// places returns the positions of top-level keys of an object.
 func (l *located) places(item stream.Item, keys []string) []position {
 	var out []position
 	for _, key := range keys {
@@ -175,8 +177,8 @@ func (l *located) places(item stream.Item, keys []string) []position {
 	return out
 }
 
-// commentsOf takes the comments that are an object's: of an item of a list those up to the next item. What stands above the first item is the
-// first's. Objects are asked for in their order.
+// commentsOf removes and returns the comments of an object. A list item gets all remaining comments before the next
+// item, so objects must be visited in order.
 func (l *located) commentsOf(at values.Path) []scan.Comment {
 	end := len(l.comments)
 	if len(at) > 0 {
@@ -191,7 +193,8 @@ func (l *located) commentsOf(at values.Path) []scan.Comment {
 	return out
 }
 
-// releaseOf returns the release that an object is of, as far as anybody knows: its labels name it, without its namespace.
+// releaseOf returns the release that an object belongs to, or the zero ID. owner is the release name from the object's
+// labels, which do not include the release's namespace.
 func (r *run) releaseOf(owner, place, namespace string) app.ID {
 	if owner != "" && r.in.Registry != nil {
 		var found []app.ID

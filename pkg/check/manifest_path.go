@@ -14,15 +14,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// placer says of objects where they belong, once all definitions of kinds are known.
+// placer checks that objects are in the right files. It needs the scopes of all CRDs in the repo.
 type placer struct {
 	*run
 	scopes *artifact.Scopes
 }
 
-// place reports what of a file is not where it belongs: an error for a file at a path that the layout gives to one object. People also keep
-// manifests at other paths, and several objects in a file: Argo CD applies these, so that it is a warning, one for each file. again are the
-// objects that are reported as duplicates, as Applications in a second file are too.
+// place reports the misplaced objects of a file. It is an error if the layout reserves the file's path for another
+// object. Other paths, and several objects in one file, get one warning per file, because Argo CD still applies them.
+// again holds the objects already reported as duplicates; they are skipped, as are duplicate Applications.
 func (p *placer) place(m *manifest, again map[*object]bool) []finding.Finding {
 	if !slices.ContainsFunc(m.objects, func(o *object) bool {
 		id := o.ID
@@ -59,15 +59,15 @@ func (p *placer) place(m *manifest, again map[*object]bool) []finding.Finding {
 		Next:    "split it with kubectl apl artifacts -f, then remove it"}}
 }
 
-// misplaced is why an object is not where it belongs.
+// misplaced describes why an object is in the wrong file.
 type misplaced struct {
 	at        position
-	key       string // of the object, which tells
+	key       string // the field that determines the correct path
 	why, next string
 }
 
-// misplaced tells whether an object is not where it belongs. A kind of which nobody knows whether it lives in namespaces lives where the
-// object says, or else where its file is.
+// misplaced reports whether an object is in the wrong file. If the scope of its kind is unknown, the object's namespace
+// decides, or else its folder.
 func (p *placer) misplaced(o *object) (misplaced, bool) {
 	kind, id := o.groupKind(), o.ID
 	namespaced, known := p.scopes.Namespaced(kind)
@@ -88,12 +88,12 @@ func (p *placer) misplaced(o *object) (misplaced, bool) {
 	return p.elsewhere(o, id)
 }
 
-// elsewhere compares the path of an object's file with those that are its own.
+// wrongPath compares the path of an object's file with the paths that the layout allows for it.
 func (p *placer) elsewhere(o *object, id layout.ObjectID) (misplaced, bool) {
 	want, folders, stem := "", []string{}, path.Base(o.path)
 	for _, f := range id.Files() {
 		own := f.Path()
-		if o.Generated { // its file is called as people like
+		if o.Generated { // any file name is allowed
 			own = path.Dir(own) + "/" + stem
 		}
 		if own == o.path {
@@ -115,7 +115,7 @@ func (p *placer) elsewhere(o *object, id layout.ObjectID) (misplaced, bool) {
 	return m, true
 }
 
-// move says how an object gets to its own path.
+// move returns the next step that moves an object to want.
 func (p *placer) move(o *object, want string) string {
 	if p.has(want) {
 		return want + " already exists: keep one of the two files"
@@ -123,7 +123,7 @@ func (p *placer) move(o *object, want string) string {
 	return gitMove(o.path, want)
 }
 
-// gitMove returns a command to paste. The names can come from a stranger's pull request.
+// gitMove returns a command to paste. It quotes the names, which may come from an untrusted pull request.
 func gitMove(from, to string) string {
 	return "git mv " + phrase.ShellQuote(from) + " " + phrase.ShellQuote(to)
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// readManifests parses all files of objects. Those that are not selected are read for what they hold.
+// readManifests parses all manifests. It includes unselected files, because rules compare objects across files.
 func (r *run) readManifests(ctx context.Context) error {
 	r.parsed = make([]*manifest, len(r.manifests)+len(r.applications))
 	return parallel(ctx, len(r.parsed), func(i int) {
@@ -22,7 +22,7 @@ func (r *run) readManifests(ctx context.Context) error {
 	})
 }
 
-// checkManifests checks each file of objects, where its objects belong, and that no two files hold one object.
+// checkManifests reports the findings of each manifest, and misplaced and duplicate objects.
 func (r *run) checkManifests(context.Context) error {
 	files, p := r.parsed, &placer{run: r, scopes: artifact.NewScopes(nil)}
 	r.searchedObjects = map[string]bool{}
@@ -30,7 +30,7 @@ func (r *run) checkManifests(context.Context) error {
 		for _, o := range m.objects {
 			r.searchedObjects[o.place()] = r.searchedObjects[o.place()] || o.searched
 			if o.defines.Kind != "" {
-				_ = p.scopes.DefineKind(o.defines, o.namespaced) // of two definitions that contradict each other the first counts
+				_ = p.scopes.DefineKind(o.defines, o.namespaced) // if two CRDs conflict, the first wins
 			}
 		}
 	}
@@ -51,7 +51,7 @@ func (r *run) checkManifests(context.Context) error {
 	return nil
 }
 
-// readApplication reads the rest of an Application's file, which can hold secrets, and objects that are elsewhere too.
+// readApplication reads the other documents of an Application file, which may contain secrets or duplicate objects.
 func (r *run) readApplication(a *applicationFile) *manifest {
 	if a.searched() && len(a.more) == 0 {
 		return &manifest{path: a.path, silent: true}
@@ -62,10 +62,9 @@ func (r *run) readApplication(a *applicationFile) *manifest {
 	return m.manifest
 }
 
-// searched tells that the Application in the file is searched for secrets with the rules about Applications: its app is known.
+// searched reports whether checkApplication scans the file's Application for secrets, which requires a known app.
 func (a *applicationFile) searched() bool { return a.doc != nil && a.bound && a.id != (app.ID{}) }
 
-// applicationKind is the kind of Argo CD's Applications.
 func applicationKind() artifact.GroupKind {
 	return artifact.GroupKind{Group: "argoproj.io", Kind: "Application"}
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
 )
 
-// checkOrphans checks that what the repo has of an app belongs together, and to a platform that has the app.
+// checkOrphans reports Applications of apps that the platform does not install, and values without an Application.
 func (r *run) checkOrphans(context.Context) error {
 	switches, unreadable := settings.Read(func(path string) ([]byte, bool, error) { // other rules report the error
 		if !r.has(path) {
@@ -18,12 +18,12 @@ func (r *run) checkOrphans(context.Context) error {
 		return data, err == nil, err
 	})
 	for _, u := range r.units {
-		// The gates of all apps stand in the settings.
+		// Any of these settings files can enable or disable any app.
 		if !r.selected.touches(append(u.files(), layout.AppsFile, layout.SettingsFile, layout.AlertsFile, layout.DNSFile)...) {
 			continue
 		}
 		gone, next := "", "run kubectl apl reconcile, then kubectl apl remove "+u.id.String()
-		// Either the registry or the settings is enough to say that an app is gone: reconcile reports if they disagree.
+		// Either the registry or the settings can mark an app as removed. reconcile reports it if they disagree.
 		registered := true
 		if r.in.Registry != nil {
 			release, known := r.in.Registry.Get(u.id)

@@ -13,25 +13,25 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// declared is an Application that stands in a file of the repo.
+// declared is an Application defined in a file of the repo.
 type declared struct {
 	*argocd.Application
 
 	file     string
 	position func(values.Path) (line, column int)
-	bound    bool // a platform app's, in the folder of those
+	bound    bool // it is a platform app's Application in layout.ApplicationsDir
 	id       app.ID
-	second   bool // it has been told that another one is to be kept
+	second   bool // already reported as a duplicate
 }
 
-// checkOwners checks that nothing of the repo is applied twice: no Application stands in two files, no two deploy one release or are
-// called alike, and none applies a folder that an Application of the platform applies.
+// checkOwners checks that nothing in the repo is applied twice. It reports Applications that share a name or a release,
+// and Applications that apply a folder which the platform already applies.
 func (r *run) checkOwners(context.Context) error {
 	all := r.declared()
 	r.second, r.valuesRepo = map[string]bool{}, r.mostNamed()
 	byName, byRelease := map[string][]*declared{}, map[app.ID][]*declared{}
 	for _, d := range all {
-		// Without a namespace, Argo CD creates it in that of its folder.
+		// Without a namespace, Argo CD creates the Application in its folder's namespace.
 		if _, folder := argocd.FolderAppOf(d.file); cmp.Or(d.Namespace(), folder) == argocd.Namespace {
 			byName[d.Name()] = append(byName[d.Name()], d)
 		}
@@ -61,12 +61,13 @@ func (r *run) checkOwners(context.Context) error {
 	return nil
 }
 
-// deploys tells whether the Application deploys a release as an app does, and is no mistaken form of another app.
+// deploys reports whether the Application renders a chart as the non-team release id, and is not meant for another app.
 func (d *declared) deploys(id app.ID) bool {
 	return newSubject(d.Application).chart >= 0 && (!d.bound || d.id == id) && !app.IsTeam(id.Namespace)
 }
 
-// tellSecond tells of every Application of a group but the one to keep: that which stands where it belongs, or else the first one.
+// reportDuplicates reports every Application of a group except the one to keep: the one in the correct file, or else
+// the first.
 func (r *run) tellSecond(group []*declared, say func(first, d *declared) string) {
 	atHome := func(d *declared) bool { return d.bound && d.file == layout.ApplicationFile(d.id) }
 	keep := group[max(slices.IndexFunc(group, atHome), 0)]
@@ -78,7 +79,7 @@ func (r *run) tellSecond(group []*declared, say func(first, d *declared) string)
 	}
 }
 
-// tell adds an error about an Application, if its file or one of the others is selected.
+// ownedTwice adds a path-owned-twice error for d if its file or any of the other files is selected.
 func (r *run) tell(d *declared, at values.Path, message, next string, others ...string) {
 	if _, excluded := r.in.Config.Excluded(d.id); excluded || !r.selected.touches(append(others, d.file)...) {
 		return
@@ -102,7 +103,7 @@ func (r *run) declared() (out []*declared) {
 	return out
 }
 
-// sharedNames tells of apps without an Application whose file another app's has taken, as their names are the same.
+// sharedNames reports apps that cannot have an Application, because another app with the same app name uses the file.
 func (r *run) sharedNames() {
 	ids := make([]app.ID, 0, len(r.units))
 	for _, u := range r.units {

@@ -9,12 +9,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// checkFolders tells of Applications in git that apply a folder of the values repo which the platform's operator makes an Application
-// for: both take its objects from each other. The platform's own apps render charts; a rule of theirs tells what else they do.
+// checkFolders reports Applications that apply a folder for which the platform's operator already creates an
+// Application. The two would compete for the same objects. It skips platform apps, whose sources subject.charts checks.
 func (r *run) checkFolders(all []*declared) {
 	repo := r.valuesRepo.URL
 	if repo == "" {
-		return // nothing tells which repo this is
+		return // the repo's own URL is unknown
 	}
 	owned := r.folderApps(repo)
 	for _, d := range all {
@@ -39,7 +39,8 @@ func (r *run) checkFolders(all []*declared) {
 	}
 }
 
-// folderApps returns the Applications that the operator makes: one for each folder of a namespace, and one for all that is in none.
+// folderApps returns the Applications that the operator creates: one per namespace folder, and one for the global
+// folder.
 func (r *run) folderApps(repo string) map[string]argocd.FolderApp {
 	found := map[string]argocd.FolderApp{}
 	for _, file := range r.paths {
@@ -56,7 +57,7 @@ func (r *run) folderApps(repo string) map[string]argocd.FolderApp {
 	return found
 }
 
-// takenBy returns the files of the repo that are applied with a folder, where patterns decide.
+// takenBy returns the files that match a folder's include and exclude patterns, or nil if it has no patterns.
 func (r *run) takenBy(folder argocd.Directory) []string {
 	if !folder.Filtered() {
 		return nil

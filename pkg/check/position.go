@@ -7,7 +7,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// position is a line and a column of a file, from 1; 0 where unknown.
+// position is a line and column in a file. Both start at 1; 0 means unknown.
 type position struct{ line, column int }
 
 func (p position) compare(q position) int {
@@ -19,14 +19,14 @@ func (p position) finding(rule string, severity finding.Severity, file, message,
 		Message: message, Next: next}
 }
 
-// positionAt returns the place of an offset.
+// positionAt returns the position of a byte offset.
 func positionAt(text []byte, offset int) position {
 	before := text[:min(offset, len(text))]
 	line := before[bytes.LastIndexByte(before, '\n')+1:]
 	return position{1 + bytes.Count(before, []byte("\n")), 1 + len(bytes.TrimPrefix(line, []byte("\ufeff")))}
 }
 
-// lineAt returns a line of a text, from 1; nil where there is none.
+// lineAt returns the line with the given 1-based number, or nil.
 func lineAt(text []byte, number int) []byte {
 	for line := range bytes.Lines(text) {
 		if number--; number == 0 {

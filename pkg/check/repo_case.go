@@ -11,8 +11,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// cases reports paths that are one path on the file systems of macOS and Windows: they ignore case, and macOS's how a letter and its accent
-// are put together. git keeps both, and a checkout there has one of the two. Folders are named as such, and not with every file in them.
+// caseCollisions reports paths that collide on macOS and Windows. Both ignore case, and macOS also ignores Unicode
+// normalization. git stores both paths, but a checkout there has only one. Colliding folders are reported once, not
+// once per file.
 func (r *run) cases() []finding.Finding {
 	type spelled struct{ prefix, file string }
 	var out []finding.Finding
@@ -29,7 +30,7 @@ func (r *run) cases() []finding.Finding {
 				continue
 			}
 			seen[prefix] = true
-			key := folder + fold(name) // what is in a folder of another spelling does not count again
+			key := folder + fold(name) // folder is not folded, so files in colliding folders are not reported again
 			other, met := first[key]
 			if !met {
 				first[key] = spelled{prefix, file}
@@ -45,7 +46,7 @@ func (r *run) cases() []finding.Finding {
 	return out
 }
 
-// fold returns what names that meet on such a file system have in common: a letter stands for all that differ from it in case alone.
+// fold normalizes the case and Unicode form of name, so that colliding names become equal.
 func fold(name string) string {
 	return norm.NFC.String(strings.Map(func(c rune) rune {
 		least := c
@@ -56,7 +57,7 @@ func fold(name string) string {
 	}, norm.NFD.String(name)))
 }
 
-// unportable tells of a path that Windows does not take.
+// unportable returns a warning for a path that is invalid on Windows.
 func unportable(file string) (finding.Finding, bool) {
 	why := ""
 	for name := range strings.SplitSeq(file, "/") {

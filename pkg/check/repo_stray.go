@@ -13,10 +13,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
-// maxStray bounds what of a stray file is searched for secrets, in bytes.
+// maxStray is the size limit in bytes for scanning a stray file for secrets.
 const maxStray = 1 << 20
 
-// checkRepo checks what no single file shows: files that nothing reads, and names that collide.
+// checkRepo reports unused files and colliding paths.
 func (r *run) checkRepo(context.Context) error {
 	r.found = append(r.found, r.cases()...)
 	for _, file := range r.strays {
@@ -28,7 +28,7 @@ func (r *run) checkRepo(context.Context) error {
 	return nil
 }
 
-// stray reports a file that neither the layout nor Argo CD knows.
+// stray reports a file that neither the layout nor Argo CD uses.
 func (r *run) stray(file File) []finding.Finding {
 	meant := meantValueFile(file.Path)
 	_, reported := r.missing.Load(meant)
@@ -57,7 +57,7 @@ func (r *run) stray(file File) []finding.Finding {
 	return []finding.Finding{f}
 }
 
-// meantValueFile returns the value file whose path differs by a typo or by case, or "".
+// meantValueFile returns the value file that file was probably meant to be, allowing for a typo or wrong case, or "".
 func meantValueFile(file string) string {
 	dir, name := path.Split(strings.ToLower(file))
 	meant := dir + schema.Nearest(name, []string{"values.custom.yaml", "values.managed.yaml"})
@@ -67,12 +67,12 @@ func meantValueFile(file string) string {
 	return meant
 }
 
-// kept tells files that people and git keep in any folder.
+// allowedAnywhere reports whether name is a git helper file or Markdown, which any folder may contain.
 func kept(name string) bool {
 	return slices.Contains([]string{".gitkeep", ".keep", ".gitignore", ".gitattributes"}, name) || strings.EqualFold(path.Ext(name), ".md")
 }
 
-// scanUnused reports a secret in a file that nothing parses, such as an editor's backup, or that it cannot be scanned.
+// scanUnused scans a file that nothing parses, such as an editor's backup. It reports a secret, or a failure to scan.
 func (r *run) scanUnused(rule, file string) []finding.Finding {
 	f := finding.Finding{Rule: rule, Severity: finding.Error, File: file,
 		Message: "cannot scan the file for secrets: unreadable or too large", Next: "move it out of env"}
@@ -87,8 +87,8 @@ func (r *run) scanUnused(rule, file string) []finding.Finding {
 	return []finding.Finding{f}
 }
 
-// secretOf returns the first rule that finds a secret in a text, or "". Prose has examples, so in it only keys and
-// tokens of a known form count.
+// secretOf returns the first rule that finds a secret in text, or "". In prose, which often has examples, only private
+// keys and tokens of a known format count.
 func (r *run) secretOf(text []byte, prose bool) string {
 	for _, h := range r.in.Detector.Scan(string(text)) {
 		token := strings.HasPrefix(h.Rule, strings.TrimSuffix(secret.RuleGitleaks, "<id>"))

@@ -8,79 +8,79 @@ import (
 
 // The rules about values.
 const (
-	// RuleParse: Helm cannot read a value file, or reads it otherwise than it is written.
+	// RuleParse reports a value file that Helm cannot parse, or misreads.
 	RuleParse = "values-parse"
-	// RuleSecret: a value file holds a literal secret.
+	// RuleSecret reports a plaintext secret in a value file.
 	RuleSecret = "values-secret"
-	// RuleEdited: a managed file is not what the tool wrote.
+	// RuleEdited reports a managed file that was edited by hand or copied.
 	RuleEdited = "managed-edited"
-	// RuleSchema: the vendor's schema refuses the values, as Helm coalesces them.
+	// RuleSchema reports coalesced values that violate the chart's schema.
 	RuleSchema = "values-schema"
-	// RuleSchemaUnusable: the vendor's schema cannot judge.
+	// RuleSchemaUnusable reports a schema that cannot be compiled or evaluated.
 	RuleSchemaUnusable = "schema-unusable"
-	// RuleSchemaUnchecked: a part of the vendor's schema was not looked at.
+	// RuleSchemaUnchecked reports that part of a schema was skipped.
 	RuleSchemaUnchecked = "schema-unchecked"
-	// RuleSchemaMissing: the chart has no schema.
+	// RuleSchemaMissing reports a chart without a schema.
 	RuleSchemaMissing = "schema-missing"
-	// RuleChart: the chart is not at hand.
+	// RuleChart reports a chart that is not available.
 	RuleChart = "chart-missing"
-	// RuleUnknownKey: a key that the chart does not know (Options.StrictKeys).
+	// RuleUnknownKey reports a custom key that the chart does not define. It requires Options.StrictKeys.
 	RuleUnknownKey = "unknown-key"
-	// ruleType: a custom value has another type than the chart's default.
+	// ruleType reports a custom value whose type differs from the chart's default.
 	ruleType = "values-type"
-	// RuleException: an entry of .apl.yaml accepts nothing.
+	// RuleException reports an unused exception in .apl.yaml.
 	RuleException = scan.RuleUnused
-	// RuleShadowed: custom overrides what the platform sets.
+	// RuleShadowed reports a custom value that overrides or repeats a managed value.
 	RuleShadowed = "shadowed-managed"
 )
 
 // The rules about Applications.
 const (
-	// RuleShape: the Application is not what the layout needs.
+	// RuleShape reports an Application that does not match the layout.
 	RuleShape = "application-shape"
-	// RuleOrder: the value files are not managed and then custom, once each.
+	// RuleOrder reports valueFiles that are not exactly the managed file, then the custom file.
 	RuleOrder = "value-files-order"
-	// RuleInline: the Application holds values itself.
+	// RuleInline reports an Application with inline values.
 	RuleInline = "inline-values"
-	// RuleFileMissing: a value file that the Application names is not there.
+	// RuleFileMissing reports a listed value file that does not exist.
 	RuleFileMissing = "value-file-missing"
-	// RuleOrphanApplication: the settings or the registry have no such app.
+	// RuleOrphanApplication reports an Application whose app is disabled or not in the release registry.
 	RuleOrphanApplication = "orphan-application"
-	// RuleOrphanValues: no Application reads the value files.
+	// RuleOrphanValues reports value files that no Application reads.
 	RuleOrphanValues = "orphan-values"
-	// RuleOwnedTwice: two Applications apply the same.
+	// RuleOwnedTwice reports two Applications that manage the same resources.
 	RuleOwnedTwice = "path-owned-twice"
 )
 
 // The rules about other files.
 const (
-	// RuleManifest: a manifest cannot be read, so that Argo CD syncs nothing of its folder.
+	// RuleManifest reports an invalid manifest, which stops Argo CD from syncing its folder.
 	RuleManifest = "manifest-parse"
-	// ruleInvalid: the API server would refuse an object.
+	// ruleInvalid reports an object that the API server would reject.
 	ruleInvalid = "manifest-invalid"
-	// ruleInstance: apl-webhook would refuse an ApplicationInstance or an Operation.
+	// ruleInstance reports an ApplicationInstance or Operation that apl-webhook would reject.
 	ruleInstance = "instance-invalid"
-	// RulePath: an object is not in the file that is its own.
+	// RulePath reports an object in the wrong file.
 	RulePath = "artifact-path"
-	// RuleArtifactSecret: a manifest holds a literal secret.
+	// RuleArtifactSecret reports a plaintext secret in a manifest.
 	RuleArtifactSecret = "artifact-secret"
-	// RuleDuplicate: two files hold one object.
+	// RuleDuplicate reports an object that is defined twice.
 	RuleDuplicate = "duplicate-object"
-	// RuleCase: two paths differ in case alone.
+	// RuleCase reports paths that differ only in case, or are invalid on Windows.
 	RuleCase = "file-name-case"
-	// RuleStray: a file that nothing reads, or a link.
+	// RuleStray reports an unused file or a link.
 	RuleStray = "stray-file"
-	// RuleApps: env/settings/apps.yaml is not as it has to be.
+	// RuleApps reports an invalid env/settings/apps.yaml.
 	RuleApps = "apps-yaml"
-	// RuleSettings: a settings file is no YAML.
+	// RuleSettings reports a settings file with invalid YAML.
 	RuleSettings = "settings-parse"
-	// RuleSettingsSecret: a settings file holds a literal secret.
+	// RuleSettingsSecret reports a plaintext secret in a settings file.
 	RuleSettingsSecret = "settings-secret"
-	// RuleLeftover: env/apps is still there beside apps.yaml.
+	// RuleLeftover reports that env/apps still exists in addition to apps.yaml.
 	RuleLeftover = "leftover-env-apps"
 )
 
-// Rules lists all rules, sorted, with the worst severity that their findings have by themselves.
+// Rules returns all rules, sorted by id. Each has the highest severity that it reports by default.
 func Rules() []finding.Rule {
 	const e, w, i = finding.Error, finding.Warning, finding.Info
 	return []finding.Rule{

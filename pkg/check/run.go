@@ -11,14 +11,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
 )
 
-// Result is what a run found.
+// Result is the outcome of Run.
 type Result struct {
 	Findings []finding.Finding // sorted
-	Checked  []finding.Unit    // what was looked at: apps, each of their files, and files of no app
+	Checked  []finding.Unit    // every checked file, with its app if it has one
 }
 
-// Run checks a values repo. It returns an error for what keeps it from checking at all: rules of .apl.yaml that do not exist, and ctx.
-// Anything else that cannot be read or judged is a finding.
+// Run checks a values repo. It returns an error only if .apl.yaml names an unknown rule or ctx is done. Any file or
+// chart that cannot be read or validated becomes a finding.
 func Run(ctx context.Context, in Input, options Options) (*Result, error) {
 	severities, badSeverities := newSeverities(in.Config)
 	scanner, badExceptions := scan.New(in.Config, in.Detector)
@@ -40,24 +40,24 @@ func Run(ctx context.Context, in Input, options Options) (*Result, error) {
 	return &Result{Findings: severities.apply(r.found), Checked: r.checked}, nil
 }
 
-// run is one run of all rules.
+// run holds the state of one call to Run.
 type run struct {
 	in       Input
 	options  Options
 	selected selection
 	scanner  *scan.Scanner
-	known    sync.Map // what charts know of keys
+	known    sync.Map // cache of knownOf, by chart
 	missing  sync.Map // value files reported as missing; a misspelt one is not reported again as unused
 
 	inventory
-	// searchedObjects are those in which secrets were looked for, by their places.
+	// searchedObjects records, by place, which objects were scanned for secrets.
 	searchedObjects map[string]bool
 
 	found   []finding.Finding
 	checked []finding.Unit
 }
 
-// each calls do for 0 to n-1 on as many goroutines as there are processors, and appends what it returns in that order.
+// each calls do for 0 to n-1 in parallel, and appends the results to r.found in index order.
 func (r *run) each(ctx context.Context, n int, do func(ctx context.Context, i int) []finding.Finding) error {
 	lists := make([][]finding.Finding, n)
 	err := parallel(ctx, n, func(i int) { lists[i] = do(ctx, i) })

@@ -11,13 +11,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// told makes findings of a rule of ours of what pkg/scan has found in a document, which stands below as many lines of a file. A message begins
-// with pkg/secret's own rule, since that is what an exception names. whose is how an exception says what it is about.
+// secretFindings converts the findings of package scan to findings of rule. It prefixes each message with the
+// detector's rule, which exceptions must name. above is the number of lines before the document in file. scope is the
+// "app:" or "file:" field of the suggested exception.
 func told(rule, file, whose string, above int, list []finding.Finding) []finding.Finding {
 	for i := range list {
 		f := &list[i]
 		f.Message = f.Rule + ": " + f.Message
-		if f.File != layout.ConfigFile { // else it is accepted, and told where that stands
+		if f.File != layout.ConfigFile { // an accepted secret is reported at its exception
 			if f.File = file; f.Line > 0 {
 				f.Line += above
 			}
@@ -28,7 +29,7 @@ func told(rule, file, whose string, above int, list []finding.Finding) []finding
 	return list
 }
 
-// next is the next step for a secret, with the exception that would accept it.
+// secretAdvice returns the next step for a secret, including an exception that would accept it.
 func next(f finding.Finding, whose string) string {
 	if f.Severity == finding.Info || f.Rule == secret.RuleUnscanned && !strings.Contains(f.Next, layout.ConfigFile) {
 		return f.Next

@@ -7,13 +7,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// selection is what of the repo is checked. The zero selection is everything.
+// selection is the set of paths to check. The zero value selects everything.
 type selection struct {
 	some  bool
 	paths []string // sorted
 }
 
-// newSelection selects files and folders by their paths. A changed .apl.yaml can change the verdict on anything.
+// newSelection selects files and folders by path. Selecting .apl.yaml selects everything, because it can affect any
+// finding.
 func newSelection(paths []string) selection {
 	if paths == nil || slices.ContainsFunc(paths, func(p string) bool { return p == "." || p == "" || p == layout.ConfigFile }) {
 		return selection{}
@@ -23,7 +24,7 @@ func newSelection(paths []string) selection {
 	return selection{some: true, paths: paths}
 }
 
-// touches tells whether one of the files, there or not, is selected, or a folder that it is in.
+// touches reports whether any of the files, or a parent folder, is selected. The files need not exist.
 func (s selection) touches(files ...string) bool {
 	return !s.some || slices.ContainsFunc(files, s.has)
 }

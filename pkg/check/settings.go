@@ -14,8 +14,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// checkSettings checks the platform's settings: that they can be read and hold no secrets, and that apps.yaml is as the platform reads it. Of a
-// repo that nothing has been moved to yet, the settings are the platform's own: whether they hold secrets is not asked.
+// checkSettings checks that the settings files parse and contain no secrets, and that apps.yaml is valid. It skips the
+// secret scan until something in the repo is migrated, because until then only the platform manages the settings.
 func (r *run) checkSettings(ctx context.Context) error {
 	var files []string
 	for _, file := range r.paths {
@@ -39,16 +39,16 @@ func (r *run) checkSettings(ctx context.Context) error {
 	return nil
 }
 
-// moved tells whether anything of the repo is in the layout.
+// migrated reports whether the repo has any value file, Application file, manifest or apps.yaml.
 func (r *run) moved() bool {
 	return len(r.units)+len(r.applications)+len(r.manifests) > 0 || slices.Contains(r.settings, layout.AppsFile)
 }
 
-// settingsFile checks a file of the settings, or one of those that the new settings take the place of.
+// settingsFile checks a file in env/settings or env/apps, or one of the platform's secrets files.
 func (r *run) settingsFile(file string) []finding.Finding {
 	secrets := settings.SecretFile(file)
 	if ext := path.Ext(file); ext != ".yaml" && ext != ".yml" && !secrets {
-		return r.unreadSettings(file) // the platform reads YAML
+		return r.unreadSettings(file) // the platform reads only YAML
 	}
 	doc, list := r.settingsDocument(file)
 	switch {
@@ -65,8 +65,8 @@ func (r *run) settingsFile(file string) []finding.Finding {
 	return append(list, r.settingsSecrets(file, doc)...)
 }
 
-// unreadSettings looks for secrets in a file that the platform does not read, such as a copy that somebody left. One that can be read as YAML,
-// as JSON can, has places that exceptions name.
+// unreadSettings scans a file that the platform ignores, such as a leftover copy, for secrets. If the file parses as
+// YAML or JSON, its findings have paths that exceptions can name.
 func (r *run) unreadSettings(file string) []finding.Finding {
 	if !r.moved() || !strings.HasPrefix(file, "env/settings/") {
 		return nil
@@ -79,7 +79,7 @@ func (r *run) unreadSettings(file string) []finding.Finding {
 	return r.scanUnused(RuleSettingsSecret, file)
 }
 
-// settingsDocument reads a file; nil where it cannot be read.
+// settingsDocument parses a settings file. The document is nil if that fails.
 func (r *run) settingsDocument(file string) (*values.Document, []finding.Finding) {
 	text, err := r.in.Read(file)
 	if err != nil {
@@ -101,10 +101,10 @@ func (r *run) settingsDocument(file string) (*values.Document, []finding.Finding
 	return doc, out
 }
 
-// ofPlatform returns what pkg/values says of a text that the platform reads.
+// forPlatform rewords a message of package values for a file that the platform reads.
 func ofPlatform(message string) string { return strings.ReplaceAll(message, "Helm", "the platform") }
 
-// settingsSecrets looks for secrets in a document of the settings; what SOPS has encrypted is none, nor what it writes about that.
+// settingsSecrets scans a settings document for secrets. SOPS-encrypted values and SOPS metadata do not count.
 func (r *run) settingsSecrets(file string, doc *values.Document) []finding.Finding {
 	tree := doc.Values
 	if encrypted(doc) {
@@ -114,10 +114,10 @@ func (r *run) settingsSecrets(file string, doc *values.Document) []finding.Findi
 	return told(RuleSettingsSecret, file, "file: "+file, 0, r.scanner.File(file, doc, tree))
 }
 
-// sopsKey is where SOPS keeps what it needs to decrypt a file.
+// sopsKey is the top-level key of SOPS metadata.
 const sopsKey = "sops"
 
-// encrypted tells whether SOPS has encrypted a file.
+// encrypted reports whether doc is encrypted with SOPS.
 func encrypted(doc *values.Document) bool {
 	sops, _ := doc.Values[sopsKey].(map[string]any)
 	mac, _ := sops["mac"].(string)

@@ -15,7 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// checkAppsFile checks env/settings/apps.yaml, and what is left of env/apps beside it.
+// checkAppsFile checks env/settings/apps.yaml and compares it with any files left in env/apps.
 func (r *run) checkAppsFile() []finding.Finding {
 	left := slices.DeleteFunc(slices.Clone(r.settings), func(file string) bool { return !strings.HasPrefix(file, layout.AppsDir+"/") })
 	selected := r.selected.touches(layout.AppsFile)
@@ -47,24 +47,24 @@ func (r *run) checkAppsFile() []finding.Finding {
 	return out
 }
 
-// appsFindings makes findings of the rule about apps.yaml of what is wrong with it, where it is selected.
+// appsFindings assigns the findings to RuleApps. It returns nil if apps.yaml is not selected.
 func (r *run) appsFindings(list []finding.Finding) []finding.Finding {
 	if !r.selected.touches(layout.AppsFile) {
 		return nil
 	}
 	out := slices.Clone(list)
 	for i := range out {
-		out[i].Rule, out[i].App = RuleApps, "" // the name of an app of the settings is no identity; the path has it
+		out[i].Rule, out[i].App = RuleApps, "" // a name in the settings is not an app.ID, and Path already has it
 	}
 	return out
 }
 
-// flagConflicts warns of flags that cluster.yaml sets the other way.
+// flagConflicts warns about flags that have the opposite value in cluster.yaml.
 func (r *run) flagConflicts(apps *settings.Apps) (out []finding.Finding) {
 	if !r.has(platform.ClusterFile) {
 		return nil
 	}
-	cluster, _ := r.settingsDocument(platform.ClusterFile) // its own faults are reported with the other settings
+	cluster, _ := r.settingsDocument(platform.ClusterFile) // settingsFile reports its errors
 	for _, name := range apps.Names() {
 		for _, flag := range settings.Flags(name) {
 			at := slices.Concat(keys(name), flag)
@@ -80,12 +80,12 @@ func (r *run) flagConflicts(apps *settings.Apps) (out []finding.Finding) {
 	return out
 }
 
-// maxUnknown bounds what is told of a file that is something else.
+// maxUnknown limits the findings about unknown apps, in case the file has entirely different content.
 const maxUnknown = 100
 
-// unknownApps tells of apps whose settings no release of the platform reads, and of keys that were probably meant to be a flag.
+// unknownApps reports apps whose settings no platform release reads, and keys that look like misspelled flags.
 func (r *run) unknownApps(apps *settings.Apps) []finding.Finding {
-	var releases []app.ID // nil stands for those that pkg/settings knows
+	var releases []app.ID // if nil, package settings uses its built-in list
 	if r.in.Registry != nil {
 		for release := range r.in.Registry.All() {
 			if !app.IsTeam(release.ID.Namespace) {
@@ -122,7 +122,7 @@ func (r *run) unknownApps(apps *settings.Apps) []finding.Finding {
 	return out
 }
 
-// unknownFlags tells of keys that stand where a flag of the app could, and are nearly called as it is.
+// unknownFlags warns about keys that look like a misspelling of a flag that the app does not set.
 func (r *run) unknownFlags(apps *settings.Apps, name string, add func(finding.Severity, string, values.Path, string, string)) {
 	flags := settings.Flags(name)
 	for _, flag := range flags {

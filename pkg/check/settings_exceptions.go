@@ -8,8 +8,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// idleExceptions warns of exceptions about settings files that accept nothing: what they were made for is gone, or they are misspelt. searched
-// are the files that were searched for secrets.
+// unusedFileExceptions warns about exceptions for settings files that match no finding. searched lists the files that
+// were scanned for secrets.
 func (r *run) idleExceptions(searched []string) []finding.Finding {
 	var out []finding.Finding
 	for i, e := range r.in.Config.Secrets {

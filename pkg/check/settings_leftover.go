@@ -11,8 +11,9 @@ import (
 // maxLeftover bounds how many differences are counted.
 const maxLeftover = 100
 
-// leftover tells that env/apps is there beside apps.yaml: a platform reads one of the two, and nobody who looks at the repo sees which. They may
-// say the same, or apps.yaml is the later word; else it is a warning. What cannot be read has findings of its own.
+// leftover reports that env/apps exists in addition to apps.yaml. A platform reads only one of them, and the repo does
+// not show which. The finding is an info if they match or apps.yaml is newer, and otherwise a warning. Other rules
+// report unreadable files.
 func (r *run) leftover(apps *settings.Apps, text []byte, files []string) []finding.Finding {
 	var left []settings.File
 	for _, file := range files {
@@ -37,7 +38,7 @@ func (r *run) leftover(apps *settings.Apps, text []byte, files []string) []findi
 	f.File, f.Path = layout.AppsFile, r.in.Detector.MaskPath(first).String()
 	where := layout.AppsDir
 	switch file, line, column := compared.Position(first); {
-	case file != "" && f.Line == 0: // apps.yaml has nothing of the app
+	case file != "" && f.Line == 0: // the app is not in apps.yaml
 		f.File, f.Line, f.Column, where = file, line, column, layout.AppsFile
 	case file != "":
 		where = fmt.Sprintf("%s:%d", file, line)

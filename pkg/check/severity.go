@@ -13,10 +13,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// severities are those that .apl.yaml gives rules; "" switches one off.
+// severities maps rule ids to their severity in .apl.yaml. config.Off disables a rule.
 type severities map[string]finding.Severity
 
-// newSeverities reads them. The error names each rule that does not exist, and its place.
+// newSeverities reads the severities from c. The error lists each unknown rule with its position.
 func newSeverities(c *config.Config) (severities, error) {
 	var known []string
 	for _, r := range Rules() {

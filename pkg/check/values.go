@@ -15,8 +15,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// checkValues checks an app's value files, each by itself and both over the chart's defaults. Without value files there is nothing to
-// check: that an Application names some which are not there is another rule's.
+// checkValues checks each value file of an app, then both together against the chart. run.missingFiles reports value
+// files that do not exist.
 func (r *run) checkValues(ctx context.Context, u *unit) []finding.Finding {
 	if !u.managed && !u.custom {
 		return nil
@@ -36,24 +36,23 @@ func (r *run) checkValues(ctx context.Context, u *unit) []finding.Finding {
 	return c.findings
 }
 
-// valueCheck is the check of one app's values.
+// valueCheck collects the findings for one app's values.
 type valueCheck struct {
 	run      *run
 	unit     *unit
-	files    []helmdiff.File // those that were read
-	loaded   *chart.Chart    // nil without one
+	files    []helmdiff.File // the files read so far
+	loaded   *chart.Chart    // nil if the chart was not loaded
 	findings []finding.Finding
-	refused  map[string]bool // paths of custom that the schema refuses
+	refused  map[string]bool // custom paths that violate the schema
 }
 
-// add adds a finding about the app.
 func (c *valueCheck) add(rule string, severity finding.Severity, f finding.Finding) {
 	f.Rule, f.Severity, f.App = rule, severity, c.unit.id.String()
 	c.findings = append(c.findings, f)
 }
 
-// read reads a value file, and tells what is wrong with it by itself. It returns nil for a file that Helm cannot read, and no values for
-// one that is not there.
+// read loads a value file and checks it in isolation. It returns nil if Helm cannot parse the file, and an empty
+// document if the file does not exist.
 func (c *valueCheck) read(file string, there bool) *values.Document {
 	if !there {
 		return &values.Document{Name: file}
@@ -76,7 +75,7 @@ func (c *valueCheck) read(file string, there bool) *values.Document {
 	return c.text(file, text)
 }
 
-// text reads the text of a value file, and tells what is wrong with it by itself. It returns nil for one that Helm cannot read.
+// text parses a value file's text and checks its syntax and secrets. It returns nil if Helm cannot parse it.
 func (c *valueCheck) text(file string, text []byte) *values.Document {
 	if f, encrypted := valuesinput.Encrypted(file, text); encrypted {
 		c.add(RuleParse, finding.Error, f)
@@ -101,7 +100,7 @@ func (c *valueCheck) text(file string, text []byte) *values.Document {
 			break
 		}
 		f := finding.Finding{File: file, Line: w.Line, Column: w.Column, Message: w.Message, Next: "keep only one of them"}
-		if w.Line == 0 { // what it warns of matters to who writes the file
+		if w.Line == 0 { // the parser's own warning matters only to code that edits the file
 			f.Message = "nonstandard YAML: Helm reads it, but findings have no line numbers"
 			f.Next = "rewrite it as standard YAML"
 		}
@@ -114,7 +113,7 @@ func (c *valueCheck) text(file string, text []byte) *values.Document {
 	return doc
 }
 
-// edited tells when a managed file is not what was written: its digest, which is the last line above the values, says so.
+// edited reports a managed file whose content does not match the digest in its last header line.
 func (c *valueCheck) edited(file string, text []byte) {
 	body, _, intact := valuefile.ReadManaged(text)
 	if intact {
@@ -129,7 +128,7 @@ func (c *valueCheck) edited(file string, text []byte) {
 	c.add(RuleEdited, finding.Error, f)
 }
 
-// unreadable tells why Helm cannot read a file. Argo CD then syncs nothing of the app.
+// unreadable reports why Helm cannot parse a file, which stops Argo CD from syncing the app.
 func (c *valueCheck) unreadable(file string, err error) {
 	f := valuesinput.Unreadable(err, "fix the file: Argo CD cannot render the app")
 	if file == layout.ManagedFile(c.unit.id) {
@@ -138,7 +137,6 @@ func (c *valueCheck) unreadable(file string, err error) {
 	c.add(RuleParse, finding.Error, f)
 }
 
-// secrets tells of secrets in a file.
 func (c *valueCheck) secrets(doc *values.Document) {
 	found := c.run.scanner.Values(c.unit.id, doc.Name, doc, 0)
 	c.findings = append(c.findings, told(RuleSecret, doc.Name, "app: "+c.unit.id.String(), 0, found)...)

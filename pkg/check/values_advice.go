@@ -8,7 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// advice says what to do about a violation that is there with the lowest layers, -1 when all are needed.
+// advice returns the next step for a violation. lowest is the layer that causes it; see schemaCheck.violation.
 func (j *judge) advice(v schema.Violation, top chart.Part, lowest int) string {
 	// The key is wrong, not its value.
 	extra := slices.Contains([]string{"additionalProperties", "propertyNames", "false"}, v.Keyword) &&
@@ -17,7 +17,7 @@ func (j *judge) advice(v schema.Violation, top chart.Part, lowest int) string {
 	switch {
 	case extra && slices.ContainsFunc(j.loaded.Switches(), func(s values.Path) bool { return s.Compare(v.Path) == 0 }):
 		return "ask the subchart's maintainers to allow this condition key; omit it if the subchart is on by default"
-	case lowest == 0 && extra && below: // where a null stays as null, which the schema refuses too
+	case lowest == 0 && extra && below: // in a subchart, Helm keeps a null, which the schema also rejects
 		return "ask the chart's maintainers to allow it, or disable the subchart"
 	case lowest == 0 && extra:
 		return "set it to null in " + j.top().Name

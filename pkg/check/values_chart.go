@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// chart puts the app's values to its chart. Nothing is done where charts are left out, and where no single chart can be told: the rules
-// about Applications say why.
+// chart validates the app's values against its chart. It does nothing if Input.Charts is nil, or if the Application
+// does not name exactly one chart, which the Application rules report.
 func (c *valueCheck) chart(ctx context.Context, managed, custom *values.Document) {
 	if c.run.in.Charts == nil || c.unit.application == nil || c.unit.application.app == nil {
 		return
@@ -34,7 +34,7 @@ func (c *valueCheck) chart(ctx context.Context, managed, custom *values.Document
 		c.add(RuleSchemaUnchecked, finding.Warning, f)
 	}
 	if !c.unit.managed || !c.unit.custom {
-		return // without both, Argo CD fails; what one of them brings is not to be blamed for it
+		return // Argo CD fails on the missing file, so violations in the other would mislead
 	}
 	j := &judge{check: c, source: source, loaded: loaded, layers: []*values.Document{managed, custom}}
 	j.judge(ctx)
@@ -74,7 +74,7 @@ func (c *valueCheck) atChart(source argocd.Source) finding.Finding {
 	return c.atSource(source, key)
 }
 
-// atSource returns a finding at keys of a source of the Application.
+// atSource returns a finding positioned at the given keys of an Application source.
 func (c *valueCheck) atSource(source argocd.Source, keys ...string) finding.Finding {
 	a := c.unit.application
 	path, _ := values.ParsePath(source.At) // spec.source or spec.sources[N]
@@ -86,7 +86,7 @@ func (c *valueCheck) atSource(source argocd.Source, keys ...string) finding.Find
 	return f
 }
 
-// schemas tells what is to be known of the chart's schemas.
+// schemas reports schemas that are unusable, partly skipped or missing.
 func (c *valueCheck) schemas(source argocd.Source, report schema.ChartReport) {
 	for _, e := range report.Errors {
 		f := c.atChart(source)
@@ -100,7 +100,7 @@ func (c *valueCheck) schemas(source argocd.Source, report schema.ChartReport) {
 	}
 	if report.Schemas == 0 && len(report.Errors) == 0 {
 		f := c.atChart(source)
-		f.Path, f.Message = "", "the chart has no schema, so values are not validated" // all apps' are told in one line
+		f.Path, f.Message = "", "the chart has no schema, so values are not validated" // reports can then group all apps
 		c.add(RuleSchemaMissing, finding.Info, f)
 	}
 }

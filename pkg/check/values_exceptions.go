@@ -12,8 +12,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
 )
 
-// checkExceptions warns of entries of .apl.yaml that accept nothing any more in the value files of apps, or in objects that git has. It has to
-// come last. What leaves a Secret out of git accepts nothing there.
+// checkExceptions warns about entries in .apl.yaml that name an unknown app, or match nothing in the value files and
+// manifests. It must run after all secret scans. An exception that keeps a Secret out of git is not expected to match.
 func (r *run) checkExceptions(context.Context) error {
 	searched := map[app.ID]bool{}
 	var known []app.ID
@@ -35,8 +35,8 @@ func (r *run) checkExceptions(context.Context) error {
 	return nil
 }
 
-// objectOf returns the object (kind/namespace/name) that a path names, before a colon and a place within it. Paths in values quote keys with
-// colons.
+// objectOf returns the object in a path of the form "kind/namespace/name:path". A values path never matches, because it
+// quotes keys that contain a colon.
 func objectOf(path string) (object string, ok bool) {
 	object, _, found := strings.Cut(path, ":")
 	return object, found && !strings.ContainsAny(object, `"[`)

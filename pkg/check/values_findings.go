@@ -9,11 +9,11 @@ import (
 )
 
 const (
-	maxTold = 100   // findings of one rule about one app
+	maxTold = 100   // findings per rule and app
 	maxPath = 1_000 // bytes of a path that are shown
 )
 
-// keyFindings adds up to maxTold findings of one rule about keys of a value file, and counts the rest.
+// keyFindings adds up to maxListed findings of one rule about the keys of a value file, and counts the rest.
 type keyFindings struct {
 	check    *valueCheck
 	doc      *values.Document
@@ -30,7 +30,7 @@ func (l *keyFindings) addKey(at values.Path, message, next string) {
 	}
 }
 
-// close reports how many were left out.
+// close reports how many findings were omitted.
 func (l *keyFindings) close(what string) {
 	if more := l.count - maxTold; more > 0 {
 		l.check.add(l.rule, l.severity, finding.Finding{File: l.doc.Name, Message: fmt.Sprintf("%d more %s", more, what),
@@ -38,7 +38,7 @@ func (l *keyFindings) close(what string) {
 	}
 }
 
-// shown writes a path without keys that hold a secret themselves.
+// safePath formats a path for display. It masks keys that contain a secret and truncates long paths.
 func (r *run) shown(place values.Path) string {
 	text := r.in.Detector.MaskPath(place).String()
 	if len(text) > maxPath {

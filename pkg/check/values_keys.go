@@ -12,9 +12,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// unknownKeys warns of keys of custom that nothing in the chart knows: no default, of no subchart, and no schema. Below a default that is
-// an empty map or none, and where a schema leaves the keys open, anything goes. So does what managed sets too: templates may read what has no
-// default.
+// unknownKeys warns about custom keys that are in no default or schema of the chart or its subcharts. Any key is
+// allowed below an empty or null default, and where a schema allows arbitrary keys. Keys in the managed values are
+// allowed too, because templates can read keys that have no default.
 func (c *valueCheck) unknownKeys(loaded *chart.Chart, managed, custom *values.Document) {
 	list := keyFindings{check: c, doc: custom, rule: RuleUnknownKey, severity: finding.Warning}
 	list.unknown(custom.Values, managed.Values, c.run.knownOf(loaded), nil)
@@ -30,7 +30,7 @@ func (l *keyFindings) unknown(tree, managed map[string]any, at known, path value
 		set, too := managed[key]
 		if !ok && !too && !l.check.refused[path.Key(key).String()] {
 			next := wrongKey
-			if l.count < maxTold { // a hint takes a look at every name
+			if l.count < maxTold { // a hint compares the key with every name, which is slow
 				next = keyHint(key, tree[key], append(at.names(), values.Keys(managed, nil)...))
 			}
 			l.addKey(path.Key(key), "unknown key: not in the chart's defaults or schema", next)
@@ -42,7 +42,7 @@ func (l *keyFindings) unknown(tree, managed map[string]any, at known, path value
 	}
 }
 
-// wrongKey is what to do about a key that nobody knows.
+// wrongKey is the next step for an unknown key.
 const wrongKey = "check the name in the chart's values.yaml, or remove it"
 
 // keyHint suggests one of the known names for an unknown key.

@@ -11,26 +11,25 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// known is what a chart and its subcharts know of one place in values.
+// known holds the defaults and schemas that a chart and its subcharts define for one path in the values.
 type known struct {
 	defaults []any
 	schema   schema.Place
-	charts   []knownChart // whose values stand at this place
+	charts   []knownChart // the charts whose values are rooted at this path
 }
 
-// knownChart is a chart and its schema.
 type knownChart struct {
 	schema    schema.Place
 	name      string
 	subcharts []knownChart
 }
 
-// knownOf returns what a chart knows, computed once for all apps that have it.
+// knownOf returns the known for the root of a chart's values. It is computed once per chart.
 func (r *run) knownOf(loaded *chart.Chart) known {
 	compute := sync.OnceValue(func() known {
 		defaults, all, err := loaded.Defaults()
 		if err != nil {
-			return known{defaults: []any{nil}} // nothing is known, so that anything goes: another rule tells why
+			return known{defaults: []any{nil}} // allow any key; another rule reports the error
 		}
 		for _, path := range loaded.Switches() {
 			plant(defaults, path)
@@ -42,7 +41,7 @@ func (r *run) knownOf(loaded *chart.Chart) known {
 	return kept.(func() known)() //nolint:forcetypeassert // nothing else is stored
 }
 
-// plant puts a switch of subcharts among defaults that lack it: it is known by what it does.
+// addSwitch adds the condition or tag key of a subchart to defaults if it is missing, so that it counts as known.
 func plant(defaults map[string]any, path values.Path) {
 	for i, step := range path {
 		next, there := defaults[step.Key]
@@ -55,12 +54,13 @@ func plant(defaults map[string]any, path values.Path) {
 		}
 		defaults, there = next.(map[string]any)
 		if !there {
-			return // no map can be there
+			return // the default is not a map
 		}
 	}
 }
 
-// knownChart reads schemas; one that does not compile says nothing. What it finds is kept for all, so that the end of who asks first does not count.
+// knownChart compiles the schemas of a chart and its subcharts, skipping any that fail. It uses a background context
+// because the result is cached, and one cancelled caller must not affect the others.
 func (r *run) knownChart(p chart.Part) knownChart {
 	out := knownChart{name: p.Name}
 	if p.Schema != nil {
@@ -74,7 +74,7 @@ func (r *run) knownChart(p chart.Part) knownChart {
 	return out
 }
 
-// key returns what is known of the place under a key, and whether anything is.
+// key descends to a child key, and reports whether any default or schema defines it.
 func (k known) key(key string) (below known, ok bool) {
 	below.schema, ok = k.schema.Key(key)
 	for _, d := range k.defaults {
@@ -96,7 +96,8 @@ func (k known) key(key string) (below known, ok bool) {
 	return below, ok
 }
 
-// globals adds what subcharts know of globals, of which they see those of their parents.
+// globals adds the defaults and schemas that subcharts define for "global", because they inherit their parent's
+// globals.
 func (k known) globals(c knownChart, defaults []any) known {
 	for _, sub := range c.subcharts {
 		var own []any
@@ -104,7 +105,7 @@ func (k known) globals(c knownChart, defaults []any) known {
 			m, _ := d.(map[string]any)
 			of, _ := m[sub.name].(map[string]any)
 			own = append(own, of)
-			if g, _ := of[global].(map[string]any); len(g) > 0 { // Helm puts an empty one into each
+			if g, _ := of[global].(map[string]any); len(g) > 0 { // Helm adds an empty map to every subchart
 				k.defaults = append(k.defaults, g)
 			}
 		}
@@ -116,7 +117,7 @@ func (k known) globals(c knownChart, defaults []any) known {
 	return k
 }
 
-// free tells whether anything goes below.
+// free reports whether any key is allowed at this path.
 func (k known) free() bool {
 	if k.schema.Free() {
 		return true
@@ -125,7 +126,7 @@ func (k known) free() bool {
 		m, _ := d.(map[string]any)
 		keys := len(m)
 		if _, has := m[global]; has && len(k.charts) > 0 {
-			keys-- // which Helm puts there
+			keys-- // Helm adds this key itself
 		}
 		if keys == 0 {
 			return true
@@ -134,7 +135,7 @@ func (k known) free() bool {
 	return len(k.defaults) == 0 && len(k.schema.Names()) == 0 && len(k.charts) > 0
 }
 
-// names returns the keys that can stand at this place.
+// names returns the sorted keys that are defined at this path.
 func (k known) names() []string {
 	out := k.schema.Names()
 	for _, d := range k.defaults {

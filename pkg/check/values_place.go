@@ -8,11 +8,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// global is the key whose values Helm puts into those of each subchart.
+// global is the key whose values Helm copies into every subchart.
 const global = "global"
 
-// place returns a finding at the place that is to blame: in the layer that makes lowest layers of those below it, or at the line of the
-// Application that names the chart when it is the chart's defaults. paths are where it can be in coalesced values, the best first.
+// place returns a finding positioned at the cause of a violation: in the value file of layer lowest, or at the
+// Application's chart source if lowest is 0. paths are the candidate paths in the coalesced values, best first.
 func (j *judge) place(lowest int, top chart.Part, paths []values.Path) finding.Finding {
 	if lowest == 0 {
 		return j.check.atChart(j.source)
@@ -22,7 +22,7 @@ func (j *judge) place(lowest int, top chart.Part, paths []values.Path) finding.F
 	}
 	doc := j.layers[lowest-1]
 	f := finding.Finding{File: doc.Name, Line: 1, Column: 1}
-	missing := -1 // how many steps of a path the text lacks, of the best place so far
+	missing := -1 // how many steps of the best path so far are missing from the file
 	for _, coalesced := range paths {
 		for _, path := range sources(coalesced, top) {
 			line, column, depth := doc.Locate(path)
@@ -35,8 +35,8 @@ func (j *judge) place(lowest int, top chart.Part, paths []values.Path) finding.F
 	return f
 }
 
-// sources returns the paths in a user's values that a path in coalesced values can come from: for a global of a subchart, those of its
-// parents first, which win.
+// sources returns the paths in the user's values that can supply a path in the coalesced values. For a subchart's
+// global, the parents' paths come first, because they take precedence.
 func sources(path values.Path, top chart.Part) (out []values.Path) {
 	for i, step := range path {
 		if !step.IsIndex && step.Key == global {

@@ -14,20 +14,20 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// judge puts an app's values to its chart's schemas, as Helm does when it installs: the chart's defaults, managed, custom. What is refused
-// is told of the file that brings it: the first layer, from the chart's defaults up, with which the schema refuses the same.
+// schemaCheck validates an app's values against its chart's schemas as helm install does, by layering managed and
+// custom over the chart's defaults. It attributes each violation to the lowest layer at which it appears.
 type judge struct {
 	check  *valueCheck
 	source argocd.Source
 	loaded *chart.Chart
-	layers []*values.Document // over the chart's defaults, the lowest first
+	layers []*values.Document // applied over the chart's defaults, lowest first
 }
 
-// verdict is what the lowest layers come to, without those above.
+// layerResult is the result of validating the lowest n layers.
 type verdict struct {
 	report schema.ChartReport
-	top    chart.Part // and its subcharts that are on
-	err    error      // *chart.RefusedError where Helm does not even get to the schemas
+	top    chart.Part // the chart and its enabled subcharts
+	err    error      // a *chart.RefusedError if Helm fails before schema validation
 }
 
 func (j *judge) top() *values.Document { return j.layers[len(j.layers)-1] }
@@ -44,7 +44,7 @@ func (j *judge) judge(ctx context.Context) {
 			return
 		}
 	}
-	below := make([]verdict, len(j.layers)) // by how many layers they have; what all of them come to is known
+	below := make([]verdict, len(j.layers)) // below[n] is the result for the lowest n layers
 	for n := range below {
 		below[n] = j.coalesce(ctx, n)
 	}
@@ -62,7 +62,7 @@ func (j *judge) judge(ctx context.Context) {
 	}
 }
 
-// coalesce puts the lowest n layers to the chart and its schemas.
+// coalesce merges the lowest n layers with the chart's defaults and validates the result.
 func (j *judge) coalesce(ctx context.Context, n int) verdict {
 	var user map[string]any
 	for _, layer := range j.layers[:n] {
@@ -78,7 +78,7 @@ func (j *judge) coalesce(ctx context.Context, n int) verdict {
 	return verdict{report: j.check.run.in.Schemas.ForChart(ctx, Schemas(top), coalesced), top: top}
 }
 
-// Schemas returns the schemas of a chart and its subcharts, as package schema takes them, which knows no charts.
+// Schemas converts a chart and its subcharts to the tree of schemas that package schema validates against.
 func Schemas(p chart.Part) schema.Chart {
 	out := schema.Chart{Name: p.Name, Schema: p.Schema}
 	for _, sub := range p.Parts {
@@ -87,7 +87,7 @@ func Schemas(p chart.Part) schema.Chart {
 	return out
 }
 
-// skipped tells that Argo CD has Helm not look at schemas.
+// skipped warns that the Application disables schema validation, if the chart has a schema.
 func (j *judge) skipped() {
 	if _, top, err := j.loaded.Judged(nil); err != nil || !hasSchema(top) {
 		return
@@ -101,8 +101,8 @@ func hasSchema(p chart.Part) bool {
 	return p.Schema != nil || slices.ContainsFunc(p.Parts, hasSchema)
 }
 
-// refuses tells whether a violation is there already without the layers above. Where that is not known, since the list was cut, or Helm
-// does not get to the schemas, it is there when top, the highest layer, has nothing at its place.
+// refuses reports whether violation v already occurs in b. If b is truncated or failed, it assumes so unless top, the
+// highest layer, sets the violation's path.
 func (b verdict) refuses(v schema.Violation, top *values.Document) bool {
 	same := func(w schema.Violation) bool {
 		if v.Choice != "" || w.Choice != "" {
@@ -120,7 +120,8 @@ func (b verdict) refuses(v schema.Violation, top *values.Document) bool {
 	return depth < len(v.Path)
 }
 
-// violation tells of a violation. lowest is with how many layers it is there, -1 when all are needed.
+// violation reports v. lowest is the layer at which v first appears: 0 for the chart's defaults, 1 for the managed
+// values, and -1 for the top layer.
 func (j *judge) violation(v schema.Violation, top chart.Part, lowest int) {
 	f := j.place(lowest, top, append(slices.Clone(v.Near), v.Path))
 	f.Path, f.Message, f.Next = j.check.run.shown(v.Path), v.Message, v.Next
@@ -139,7 +140,7 @@ func (j *judge) violation(v schema.Violation, top chart.Part, lowest int) {
 	j.check.add(RuleSchema, finding.Error, f)
 }
 
-// refused tells of values that Helm refuses before it comes to schemas.
+// refused reports values that Helm rejects before schema validation.
 func (j *judge) refused(err error, lowest int) {
 	var refused *chart.RefusedError
 	if !errors.As(err, &refused) {

@@ -10,7 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// shadows tells of each key of custom what it does to what the platform sets there.
+// shadows reports each custom key that overrides, repeats or removes a managed value.
 func (c *valueCheck) shadows(managed, custom *values.Document) {
 	s := shadow{keyFindings{check: c, doc: custom, rule: RuleShadowed, severity: finding.Info}, managed}
 	s.maps(managed.Values, custom.Values, nil)

@@ -10,7 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// types notes custom values whose type differs from the chart's default, where no schema describes the key.
+// types reports custom values whose type differs from the chart's default, if no schema describes the key.
 func (c *valueCheck) types(loaded *chart.Chart, custom *values.Document) {
 	if len(custom.Values) == 0 {
 		return
