@@ -14,15 +14,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
-// Answers are kept for a moment, so that a burst of submissions is no burst of reviews. A permission that was taken away counts for as long; one
-// that was just given is noticed sooner.
+// Access decisions are cached briefly, so that a burst of submissions does not cause a burst of reviews. A revoked
+// permission lasts for up to allowedTTL, and a new one takes effect within deniedTTL.
 const (
 	allowedKept   = 10 * time.Second
 	refusedKept   = 2 * time.Second
 	accessEntries = 4096
 )
 
-// access asks the API server what the user of a request may do.
+// access checks a user's permissions with cached SubjectAccessReviews.
 type access struct {
 	ask  func(context.Context, *authorizationv1.SubjectAccessReview) error
 	kept *cache.LRUExpireCache
@@ -30,14 +30,14 @@ type access struct {
 
 type clock func() time.Time
 
-// Now makes a clock of a function, as the cache wants it.
+// Now implements the cache's Clock interface.
 func (c clock) Now() time.Time { return c() }
 
 func newAccess(now func() time.Time, ask func(context.Context, *authorizationv1.SubjectAccessReview) error) *access {
 	return &access{ask: ask, kept: cache.NewLRUExpireCacheWithClock(accessEntries, clock(now))}
 }
 
-// mayPatch tells whether a user may patch the Application of a name.
+// mayPatch reports whether user may patch the named Application.
 func (a *access) mayPatch(ctx context.Context, user authenticationv1.UserInfo, name string) (bool, error) {
 	review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{
 		ResourceAttributes: &authorizationv1.ResourceAttributes{
@@ -48,11 +48,11 @@ func (a *access) mayPatch(ctx context.Context, user authenticationv1.UserInfo, n
 	for key, value := range user.Extra {
 		review.Spec.Extra[key] = authorizationv1.ExtraValue(value)
 	}
-	question, err := json.Marshal(review.Spec) // all that decides; the keys of maps are sorted
+	question, err := json.Marshal(review.Spec) // deterministic: map keys are sorted
 	if err != nil {
 		return false, fmt.Errorf("encode the access review: %w", err)
 	}
-	key := sha256.Sum256(question) // which can have megabytes, of groups that somebody has made up
+	key := sha256.Sum256(question) // hashed, because a crafted list of groups can take megabytes
 	if allowed, ok := a.kept.Get(key); ok {
 		return allowed == true, nil
 	}

@@ -12,29 +12,31 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// Mode says what becomes of violations, for a roll-out in steps: audit, warn, enforce. A dry run is answered alike.
+// Mode controls how the webhook responds to violations, also in dry runs. For a gradual rollout, use audit, then warn,
+// then enforce.
 type Mode string
 
 // The modes.
 const (
-	ModeEnforce Mode = "enforce" // violations refuse the object
-	ModeWarn    Mode = "warn"    // violations are warnings, nothing is refused
-	ModeAudit   Mode = "audit"   // nothing is refused or said; violations are in the audit log, the log and the metrics
+	ModeEnforce Mode = "enforce" // violations deny the request
+	ModeWarn    Mode = "warn"    // violations are returned as warnings
+	ModeAudit   Mode = "audit"   // violations appear only in the audit log, the log and the metrics
 )
 
-// The limits of k8s.io/apiserver (pkg/endpoints/filters/warning.go): once all warnings of one answer are longer than maxWarnings runes, it cuts
-// each one to maxWarning, and drops what still exceeds. No text has more runes than bytes, so that bytes are the safe measure.
+// Size limits of a response. If its warnings total more than maxWarnings runes, the API server truncates each to
+// maxWarning and drops those that still do not fit (k8s.io/apiserver, pkg/endpoints/filters/warning.go). We count
+// bytes, which is safe because a text never has more runes than bytes.
 const (
 	maxMessage  = 4096
 	maxWarning  = 256
 	maxWarnings = 4096
-	maxWhole    = 3072 // up to here nothing is cut: the rest is for what others warn of in the same answer
+	maxWhole    = 3072 // warnings up to this total are not truncated; the rest is left for other webhooks
 )
 
-// The annotation of the audit log: the API server puts the name of the webhook before it.
+// auditViolations is the key of the audit annotation. The API server prefixes it with the webhook's name.
 const auditViolations = "violations"
 
-// answer translates a verdict. The text of a refusal is at most maxMessage bytes.
+// respond converts a verdict to a response. A denial's message has at most maxMessage bytes.
 func answer(mode Mode, verdict admission.Verdict) *admissionv1.AdmissionResponse {
 	response := &admissionv1.AdmissionResponse{Allowed: true}
 	switch {
@@ -53,7 +55,7 @@ func answer(mode Mode, verdict admission.Verdict) *admissionv1.AdmissionResponse
 	return response
 }
 
-// failure answers a request that could not be judged. Only ModeEnforce refuses it: the other modes never stop anybody.
+// failure returns the response to a request that could not be validated. Only ModeEnforce denies it.
 func failure(mode Mode, code int32, reason metav1.StatusReason, message string) *admissionv1.AdmissionResponse {
 	response := &admissionv1.AdmissionResponse{Allowed: true}
 	switch mode {
@@ -72,8 +74,8 @@ func refuse(response *admissionv1.AdmissionResponse, code int32, reason metav1.S
 	response.Result = &metav1.Status{Status: metav1.StatusFailure, Code: code, Reason: reason, Message: message}
 }
 
-// warnings writes each finding on one line: whole where all of them fit, since the next step stands at the end; else cut, as many as the API server passes
-// on, and the last line tells of the others.
+// warnings formats each finding as one line. It avoids truncation if all lines fit, because they end in the next step.
+// Otherwise it returns as many truncated lines as the API server forwards, and a last line if any are omitted.
 func warnings(lists ...[]finding.Finding) []string {
 	const more = "more warnings omitted"
 	list := slices.Concat(lists...)
@@ -87,7 +89,7 @@ func warnings(lists ...[]finding.Finding) []string {
 	return some
 }
 
-// lines writes findings in at most longest bytes each, until they have most bytes together, and tells whether that are all.
+// lines formats findings in at most longest bytes each and most bytes in total. all is false if some did not fit.
 func lines(list []finding.Finding, longest, most int) (out []string, all bool) {
 	total := 0
 	for _, f := range list {
@@ -100,7 +102,8 @@ func lines(list []finding.Finding, longest, most int) (out []string, all bool) {
 	return out, true
 }
 
-// warning writes a finding in at most longest bytes. The rule stays at the end, whatever is cut: by it people and kubectl apl submit know what it is.
+// warning formats a finding in at most longest bytes. It always keeps the rule id at the end, because users and kubectl
+// apl submit identify the finding by it.
 func warning(f finding.Finding, longest int) string {
 	line := admission.Line(f)
 	if len(line) <= longest || f.Rule == "" {

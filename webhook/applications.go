@@ -44,10 +44,10 @@ func isArgoDiff(request *admissionv1.AdmissionRequest) bool {
 		json.Unmarshal(request.Options.Raw, &options) == nil && options.FieldManager == "argocd-controller"
 }
 
-// readApplication reads what the rules are about, with the digits of numbers as they are. Status and operation can be most of an object, and are
-// left out. What a parser says can quote a value, so that the error is one of ours.
+// readApplication decodes an Application, preserving the digits of numbers. It skips status and operation, which can be
+// most of the object. It never returns the JSON parser's error, which can quote a value.
 func readApplication(text []byte) (*argocd.Application, error) {
-	var fields map[string]json.RawMessage // keys of a struct would match whatever their case is
+	var fields map[string]json.RawMessage // a struct would match keys case-insensitively
 	if err := json.Unmarshal(text, &fields); err != nil {
 		return nil, apierrors.NewBadRequest("the request has no JSON object")
 	}
@@ -64,7 +64,7 @@ func readApplication(text []byte) (*argocd.Application, error) {
 		object[key] = value
 	}
 	if metadata, ok := object["metadata"].(map[string]any); ok && metadata["name"] == nil && metadata["generateName"] != nil {
-		metadata["name"] = metadata["generateName"] // the server's to complete, which it need not have done yet
+		metadata["name"] = metadata["generateName"] // the API server may not have generated the name yet
 	}
 	application, err := argocd.New(object)
 	if err != nil {

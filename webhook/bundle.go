@@ -8,12 +8,12 @@ import (
 	"time"
 )
 
-// maxAuthorities bounds a caBundle: somebody may have the certificate renewed every day.
+// maxAuthorities limits the CAs in a caBundle, in case the CA is renewed as often as daily.
 const maxAuthorities = 8
 
-// joinBundle returns the caBundle to publish: what is published, without what has expired, and with each wanted CA. So replicas that still serve
-// a certificate of the old CA are trusted until the last of them has the new one. Where nothing is to be done it returns what is published,
-// byte for byte, so that replicas do not correct each other for ever.
+// joinBundle returns the caBundle to publish: the unexpired CAs of published, plus the wanted ones. Keeping old CAs
+// lets replicas serve an old certificate until all have the new one. If nothing changes, the result equals published
+// byte for byte, so replicas do not keep overwriting each other.
 func joinBundle(published []byte, now time.Time, wanted ...[]byte) []byte {
 	var list [][]byte // DER
 	add := func(bundle []byte, all bool) {
@@ -41,7 +41,7 @@ func joinBundle(published []byte, now time.Time, wanted ...[]byte) []byte {
 			i++
 			continue
 		}
-		list = slices.Delete(list, i, i+1) // the oldest stand first
+		list = slices.Delete(list, i, i+1) // the oldest come first
 	}
 	var out bytes.Buffer
 	for _, authority := range list {

@@ -9,14 +9,15 @@ import (
 	"time"
 )
 
-// certificate holds what the server shows to the API server. Whoever watches the Secret puts each version in; connections take the newest good
-// one, without a restart and without waiting for the kubelet to write a mounted Secret anew.
+// certificate holds the current serving certificate. It is updated from a watch on the Secret, so new connections use
+// the latest valid certificate without a restart, and without waiting for the kubelet to refresh a mounted Secret.
 type certificate struct {
-	hosts   []string // the names that the API server asks for: apl-webhook.<namespace>.svc
+	hosts   []string // the names that the API server connects to, such as apl-webhook.<namespace>.svc
 	current atomic.Pointer[tls.Certificate]
 }
 
-// put takes a new version. One that the API server would refuse is an error and leaves the last good one in place. No error quotes the key.
+// put replaces the certificate. If the API server would reject the new one, put keeps the old one and returns an error.
+// Errors never quote the key.
 func (c *certificate) put(chain, key, authorities []byte, now time.Time) error {
 	pair, err := tls.X509KeyPair(chain, key)
 	if err != nil {
@@ -43,7 +44,7 @@ func (c *certificate) put(chain, key, authorities []byte, now time.Time) error {
 	return nil
 }
 
-// ready is nil while the server has a certificate that is valid now.
+// ready returns an error unless there is a certificate that is valid at now.
 func (c *certificate) ready(now time.Time) error {
 	pair := c.current.Load()
 	switch {
@@ -55,7 +56,7 @@ func (c *certificate) ready(now time.Time) error {
 	return nil
 }
 
-// get fits tls.Config.GetCertificate.
+// get implements tls.Config.GetCertificate.
 func (c *certificate) get(*tls.ClientHelloInfo) (*tls.Certificate, error) {
 	if pair := c.current.Load(); pair != nil {
 		return pair, nil

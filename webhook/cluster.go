@@ -27,8 +27,8 @@ func applicationKind() schema.GroupVersionKind {
 	return schema.GroupVersionKind{Group: "argoproj.io", Version: "v1alpha1", Kind: "Application"}
 }
 
-// mapper knows the few kinds that the server reads and writes. So it starts without asking what the cluster has, and one without Argo CD's kinds
-// makes it wait, not end.
+// mapper returns a static RESTMapper for the kinds that the server uses. It avoids discovery, so on a cluster without
+// Argo CD's CRDs the server waits instead of exiting.
 func mapper(*rest.Config, *http.Client) (meta.RESTMapper, error) {
 	m := meta.NewDefaultRESTMapper(nil)
 	m.Add(corev1.SchemeGroupVersion.WithKind("ConfigMap"), meta.RESTScopeNamespace)
@@ -39,7 +39,7 @@ func mapper(*rest.Config, *http.Client) (meta.RESTMapper, error) {
 	return m, nil
 }
 
-// watched returns what is kept in memory: no more than the server has to know, so that it needs no permission for anything else either.
+// cacheOptions limits the cache to the objects that the server needs, which also limits the permissions it needs.
 func watched(o Options) (cache.Options, error) {
 	published, err := labels.Parse(catalog.Label)
 	if err != nil {
@@ -47,7 +47,7 @@ func watched(o Options) (cache.Options, error) {
 	}
 	application := &unstructured.Unstructured{}
 	application.SetGroupVersionKind(applicationKind())
-	shared := true // nothing here changes an object
+	shared := true // cached objects are never modified
 	in := func(namespace string, config cache.Config) cache.ByObject {
 		return cache.ByObject{Namespaces: map[string]cache.Config{namespace: config}, UnsafeDisableDeepCopy: &shared}
 	}
@@ -64,8 +64,8 @@ func watched(o Options) (cache.Options, error) {
 	}, nil
 }
 
-// trim leaves of an Application what tells its chart and its app. Values, also those that kubectl apply keeps in an annotation, are not to be in
-// memory, and status can be most of an object.
+// trim strips a cached Application of what is not needed to identify its app and chart. Values, including those in the
+// last-applied annotation, must not stay in memory, and status can be most of the object.
 func trim(object any) (any, error) {
 	application, ok := object.(*unstructured.Unstructured)
 	if !ok {
@@ -88,8 +88,8 @@ func trim(object any) (any, error) {
 	return application, nil
 }
 
-// liveApplication returns the Application of a name as it lives, nil for none. It waits for a cache that is not filled yet, and asks the API server for
-// what the cache lacks: it may not have heard of an Application that was made a moment ago, by the same kubectl apply.
+// liveApplication returns the named Application, or nil if it does not exist. It waits for the cache to sync. On a
+// cache miss it queries the API server, because the same kubectl apply may have just created the Application.
 func liveApplication(ctx context.Context, cached, server client.Reader, name string) (*argocd.Application, error) {
 	object := &unstructured.Unstructured{}
 	object.SetGroupVersionKind(applicationKind())

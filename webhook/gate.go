@@ -10,21 +10,21 @@ import (
 	"golang.org/x/sync/semaphore"
 )
 
-// maxBody is what controller-runtime reads of a request: two objects as large as an API server takes them, and the rest.
+// maxBody is controller-runtime's limit on a request body: two objects of the maximum size, plus the envelope.
 const maxBody = 7 << 20
 
-// maxJudged is how much is judged at once, in bytes of bodies, however many processors there are: numbers take two hundred times their size while values are
-// judged. A larger request is judged alone.
+// maxInFlight limits the total body bytes being validated at once, because numbers take 200 times their size in memory
+// during validation. A larger request is validated alone.
 const maxJudged = 1 << 20
 
-// maxSmall is the size of a small request, as most are.
+// maxSmall is the largest body that counts as a small request. Most requests are small.
 const maxSmall = 512 << 10
 
-// maxReceived bounds what is received and not judged yet, in bytes: of all small requests of a resource together, and as much of all large ones.
+// maxReceived limits the buffered body bytes per resource. It applies separately to small and to large requests.
 const maxReceived = 32 << 20
 
-// gate bounds how many requests of a resource are judged at once, by their size: hostile input then cannot exhaust the memory. The others wait,
-// within their deadline. Each resource has its own, so that who waits for values to be judged keeps no Application waiting.
+// gate limits concurrent requests by their size, so that hostile input cannot exhaust memory. Excess requests wait
+// until their deadline. Each resource has its own gate, so slow submissions do not delay Applications.
 type gate struct {
 	slots        int64
 	free         *semaphore.Weighted
@@ -43,8 +43,7 @@ var (
 	errBusy  = errors.New("the webhook is too busy")
 )
 
-// wrap has requests pass the gate, with the deadline that their context has. One is received whole before: whoever sends slowly, or nothing at all, takes
-// no slot from others.
+// wrap admits requests to next through the gate. It reads the whole body first, so that a slow client holds no slot.
 func (g *gate) wrap(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		body, release, err := g.receive(w, r)
@@ -72,8 +71,8 @@ func (g *gate) wrap(next http.Handler) http.Handler {
 	})
 }
 
-// receive reads a request. A large one waits for the room that it says it needs, or all of them would begin, and none would end. Of small ones, which most
-// are, only what has come counts, so that it takes more than connections to keep others out.
+// receive buffers a request body. A large request reserves its full size first; otherwise many could start and none
+// finish. A small request is charged only for the bytes received, so idle connections cannot block other clients.
 func (g *gate) receive(w http.ResponseWriter, r *http.Request) (body *bytes.Buffer, release func(), err error) {
 	body = &bytes.Buffer{}
 	size := r.ContentLength
@@ -81,7 +80,7 @@ func (g *gate) receive(w http.ResponseWriter, r *http.Request) (body *bytes.Buff
 	case size > maxBody:
 		return body, func() {}, errLarge
 	case size < 0:
-		size = maxBody // which it does not say
+		size = maxBody // unknown length
 	}
 	if size > maxSmall {
 		if g.large.Acquire(r.Context(), size) != nil {
@@ -96,14 +95,14 @@ func (g *gate) receive(w http.ResponseWriter, r *http.Request) (body *bytes.Buff
 	return body, func() { g.small.Release(in.held) }, err
 }
 
-// counted reads as long as there is room, and holds the room.
+// meteredReader acquires one unit of room for each byte that it reads. The caller must release held.
 type counted struct {
 	from io.Reader
 	room *semaphore.Weighted
 	held int64
 }
 
-// Read reads what has come; the error is errBusy where there is no room for it.
+// Read implements io.Reader. It returns errBusy if there is no room for the bytes read.
 func (c *counted) Read(p []byte) (int, error) {
 	n, err := c.from.Read(p)
 	if !c.room.TryAcquire(int64(n)) {

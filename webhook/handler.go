@@ -21,13 +21,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/submission"
 )
 
-// The deadline of a request: what the API server says that it waits (?timeout=3s), less a margin for the answer's way back.
+// A request's deadline is the API server's timeout (?timeout=3s), minus a margin for sending the response.
 const (
 	timeoutUnsaid = 10 * time.Second // the API server's own default
 	timeoutMargin = 250 * time.Millisecond
 )
 
-// The words for how a request ended, in metrics and logs.
+// Request outcomes, as used in metrics and logs.
 const (
 	resultAllowed = "allowed"
 	resultWarned  = "warned"
@@ -35,7 +35,8 @@ const (
 	resultError   = "error"
 )
 
-// handler serves one resource: it asks the reviewer, translates, and tells metrics and log. Neither is given a value of an object.
+// handler serves the admission requests for one resource. It calls the reviewer, builds the response, and records
+// metrics and logs, which never include an object's values.
 type handler struct {
 	reviewer reviewer
 	mode     Mode
@@ -44,7 +45,7 @@ type handler struct {
 	observe  func(result string, took time.Duration)
 }
 
-// reviewing serves the reviews of one resource, each within its deadline, and no more at once than memory has room for.
+// reviewHandler returns the HTTP handler for one resource, with a deadline per request and a gate on memory use.
 func reviewing(r reviewer, o Options, resource string, m *metrics) http.Handler {
 	logger := logr.FromSlogHandler(o.Log.Handler()).WithName(resource)
 	webhook := &ctrladmission.Webhook{
@@ -54,9 +55,9 @@ func reviewing(r reviewer, o Options, resource string, m *metrics) http.Handler 
 	return withDeadline(newGate(m.turnAway).wrap(webhook))
 }
 
-// Handle answers one request; a panic of the reviewer is an error of this request only.
+// Handle responds to one request. A panic in the reviewer fails only this request.
 func (h *handler) Handle(ctx context.Context, request ctrladmission.Request) ctrladmission.Response {
-	if request.UID == "" && request.Operation == "" && request.Object.Raw == nil { // controller-runtime passes an empty request on
+	if request.UID == "" && request.Operation == "" && request.Object.Raw == nil { // controller-runtime does not reject an empty request
 		h.observe(resultError, 0)
 		return ctrladmission.Errored(http.StatusBadRequest, errors.New("the AdmissionReview has no request"))
 	}
@@ -72,7 +73,7 @@ func (h *handler) Handle(ctx context.Context, request ctrladmission.Request) ctr
 	default:
 		response = answer(h.mode, verdict)
 		switch {
-		case isProbe(&request.AdmissionRequest): // refused, and no violation that somebody has to look at
+		case isProbe(&request.AdmissionRequest): // an expected denial, not a violation
 			response.AuditAnnotations = nil
 		case len(verdict.Denied) > 0:
 			result = resultDenied
@@ -89,12 +90,13 @@ func (h *handler) Handle(ctx context.Context, request ctrladmission.Request) ctr
 	return ctrladmission.Response{AdmissionResponse: *response}
 }
 
-// isProbe tells that kubectl apl submit asks whether anybody judges submissions, by a dry run of what breaks the rules on purpose.
+// isProbe reports whether the request is the deliberately invalid dry run with which kubectl apl submit detects the
+// webhook.
 func isProbe(request *admissionv1.AdmissionRequest) bool {
 	return request.DryRun != nil && *request.DryRun && bytes.Contains(request.Object.Raw, []byte(`"`+submission.ProbeKey+`":""`))
 }
 
-// review asks the reviewer. What a panic said may quote an object, so that only its type and place are told.
+// review calls the reviewer. On a panic it logs only the type and stack, because the value may quote an object.
 func (h *handler) review(ctx context.Context, request *admissionv1.AdmissionRequest) (verdict admission.Verdict, err error) {
 	defer func() {
 		if cause := recover(); cause != nil {
@@ -105,8 +107,8 @@ func (h *handler) review(ctx context.Context, request *admissionv1.AdmissionRequ
 	return h.reviewer.review(ctx, request)
 }
 
-// report writes the one line that a request leaves which is refused, or let through unjudged; in each mode alike. It names rules and places of the
-// request, and no contents.
+// report logs one line, in any mode, for a request that has violations, failed, or was allowed without schema
+// validation. The line names the rules and the object, but none of its content.
 func (h *handler) report(ctx context.Context, request *admissionv1.AdmissionRequest, result string, allowed bool, verdict admission.Verdict,
 	err error, took time.Duration,
 ) {
@@ -126,7 +128,7 @@ func (h *handler) report(ctx context.Context, request *admissionv1.AdmissionRequ
 	h.log.InfoContext(ctx, "request violates rules", attributes...)
 }
 
-// rules lists each rule once, in the order of the findings.
+// rules returns the distinct rule ids of findings, in order of appearance.
 func rules(findings []finding.Finding) []string {
 	var list []string
 	seen := map[string]bool{}
@@ -139,7 +141,7 @@ func rules(findings []finding.Finding) []string {
 	return list
 }
 
-// status takes code and reason from an error of the API, and answers 504 for a deadline and 500 for what else there is.
+// status returns the code and reason of an API error, 504 for an exceeded deadline, and 500 for any other error.
 func status(err error) (int32, metav1.StatusReason) {
 	var api apierrors.APIStatus
 	if errors.As(err, &api) && api.Status().Code >= http.StatusBadRequest {
@@ -151,7 +153,7 @@ func status(err error) (int32, metav1.StatusReason) {
 	return http.StatusInternalServerError, metav1.StatusReasonInternalError
 }
 
-// withDeadline puts the API server's timeout on each request's context, so that a reviewer answers before nobody listens any more.
+// withDeadline sets a deadline on each request's context, so that the reviewer responds before the API server gives up.
 func withDeadline(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		ctx, cancel := context.WithTimeout(r.Context(), deadline(r.URL.Query().Get("timeout")))
@@ -160,7 +162,8 @@ func withDeadline(next http.Handler) http.Handler {
 	})
 }
 
-// deadline reads what the API server says; what it never says (nothing, nonsense, more than 30 seconds) counts as unsaid.
+// deadline parses the timeout parameter and subtracts the margin. It uses defaultTimeout if the parameter is missing,
+// invalid or above the API server's maximum of 30 seconds.
 func deadline(said string) time.Duration {
 	timeout, err := time.ParseDuration(said)
 	if err != nil || timeout <= 0 || timeout > 30*time.Second {

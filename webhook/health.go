@@ -8,7 +8,7 @@ import (
 	"sync"
 )
 
-// serveHealth answers /healthz while the process does, and /readyz with why no requests are to come here, if so.
+// serveHealth serves /healthz, which always succeeds, and /readyz, which fails with a reason until the server is ready.
 func (s *server) serveHealth(ctx context.Context) error {
 	var mu sync.Mutex
 	said := errors.New("starting")
@@ -17,7 +17,7 @@ func (s *server) serveHealth(ctx context.Context) error {
 	mux.HandleFunc("/readyz", func(w http.ResponseWriter, r *http.Request) {
 		err := s.ready()
 		mu.Lock()
-		if fmt.Sprint(err) != fmt.Sprint(said) { // once, however often somebody asks
+		if fmt.Sprint(err) != fmt.Sprint(said) { // log only changes
 			if said = err; err == nil {
 				s.options.Log.InfoContext(r.Context(), "ready")
 			} else {
@@ -34,7 +34,7 @@ func (s *server) serveHealth(ctx context.Context) error {
 	return s.listen(ctx, "health", s.options.HealthAddress, mux, nil)
 }
 
-// ready is nil when requests are to come here.
+// ready returns the reason why the server should not receive requests, or nil.
 func (s *server) ready() error {
 	if s.stopping.Load() {
 		return errors.New("the server is shutting down")

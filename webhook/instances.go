@@ -23,7 +23,8 @@ func (s *server) runInstances(mux *http.ServeMux) error {
 	return nil
 }
 
-// lacksArgoCD reports whether the server must not wait for Applications. Only instances are of use without them.
+// lacksArgoCD reports whether the server can skip watching Applications, because the cluster does not serve them. That
+// is allowed only with Options.Instances; otherwise the server would have nothing to do.
 func (s *server) lacksArgoCD() (bool, error) {
 	if !s.options.Instances {
 		return false, nil

@@ -12,20 +12,21 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// The keys of the Secret; tls.crt and tls.key are Kubernetes' own names.
+// The Secret's keys for the CA, in addition to the standard tls.crt and tls.key.
 const (
 	authorityCert = "ca.crt"
 	authorityKey  = "ca.key"
 )
 
-// How long what we issue is valid. Each is renewed once a third of it is left, so that the way it goes is no surprise after ten years.
+// Certificate lifetimes. They are short so that renewal is exercised regularly. A certificate is renewed when a third
+// of its lifetime remains.
 const (
 	authorityLife = 360 * 24 * time.Hour
 	serverLife    = 90 * 24 * time.Hour
 	backdate      = time.Hour // for an API server whose clock is behind
 )
 
-// issuer makes certificates for hosts. It touches no cluster.
+// issuer creates certificates for hosts. It does not access the cluster.
 type issuer struct {
 	hosts []string
 	maker *rotator.CertRotator
@@ -40,7 +41,8 @@ func newIssuer(hosts []string) *issuer {
 
 func serverUsages() *[]x509.ExtKeyUsage { return &[]x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth} }
 
-// due tells what of a Secret's data is broken, missing, or has less than a third of its life left. A new CA takes a new server certificate with it.
+// due reports whether the CA and the server certificate in a Secret's data need renewal, because they are missing,
+// invalid or in the last third of their lifetime. A new CA always requires a new server certificate.
 func (i *issuer) due(data map[string][]byte, now time.Time) (authority, server bool) {
 	valid := func(cert, key, host string, usages *[]x509.ExtKeyUsage, life time.Duration) bool {
 		for _, at := range []time.Time{now, now.Add(life / 3)} {
@@ -61,7 +63,7 @@ func (i *issuer) due(data map[string][]byte, now time.Time) (authority, server b
 	return false, false
 }
 
-// issue returns the data of a Secret with a new server certificate, of the CA that the data has, or of a new one.
+// issue returns Secret data with a new server certificate, signed by the CA in data or, if newAuthority, by a new CA.
 func (i *issuer) issue(data map[string][]byte, newAuthority bool, now time.Time) (map[string][]byte, error) {
 	begin := now.Add(-backdate)
 	var authority *rotator.KeyPairArtifacts
@@ -87,7 +89,7 @@ func (i *issuer) issue(data map[string][]byte, newAuthority bool, now time.Time)
 	}, nil
 }
 
-// authorityOf reads the CA of a Secret's data, with its key.
+// authorityOf parses the CA certificate and key in a Secret's data.
 func authorityOf(data map[string][]byte) (*rotator.KeyPairArtifacts, error) {
 	pair, err := tls.X509KeyPair(data[authorityCert], data[authorityKey])
 	if err != nil {

@@ -17,29 +17,31 @@ import (
 
 const (
 	fieldOwner    = "apl-webhook"
-	checkInterval = time.Hour              // whether something is to be renewed
-	retryInterval = 200 * time.Millisecond // after another replica was faster
+	checkInterval = time.Hour              // between checks for renewal
+	retryInterval = 200 * time.Millisecond // after a write or a conflict
 )
 
-// keeper brings the certificate of the Secret to the server, and with CertificatesOwn makes it, and has API servers trust it. Each replica has
-// one, and all do the same: the Secret's resourceVersion decides whose certificate counts. The order is what lets a CA go without a failed request
-// (docs/design/admission.md): 1 the new CA is in the Secret, 2 every caBundle has it beside the old one, 3 API servers had time to see that, 4 it is served.
+// certReconciler loads the serving certificate from its Secret. With CertificatesOwn, it also issues the certificate
+// and publishes the CA. Every replica runs one, and the Secret's resourceVersion resolves concurrent writes.
+//
+// The order of a CA rotation ensures that no request fails (docs/design/admission.md): write the new CA to the Secret,
+// add it to every caBundle, wait for the API servers to see it, then serve the new certificate.
 type keeper struct {
 	options Options
-	client  client.Client // reads what is watched
+	client  client.Client // reads from the cache
 	issuer  *issuer
 	serving *certificate
 	log     *slog.Logger
 	changed func(change string)
 
-	// Only reconcile touches what follows, one at a time.
-	chain   []byte    // what is served
-	served  []byte    // its CA
-	trusted []byte    // the CA that is next, or the same
-	since   time.Time // when API servers had time to see it
+	// Only reconcile uses the following fields, and it never runs concurrently.
+	chain   []byte    // the certificate being served
+	served  []byte    // the CA of chain
+	trusted []byte    // the latest CA added to the caBundles
+	since   time.Time // when the API servers can be assumed to trust that CA
 }
 
-// request is what the controller queues. All are alike: whatever has changed, the keeper looks at everything.
+// request is the controller's queue item. It is empty because every reconcile checks everything.
 type request struct{}
 
 func (k *keeper) reconcile(ctx context.Context, _ request) (reconcile.Result, error) {
@@ -58,7 +60,7 @@ func (k *keeper) reconcile(ctx context.Context, _ request) (reconcile.Result, er
 			err = k.trust(ctx, secret.Data, now)
 		}
 		if apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) || written {
-			return reconcile.Result{RequeueAfter: retryInterval}, nil // by then the watch has told what is there now
+			return reconcile.Result{RequeueAfter: retryInterval}, nil // retry once the cache has caught up
 		}
 		if err != nil {
 			return reconcile.Result{}, err
@@ -69,7 +71,7 @@ func (k *keeper) reconcile(ctx context.Context, _ request) (reconcile.Result, er
 	}
 	if secret == nil {
 		k.log.WarnContext(ctx, "serving certificate Secret not found", "secret", certificateSecret)
-		return reconcile.Result{}, nil // the watch tells when there is
+		return reconcile.Result{}, nil // the watch triggers a reconcile when it is created
 	}
 	if err := k.serve(ctx, secret.Data, now); err != nil {
 		return reconcile.Result{}, err
@@ -77,7 +79,7 @@ func (k *keeper) reconcile(ctx context.Context, _ request) (reconcile.Result, er
 	return reconcile.Result{RequeueAfter: checkInterval}, nil
 }
 
-// renew writes a new certificate into the Secret when one is due, and tells whether it did.
+// renew writes a new certificate to the Secret if one is due, and reports whether it did.
 func (k *keeper) renew(ctx context.Context, secret *corev1.Secret, now time.Time) (written bool, err error) {
 	var data map[string][]byte
 	if secret != nil {
@@ -98,7 +100,7 @@ func (k *keeper) renew(ctx context.Context, secret *corev1.Secret, now time.Time
 	} else {
 		changed := secret.DeepCopy()
 		changed.Data = data
-		err = k.client.Update(ctx, changed, client.FieldOwner(fieldOwner)) // refused where another replica has written since
+		err = k.client.Update(ctx, changed, client.FieldOwner(fieldOwner)) // conflicts if another replica wrote first
 	}
 	if err != nil {
 		return false, fmt.Errorf("write the serving certificate: %w", err)
@@ -112,12 +114,13 @@ func (k *keeper) renew(ctx context.Context, secret *corev1.Secret, now time.Time
 	return true, nil
 }
 
-// trust has each webhook of the configuration trust the Secret's CA, and the one that is served still. An emptied caBundle is filled again.
+// trust adds the Secret's CA and the currently served CA to the caBundle of every webhook in the configuration. This
+// also restores a caBundle that was cleared.
 func (k *keeper) trust(ctx context.Context, secretData map[string][]byte, now time.Time) error {
 	authority := secretData[authorityCert]
 	configuration := &admissionregistrationv1.ValidatingWebhookConfiguration{}
 	err := k.client.Get(ctx, client.ObjectKey{Name: k.options.Configuration}, configuration)
-	if err != nil && !apierrors.IsNotFound(err) { // without one nobody asks; the watch tells when there is
+	if err != nil && !apierrors.IsNotFound(err) { // without a configuration, there is nothing to update yet
 		return fmt.Errorf("read the caBundle: %w", err)
 	}
 	changed := configuration.DeepCopy()
@@ -140,19 +143,19 @@ func (k *keeper) trust(ctx context.Context, secretData map[string][]byte, now ti
 	if bytes.Equal(authority, k.trusted) {
 		return nil
 	}
-	// One that has been there for long is trusted already, which a server that starts anew need not wait for.
+	// Count the delay from the CA's creation, so that a restarted server does not wait for a CA that is already trusted.
 	parsed, err := authorityOf(secretData)
 	if err != nil {
 		return err
 	}
-	k.trusted, k.since = authority, parsed.Cert.NotBefore.Add(backdate+time.Second+k.options.TrustDelay) // a certificate has whole seconds
+	k.trusted, k.since = authority, parsed.Cert.NotBefore.Add(backdate+time.Second+k.options.TrustDelay) // NotBefore is truncated to seconds
 	if seen := now.Add(k.options.TrustDelay); missing && seen.After(k.since) {
 		k.since = seen
 	}
 	return nil
 }
 
-// serve has new connections take the certificate, unless they do.
+// serve switches new connections to the certificate in data, if it has changed.
 func (k *keeper) serve(ctx context.Context, data map[string][]byte, now time.Time) error {
 	if bytes.Equal(data[corev1.TLSCertKey], k.chain) {
 		return nil

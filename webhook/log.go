@@ -10,8 +10,8 @@ import (
 	ctrllog "sigs.k8s.io/controller-runtime/pkg/log"
 )
 
-// NewLog returns the log of a server: JSON, one line each. client-go and controller-runtime write there too from now on, wherever they run in this
-// process. The standard log is silenced: Helm's library tells it of values that a chart does not expect, and quotes them.
+// NewLog returns a logger that writes JSON lines to out. It changes process-wide state: it redirects the logs of
+// client-go and controller-runtime to out, and discards the standard log, in which Helm quotes unexpected values.
 func NewLog(out io.Writer) *slog.Logger {
 	handler := slog.NewJSONHandler(out, nil)
 	klog.SetSlogLogger(slog.New(handler))

@@ -11,7 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
 
-// metrics is what one server counts. No label holds a name of an object, so that their number is bounded and nothing of a request is told.
+// metrics holds one server's metrics. Labels never contain object names, which bounds cardinality and leaks nothing.
 type metrics struct {
 	registry     *prometheus.Registry
 	requests     *prometheus.CounterVec
@@ -44,10 +44,10 @@ func newMetrics() *metrics {
 	return m
 }
 
-// observer is what a handler tells of each request of a resource.
+// observer returns a function that records the outcome and duration of a request for resource.
 func (m *metrics) observer(resource string) func(result string, took time.Duration) {
 	for _, result := range []string{resultAllowed, resultWarned, resultDenied, resultError} {
-		m.requests.WithLabelValues(resource, result) // an alert on a rate needs the zero before the first one
+		m.requests.WithLabelValues(resource, result) // start at zero, so that alerts on rates see the first increase
 	}
 	return func(result string, took time.Duration) {
 		m.requests.WithLabelValues(resource, result).Inc()
@@ -64,7 +64,7 @@ func (m *metrics) catalogChanged(now time.Time) {
 	m.lastChange.Set(float64(now.Unix()))
 }
 
-// read adds what is not counted, but looked up when somebody asks.
+// registerGauges adds the gauges that are computed at scrape time.
 func (m *metrics) read(p *published, schemas *schema.Cache, c *certificate) {
 	gauge := func(name, help string, value func() float64) {
 		m.registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{Namespace: namespace, Name: name, Help: help}, value))
@@ -81,7 +81,7 @@ func (m *metrics) read(p *published, schemas *schema.Cache, c *certificate) {
 	})
 }
 
-// handler serves them, with those of controller-runtime: of the process, the watches and the requests to the API server.
+// handler serves these metrics and those of controller-runtime, which cover the process, watches and API requests.
 func (m *metrics) handler() http.Handler {
 	return promhttp.HandlerFor(prometheus.Gatherers{m.registry, ctrlmetrics.Registry}, promhttp.HandlerOpts{})
 }

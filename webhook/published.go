@@ -15,27 +15,27 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 )
 
-// settle is how long the catalog is left alone after a change before anything is said of it: a publish writes many ConfigMaps, one by one, and a
-// chart of which half is written is no problem yet.
+// settle is the delay between a catalog change and the report of its problems. schema publish writes ConfigMaps one by
+// one, and a half-written chart is not a problem yet.
 const settle = time.Second
 
-// firstPreparation is how long a server is not ready at most because schemas are compiled. All of a platform's take less than a second; one that is
-// made to take minutes must not keep the webhook down.
+// firstPreparation limits how long schema compilation can delay readiness. A platform's schemas take less than a
+// second, but a crafted one can take minutes and must not keep the webhook down.
 const firstPreparation = 20 * time.Second
 
-// published keeps the catalog up to date with the ConfigMaps that kubectl apl schema publish writes.
+// catalogWatcher keeps the catalog up to date with the ConfigMaps that kubectl apl schema publish writes.
 type published struct {
 	store   catalog.Store
 	log     *slog.Logger
-	changed chan struct{} // holds at most one
-	observe func()        // is told of each ConfigMap that came, changed or went
+	changed chan struct{} // buffered, with capacity 1
+	observe func()        // called for each added, updated or deleted ConfigMap
 	prepare func(context.Context, *catalog.Catalog)
 
-	prepared     atomic.Bool // for the first time
+	prepared     atomic.Bool // the first preparation has ended
 	registration toolscache.ResourceEventHandlerRegistration
 }
 
-// watch has the informer tell the store. The store keeps the last good one of what is broken.
+// watch feeds ConfigMap events into the store, which keeps the last valid version of a broken bundle.
 func (p *published) watch(ctx context.Context, informers cache.Informers) error {
 	informer, err := informers.GetInformer(ctx, &corev1.ConfigMap{})
 	if err != nil {
@@ -51,7 +51,7 @@ func (p *published) watch(ctx context.Context, informers cache.Informers) error 
 		AddFunc: put,
 		UpdateFunc: func(before, after any) {
 			old, was := before.(*corev1.ConfigMap)
-			if now, is := after.(*corev1.ConfigMap); was && is && old.ResourceVersion != now.ResourceVersion { // not when the informer lists again
+			if now, is := after.(*corev1.ConfigMap); was && is && old.ResourceVersion != now.ResourceVersion { // skip resyncs
 				put(now)
 			}
 		},
@@ -75,17 +75,17 @@ func (p *published) notice() {
 	p.observe()
 	select {
 	case p.changed <- struct{}{}:
-	default: // it is to be looked at anyway
+	default: // a signal is already pending
 	}
 }
 
-// ready tells whether each ConfigMap that was there at the start is in the store, and its schema at hand.
+// ready reports whether the initial ConfigMaps are loaded and their schemas are compiled, or compilation timed out.
 func (p *published) ready() bool { return p.prepared.Load() }
 
-// Start tells of problems, each once, and prepares what admission is not to wait for. It ends with the context.
+// Start compiles the catalog's schemas after each change, and logs each new problem once. It runs until ctx is done.
 func (p *published) Start(ctx context.Context) error {
 	if !toolscache.WaitForCacheSync(ctx.Done(), p.registration.HasSynced) {
-		return nil // it was told to stop
+		return nil // ctx is done
 	}
 	first, enough := context.WithTimeout(ctx, firstPreparation)
 	p.prepare(first, p.store.Catalog())
@@ -119,7 +119,7 @@ func (p *published) Start(ctx context.Context) error {
 	}
 }
 
-// beside prepares a catalog, which can take minutes. What it returns ends that, when there is a newer one.
+// prepareAsync compiles the schemas of c in the background, which can take minutes. stop cancels that and waits.
 func (p *published) beside(ctx context.Context, c *catalog.Catalog) (stop func()) {
 	ctx, cancel := context.WithCancel(ctx)
 	var preparing sync.WaitGroup
@@ -130,5 +130,5 @@ func (p *published) beside(ctx context.Context, c *catalog.Catalog) (stop func()
 	}
 }
 
-// NeedLeaderElection is false: each replica has its own catalog.
+// NeedLeaderElection returns false, because each replica keeps its own catalog.
 func (p *published) NeedLeaderElection() bool { return false }

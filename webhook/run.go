@@ -21,11 +21,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
-// finishTime is what requests in flight get once nobody sends new ones. The longest deadline of one is 30 seconds, the usual one 3.
+// finishTime is how long requests in flight may take during shutdown. Their deadline is usually 3 seconds, at most 30.
 const finishTime = 15 * time.Second
 
-// Run serves until the context ends, and then for ShutdownDelay more; requests in flight are finished. Any number of servers run beside each other.
-// The error is for options that make no sense, an address that is taken, and what a server cannot go on without.
+// Run serves until ctx is done, continues for Options.ShutdownDelay, and then finishes the requests in flight. Any
+// number of replicas can run at once. Run returns an error if the options are invalid, an address is in use, or a
+// component of the server fails.
 func Run(ctx context.Context, o Options) error {
 	if err := o.complete(); err != nil {
 		return fmt.Errorf("start the webhook: %w", err)
@@ -53,7 +54,7 @@ func Run(ctx context.Context, o Options) error {
 	return nil
 }
 
-// server is what one Run has.
+// server holds the state of one call to Run.
 type server struct {
 	options     Options
 	manager     manager.Manager
@@ -65,10 +66,10 @@ type server struct {
 	stopping    atomic.Bool
 }
 
-// drain waits until the server is told to stop, and then until nobody sends requests to it any more.
+// drain waits for ctx to be done, marks the server as not ready, and waits for ShutdownDelay so that traffic stops.
 func (s *server) drain(ctx, running context.Context) {
 	select {
-	case <-running.Done(): // it ended by itself
+	case <-running.Done(): // the manager stopped first
 		return
 	case <-ctx.Done():
 	}
@@ -80,11 +81,11 @@ func (s *server) drain(ctx, running context.Context) {
 	}
 }
 
-// wire makes the manager and all that it runs.
+// setup creates the manager and everything that it runs.
 func (s *server) wire(ctx context.Context) (err error) {
 	o := s.options
 	config := rest.CopyConfig(o.Config)
-	config.QPS = -1 // the API server itself is fair to its clients
+	config.QPS = -1 // rely on the API server's priority and fairness
 	config.UserAgent = "apl-webhook/" + o.Version
 	watch, err := watched(o)
 	if err != nil {
@@ -93,7 +94,7 @@ func (s *server) wire(ctx context.Context) (err error) {
 	finish := finishTime
 	s.manager, err = manager.New(config, manager.Options{
 		MapperProvider: mapper, Cache: watch, Logger: logr.FromSlogHandler(o.Log.Handler()),
-		Metrics:                 metricsserver.Options{BindAddress: "0"}, // served below, as health is
+		Metrics:                 metricsserver.Options{BindAddress: "0"}, // disabled; see serveMetrics
 		GracefulShutdownTimeout: &finish,
 		// Every replica serves the webhooks, and one runs the reconcilers.
 		LeaderElection: o.Instances, LeaderElectionID: "apl-instances", LeaderElectionNamespace: o.Namespace,
@@ -149,7 +150,7 @@ func (s *server) serveWebhooks(ctx context.Context) error {
 	return s.listen(ctx, "webhook", fmt.Sprintf(":%d", o.Port), closing(&s.stopping, mux), tlsConfig(s.certificate))
 }
 
-// listen takes an address now, so that one that is taken is an error of the start, and has the manager serve it.
+// listen binds the address immediately, so that a conflict fails at startup, and adds the server to the manager.
 func (s *server) listen(ctx context.Context, name, address string, handler http.Handler, config *tls.Config) error {
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", address)
 	if err != nil {

@@ -13,7 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 )
 
-// submissions reviews ConfigMaps that hand in custom values.
+// submissions reviews ConfigMaps that submit custom values.
 type submissions struct {
 	judge   *admission.Judge
 	catalog func() *catalog.Catalog
@@ -43,7 +43,7 @@ func (s *submissions) review(ctx context.Context, request *admissionv1.Admission
 	return s.judge.Submission(ctx, asked)
 }
 
-// readConfigMap reads a ConfigMap. The error says nothing of the parser's, which can quote a value.
+// readConfigMap decodes a ConfigMap. It never returns the JSON parser's error, which can quote a value.
 func readConfigMap(text []byte) (*corev1.ConfigMap, error) {
 	object := &corev1.ConfigMap{}
 	if err := json.Unmarshal(text, object); err != nil || object.Kind != "ConfigMap" {

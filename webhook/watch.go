@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 )
 
-// watch begins all watches: what is not begun now would not be waited for.
+// watch creates all informers up front, so that readiness waits for each of them.
 func (s *server) watch(ctx context.Context) error {
 	s.catalog = &published{
 		log: s.options.Log, changed: make(chan struct{}, 1),
@@ -51,7 +51,7 @@ func (s *server) watch(ctx context.Context) error {
 	return s.keepCertificate()
 }
 
-// keepCertificate runs the keeper: at the start, with each change of what it looks at, and when it asks for it.
+// addCertController runs a certReconciler at startup, when the Secret or configuration changes, and on requeue.
 func (s *server) keepCertificate() error {
 	k := &keeper{
 		options: s.options, client: s.manager.GetClient(), issuer: newIssuer(s.options.Hosts), serving: s.certificate,
@@ -60,7 +60,7 @@ func (s *server) keepCertificate() error {
 	yes, no := true, false
 	c, err := controller.NewTyped("certificate", s.manager, controller.TypedOptions[request]{
 		Reconciler:            reconcile.TypedFunc[request](k.reconcile),
-		NeedLeaderElection:    &no,  // each replica serves its own
+		NeedLeaderElection:    &no,  // each replica must load the certificate
 		SkipNameValidation:    &yes, // tests run several servers
 		ReconciliationTimeout: 30 * time.Second,
 	})
@@ -85,7 +85,7 @@ func (s *server) keepCertificate() error {
 	return nil
 }
 
-// changes asks for a look with each change of a kind.
+// changes returns a source that enqueues a request whenever an object of the kind changes.
 func changes[object client.Object](s *server, kind object) source.TypedSource[request] {
 	look := func(context.Context, object) []request { return []request{{}} }
 	return source.TypedKind(s.manager.GetCache(), kind, ctrlhandler.TypedEnqueueRequestsFromMapFunc(look))

@@ -1,6 +1,7 @@
-// Package webhook owns the admission server: one reviewer for each kind, TLS, health and metrics. It decodes, asks pkg/admission, and
-// translates the verdict; it holds no rule, and changes nothing in the cluster but its own certificate. With Options.Instances
-// it also runs internal/instances/controller.
+// Package webhook implements apl-webhook, the admission server for Applications and submitted values, including its TLS
+// certificate, health checks and metrics. Package admission decides the verdicts. The server writes only its
+// certificate Secret and caBundle, unless Options.Instances also enables the controllers of ApplicationInstance and
+// Operation.
 package webhook
 
 import (
@@ -20,56 +21,58 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 )
 
-// What a ValidatingWebhookConfiguration names.
+// The paths that the ValidatingWebhookConfiguration refers to.
 const (
 	pathSubmissions  = "/submissions"  // ConfigMaps with submission.Label
 	pathApplications = "/applications" // Argo CD's Applications
 )
 
-// Certificates says who keeps the serving certificate. Either way it is in the Secret apl-webhook-cert.
+// Certificates selects who manages the serving certificate. It is always stored in the Secret apl-webhook-cert.
 type Certificates string
 
-// The ways to a certificate.
+// The values of Certificates.
 const (
-	CertificatesOwn      Certificates = "own"      // the servers make and rotate it, and write the CA into their configuration
-	CertificatesProvided Certificates = "provided" // somebody else does both, as cert-manager
+	CertificatesOwn      Certificates = "own"      // the servers issue and rotate it, and update the caBundle
+	CertificatesProvided Certificates = "provided" // another tool does, such as cert-manager
 )
 
-// certificateSecret is the name of the Secret, in the server's namespace: of type kubernetes.io/tls, with ca.crt, and ca.key where we make it.
+// certificateSecret names the kubernetes.io/tls Secret in the server's namespace. It also holds ca.crt and, with
+// CertificatesOwn, ca.key.
 const certificateSecret = "apl-webhook-cert"
 
-// Options is all that a server is told. Config, Log and Now are required; the others have a default, which DefaultOptions returns.
+// Options configures Run. Start from DefaultOptions, and set Config, Log and Now, which are required.
 type Options struct {
-	Config  *rest.Config // of the API server
-	Log     *slog.Logger // is never given a value of an object
+	Config  *rest.Config // the connection to the API server
+	Log     *slog.Logger // never receives an object's values
 	Now     func() time.Time
-	Version string // for the log
+	Version string // for the log and the user agent
 
 	Mode                      Mode
 	UnknownChart, Unevaluable admission.Policy
-	Helm                      helm.Major // 3, 4, or auto (also ""): the version that schema publish found
+	Helm                      helm.Major // 3, 4 or auto; auto and "" use the version that schema publish found
 
-	Namespace string // the server's own, with its catalog and its certificate
+	Namespace string // the namespace of the server, its catalog and its certificate
 
 	Certificates  Certificates
-	Hosts         []string // what the API server calls the server; none is apl-webhook.<Namespace>.svc
-	Configuration string   // the ValidatingWebhookConfiguration that the CA is written into
-	// TrustDelay is how long API servers are given to see a new CA, before a certificate of it is served.
+	Hosts         []string // the certificate's DNS names; defaults to apl-webhook.<Namespace>.svc
+	Configuration string   // the ValidatingWebhookConfiguration whose caBundle is updated
+	// TrustDelay is the time that API servers get to load a new CA before a certificate signed by it is served.
 	TrustDelay time.Duration
 
-	Port           int    // of the webhook
-	HealthAddress  string // of /healthz and /readyz
-	MetricsAddress string // of /metrics
-	// ShutdownDelay is how long the server goes on once it is told to stop, and says so at /readyz: until nobody sends requests any more.
+	Port           int    // serves admission requests
+	HealthAddress  string // serves /healthz and /readyz
+	MetricsAddress string // serves /metrics
+	// ShutdownDelay is how long the server keeps serving after its context is done. Meanwhile /readyz fails, so that
+	// traffic moves to other replicas.
 	ShutdownDelay time.Duration
 
 	// Instances runs the controllers of ApplicationInstance and Operation, and their webhooks.
 	Instances       bool
-	Engine          string // of new releases: flux or argocd; "" takes the one that is installed
-	ClusterReleases bool   // releases may reach other namespaces and cluster-scoped kinds
+	Engine          string // deploys new releases: flux or argocd; "" uses whichever is installed
+	ClusterReleases bool   // allows releases to manage other namespaces and cluster-scoped kinds
 }
 
-// DefaultOptions returns the options of an installation as config/ has it.
+// DefaultOptions returns the options that the manifests in config/ use.
 func DefaultOptions() Options {
 	return Options{
 		Mode: ModeEnforce, UnknownChart: admission.PolicyWarn, Unevaluable: admission.PolicyWarn,
@@ -78,7 +81,7 @@ func DefaultOptions() Options {
 	}
 }
 
-// complete fills in what depends on other options, and refuses words that nobody knows.
+// complete validates the options and fills in the defaults that depend on other options.
 func (o *Options) complete() error {
 	if o.Config == nil || o.Log == nil || o.Now == nil {
 		return errors.New("options Config, Log and Now are required")
@@ -113,8 +116,8 @@ func (o *Options) complete() error {
 	return nil
 }
 
-// reviewer judges the objects of one kind. It has no side effects: the verdict is the same for a dry run. The error is for what could not be
-// decoded, or asked; it quotes no values.
+// reviewer validates the objects of one kind. It has no side effects, so a dry run gets the same verdict. It returns an
+// error, which never quotes values, if decoding or an API call fails.
 type reviewer interface {
 	review(ctx context.Context, request *admissionv1.AdmissionRequest) (admission.Verdict, error)
 }
