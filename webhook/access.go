@@ -17,15 +17,15 @@ import (
 // Access decisions are cached briefly, so that a burst of submissions does not cause a burst of reviews. A revoked
 // permission lasts for up to allowedTTL, and a new one takes effect within deniedTTL.
 const (
-	allowedKept   = 10 * time.Second
-	refusedKept   = 2 * time.Second
+	allowedTTL    = 10 * time.Second
+	deniedTTL     = 2 * time.Second
 	accessEntries = 4096
 )
 
 // access checks a user's permissions with cached SubjectAccessReviews.
 type access struct {
-	ask  func(context.Context, *authorizationv1.SubjectAccessReview) error
-	kept *cache.LRUExpireCache
+	create func(context.Context, *authorizationv1.SubjectAccessReview) error
+	cache  *cache.LRUExpireCache
 }
 
 type clock func() time.Time
@@ -34,7 +34,7 @@ type clock func() time.Time
 func (c clock) Now() time.Time { return c() }
 
 func newAccess(now func() time.Time, ask func(context.Context, *authorizationv1.SubjectAccessReview) error) *access {
-	return &access{ask: ask, kept: cache.NewLRUExpireCacheWithClock(accessEntries, clock(now))}
+	return &access{create: ask, cache: cache.NewLRUExpireCacheWithClock(accessEntries, clock(now))}
 }
 
 // mayPatch reports whether user may patch the named Application.
@@ -53,16 +53,16 @@ func (a *access) mayPatch(ctx context.Context, user authenticationv1.UserInfo, n
 		return false, fmt.Errorf("encode the access review: %w", err)
 	}
 	key := sha256.Sum256(question) // hashed, because a crafted list of groups can take megabytes
-	if allowed, ok := a.kept.Get(key); ok {
+	if allowed, ok := a.cache.Get(key); ok {
 		return allowed == true, nil
 	}
-	if err := a.ask(ctx, review); err != nil {
+	if err := a.create(ctx, review); err != nil {
 		return false, fmt.Errorf("create the access review: %w", err)
 	}
-	keep := refusedKept
+	keep := deniedTTL
 	if review.Status.Allowed {
-		keep = allowedKept
+		keep = allowedTTL
 	}
-	a.kept.Add(key, review.Status.Allowed, keep)
+	a.cache.Add(key, review.Status.Allowed, keep)
 	return review.Status.Allowed, nil
 }

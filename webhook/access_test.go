@@ -30,7 +30,7 @@ func TestAccessAsksOnceForEachUserAndMoment(t *testing.T) {
 		asked   int
 	}{
 		{"the first time", admin, "a", 0, true, 1},
-		{"it is known", admin, "a", allowedKept - time.Second, true, 1},
+		{"it is known", admin, "a", allowedTTL - time.Second, true, 1},
 		{"another app", admin, "b", 0, true, 2},
 		{"the same name with other groups is somebody else", authenticationv1.UserInfo{Username: "admin"}, "a", 0, true, 3},
 		{"a permission may have been taken away", admin, "a", 2 * time.Second, true, 4},
@@ -50,7 +50,7 @@ func TestAccessAsksOnceForEachUserAndMoment(t *testing.T) {
 		first.ResourceAttributes.Namespace != "argocd" || first.ResourceAttributes.Name != "a" || first.ResourceAttributes.Resource != "applications" {
 		t.Errorf("the question leaves something out: %+v", first)
 	}
-	for _, key := range a.kept.Keys() {
+	for _, key := range a.cache.Keys() {
 		if size := len(fmt.Sprintf("%s", key)); size > 64 {
 			t.Errorf("%d bytes are kept of a question, which can be as large as a request", size)
 		}

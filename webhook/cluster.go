@@ -40,7 +40,7 @@ func mapper(*rest.Config, *http.Client) (meta.RESTMapper, error) {
 }
 
 // cacheOptions limits the cache to the objects that the server needs, which also limits the permissions it needs.
-func watched(o Options) (cache.Options, error) {
+func cacheOptions(o Options) (cache.Options, error) {
 	published, err := labels.Parse(catalog.Label)
 	if err != nil {
 		return cache.Options{}, fmt.Errorf("select the catalog: %w", err)

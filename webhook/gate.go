@@ -15,7 +15,7 @@ const maxBody = 7 << 20
 
 // maxInFlight limits the total body bytes being validated at once, because numbers take 200 times their size in memory
 // during validation. A larger request is validated alone.
-const maxJudged = 1 << 20
+const maxInFlight = 1 << 20
 
 // maxSmall is the largest body that counts as a small request. Most requests are small.
 const maxSmall = 512 << 10
@@ -48,7 +48,7 @@ func (g *gate) wrap(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		body, release, err := g.receive(w, r)
 		defer release()
-		weight := min(g.slots, 1+int64(body.Len())*g.slots/maxJudged)
+		weight := min(g.slots, 1+int64(body.Len())*g.slots/maxInFlight)
 		if err == nil && g.free.Acquire(r.Context(), weight) != nil {
 			err = errBusy
 		}
@@ -90,20 +90,20 @@ func (g *gate) receive(w http.ResponseWriter, r *http.Request) (body *bytes.Buff
 		_, err = body.ReadFrom(http.MaxBytesReader(w, r.Body, maxBody))
 		return body, func() { g.large.Release(size) }, err
 	}
-	in := &counted{from: r.Body, room: g.small}
+	in := &meteredReader{from: r.Body, room: g.small}
 	_, err = body.ReadFrom(in)
 	return body, func() { g.small.Release(in.held) }, err
 }
 
 // meteredReader acquires one unit of room for each byte that it reads. The caller must release held.
-type counted struct {
+type meteredReader struct {
 	from io.Reader
 	room *semaphore.Weighted
 	held int64
 }
 
 // Read implements io.Reader. It returns errBusy if there is no room for the bytes read.
-func (c *counted) Read(p []byte) (int, error) {
+func (c *meteredReader) Read(p []byte) (int, error) {
 	n, err := c.from.Read(p)
 	if !c.room.TryAcquire(int64(n)) {
 		return 0, errBusy

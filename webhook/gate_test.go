@@ -86,12 +86,12 @@ func TestGateIsOfBytes(t *testing.T) {
 	defer all.Wait()
 	defer close(leave)
 	for range 2 {
-		all.Go(func() { ask(t.Context(), maxJudged/3) })
+		all.Go(func() { ask(t.Context(), maxInFlight/3) })
 		<-inside
 	}
 	over, cancel := context.WithCancel(t.Context())
 	cancel()
-	if code := ask(over, maxJudged/3); code != http.StatusServiceUnavailable {
+	if code := ask(over, maxInFlight/3); code != http.StatusServiceUnavailable {
 		t.Errorf("beside two thirds of what may be judged at once, another third gets %d", code)
 	}
 	all.Go(func() { ask(t.Context(), 1000) })

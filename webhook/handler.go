@@ -23,8 +23,8 @@ import (
 
 // A request's deadline is the API server's timeout (?timeout=3s), minus a margin for sending the response.
 const (
-	timeoutUnsaid = 10 * time.Second // the API server's own default
-	timeoutMargin = 250 * time.Millisecond
+	defaultTimeout = 10 * time.Second // the API server's own default
+	timeoutMargin  = 250 * time.Millisecond
 )
 
 // Request outcomes, as used in metrics and logs.
@@ -46,7 +46,7 @@ type handler struct {
 }
 
 // reviewHandler returns the HTTP handler for one resource, with a deadline per request and a gate on memory use.
-func reviewing(r reviewer, o Options, resource string, m *metrics) http.Handler {
+func reviewHandler(r reviewer, o Options, resource string, m *metrics) http.Handler {
 	logger := logr.FromSlogHandler(o.Log.Handler()).WithName(resource)
 	webhook := &ctrladmission.Webhook{
 		Handler:        &handler{reviewer: r, mode: o.Mode, log: o.Log, now: o.Now, observe: m.observer(resource)},
@@ -71,7 +71,7 @@ func (h *handler) Handle(ctx context.Context, request ctrladmission.Request) ctr
 		code, reason := status(err)
 		response = failure(h.mode, code, reason, "cannot validate the request: "+err.Error())
 	default:
-		response = answer(h.mode, verdict)
+		response = respond(h.mode, verdict)
 		switch {
 		case isProbe(&request.AdmissionRequest): // an expected denial, not a violation
 			response.AuditAnnotations = nil
@@ -164,10 +164,10 @@ func withDeadline(next http.Handler) http.Handler {
 
 // deadline parses the timeout parameter and subtracts the margin. It uses defaultTimeout if the parameter is missing,
 // invalid or above the API server's maximum of 30 seconds.
-func deadline(said string) time.Duration {
-	timeout, err := time.ParseDuration(said)
+func deadline(param string) time.Duration {
+	timeout, err := time.ParseDuration(param)
 	if err != nil || timeout <= 0 || timeout > 30*time.Second {
-		timeout = timeoutUnsaid
+		timeout = defaultTimeout
 	}
 	return timeout - min(timeoutMargin, timeout/4)
 }

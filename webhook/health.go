@@ -11,14 +11,14 @@ import (
 // serveHealth serves /healthz, which always succeeds, and /readyz, which fails with a reason until the server is ready.
 func (s *server) serveHealth(ctx context.Context) error {
 	var mu sync.Mutex
-	said := errors.New("starting")
+	last := errors.New("starting")
 	mux := http.NewServeMux()
 	mux.HandleFunc("/healthz", func(w http.ResponseWriter, _ *http.Request) { fmt.Fprintln(w, "ok") })
 	mux.HandleFunc("/readyz", func(w http.ResponseWriter, r *http.Request) {
 		err := s.ready()
 		mu.Lock()
-		if fmt.Sprint(err) != fmt.Sprint(said) { // log only changes
-			if said = err; err == nil {
+		if fmt.Sprint(err) != fmt.Sprint(last) { // log only changes
+			if last = err; err == nil {
 				s.options.Log.InfoContext(r.Context(), "ready")
 			} else {
 				s.options.Log.InfoContext(r.Context(), "not ready", "reason", err.Error())

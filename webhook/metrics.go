@@ -65,7 +65,7 @@ func (m *metrics) catalogChanged(now time.Time) {
 }
 
 // registerGauges adds the gauges that are computed at scrape time.
-func (m *metrics) read(p *published, schemas *schema.Cache, c *certificate) {
+func (m *metrics) registerGauges(p *catalogWatcher, schemas *schema.Cache, c *certificate) {
 	gauge := func(name, help string, value func() float64) {
 		m.registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{Namespace: namespace, Name: name, Help: help}, value))
 	}

@@ -33,7 +33,7 @@ func Run(ctx context.Context, o Options) error {
 	}
 	o.Log.InfoContext(ctx, "starting", "version", o.Version, "mode", o.Mode, "namespace", o.Namespace, "certificates", o.Certificates)
 	s := &server{options: o, metrics: newMetrics(), certificate: &certificate{hosts: o.Hosts}}
-	if err := s.wire(ctx); err != nil {
+	if err := s.setup(ctx); err != nil {
 		return fmt.Errorf("start the webhook: %w", err)
 	}
 	running, stop := context.WithCancel(context.WithoutCancel(ctx))
@@ -61,7 +61,7 @@ type server struct {
 	metrics     *metrics
 	certificate *certificate
 	judge       *admission.Judge
-	catalog     *published
+	catalog     *catalogWatcher
 	synced      []func() bool // one for each cache
 	stopping    atomic.Bool
 }
@@ -82,12 +82,12 @@ func (s *server) drain(ctx, running context.Context) {
 }
 
 // setup creates the manager and everything that it runs.
-func (s *server) wire(ctx context.Context) (err error) {
+func (s *server) setup(ctx context.Context) (err error) {
 	o := s.options
 	config := rest.CopyConfig(o.Config)
 	config.QPS = -1 // rely on the API server's priority and fairness
 	config.UserAgent = "apl-webhook/" + o.Version
-	watch, err := watched(o)
+	watch, err := cacheOptions(o)
 	if err != nil {
 		return err
 	}
@@ -116,7 +116,7 @@ func (s *server) wire(ctx context.Context) (err error) {
 }
 
 func (s *server) serveMetrics(ctx context.Context) error {
-	s.metrics.read(s.catalog, s.judge.Schemas, s.certificate)
+	s.metrics.registerGauges(s.catalog, s.judge.Schemas, s.certificate)
 	mux := http.NewServeMux()
 	mux.Handle("/metrics", s.metrics.handler())
 	return s.listen(ctx, "metrics", s.options.MetricsAddress, mux, nil)
@@ -140,7 +140,7 @@ func (s *server) serveWebhooks(ctx context.Context) error {
 			},
 		}},
 	} {
-		mux.Handle(hook.path, reviewing(hook.reviewer, o, hook.resource, s.metrics))
+		mux.Handle(hook.path, reviewHandler(hook.reviewer, o, hook.resource, s.metrics))
 	}
 	if o.Instances {
 		if err := s.runInstances(mux); err != nil {

@@ -18,7 +18,7 @@ import (
 
 // watch creates all informers up front, so that readiness waits for each of them.
 func (s *server) watch(ctx context.Context) error {
-	s.catalog = &published{
+	s.catalog = &catalogWatcher{
 		log: s.options.Log, changed: make(chan struct{}, 1),
 		observe: func() { s.metrics.catalogChanged(s.options.Now()) },
 		prepare: s.judge.Prepare,
@@ -48,12 +48,12 @@ func (s *server) watch(ctx context.Context) error {
 	if err := s.manager.Add(s.catalog); err != nil {
 		return fmt.Errorf("run the catalog: %w", err)
 	}
-	return s.keepCertificate()
+	return s.addCertController()
 }
 
 // addCertController runs a certReconciler at startup, when the Secret or configuration changes, and on requeue.
-func (s *server) keepCertificate() error {
-	k := &keeper{
+func (s *server) addCertController() error {
+	k := &certReconciler{
 		options: s.options, client: s.manager.GetClient(), issuer: newIssuer(s.options.Hosts), serving: s.certificate,
 		log: s.options.Log, changed: s.metrics.certificateChanged,
 	}
@@ -87,6 +87,6 @@ func (s *server) keepCertificate() error {
 
 // changes returns a source that enqueues a request whenever an object of the kind changes.
 func changes[object client.Object](s *server, kind object) source.TypedSource[request] {
-	look := func(context.Context, object) []request { return []request{{}} }
-	return source.TypedKind(s.manager.GetCache(), kind, ctrlhandler.TypedEnqueueRequestsFromMapFunc(look))
+	enqueue := func(context.Context, object) []request { return []request{{}} }
+	return source.TypedKind(s.manager.GetCache(), kind, ctrlhandler.TypedEnqueueRequestsFromMapFunc(enqueue))
 }

@@ -23,7 +23,7 @@ import (
 // The exception is a wrong name on creation, because a name cannot be changed later.
 func Application(old, updated *argocd.Application) Verdict {
 	switch {
-	case old != nil && (old.Deleting() || sameJudged(old, updated)):
+	case old != nil && (old.Deleting() || sameCheckedSpec(old, updated)):
 		return Verdict{}
 	case !check.Binds(updated):
 		// Removing the label and the value files in one update also reverts the migration.
@@ -36,14 +36,14 @@ func Application(old, updated *argocd.Application) Verdict {
 			out.Denied = append(out.Denied, f)
 			continue
 		}
-		out.Warnings = append(out.Warnings, advice(f))
+		out.Warnings = append(out.Warnings, nonBlocking(f))
 	}
 	if !updated.HasSources() && inline(updated) {
 		out = inlineVerdict(out, !created && old.HasSources(), updated.AllowsInline())
 	}
 	if set, owned := updated.Owner(); owned {
-		generated(out.Denied, set)
-		generated(out.Warnings, set)
+		referToApplicationSet(out.Denied, set)
+		referToApplicationSet(out.Warnings, set)
 	}
 	slices.SortFunc(out.Denied, finding.Compare)
 	slices.SortFunc(out.Warnings, finding.Compare)
@@ -52,7 +52,7 @@ func Application(old, updated *argocd.Application) Verdict {
 
 // sameCheckedSpec reports whether a and b agree in every spec field that a rule reads. Keep the list in sync with
 // config/base/webhooks.yaml.
-func sameJudged(a, b *argocd.Application) bool {
+func sameCheckedSpec(a, b *argocd.Application) bool {
 	for _, keys := range [][]string{{"source"}, {"sources"}, {"sourceHydrator"}, {"destination"}, {"project"}, {"syncPolicy", "syncOptions"}} {
 		at := values.Path{}.Key("spec")
 		for _, key := range keys {
@@ -77,7 +77,7 @@ func denies(f finding.Finding, created bool) bool {
 }
 
 // nonBlocking downgrades an error to a warning.
-func advice(f finding.Finding) finding.Finding {
+func nonBlocking(f finding.Finding) finding.Finding {
 	if f.Severity == finding.Error {
 		f.Severity = finding.Warning
 	}
@@ -95,16 +95,16 @@ const sourcePath = "spec.source"
 
 // inlineVerdict adjusts v for an Application that uses spec.source, by turning its denials into warnings. If the update
 // reverts a migration, it adds a denial, or a warning if the Application gives a reason.
-func inlineVerdict(v Verdict, back, reason bool) Verdict {
+func inlineVerdict(v Verdict, reverts, hasReason bool) Verdict {
 	var out Verdict
 	for _, f := range v.Denied {
-		if back && f.Rule == check.RuleInline && f.Path == sourcePath {
+		if reverts && f.Rule == check.RuleInline && f.Path == sourcePath {
 			continue // replaced by the finding below
 		}
-		out.Warnings = append(out.Warnings, advice(f))
+		out.Warnings = append(out.Warnings, nonBlocking(f))
 	}
 	out.Warnings = append(out.Warnings, v.Warnings...)
-	if !back {
+	if !reverts {
 		return out
 	}
 	f := finding.Finding{Rule: check.RuleInline, Severity: finding.Error, Path: sourcePath,
@@ -113,7 +113,7 @@ func inlineVerdict(v Verdict, back, reason bool) Verdict {
 	if len(v.Denied) > 0 {
 		f.App = v.Denied[0].App
 	}
-	if !reason {
+	if !hasReason {
 		out.Denied = append(out.Denied, f)
 		return out
 	}
@@ -124,7 +124,7 @@ func inlineVerdict(v Verdict, back, reason bool) Verdict {
 
 // referToApplicationSet points the next step of each finding at the ApplicationSet that generates the Application,
 // because its controller reverts direct edits.
-func generated(list []finding.Finding, set string) {
+func referToApplicationSet(list []finding.Finding, set string) {
 	for i := range list {
 		next := fmt.Sprintf("change ApplicationSet %q, which generates this Application", set)
 		if list[i].Next != "" {

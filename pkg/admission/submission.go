@@ -39,7 +39,7 @@ func (j *Judge) Submission(ctx context.Context, s Submission) (Verdict, error) {
 	if now.App == (app.ID{}) || app.IsTeam(now.App.Namespace) {
 		return out, nil
 	}
-	tell := func(path, message, next string) {
+	deny := func(path, message, next string) {
 		out.Denied = append(out.Denied, finding.Finding{Rule: submission.Rule, Severity: finding.Error, App: now.App.String(),
 			File: "ConfigMap " + s.New.Namespace + "/" + s.New.Name, Path: path, Message: message, Next: next})
 	}
@@ -49,12 +49,12 @@ func (j *Judge) Submission(ctx context.Context, s Submission) (Verdict, error) {
 		return Verdict{}, fmt.Errorf("check permission to patch Application %s: %w", name, err)
 	}
 	if !may {
-		tell("", fmt.Sprintf("%s may not submit values for %s", shown(s.User), now.App),
+		deny("", fmt.Sprintf("%s may not submit values for %s", quoteUser(s.User), now.App),
 			fmt.Sprintf("check the app name, or request permission to patch Application %s in namespace %s", name, argocd.Namespace))
 		return out, nil
 	}
 	if now.By != "" && now.By != s.User && (fresh || now.By != before.By) {
-		tell("metadata.annotations", submission.ByAnnotation+" does not match the submitting user", "set it to "+shown(s.User)+", or omit it")
+		deny("metadata.annotations", submission.ByAnnotation+" does not match the submitting user", "set it to "+quoteUser(s.User)+", or omit it")
 	}
 	if fresh {
 		live, err := s.Application(ctx, name)
@@ -62,7 +62,7 @@ func (j *Judge) Submission(ctx context.Context, s Submission) (Verdict, error) {
 			return Verdict{}, fmt.Errorf("read Application %s: %w", name, err)
 		}
 		if message, next := wrongApplication(live, now.App); message != "" {
-			tell("metadata.annotations", message, next)
+			deny("metadata.annotations", message, next)
 		} else if _, there := s.New.Data[submission.Key]; there {
 			values := j.Values(ctx, Values{App: now.App, Text: now.Text, Application: live, Catalog: s.Catalog})
 			out.Denied, out.Warnings = append(out.Denied, values.Denied...), values.Warnings
@@ -98,7 +98,7 @@ func wrongApplication(a *argocd.Application, id app.ID) (message, next string) {
 }
 
 // quoteUser truncates and quotes a user name.
-func shown(user string) string {
+func quoteUser(user string) string {
 	const most = 200
 	return fmt.Sprintf("%q", Cut(user, most))
 }

@@ -28,7 +28,7 @@ func (j *Judge) Values(ctx context.Context, v Values) Verdict {
 	if v.Catalog == nil {
 		v.Catalog = &catalog.Catalog{}
 	}
-	r := &ruling{judge: j, Values: v}
+	r := &valuesReview{judge: j, Values: v}
 	config := *v.Catalog.Config()
 	if reason, excluded := config.Excluded(v.App); excluded {
 		r.deny(submission.Rule, layout.ConfigFile+" excludes this app: "+reason, "change its values at their source")
@@ -47,18 +47,18 @@ func (j *Judge) Values(ctx context.Context, v Values) Verdict {
 	limited := check.NewCustom(&config, j.Detector.Limited(1<<20+2*len(v.Text)), j.Schemas)
 	doc, found := limited.Text(v.App, v.Name, []byte(v.Text))
 	for _, f := range found {
-		if renamed(doc, f) {
+		if isRenamedKey(doc, f) {
 			r.verdict.Warnings = append(r.verdict.Warnings, f)
 			continue
 		}
-		r.take([]finding.Finding{f})
+		r.classify([]finding.Finding{f})
 	}
 	if known && doc != nil {
 		loaded, _ = loaded.For(config.Helm) // cannot fail: a published chart has no files to load
 		managed, _ := v.Catalog.Managed(v.App)
 		ctx, cancel := context.WithTimeout(ctx, cmp.Or(j.Budget, DefaultBudget))
 		defer cancel()
-		r.take(check.NewCustom(&config, j.Detector, j.Schemas).Chart(ctx, v.Application, source, loaded, v.App, managed, doc))
+		r.classify(check.NewCustom(&config, j.Detector, j.Schemas).Chart(ctx, v.Application, source, loaded, v.App, managed, doc))
 	}
 	slices.SortFunc(r.verdict.Denied, finding.Compare)
 	slices.SortFunc(r.verdict.Warnings, finding.Compare)
@@ -74,26 +74,26 @@ func (v Verdict) Unjudged() bool {
 }
 
 // valuesReview builds the verdict of one call to Judge.Values.
-type ruling struct {
+type valuesReview struct {
 	Values
 
 	judge   *Judge
 	verdict Verdict
 }
 
-func (r *ruling) finding(rule, message, next string) finding.Finding {
+func (r *valuesReview) finding(rule, message, next string) finding.Finding {
 	return finding.Finding{Rule: rule, Severity: finding.Error, App: r.App.String(), File: r.Name, Message: message, Next: next}
 }
 
-func (r *ruling) deny(rule, message, next string) {
+func (r *valuesReview) deny(rule, message, next string) {
 	r.verdict.Denied = append(r.verdict.Denied, r.finding(rule, message, next))
 }
 
-func (r *ruling) warn(rule, message, next string) {
-	r.verdict.Warnings = append(r.verdict.Warnings, advice(r.finding(rule, message, next)))
+func (r *valuesReview) warn(rule, message, next string) {
+	r.verdict.Warnings = append(r.verdict.Warnings, nonBlocking(r.finding(rule, message, next)))
 }
 
-func (r *ruling) by(policy Policy, rule, message, next string) {
+func (r *valuesReview) applyPolicy(policy Policy, rule, message, next string) {
 	if policy == PolicyDeny {
 		r.deny(rule, message, next)
 		return
@@ -103,14 +103,14 @@ func (r *ruling) by(policy Policy, rule, message, next string) {
 
 // isRenamedKey reports whether f warns about a key that Helm reads under another name. Helm reads the chart's default
 // values the same way, so such a key can be correct.
-func renamed(doc *values.Document, f finding.Finding) bool {
+func isRenamedKey(doc *values.Document, f finding.Finding) bool {
 	return doc != nil && slices.ContainsFunc(doc.Renamed, func(w values.Warning) bool {
 		return w.Line == f.Line && w.Column == f.Column && w.Message == f.Message
 	})
 }
 
 // classify adds each finding to the verdict as a denial or a warning. It drops infos.
-func (r *ruling) take(list []finding.Finding) {
+func (r *valuesReview) classify(list []finding.Finding) {
 	for _, f := range list {
 		denied := f.Severity == finding.Error && f.File == r.Name
 		switch f.Rule {
@@ -127,22 +127,22 @@ func (r *ruling) take(list []finding.Finding) {
 		case denied:
 			r.verdict.Denied = append(r.verdict.Denied, f)
 		case f.Severity != finding.Info:
-			r.verdict.Warnings = append(r.verdict.Warnings, advice(f))
+			r.verdict.Warnings = append(r.verdict.Warnings, nonBlocking(f))
 		}
 	}
 }
 
 // chart looks up the Application's chart in the catalog, falling back to the closest published version. It adds a
 // finding if the Application is missing, invalid or unmigrated, or if the exact chart is not published.
-func (r *ruling) chart() (source argocd.Source, loaded *chart.Chart, ok bool) {
+func (r *valuesReview) chart() (source argocd.Source, loaded *chart.Chart, ok bool) {
 	const publish = "ask a platform admin to run kubectl apl schema publish"
 	if r.Application == nil {
-		r.by(r.judge.UnknownChart, check.RuleChart, "cannot validate the values: Application not found", "create the app first")
+		r.applyPolicy(r.judge.UnknownChart, check.RuleChart, "cannot validate the values: Application not found", "create the app first")
 		return source, nil, false
 	}
 	source, err := r.Application.ChartSource()
 	if err != nil {
-		r.by(r.judge.UnknownChart, check.RuleChart, "cannot validate the values: "+err.Error(), "fix the Application")
+		r.applyPolicy(r.judge.UnknownChart, check.RuleChart, "cannot validate the values: "+err.Error(), "fix the Application")
 		return source, nil, false
 	}
 	if _, moved := r.Application.InNewForm(); !moved {
@@ -153,7 +153,7 @@ func (r *ruling) chart() (source argocd.Source, loaded *chart.Chart, ok bool) {
 	found, there := r.Catalog.Chart(at)
 	switch {
 	case !there:
-		r.by(r.judge.UnknownChart, check.RuleChart, fmt.Sprintf("cannot validate the values: no schema published for %s", at), publish)
+		r.applyPolicy(r.judge.UnknownChart, check.RuleChart, fmt.Sprintf("cannot validate the values: no schema published for %s", at), publish)
 		return source, nil, false
 	case found.Exact:
 	case r.judge.UnknownChart == PolicyDeny:

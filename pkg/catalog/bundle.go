@@ -31,22 +31,22 @@ const (
 const managedKey = "managed"
 
 // bundleJSON is the stored form of a bundle. It holds either one chart or all managed values.
-type written struct {
+type bundleJSON struct {
 	Key     string           `json:"key"`
-	Source  *writtenSource   `json:"source,omitempty"`
+	Source  *sourceJSON      `json:"source,omitempty"`
 	Chart   *chart.Interface `json:"chart,omitempty"`
 	Config  string           `json:"config,omitempty"` // the text of .apl.yaml
-	Managed []writtenApp     `json:"managed,omitempty"`
+	Managed []appJSON        `json:"managed,omitempty"`
 }
 
-type writtenSource struct {
+type sourceJSON struct {
 	Repo     string `json:"repo,omitempty"`
 	Path     string `json:"path,omitempty"`
 	Chart    string `json:"chart,omitempty"`
 	Revision string `json:"revision"`
 }
 
-type writtenApp struct {
+type appJSON struct {
 	App  string `json:"app"`
 	Text string `json:"text"` // the body of values.managed.yaml
 }
@@ -60,7 +60,7 @@ type loaded struct {
 }
 
 // pack encodes and compresses a bundle deterministically. It returns an error if unpack would reject the result.
-func pack(w written) ([]byte, error) {
+func pack(w bundleJSON) ([]byte, error) {
 	text, err := json.Marshal(w)
 	if err != nil {
 		return nil, fmt.Errorf("encode JSON: %w", err)
@@ -86,14 +86,14 @@ func unpack(key string, data []byte) (*loaded, error) {
 	if err != nil {
 		return nil, err
 	}
-	depth, count := extent(text)
+	depth, count := measureJSON(text)
 	switch {
 	case depth > maxDepth:
 		return nil, fmt.Errorf("nested deeper than %d", maxDepth)
 	case count > maxValues:
 		return nil, fmt.Errorf("more than %d values", maxValues)
 	}
-	var w written
+	var w bundleJSON
 	if err := json.Unmarshal(text, &w); err != nil {
 		return nil, errors.New("invalid bundle JSON") // err can quote the content
 	}
@@ -124,7 +124,7 @@ func inflate(data []byte) ([]byte, error) {
 }
 
 // measureJSON returns the nesting depth of text and an upper bound on its number of values. It does not check syntax.
-func extent(text []byte) (deepest, count int) {
+func measureJSON(text []byte) (deepest, count int) {
 	depth, quoted := 0, false
 	for i := 0; i < len(text); i++ {
 		switch c := text[i]; {
@@ -146,7 +146,7 @@ func extent(text []byte) (deepest, count int) {
 	return deepest, count
 }
 
-func (l *loaded) readChart(w written) error {
+func (l *loaded) readChart(w bundleJSON) error {
 	if w.Source == nil || w.Chart == nil {
 		return errors.New("the bundle has no chart")
 	}
@@ -175,7 +175,7 @@ func hasSchema(i chart.Interface) bool {
 	return false
 }
 
-func (l *loaded) readManaged(w written) (err error) {
+func (l *loaded) readManaged(w bundleJSON) (err error) {
 	if len(w.Managed) > maxApps {
 		return fmt.Errorf("more than %d apps", maxApps)
 	}

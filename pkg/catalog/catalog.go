@@ -62,7 +62,7 @@ func (c *Catalog) Chart(source chart.Source) (Found, bool) {
 		return Found{}, false
 	}
 	return Found{
-		Chart: best.chart, Exact: wanted.takes(best.source), NoSchema: best.noSchema,
+		Chart: best.chart, Exact: wanted.matches(best.source), NoSchema: best.noSchema,
 		Revision: best.source.revision, Repo: best.source.repo,
 	}, true
 }

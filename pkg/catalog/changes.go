@@ -33,7 +33,7 @@ func Compare(live []corev1.ConfigMap, wanted []*corev1.ConfigMap, kept []string,
 	names := map[string]bool{}
 	for _, w := range wanted {
 		names[w.Name] = true
-		if o := there[w.Name]; o != nil && says(o, w) {
+		if o := there[w.Name]; o != nil && upToDate(o, w) {
 			c.Same = append(c.Same, w)
 		} else {
 			c.Apply = append(c.Apply, w)
@@ -53,7 +53,7 @@ func Compare(live []corev1.ConfigMap, wanted []*corev1.ConfigMap, kept []string,
 }
 
 // upToDate reports whether o has the labels and annotations of wanted, and exactly its data.
-func says(o, wanted *corev1.ConfigMap) bool {
+func upToDate(o, wanted *corev1.ConfigMap) bool {
 	has := func(all, some map[string]string) bool {
 		for k, v := range some {
 			if all[k] != v {

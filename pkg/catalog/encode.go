@@ -44,9 +44,9 @@ func Encode(in Input) ([]*corev1.ConfigMap, error) {
 	seen := map[string]string{} // key to digest
 	for _, c := range in.Charts {
 		k := keyOf(c.Source)
-		ordered := inOrder(c.Interface)
-		data, err := pack(written{Key: k.String(), Chart: &ordered,
-			Source: &writtenSource{Repo: k.repo, Path: k.path, Chart: k.chart, Revision: k.revision}})
+		ordered := sortSubcharts(c.Interface)
+		data, err := pack(bundleJSON{Key: k.String(), Chart: &ordered,
+			Source: &sourceJSON{Repo: k.repo, Path: k.path, Chart: k.chart, Revision: k.revision}})
 		if err != nil {
 			return nil, fmt.Errorf("publish %s: %w", c.Source, err)
 		}
@@ -79,10 +79,10 @@ func Encode(in Input) ([]*corev1.ConfigMap, error) {
 }
 
 // sortSubcharts sorts subcharts recursively by name and version, because Helm's loader returns them in random order.
-func inOrder(i chart.Interface) chart.Interface {
+func sortSubcharts(i chart.Interface) chart.Interface {
 	subcharts := make([]chart.Interface, 0, len(i.Subcharts))
 	for _, sub := range i.Subcharts { // the depth is limited by the chart's folder depth
-		subcharts = append(subcharts, inOrder(sub))
+		subcharts = append(subcharts, sortSubcharts(sub))
 	}
 	slices.SortStableFunc(subcharts, func(a, b chart.Interface) int {
 		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Version, b.Version))
@@ -96,12 +96,12 @@ func (in Input) encodeManaged() ([]*corev1.ConfigMap, error) {
 		return nil, nil
 	}
 	apps := slices.SortedFunc(slices.Values(in.Managed), func(a, b Managed) int { return app.Compare(a.App, b.App) })
-	w := written{Key: managedKey, Config: string(in.Config)}
+	w := bundleJSON{Key: managedKey, Config: string(in.Config)}
 	for i, a := range apps {
 		if i > 0 && a.App == apps[i-1].App {
 			return nil, fmt.Errorf("app %s is given twice", a.App)
 		}
-		w.Managed = append(w.Managed, writtenApp{App: a.App.String(), Text: string(a.Text)})
+		w.Managed = append(w.Managed, appJSON{App: a.App.String(), Text: string(a.Text)})
 	}
 	data, err := pack(w)
 	if err != nil {

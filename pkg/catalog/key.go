@@ -38,13 +38,13 @@ func keyOf(s chart.Source) key {
 		k.revision = head
 	}
 	if k.repo != "" {
-		k.repo = bare(k.repo)
+		k.repo = normalizeRepo(k.repo)
 	}
 	return k
 }
 
 // normalizeRepo returns the canonical form of a repo URL, without credentials.
-func bare(text string) string {
+func normalizeRepo(text string) string {
 	normal := argocd.NormalURL(text)
 	u, err := url.Parse(normal)
 	if err != nil || u.Host == "" {
@@ -79,7 +79,7 @@ func (k key) sameRepo(other key) bool {
 }
 
 // matches reports whether a chart published under other is an exact match for k.
-func (k key) takes(other key) bool {
+func (k key) matches(other key) bool {
 	return k.place == other.place && k.sameRepo(other) && argo.SameRevision(k.revision, other.revision)
 }
 

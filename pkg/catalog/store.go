@@ -66,9 +66,9 @@ func (s *Store) Put(o *corev1.ConfigMap) {
 	}
 	s.objects[o.Name] = now
 	if before != nil && before.key != now.key {
-		s.settle(before.key)
+		s.reload(before.key)
 	}
-	s.settle(now.key)
+	s.reload(now.key)
 }
 
 // Delete removes the named ConfigMap. A bundle leaves the Catalog when its last ConfigMap is deleted.
@@ -80,7 +80,7 @@ func (s *Store) Delete(name string) {
 		return
 	}
 	delete(s.objects, name)
-	s.settle(before.key)
+	s.reload(before.key)
 }
 
 // Catalog returns the current snapshot. Later changes to the Store do not affect it.
@@ -92,7 +92,7 @@ func (s *Store) Catalog() *Catalog {
 }
 
 // reload updates the Catalog from the ConfigMaps of one bundle.
-func (s *Store) settle(key string) {
+func (s *Store) reload(key string) {
 	if key == "" {
 		return
 	}

@@ -43,7 +43,7 @@ type subject struct {
 	// inline is true if the Application has only spec.source, and so is not migrated.
 	inline bool
 	// unusedSource is true if spec.source is set in addition to spec.sources.
-	dead bool
+	unusedSource bool
 	// chart is the index of the chart's source, or -1. refs are the indexes of the sources that $values refers to.
 	chart int
 	refs  []int
@@ -55,11 +55,11 @@ const maxFaults = 100
 // application runs all rules for a single Application. A value of the wrong type suppresses other findings at or below
 // its path.
 func application(s *subject) []placed {
-	if crowd := s.crowd(); crowd != nil {
-		return crowd
+	if tooMany := s.tooManyEntries(); tooMany != nil {
+		return tooMany
 	}
 	out := slices.Concat(s.namespace(), s.identity(), s.label(), s.protection(), s.finalizers(), s.destination(),
-		s.project(), s.syncPolicy(), s.hydrator(), s.form(), s.charts())
+		s.project(), s.syncPolicy(), s.hydrator(), s.sourceFields(), s.charts())
 	if s.chart >= 0 && !s.inline {
 		out = slices.Concat(out, s.tool(), s.reference(), s.inlineValues(), s.valueFiles())
 	}
@@ -78,7 +78,7 @@ func application(s *subject) []placed {
 const maxEntries = 100
 
 // tooManyEntries reports a list of sources or value files that exceeds maxEntries.
-func (s *subject) crowd() []placed {
+func (s *subject) tooManyEntries() []placed {
 	if n := len(s.sources); n > maxEntries {
 		return shape(s.at(-1), fmt.Sprintf("too many sources (%d)", n), "keep only the chart and the values repo")
 	}
@@ -86,16 +86,16 @@ func (s *subject) crowd() []placed {
 		return nil
 	}
 	if list, _ := s.sources[s.chart].Helm()["valueFiles"].([]any); len(list) > maxEntries {
-		return []placed{found(s.at(s.chart).Key("helm").Key("valueFiles"), RuleOrder, fmt.Sprintf("too many value files (%d)", len(list)), s.wanted())}
+		return []placed{errorAt(s.at(s.chart).Key("helm").Key("valueFiles"), RuleOrder, fmt.Sprintf("too many value files (%d)", len(list)), s.valueFilesHint())}
 	}
 	return nil
 }
 
 func newSubject(a *argocd.Application) *subject {
 	s := &subject{Application: a, chart: -1}
-	s.id, s.known = meant(a)
+	s.id, s.known = intendedApp(a)
 	sources, dead, err := a.Sources()
-	if s.sources, s.dead, s.broken = sources, dead, err != nil; s.broken {
+	if s.sources, s.unusedSource, s.broken = sources, dead, err != nil; s.broken {
 		return s // wrongTypes reports the cause
 	}
 	s.inline = len(sources) == 1 && sources[0].At == inlineSource().String()
@@ -112,16 +112,16 @@ func (s *subject) name() string {
 }
 
 // errorAt returns an error finding at a path.
-func found(at values.Path, rule, message, next string) placed {
+func errorAt(at values.Path, rule, message, next string) placed {
 	return placed{at: at, Finding: finding.Finding{Rule: rule, Severity: finding.Error, Message: message, Next: next}}
 }
 
 // shape returns a list with one application-shape error.
 func shape(at values.Path, message, next string) []placed {
-	return []placed{found(at, RuleShape, message, next)}
+	return []placed{errorAt(at, RuleShape, message, next)}
 }
 
-func warned(list []placed) []placed {
+func asWarnings(list []placed) []placed {
 	for i := range list {
 		list[i].Severity = finding.Warning
 	}

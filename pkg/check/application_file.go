@@ -44,15 +44,15 @@ func (r *run) checkApplication(a *applicationFile) []finding.Finding {
 	}
 	s := a.subject()
 	secrets := r.secretsOf(a)
-	list := slices.Concat(application(s), a.undeclared(), credentials(s, secrets), r.otherRepo(s), r.missingFiles(s), r.misplaced(a))
-	if r.second[a.path] { // the duplicate finding already covers the name
+	list := slices.Concat(application(s), a.clusterFields(), credentials(s, secrets), r.otherRepo(s), r.missingFiles(s), r.misplaced(a))
+	if r.duplicated[a.path] { // the duplicate finding already covers the name
 		list = slices.DeleteFunc(list, func(p placed) bool { return p.at.Compare(keys("metadata", "name")) == 0 })
 	}
-	return slices.Concat(a.told(list, s.name()), secrets, a.written())
+	return slices.Concat(a.locate(list, s.name()), secrets, a.textFindings())
 }
 
 // locate adds the app, file, line and column to findings about the file's Application.
-func (a *applicationFile) told(list []placed, who string) []finding.Finding {
+func (a *applicationFile) locate(list []placed, who string) []finding.Finding {
 	var out []finding.Finding
 	for _, p := range list {
 		f := p.Finding
@@ -103,7 +103,7 @@ func (a *applicationFile) unusable(who string) finding.Finding {
 		f.Rule, f.Severity, f.Message = RuleShape, finding.Warning, "the file is empty"
 		f.Next = "add the Application, or remove the file: git rm " + phrase.ShellQuote(a.path)
 	case a.object != nil:
-		p := a.mistaken()
+		p := a.whyInvalid()
 		f.Rule, f.Path, f.Message, f.Next = RuleShape, p.at.String(), p.Message, p.Next
 		f.Line, f.Column = a.position(p.at)
 	case errors.As(a.err, &at):
@@ -115,44 +115,44 @@ func (a *applicationFile) unusable(who string) finding.Finding {
 }
 
 // whyInvalid explains why an object that resembles an Application is not a valid one.
-func (a *applicationFile) mistaken() placed {
+func (a *applicationFile) whyInvalid() placed {
 	version, _ := a.object["apiVersion"].(string)
 	kind, _ := a.object["kind"].(string)
 	metadata, _ := a.object["metadata"].(map[string]any)
 	label, _ := metadata["name"].(string)
 	switch {
 	case a.object["items"] != nil:
-		return found(keys("kind"), RuleShape, "Application lists are not validated", "use one file per Application")
+		return errorAt(keys("kind"), RuleShape, "Application lists are not validated", "use one file per Application")
 	case kind != argocd.Kind:
-		return found(keys("kind"), RuleShape, fmt.Sprintf("unknown kind %q", kind), "set kind: "+argocd.Kind)
+		return errorAt(keys("kind"), RuleShape, fmt.Sprintf("unknown kind %q", kind), "set kind: "+argocd.Kind)
 	case version != argocd.APIVersion:
-		return found(keys("apiVersion"), RuleShape, fmt.Sprintf("unknown apiVersion %q", version), "set apiVersion: "+argocd.APIVersion)
+		return errorAt(keys("apiVersion"), RuleShape, fmt.Sprintf("unknown apiVersion %q", version), "set apiVersion: "+argocd.APIVersion)
 	case label == "":
-		return found(keys("metadata", "name"), RuleShape, "the Application has no name", "set it to match the file name")
+		return errorAt(keys("metadata", "name"), RuleShape, "the Application has no name", "set it to match the file name")
 	}
-	return found(keys("spec"), RuleShape, "spec is missing or not a map", "regenerate it: kubectl apl migrate")
+	return errorAt(keys("spec"), RuleShape, "spec is missing or not a map", "regenerate it: kubectl apl migrate")
 }
 
 // textFindings reports extra documents, Argo CD's skip marker and duplicate keys.
-func (a *applicationFile) written() []finding.Finding {
+func (a *applicationFile) textFindings() []finding.Finding {
 	var out []finding.Finding
-	tell := func(severity finding.Severity, line, column int, message, next string) {
+	add := func(severity finding.Severity, line, column int, message, next string) {
 		f := finding.Finding{Rule: RuleShape, Severity: severity, App: name(a.id), File: a.path, Line: line, Column: column, Message: message, Next: next}
 		if len(out) < maxFaults {
 			out = append(out, f)
 		}
 	}
 	if len(a.more) > 0 {
-		tell(finding.Error, a.more[0], 1, "extra YAML document: validate, reconcile and remove expect one Application", "use one file per object")
+		add(finding.Error, a.more[0], 1, "extra YAML document: validate, reconcile and remove expect one Application", "use one file per object")
 	}
 	if i := bytes.Index(a.text, []byte(skipMarker)); i >= 0 {
 		at := positionAt(a.text, i)
-		tell(finding.Error, at.line, at.column, skipMarker+" makes Argo CD skip this file", "remove the marker")
+		add(finding.Error, at.line, at.column, skipMarker+" makes Argo CD skip this file", "remove the marker")
 	}
 	if a.doc != nil {
 		for _, w := range a.doc.Warnings {
 			if w.Line > 0 {
-				tell(finding.Warning, w.Line+a.above, w.Column, "duplicate key: the last one wins", "remove one of them")
+				add(finding.Warning, w.Line+a.above, w.Column, "duplicate key: the last one wins", "remove one of them")
 			}
 		}
 	}

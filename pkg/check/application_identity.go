@@ -16,7 +16,7 @@ import (
 // apply to one that resembles those, for example by reading an app's value files, but has the wrong label or namespace.
 // They do not apply to team, gitops or unrelated Applications.
 func Binds(a *argocd.Application) bool {
-	files := reads(a)
+	files := valueFileApps(a)
 	ours := func(id app.ID) bool { return id.Name() == a.Name() && !app.IsTeam(id.Namespace) }
 	class, _ := a.Class()
 	switch {
@@ -31,9 +31,9 @@ func Binds(a *argocd.Application) bool {
 
 // valueFileApps returns the distinct apps whose value files the Application lists. It ignores the $ref prefix, which
 // may be wrong.
-func reads(a *argocd.Application) []app.ID {
+func valueFileApps(a *argocd.Application) []app.ID {
 	var out []app.ID
-	for _, entry := range entriesOf(a) {
+	for _, entry := range valueFileEntries(a) {
 		_, file, _ := strings.Cut(entry, "/")
 		place, _ := layout.Parse(path.Clean(file))
 		if v, ok := place.(layout.Values); ok && !slices.Contains(out, v.ID) && len(out) < maxFaults {
@@ -46,12 +46,12 @@ func reads(a *argocd.Application) []app.ID {
 // readsCustom reports whether the Application lists a values.custom.yaml in any folder.
 func readsCustom(a *argocd.Application) bool {
 	name := path.Base(layout.CustomFile(app.ID{}))
-	return slices.ContainsFunc(entriesOf(a), func(entry string) bool { return path.Base(entry) == name })
+	return slices.ContainsFunc(valueFileEntries(a), func(entry string) bool { return path.Base(entry) == name })
 }
 
-func entriesOf(a *argocd.Application) []string {
+func valueFileEntries(a *argocd.Application) []string {
 	var out []string
-	for _, helm := range helms(a) {
+	for _, helm := range helmOptions(a) {
 		list, _ := helm["valueFiles"].([]any)
 		for _, v := range list {
 			if entry, ok := v.(string); ok {
@@ -63,7 +63,7 @@ func entriesOf(a *argocd.Application) []string {
 }
 
 // helmOptions returns the Helm options of all sources, including sources that Argo CD ignores or cannot read.
-func helms(a *argocd.Application) []map[string]any {
+func helmOptions(a *argocd.Application) []map[string]any {
 	spec, _ := a.Object()["spec"].(map[string]any)
 	list, _ := spec["sources"].([]any)
 	var out []map[string]any
@@ -79,12 +79,12 @@ func helms(a *argocd.Application) []map[string]any {
 // intendedApp returns the app that an Application is meant for. It compares three clues: the name, the destination
 // namespace with the release name, and the value files. A clue that contradicts the others is assumed to be the
 // mistake. In contrast, Application.ID returns the app that Argo CD actually deploys.
-func meant(a *argocd.Application) (id app.ID, known bool) {
+func intendedApp(a *argocd.Application) (id app.ID, known bool) {
 	own, err := a.ID()
 	if err == nil && own.Name() == a.Name() {
 		return own, true
 	}
-	files := reads(a)
+	files := valueFileApps(a)
 	if i := slices.IndexFunc(files, func(id app.ID) bool { return id.Name() == a.Name() }); i >= 0 {
 		return files[i], true
 	}
@@ -101,7 +101,7 @@ func meant(a *argocd.Application) (id app.ID, known bool) {
 
 // releaseName returns the first helm.releaseName of any source, or "".
 func releaseName(a *argocd.Application) string {
-	for _, helm := range helms(a) {
+	for _, helm := range helmOptions(a) {
 		if name, _ := helm["releaseName"].(string); name != "" {
 			return name
 		}

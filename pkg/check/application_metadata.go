@@ -34,14 +34,14 @@ func (s *subject) protection() []placed {
 		case (key == "Prune" || key == "Delete") && value != "false":
 			against = option
 		case (key == "Replace" || key == "Force") && value == "true":
-			out = append(out, found(at, RuleShape, "sync option "+option+" wipes the Application's status; Replace with Force recreates all its resources", next))
+			out = append(out, errorAt(at, RuleShape, "sync option "+option+" wipes the Application's status; Replace with Force recreates all its resources", next))
 		}
 	}
 	switch {
 	case !s.Protected():
-		out = append(out, found(at, RuleShape, "not protected: removing its file or the root app deletes the app and its resources", next))
+		out = append(out, errorAt(at, RuleShape, "not protected: removing its file or the root app deletes the app and its resources", next))
 	case against != "":
-		out = append(out, found(at, RuleShape, "sync option "+against+" conflicts with the deletion protection", next))
+		out = append(out, errorAt(at, RuleShape, "sync option "+against+" conflicts with the deletion protection", next))
 	}
 	return out
 }
@@ -71,9 +71,9 @@ func (s *subject) destination() []placed {
 	case server != "" && name != "":
 		return shape(at.Key("name"), "the destination cannot have both server and name", "remove one of them")
 	case server != "" && strings.TrimSuffix(server, "/") != argocd.InCluster:
-		return warned(shape(at.Key("server"), "the destination is not the platform's cluster", next))
+		return asWarnings(shape(at.Key("server"), "the destination is not the platform's cluster", next))
 	case name != "" && name != argocd.InClusterName:
-		return warned(shape(at.Key("name"), "the destination is not the platform's cluster", next))
+		return asWarnings(shape(at.Key("name"), "the destination is not the platform's cluster", next))
 	}
 	return nil
 }
@@ -96,7 +96,7 @@ func (s *subject) syncPolicy() []placed {
 				"remove it, and annotate only the resource that needs it with "+argocd.SyncOptionsAnnotation)...)
 		}
 	})
-	return warned(out)
+	return asWarnings(out)
 }
 
 // text returns the string at a path, or "".

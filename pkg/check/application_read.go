@@ -100,7 +100,7 @@ func (a *applicationFile) document(d stream.Document, object map[string]any, doc
 	}
 	a.object, a.app, a.err, a.bound = object, application, err, bound
 	if bound {
-		a.id, _ = meant(application) // subject.identity reports an unknown app
+		a.id, _ = intendedApp(application) // subject.identity reports an unknown app
 	}
 	a.doc, a.above = doc, d.Line-1
 	return true
@@ -135,7 +135,7 @@ func likeApplication(object map[string]any) bool {
 }
 
 // splitManifests moves the files that contain no Application from r.applications to r.manifests.
-func (r *run) handOver() {
+func (r *run) splitManifests() {
 	var kept []*applicationFile
 	for _, a := range r.applications {
 		if a.other {
@@ -150,7 +150,7 @@ func (r *run) handOver() {
 
 // bindByName binds an unrecognized Application to an app with value files if its name or file name matches. Otherwise
 // an Application that lost its label and value files would deploy the chart's defaults, and no rule would check it.
-func (r *run) claim(units map[app.ID]*unit) {
+func (r *run) bindByName(units map[app.ID]*unit) {
 	for _, a := range r.applications {
 		if a.app == nil || a.bound {
 			continue

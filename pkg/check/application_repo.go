@@ -15,7 +15,7 @@ import (
 
 // misplaced checks that the file is named after its app.
 func (r *run) misplaced(a *applicationFile) []placed {
-	if a.id == (app.ID{}) || a.path == layout.ApplicationFile(a.id) || r.second[a.path] {
+	if a.id == (app.ID{}) || a.path == layout.ApplicationFile(a.id) || r.duplicated[a.path] {
 		return nil
 	}
 	return shape(keys("metadata", "name"), "the Application is in the wrong file", gitMove(a.path, layout.ApplicationFile(a.id)))
@@ -23,10 +23,10 @@ func (r *run) misplaced(a *applicationFile) []placed {
 
 // clusterFields warns about fields that the API server or a controller sets, because Argo CD would reapply them from
 // git on every sync. It also warns about refresh paths that omit the value files.
-func (a *applicationFile) undeclared() []placed {
+func (a *applicationFile) clusterFields() []placed {
 	var out []placed
-	tell := func(at values.Path, message string) {
-		out = append(out, warned(shape(at, message, "remove it"))...)
+	warn := func(at values.Path, message string) {
+		out = append(out, asWarnings(shape(at, message, "remove it"))...)
 	}
 	for _, at := range []values.Path{
 		keys("status"), keys("operation"),
@@ -34,18 +34,18 @@ func (a *applicationFile) undeclared() []placed {
 		keys("metadata", "ownerReferences"), keys("metadata", "resourceVersion"), keys("metadata", "selfLink"), keys("metadata", "uid"),
 	} {
 		if v, _ := values.Lookup(a.app.Object(), at); v != nil {
-			tell(at, "this field is set by the cluster and does not belong in git")
+			warn(at, "this field is set by the cluster and does not belong in git")
 		}
 	}
 	for _, key := range a.app.Records() {
-		tell(keys("metadata", "annotations", key), "this annotation records live state and does not belong in git")
+		warn(keys("metadata", "annotations", key), "this annotation records live state and does not belong in git")
 	}
 	if hooks := a.app.HookFinalizers(); len(hooks) > 0 {
-		tell(keys("metadata", "finalizers"), "Argo CD manages "+strings.Join(hooks, " and ")+" itself; every sync would add it back")
+		warn(keys("metadata", "finalizers"), "Argo CD manages "+strings.Join(hooks, " and ")+" itself; every sync would add it back")
 	}
 	paths := a.app.Annotation(argocd.RefreshPaths)
 	if want := argo.WatchValueFiles(paths, a.id); a.id != (app.ID{}) && want != paths {
-		out = append(out, warned(shape(keys("metadata", "annotations", argocd.RefreshPaths),
+		out = append(out, asWarnings(shape(keys("metadata", "annotations", argocd.RefreshPaths),
 			"these paths omit the value files, so Argo CD may miss changes to them", "append "+strings.TrimPrefix(want, paths)))...)
 	}
 	return out
@@ -56,7 +56,7 @@ func (r *run) secretsOf(a *applicationFile) []finding.Finding {
 	if a.doc == nil || a.id == (app.ID{}) {
 		return nil
 	}
-	return told(RuleArtifactSecret, a.path, "app: "+a.id.String(), 0, r.scanner.Values(a.id, a.path, a.doc, a.above))
+	return secretFindings(RuleArtifactSecret, a.path, "app: "+a.id.String(), 0, r.scanner.Values(a.id, a.path, a.doc, a.above))
 }
 
 // credentials reports repo URLs with a user or password, unless the secret scan has already reported them.
@@ -66,7 +66,7 @@ func credentials(s *subject, secrets []finding.Finding) []placed {
 		at, shown := s.at(i).Key("repoURL"), argocd.RedactURL(source.RepoURL)
 		known := slices.ContainsFunc(secrets, func(f finding.Finding) bool { return f.Path == at.String() })
 		if shown != source.RepoURL && !known && len(out) < maxFaults {
-			out = append(out, found(at, RuleArtifactSecret, "possible credentials in URL "+shown, "move them to an Argo CD repository Secret"))
+			out = append(out, errorAt(at, RuleArtifactSecret, "possible credentials in URL "+shown, "move them to an Argo CD repository Secret"))
 		}
 	}
 	return out
@@ -74,7 +74,7 @@ func credentials(s *subject, secrets []finding.Finding) []placed {
 
 // commonValuesRepo returns the values repo that most Applications refer to, or the zero ValuesRepo if none does. On a
 // tie, the first in file order wins.
-func (r *run) mostNamed() argocd.ValuesRepo {
+func (r *run) commonValuesRepo() argocd.ValuesRepo {
 	var repos []argocd.ValuesRepo
 	var counts []int
 	for _, a := range r.applications {
@@ -118,7 +118,7 @@ func (r *run) otherRepo(s *subject) []placed {
 	if r.valuesRepo.Same(argocd.ValuesRepo{URL: repo.URL, Revision: r.valuesRepo.Revision}) {
 		key = "targetRevision"
 	}
-	return warned(shape(at.Key(key), fmt.Sprintf("values are read from %s; most other Applications use %s", repo, r.valuesRepo), "use the same repo and revision"))
+	return asWarnings(shape(at.Key(key), fmt.Sprintf("values are read from %s; most other Applications use %s", repo, r.valuesRepo), "use the same repo and revision"))
 }
 
 // missingFiles reports listed value files that do not exist. subject.valueFiles reports a wrong list.
@@ -145,7 +145,7 @@ func (r *run) missingFiles(s *subject) []placed {
 			next = "rename the similar file: " + gitMove(r.strays[j].Path, file)
 		}
 		r.missing.Store(file, true)
-		out = append(out, found(at, RuleFileMissing, file+what+": Argo CD cannot sync the app", next))
+		out = append(out, errorAt(at, RuleFileMissing, file+what+": Argo CD cannot sync the app", next))
 	}
 	return out
 }

@@ -37,16 +37,16 @@ func (s *subject) hydrator() []placed {
 }
 
 // sourceFields checks that the Application uses spec.sources and not spec.source.
-func (s *subject) form() []placed {
+func (s *subject) sourceFields() []placed {
 	switch {
 	case s.inline:
 		next := "run kubectl apl migrate"
 		if s.known {
 			next = "run kubectl apl migrate " + s.id.String()
 		}
-		return []placed{found(inlineSource(), RuleInline, "not migrated: spec.source has inline values", next)}
-	case s.dead:
-		return warned(shape(inlineSource(), "spec.source is ignored because spec.sources is set", "remove spec.source"))
+		return []placed{errorAt(inlineSource(), RuleInline, "not migrated: spec.source has inline values", next)}
+	case s.unusedSource:
+		return asWarnings(shape(inlineSource(), "spec.source is ignored because spec.sources is set", "remove spec.source"))
 	case s.sources == nil && !s.broken:
 		return shape(keys("spec", "sources"), "the Application has no sources", "add the chart and the values repo")
 	}

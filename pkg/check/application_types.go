@@ -66,5 +66,5 @@ func wrongTypes(out []placed, v, want any, at values.Path) []placed {
 	if want == aText && got != aMap && got != aList {
 		next = "put it in quotes"
 	}
-	return append(out, found(at, RuleShape, fmt.Sprintf("expected %s, but got %s", want, got), next))
+	return append(out, errorAt(at, RuleShape, fmt.Sprintf("expected %s, but got %s", want, got), next))
 }

@@ -34,9 +34,9 @@ func NewCustom(c *config.Config, detector *secret.Detector, schemas *schema.Cach
 // in findings. The document is nil if Helm cannot parse the text. The whole text is scanned for secrets, unless the
 // detector is limited.
 func (c *Custom) Text(id app.ID, name string, text []byte) (*values.Document, []finding.Finding) {
-	check := c.of(id, nil)
+	check := c.newCheck(id, nil)
 	doc := check.text(name, text)
-	return doc, c.told(check)
+	return doc, c.findings(check)
 }
 
 // Chart merges custom over managed, validates the result against the chart's schemas, and returns sorted findings.
@@ -50,13 +50,13 @@ func (c *Custom) Chart(
 	if managed != nil {
 		own = *managed // copy: a Document caches positions, and this one is shared
 	}
-	check := c.of(id, a)
-	j := &judge{check: check, source: source, loaded: loaded, layers: []*values.Document{&own, custom}}
-	j.judge(ctx)
+	check := c.newCheck(id, a)
+	j := &schemaCheck{check: check, source: source, loaded: loaded, layers: []*values.Document{&own, custom}}
+	j.validate(ctx)
 	if c.severities[ruleType] == finding.Error && ctx.Err() == nil { // deny whatever would fail validate
 		check.types(loaded, custom)
 	}
-	return c.told(check)
+	return c.findings(check)
 }
 
 // Unknown returns sorted findings for the custom keys that are not in the chart's defaults, its schemas or the managed
@@ -65,12 +65,12 @@ func (c *Custom) Unknown(loaded *chart.Chart, id app.ID, managed, custom *values
 	if managed == nil {
 		managed = &values.Document{}
 	}
-	check := c.of(id, nil)
+	check := c.newCheck(id, nil)
 	check.unknownKeys(loaded, managed, custom)
-	return c.told(check)
+	return c.findings(check)
 }
 
-func (c *Custom) of(id app.ID, a *argocd.Application) *valueCheck {
+func (c *Custom) newCheck(id app.ID, a *argocd.Application) *valueCheck {
 	u := &unit{id: id, managed: true, custom: true}
 	if a != nil {
 		u.application = &applicationFile{path: "Application " + a.Name(), app: a}
@@ -78,7 +78,7 @@ func (c *Custom) of(id app.ID, a *argocd.Application) *valueCheck {
 	return &valueCheck{run: c.run, unit: u}
 }
 
-func (c *Custom) told(check *valueCheck) []finding.Finding {
+func (c *Custom) findings(check *valueCheck) []finding.Finding {
 	if len(check.findings) == 0 {
 		return nil
 	}

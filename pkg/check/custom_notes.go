@@ -14,7 +14,7 @@ import (
 // Notes returns extra findings about the custom values at paths, which Chart does not report: values-type findings, and
 // a schema-missing info for each path that no schema checks. The info ignores the severities in .apl.yaml.
 func (c *Custom) Notes(source argocd.Source, loaded *chart.Chart, id app.ID, custom *values.Document, paths []values.Path) []finding.Finding {
-	unchecked, types := c.of(id, nil), c.of(id, nil)
+	unchecked, types := c.newCheck(id, nil), c.newCheck(id, nil)
 	list := keyFindings{check: unchecked, doc: custom, rule: RuleSchemaMissing, severity: finding.Info}
 	for _, path := range paths {
 		at, described := c.run.knownOf(loaded), false
@@ -31,7 +31,7 @@ func (c *Custom) Notes(source argocd.Source, loaded *chart.Chart, id app.ID, cus
 		types.types(loaded, custom)
 	}
 	elsewhere := func(f finding.Finding) bool {
-		return !slices.ContainsFunc(paths, func(p values.Path) bool { return strings.HasPrefix(c.run.shown(p)+".", f.Path+".") })
+		return !slices.ContainsFunc(paths, func(p values.Path) bool { return strings.HasPrefix(c.run.safePath(p)+".", f.Path+".") })
 	}
-	return append(slices.DeleteFunc(c.told(types), elsewhere), unchecked.findings...)
+	return append(slices.DeleteFunc(c.findings(types), elsewhere), unchecked.findings...)
 }

@@ -19,7 +19,7 @@ type Excerpts struct {
 
 	path   string
 	lines  []string
-	shaded shade
+	masked redactions
 }
 
 // NewExcerpts returns an Excerpts that loads files with read.
@@ -43,7 +43,7 @@ func (e *Excerpts) Line(f finding.Finding) (string, bool) {
 		}
 		e.path, e.lines = f.File, nil
 		if len(text) <= maxExcerpt { // larger files take too long to scan for secrets
-			e.lines, e.shaded = strings.Split(string(text), "\n"), e.look(text)
+			e.lines, e.masked = strings.Split(string(text), "\n"), e.findSecrets(text)
 		}
 	}
 	if f.Line > len(e.lines) {
@@ -53,38 +53,38 @@ func (e *Excerpts) Line(f finding.Finding) (string, bool) {
 }
 
 // redactions records which parts of a file to mask.
-type shade struct {
+type redactions struct {
 	all   bool            // mask every value, because the secrets cannot be located
 	lines map[int]bool    // lines on which a secret starts
 	texts map[string]bool // the trimmed lines of each secret
 	whole []string        // the complete secrets, to match the lines of folded scalars
 }
 
-func (e *Excerpts) look(text []byte) shade {
-	out := shade{lines: map[int]bool{}, texts: map[string]bool{}}
+func (e *Excerpts) findSecrets(text []byte) redactions {
+	out := redactions{lines: map[int]bool{}, texts: map[string]bool{}}
 	doc, err := values.Parse("", text)
 	if err != nil || len(doc.Warnings) > 0 { // part of the text was not parsed
-		return shade{all: true}
+		return redactions{all: true}
 	}
 	for _, h := range e.detector.Scan(doc.Values) {
 		value, ok := values.Lookup(doc.Values, h.Path)
 		line, _ := doc.Position(h.Path)
 		if !ok || line == 0 {
-			return shade{all: true} // the secret is a key
+			return redactions{all: true} // the secret is a key
 		}
 		out.lines[line] = true
-		said, _ := value.(string)
-		out.whole = append(out.whole, said)
-		for part := range strings.Lines(said) {
+		plain, _ := value.(string)
+		out.whole = append(out.whole, plain)
+		for part := range strings.Lines(plain) {
 			if part = strings.TrimSpace(part); part != "" {
 				out.texts[part] = true
 			}
 		}
 	}
 	secrets := map[string]bool{}
-	for _, said := range out.whole {
-		if len(said) >= minRepeated {
-			secrets[said] = true
+	for _, plain := range out.whole {
+		if len(plain) >= minRepeated {
+			secrets[plain] = true
 		}
 	}
 	if len(secrets) > 0 {
@@ -99,7 +99,7 @@ func (e *Excerpts) look(text []byte) shade {
 }
 
 // repeats masks the line of every value that equals a secret, however it is quoted or escaped.
-func (s *shade) repeats(doc *values.Document, secrets map[string]bool, v any, at values.Path) {
+func (s *redactions) repeats(doc *values.Document, secrets map[string]bool, v any, at values.Path) {
 	switch v := v.(type) {
 	case map[string]any:
 		for key, item := range v {
@@ -139,12 +139,12 @@ func (e *Excerpts) mask(line int, text string) string {
 		return shown + redact.Mask
 	}
 	switch {
-	case e.shaded.texts[strings.TrimSpace(text)], e.continues(text): // part of a multi-line scalar, so no key
+	case e.masked.texts[strings.TrimSpace(text)], e.continues(text): // part of a multi-line scalar, so no key
 		return rest(indented)
-	case e.shaded.all, e.shaded.lines[line], len(e.detector.ScanText(text)) > 0:
+	case e.masked.all, e.masked.lines[line], len(e.detector.ScanText(text)) > 0:
 		return rest(keyed)
 	}
-	for part := range e.shaded.texts {
+	for part := range e.masked.texts {
 		if len(part) >= minRepeated && strings.Contains(text, part) {
 			return rest(keyed)
 		}
@@ -155,5 +155,5 @@ func (e *Excerpts) mask(line int, text string) string {
 // continues reports whether text could be a line of a folded secret.
 func (e *Excerpts) continues(text string) bool {
 	text = strings.Trim(text, " \t'\"\\")
-	return len(text) >= minRepeated && slices.ContainsFunc(e.shaded.whole, func(secret string) bool { return strings.Contains(secret, text) })
+	return len(text) >= minRepeated && slices.ContainsFunc(e.masked.whole, func(secret string) bool { return strings.Contains(secret, text) })
 }

@@ -29,7 +29,7 @@ type inventory struct {
 	// paths lists all files, sorted.
 	paths []string
 	// duplicated marks the files whose Application or release is also defined in another, preferred file.
-	second map[string]bool
+	duplicated map[string]bool
 	// valuesRepo is the values repo that most Applications refer to.
 	valuesRepo argocd.ValuesRepo
 }
@@ -79,7 +79,7 @@ func (u *unit) checked() []finding.Unit {
 }
 
 // readInventory classifies the repo's files, and reads the Applications to assign them to apps.
-func (r *run) take(ctx context.Context) error {
+func (r *run) readInventory(ctx context.Context) error {
 	units := map[app.ID]*unit{}
 	of := func(id app.ID) *unit {
 		if units[id] == nil {
@@ -88,7 +88,7 @@ func (r *run) take(ctx context.Context) error {
 		return units[id]
 	}
 	for _, file := range r.in.Files {
-		if isTeams(file.Path) {
+		if isTeamPath(file.Path) {
 			continue
 		}
 		r.paths = append(r.paths, file.Path)
@@ -118,7 +118,7 @@ func (r *run) take(ctx context.Context) error {
 		return err
 	}
 	slices.Sort(r.paths)
-	r.handOver()
+	r.splitManifests()
 	for _, a := range r.applications {
 		if !a.bound || a.id == (app.ID{}) {
 			continue
@@ -127,7 +127,7 @@ func (r *run) take(ctx context.Context) error {
 			u.application = a // of two files for one app, prefer the correctly named one; the other is reported
 		}
 	}
-	r.claim(units)
+	r.bindByName(units)
 	for id, u := range units {
 		if _, excluded := r.in.Config.Excluded(id); excluded {
 			continue
@@ -139,7 +139,7 @@ func (r *run) take(ctx context.Context) error {
 	return nil
 }
 
-func isTeams(file string) bool {
+func isTeamPath(file string) bool {
 	if strings.HasPrefix(file, "env/teams/") {
 		return true
 	}

@@ -27,10 +27,10 @@ type manifest struct {
 	applied bool
 	silent  bool
 	// incomplete is true if part of the file could not be read, so some of its objects may be unknown.
-	lost     bool
-	objects  []*object
-	declares []*declared
-	findings []finding.Finding
+	incomplete bool
+	objects    []*object
+	declares   []*declared
+	findings   []finding.Finding
 }
 
 // object is the identity of a Kubernetes object in a manifest, with the positions of its identifying fields.
@@ -55,17 +55,17 @@ type object struct {
 type manifestReader struct {
 	*run
 	*manifest
-	text []byte
-	held bool // at least one object was read
+	text      []byte
+	hasObject bool // at least one object was read
 	// nonEmpty counts the non-empty documents.
-	documented int
-	faults     int
+	nonEmpty int
+	faults   int
 	// application is true if checkApplication scans the file's Application for secrets.
 	application bool
 	done        bool
 }
 
-func (m *manifestReader) takeIn() {
+func (m *manifestReader) readFile() {
 	name, folder := argocd.FolderAppOf(m.path)
 	m.applied = name != ""
 	m.folder, _ = layout.DecodeName(folder)
@@ -131,7 +131,7 @@ func (m *manifestReader) documents() {
 		d, err := documents.Next()
 		switch {
 		case errors.Is(err, io.EOF):
-			m.otherwise(unparted)
+			m.checkSplitting(unparted)
 			return
 		case errors.Is(err, stream.ErrDocument):
 			m.unreadable(err)
@@ -156,13 +156,13 @@ func (m *manifestReader) document(d stream.Document) {
 	if tree == nil {
 		return
 	}
-	m.documented++
-	l := &located{manifestReader: m, doc: doc, above: d.Line - 1}
+	m.nonEmpty++
+	l := &documentReader{manifestReader: m, doc: doc, above: d.Line - 1}
 	if doc != nil && m.selected.touches(m.path) {
 		l.comments = scan.Comments(doc)
 	}
 	l.warn()
-	m.dashes(d)
+	m.checkSeparators(d)
 	_ = d.Objects(tree, func(item stream.Item) error { // the callbacks never fail
 		l.object(item)
 		return nil

@@ -11,7 +11,7 @@ import (
 
 // instance applies the webhook's rules to an ApplicationInstance or an Operation. It parses unselected objects too,
 // because a selected Operation may target them.
-func (l *located) instance(o *object, item stream.Item) {
+func (l *documentReader) instance(o *object, item stream.Item) {
 	var problems instances.Problems
 	if o.instance, problems = instances.CheckManifest(item.Object, o.home()); !l.selected.touches(l.path) {
 		return

@@ -19,7 +19,7 @@ import (
 )
 
 // documentReader reads the objects of one document in a manifest.
-type located struct {
+type documentReader struct {
 	*manifestReader
 	doc      *values.Document // nil if positions are unknown
 	above    int              // lines in the file before the document
@@ -27,7 +27,7 @@ type located struct {
 }
 
 // at returns the file position of a path in the document, falling back to the start of line.
-func (l *located) at(path values.Path, line int) position {
+func (l *documentReader) at(path values.Path, line int) position {
 	if l.doc == nil {
 		return position{line, 1}
 	}
@@ -42,14 +42,14 @@ var headKey = regexp.MustCompile(`^["']?(kind|apiVersion|metadata)["']?[ \t]*:`)
 
 // warn reports problems that parsers ignore silently, such as duplicate keys. A duplicate top-level kind, apiVersion or
 // metadata means that a separator between two objects is missing.
-func (l *located) warn() {
+func (l *documentReader) warn() {
 	if l.doc == nil {
 		return
 	}
 	warnings := l.doc.Warnings[:min(len(l.doc.Warnings), maxFaults)]
 	for _, w := range warnings {
 		if w.Column == 1 && headKey.Match(lineAt(l.text, w.Line+l.above)) {
-			l.lost = true
+			l.incomplete = true
 			l.fault(RuleManifest, finding.Error, position{w.Line + l.above, 1}, "missing separator: this object overwrites the one above", "add a --- line between objects")
 			return
 		}
@@ -65,7 +65,7 @@ func (l *located) warn() {
 }
 
 // object records and checks one object of the document.
-func (l *located) object(item stream.Item) {
+func (l *documentReader) object(item stream.Item) {
 	identity, err := artifact.Identify(item.Object)
 	if err != nil {
 		var no *artifact.IdentityError
@@ -74,7 +74,7 @@ func (l *located) object(item stream.Item) {
 		}
 		return
 	}
-	l.held = true
+	l.hasObject = true
 	o := &object{manifest: l.manifest, Identity: identity}
 	metadata := item.At.Key("metadata")
 	o.begin, o.kind = l.at(item.At, item.Line), l.at(item.At.Key("kind"), item.Line)
@@ -100,7 +100,7 @@ func (l *located) object(item stream.Item) {
 	if l.application && o.groupKind() == applicationKind() {
 		return
 	}
-	l.assigned(item, metadata)
+	l.serverFields(item, metadata)
 	l.instance(o, item)
 	if _, excluded := l.in.Config.Excluded(o.release); !excluded && l.selected.touches(l.path) {
 		for _, p := range apicheck.Object(item.Object) {
@@ -112,7 +112,7 @@ func (l *located) object(item stream.Item) {
 }
 
 // serverFields warns about metadata that the API server assigns. A stale or copied value makes every sync conflict.
-func (l *located) assigned(item stream.Item, metadata values.Path) {
+func (l *documentReader) serverFields(item stream.Item, metadata values.Path) {
 	for _, key := range []string{"uid", "resourceVersion", "managedFields"} {
 		at := metadata.Key(key)
 		if value, _ := values.Lookup(item.Object, at[len(item.At):]); value != nil && value != "" {
@@ -143,14 +143,14 @@ func (o *object) place() string {
 
 // exceptionScope returns the "app:" field of an exception for the object. If the release is unknown, any release in its
 // namespace works.
-func (o *object) whose() string {
+func (o *object) exceptionScope() string {
 	if o.release != (app.ID{}) {
 		return "app: " + o.release.String()
 	}
 	return "app: " + cmp.Or(o.home(), "<namespace>") + "/<release>"
 }
 
-func (l *located) secrets(o *object, item stream.Item, place string) {
+func (l *documentReader) secrets(o *object, item stream.Item, place string) {
 	if keys := artifact.SecretData(item.Object); len(keys) > 0 {
 		message := "plaintext Secret in git"
 		if l.scanner.Left(place) {
@@ -165,11 +165,11 @@ func (l *located) secrets(o *object, item stream.Item, place string) {
 		return
 	}
 	part := scan.Part{Document: l.doc, Object: item.Object, At: item.At, Comments: l.commentsOf(item.At)}
-	l.findings = append(l.findings, told(RuleArtifactSecret, l.path, o.whose(), l.above, l.scanner.Part(o.release, place, part))...)
+	l.findings = append(l.findings, secretFindings(RuleArtifactSecret, l.path, o.exceptionScope(), l.above, l.scanner.Part(o.release, place, part))...)
 }
 
 // places returns the positions of top-level keys of an object.
-func (l *located) places(item stream.Item, keys []string) []position {
+func (l *documentReader) places(item stream.Item, keys []string) []position {
 	var out []position
 	for _, key := range keys {
 		out = append(out, l.at(item.At.Key(key), item.Line))
@@ -179,7 +179,7 @@ func (l *located) places(item stream.Item, keys []string) []position {
 
 // commentsOf removes and returns the comments of an object. A list item gets all remaining comments before the next
 // item, so objects must be visited in order.
-func (l *located) commentsOf(at values.Path) []scan.Comment {
+func (l *documentReader) commentsOf(at values.Path) []scan.Comment {
 	end := len(l.comments)
 	if len(at) > 0 {
 		last := at[len(at)-1]

@@ -37,7 +37,7 @@ func (p *placer) place(m *manifest, again map[*object]bool) []finding.Finding {
 	}
 	var out []finding.Finding
 	for _, o := range m.objects {
-		if _, excluded := p.in.Config.Excluded(o.release); excluded || again[o] || o.platformApp && p.second[m.path] {
+		if _, excluded := p.in.Config.Excluded(o.release); excluded || again[o] || o.platformApp && p.duplicated[m.path] {
 			continue
 		}
 		w, ok := p.misplaced(o)
@@ -85,11 +85,11 @@ func (p *placer) misplaced(o *object) (misplaced, bool) {
 		return misplaced{o.kind, "kind", fmt.Sprintf("kind %s needs a namespace", kind),
 			fmt.Sprintf("set metadata.namespace, and move it to %s/<namespace>/%s/", layout.NamespacesDir, id.Files()[0].Folder)}, true
 	}
-	return p.elsewhere(o, id)
+	return p.wrongPath(o, id)
 }
 
 // wrongPath compares the path of an object's file with the paths that the layout allows for it.
-func (p *placer) elsewhere(o *object, id layout.ObjectID) (misplaced, bool) {
+func (p *placer) wrongPath(o *object, id layout.ObjectID) (misplaced, bool) {
 	want, folders, stem := "", []string{}, path.Base(o.path)
 	for _, f := range id.Files() {
 		own := f.Path()

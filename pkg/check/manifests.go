@@ -18,7 +18,7 @@ func (r *run) readManifests(ctx context.Context) error {
 			return
 		}
 		r.parsed[i] = &manifest{path: r.manifests[i]}
-		(&manifestReader{run: r, manifest: r.parsed[i]}).takeIn()
+		(&manifestReader{run: r, manifest: r.parsed[i]}).readFile()
 	})
 }
 
@@ -44,7 +44,7 @@ func (r *run) checkManifests(context.Context) error {
 		if i < len(r.manifests) {
 			r.checked = append(r.checked, finding.Unit{File: m.path})
 		}
-		if m.applied && !m.silent && !m.lost {
+		if m.applied && !m.silent && !m.incomplete {
 			r.found = append(r.found, p.place(m, again)...)
 		}
 	}
@@ -57,7 +57,7 @@ func (r *run) readApplication(a *applicationFile) *manifest {
 		return &manifest{path: a.path, silent: true}
 	}
 	m := &manifestReader{run: r, manifest: &manifest{path: a.path, silent: true}, application: a.searched()}
-	m.takeIn()
+	m.readFile()
 	m.objects = slices.DeleteFunc(m.objects, func(o *object) bool { return o.groupKind() == applicationKind() })
 	return m.manifest
 }

@@ -42,8 +42,8 @@ func (r *run) checkOrphans(context.Context) error {
 		installed := gone == "" && (unreadable == nil || r.in.Registry != nil)
 		switch {
 		case u.application != nil && gone != "":
-			orphan := warned([]placed{found(keys("metadata", "name"), RuleOrphanApplication, gone, next)})
-			r.found = append(r.found, u.application.told(orphan, u.id.String())...)
+			orphan := asWarnings([]placed{errorAt(keys("metadata", "name"), RuleOrphanApplication, gone, next)})
+			r.found = append(r.found, u.application.locate(orphan, u.id.String())...)
 		case u.application == nil && (installed || !registered) && !r.has(layout.ApplicationFile(u.id)):
 			r.found = append(r.found, finding.Finding{Rule: RuleOrphanValues, Severity: finding.Warning, App: u.id.String(),
 				File: u.valueFile(), Message: "no Application reads these values: " + layout.ApplicationFile(u.id) + " not found",

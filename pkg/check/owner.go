@@ -17,18 +17,18 @@ import (
 type declared struct {
 	*argocd.Application
 
-	file     string
-	position func(values.Path) (line, column int)
-	bound    bool // it is a platform app's Application in layout.ApplicationsDir
-	id       app.ID
-	second   bool // already reported as a duplicate
+	file      string
+	position  func(values.Path) (line, column int)
+	bound     bool // it is a platform app's Application in layout.ApplicationsDir
+	id        app.ID
+	duplicate bool // already reported as a duplicate
 }
 
 // checkOwners checks that nothing in the repo is applied twice. It reports Applications that share a name or a release,
 // and Applications that apply a folder which the platform already applies.
 func (r *run) checkOwners(context.Context) error {
 	all := r.declared()
-	r.second, r.valuesRepo = map[string]bool{}, r.mostNamed()
+	r.duplicated, r.valuesRepo = map[string]bool{}, r.commonValuesRepo()
 	byName, byRelease := map[string][]*declared{}, map[app.ID][]*declared{}
 	for _, d := range all {
 		// Without a namespace, Argo CD creates the Application in its folder's namespace.
@@ -37,7 +37,7 @@ func (r *run) checkOwners(context.Context) error {
 		}
 	}
 	for _, group := range byName {
-		r.tellSecond(group, func(first, d *declared) string {
+		r.reportDuplicates(group, func(first, d *declared) string {
 			if first.bound && d.bound && first.id != d.id {
 				return fmt.Sprintf("%s and %s (%s) map to the same Application name", d.id, first.id, first.file)
 			}
@@ -45,13 +45,13 @@ func (r *run) checkOwners(context.Context) error {
 		})
 	}
 	for _, d := range all {
-		if id, err := d.ID(); err == nil && !d.second && d.deploys(id) {
+		if id, err := d.ID(); err == nil && !d.duplicate && d.deploys(id) {
 			byRelease[id] = append(byRelease[id], d)
 		}
 	}
 	for id, group := range byRelease {
 		if slices.ContainsFunc(group, func(d *declared) bool { return d.bound }) { // releases outside the layout are not checked
-			r.tellSecond(group, func(first, _ *declared) string {
+			r.reportDuplicates(group, func(first, _ *declared) string {
 				return fmt.Sprintf("Application %s in %s also deploys release %s", first.Name(), first.file, id)
 			})
 		}
@@ -68,19 +68,19 @@ func (d *declared) deploys(id app.ID) bool {
 
 // reportDuplicates reports every Application of a group except the one to keep: the one in the correct file, or else
 // the first.
-func (r *run) tellSecond(group []*declared, say func(first, d *declared) string) {
+func (r *run) reportDuplicates(group []*declared, message func(first, d *declared) string) {
 	atHome := func(d *declared) bool { return d.bound && d.file == layout.ApplicationFile(d.id) }
 	keep := group[max(slices.IndexFunc(group, atHome), 0)]
 	for _, d := range group {
 		if d != keep {
-			d.second, r.second[d.file] = true, true
-			r.tell(d, keys("metadata", "name"), say(keep, d), "remove one of them from git", keep.file)
+			d.duplicate, r.duplicated[d.file] = true, true
+			r.ownedTwice(d, keys("metadata", "name"), message(keep, d), "remove one of them from git", keep.file)
 		}
 	}
 }
 
 // ownedTwice adds a path-owned-twice error for d if its file or any of the other files is selected.
-func (r *run) tell(d *declared, at values.Path, message, next string, others ...string) {
+func (r *run) ownedTwice(d *declared, at values.Path, message, next string, others ...string) {
 	if _, excluded := r.in.Config.Excluded(d.id); excluded || !r.selected.touches(append(others, d.file)...) {
 		return
 	}

@@ -32,7 +32,7 @@ func (r *run) checkFolders(all []*declared) {
 			}
 			if len(taken) > 0 {
 				at, _ := values.ParsePath(folder.At) // spec.source or spec.sources[N]
-				r.tell(d, at.Key("path"), "this path is already applied by "+phrase.List(taken, 3),
+				r.ownedTwice(d, at.Key("path"), "this path is already applied by "+phrase.List(taken, 3),
 					"change path, directory.recurse or directory.exclude so that they do not overlap")
 			}
 		}

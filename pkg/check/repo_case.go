@@ -14,7 +14,7 @@ import (
 // caseCollisions reports paths that collide on macOS and Windows. Both ignore case, and macOS also ignores Unicode
 // normalization. git stores both paths, but a checkout there has only one. Colliding folders are reported once, not
 // once per file.
-func (r *run) cases() []finding.Finding {
+func (r *run) caseCollisions() []finding.Finding {
 	type spelled struct{ prefix, file string }
 	var out []finding.Finding
 	first, seen := map[string]spelled{}, map[string]bool{}

@@ -18,7 +18,7 @@ const maxStray = 1 << 20
 
 // checkRepo reports unused files and colliding paths.
 func (r *run) checkRepo(context.Context) error {
-	r.found = append(r.found, r.cases()...)
+	r.found = append(r.found, r.caseCollisions()...)
 	for _, file := range r.strays {
 		if r.selected.touches(file.Path) {
 			r.found = append(r.found, r.stray(file)...)
@@ -41,7 +41,7 @@ func (r *run) stray(file File) []finding.Finding {
 			Next:    "replace it with a regular file"}}
 	}
 	name := path.Base(file.Path)
-	if secrets := r.scanUnused(RuleStray, file.Path); secrets != nil || kept(name) || reported {
+	if secrets := r.scanUnused(RuleStray, file.Path); secrets != nil || allowedAnywhere(name) || reported {
 		return secrets
 	}
 	f := finding.Finding{Rule: RuleStray, Severity: finding.Warning, File: file.Path, Message: "unused file",
@@ -68,7 +68,7 @@ func meantValueFile(file string) string {
 }
 
 // allowedAnywhere reports whether name is a git helper file or Markdown, which any folder may contain.
-func kept(name string) bool {
+func allowedAnywhere(name string) bool {
 	return slices.Contains([]string{".gitkeep", ".keep", ".gitignore", ".gitattributes"}, name) || strings.EqualFold(path.Ext(name), ".md")
 }
 
@@ -77,7 +77,7 @@ func (r *run) scanUnused(rule, file string) []finding.Finding {
 	f := finding.Finding{Rule: rule, Severity: finding.Error, File: file,
 		Message: "cannot scan the file for secrets: unreadable or too large", Next: "move it out of env"}
 	if text, err := r.in.Read(file); err == nil && len(text) <= maxStray {
-		hit := r.secretOf(text, kept(path.Base(file)))
+		hit := r.secretOf(text, allowedAnywhere(path.Base(file)))
 		if hit == "" {
 			return nil
 		}

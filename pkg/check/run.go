@@ -26,7 +26,7 @@ func Run(ctx context.Context, in Input, options Options) (*Result, error) {
 		return nil, err
 	}
 	r := &run{in: in, options: options, selected: newSelection(in.Select), scanner: scanner}
-	if err := r.take(ctx); err != nil {
+	if err := r.readInventory(ctx); err != nil {
 		return nil, err
 	}
 	for _, stage := range []func(context.Context) error{

@@ -14,7 +14,7 @@ import (
 // secretFindings converts the findings of package scan to findings of rule. It prefixes each message with the
 // detector's rule, which exceptions must name. above is the number of lines before the document in file. scope is the
 // "app:" or "file:" field of the suggested exception.
-func told(rule, file, whose string, above int, list []finding.Finding) []finding.Finding {
+func secretFindings(rule, file, scope string, above int, list []finding.Finding) []finding.Finding {
 	for i := range list {
 		f := &list[i]
 		f.Message = f.Rule + ": " + f.Message
@@ -22,7 +22,7 @@ func told(rule, file, whose string, above int, list []finding.Finding) []finding
 			if f.File = file; f.Line > 0 {
 				f.Line += above
 			}
-			f.Next = next(*f, whose)
+			f.Next = secretAdvice(*f, scope)
 		}
 		f.Rule = rule
 	}
@@ -30,7 +30,7 @@ func told(rule, file, whose string, above int, list []finding.Finding) []finding
 }
 
 // secretAdvice returns the next step for a secret, including an exception that would accept it.
-func next(f finding.Finding, whose string) string {
+func secretAdvice(f finding.Finding, scope string) string {
 	if f.Severity == finding.Info || f.Rule == secret.RuleUnscanned && !strings.Contains(f.Next, layout.ConfigFile) {
 		return f.Next
 	}
@@ -42,5 +42,5 @@ func next(f finding.Finding, whose string) string {
 	if place == "" { // in a comment
 		place = values.Path(nil).String()
 	}
-	return step + fmt.Sprintf(`: - {%s, path: %s, rule: %s, reason: "..."}`, whose, strconv.Quote(place), f.Rule)
+	return step + fmt.Sprintf(`: - {%s, path: %s, rule: %s, reason: "..."}`, scope, strconv.Quote(place), f.Rule)
 }

@@ -33,14 +33,14 @@ func (r *run) checkSettings(ctx context.Context) error {
 		r.found = append(r.found, r.checkAppsFile()...)
 		files = append(files, layout.AppsFile)
 	}
-	if r.moved() {
-		r.found = append(r.found, r.idleExceptions(slices.DeleteFunc(files, func(file string) bool { return !r.selected.touches(file) }))...)
+	if r.migrated() {
+		r.found = append(r.found, r.unusedFileExceptions(slices.DeleteFunc(files, func(file string) bool { return !r.selected.touches(file) }))...)
 	}
 	return nil
 }
 
 // migrated reports whether the repo has any value file, Application file, manifest or apps.yaml.
-func (r *run) moved() bool {
+func (r *run) migrated() bool {
 	return len(r.units)+len(r.applications)+len(r.manifests) > 0 || slices.Contains(r.settings, layout.AppsFile)
 }
 
@@ -52,14 +52,14 @@ func (r *run) settingsFile(file string) []finding.Finding {
 	}
 	doc, list := r.settingsDocument(file)
 	switch {
-	case secrets && r.moved() && (doc == nil || len(doc.Values) > 0 && !encrypted(doc)):
+	case secrets && r.migrated() && (doc == nil || len(doc.Values) > 0 && !encrypted(doc)):
 		f := finding.Finding{Rule: RuleSettingsSecret, Severity: finding.Error, File: file, Line: 1, Column: 1, Message: "secrets file is not encrypted",
 			Next: "remove the file and rotate the secrets: they stay in git history"}
 		if doc != nil {
 			f.Line, f.Column = doc.Position(nil)
 		}
 		return []finding.Finding{f}
-	case doc == nil || secrets || !r.moved() || !strings.HasPrefix(file, "env/settings/"):
+	case doc == nil || secrets || !r.migrated() || !strings.HasPrefix(file, "env/settings/"):
 		return list
 	}
 	return append(list, r.settingsSecrets(file, doc)...)
@@ -68,10 +68,10 @@ func (r *run) settingsFile(file string) []finding.Finding {
 // unreadSettings scans a file that the platform ignores, such as a leftover copy, for secrets. If the file parses as
 // YAML or JSON, its findings have paths that exceptions can name.
 func (r *run) unreadSettings(file string) []finding.Finding {
-	if !r.moved() || !strings.HasPrefix(file, "env/settings/") {
+	if !r.migrated() || !strings.HasPrefix(file, "env/settings/") {
 		return nil
 	}
-	if text, err := r.in.Read(file); err == nil && !kept(path.Base(file)) {
+	if text, err := r.in.Read(file); err == nil && !allowedAnywhere(path.Base(file)) {
 		if doc, err := values.Parse(file, text); err == nil {
 			return r.settingsSecrets(file, doc)
 		}
@@ -88,21 +88,21 @@ func (r *run) settingsDocument(file string) (*values.Document, []finding.Finding
 	doc, err := values.Parse(file, text)
 	var at *values.Error
 	if errors.As(err, &at) {
-		f := position{at.Line, at.Column}.finding(RuleSettings, finding.Error, file, ofPlatform(at.Message), "fix the YAML")
+		f := position{at.Line, at.Column}.finding(RuleSettings, finding.Error, file, forPlatform(at.Message), "fix the YAML")
 		return nil, []finding.Finding{f}
 	}
 	var out []finding.Finding
 	for _, w := range doc.Warnings {
 		if w.Line > 0 {
 			at := position{w.Line, w.Column}
-			out = append(out, at.finding(RuleSettings, finding.Warning, file, ofPlatform(w.Message), "keep only one of them"))
+			out = append(out, at.finding(RuleSettings, finding.Warning, file, forPlatform(w.Message), "keep only one of them"))
 		}
 	}
 	return doc, out
 }
 
 // forPlatform rewords a message of package values for a file that the platform reads.
-func ofPlatform(message string) string { return strings.ReplaceAll(message, "Helm", "the platform") }
+func forPlatform(message string) string { return strings.ReplaceAll(message, "Helm", "the platform") }
 
 // settingsSecrets scans a settings document for secrets. SOPS-encrypted values and SOPS metadata do not count.
 func (r *run) settingsSecrets(file string, doc *values.Document) []finding.Finding {
@@ -111,7 +111,7 @@ func (r *run) settingsSecrets(file string, doc *values.Document) []finding.Findi
 		tree = maps.Clone(tree)
 		delete(tree, sopsKey)
 	}
-	return told(RuleSettingsSecret, file, "file: "+file, 0, r.scanner.File(file, doc, tree))
+	return secretFindings(RuleSettingsSecret, file, "file: "+file, 0, r.scanner.File(file, doc, tree))
 }
 
 // sopsKey is the top-level key of SOPS metadata.

@@ -130,8 +130,8 @@ func (r *run) unknownFlags(apps *settings.Apps, name string, add func(finding.Se
 			continue
 		}
 		last := flag[len(flag)-1].Key
-		beside, _ := apps.Lookup(name, flag[:len(flag)-1])
-		tree, _ := beside.(map[string]any)
+		parent, _ := apps.Lookup(name, flag[:len(flag)-1])
+		tree, _ := parent.(map[string]any)
 		for key, value := range tree {
 			at := flag[:len(flag)-1].Key(key)
 			if _, nested := value.(map[string]any); nested || slices.ContainsFunc(flags, func(f values.Path) bool { return f.HasPrefix(at) }) {

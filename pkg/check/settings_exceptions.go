@@ -10,7 +10,7 @@ import (
 
 // unusedFileExceptions warns about exceptions for settings files that match no finding. searched lists the files that
 // were scanned for secrets.
-func (r *run) idleExceptions(searched []string) []finding.Finding {
+func (r *run) unusedFileExceptions(searched []string) []finding.Finding {
 	var out []finding.Finding
 	for i, e := range r.in.Config.Secrets {
 		gone := !slices.Contains(r.settings, e.File) && !r.selected.some

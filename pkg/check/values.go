@@ -94,7 +94,7 @@ func (c *valueCheck) text(file string, text []byte) *values.Document {
 		return nil
 	}
 	for i, w := range doc.Warnings {
-		if i == maxTold {
+		if i == maxListed {
 			c.add(RuleParse, finding.Warning, finding.Finding{File: file, Message: fmt.Sprintf("at least %d more YAML warnings", len(doc.Warnings)-i),
 				Next: "fix those listed and run again"})
 			break
@@ -106,7 +106,7 @@ func (c *valueCheck) text(file string, text []byte) *values.Document {
 		}
 		c.add(RuleParse, finding.Warning, f)
 	}
-	for _, w := range doc.Renamed[:min(len(doc.Renamed), maxTold)] {
+	for _, w := range doc.Renamed[:min(len(doc.Renamed), maxListed)] {
 		c.add(RuleParse, finding.Warning, finding.Finding{File: file, Line: w.Line, Column: w.Column, Message: w.Message, Next: "retype or quote it"})
 	}
 	c.secrets(doc)
@@ -139,5 +139,5 @@ func (c *valueCheck) unreadable(file string, err error) {
 
 func (c *valueCheck) secrets(doc *values.Document) {
 	found := c.run.scanner.Values(c.unit.id, doc.Name, doc, 0)
-	c.findings = append(c.findings, told(RuleSecret, doc.Name, "app: "+c.unit.id.String(), 0, found)...)
+	c.findings = append(c.findings, secretFindings(RuleSecret, doc.Name, "app: "+c.unit.id.String(), 0, found)...)
 }

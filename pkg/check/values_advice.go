@@ -9,7 +9,7 @@ import (
 )
 
 // advice returns the next step for a violation. lowest is the layer that causes it; see schemaCheck.violation.
-func (j *judge) advice(v schema.Violation, top chart.Part, lowest int) string {
+func (j *schemaCheck) advice(v schema.Violation, top chart.Part, lowest int) string {
 	// The key is wrong, not its value.
 	extra := slices.Contains([]string{"additionalProperties", "propertyNames", "false"}, v.Keyword) &&
 		(len(v.Path) == 0 || !v.Path[len(v.Path)-1].IsIndex)

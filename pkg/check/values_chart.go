@@ -36,8 +36,8 @@ func (c *valueCheck) chart(ctx context.Context, managed, custom *values.Document
 	if !c.unit.managed || !c.unit.custom {
 		return // Argo CD fails on the missing file, so violations in the other would mislead
 	}
-	j := &judge{check: c, source: source, loaded: loaded, layers: []*values.Document{managed, custom}}
-	j.judge(ctx)
+	j := &schemaCheck{check: c, source: source, loaded: loaded, layers: []*values.Document{managed, custom}}
+	j.validate(ctx)
 	c.types(loaded, custom)
 	if c.run.options.StrictKeys && len(custom.Values) > 0 {
 		c.unknownKeys(loaded, managed, custom)

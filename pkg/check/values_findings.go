@@ -9,8 +9,8 @@ import (
 )
 
 const (
-	maxTold = 100   // findings per rule and app
-	maxPath = 1_000 // bytes of a path that are shown
+	maxListed = 100   // findings per rule and app
+	maxPath   = 1_000 // bytes of a path that are shown
 )
 
 // keyFindings adds up to maxListed findings of one rule about the keys of a value file, and counts the rest.
@@ -23,8 +23,8 @@ type keyFindings struct {
 }
 
 func (l *keyFindings) addKey(at values.Path, message, next string) {
-	if l.count++; l.count <= maxTold {
-		f := finding.Finding{File: l.doc.Name, Path: l.check.run.shown(at), Message: message, Next: next}
+	if l.count++; l.count <= maxListed {
+		f := finding.Finding{File: l.doc.Name, Path: l.check.run.safePath(at), Message: message, Next: next}
 		f.Line, f.Column = l.doc.Position(at)
 		l.check.add(l.rule, l.severity, f)
 	}
@@ -32,14 +32,14 @@ func (l *keyFindings) addKey(at values.Path, message, next string) {
 
 // close reports how many findings were omitted.
 func (l *keyFindings) close(what string) {
-	if more := l.count - maxTold; more > 0 {
+	if more := l.count - maxListed; more > 0 {
 		l.check.add(l.rule, l.severity, finding.Finding{File: l.doc.Name, Message: fmt.Sprintf("%d more %s", more, what),
 			Next: "fix those listed and run again"})
 	}
 }
 
 // safePath formats a path for display. It masks keys that contain a secret and truncates long paths.
-func (r *run) shown(place values.Path) string {
+func (r *run) safePath(place values.Path) string {
 	text := r.in.Detector.MaskPath(place).String()
 	if len(text) > maxPath {
 		text = strings.ToValidUTF8(text[:maxPath], "") + "…"

@@ -30,7 +30,7 @@ func (l *keyFindings) unknown(tree, managed map[string]any, at known, path value
 		set, too := managed[key]
 		if !ok && !too && !l.check.refused[path.Key(key).String()] {
 			next := wrongKey
-			if l.count < maxTold { // a hint compares the key with every name, which is slow
+			if l.count < maxListed { // a hint compares the key with every name, which is slow
 				next = keyHint(key, tree[key], append(at.names(), values.Keys(managed, nil)...))
 			}
 			l.addKey(path.Key(key), "unknown key: not in the chart's defaults or schema", next)

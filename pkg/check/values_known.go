@@ -32,7 +32,7 @@ func (r *run) knownOf(loaded *chart.Chart) known {
 			return known{defaults: []any{nil}} // allow any key; another rule reports the error
 		}
 		for _, path := range loaded.Switches() {
-			plant(defaults, path)
+			addSwitch(defaults, path)
 		}
 		top := r.knownChart(all)
 		return known{defaults: []any{defaults}, schema: top.schema, charts: []knownChart{top}}
@@ -42,7 +42,7 @@ func (r *run) knownOf(loaded *chart.Chart) known {
 }
 
 // addSwitch adds the condition or tag key of a subchart to defaults if it is missing, so that it counts as known.
-func plant(defaults map[string]any, path values.Path) {
+func addSwitch(defaults map[string]any, path values.Path) {
 	for i, step := range path {
 		next, there := defaults[step.Key]
 		if i == len(path)-1 && !there {

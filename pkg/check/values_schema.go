@@ -16,7 +16,7 @@ import (
 
 // schemaCheck validates an app's values against its chart's schemas as helm install does, by layering managed and
 // custom over the chart's defaults. It attributes each violation to the lowest layer at which it appears.
-type judge struct {
+type schemaCheck struct {
 	check  *valueCheck
 	source argocd.Source
 	loaded *chart.Chart
@@ -24,15 +24,15 @@ type judge struct {
 }
 
 // layerResult is the result of validating the lowest n layers.
-type verdict struct {
+type layerResult struct {
 	report schema.ChartReport
 	top    chart.Part // the chart and its enabled subcharts
 	err    error      // a *chart.RefusedError if Helm fails before schema validation
 }
 
-func (j *judge) top() *values.Document { return j.layers[len(j.layers)-1] }
+func (j *schemaCheck) top() *values.Document { return j.layers[len(j.layers)-1] }
 
-func (j *judge) judge(ctx context.Context) {
+func (j *schemaCheck) validate(ctx context.Context) {
 	if j.source.HelmOptions().SkipSchemaValidation {
 		j.skipped()
 		return
@@ -44,38 +44,38 @@ func (j *judge) judge(ctx context.Context) {
 			return
 		}
 	}
-	below := make([]verdict, len(j.layers)) // below[n] is the result for the lowest n layers
+	below := make([]layerResult, len(j.layers)) // below[n] is the result for the lowest n layers
 	for n := range below {
 		below[n] = j.coalesce(ctx, n)
 	}
 	if all.err != nil {
-		j.refused(all.err, slices.IndexFunc(below, func(v verdict) bool { return v.err != nil }))
+		j.refused(all.err, slices.IndexFunc(below, func(v layerResult) bool { return v.err != nil }))
 		return
 	}
 	list := all.report.Violations
-	for _, v := range list[:min(len(list), maxTold)] {
-		j.violation(v, all.top, slices.IndexFunc(below, func(b verdict) bool { return b.refuses(v, j.top()) }))
+	for _, v := range list[:min(len(list), maxListed)] {
+		j.violation(v, all.top, slices.IndexFunc(below, func(b layerResult) bool { return b.refuses(v, j.top()) }))
 	}
-	if more := all.report.More + max(0, len(list)-maxTold); more > 0 {
+	if more := all.report.More + max(0, len(list)-maxListed); more > 0 {
 		j.check.add(RuleSchema, finding.Error, finding.Finding{File: j.top().Name,
 			Message: fmt.Sprintf("at least %d more schema violations", more), Next: "fix those listed and run again"})
 	}
 }
 
 // coalesce merges the lowest n layers with the chart's defaults and validates the result.
-func (j *judge) coalesce(ctx context.Context, n int) verdict {
+func (j *schemaCheck) coalesce(ctx context.Context, n int) layerResult {
 	var user map[string]any
 	for _, layer := range j.layers[:n] {
 		user = values.Merge(user, layer.Values)
 	}
 	if j.loaded.Unjudged(user) {
-		return verdict{}
+		return layerResult{}
 	}
 	coalesced, top, err := j.loaded.Judged(user)
 	if err != nil {
-		return verdict{err: err}
+		return layerResult{err: err}
 	}
-	return verdict{report: j.check.run.in.Schemas.ForChart(ctx, Schemas(top), coalesced), top: top}
+	return layerResult{report: j.check.run.in.Schemas.ForChart(ctx, Schemas(top), coalesced), top: top}
 }
 
 // Schemas converts a chart and its subcharts to the tree of schemas that package schema validates against.
@@ -88,7 +88,7 @@ func Schemas(p chart.Part) schema.Chart {
 }
 
 // skipped warns that the Application disables schema validation, if the chart has a schema.
-func (j *judge) skipped() {
+func (j *schemaCheck) skipped() {
 	if _, top, err := j.loaded.Judged(nil); err != nil || !hasSchema(top) {
 		return
 	}
@@ -103,7 +103,7 @@ func hasSchema(p chart.Part) bool {
 
 // refuses reports whether violation v already occurs in b. If b is truncated or failed, it assumes so unless top, the
 // highest layer, sets the violation's path.
-func (b verdict) refuses(v schema.Violation, top *values.Document) bool {
+func (b layerResult) refuses(v schema.Violation, top *values.Document) bool {
 	same := func(w schema.Violation) bool {
 		if v.Choice != "" || w.Choice != "" {
 			return v.Choice == w.Choice
@@ -122,9 +122,9 @@ func (b verdict) refuses(v schema.Violation, top *values.Document) bool {
 
 // violation reports v. lowest is the layer at which v first appears: 0 for the chart's defaults, 1 for the managed
 // values, and -1 for the top layer.
-func (j *judge) violation(v schema.Violation, top chart.Part, lowest int) {
+func (j *schemaCheck) violation(v schema.Violation, top chart.Part, lowest int) {
 	f := j.place(lowest, top, append(slices.Clone(v.Near), v.Path))
-	f.Path, f.Message, f.Next = j.check.run.shown(v.Path), v.Message, v.Next
+	f.Path, f.Message, f.Next = j.check.run.safePath(v.Path), v.Message, v.Next
 	if lowest == 0 {
 		f.Message = "invalid chart default: " + v.Message
 	}
@@ -141,12 +141,12 @@ func (j *judge) violation(v schema.Violation, top chart.Part, lowest int) {
 }
 
 // refused reports values that Helm rejects before schema validation.
-func (j *judge) refused(err error, lowest int) {
+func (j *schemaCheck) refused(err error, lowest int) {
 	var refused *chart.RefusedError
 	if !errors.As(err, &refused) {
 		refused = &chart.RefusedError{}
 	}
 	f := j.place(lowest, chart.Part{}, []values.Path{refused.Path})
-	f.Path, f.Message, f.Next = j.check.run.shown(refused.Path), refused.Error(), "use a map"
+	f.Path, f.Message, f.Next = j.check.run.safePath(refused.Path), refused.Error(), "use a map"
 	j.check.add(RuleSchema, finding.Error, f)
 }

@@ -35,18 +35,18 @@ func (s *shadow) maps(managed, custom map[string]any, at values.Path) {
 		case underIsMap && overIsMap && len(overMap) > 0:
 			s.maps(underMap, overMap, at.Key(key))
 		case values.Equal(under, over):
-			s.tell(at, key, "repeats the managed value (%s)", "remove it, unless you want to pin the value")
+			s.report(at, key, "repeats the managed value (%s)", "remove it, unless you want to pin the value")
 		case underIsMap && overIsMap:
-			s.tell(at, key, "an empty map does not clear the managed value (%s)", "remove it, or set each unwanted key to null")
+			s.report(at, key, "an empty map does not clear the managed value (%s)", "remove it, or set each unwanted key to null")
 		case over == nil:
-			s.tell(at, key, "removes the managed value (%s)", "")
+			s.report(at, key, "removes the managed value (%s)", "")
 		default:
-			s.tell(at, key, "overrides the managed value (%s)", "")
+			s.report(at, key, "overrides the managed value (%s)", "")
 		}
 	}
 }
 
-func (s *shadow) tell(at values.Path, key, message, next string) {
+func (s *shadow) report(at values.Path, key, message, next string) {
 	place := at.Key(key)
 	where := path.Base(s.managed.Name)
 	if line, _ := s.managed.Position(place); line > 0 {

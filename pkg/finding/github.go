@@ -58,7 +58,7 @@ func githubCommand(f Finding) string {
 			}
 		}
 	}
-	add("title", phrase.Cut(OneLine(f.about()+": "+f.Rule), maxTitle))
+	add("title", phrase.Cut(OneLine(f.subject()+": "+f.Rule), maxTitle))
 	return "::" + string(f.level()) + " " + strings.Join(properties, ",") + "::" + githubData(f.text()) + "\n"
 }
 

@@ -58,7 +58,7 @@ type junitFailure struct {
 func newJUnit(r *Report) junitSuites {
 	all := junitSuites{Name: toolName + " validate"}
 	suites := map[string]int{}
-	for _, c := range cases(r) {
+	for _, c := range groupByUnit(r) {
 		name := OneLine(c.unit.App)
 		if c.unit.App == "" {
 			name = noApp

@@ -23,7 +23,7 @@ const sarifSchema = "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/
 const root = "%SRCROOT%"
 
 // fallbackFile is the location of findings without a file. GitHub rejects a report if any result has no location.
-const nowhere = "env"
+const fallbackFile = "env"
 
 // fingerprint is the versioned name of the fingerprint method, as SARIF requires.
 const fingerprint = "ruleAppFilePath/v1"
@@ -100,7 +100,7 @@ func sarifLevel(s Severity) string {
 }
 
 func sarifPlace(f Finding) sarifLocation {
-	file := sarifArtifact{URI: escapeURI(cmp.Or(f.File, nowhere)), URIBaseID: root}
+	file := sarifArtifact{URI: escapeURI(cmp.Or(f.File, fallbackFile)), URIBaseID: root}
 	if strings.HasPrefix(f.File, "/") {
 		file.URIBaseID = "" // an input outside the repo
 	}

@@ -62,4 +62,4 @@ func hidden(r rune) bool { return r != '\n' && r != '\t' && !unicode.IsPrint(r) 
 // OneLine applies Visible to text and collapses all white space to single spaces.
 func OneLine(text string) string { return strings.Join(strings.Fields(Visible(text)), " ") }
 
-func (f Finding) about() string { return cmp.Or(f.App, f.File, "the repo") }
+func (f Finding) subject() string { return cmp.Or(f.App, f.File, "the repo") }

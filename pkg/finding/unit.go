@@ -15,7 +15,7 @@ func (u Unit) name() string { return cmp.Or(u.File, u.App, "the repo") }
 
 // groupByUnit groups findings by checked unit. It adds a unit for any finding that matches none, so that no finding is
 // lost. A finding without an app joins the unit of its file, if exactly one unit has that file.
-func cases(r *Report) []unitFindings {
+func groupByUnit(r *Report) []unitFindings {
 	var list []unitFindings
 	at := map[Unit]int{}
 	files := map[string][]int{}

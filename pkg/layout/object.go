@@ -71,8 +71,8 @@ const (
 	// maxFileName is the longest file name that file systems accept, in bytes.
 	maxFileName = 255
 	// hashSeparator precedes the hash in a shortened name. It never occurs in an encoded name.
-	cut        = "~"
-	hashLength = 16
+	hashSeparator = "~"
+	hashLength    = 16
 )
 
 // fileName encodes an object's name. If the result is too long, it is truncated and ends in a hash of the name.
@@ -82,11 +82,11 @@ func fileName(name string) string {
 		return file
 	}
 	sum := sha256.Sum256([]byte(name))
-	file = file[:maxFileName-len(extension)-len(cut)-hashLength]
+	file = file[:maxFileName-len(extension)-len(hashSeparator)-hashLength]
 	if at := strings.LastIndexByte(file, '%'); at > len(file)-len("%XX") {
 		file = file[:at] // drop an incomplete %XX
 	}
-	return file + cut + hex.EncodeToString(sum[:])[:hashLength]
+	return file + hashSeparator + hex.EncodeToString(sum[:])[:hashLength]
 }
 
 // parseObject parses a path relative to ManifestsDir.
@@ -124,12 +124,12 @@ func isFileName(file string) bool {
 	if ok {
 		return name != "" && fileName(name) == file
 	}
-	head, hash, ok := strings.Cut(file, cut)
+	head, hash, ok := strings.Cut(file, hashSeparator)
 	raw, err := hex.DecodeString(hash)
 	if !ok || err != nil || len(hash) != hashLength || hex.EncodeToString(raw) != hash {
 		return false
 	}
 	_, ok = DecodeName(head)
-	longest := maxFileName - len(extension) - len(cut) - hashLength
+	longest := maxFileName - len(extension) - len(hashSeparator) - hashLength
 	return ok && len(head) <= longest && len(head) > longest-len("%XX")
 }

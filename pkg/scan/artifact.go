@@ -33,17 +33,17 @@ func (s *Scanner) LeftOut(id app.ID, place string) (f finding.Finding, reason st
 func (s *Scanner) Artifact(id app.ID, place string, text []byte) []finding.Finding {
 	doc, err := values.Parse("", text)
 	if err != nil {
-		r := report{Scanner: s.of(place), id: id}
+		r := report{Scanner: s.forObject(place), id: id}
 		// Kubernetes may still accept the text, for example if it has both the keys 1 and "1".
 		r.add(unread(s.detector.Scan(string(text)), nil), func(secret.Hit, *finding.Finding) {})
-		return named(r.findings, place)
+		return prefixPaths(r.findings, place)
 	}
 	return s.Part(id, place, Part{Document: doc, Object: doc.Values, Comments: Comments(doc)})
 }
 
 // forObject returns a Scanner with only the exceptions for one object, with their paths made relative to it. It shares
 // the record of used exceptions with s.
-func (s *Scanner) of(place string) *Scanner {
+func (s *Scanner) forObject(place string) *Scanner {
 	out := *s
 	out.exceptions = make([]secret.Exception, len(s.exceptions)) // same length, to keep the indexes
 	for i, e := range s.exceptions {
@@ -56,7 +56,7 @@ func (s *Scanner) of(place string) *Scanner {
 }
 
 // prefixPaths prefixes the path of each finding with the object's place.
-func named(list []finding.Finding, place string) []finding.Finding {
+func prefixPaths(list []finding.Finding, place string) []finding.Finding {
 	for i := range list {
 		switch f := &list[i]; {
 		case f.File != "": // a finding in .apl.yaml already has the prefix

@@ -38,16 +38,16 @@ func Comments(doc *values.Document) []Comment {
 func (s *Scanner) Part(id app.ID, place string, p Part) []finding.Finding {
 	r := report{Scanner: s, id: id}
 	if place != "" {
-		r.Scanner = s.of(place)
+		r.Scanner = s.forObject(place)
 	}
 	r.part(p)
 	if id == (app.ID{}) {
-		r.unowned()
+		r.clearApp()
 	}
 	if place == "" {
 		return r.findings
 	}
-	return named(r.findings, place)
+	return prefixPaths(r.findings, place)
 }
 
 // File scans a settings file for secrets. The file belongs to no app, so exceptions match it by file name. tree is the
@@ -62,14 +62,14 @@ func (s *Scanner) File(file string, doc *values.Document, tree map[string]any) [
 	}
 	r := report{Scanner: &own, file: file}
 	r.part(Part{Document: doc, Object: tree, Comments: Comments(doc)})
-	r.unowned()
+	r.clearApp()
 	for i := range r.findings {
 		r.findings[i].Path = cmp.Or(r.findings[i].Path, values.Path(nil).String())
 	}
 	return r.findings
 }
 
-func (r *report) unowned() {
+func (r *report) clearApp() {
 	for i := range r.findings {
 		r.findings[i].App = ""
 	}

@@ -85,12 +85,12 @@ func (r *faults) keys(object *corev1.ConfigMap) {
 		path string
 		keys []string
 	}{{"data", slices.Sorted(maps.Keys(object.Data))}, {"binaryData", slices.Sorted(maps.Keys(object.BinaryData))}} {
-		told := 0
+		reported := 0
 		for _, key := range part.keys {
 			if key == Key && part.path == "data" {
 				continue
 			}
-			if told++; told > maxKeys {
+			if reported++; reported > maxKeys {
 				r.add(part.path, fmt.Sprintf("and %d more keys", len(part.keys)-maxKeys), "remove all but "+Key)
 				break
 			}

@@ -24,7 +24,7 @@ const settle = time.Second
 const firstPreparation = 20 * time.Second
 
 // catalogWatcher keeps the catalog up to date with the ConfigMaps that kubectl apl schema publish writes.
-type published struct {
+type catalogWatcher struct {
 	store   catalog.Store
 	log     *slog.Logger
 	changed chan struct{} // buffered, with capacity 1
@@ -36,7 +36,7 @@ type published struct {
 }
 
 // watch feeds ConfigMap events into the store, which keeps the last valid version of a broken bundle.
-func (p *published) watch(ctx context.Context, informers cache.Informers) error {
+func (p *catalogWatcher) watch(ctx context.Context, informers cache.Informers) error {
 	informer, err := informers.GetInformer(ctx, &corev1.ConfigMap{})
 	if err != nil {
 		return fmt.Errorf("watch the catalog: %w", err)
@@ -71,7 +71,7 @@ func (p *published) watch(ctx context.Context, informers cache.Informers) error 
 	return nil
 }
 
-func (p *published) notice() {
+func (p *catalogWatcher) notice() {
 	p.observe()
 	select {
 	case p.changed <- struct{}{}:
@@ -80,18 +80,18 @@ func (p *published) notice() {
 }
 
 // ready reports whether the initial ConfigMaps are loaded and their schemas are compiled, or compilation timed out.
-func (p *published) ready() bool { return p.prepared.Load() }
+func (p *catalogWatcher) ready() bool { return p.prepared.Load() }
 
 // Start compiles the catalog's schemas after each change, and logs each new problem once. It runs until ctx is done.
-func (p *published) Start(ctx context.Context) error {
+func (p *catalogWatcher) Start(ctx context.Context) error {
 	if !toolscache.WaitForCacheSync(ctx.Done(), p.registration.HasSynced) {
 		return nil // ctx is done
 	}
-	first, enough := context.WithTimeout(ctx, firstPreparation)
+	first, cancel := context.WithTimeout(ctx, firstPreparation)
 	p.prepare(first, p.store.Catalog())
-	enough()
+	cancel()
 	p.prepared.Store(true)
-	told, stop := map[catalog.Problem]bool{}, func() {}
+	logged, stop := map[catalog.Problem]bool{}, func() {}
 	defer func() { stop() }()
 	for {
 		select {
@@ -108,19 +108,19 @@ func (p *published) Start(ctx context.Context) error {
 		p.log.InfoContext(ctx, "catalog changed", "charts", current.Len())
 		now := map[catalog.Problem]bool{}
 		for _, problem := range p.store.Problems() {
-			if now[problem] = true; !told[problem] {
+			if now[problem] = true; !logged[problem] {
 				p.log.WarnContext(ctx, "invalid or incomplete catalog ConfigMap; keeping the previous data",
 					"configMap", problem.ConfigMap, "problem", problem.Message, "next", problem.Next)
 			}
 		}
-		told = now
+		logged = now
 		stop()
-		stop = p.beside(ctx, current)
+		stop = p.prepareAsync(ctx, current)
 	}
 }
 
 // prepareAsync compiles the schemas of c in the background, which can take minutes. stop cancels that and waits.
-func (p *published) beside(ctx context.Context, c *catalog.Catalog) (stop func()) {
+func (p *catalogWatcher) prepareAsync(ctx context.Context, c *catalog.Catalog) (stop func()) {
 	ctx, cancel := context.WithCancel(ctx)
 	var preparing sync.WaitGroup
 	preparing.Go(func() { p.prepare(ctx, c) })
@@ -131,4 +131,4 @@ func (p *published) beside(ctx context.Context, c *catalog.Catalog) (stop func()
 }
 
 // NeedLeaderElection returns false, because each replica keeps its own catalog.
-func (p *published) NeedLeaderElection() bool { return false }
+func (p *catalogWatcher) NeedLeaderElection() bool { return false }

@@ -13,7 +13,7 @@ const global = "global"
 
 // place returns a finding positioned at the cause of a violation: in the value file of layer lowest, or at the
 // Application's chart source if lowest is 0. paths are the candidate paths in the coalesced values, best first.
-func (j *judge) place(lowest int, top chart.Part, paths []values.Path) finding.Finding {
+func (j *schemaCheck) place(lowest int, top chart.Part, paths []values.Path) finding.Finding {
 	if lowest == 0 {
 		return j.check.atChart(j.source)
 	}

@@ -26,7 +26,7 @@ const (
 //
 // The order of a CA rotation ensures that no request fails (docs/design/admission.md): write the new CA to the Secret,
 // add it to every caBundle, wait for the API servers to see it, then serve the new certificate.
-type keeper struct {
+type certReconciler struct {
 	options Options
 	client  client.Client // reads from the cache
 	issuer  *issuer
@@ -44,7 +44,7 @@ type keeper struct {
 // request is the controller's queue item. It is empty because every reconcile checks everything.
 type request struct{}
 
-func (k *keeper) reconcile(ctx context.Context, _ request) (reconcile.Result, error) {
+func (k *certReconciler) reconcile(ctx context.Context, _ request) (reconcile.Result, error) {
 	secret := &corev1.Secret{}
 	err := k.client.Get(ctx, client.ObjectKey{Namespace: k.options.Namespace, Name: certificateSecret}, secret)
 	switch {
@@ -80,7 +80,7 @@ func (k *keeper) reconcile(ctx context.Context, _ request) (reconcile.Result, er
 }
 
 // renew writes a new certificate to the Secret if one is due, and reports whether it did.
-func (k *keeper) renew(ctx context.Context, secret *corev1.Secret, now time.Time) (written bool, err error) {
+func (k *certReconciler) renew(ctx context.Context, secret *corev1.Secret, now time.Time) (written bool, err error) {
 	var data map[string][]byte
 	if secret != nil {
 		data = secret.Data
@@ -116,7 +116,7 @@ func (k *keeper) renew(ctx context.Context, secret *corev1.Secret, now time.Time
 
 // trust adds the Secret's CA and the currently served CA to the caBundle of every webhook in the configuration. This
 // also restores a caBundle that was cleared.
-func (k *keeper) trust(ctx context.Context, secretData map[string][]byte, now time.Time) error {
+func (k *certReconciler) trust(ctx context.Context, secretData map[string][]byte, now time.Time) error {
 	authority := secretData[authorityCert]
 	configuration := &admissionregistrationv1.ValidatingWebhookConfiguration{}
 	err := k.client.Get(ctx, client.ObjectKey{Name: k.options.Configuration}, configuration)
@@ -156,7 +156,7 @@ func (k *keeper) trust(ctx context.Context, secretData map[string][]byte, now ti
 }
 
 // serve switches new connections to the certificate in data, if it has changed.
-func (k *keeper) serve(ctx context.Context, data map[string][]byte, now time.Time) error {
+func (k *certReconciler) serve(ctx context.Context, data map[string][]byte, now time.Time) error {
 	if bytes.Equal(data[corev1.TLSCertKey], k.chain) {
 		return nil
 	}

@@ -28,14 +28,14 @@ func oddLine(text []byte) int {
 
 // checkSplitting parses the file again as Argo CD does, and reports an error if it gets different documents. That can
 // happen only if the file has an oddLine, or if a document follows JSON. unparted is the line of that document, or 0.
-func (m *manifestReader) otherwise(unparted int) {
+func (m *manifestReader) checkSplitting(unparted int) {
 	text := bytes.TrimPrefix(m.text, []byte("\ufeff"))
 	odd := oddLine(text)
-	if m.lost || odd < 0 && unparted == 0 {
+	if m.incomplete || odd < 0 && unparted == 0 {
 		return
 	}
 	read, whole := values.KubernetesDocuments(text)
-	if whole && read == m.documented {
+	if whole && read == m.nonEmpty {
 		return
 	}
 	at, next := position{unparted, 1}, "start each document with a --- line"
@@ -46,13 +46,13 @@ func (m *manifestReader) otherwise(unparted int) {
 	if whole {
 		message = "Argo CD misses a document: it splits only at --- lines"
 	}
-	m.lost = true
+	m.incomplete = true
 	m.fault(RuleManifest, finding.Error, at, message, next)
 }
 
 // checkSeparators reports a line that starts with "---" and continues with anything but a comment. Argo CD treats it as
 // a malformed separator.
-func (m *manifestReader) dashes(d stream.Document) {
+func (m *manifestReader) checkSeparators(d stream.Document) {
 	if d.JSON || !bytes.Contains(d.Text, []byte("---")) {
 		return
 	}
@@ -63,7 +63,7 @@ func (m *manifestReader) dashes(d stream.Document) {
 		if rest = bytes.TrimSpace(rest); !ok || len(rest) == 0 || rest[0] == '#' {
 			continue
 		}
-		m.lost = true
+		m.incomplete = true
 		m.fault(RuleManifest, finding.Error, position{line, 1}, "Argo CD allows only a comment after ---",
 			"move the rest to its own line, or indent the line")
 		return
@@ -83,12 +83,12 @@ func (m *manifestReader) unreadable(err error) {
 // of the whole folder. But if the first document is unreadable and the file does not look like a manifest, Argo CD
 // skips the file (see its getObjsFromYAMLOrJSON) and prunes any object that it used to define.
 func (m *manifestReader) broken(at position, message string, unread bool) {
-	if unread && m.lost || m.faults >= maxFaults {
+	if unread && m.incomplete || m.faults >= maxFaults {
 		return // an earlier error may have caused this one
 	}
-	m.lost = m.lost || unread
+	m.incomplete = m.incomplete || unread
 	next := "fix the file: it stops Argo CD from syncing its folder"
-	if unread && !m.held && !looksLikeManifest(m.path, m.text) {
+	if unread && !m.hasObject && !looksLikeManifest(m.path, m.text) {
 		m.done = true
 		if _, laid := layout.Parse(m.path); !laid {
 			m.fault(RuleStray, finding.Warning, position{}, "not a manifest: Argo CD ignores it", "move it out of "+layout.ManifestsDir)

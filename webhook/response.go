@@ -37,7 +37,7 @@ const (
 const auditViolations = "violations"
 
 // respond converts a verdict to a response. A denial's message has at most maxMessage bytes.
-func answer(mode Mode, verdict admission.Verdict) *admissionv1.AdmissionResponse {
+func respond(mode Mode, verdict admission.Verdict) *admissionv1.AdmissionResponse {
 	response := &admissionv1.AdmissionResponse{Allowed: true}
 	switch {
 	case mode == ModeAudit:

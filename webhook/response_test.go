@@ -43,7 +43,7 @@ func TestAnswer(t *testing.T) {
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
-			if diff := cmp.Diff(test.want, answer(test.mode, test.verdict)); diff != "" {
+			if diff := cmp.Diff(test.want, respond(test.mode, test.verdict)); diff != "" {
 				t.Errorf("%s: -want +got:\n%s", test.reason, diff)
 			}
 		})
