@@ -36,8 +36,8 @@ func (applications) review(_ context.Context, request *admissionv1.AdmissionRequ
 	return verdict, nil
 }
 
-// isArgoDiff recognises the dry run of Argo CD's server-side diff, whose refusal would stop the root app's whole folder.
-// It arrives only where the webhook's configuration lacks the match condition not-a-diff.
+// isArgoDiff reports whether the request is the dry run of Argo CD's server-side diff. Denying it would stop the root
+// app's whole folder from syncing. It reaches the webhook only if the match condition not-a-diff is missing.
 func isArgoDiff(request *admissionv1.AdmissionRequest) bool {
 	var options struct{ FieldManager string }
 	return request.DryRun != nil && *request.DryRun &&

@@ -29,7 +29,7 @@ func (s *server) lacksArgoCD() (bool, error) {
 	if !s.options.Instances {
 		return false, nil
 	}
-	api, err := discovery.NewDiscoveryClientForConfig(s.manager.GetConfig()) // it has a timeout of its own
+	api, err := discovery.NewDiscoveryClientForConfig(s.manager.GetConfig()) // the client has its own timeout
 	if err != nil {
 		return false, err
 	}

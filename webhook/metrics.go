@@ -17,7 +17,7 @@ type metrics struct {
 	requests     *prometheus.CounterVec
 	duration     *prometheus.HistogramVec
 	turnedAway   *prometheus.CounterVec
-	changes      prometheus.Counter // of the catalog
+	changes      prometheus.Counter // catalog changes
 	lastChange   prometheus.Gauge
 	certificates *prometheus.CounterVec
 }

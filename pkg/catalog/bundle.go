@@ -16,11 +16,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Limits on reading bundles. The platform's largest chart takes about 300 KB compressed and 8 MB as JSON.
+// Limits on reading bundles. The platform's largest chart takes about 300 KB compressed and 8 MB as JSON. A
+// platform's managed values number in the tens of thousands.
 const (
 	maxInflated = 32 << 20
 	maxValues   = 1 << 20   // JSON values per bundle; the largest chart has a few thousand
-	maxManaged  = 1 << 18   // lines, items and keys, which grow 100-fold when parsed; a platform has about 10,000
+	maxManaged  = 1 << 18   // lines, items and keys of managed values, which grow 100-fold when parsed
 	maxTotal    = 128 << 20 // bytes of memory for all bundles, a quarter of the webhook's
 	maxBundles  = 1000
 	maxApps     = 5000

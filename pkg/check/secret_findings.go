@@ -39,7 +39,7 @@ func secretAdvice(f finding.Finding, scope string) string {
 		step += ", or accept the place under secrets: in " + layout.ConfigFile
 	}
 	place := f.Path
-	if place == "" { // in a comment
+	if place == "" { // the secret is in a comment
 		place = values.Path(nil).String()
 	}
 	return step + fmt.Sprintf(`: - {%s, path: %s, rule: %s, reason: "..."}`, scope, strconv.Quote(place), f.Rule)

@@ -10,7 +10,7 @@ import (
 
 // advice returns the next step for a violation. lowest is the layer that causes it; see schemaCheck.violation.
 func (j *schemaCheck) advice(v schema.Violation, top chart.Part, lowest int) string {
-	// The key is wrong, not its value.
+	// extra is true if the schema rejects the key itself rather than its value.
 	extra := slices.Contains([]string{"additionalProperties", "propertyNames", "false"}, v.Keyword) &&
 		(len(v.Path) == 0 || !v.Path[len(v.Path)-1].IsIndex)
 	below := len(v.Path) > 0 && slices.ContainsFunc(top.Parts, func(p chart.Part) bool { return p.Name == v.Path[0].Key })

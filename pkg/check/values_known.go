@@ -24,7 +24,7 @@ type knownChart struct {
 	subcharts []knownChart
 }
 
-// knownOf returns the known for the root of a chart's values. It is computed once per chart.
+// knownOf returns the defaults and schemas at the root of a chart's values. It computes them once per chart.
 func (r *run) knownOf(loaded *chart.Chart) known {
 	compute := sync.OnceValue(func() known {
 		defaults, all, err := loaded.Defaults()
