@@ -2,23 +2,23 @@ package compare
 
 import "github.com/kubectl-apl/kubectl-apl/pkg/values"
 
-// Change says what the repo would do to a value of the cluster.
+// Change describes how syncing the repo would change a value or an object in the cluster.
 type Change string
 
-// The changes.
+// The kinds of change.
 const (
 	Added   Change = "added"
 	Removed Change = "removed"
 	Changed Change = "changed"
 )
 
-// Difference is one path at which the repo and the cluster differ, with what stands there on either side: a scalar, a whole list, or a map that
-// only one side has. Secrets are masked.
+// Difference is a path at which the repo and the cluster differ. Its values are scalars, whole lists, or maps that only
+// one side has. Secrets are masked.
 type Difference struct {
 	At     values.Path `json:"-"`
 	Path   string      `json:"path"`
 	Change Change      `json:"change"`
-	// Live is nil where Change is Added, Repo where it is Removed. Otherwise nil is a null.
+	// Live is nil if Change is Added, and Repo is nil if it is Removed. Otherwise nil means null.
 	Live any `json:"live"`
 	Repo any `json:"repo"`
 }
@@ -38,7 +38,7 @@ type differ struct {
 	found  []Difference
 }
 
-// maps compares two maps key by key. One whose keys are secrets is a value like any other.
+// maps compares two maps key by key. A nested map that is secret or has secret keys is compared as a single value.
 func (d *differ) maps(live, repo map[string]any, path values.Path) {
 	for _, key := range values.Keys(live, repo) {
 		before, inLive := live[key]

@@ -16,33 +16,33 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
-// The rules of what keeps objects from being compared.
+// Rule IDs of the findings that an object comparison reports.
 const (
-	// RuleRender: the chart is not at hand, or does not render with the values of the repo.
+	// RuleRender means that the chart cannot be loaded, or does not render with the repo's values.
 	RuleRender = "manifests-unknown"
-	// RuleObject: the cluster does not tell of an object, or does not take it.
+	// RuleObject means that an object cannot be read from the cluster, or that its dry run fails.
 	RuleObject = "object-unknown"
-	// RuleRandom: a field is another each time the chart is rendered.
+	// RuleRandom means that a field changes on every render.
 	RuleRandom = "object-random"
-	// RuleImmutable: a field differs that cannot be changed.
+	// RuleImmutable means that an immutable field differs.
 	RuleImmutable = "object-immutable"
-	// RuleDefinition: a CustomResourceDefinition would lose what its objects need.
+	// RuleDefinition means that a CustomResourceDefinition change would break existing objects.
 	RuleDefinition = "crd-breaking"
 )
 
-// Manifests compares the objects of apps: what the chart renders of the repo's values with what the cluster has.
+// Manifests renders each app's chart with the repo's values, and compares the objects with those in the cluster.
 type Manifests struct {
 	*Comparer
 	Cluster Cluster
-	// Kinds are those that the API server serves; they tell which objects live in namespaces.
+	// Kinds are the kinds that the API server serves. They determine which objects are namespaced.
 	Kinds []cluster.Kind
-	// Capabilities are what charts are rendered for.
+	// Capabilities are the Kubernetes and API versions used for rendering.
 	Capabilities cluster.Capabilities
-	// InstanceLabel is the key of the label in which Argo CD keeps whose an object is.
+	// InstanceLabel is the label key that Argo CD uses to track an object's Application.
 	InstanceLabel string
-	// Ignored is what Argo CD ignores for all Applications.
+	// Ignored holds the ignoreDifferences rules that apply to all Applications.
 	Ignored []argocd.Ignored
-	// ServerSide asks the API server what it would have once an object is applied, instead of predicting it.
+	// ServerSide uses a server-side dry run instead of predicting the result of an apply.
 	ServerSide bool
 }
 
@@ -84,7 +84,7 @@ func (c *Manifests) app(ctx context.Context, repo inventory.App, application *ar
 	return out, err
 }
 
-// app compares the rendered objects with the cluster's, and looks for those that only the cluster has.
+// app compares the rendered objects with the live ones, and finds the objects that exist only in the cluster.
 func (o *objects) app(ctx context.Context, out *App, r *reading, rendered []manifest.Object) error {
 	var apply []manifest.Object
 	have := map[manifest.ID]bool{}
@@ -137,7 +137,7 @@ func (o *objects) app(ctx context.Context, out *App, r *reading, rendered []mani
 	return nil
 }
 
-// immutable tells of fields that differ, and that no sync can change, or that take something from objects of a kind.
+// reportImmutable warns about a breaking CustomResourceDefinition change, or else about changed immutable fields.
 func (o *objects) immutable(r *reading, object *Object) {
 	if breaks := manifest.Breaking(object.ID, object.live, object.repo); object.Change == Changed && breaks != "" {
 		r.add(finding.Finding{Rule: RuleDefinition, Severity: finding.Warning, Message: o.texts.Hide(object.ID.String()) + ": " + breaks,
@@ -151,7 +151,7 @@ func (o *objects) immutable(r *reading, object *Object) {
 	}
 }
 
-// unknown tells which objects could not be compared, those of a kind together.
+// reportUnknown adds one finding for each kind that has objects that could not be compared.
 func (o *objects) unknown(r *reading, outcomes []outcome) {
 	type key struct{ group, kind string }
 	names, first := map[key][]string{}, map[key]error{}

@@ -10,13 +10,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// What stands for a secret. One that changes is marked as kubectl diff marks it, so that one sees that it does.
+// The masks for a secret that changes. kubectl diff marks changed secrets in the same way.
 const (
 	maskedBefore = redact.Mask + " (before)"
 	maskedAfter  = redact.Mask + " (after)"
 )
 
-// masker writes two trees without their secrets.
+// masker masks the secrets in the two trees of a comparison.
 type masker struct {
 	detector *secret.Detector
 	found    mask.Secrets
@@ -26,7 +26,7 @@ func newMasker(detector *secret.Detector, trees ...map[string]any) *masker {
 	return &masker{detector, mask.Find(detector, trees...)}
 }
 
-// path returns a path without secrets, as it stands in hits.
+// path returns path with its secret keys masked, which is the form that m.found uses.
 func (m *masker) path(path values.Path) values.Path {
 	out := slices.Clone(m.detector.MaskPath(path))
 	for i := range out {
@@ -35,12 +35,12 @@ func (m *masker) path(path values.Path) values.Path {
 	return out
 }
 
-// whole tells whether what stands at a path is a secret, or a map that has one for a key.
+// masksWhole reports whether the value at path is a secret, or a map with a secret key.
 func (m *masker) whole(path values.Path) bool {
 	return m.found.At(path) || len(m.found.Below(path.Key(redact.Mask))) > 0
 }
 
-// pair returns what may be shown of the two values at a path.
+// pair returns masked copies of the two values at path.
 func (m *masker) pair(path values.Path, change Change, live, repo any) (shownLive, shownRepo any) {
 	if change != Changed {
 		return m.side(path, live, side{}), m.side(path, repo, side{})
@@ -49,15 +49,16 @@ func (m *masker) pair(path values.Path, change Change, live, repo any) (shownLiv
 	return m.side(path, live, side{maskedBefore, repo, true, inRepo}), m.side(path, repo, side{maskedAfter, live, true, inLive})
 }
 
-// side is the other side of a value that is masked, and the mark for a secret that is another there. The zero side is none.
+// counterpart is the other side of the value being masked. The zero value means that there is no other side.
 type side struct {
 	mark    string
 	value   any
 	there   bool
-	secrets map[string]bool // all that the other side has
+	secrets map[string]bool // all secrets of the other side, as JSON
 }
 
-// side returns what may be shown of a value. A secret is marked where the other side has another at its place, or none there and it nowhere else.
+// masked returns a copy of v with its secrets masked. A secret gets other.mark if it changed: the other side has a
+// different value at the same path, or lacks both the path and the secret.
 func (m *masker) side(path values.Path, v any, other side) any {
 	if m.isSecret(path, v) {
 		if other.mark == "" || other.there && values.Equal(v, other.value) || !other.there && other.secrets[phrase.JSON(v)] {
@@ -92,7 +93,7 @@ func (m *masker) side(path values.Path, v any, other side) any {
 	return v
 }
 
-// isSecret tells whether a value is not to be shown at all.
+// isSecret reports whether v must be masked completely.
 func (m *masker) isSecret(path values.Path, v any) bool {
 	if v == nil {
 		return false

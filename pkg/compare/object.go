@@ -10,18 +10,19 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Object is an object that differs.
+// Object is a Kubernetes object that differs between the repo and the cluster.
 type Object struct {
 	manifest.ID
-	// Change is Added where the cluster does not have it, Removed where the repo does not.
+	// Change is Added if the cluster lacks the object, and Removed if the repo lacks it.
 	Change Change `json:"change"`
-	// Differences are where a Changed one differs. Lists are compared whole.
+	// Differences lists the differing fields if Change is Changed. Lists are compared whole.
 	Differences []Difference `json:"differences,omitempty"`
 
-	live, repo map[string]any // without secrets, nil where there is none
+	live, repo map[string]any // masked; nil if that side lacks the object
 }
 
-// object returns how the two forms of an object differ, without secrets, known ones wherever they are; nil where they do not. One that is nil is not there.
+// object compares two versions of an object, and returns nil if they are equal. A nil version means that the object is
+// absent. The result masks the secrets that it detects and every occurrence of the known ones.
 func (c *Comparer) object(id manifest.ID, live, repo map[string]any, known secret.Texts) *Object {
 	if live != nil && repo != nil && values.Equal(live, repo) {
 		return nil
@@ -54,15 +55,15 @@ func (c *Comparer) object(id manifest.ID, live, repo map[string]any, known secre
 	return out
 }
 
-// Relabelled tells whether an object differs in labels of its own alone that name the chart's version, as every object does after an upgrade. Those of
-// its pods are no such labels: they restart them.
+// Relabelled reports whether the object differs only in the metadata.labels that carry the chart or app version, as
+// most objects do after an upgrade. Pod template labels do not qualify, because changing them restarts the pods.
 func (o *Object) Relabelled() bool {
 	return o.Change == Changed && !slices.ContainsFunc(o.Differences, func(d Difference) bool {
 		return len(d.At) != 3 || d.At[0].Key != "metadata" || d.At[1].Key != "labels" || !slices.Contains([]string{"helm.sh/chart", "app.kubernetes.io/version", "chart"}, d.At[2].Key)
 	})
 }
 
-// immutable returns the fields that differ and cannot be changed.
+// immutable returns the immutable fields that differ.
 func (o *Object) immutable() []string {
 	if o == nil {
 		return nil
@@ -76,7 +77,7 @@ func (o *Object) immutable() []string {
 	return slices.Compact(fields)
 }
 
-// source returns how the chart of an app differs, or the options that it is rendered with: as an Application that has nothing else.
+// source compares the chart and the rendering options of two Applications. It ignores all their other fields.
 func (c *Comparer) source(live, repo *argocd.Application) *Object {
 	group, _, _ := strings.Cut(argocd.APIVersion, "/")
 	id := manifest.ID{Group: group, Kind: argocd.Kind, Namespace: repo.Namespace(), Name: repo.Name()}

@@ -16,40 +16,41 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
-// manager is the name by which Argo CD applies server-side.
+// manager is the field manager that Argo CD uses for server-side apply.
 const manager = "argocd-controller"
 
-// parallel bounds how many objects are asked for at once. The API server shares its attention by user.
+// parallel limits concurrent requests, because the API server divides its capacity among users.
 const parallel = 8
 
-// Cluster reads objects; cluster.Client does.
+// Cluster reads live objects. cluster.Client implements it.
 type Cluster interface {
-	// Live reads the object that has the apiVersion, kind, namespace and name of a tree. The error wraps one of package cluster's outcomes.
+	// Live returns the live object with the same apiVersion, kind, namespace and name as object. The error wraps a
+	// sentinel error of package cluster.
 	Live(ctx context.Context, object map[string]any) (map[string]any, error)
 	// ServerSideApply is only called for a dry run.
 	ServerSideApply(ctx context.Context, object map[string]any, options cluster.WriteOptions, force bool) (map[string]any, error)
 }
 
-// objects compares rendered objects with the cluster's, several at once.
+// objectComparer compares the rendered objects of one app with the live ones, concurrently.
 type objects struct {
 	*Manifests
 	application *argocd.Application
-	// random is what comes out otherwise each time the chart is rendered.
+	// random holds the fields and names that change on every render.
 	random  []manifest.Difference
 	ignored []*manifest.Ignore
-	// texts are secrets that values hold, and which templates can have put anywhere.
+	// texts are the secrets in the values. Templates can copy them into any field.
 	texts secret.Texts
 }
 
-// outcome is what came of one object; no more than its name where both sides have the same.
+// outcome is the result of comparing one object. Only id is set if both sides are equal.
 type outcome struct {
 	id      manifest.ID
 	differs *Object
 	unknown error
-	live    map[string]any // of one that only the cluster has
+	live    map[string]any // set for an object that exists only in the cluster
 }
 
-// compare returns an outcome for each of the rendered objects. The error is for a cluster that no longer answers.
+// compare returns an outcome for each rendered object. It fails only if the cluster is unreachable or ctx ends.
 func (o *objects) compare(ctx context.Context, rendered []manifest.Object) ([]outcome, error) {
 	out := make([]outcome, len(rendered))
 	return out, each(ctx, rendered, func(ctx context.Context, i int, r manifest.Object) (err error) {
@@ -60,7 +61,8 @@ func (o *objects) compare(ctx context.Context, rendered []manifest.Object) ([]ou
 	})
 }
 
-// each calls do for every item, several at once, until the cluster no longer answers or ctx ends. Other errors are do's own to keep.
+// each calls do for every item concurrently, and stops if the cluster is unreachable or ctx ends. It discards other
+// errors, so do must record them.
 func each[T any](ctx context.Context, items []T, do func(ctx context.Context, i int, item T) error) error {
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(parallel)
@@ -78,8 +80,8 @@ func each[T any](ctx context.Context, items []T, do func(ctx context.Context, i 
 	return nil
 }
 
-// onlyLive returns the objects that the Application has by its status, and that are not among those that were rendered. Those that are gone by now
-// are left out.
+// onlyLive returns the objects that the Application's status lists but the chart did not render. It omits objects that
+// no longer exist.
 func (o *objects) onlyLive(ctx context.Context, have map[manifest.ID]bool) ([]outcome, error) {
 	var left []argocd.Resource
 	for _, r := range o.application.Resources() {
@@ -109,7 +111,7 @@ func idOf(r argocd.Resource) manifest.ID {
 	return manifest.ID{Group: r.Group, Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}
 }
 
-// one compares an object; nil where nothing would change.
+// compareObject compares a rendered object with the live one. It returns nil if nothing would change.
 func (o *objects) one(ctx context.Context, r manifest.Object) (*Object, error) {
 	found, err := o.Cluster.Live(ctx, r.Tree)
 	switch {
@@ -132,7 +134,7 @@ func (o *objects) one(ctx context.Context, r manifest.Object) (*Object, error) {
 	applied, err := o.Cluster.ServerSideApply(ctx, desired, cluster.WriteOptions{Manager: manager, DryRun: true}, true)
 	if errors.Is(err, cluster.ErrRefused) {
 		if object, _ := predicted(); object.immutable() != nil {
-			return object, nil // which is why
+			return object, nil // the immutable field explains the refusal
 		}
 	}
 	if err != nil {
@@ -142,8 +144,8 @@ func (o *objects) one(ctx context.Context, r manifest.Object) (*Object, error) {
 	return o.object(r.ID, is, would, o.texts), nil
 }
 
-// marked returns the rendered object with the label by which Argo CD marks whose an object is, where the live one has it: it is set when a sync applies the
-// object.
+// withInstanceLabel returns the rendered object with Argo CD's tracking label, if the live object has the label for
+// this Application. Argo CD adds that label during a sync.
 func (o *objects) marked(rendered, live map[string]any) map[string]any {
 	metadata, _ := live["metadata"].(map[string]any)
 	labels, _ := metadata["labels"].(map[string]any)

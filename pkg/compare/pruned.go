@@ -8,10 +8,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// RulePruned is of what goes without being told to: a sync that prunes deletes an object that should stay.
+// RulePruned means that a sync with pruning would delete an object that should probably be kept.
 const RulePruned = "object-pruned"
 
-// pruned tells of objects that only the cluster has, and whose loss nobody may expect.
+// reportPruned warns about objects that exist only in the cluster and that are risky to prune.
 func (o *objects) pruned(r *reading, left []outcome, differ []Object) {
 	for _, l := range left {
 		if why := loss(l); why != "" {
@@ -28,7 +28,8 @@ func (o *objects) pruned(r *reading, left []outcome, differ []Object) {
 	}
 }
 
-// loss says why an object that the repo no longer has should not be pruned; "" where nothing is known against it, and where Argo CD leaves it.
+// pruneRisk returns why an object should not be pruned. It returns "" if there is no known risk, or if the object has
+// Prune=false.
 func loss(o outcome) string {
 	metadata, _ := o.live["metadata"].(map[string]any)
 	annotations, _ := metadata["annotations"].(map[string]any)

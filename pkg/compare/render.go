@@ -12,7 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
-// chart finds the chart of an Application.
+// chart locates and loads the chart of an Application.
 func (c *Manifests) chart(ctx context.Context, a *argocd.Application) (*chart.Chart, error) {
 	source, err := a.ChartSource()
 	if err != nil {
@@ -25,7 +25,7 @@ func (c *Manifests) chart(ctx context.Context, a *argocd.Application) (*chart.Ch
 	return located.LoadFor(c.Helm)
 }
 
-// render returns the objects of a chart, each with its namespace, and what of them is random.
+// render renders a chart twice. It returns the objects, and the fields that differ between the two renderings.
 func (c *Manifests) render(ctx context.Context, loaded *chart.Chart, in chart.Rendering) (out []manifest.Object, random []manifest.Difference, err error) {
 	var texts [2][]manifest.Text
 	for i := range texts {
@@ -51,12 +51,13 @@ func (c *Manifests) render(ctx context.Context, loaded *chart.Chart, in chart.Re
 	return out, random, nil
 }
 
-// placed returns a rendered object where Argo CD puts it: in the app's namespace unless it names one, and in none where its kind knows none.
+// withNamespace sets an object's namespace as Argo CD does: it defaults to the app's namespace, and is removed for
+// cluster-scoped kinds.
 func (o *objects) placed(object manifest.Object, namespace string) manifest.Object {
 	i := slices.IndexFunc(o.Kinds, func(k cluster.Kind) bool { return k.Group == object.ID.Group && k.Kind == object.ID.Kind })
 	switch {
 	case i < 0:
-		return object // the cluster will say that it does not serve it
+		return object // reading it will fail, because the kind is not served
 	case !o.Kinds[i].Namespaced:
 		namespace = ""
 	case object.ID.Namespace != "":

@@ -17,32 +17,32 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Result says how an app of the repo compares with the cluster's.
+// Result is the outcome of comparing an app in the repo with the cluster.
 type Result string
 
-// The results.
+// The possible results.
 const (
 	Same    Result = "same"
 	Differs Result = "differs"
-	// New: the cluster has no Application of the app yet, and the repo has one.
+	// New means that the repo has an Application for the app and the cluster does not.
 	New Result = "new"
-	// Unknown: it could not be compared; the findings say why.
+	// Unknown means that the app could not be compared. The findings give the reason.
 	Unknown Result = "unknown"
 )
 
-// The versioned names of the report, as machines read it.
+// The apiVersion and kind of a Report.
 const (
 	APIVersion = "kubectl-apl/v1"
 	Kind       = "DiffReport"
 )
 
-// Report is how apps of the repo compare with the cluster's.
+// Report is the result of comparing the repo's apps with the cluster.
 type Report struct {
 	APIVersion string  `json:"apiVersion"`
 	Kind       string  `json:"kind"`
 	Apps       []App   `json:"apps"`
 	Summary    Summary `json:"summary"`
-	// OnlyLive are apps of the platform that the cluster has and the repo has not; nil where apps were named.
+	// OnlyLive lists the platform apps that exist only in the cluster. It is nil if Input.Apps is set.
 	OnlyLive []string `json:"onlyLive,omitempty"`
 }
 
@@ -54,38 +54,39 @@ type Summary struct {
 	Unknown int `json:"unknown"`
 }
 
-// App is how one app compares.
+// App is the result of comparing one app.
 type App struct {
 	App    string `json:"app"`
 	Result Result `json:"result"`
-	// Values are where its values differ.
+	// Values lists the differences in the app's values.
 	Values []Difference `json:"values,omitempty"`
-	// Objects are those that differ, where objects are compared. Else it can be the Application, with its chart's source alone. OnlyLive are those that the cluster has of the app and the repo has not.
+	// Objects lists the objects that differ. When only values are compared, it holds at most the Application, reduced to
+	// its chart source. OnlyLive lists the app's objects that exist only in the cluster.
 	Objects  []Object `json:"objects,omitempty"`
 	OnlyLive []string `json:"onlyLive,omitempty"`
-	// Hooks are how many objects were left out, since Argo CD makes them while it syncs alone.
+	// Hooks counts the objects that were skipped because Argo CD creates them only during a sync.
 	Hooks    int               `json:"hooks,omitempty"`
 	Findings []finding.Finding `json:"findings,omitempty"`
 }
 
-// Clean tells whether nothing differs, and nothing is left that could.
+// Clean reports whether every app has the result Same.
 func (r *Report) Clean() bool { return len(r.Apps) == r.Summary.Same }
 
-// Input is what is compared.
+// Input holds the repo and the live Applications that Run compares.
 type Input struct {
 	Repo inventory.Repo
-	// Apps are those to compare; nil means all of the repo that Config does not exclude.
+	// Apps selects the apps to compare. Nil selects all apps of the repo that Config does not exclude.
 	Apps   []app.ID
 	Config *config.Config
 	// Live are the cluster's Applications in Argo CD's namespace.
 	Live []*argocd.Application
-	// Manifests compares objects instead of values; nil compares values.
+	// Manifests, if not nil, compares objects instead of values.
 	Manifests *Manifests
-	// Progress is told how far it is; nil is fine.
+	// Progress, if not nil, is called before each app is compared.
 	Progress func(done, total int)
 }
 
-// Run compares apps, one after the other. The error is for a cluster, or a clone, that cannot be read.
+// Run compares the apps one at a time. It returns an error if the cluster or the clone cannot be read.
 func (c *Comparer) Run(ctx context.Context, in Input) (*Report, error) {
 	report := &Report{APIVersion: APIVersion, Kind: Kind, Apps: []App{}}
 	live := map[app.ID][]*argocd.Application{}
@@ -101,7 +102,7 @@ func (c *Comparer) Run(ctx context.Context, in Input) (*Report, error) {
 		ids = in.Repo.Apps()
 		for id := range live {
 			if !slices.Contains(ids, id) && slices.Contains(in.Repo.Files, layout.ApplicationFile(id)) {
-				ids = append(ids, id) // its value files are gone, and its Application wants them
+				ids = append(ids, id) // the repo has its Application but no value files
 			}
 		}
 		slices.SortFunc(ids, app.Compare)
@@ -121,7 +122,7 @@ func (c *Comparer) Run(ctx context.Context, in Input) (*Report, error) {
 	return report, nil
 }
 
-// onlyLive returns the apps that the repo has not, less -artifacts releases, whose objects are manifests there.
+// onlyLive returns the apps that the repo lacks. It skips -artifacts releases, which the repo stores as manifests.
 func onlyLive(ids []app.ID, live map[app.ID][]*argocd.Application, excluded func(app.ID) bool) []string {
 	var out []string
 	for id := range live {
@@ -165,7 +166,7 @@ func (c *Comparer) app(ctx context.Context, in Input, id app.ID, live []*argocd.
 		return fail("identity-twice", fmt.Sprintf("%d live Applications deploy it: %s and %s",
 			len(live), live[0].Name(), live[1].Name()), "keep the one that deploys to this cluster")
 	case len(live) == 0 && a.Application == nil:
-		out.Result = Same // its values wait for an app that neither side has
+		out.Result = Same // only value files exist; neither side has an Application
 		return out, nil
 	case len(live) == 0:
 		out.Result = New

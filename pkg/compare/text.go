@@ -11,15 +11,16 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Text is one thing as both sides have it, as YAML without secrets, for programs that compare texts. A side that does not have it is empty.
+// Text holds the live and repo versions of an object or of an app's values as masked YAML, for diff programs. A missing
+// version is empty.
 type Text struct {
-	// Name is what people call it, File a name for a file.
+	// Name is the display name, and File is a valid file name.
 	Name, File string
 	Live, Repo string
 }
 
-// Texts returns what differs: of values no more than that, below the keys that lead there, lists whole; of objects the whole object, but for
-// those that are Relabelled.
+// Texts returns a Text for each app whose values differ, and for each differing object that is not Relabelled. Values
+// are reduced to the differing paths, with whole lists. Objects are complete.
 func (r *Report) Texts() ([]Text, error) {
 	var out []Text
 	add := func(name, file string, live, repo map[string]any) error {
@@ -59,14 +60,15 @@ func (r *Report) Texts() ([]Text, error) {
 	return out, nil
 }
 
-// More tells whether something differs that is not among the texts: objects that only the cluster has, or that are Relabelled.
+// More reports whether there are differences that Texts omits: objects that exist only in the cluster, or that are
+// Relabelled.
 func (r *Report) More() bool {
 	return slices.ContainsFunc(r.Apps, func(a App) bool {
 		return len(a.OnlyLive) > 0 || slices.ContainsFunc(a.Objects, func(o Object) bool { return o.Relabelled() })
 	})
 }
 
-// trees returns what differs as two trees.
+// trees builds a tree of the differing values for each side.
 func trees(differences []Difference) (live, repo map[string]any) {
 	live, repo = map[string]any{}, map[string]any{}
 	for _, d := range differences {
@@ -80,8 +82,8 @@ func trees(differences []Difference) (live, repo map[string]any) {
 	return live, repo
 }
 
-// fileName is a name for the file of an object, as kubectl diff gives it, less the version. What some file system does not take is spelled out, such as
-// the colon of system:node.
+// fileName names an object's file as kubectl diff does, but without the version. It escapes characters that some file
+// systems reject, such as the colon in system:node.
 func fileName(id manifest.ID) string {
 	var parts []string
 	for _, part := range []string{id.Group, id.Kind, id.Namespace, id.Name} {

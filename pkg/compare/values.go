@@ -1,6 +1,6 @@
-// Package compare owns the question where the repo and the cluster differ: in the values of an app, path by path, and in its objects. What it
-// returns is fit to be seen: secrets are masked, so that one can see that they change, and what cannot be compared is a finding, never equal. It
-// changes nothing on either side.
+// Package compare finds the differences between a values repo and a cluster, in each app's values or in its rendered
+// objects. It modifies neither side. Results are safe to print: secrets are masked, and changed secrets are marked.
+// Anything that cannot be compared is reported as a finding, never as equal.
 package compare
 
 import (
@@ -22,49 +22,51 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// The rules of what keeps an app from being compared.
+// Rule IDs of the findings that prevent an app from being compared.
 const (
-	// RuleUnsynced: Argo CD has applied nothing of the app yet, so that it has no values in the cluster.
+	// RuleUnsynced means that Argo CD has not synced the app yet, so it has no live values.
 	RuleUnsynced = "live-not-synced"
-	// RuleCommit: the cluster has the values of a commit that the clone does not have.
+	// RuleCommit means that the value files of the synced commit cannot be read from the clone.
 	RuleCommit = "live-commit-missing"
 )
 
-// Commits reads files of commits; gitrepo.Repo does. The error wraps gitrepo.ErrNoCommit where the clone does not have the commit.
+// Commits reads files from git commits. gitrepo.Repo implements it. The error wraps gitrepo.ErrNoCommit if the clone
+// lacks the commit.
 type Commits interface {
 	FileAt(ctx context.Context, commit, path string) (data []byte, found bool, err error)
 }
 
-// Comparer compares apps. It is not for use by more than one goroutine at a time.
+// Comparer compares apps. It is not safe for concurrent use.
 type Comparer struct {
-	// Detector finds the secrets that are masked.
+	// Detector finds the secrets to mask.
 	Detector *secret.Detector
-	// Commits is the clone of the values repo, for apps whose values are in git already; nil where the repo is in no git repository.
+	// Commits reads the synced values of migrated apps. It is nil if the values repo is not a git clone.
 	Commits Commits
-	// Releases reads the Helm release of an app whose Application holds no values; nil without a cluster.
+	// Releases reads the Helm release of an Application without values. It is nil if there is no cluster.
 	Releases live.Releases
-	// Charts finds value files that are not in the values repo; nil where no charts are at hand.
+	// Charts finds value files outside the values repo. It is nil if no charts are available.
 	Charts live.Charts
-	// Helm is the major version that reads the live values and renders; "" is 3.
+	// Helm is the major version of Helm used to parse values and render charts. The default is 3.
 	Helm helm.Major
 }
 
-// Values is how the values of an app differ.
+// Values is the result of comparing the values of one app.
 type Values struct {
 	// Differences are sorted by path.
 	Differences []Difference
-	// Source is how the chart differs, or the options that it is rendered with; nil where they do not, or the repo has no Application of the app.
+	// Source holds the differences in the chart or its rendering options. It is nil if there are none, or if the repo has
+	// no Application for the app.
 	Source *Object
-	// Findings of severity error say why the values cannot be compared, or not all of them; others what is to be known of the live ones.
+	// Findings holds the errors that prevented the comparison, and warnings about the live values.
 	Findings []finding.Finding
 }
 
-// Compared tells whether the values could be compared at all.
+// Compared reports whether the values could be compared.
 func (v Values) Compared() bool { return !finding.HasError(v.Findings) }
 
-// Values tells at which paths the values that the repo gives an app differ from those that it has in the cluster. Values are those that people and
-// the platform supply; the chart's defaults are on neither side. What says the same to Helm is no difference, and lists are compared whole. The error
-// is for a cluster, or a clone, that cannot be read.
+// Values compares an app's user-supplied values in the repo with its live values. Chart defaults are not included.
+// Values that Helm treats alike are equal, and lists are compared whole. Values returns an error if the cluster or the
+// clone cannot be read.
 func (c *Comparer) Values(ctx context.Context, repo inventory.App, application *argocd.Application) (Values, error) {
 	r := &reading{Comparer: c, id: repo.ID}
 	doc, err := r.live(ctx, application)
@@ -83,7 +85,7 @@ func (c *Comparer) Values(ctx context.Context, repo inventory.App, application *
 	return out, nil
 }
 
-// repo tells why the two value files of the repo are not what its Application would give the app.
+// checkRepo adds an error if a value file is missing, or if the repo's Application does not read exactly those files.
 func (r *reading) repo(repo inventory.App) {
 	if repo.Application != nil {
 		if _, reads := repo.Application.InNewForm(); !reads {
@@ -102,12 +104,12 @@ func (r *reading) repo(repo inventory.App) {
 	}
 }
 
-// reading is the reading of one app's live values.
+// appReader reads the live values of one app and collects findings.
 type reading struct {
 	*Comparer
 	id       app.ID
 	findings []finding.Finding
-	// applied is the Application whose values are the live ones.
+	// applied is the Application that supplies the live values.
 	applied *argocd.Application
 }
 
@@ -116,7 +118,8 @@ func (r *reading) add(f finding.Finding) {
 	r.findings = append(r.findings, f)
 }
 
-// ofLive keeps what there is to say of live values. Most warnings are for those who move them; here one matters: that they are of an old Helm release.
+// addLive keeps the errors about live values, and the warning that they come from an old Helm release. Other warnings
+// matter only to a migration.
 func (r *reading) ofLive(f finding.Finding) {
 	if f.Severity == finding.Error || f.Rule == live.RuleRelease {
 		r.add(f)
@@ -127,8 +130,8 @@ func (r *reading) fail(rule, message, next string) {
 	r.add(finding.Finding{Rule: rule, Severity: finding.Error, Message: message, Next: next})
 }
 
-// live reads the live values; nil where they cannot be told, which is a finding then. Those of an Application that reads its values from git are what
-// Argo CD applied last, which can be an older form of it, with the values inline.
+// live returns the live values. If they are unknown, it adds a finding and returns nil. For an Application that reads
+// its values from git, it uses the source that Argo CD last synced, which can still have inline values.
 func (r *reading) live(ctx context.Context, application *argocd.Application) (*values.Document, error) {
 	r.applied = application
 	doc, err := r.inline(ctx, application)
@@ -148,7 +151,7 @@ func (r *reading) live(ctx context.Context, application *argocd.Application) (*v
 	return r.atCommit(ctx, deployed.Commit)
 }
 
-// inline reads the values that an Application holds, or its Helm release. The error is live.ErrInRepo where git has them.
+// inline reads the values from an Application or its Helm release. It returns live.ErrInRepo if they are in git.
 func (r *reading) inline(ctx context.Context, application *argocd.Application) (*values.Document, error) {
 	places := live.Places{Application: application, Charts: r.Charts}
 	doc, err := live.Reader{
@@ -167,7 +170,7 @@ func (r *reading) inline(ctx context.Context, application *argocd.Application) (
 	return doc, err
 }
 
-// atCommit reads the two value files as a commit of the clone has them.
+// atCommit reads and merges the two value files of a commit in the clone.
 func (r *reading) atCommit(ctx context.Context, commit string) (*values.Document, error) {
 	const fetch = "run git fetch, and check that --repo is the repo that Argo CD syncs"
 	if r.Commits == nil {
