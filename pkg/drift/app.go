@@ -14,17 +14,17 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// user is an app's values, as both charts take them.
+// appCheck checks the value files of one app against both charts.
 type user struct {
 	*comparison
 	app             App
 	managed, custom *values.Document
-	was, is         judged // both files, by both charts
+	was, is         judged // the merged files, validated by the old and the new chart
 	findings        []finding.Finding
-	refused         []values.Path // what custom-breaks is about
+	refused         []values.Path // paths already reported as custom-breaks
 }
 
-// app looks at what the upgrade does to the files of an app.
+// app reports how the upgrade affects an app's value files.
 func (c *comparison) app(ctx context.Context, a App) AppReport {
 	u := &user{comparison: c, app: a}
 	if u.read() {
@@ -33,7 +33,7 @@ func (c *comparison) app(ctx context.Context, a App) AppReport {
 	} else {
 		c.usage.incomplete = true
 	}
-	if a.Managed.Data == nil && a.Custom.Data == nil { // not migrated: its values are elsewhere
+	if a.Managed.Data == nil && a.Custom.Data == nil { // not migrated, so its values are not in the repo
 		c.usage.incomplete = true
 	}
 	sortFindings(u.findings)
@@ -45,7 +45,7 @@ func (u *user) add(f finding.Finding) {
 	u.findings = append(u.findings, f)
 }
 
-// read reads both files, and tells whether they could be read.
+// read parses both files and reports whether that succeeded.
 func (u *user) read() bool {
 	ok := true
 	for _, layer := range []struct {
@@ -67,10 +67,10 @@ func (u *user) read() bool {
 	return ok
 }
 
-// judged is what a chart makes of values.
+// validation is the result of coalescing values with a chart and validating them against its schemas.
 type judged struct {
 	tree   map[string]any
-	part   chart.Part // with the subcharts that are on
+	part   chart.Part // includes only the enabled subcharts
 	report schema.ChartReport
 	err    error
 }
@@ -83,7 +83,8 @@ func (c *comparison) by(ctx context.Context, f *face, supplied map[string]any) j
 	return judged{tree: tree, part: part, report: c.in.Schemas.ForChart(ctx, check.Schemas(part), tree)}
 }
 
-// judge puts the values to both charts, and tells what the new one alone refuses, against the layer that brings it.
+// checkSchemas validates the values against both charts. It reports each violation that only the new chart has, in the
+// file that causes it.
 func (u *user) judge(ctx context.Context) {
 	supplied := values.Merge(u.managed.Values, u.custom.Values)
 	u.was, u.is = u.by(ctx, u.before, supplied), u.by(ctx, u.after, supplied)
@@ -110,9 +111,9 @@ func (u *user) judge(ctx context.Context) {
 		if has(before.report.Violations, v) {
 			continue
 		}
-		switch missing := v.Keyword == "required"; { // which whoever has custom values can set
+		switch missing := v.Keyword == "required"; { // the custom file can supply a missing key
 		case !missing && has(alone.report.Violations, v):
-			// The chart refuses itself, and that is told.
+			// The chart's own defaults are invalid, which checkOwnDefaults reports.
 		case !missing && has(managed.report.Violations, v):
 			u.violation("managed-breaks", finding.Warning, u.managed, v, "run kubectl apl reconcile for the new version")
 		default:
@@ -126,7 +127,7 @@ func (u *user) judge(ctx context.Context) {
 	}
 }
 
-// unmergeable tells that the new chart cannot take the values at all: they have something else than a map for a subchart.
+// unmergeable reports that the values cannot be coalesced with the new chart, because a subchart's key is not a map.
 func (u *user) unmergeable(err error) {
 	f := finding.Finding{Rule: "custom-breaks", Severity: finding.Error, File: u.app.Custom.Path,
 		Message: "the new chart rejects the values: " + err.Error(), Next: "fix them before upgrading"}
@@ -139,7 +140,6 @@ func (u *user) unmergeable(err error) {
 	u.add(f)
 }
 
-// has tells whether a violation is one of a list.
 func has(list []schema.Violation, v schema.Violation) bool {
 	return slices.ContainsFunc(list, func(w schema.Violation) bool {
 		return v.Keyword == w.Keyword && v.Path.Compare(w.Path) == 0 && slices.EqualFunc(v.Near, w.Near, func(a, b values.Path) bool { return a.Compare(b) == 0 })
@@ -156,7 +156,7 @@ func (u *user) violation(rule string, severity finding.Severity, in *values.Docu
 	u.add(f)
 }
 
-// place says where in a document a path stands.
+// place sets the file, path and position of a finding.
 func (u *user) place(f *finding.Finding, in *values.Document, path values.Path) {
 	f.File, f.Path = in.Name, u.after.shown(path)
 	f.Line, f.Column = in.Position(path)

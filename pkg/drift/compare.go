@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// Compare looks at what an upgrade does. It returns an error where a chart's own values cannot be computed, or the version of Kubernetes is none, and
-// that of ctx when it ends.
+// Compare reports the effects of upgrading from in.Old to in.New. It returns an error if a chart's defaults cannot be
+// computed, if in.KubeVersion is invalid, or if ctx ends.
 func Compare(ctx context.Context, in Input) (*Report, error) {
 	before, err := newFace(ctx, in.Old, in.Schemas, in.Secrets)
 	if err != nil {
@@ -34,13 +34,13 @@ func Compare(ctx context.Context, in Input) (*Report, error) {
 	}
 	c.crds()
 	if err := ctx.Err(); err != nil {
-		return nil, err // schemas that did not judge are not to be taken for bad ones
+		return nil, err // an interrupted validation must not be reported as a broken schema
 	}
 	c.conclude()
 	return c.report, nil
 }
 
-// comparison is what Compare works on.
+// comparison holds the state of one call of Compare.
 type comparison struct {
 	in            Input
 	before, after *face
@@ -51,7 +51,7 @@ type comparison struct {
 
 func (c *comparison) add(f finding.Finding) { c.report.Findings = append(c.report.Findings, f) }
 
-// conclude gives the verdict.
+// conclude sorts the report and sets its verdict.
 func (c *comparison) conclude() {
 	r := c.report
 	sortFindings(r.Findings)
@@ -84,7 +84,7 @@ func (s Side) empty() bool { return s.Keys == 0 && s.Defaults == 0 && s.CRDs == 
 
 func sortFindings(list []finding.Finding) { slices.SortFunc(list, finding.Compare) }
 
-// kubernetes looks at the versions of Kubernetes that both charts take.
+// checkKubeVersion checks the new chart's kubeVersion against the cluster's version, or else against the old chart's.
 func (c *comparison) kubernetes() error {
 	const rule = "chart-kube-version"
 	old, new := c.in.Old.Chart, c.in.New.Chart

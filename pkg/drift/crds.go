@@ -12,7 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// crds compares what lies in crds/ of both charts and of their subcharts, which Argo CD applies.
+// crds compares the crds/ folders of both charts and their subcharts. Argo CD applies those files.
 func (c *comparison) crds() {
 	before, after := crdTexts(c.in.Old.Chart), crdTexts(c.in.New.Chart)
 	for _, side := range []struct {
@@ -32,7 +32,7 @@ func (c *comparison) crds() {
 		return
 	}
 	c.crdsDiffer = len(differences) > 0
-	installed, _ := manifest.Compare(slices.DeleteFunc(before, c.disabled), nil) // they were read above
+	installed, _ := manifest.Compare(slices.DeleteFunc(before, c.disabled), nil) // parsed without error above
 	for _, d := range differences {
 		if d.Breaking == "" {
 			continue
@@ -50,7 +50,7 @@ func (c *comparison) crds() {
 	}
 }
 
-// disabled reports whether a file in crds/ of the old chart belongs to a subchart that nobody enables.
+// disabled reports whether a file in the old chart's crds/ belongs to a subchart that is never enabled.
 func (c *comparison) disabled(file manifest.Text) bool {
 	var at values.Path
 	parent := c.before.part
@@ -68,7 +68,7 @@ func (c *comparison) disabled(file manifest.Text) bool {
 	return !c.usage.installs(at)
 }
 
-// plain returns the innermost words of an error that are fit to be shown.
+// safeError returns err if it is safe to print, and a generic error otherwise.
 func plain(err error) error {
 	if errors.Is(err, manifest.ErrObject) {
 		return err // it names the file, and quotes nothing

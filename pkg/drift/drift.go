@@ -1,8 +1,10 @@
-// Package drift owns what the upgrade of a chart does to values: which keys of its interface came, went or changed, and which files of a values
-// repo break or lose their effect. It renders nothing, and reads no disk, network or cluster: it takes charts and texts.
+// Package drift reports how a chart upgrade affects values: which keys were added, removed or changed, and which value
+// files of a repo break or lose their effect. It works on loaded charts and file contents. It renders nothing, and does
+// not access the disk, the network or a cluster.
 //
-// The interface of a chart is its values.schema.json, those of its subcharts under their keys, and its values.yaml where there is none. What the
-// files do is judged as Helm judges values: coalesced with the chart's (pkg/chart), and put to the schemas (pkg/schema).
+// A chart's interface is its values.schema.json, or its values.yaml if it has no schema, plus the interfaces of its
+// subcharts under their keys. Value files are checked as Helm checks them: they are coalesced with the chart's defaults
+// (pkg/chart) and validated against the schemas (pkg/schema).
 package drift
 
 import (
@@ -13,21 +15,21 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
-// Input is what a report is made from.
+// Input holds the charts and the value files that Compare checks.
 type Input struct {
 	Old, New Source
-	// Apps are those that use the chart, of a values repo if there is one.
+	// Repo reports whether a values repo was read. Apps are the apps that use the chart.
 	Repo bool
 	Apps []App
-	// Unread is what is to be told of files that could not be looked at; see Users.
+	// Unread holds the findings about unreadable files, as Users returns them.
 	Unread []finding.Finding
-	// KubeVersion is the version of Kubernetes that the new chart is to run on, "" when nobody said.
+	// KubeVersion is the Kubernetes version that the new chart will run on, or "" if it is unknown.
 	KubeVersion string
 	Schemas     *schema.Cache
 	Secrets     *secret.Detector
 }
 
-// Source is a chart, and how the report names where it is from.
+// Source is a chart and the origin that the report shows for it.
 type Source struct {
 	Chart  *chart.Chart
 	Origin string
@@ -39,52 +41,53 @@ type App struct {
 	Managed, Custom File
 }
 
-// File is the text of a value file; Data is nil where there is none.
+// File is a value file. Data is nil if the file does not exist.
 type File struct {
 	Path string
 	Data []byte
 }
 
-// Verdict says in a word what an upgrade comes to.
+// Verdict is the overall result of a comparison.
 type Verdict string
 
-// The verdicts.
+// The possible verdicts.
 const (
-	// Breaking: the new chart rejects values of the repo's apps, or can reject values where no app was checked; or
-	// something could not be looked at.
+	// Breaking means that the new chart rejects an app's values, may reject values that were not checked, or that some
+	// input could not be read.
 	Breaking Verdict = "breaking"
-	// Compatible: something is other, and nothing breaks.
+	// Compatible means that the charts differ, but nothing breaks.
 	Compatible Verdict = "compatible"
-	// Same: nothing is other, of what was compared.
+	// Same means that no difference was found.
 	Same Verdict = "same"
-	// Nothing: neither chart has anything to compare, which is no proof of anything.
+	// Nothing means that neither chart has a schema, defaults or CRDs. It does not show that the upgrade is safe.
 	Nothing Verdict = "nothing-to-compare"
 )
 
-// Report is what an upgrade does. Values of files are not in it; defaults of charts are shortened, and masked where they are secret.
+// Report describes the effects of an upgrade. It contains no values from value files. Chart defaults are shortened, and
+// secret ones are masked.
 type Report struct {
 	Verdict  Verdict           `json:"verdict"`
 	Old      Side              `json:"old"`
 	New      Side              `json:"new"`
-	Changes  []Change          `json:"changes"`  // of the interface, sorted by path
-	Cut      bool              `json:"cut"`      // some are left out for their number, others before those that break
-	Findings []finding.Finding `json:"findings"` // about the charts, and about files that could not be looked at
-	Repo     bool              `json:"repo"`     // a values repo was looked at
-	Apps     []AppReport       `json:"apps"`     // sorted by identity
+	Changes  []Change          `json:"changes"`  // changes of the interface, sorted by path
+	Cut      bool              `json:"cut"`      // Changes was truncated; non-breaking changes are dropped first
+	Findings []finding.Finding `json:"findings"` // about the charts and about unreadable files
+	Repo     bool              `json:"repo"`     // a values repo was read
+	Apps     []AppReport       `json:"apps"`     // sorted by app ID
 }
 
-// Side is one of both charts, and over how much of it was looked.
+// Side describes one of the two charts, and how much of it was compared.
 type Side struct {
 	Name        string   `json:"name"` // name and version
 	Origin      string   `json:"origin"`
-	Schemas     []string `json:"schemas"`  // the charts that have a schema which was used: "web", "web/db"
-	Keys        int      `json:"keys"`     // that they know
-	Defaults    int      `json:"defaults"` // leaves of the chart's own values, and of its subcharts'
+	Schemas     []string `json:"schemas"`  // the charts whose schema was used, such as "web" and "web/db"
+	Keys        int      `json:"keys"`     // keys that those schemas define
+	Defaults    int      `json:"defaults"` // leaf values in the defaults, including those of subcharts
 	CRDs        int      `json:"crds"`     // files in crds/
 	KubeVersion string   `json:"kubeVersion,omitempty"`
 }
 
-// Change is one change of the interface.
+// Change is one change of a chart's interface.
 type Change struct {
 	Path     string `json:"path"`
 	Kind     Kind   `json:"kind"`
@@ -92,12 +95,12 @@ type Change struct {
 	Old      string `json:"old,omitempty"`
 	New      string `json:"new,omitempty"`
 	Breaking bool   `json:"breaking"`
-	// Unknown tells that nobody can tell whether values break; it counts as breaking.
+	// Unknown means that the change may or may not break values. It counts as breaking.
 	Unknown bool   `json:"unknown,omitempty"`
 	Text    string `json:"text"`
 }
 
-// Kind says how a key has changed: those of pkg/schema, and two more.
+// Kind classifies a Change. It extends the kinds of pkg/schema.
 type Kind string
 
 // The kinds of changes.
@@ -108,31 +111,31 @@ const (
 	Widened  = Kind(schema.Widened)
 	Retyped  = Kind(schema.Retyped)
 	Changed  = Kind(schema.Changed)
-	// Default: the chart's own values have another value.
+	// Default means that a default value was added, removed or changed.
 	Default Kind = "default"
-	// Checked: a chart or subchart has a schema now, or none any more.
+	// Checked means that a chart or subchart gained or lost its schema.
 	Checked Kind = "checked"
-	// Version: a subchart is of another version.
+	// Version means that a subchart's version changed.
 	Version Kind = "version"
 )
 
-// AppReport is what the upgrade does to the files of an app.
+// AppReport holds the findings about one app's value files.
 type AppReport struct {
 	App      string            `json:"app"`
-	Findings []finding.Finding `json:"findings"` // sorted by place
+	Findings []finding.Finding `json:"findings"` // sorted by position
 }
 
-// Broken tells whether the upgrade breaks something, or whether that cannot be told.
+// Broken reports whether the upgrade breaks something, or whether there was nothing to compare.
 func (r *Report) Broken() bool { return r.Verdict == Breaking || r.Verdict == Nothing }
 
-// The rules of findings about keys, for formats that know findings alone.
+// Rule IDs under which All reports changes, for output formats that support only findings.
 const (
 	ruleKeyGone     = "chart-key-gone"
 	ruleKeyNarrowed = "chart-key-narrowed"
 )
 
-// All returns everything that the report finds as findings, sorted: those about the charts, about files, and of the changes those that break,
-// and keys that went.
+// All returns the report as a sorted list of findings: those about the charts and the value files, and one for each
+// breaking change or removed key.
 func (r *Report) All() []finding.Finding {
 	var out []finding.Finding
 	out = append(out, r.Findings...)

@@ -10,16 +10,16 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// effects tells which custom values do something else with the new chart, or nothing.
+// effects reports the custom values whose effect changes with the new chart.
 func (u *user) effects() {
-	// What templates see without the custom file; where that cannot be computed, nothing is droppable.
+	// The effective values without the custom file. If they cannot be computed, no key is reported as droppable.
 	oldBase, _, _ := u.in.Old.Chart.Judged(u.managed.Values)
 	newBase, _, _ := u.in.New.Chart.Judged(u.managed.Values)
 	told := map[string]bool{}
 	for _, leaf := range values.Leaves(u.custom.Values, nil) {
 		path := leaf.Path
 		if len(path) == 0 || slices.ContainsFunc(u.refused, func(r values.Path) bool { return path.HasPrefix(r) || r.HasPrefix(path) }) {
-			continue // there are none, or it is told already
+			continue // the file is empty, or the path is already reported
 		}
 		if leaf.Value == nil && u.null(path) {
 			continue
@@ -42,7 +42,8 @@ func (u *user) effect(rule string, severity finding.Severity, path values.Path, 
 	u.add(f)
 }
 
-// null tells of a null that has removed a default of the old chart, and is seen by the templates of the new one, which has no such default.
+// reportNull warns if a null removed a default of the old chart, but reaches the templates of the new chart, which has
+// no such default. It reports whether it warned.
 func (u *user) null(path values.Path) bool {
 	if u.was.err != nil || u.is.err != nil {
 		return false
@@ -60,8 +61,8 @@ func (u *user) null(path values.Path) bool {
 	return true
 }
 
-// retyped tells of a value that is of the kind that the old chart's own was, where the new chart's is another and no schema says what it takes: once for
-// the highest key.
+// reportRetyped warns if a value has the type of the old default, the new default has another type, and no schema
+// covers it. It warns once, for the topmost key, and reports whether path is affected.
 func (u *user) retyped(path values.Path, told map[string]bool) bool {
 	for n := range path {
 		at := path[:n+1]
@@ -84,7 +85,8 @@ func (u *user) retyped(path values.Path, told map[string]bool) bool {
 	return false
 }
 
-// unknown tells of a value that one of both charts does not know, once for the highest key that it is about.
+// reportUnknown adds a finding for a key that one or both charts do not use. It adds one finding, for the topmost key,
+// and reports whether path is affected.
 func (u *user) unknown(path values.Path, told map[string]bool) bool {
 	knew, knows := u.before.knows(path), u.after.knows(path)
 	if knew && knows {
@@ -111,7 +113,8 @@ func (u *user) unknown(path values.Path, told map[string]bool) bool {
 	return true
 }
 
-// instead suggests what is meant by a key that is not known: one of the same name that is new elsewhere, or one nearly of that name beside it.
+// suggest proposes a replacement for an unknown key: a new key with the same name under another parent, or a sibling
+// with a similar name. If there is none, it returns fallback.
 func (u *user) instead(path values.Path, otherwise string) string {
 	last := path[len(path)-1]
 	if last.IsIndex {
@@ -140,7 +143,7 @@ func (u *user) instead(path values.Path, otherwise string) string {
 	return otherwise
 }
 
-// all returns all keys that a chart knows by name: those of its schemas and of its own values.
+// allKeys returns the paths of all keys in the chart's schemas and defaults.
 func (f *face) all() []values.Path {
 	if f.paths != nil {
 		return f.paths

@@ -13,19 +13,19 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// face is a chart as values see it.
+// chartInterface holds the defaults and schemas of a chart and its subcharts. A part is the chart or a subchart.
 type face struct {
 	source   Source
 	defaults map[string]any
 	part     chart.Part
 	switches []values.Path
-	schemas  map[string]*schema.Schema // by the path of the part's values
-	keys     map[string][]schema.Keyed // as above
+	schemas  map[string]*schema.Schema // by the values path of the part
+	keys     map[string][]schema.Keyed // by the values path of the part
 	findings []finding.Finding
 	secrets  *secret.Detector
-	hits     mask.Secrets  // in the defaults
-	places   []values.Path // of the parts
-	paths    []values.Path // of all keys; see all
+	hits     mask.Secrets  // the secrets in the defaults
+	places   []values.Path // the values path of each part
+	paths    []values.Path // the cached result of allKeys
 }
 
 func newFace(ctx context.Context, source Source, cache *schema.Cache, secrets *secret.Detector) (*face, error) {
@@ -39,7 +39,7 @@ func newFace(ctx context.Context, source Source, cache *schema.Cache, secrets *s
 	return f, nil
 }
 
-// compile compiles the schemas of a part and of those below it.
+// compile compiles the schemas of a part and its subcharts.
 func (f *face) compile(ctx context.Context, cache *schema.Cache, part chart.Part, name string, at values.Path) {
 	f.places = append(f.places, at)
 	if part.Schema != nil {
@@ -56,7 +56,7 @@ func (f *face) compile(ctx context.Context, cache *schema.Cache, part chart.Part
 	}
 }
 
-// unusable is the finding about a schema by which nobody can judge.
+// unusable returns the finding for a schema that cannot be used for validation.
 func (f *face) unusable(name string, err error) finding.Finding {
 	out := finding.Finding{Rule: "schema-unusable", Severity: finding.Error, File: f.source.Origin,
 		Message: "the values.schema.json of " + name + " cannot be used"}
@@ -67,13 +67,13 @@ func (f *face) unusable(name string, err error) finding.Finding {
 	return out
 }
 
-// side says over how much of the chart is looked.
+// side summarises the chart for the report.
 func (f *face) side() Side {
 	out := Side{Name: f.source.Chart.Name(), Origin: f.source.Origin, Schemas: []string{}, KubeVersion: f.source.Chart.KubeVersion(), CRDs: len(f.source.Chart.CRDs())}
 	f.count(&out, f.part, f.part.Name, nil)
 	for _, leaf := range values.Leaves(f.defaults, nil) {
 		m, isMap := leaf.Value.(map[string]any)
-		none := isMap && len(m) == 0 && (f.isPart(leaf.Path) || isGlobal(leaf.Path[len(leaf.Path)-1])) // Helm puts it there
+		none := isMap && len(m) == 0 && (f.isPart(leaf.Path) || isGlobal(leaf.Path[len(leaf.Path)-1])) // added by Helm
 		if !none {
 			out.Defaults++
 		}
@@ -93,7 +93,7 @@ func (f *face) count(out *Side, part chart.Part, name string, at values.Path) {
 
 func isGlobal(s values.Step) bool { return s.Key == "global" }
 
-// judges tells whether the chart, or the subchart that has its values at a path, has a schema.
+// hasSchema reports whether the chart or subchart that contains path has a schema.
 func (f *face) judges(path values.Path) bool {
 	for n := len(path) - 1; n > 0; n-- {
 		if f.isPart(path[:n]) {
@@ -103,7 +103,7 @@ func (f *face) judges(path values.Path) bool {
 	return f.schemas[values.Path{}.String()] != nil
 }
 
-// isPart tells whether a subchart has its values at a path.
+// isPart reports whether path is the root of a subchart's values.
 func (f *face) isPart(path values.Path) bool {
 	_, ok := partAt(f.part, path)
 	return ok
@@ -120,8 +120,8 @@ func partAt(part chart.Part, path values.Path) (chart.Part, bool) {
 	return part, true
 }
 
-// knows tells whether a chart does something with what stands at a path, as far as can be told: a schema knows it, the defaults have it, or it
-// stands in a map of which neither names the keys.
+// accepts reports whether the chart may use the value at path: it enables a subchart, a schema or the defaults have the
+// key, or it is inside a free-form map.
 func (f *face) knows(path values.Path) bool {
 	for _, s := range f.switches {
 		if path.HasPrefix(s) || s.HasPrefix(path) {
@@ -149,13 +149,13 @@ func (f *face) partKnows(part chart.Part, at, rest values.Path) bool {
 	return f.inDefaults(append(slices.Clip(at), rest...))
 }
 
-// inDefaults tells whether the chart's own values have a path, or have nothing on the way by which that could be told.
+// inDefaults reports whether the defaults have path, or whether path is inside a free-form value such as an empty map.
 func (f *face) inDefaults(path values.Path) bool {
 	var here any = f.defaults
 	for _, step := range path {
 		m, ok := here.(map[string]any)
 		if !ok {
-			return true // a text, a list or a null: what may take its place nobody says
+			return true // a scalar, list or null may be replaced by anything
 		}
 		next, ok := m[step.Key]
 		if !ok || step.IsIndex {
@@ -167,10 +167,10 @@ func (f *face) inDefaults(path values.Path) bool {
 	return true
 }
 
-// secretAt tells whether something secret stands at, above or below a path of the defaults.
+// secretAt reports whether the defaults have a secret at, above or below path.
 func (f *face) secretAt(path values.Path) bool {
 	return f.hits.At(path) || len(f.hits.Below(path)) > 0
 }
 
-// shown writes a path, with keys masked that hold a secret themselves.
+// maskedPath formats path with its secret keys masked.
 func (f *face) shown(path values.Path) string { return f.secrets.MaskPath(path).String() }

@@ -15,7 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// interfaces compares the schemas and the own values of both charts, and of their subcharts.
+// interfaces compares the schemas and defaults of both charts and their subcharts.
 func (c *comparison) interfaces(ctx context.Context) {
 	for _, f := range slices.Concat(c.before.findings, c.after.findings) {
 		c.add(f)
@@ -25,7 +25,8 @@ func (c *comparison) interfaces(ctx context.Context) {
 	c.matchViolations()
 }
 
-// itself tells where the new chart's schema refuses the chart's own values, as the old one's does not. What is missing is for others to set.
+// checkOwnDefaults reports the defaults that the new chart's own schema rejects, unless the old chart has the same
+// violation. It skips missing required keys, which users are expected to set.
 func (c *comparison) itself(ctx context.Context) {
 	before, after := c.by(ctx, c.before, nil), c.by(ctx, c.after, nil)
 	for _, e := range after.report.Errors {
@@ -34,7 +35,7 @@ func (c *comparison) itself(ctx context.Context) {
 	if len(c.in.Apps) == 0 {
 		c.usage.add(nil, before, after)
 	}
-	if len(c.in.Apps) == 0 && before.err == nil && after.err == nil { // else each app says it
+	if len(c.in.Apps) == 0 && before.err == nil && after.err == nil { // otherwise reported for each app
 		for _, path := range off(before.part, after.part, nil) {
 			f := subchartOff()
 			f.File, f.Path = c.in.New.Origin, c.after.shown(path)
@@ -50,7 +51,7 @@ func (c *comparison) itself(ctx context.Context) {
 	}
 }
 
-// parts compares two parts whose values stand at one path.
+// parts compares two versions of the chart or subchart whose values are at the path at.
 func (c *comparison) parts(before, after chart.Part, at values.Path) {
 	first := len(c.report.Changes)
 	c.schemas(before, after, at)
@@ -61,7 +62,7 @@ func (c *comparison) parts(before, after chart.Part, at values.Path) {
 		}
 	}
 	if len(at) > 0 {
-		d.skip["global"] = true // every chart gets it
+		d.skip["global"] = true // Helm adds it to every subchart
 	}
 	olds, news := byName(before.Parts), byName(after.Parts)
 	for _, name := range values.Keys(olds, news) {
@@ -105,7 +106,7 @@ func mapAt(tree map[string]any, at values.Path) map[string]any {
 
 func (c *comparison) change(change Change) { c.report.Changes = append(c.report.Changes, change) }
 
-// schemas compares the schemas of two parts, where both have one that can be used.
+// schemas records the changes between the schemas of two parts, including an added or removed schema.
 func (c *comparison) schemas(before, after chart.Part, at values.Path) {
 	old, now := c.before.schemas[at.String()], c.after.schemas[at.String()]
 	switch {
@@ -123,7 +124,7 @@ func (c *comparison) schemas(before, after chart.Part, at values.Path) {
 	}
 }
 
-// under puts a path as it is written below a part's.
+// under prefixes a formatted path with the values path of a part.
 func under(at values.Path, path string) string {
 	switch {
 	case len(at) == 0:
@@ -136,15 +137,15 @@ func under(at values.Path, path string) string {
 	return at.String() + "." + path
 }
 
-// defaults compares the own values of two parts. What a schema says of keys is told by schemas, and not again.
+// defaults compares the default values of two parts. It skips the keys that the schema comparison has reported.
 type defaults struct {
 	*comparison
 	part   values.Path
-	skip   map[string]bool // keys of the part that are no values of its own
-	listed map[string]Kind // keys that came or went in its schema
+	skip   map[string]bool // top-level keys that belong to subcharts or to global
+	listed map[string]Kind // keys added to or removed from the schema
 }
 
-// maxDefaults bounds how many changes of defaults are listed.
+// maxDefaults is the number of changes after which no more changed defaults are listed.
 const maxDefaults = 5_000
 
 func (d *defaults) maps(before, after map[string]any, at values.Path) {
@@ -179,7 +180,7 @@ func (d *defaults) maps(before, after map[string]any, at values.Path) {
 func (d *defaults) went(path values.Path, old any) {
 	c := Change{Path: d.before.shown(path), Kind: Went, Old: d.show(path, old), Text: "removed from the defaults; setting it has no effect"}
 	switch {
-	case d.after.knows(path): // it may still be set, and stands for nothing where it is not
+	case d.after.knows(path): // the key can still be set, but has no default
 		c.Kind, c.Text = Default, "default removed, was "+c.Old
 	case d.told(d.before, path):
 		return
@@ -198,7 +199,8 @@ func (d *defaults) came(path values.Path, now any) {
 	d.change(c)
 }
 
-// told tells whether the schema of the part speaks of a path, so that the comparison of schemas has told what became of it.
+// inSchema reports whether both parts have a schema and the one in f defines path. The schema comparison then covers
+// it.
 func (d *defaults) told(f *face, path values.Path) bool {
 	if d.before.schemas[d.part.String()] == nil || d.after.schemas[d.part.String()] == nil {
 		return false
@@ -206,7 +208,8 @@ func (d *defaults) told(f *face, path values.Path) bool {
 	return f.schemas[d.part.String()].Knows(path[len(d.part):]) == schema.Known
 }
 
-// turned notes another default. Where it is of another type, and there is no schema, nobody says what the templates take now.
+// changed records a changed default. A new type counts as breaking if there is no schema, because the types that the
+// templates accept are then unknown.
 func (d *defaults) turned(path values.Path, old, now any) {
 	c := Change{Path: d.before.shown(path), Kind: Default, Old: d.show(path, old), New: d.show(path, now)}
 	c.Text = fmt.Sprintf("default changed from %s to %s", c.Old, c.New)
@@ -224,7 +227,7 @@ func (d *defaults) turned(path values.Path, old, now any) {
 	d.change(c)
 }
 
-// show writes a default, shortened, and masked where it is secret in either chart.
+// show formats a default, shortened, and masks it if it is secret in either chart.
 func (d *defaults) show(path values.Path, v any) string {
 	if d.before.secretAt(path) || d.after.secretAt(path) {
 		return redact.Mask

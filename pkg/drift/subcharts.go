@@ -8,7 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// off returns where the subcharts have their values that are on in one chart and not in another, the highest alone.
+// disabledSubcharts returns the values paths of the topmost subcharts that before enables and after does not.
 func off(before, after chart.Part, at values.Path) []values.Path {
 	var out []values.Path
 	for _, sub := range before.Parts {
@@ -26,7 +26,7 @@ func off(before, after chart.Part, at values.Path) []values.Path {
 	return out
 }
 
-// subchartOff is what there is to say of each.
+// subchartOff returns the finding for a subchart that the upgrade disables.
 func subchartOff() finding.Finding {
 	return finding.Finding{Rule: "subchart-off", Severity: finding.Error, Message: "the new chart no longer enables this subchart: pruning deletes its resources",
 		Next: "enable it, or back up its data before upgrading"}

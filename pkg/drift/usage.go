@@ -9,11 +9,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// usage is what is installed and set: by the apps that use the chart, or by its defaults where there are none.
+// usage records which subcharts and values the apps use. Without apps, it records those of the chart's defaults.
 type usage struct {
-	enabled  []chart.Part     // the old and the new chart for each app, with the subcharts that are on
+	enabled  []chart.Part     // each app's old and new chart, with only the enabled subcharts
 	supplied []map[string]any // each app's managed and custom values, merged
-	rejected [][]values.Path  // the places of each violation that only the new chart reports
+	rejected [][]values.Path  // the paths of each violation that only the new chart reports
 	// incomplete means that some values could not be validated, so nothing is known to be unused.
 	incomplete bool
 }
@@ -30,7 +30,7 @@ func (u *usage) add(supplied map[string]any, before, after judged) {
 	}
 }
 
-// installs reports whether the subchart whose values are at a path may be enabled.
+// installs reports whether the subchart with the given values path may be enabled.
 func (u *usage) installs(at values.Path) bool {
 	return u.incomplete || slices.ContainsFunc(u.enabled, func(top chart.Part) bool {
 		_, on := partAt(top, at)
@@ -38,7 +38,7 @@ func (u *usage) installs(at values.Path) bool {
 	})
 }
 
-// setsOtherType reports whether an app sets a path to another type than that of a default.
+// setsOtherType reports whether an app sets path to a value whose type differs from that of def.
 func (u *usage) setsOtherType(path values.Path, def any) bool {
 	return slices.ContainsFunc(u.supplied, func(tree map[string]any) bool {
 		v, _ := values.Lookup(tree, path)
@@ -49,10 +49,10 @@ func (u *usage) setsOtherType(path values.Path, def any) bool {
 // allChecked reports whether the values of all apps that use the chart were validated.
 func (c *comparison) allChecked() bool { return c.in.Repo && len(c.in.Apps) > 0 && !c.usage.incomplete }
 
-// clear marks a change as one that breaks nothing here, and says why.
+// clear marks a change as not breaking, and appends the reason to its text.
 func (c *Change) clear(reason string) {
 	if i := strings.LastIndex(c.Text, "; "); c.Unknown && i >= 0 {
-		c.Text = c.Text[:i] // the doubt is settled
+		c.Text = c.Text[:i] // drop the "may break" clause
 	}
 	if c.Breaking {
 		c.Breaking, c.Unknown, c.Text = false, false, c.Text+" ("+reason+")"
@@ -61,8 +61,8 @@ func (c *Change) clear(reason string) {
 
 const unaffected = "no app is affected"
 
-// matchViolations leaves only those changes of schemas breaking at which values are newly rejected. A violation that
-// matches no change could come from any of them, so then all stay.
+// matchViolations keeps a schema change breaking only if it causes a new violation. If some violation matches no
+// change, any change could be its cause, so none is cleared.
 func (c *comparison) matchViolations() {
 	matched := map[int]bool{}
 	var harmless []*Change
@@ -91,7 +91,7 @@ func (c *comparison) matchViolations() {
 	}
 }
 
-// atOrBelow returns a test for the places that the path of a change covers, with its [] and *.
+// atOrBelow returns a function that matches the paths at or below a change's path, which can contain [] and *.
 func atOrBelow(path string) func(values.Path) bool {
 	wildcards := strings.NewReplacer(`\[\]`, `\[\d+\]`, `\.\*`, `[.\[].+`, `\*`, `.+`)
 	pattern, err := regexp.Compile(`^` + wildcards.Replace(regexp.QuoteMeta(path)) + `($|[.\[])`)

@@ -18,17 +18,17 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Names returns the names by which an Application can refer to either chart: those that the charts give themselves, and those of the folders or
-// packages that they are from.
+// Names returns the names by which an Application can refer to either chart: the names in Chart.yaml, and the given
+// names of their folders or packages.
 func Names(old, new *chart.Chart, folders ...string) []string {
 	list := append([]string{old.Title(), new.Title()}, folders...)
 	slices.Sort(list)
 	return slices.DeleteFunc(slices.Compact(list), func(name string) bool { return name == "" || name == "." })
 }
 
-// Users returns the apps of a repo that use a chart of one of some names, by what their Application files say, with their value files; or the wanted ones,
-// whatever chart they use. Apps of teams are left alone. A file that cannot be read is a finding: what it says is not known. The error
-// wraps inventory.ErrNoApp for a wanted app that is not there.
+// Users returns the apps whose Application file refers to a chart with one of the names, with their value files. If
+// wanted is not empty, it returns those apps instead, regardless of their chart. Team apps are skipped, and unreadable
+// files are returned as findings. The error wraps inventory.ErrNoApp if a wanted app does not exist.
 func Users(repo inventory.Repo, names []string, wanted []app.ID) ([]App, []finding.Finding, error) {
 	var out []App
 	var unread []finding.Finding
@@ -60,7 +60,7 @@ func Users(repo inventory.Repo, names []string, wanted []app.ID) ([]App, []findi
 	return out, unread, nil
 }
 
-// readApplication returns the Applications of a file; it should hold one.
+// readApplication returns the Applications in a file, normally one, and a finding if the file cannot be read.
 func readApplication(repo inventory.Repo, file string) ([]*argocd.Application, *finding.Finding) {
 	bad := finding.Finding{Rule: "application-unread", Severity: finding.Error, File: file,
 		Message: "cannot read the Application to check whether it uses the chart", Next: "run kubectl apl validate, and fix the file"}
@@ -76,7 +76,7 @@ func readApplication(repo inventory.Repo, file string) ([]*argocd.Application, *
 	return out, &bad
 }
 
-// uses tells whether an Application's chart has one of some names.
+// uses reports whether the Application's chart has one of the names.
 func uses(a *argocd.Application, names []string) bool {
 	source, err := a.ChartSource()
 	if err != nil {
@@ -89,7 +89,7 @@ func uses(a *argocd.Application, names []string) bool {
 	return slices.Contains(names, path.Base(path.Clean(name)))
 }
 
-// valueFiles reads the value files of an app. One that is missing holds nothing, unless it may have been renamed.
+// valueFiles reads an app's value files. A missing file counts as empty, and is a finding if it looks renamed.
 func valueFiles(repo inventory.Repo, id app.ID) (App, []finding.Finding) {
 	out := App{ID: id, Managed: File{Path: layout.ManagedFile(id)}, Custom: File{Path: layout.CustomFile(id)}}
 	var unread []finding.Finding
