@@ -6,8 +6,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 )
 
-// Adopted returns the -artifacts releases of a registry of which the repo has files, as labels tell: their objects are kept in git.
-// Of a name that several releases have, all are.
+// Adopted returns the -artifacts releases whose objects are already in the repo, according to the labels in its
+// manifest files. Labels lack the release's namespace, so all releases with a matching name count as adopted.
 func Adopted(files Files, registry *release.Registry) (map[app.ID]bool, error) {
 	p := &planner{in: Input{Repo: files}}
 	paths, err := files.List(layout.ManifestsDir)
@@ -22,7 +22,7 @@ func Adopted(files Files, registry *release.Registry) (map[app.ID]bool, error) {
 			continue
 		}
 		if there, err := p.hold(at, nil); err == nil && there != nil && there.object != nil {
-			owners[there.owner] = true // what cannot be read is of nobody here
+			owners[there.owner] = true // unreadable files belong to no release
 		}
 	}
 	adopted := map[app.ID]bool{}

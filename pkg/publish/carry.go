@@ -11,21 +11,21 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
-// Repo is the values repo to write to; gitrepo.Repo is one.
+// Repo is a writable values repo. gitrepo.Repo implements it.
 type Repo interface {
 	Files
-	// Check returns why Land would refuse to write; Land writes all changes, or none, and commits exactly them unless keep tells
-	// to leave them in the work tree. It returns the commit's id.
+	// Check returns the error with which Land would refuse the changes. Land writes all changes or none, commits exactly
+	// those, and returns the commit hash. If keep is set, Land leaves them uncommitted in the work tree.
 	Check(ctx context.Context, changes []gitrepo.Change, keep bool) error
 	Land(ctx context.Context, changes []gitrepo.Change, message string, keep bool) (hash string, err error)
-	// Delegates returns why Land would have the git binary make the commit, none when it does not.
+	// Delegates returns the reasons why Land would commit with the git binary, if there are any.
 	Delegates(ctx context.Context, changes []gitrepo.Change) ([]string, error)
 }
 
-// ErrRefused says that findings stand against the plan, and that it is all or nothing.
+// ErrRefused is returned for a plan with errors. No part of such a plan is written.
 var ErrRefused = errors.New("the plan has errors")
 
-// Check returns why Carry would refuse to write, as gitrepo.RefusedError, or nil. It writes nothing.
+// Check returns a gitrepo.RefusedError if Carry would refuse to write. It writes nothing.
 //
 // Deprecated: Pass Changes to gitrepo.Repo.Check.
 func (p *Plan) Check(ctx context.Context, repo Repo, keep bool) error {
@@ -34,9 +34,9 @@ func (p *Plan) Check(ctx context.Context, repo Repo, keep bool) error {
 	return err
 }
 
-// Carry writes the plan's files, and commits them unless keep tells to leave them in the work tree. It does nothing when there is
-// nothing to write. The commit's id becomes part of the plan. A plan that is refused writes nothing and returns ErrRefused; the
-// other errors are the repo's.
+// Carry writes the plan's files, commits them unless keep is set, and stores the hash in p.Commit. It does nothing if
+// there are no changes. If the plan has errors, it writes nothing and returns ErrRefused. All other errors come from
+// repo.
 //
 // Deprecated: Pass Changes and Message to gitrepo.Repo.Land, unless the plan is Refused.
 func (p *Plan) Carry(ctx context.Context, repo Repo, keep bool) error {
@@ -48,7 +48,7 @@ func (p *Plan) Carry(ctx context.Context, repo Repo, keep bool) error {
 	return err
 }
 
-// Message returns the message of the commit: how many files of which releases, and what is left out of git.
+// Message returns the commit message: a subject that counts the files, an explanation, and Body.
 func (p *Plan) Message() string {
 	s := p.Summary
 	var b strings.Builder
@@ -64,7 +64,7 @@ func (p *Plan) Message() string {
 	return b.String()
 }
 
-// Body returns the lines of the message that say what changes of which release, and what is left out.
+// Body returns the lines of the commit message that count each release's changes and list the objects left out of git.
 func (p *Plan) Body() string {
 	var b strings.Builder
 	for _, r := range p.Releases {

@@ -16,8 +16,8 @@ import (
 
 const ruleElsewhere = "artifact-file-twice"
 
-// elsewhere warns of files that hold an object of the plan at another path of the folder that one Application of Argo CD syncs.
-// Files that go with this plan do not count.
+// findDuplicates reports other files that contain a planned object, in a folder that the same Argo CD Application
+// syncs. It skips the files that the plan writes or removes.
 func (p *planner) elsewhere(ctx context.Context) error {
 	folders := map[string]bool{}
 	for id := range p.written {
@@ -44,14 +44,14 @@ func (p *planner) elsewhere(ctx context.Context) error {
 		}
 		stream, err := artifact.Read(bytes.NewReader(data))
 		if err != nil {
-			return errRead(file, err) // not reached: bytes do not fail
+			return errRead(file, err) // not reached: reading from memory cannot fail
 		}
 		p.tellTwice(file, namespace, stream.Objects)
 	}
 	return nil
 }
 
-// tellTwice warns of the objects of a file that are among those of the plan.
+// reportDuplicates adds a finding for each object in file that the plan also writes.
 func (p *planner) tellTwice(file, namespace string, objects []artifact.Object) {
 	for _, o := range objects {
 		if o.ID.Namespace == "" {
@@ -62,7 +62,7 @@ func (p *planner) tellTwice(file, namespace string, objects []artifact.Object) {
 			continue
 		}
 		r, severity := p.releases[w.From], finding.Warning
-		if repofiles.InPlatformFolder(file, o.ID) { // that file is right where it is, so ours would be the second
+		if repofiles.InPlatformFolder(file, o.ID) { // that file is the proper one, so ours would be the duplicate
 			severity = finding.Error
 		}
 		r.blame(severity, ruleElsewhere, file, o.Place(),
@@ -72,7 +72,7 @@ func (p *planner) tellTwice(file, namespace string, objects []artifact.Object) {
 	}
 }
 
-// placed is an object with its file.
+// plannedFile is an object and the path of its file.
 type placed struct {
 	*artifact.Item
 	path string
@@ -85,7 +85,7 @@ func folderOf(namespace string) string {
 	return layout.NamespacesDir + "/" + layout.EncodeName(namespace)
 }
 
-// namespaceOf returns the namespace in whose folder a file is, "" for one that is in none.
+// namespaceOf returns the namespace whose folder contains file, or "".
 func namespaceOf(file string) string {
 	rest, ok := strings.CutPrefix(file, layout.NamespacesDir+"/")
 	folder, _, _ := strings.Cut(rest, "/")

@@ -21,28 +21,28 @@ const (
 	ruleForeignOwner = "artifact-file-foreign"
 )
 
-// held is what the repo has at a path.
+// repoFile describes an existing manifest file.
 type held struct {
-	// same tells that it has the wanted text, line endings aside; the rest is not set then.
+	// same reports whether the file has the wanted text, ignoring line endings. If so, the other fields are not set.
 	same bool
-	// object is the one object of the file; nil where it holds none, or more.
+	// object is nil unless the file contains exactly one object.
 	object *artifact.Object
 	owner  string
 }
 
-// hold reads a file, which is wanted to have a text; nil where there is none.
+// readFile reads a manifest file and compares it with want, which may be nil. It returns nil if there is no such file.
 func (p *planner) hold(at layout.Object, want []byte) (*held, error) {
 	data, found, err := p.in.Repo.ReadFile(at.Path())
 	if err != nil {
 		return nil, errRead(at.Path(), err)
 	}
-	if !found && want == nil && !p.options.WorkTree { // it is to be removed: HEAD may have it
+	if !found && want == nil && !p.options.WorkTree { // a file to remove may exist only in HEAD
 		if data, found, err = p.in.Repo.HeadFile(at.Path()); err != nil {
 			return nil, errRead(at.Path()+" in HEAD", err)
 		}
 	}
 	if !found {
-		return nil, nil //nolint:nilnil // no file is no error
+		return nil, nil //nolint:nilnil // a missing file is not an error
 	}
 	h := &held{same: want != nil && charset.SameText(data, want)}
 	if h.same {
@@ -50,11 +50,11 @@ func (p *planner) hold(at layout.Object, want []byte) (*held, error) {
 	}
 	stream, err := artifact.Read(bytes.NewReader(data))
 	if err != nil || len(stream.Objects) != 1 || len(stream.Problems) > 0 {
-		return h, nil //nolint:nilerr // a file of bytes does not fail; what it says is no object
+		return h, nil //nolint:nilerr // reading from memory cannot fail; the file is not a single object
 	}
 	h.object = &stream.Objects[0]
 	if h.object.ID.Namespace == "" {
-		h.object.ID.Namespace = at.Namespace // where Argo CD puts it
+		h.object.ID.Namespace = at.Namespace // Argo CD's default
 	}
 	if h.owner, err = h.object.Owner(); err != nil {
 		h.object = nil
@@ -62,12 +62,12 @@ func (p *planner) hold(at layout.Object, want []byte) (*held, error) {
 	return h, nil
 }
 
-// is reports whether the file holds the object, in whatever version.
+// contains reports whether the file holds any version of the object.
 func (h *held) is(id layout.ObjectID) bool {
 	return h != nil && (h.same || h.object != nil && h.object.ID == id)
 }
 
-// place gives each item that goes to git its file, and compares it with the repo.
+// planFiles assigns a file to each item that belongs in git, and compares it with the repo.
 func (p *planner) place(ctx context.Context, items []artifact.Item) error {
 	var ids []layout.ObjectID
 	var written []*artifact.Item
@@ -109,7 +109,7 @@ func (p *planner) place(ctx context.Context, items []artifact.Item) error {
 	return nil
 }
 
-// compare decides about the file of one object.
+// compare decides whether one object's file is added, changed, unchanged or refused.
 func (p *planner) compare(i *artifact.Item, at layout.Object) error {
 	there, err := p.hold(at, i.Object.Text)
 	if err != nil {
@@ -174,15 +174,15 @@ func (p *planner) compare(i *artifact.Item, at layout.Object) error {
 	return nil
 }
 
-// claimChange returns an immutable field that differs between two forms of a PersistentVolumeClaim, or "". Mostly that
-// is an override which the platform's settings have lost.
+// claimChange returns an immutable field that differs between two versions of a PersistentVolumeClaim, or "". The usual
+// cause is an override that is missing from the platform's settings.
 func claimChange(old, updated artifact.Object) string {
 	id := manifest.ID{Group: old.ID.Group, Kind: old.ID.Kind}
 	if id.Kind != "PersistentVolumeClaim" {
 		return ""
 	}
-	before, _ := values.DecodeObject("", old.Text)    // both have been parsed before
-	after, _ := values.DecodeObject("", updated.Text) // as above
+	before, _ := values.DecodeObject("", old.Text)    // parsed without error before
+	after, _ := values.DecodeObject("", updated.Text) // likewise
 	for _, path := range values.Differences(before, after, math.MaxInt) {
 		if manifest.Immutable(id, before, after, path) {
 			return path[:min(len(path), 2)].String()
@@ -191,8 +191,8 @@ func claimChange(old, updated artifact.Object) string {
 	return ""
 }
 
-// committed tells whether a file is what it is to be, in the work tree and, where there is to be a commit, in HEAD, and whether HEAD has
-// one at all.
+// committed reports whether the file has the wanted text in the work tree and, unless Options.WorkTree is set, in HEAD.
+// inHead is false only if the work tree has the text and HEAD lacks the file.
 func (p *planner) committed(there *held, path string, text []byte) (same, inHead bool, err error) {
 	if there == nil || !there.same {
 		return false, true, nil
@@ -207,7 +207,6 @@ func (p *planner) committed(there *held, path string, text []byte) (same, inHead
 	return found && charset.SameText(data, text), found, nil
 }
 
-// add lists an object.
 func (r *Release) add(i *artifact.Item, action Action, path, reason string) {
 	r.Objects = append(r.Objects, Object{Object: i.Object.Place(), Action: action, File: path, Reason: reason,
 		Protected: i.Protected && action != Left && action != Refused, Line: i.Object.Line})

@@ -11,59 +11,59 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
-// Files reads the values repo; gitrepo.Repo does.
+// Files reads the values repo. gitrepo.Repo implements it.
 type Files interface {
-	// ReadFile returns what the work tree has at a path, and whether it has something.
+	// ReadFile returns the content of a file in the work tree, and whether it exists.
 	ReadFile(path string) (data []byte, found bool, err error)
-	// HeadFile returns what the commit has there that HEAD names.
+	// HeadFile returns the content of a file in HEAD, and whether it exists.
 	HeadFile(path string) (data []byte, found bool, err error)
-	// List returns the files of the work tree in a folder and below, HeadFiles those of the commit that HEAD names.
+	// List returns the work tree's files below dir, recursively. HeadFiles does the same for HEAD.
 	List(dir string) ([]string, error)
 	HeadFiles(ctx context.Context, dir string) ([]string, error)
 }
 
-// Source is a release and the objects of it.
+// Source is a release and its rendered objects.
 type Source struct {
 	artifact.Source
-	// Note says why the release has no objects, where it is not that it renders none.
+	// Note explains why the release was not rendered, such as "not installed".
 	Note string
-	// Findings are what went wrong on the way to the objects.
+	// Findings are the problems that occurred while reading or rendering the objects.
 	Findings []finding.Finding
 
 	inputs string // see volatileInputs
 }
 
-// Input is what a plan is made from.
+// Input holds the releases and the repo that New plans for.
 type Input struct {
 	Sources []Source
-	// Skipped are releases that are passed over, by why.
+	// Skipped are the releases that the plan lists but does not process.
 	Skipped []Skipped
-	// Scopes knows where kinds of objects live.
+	// Scopes determines which kinds are namespaced.
 	Scopes *artifact.Scopes
-	// Repo is the values repo, Config its .apl.yaml; nil says nothing.
+	// Repo is the values repo. Config is its .apl.yaml, and may be nil.
 	Repo   Files
 	Config *config.Config
-	// Registry has all releases of the platform. It may be nil, but for Options.Prune: labels name a release without its
-	// namespace, so that it takes the registry to tell whether there is another one of the name.
+	// Registry lists all releases of the platform. It is required only for Options.Prune: labels name a release without
+	// its namespace, so pruning must check that the name is unique.
 	Registry *release.Registry
-	// Detector finds secret material; nil is a new one.
+	// Detector finds secrets. If it is nil, secret.New() is used.
 	Detector *secret.Detector
 }
 
-// Skipped is a release that is passed over.
+// Skipped is a release that is not processed, with the reason.
 type Skipped struct {
 	Release app.ID
 	Reason  string
 }
 
-// Options change a plan.
+// Options configures New.
 type Options struct {
-	// Protect is artifact.ProtectData where it is "".
+	// Protect selects the objects to protect from pruning. The default is artifact.ProtectData.
 	Protect artifact.Protection
-	// Prune removes the files of objects that their release renders no more.
+	// Prune removes the files of objects that their release no longer renders.
 	Prune bool
-	// WorkTree tells that nothing is to be committed, so that a file of the work tree counts although no commit has it.
+	// WorkTree plans a write without a commit, so files are compared with the work tree only, not with HEAD.
 	WorkTree bool
-	// Progress is told how many of all objects are done; nil is nobody.
+	// Progress, if not nil, is called for each scanned object.
 	Progress func(what string, done, all int)
 }

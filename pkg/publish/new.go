@@ -19,12 +19,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
-// ErrNoRegistry says that pruning takes the release registry.
+// ErrNoRegistry is returned by New if Options.Prune is set and Input.Registry is nil.
 var ErrNoRegistry = errors.New("pruning needs the release registry")
 
-// New decides what becomes of the objects of all sources. It reads the repo, and takes the sources' streams over. A document or an
-// object that cannot be written is a finding of the plan, and hides no other. The error is for what makes a plan impossible: a
-// repo that cannot be read, a rule in .apl.yaml that does not exist.
+// New plans the files for the objects of all sources. It reads the repo and writes nothing. It empties the sources'
+// streams to save memory. Each document or object that cannot be written becomes a finding, and planning continues. New
+// returns an error only if it cannot plan at all, for example if the repo is unreadable or .apl.yaml names an unknown
+// rule.
 func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	if options.Prune && in.Registry == nil {
 		return nil, ErrNoRegistry
@@ -67,19 +68,19 @@ type planner struct {
 	options    Options
 	scanner    *scan.Scanner
 	plan       *Plan
-	releases   []*Release // by the index of a source
-	owners     []string   // whose labels the objects of a release have
+	releases   []*Release // by source index, like the next three slices
+	owners     []string   // the release name that the objects' labels should have
 	excluded   []bool
-	unlabelled []int // how many objects lack the labels of their release
+	unlabelled []int // the number of objects without their release's labels
 
-	unwritten map[layout.ObjectID]bool // objects that are rendered, and refused or left out
+	unwritten map[layout.ObjectID]bool // rendered objects that are refused or left out
 	written   map[layout.ObjectID]placed
-	taken     map[string]bool           // paths that stay or are written
-	gone      map[string]bool           // paths that are removed, unless they are written
-	moves     map[string]*artifact.Item // by the path that the object leaves to another, if it has that
+	taken     map[string]bool           // paths that are kept or written
+	gone      map[string]bool           // paths to remove, unless they are also taken
+	moves     map[string]*artifact.Item // objects that get a group-qualified path, by their plain path
 }
 
-// items has the objects of all sources decided about, less those of releases that are excluded.
+// items validates and scans the objects of all sources, except those of excluded releases.
 func (p *planner) items(ctx context.Context) []artifact.Item {
 	p.plan.Releases = make([]Release, len(p.in.Sources), len(p.in.Sources)+len(p.in.Skipped))
 	sources := make([]artifact.Source, len(p.in.Sources))
@@ -118,7 +119,7 @@ func (p *planner) items(ctx context.Context) []artifact.Item {
 	return items
 }
 
-// live is what git holds of an object that comes from a cluster, as kubectl get writes it.
+// declaredForm converts an object from kubectl get to its declared form, or returns why it does not belong in git.
 func live(object map[string]any) (declared map[string]any, left string) {
 	if left = export.Undeclared(object); left != "" {
 		return nil, left
@@ -126,7 +127,7 @@ func live(object map[string]any) (declared map[string]any, left string) {
 	return export.Declared(object, export.Tracking{}), ""
 }
 
-// end counts, and puts in order what came from several places.
+// finish completes the summary and the list of changes, and sorts the plan.
 func (p *planner) end() {
 	plan, apps := p.plan, map[string]bool{}
 	for at := range plan.Releases {
@@ -155,7 +156,7 @@ func (p *planner) end() {
 	slices.SortFunc(plan.changes, func(a, b gitrepo.Change) int { return strings.Compare(a.Path, b.Path) })
 }
 
-// order puts objects as they stand in their source, and those that are removed behind them.
+// order sorts objects by their line in the source, with removed objects last.
 func (o Object) order() int {
 	if o.Action == Remove {
 		return math.MaxInt
@@ -191,10 +192,9 @@ func (s *Summary) count(r *Release) {
 	}
 }
 
-// blame adds a finding about an object of a release.
+// addFinding adds a finding about an object of the release.
 func (r *Release) blame(severity finding.Severity, rule, path, object, message, next string) {
 	r.Findings = append(r.Findings, finding.Finding{Rule: rule, Severity: severity, App: r.App, File: path, Path: object, Message: message, Next: next})
 }
 
-// errRead wraps what reading the repo comes to.
 func errRead(path string, err error) error { return fmt.Errorf("read %s: %w", path, err) }

@@ -18,8 +18,9 @@ const (
 	ruleUnlabelled = "artifact-unlabelled"
 )
 
-// prune removes the files whose object a release of the plan has rendered once and renders no more. That a file is of a release, its
-// labels have to tell, and that it is no copy, its place: it holds one object, whose file it is. What is a team's is left alone.
+// prune removes the files of objects that a planned release no longer renders. It only removes a file that contains
+// exactly one object, has the release's labels, and is at that object's own path, so copies are kept. It skips team
+// namespaces.
 func (p *planner) prune(ctx context.Context) error {
 	owned, err := p.prunable()
 	if err != nil {
@@ -40,7 +41,7 @@ func (p *planner) prune(ctx context.Context) error {
 		}
 		there, err := p.hold(at, nil)
 		if errors.Is(err, gitrepo.ErrUnsafePath) {
-			continue // a symbolic link, which no run made
+			continue // a symbolic link, which this package never writes
 		}
 		if err != nil {
 			return err
@@ -55,8 +56,8 @@ func (p *planner) prune(ctx context.Context) error {
 	return nil
 }
 
-// list returns the manifests of the work tree, and of HEAD where there is to be a commit: an earlier run can have removed some
-// without one.
+// list returns the manifest files of the work tree and, if the plan will be committed, of HEAD. An earlier run may have
+// removed files without committing.
 func (p *planner) list(ctx context.Context) ([]string, error) {
 	paths, err := p.in.Repo.List(layout.ManifestsDir)
 	if err != nil || p.options.WorkTree {
@@ -71,8 +72,8 @@ func (p *planner) list(ctx context.Context) ([]string, error) {
 	return slices.Compact(paths), nil
 }
 
-// prunable returns the releases whose files may be removed, by name. Of a name that several releases have nobody can tell whose
-// a file is.
+// prunable returns the releases whose files may be removed, by name. It omits a name that several releases share,
+// because the labels cannot distinguish their files.
 func (p *planner) prunable() (map[string]*Release, error) {
 	names := map[string]int{}
 	for r := range p.in.Registry.All() {
@@ -89,10 +90,10 @@ func (p *planner) prunable() (map[string]*Release, error) {
 				fmt.Sprintf("%s without release labels cannot be pruned later", finding.Count(n, "object")), "")
 		}
 		switch {
-		case p.excluded[at], len(s.Findings) > 0, s.Stream != nil && len(s.Stream.Problems) > 0: // nobody knows what it renders
+		case p.excluded[at], len(s.Findings) > 0, s.Stream != nil && len(s.Stream.Problems) > 0: // its objects are unknown
 		case name == "":
 			return nil, fmt.Errorf("cannot prune %s: its release is unknown; name the release", s.Name)
-		case !known: // the files would be those of another release that has the name
+		case !known: // the files could belong to another release with the same name
 			return nil, fmt.Errorf("release %s is not in the registry; fix the name, or omit --prune", s.Release)
 		case names[name] > 1:
 			r.blame(finding.Warning, ruleNameTwice, "", "",

@@ -1,6 +1,6 @@
-// Package publish owns the way of a platform's artifacts into git: from the objects of releases to files of the values repo, what
-// changes there, and one commit. What an object may be and where it lives is pkg/artifact's to say; reading clusters, disks and
-// git is what it is given, and it knows no flags and prints nothing.
+// Package publish plans how the objects of a platform's -artifacts releases are written to the values repo, one file
+// for each object and all in one commit. Package artifact decides which objects are allowed and which are namespaced.
+// The caller supplies access to the repo. The package parses no flags and prints nothing.
 package publish
 
 import (
@@ -9,8 +9,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
-// APIVersion and Kind name the shape of a Plan in JSON and YAML. A field keeps its name and meaning within a version; new ones
-// can come.
+// APIVersion and Kind identify the JSON and YAML format of a Plan. Within a version, fields may be added, but existing
+// fields keep their name and meaning.
 const (
 	APIVersion = "kubectl-apl/v1"
 	Kind       = "ArtifactsPlan"
@@ -19,70 +19,71 @@ const (
 // Action is what a plan does with an object.
 type Action string
 
-// The actions. Each object that was rendered has exactly one; Remove is for a file whose object is rendered no more.
+// The possible actions. Each rendered object gets exactly one. Remove applies to a file whose object is no longer
+// rendered.
 const (
 	Add       Action = "add"
 	Change    Action = "change"
 	Remove    Action = "remove"
 	Unchanged Action = "unchanged"
-	// Left: the object is left out of git; Reason says why.
+	// Left means that the object is left out of git. Object.Reason explains why.
 	Left Action = "left out"
-	// Refused: it cannot be written; a finding says why. Nothing is written then.
+	// Refused means that the object cannot be written, which blocks the whole plan. A finding explains why.
 	Refused Action = "refused"
 )
 
-// Plan says for every object of the releases what happens to it and why. It holds no secret's value.
+// Plan lists the action for every object of the releases. Its exported fields contain no secret values.
 type Plan struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`
-	// Protect says which objects were given the protection.
+	// Protect is the setting that selected the protected objects.
 	Protect artifact.Protection `json:"protect"`
-	// Releases are in the order in which they were given; those that were passed over come with the others, without objects.
+	// Releases are in input order, followed by the skipped releases, which have no objects.
 	Releases []Release `json:"releases"`
 	Summary  Summary   `json:"summary"`
-	// Findings are about no single release.
+	// Findings are those that do not belong to a single release.
 	Findings []finding.Finding `json:"findings"`
-	// Commit is the commit that was made; "" for a dry run, with --no-commit, or when there was nothing to do.
+	// Commit is the hash of the new commit. It is empty for a dry run, with --no-commit, or if nothing changed.
 	Commit string `json:"commit,omitempty"`
-	// Git is why the git binary made the commit, or would; none where the commit is made without it.
+	// Git lists the reasons why the commit needs the git binary, if there are any.
 	Git []string `json:"git,omitempty"`
 
 	changes []gitrepo.Change
 }
 
-// Release is the part of a plan that is about one release.
+// Release is the plan for one release.
 type Release struct {
-	// App is namespace/releaseName; the namespace alone for objects that came without a release.
+	// App is namespace/releaseName, or only the namespace for objects without a release.
 	App string `json:"app"`
-	// Source names the stream that its objects were read from.
+	// Source names the stream that the objects were read from.
 	Source string `json:"source,omitempty"`
-	// Reason says why there are no objects: it renders none, or is passed over; "" where there are.
+	// Reason explains why there are no objects, for example because the release is skipped. Otherwise it is empty.
 	Reason  string   `json:"reason,omitempty"`
 	Objects []Object `json:"objects"`
-	// Findings are sorted by place.
+	// Findings are sorted by position.
 	Findings []finding.Finding `json:"findings"`
 }
 
-// Object is an object of a release.
+// Object is the plan for one object of a release.
 type Object struct {
-	// Object names it: Kind/namespace/name, or Kind/name for one that lives in no namespace.
+	// Object is Kind/namespace/name, or Kind/name for a cluster-scoped object.
 	Object string `json:"object"`
 	Action Action `json:"action"`
-	// File is its path in the values repo; "" for one that has none.
+	// File is the object's path in the values repo, or "" if it has no file.
 	File   string `json:"file,omitempty"`
 	Reason string `json:"reason,omitempty"`
-	// Protected tells that it outlives its file.
+	// Protected reports whether the object stays in the cluster when its file is removed.
 	Protected bool `json:"protected,omitempty"`
-	// Line is where it stands in the release's source, 0 for one that is removed.
+	// Line is the object's line in the release's source, or 0 for a removed object.
 	Line int `json:"line,omitempty"`
 }
 
-// Summary counts.
+// Summary counts the releases and objects of a plan.
 type Summary struct {
-	// Releases are those that were looked at, Empty those of them that render nothing.
+	// Releases counts the processed releases, and Empty counts those that render nothing.
 	Releases int `json:"releases"`
 	Empty    int `json:"empty"`
-	// Objects are those that were rendered: the sum of Add, Change, Unchanged, Left and Refused.
+	// Objects counts the rendered objects. It is the sum of Add, Change, Unchanged, Left and Refused.
 	Objects   int `json:"objects"`
 	Add       int `json:"add"`
 	Change    int `json:"change"`
@@ -90,11 +91,11 @@ type Summary struct {
 	Left      int `json:"left"`
 	Refused   int `json:"refused"`
 	Remove    int `json:"remove"`
-	// Protected counts the objects with a file that outlive it.
+	// Protected counts the protected objects that have a file.
 	Protected int `json:"protected"`
 }
 
-// Refused tells whether a finding of severity error stands against the plan: then nothing of it is written.
+// Refused reports whether the plan has an error finding. No part of such a plan is written.
 func (p *Plan) Refused() bool {
 	for i := range p.Releases {
 		if finding.HasError(p.Releases[i].Findings) {
@@ -104,7 +105,7 @@ func (p *Plan) Refused() bool {
 	return finding.HasError(p.Findings)
 }
 
-// Changes returns the files that the plan writes and removes, sorted by path; none of a plan that is refused.
+// Changes returns the files to write and remove, sorted by path. It returns nil if the plan is refused.
 func (p *Plan) Changes() []gitrepo.Change {
 	if p.Refused() {
 		return nil

@@ -15,9 +15,9 @@ import (
 
 const ruleLeftFile = "artifact-left-file"
 
-// progress looks at objects, tells how many it has seen, and looks at no more once the run is interrupted.
+// progress wraps a scanner to report progress. It stops scanning when ctx ends.
 type progress struct {
-	ctx       context.Context //nolint:containedctx // of the one call that it lives for; artifact.Scanner has no room for it
+	ctx       context.Context //nolint:containedctx // used for one call; artifact.Scanner takes no context
 	scanner   *scan.Scanner
 	done, all int
 	tell      func(what string, done, all int)
@@ -34,7 +34,8 @@ func (s *progress) Scan(release app.ID, place string, text []byte) []finding.Fin
 	return s.scanner.Artifact(release, place, text)
 }
 
-// leaveOut leaves a Secret out of git where .apl.yaml says so: its finding is none any more that stands against the plan.
+// leaveOut marks a Secret as left out of git if .apl.yaml has an exception for it. Its finding then no longer blocks
+// the plan.
 func (p *planner) leaveOut(i *artifact.Item) {
 	for n := range i.Findings {
 		if i.Findings[n].Rule != artifact.RuleSecret {
@@ -46,8 +47,8 @@ func (p *planner) leaveOut(i *artifact.Item) {
 	}
 }
 
-// renders notes that an object is rendered although no file is written of it, so that its file is none to prune. Where an object that is
-// refused lives is not always known.
+// markUnwritten records an object that is rendered but not written, so that its file is not pruned. The scope of a
+// refused object can be unknown, so it is also recorded under the release's namespace.
 func (p *planner) renders(i *artifact.Item) {
 	id := i.Object.ID
 	p.unwritten[id] = true
@@ -57,7 +58,7 @@ func (p *planner) renders(i *artifact.Item) {
 	}
 }
 
-// tellFile warns of a Secret that is left out of git, and stands there.
+// warnExistingSecret warns if a Secret that is left out of git already has a file there.
 func (p *planner) tellFile(i *artifact.Item) error {
 	if i.Object.Kind() != (artifact.GroupKind{Kind: "Secret"}) {
 		return nil
@@ -65,7 +66,7 @@ func (p *planner) tellFile(i *artifact.Item) error {
 	for _, at := range i.Object.ID.Files() {
 		there, err := p.hold(at, nil)
 		if errors.Is(err, gitrepo.ErrUnsafePath) {
-			continue // a symbolic link, which no run made
+			continue // a symbolic link, which this package never writes
 		}
 		if err != nil {
 			return err
@@ -79,7 +80,7 @@ func (p *planner) tellFile(i *artifact.Item) error {
 	return nil
 }
 
-// idle warns of exceptions for the releases that were looked at which accepted nothing.
+// unusedExceptions warns about the exceptions for the given apps that matched nothing.
 func (p *planner) idle(apps map[string]bool) []finding.Finding {
 	return p.scanner.Unused(func(e config.Exception) bool { return apps[e.App.String()] })
 }

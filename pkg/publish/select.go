@@ -10,9 +10,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 )
 
-// Select returns the -artifacts releases of a registry, sorted: those named, or all of the platform's. Skipped are those of teams.
-// A release that is not installed renders nothing; it comes with the others, since it may have files to remove. It returns an
-// error for a name that is no -artifacts release of the platform, and where two releases would share the files that they are read from.
+// Select returns the named -artifacts releases of a registry, sorted, or all of them if names is empty. Team releases
+// are returned as skipped. Releases that are not installed are selected too, because they may have files to remove.
+// Select returns an error if a name is not an -artifacts release of the platform, or if a selected release has the same
+// app name as another release, since both would read the same input file.
 func Select(registry *release.Registry, names []string) (selected []release.Release, skipped []Skipped, err error) {
 	var known []app.ID
 	for r := range registry.All() {

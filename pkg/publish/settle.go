@@ -8,14 +8,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// moves reports whether the file is that of an object which moves to another place; nil is none.
+// belongsTo reports whether the file holds the object of i, with the same owner. i may be nil.
 func (h *held) moves(i *artifact.Item) bool {
 	return i != nil && h.is(i.Object.ID) && h.owner == i.Owner
 }
 
-// settle chooses between the two places that the file of an object can have: which one it is must not hang on which releases are
-// written together. So an object keeps the file that it has, unless the layout now wants the other place of it, from
-// which it then moves. Where an object of another group has the plain place, it takes the one with its group.
+// choosePath chooses between an object's plain path and its group-qualified path. The choice must not depend on which
+// releases are written together. An object therefore keeps its existing file, unless the layout now requires the
+// qualified path: then it moves, and the old path is returned too. If an object of another group occupies the plain
+// path, the qualified path is used.
 func (p *planner) settle(i *artifact.Item, at layout.Object, there *held) (layout.Object, *held, string, error) {
 	id := i.Object.ID
 	places := id.Files()
@@ -44,7 +45,7 @@ func (p *planner) settle(i *artifact.Item, at layout.Object, there *held) (layou
 	return at, there, "", nil
 }
 
-// other reports whether the file at a place holds an object whose place that is.
+// holdsOwnObject reports whether at is a valid path for the object that the file holds.
 func (h *held) other(at layout.Object) bool {
 	return h != nil && h.object != nil && slices.Contains(h.object.ID.Files(), at)
 }

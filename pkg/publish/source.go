@@ -25,8 +25,8 @@ const (
 	ruleMissing = "artifact-missing"
 )
 
-// Rendered reads what was rendered of releases from a folder, where each has a file <namespace>-<releaseName>.yaml. A release
-// without one is a finding. dir is how findings name the folder.
+// Rendered reads the rendered manifests of releases from files named <namespace>-<releaseName>.yaml. A missing file is
+// a finding of its release. dir is the folder name that findings show.
 func Rendered(dir string, files fs.FS, releases []release.Release) ([]Source, error) {
 	var out []Source
 	for _, r := range releases {
@@ -42,7 +42,7 @@ func Rendered(dir string, files fs.FS, releases []release.Release) ([]Source, er
 	return out, nil
 }
 
-// newSource is the source of a release that has not been read yet; one that is not installed has none.
+// newSource returns an empty Source for a release, with a Note if the release is not installed.
 func newSource(r release.Release) Source {
 	s := Source{Source: artifact.Source{Release: r.ID, Name: r.ID.String()}}
 	if !r.Present() {
@@ -60,7 +60,7 @@ func (s *Source) read(files fs.FS, name string) error {
 	if err != nil {
 		return fmt.Errorf("read the manifests of release %s: %w", s.Release, err)
 	}
-	defer file.Close() // nothing was written, so that closing cannot lose anything
+	defer file.Close() // read-only, so the error does not matter
 	if s.Stream, err = artifact.Read(file); err != nil {
 		return fmt.Errorf("%s: %w", s.Name, err)
 	}
@@ -70,34 +70,34 @@ func (s *Source) read(files fs.FS, name string) error {
 	return nil
 }
 
-// Nothing tells that a stream has no document at all, not even an empty one: whatever was to write it has not. A release that renders
-// nothing looks otherwise, as helm template writes it.
+// Nothing reports whether a stream has no documents, not even an empty one. That means the renderer failed: for a
+// release without objects, helm template still writes an empty document.
 func Nothing(s *artifact.Stream) bool { return len(s.Objects)+len(s.Problems)+s.Empty == 0 }
 
 func (s *Source) fail(rule, message, next string) {
 	s.Findings = append(s.Findings, finding.Finding{Rule: rule, Severity: finding.Error, App: s.Release.String(), File: s.Name, Message: message, Next: next})
 }
 
-// Managed reads the values that the platform computes, as release.Managed does.
+// Managed reads the values that the platform computes. release.Managed implements it.
 type Managed interface {
 	Read(id app.ID) (data []byte, name string, err error)
 }
 
 // Renderer renders releases in process.
 type Renderer struct {
-	// Charts is the checkout that has the chart's folder.
+	// Charts is the checkout that contains the chart folders.
 	Charts  chart.Folder
 	Managed Managed
-	// KubeVersion is the Kubernetes version to render for, APIVersions what it serves beside what Helm knows.
+	// KubeVersion is the Kubernetes version to render for. APIVersions are added to Helm's built-in list.
 	KubeVersion string
 	APIVersions []string
-	// Helm is the major version that renders; "" is 3.
+	// Helm is the major version of Helm used for rendering. The default is 3.
 	Helm helm.Major
-	// Progress is told how many releases are rendered; nil is nobody.
+	// Progress, if not nil, is called before each release is rendered.
 	Progress func(what string, done, all int)
 }
 
-// Sources renders releases. What does not render is a finding of its release; the error is that of ctx.
+// Sources renders the releases. A render failure becomes a finding of its release. The only error is ctx.Err().
 func (r Renderer) Sources(ctx context.Context, releases []release.Release) ([]Source, error) {
 	charts := map[string]*chart.Chart{}
 	var out []Source
@@ -124,7 +124,7 @@ func (r Renderer) Sources(ctx context.Context, releases []release.Release) ([]So
 	return out, nil
 }
 
-// render renders one release. Tests of the chart are left out: Argo CD does not apply them.
+// render renders one release. It omits chart tests, because Argo CD does not apply them.
 func (r Renderer) render(ctx context.Context, s *Source, of release.Release, charts map[string]*chart.Chart) {
 	folder := chartFolder(of.Chart)
 	if folder == "" {
@@ -172,12 +172,12 @@ func (r Renderer) render(ctx context.Context, s *Source, of release.Release, cha
 		}
 	}
 	if s.Stream, err = artifact.Read(&stream); err != nil {
-		s.fail(ruleRender, err.Error(), "fix the values or the chart") // not reached: a buffer does not fail
+		s.fail(ruleRender, err.Error(), "fix the values or the chart") // not reached: reading a buffer cannot fail
 	}
 }
 
-// chartFolder returns the folder of a chart as a checkout has it, from what the helmfile names it by: charts/raw for ../charts/raw.
-// It returns "" for a chart of a repository.
+// chartFolder converts a helmfile chart reference to a folder of the checkout, such as ../charts/raw to charts/raw. It
+// returns "" for a chart from a repository.
 func chartFolder(name string) string {
 	if !strings.HasPrefix(name, "./") && !strings.HasPrefix(name, "../") {
 		return ""

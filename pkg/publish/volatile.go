@@ -15,18 +15,19 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 )
 
-// volatileCall matches a template action that gives another result at each render. Rendering twice would not find them
-// all: a date is the same until midnight.
+// volatileCall matches a template action whose result can change between renders. Rendering twice would miss some,
+// because a date stays the same until midnight.
 var volatileCall = regexp.MustCompile(`\{\{(?:[^}]*[-\s(|])?(?:now|ago|rand[A-Z]\w+|uuidv4|shuffle|htpasswd|bcrypt|encryptAES|` +
 	`gen(?:CA|PrivateKey|SelfSignedCert|SignedCert)\w*)\b`)
 
-// volatileInputs returns a digest of all that a release is rendered from, or "" if its templates call nothing volatile.
+// volatileInputs returns a digest of a release's chart and values, or "" if its templates call nothing volatile.
 func (r Renderer) volatileInputs(folder string, user map[string]any) (string, error) {
 	dir, err := r.Charts.Find(folder)
 	if err != nil {
 		return "", err
 	}
-	// Of its values, the chart raw runs only templates. Resources can hold templates for others, such as ExternalSecrets.
+	// The raw chart executes only the "templates" value. Its "resources" can contain templates meant for other tools, such
+	// as ExternalSecrets.
 	files, sources := os.DirFS(dir), fmt.Append(nil, user["templates"])
 	err = fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || !entry.Type().IsRegular() || path.Ext(name) == ".md" {
@@ -46,8 +47,8 @@ func (r Renderer) volatileInputs(folder string, user map[string]any) (string, er
 	return valuefile.Digest(sources, encoded), err
 }
 
-// keepRendered gives an object of a volatile release the text that its file has, if that was rendered from the same
-// inputs and not edited since. A comment in the first line tells both.
+// keepRendered reuses the existing file of an object from a volatile release, if the inputs are unchanged and the file
+// was not edited. A digest in the file's first line covers both.
 func (p *planner) keepRendered(i *artifact.Item) {
 	inputs := p.in.Sources[i.From].inputs
 	if inputs == "" {
