@@ -7,51 +7,52 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Change is how two renderings differ at a place.
+// Change is the kind of a Difference.
 type Change string
 
-// The changes.
+// The kinds of change.
 const (
-	// Added and Removed are of whole objects; Path is empty.
+	// Added and Removed apply to whole objects, so Difference.Path is empty.
 	Added   Change = "added"
 	Removed Change = "removed"
-	// Changed is of a field.
+	// Changed applies to a field.
 	Changed Change = "changed"
-	// Renamed is of objects that have another name each time they are rendered. Only Noise returns it.
+	// Renamed marks an object whose name changes on every render. Only Noise and Shared return it.
 	Renamed Change = "renamed"
 )
 
-// Difference is one place at which two renderings differ.
+// Difference is an object or a field that differs between two renderings.
 type Difference struct {
-	// Object is the object; of one that has another name each time, the name is a star and the object's place.
+	// Object identifies the object. A random name is replaced by "*", "*2" and so on, in template order.
 	Object ID
-	// Source is the template.
+	// Source is the template that rendered the object.
 	Source string
 	Change Change
-	// Path is the field's.
+	// Path is the path of the changed field.
 	Path values.Path
-	// Before and After are what the field holds, nil where it is absent. What a Secret holds is never here.
+	// Before and After are the field's values, or nil if it is absent. They never contain Secret data.
 	Before, After any
-	// Secret tells that the values are left out since the object is a Secret.
+	// Secret reports whether Before and After are omitted because the field belongs to a Secret.
 	Secret bool
-	// Breaking says what of a CustomResourceDefinition is taken from the objects that exist, "" for all else.
+	// Breaking describes a CustomResourceDefinition change that breaks existing objects. Otherwise it is empty.
 	Breaking string
-	// Immutable tells that the API server refuses the change; see the function.
+	// Immutable reports whether the API server rejects the change. See the function Immutable.
 	Immutable bool
 
-	lines []int  // of two texts of equally many lines, which of them differ; nil where all of it does
-	name  string // of an object that is Renamed, one of its names
+	lines []int  // indexes of the differing lines of a string; nil means the whole value
+	name  string // one of the names that a Renamed object had
 }
 
-// Compare compares two renderings. Objects are paired by group, kind, namespace and name, and fields compared after the
-// normalisation of gitops-engine's diff, in both directions: it shows only what is in the desired object. Documents
-// that are equal to the byte, and in the same order, are not even parsed. The result is sorted by object and path.
+// Compare returns the differences between two renderings, sorted by object and path. It pairs objects by group, kind,
+// namespace and name, and compares the fields as gitops-engine normalises them. The diff runs in both directions,
+// because the engine only reports fields of the desired object. Byte-identical documents in the same order are not
+// parsed.
 //
-// What Noise or Shared found is left out, and nothing around it: a field that is random is blanked on both sides, so that
-// what stands beside it, in the same list or on other lines of the same text too, is still compared; objects that have
-// another name each time are paired by template, kind and order.
+// noise is a result of Noise or Shared, and is excluded from the comparison. A random field is blanked on both sides,
+// so other items of the same list and other lines of the same string are still compared. Objects with random names are
+// paired by template, kind and order.
 //
-// The error wraps ErrObject for a document that is none.
+// The error wraps ErrObject if a document is not a Kubernetes object.
 func Compare(before, after []Text, noise ...Difference) ([]Difference, error) {
 	before, after = withoutEqual(before, after)
 	a, err := parseAll(before)
@@ -90,8 +91,8 @@ func sortDifferences(list []Difference) {
 	})
 }
 
-// withoutEqual drops the documents that both have to the byte, unless their order differs: of an object that is there
-// twice, Argo CD applies the last.
+// withoutEqual drops the documents that are byte-identical on both sides, unless their order differs. Order matters
+// because Argo CD applies the last copy of a duplicated object.
 func withoutEqual(a, b []Text) (restA, restB []Text) {
 	have := map[Text]int{}
 	for _, t := range b {
@@ -122,7 +123,7 @@ func withoutEqual(a, b []Text) (restA, restB []Text) {
 	return restA, restB
 }
 
-// settle puts the objects of list that name no namespace where Argo CD does, if the other side names it.
+// inferNamespaces gives an object without a namespace its default namespace, if the other side has the object there.
 func settle(list, other []object) {
 	named := map[ID]bool{}
 	for _, o := range other {
@@ -150,7 +151,7 @@ func parseAll(texts []Text) ([]object, error) {
 	return out, nil
 }
 
-// pair pairs objects by what names them, the same object several times in its order, and returns what is left over.
+// pair pairs objects by ID, duplicates in order, and also returns the unpaired objects.
 func pair(a, b []object) (pairs []couple, restA, restB []object) {
 	byID := map[ID][]int{}
 	for i, o := range b {

@@ -12,17 +12,17 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// maxPaths bounds how many fields of one object are named.
+// maxPaths limits the number of differing fields reported for one object.
 const maxPaths = 100
 
-// couple is two forms of one object.
+// objectPair holds two versions of one object.
 type couple struct {
 	id            ID
 	before, after object
-	renamed       bool // the name is another each time
+	renamed       bool // the name changes on every render
 }
 
-// compare returns where the forms differ, less the noise.
+// compare returns the fields that differ, ignoring noise.
 func (c couple) compare(noise []Difference) ([]Difference, error) {
 	fail := func(err error) ([]Difference, error) {
 		return nil, fmt.Errorf("%s: compare %s: %w", c.before.source, c.id, err)
@@ -70,15 +70,15 @@ func (c couple) compare(noise []Difference) ([]Difference, error) {
 		out = append(out, d)
 	}
 	if len(out) == 0 {
-		// gitops-engine says that it is modified, and the normalised forms do not show where.
+		// gitops-engine reports a modification, but the normalised objects are equal.
 		out = append(out, Difference{Object: c.id, Source: c.before.source, Change: Changed, Secret: c.secret(nil)})
 	}
 	out[0].Breaking = Breaking(c.id, c.before.tree.Object, c.after.tree.Object)
 	return out, nil
 }
 
-// secret tells whether what stands at a path is of a Secret: of the object itself, or of one that it holds for somebody to
-// make (a policy, a composition).
+// secret reports whether path is in a Secret, or in the data of a Secret template that another object embeds, as
+// policies and compositions do.
 func (c couple) secret(path values.Path) bool {
 	if isSecret(c.id) {
 		return true
@@ -97,9 +97,9 @@ func (c couple) secret(path values.Path) bool {
 
 func isSecret(id ID) bool { return id.Group == "" && id.Kind == "Secret" }
 
-// overlooked returns where both forms have something and do not have the same, though gitops-engine finds them alike: it pairs the
-// items of some lists by a key that need not be unique, and reads long numbers as float64. What one form alone has is
-// what the other has by default, or a null.
+// missedByEngine returns the differing paths that gitops-engine considers equal: it pairs some list items by a key that
+// need not be unique, and reads long numbers as float64. A field that only one side has is skipped, because it is a
+// default or a null.
 func overlooked(before, after map[string]any) []values.Path {
 	return slices.DeleteFunc(values.Differences(before, after, math.MaxInt), func(path values.Path) bool {
 		x, _ := values.Lookup(before, path)
@@ -108,7 +108,7 @@ func overlooked(before, after map[string]any) []values.Path {
 	})
 }
 
-// random returns the noise of the object.
+// ownNoise returns the entries of noise that apply to this object.
 func (c couple) random(noise []Difference) []Difference {
 	var out []Difference
 	if c.renamed {
@@ -124,11 +124,12 @@ func (c couple) random(noise []Difference) []Difference {
 	return out
 }
 
-// canonical returns an object as gitops-engine reads it: as its type, where it knows that, and a Secret's stringData as data.
-// That is what its comparison with nothing gives. No annotation of the object decides how it is compared.
+// canonical returns an object as gitops-engine reads it: converted through its Go type if the kind is known, and with a
+// Secret's stringData moved to data. Diffing against nil does this conversion, and ignores the annotations that select
+// a diff strategy.
 func canonical(object *unstructured.Unstructured) (out *unstructured.Unstructured, err error) {
 	defer func() {
-		if recover() != nil { // the engine gives up so on what it did not expect
+		if recover() != nil { // the engine panics on unexpected input
 			err = errNotComparable
 		}
 	}()
@@ -151,7 +152,7 @@ type normal struct {
 // normalised runs gitops-engine's diff on canonical objects, and returns the live side with the defaults of its type.
 func normalised(config, live *unstructured.Unstructured) (out normal, err error) {
 	defer func() {
-		if recover() != nil { // as above
+		if recover() != nil { // the engine panics on unexpected input
 			err = errNotComparable
 		}
 	}()
@@ -160,17 +161,17 @@ func normalised(config, live *unstructured.Unstructured) (out normal, err error)
 		return normal{}, errNotComparable
 	}
 	tree := &unstructured.Unstructured{}
-	if tree.UnmarshalJSON(result.NormalizedLive) != nil { // no number goes through a float64
+	if tree.UnmarshalJSON(result.NormalizedLive) != nil { // keeps integers exact
 		return normal{}, errNotComparable
 	}
 	return normal{live: tree.Object, modified: result.Modified}, nil
 }
 
-// errNotComparable replaces errors that can quote what an object holds.
+// errNotComparable replaces the engine's errors, which can quote secrets.
 var errNotComparable = fmt.Errorf("%w: invalid field types", ErrObject)
 
-// blank takes noise away: a line of a text, or a field, from a list by the zero value of its type, so that no other item
-// gets another place. Where there is no such field nothing happens.
+// blank removes the random field or line d from tree, if it exists. A list item is set to its zero value instead, so
+// the other items keep their indexes.
 func (d Difference) blank(tree map[string]any) {
 	parent, ok := any(tree), true
 	if len(d.Path) > 1 {
@@ -211,7 +212,7 @@ func zero(v any) any {
 	return float64(0)
 }
 
-// sortedUnique returns differences without those at one place twice.
+// sortedUnique sorts list and removes duplicates.
 func sortedUnique(list []Difference) []Difference {
 	sortDifferences(list)
 	return slices.CompactFunc(list, func(a, b Difference) bool {

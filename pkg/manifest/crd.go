@@ -13,7 +13,7 @@ const crdGroup = "apiextensions.k8s.io"
 
 func isCRD(id ID) bool { return id.Group == crdGroup && id.Kind == "CustomResourceDefinition" }
 
-// withoutCRD says what a CustomResourceDefinition that goes takes along.
+// crdRemoval describes the effect of deleting a CustomResourceDefinition. It returns "" for other kinds.
 func withoutCRD(o object) string {
 	if !isCRD(o.id) {
 		return ""
@@ -21,8 +21,9 @@ func withoutCRD(o object) string {
 	return "all resources of its kind are deleted with it"
 }
 
-// Breaking says what two forms of a CustomResourceDefinition take from clients and from objects that exist: a version
-// that is served no more, another one that is stored, or what the API server lets nobody change. It is "" for all else.
+// Breaking describes the changes to a CustomResourceDefinition that break clients or existing objects: a version that
+// is no longer served, a new storage version, or a changed immutable field. It returns "" if there are none, and for
+// other kinds.
 func Breaking(id ID, before, after map[string]any) string {
 	if !isCRD(id) {
 		return ""

@@ -14,10 +14,11 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// maxQueryTime bounds one path of jq on one object, as Argo CD does.
+// maxQueryTime limits one jq expression on one object, as Argo CD does.
 const maxQueryTime = time.Second
 
-// Ignore leaves fields of some objects out, as an Application's spec.ignoreDifferences does (Argo CD's diff_normalizer.go).
+// Ignore excludes fields from a comparison, like an entry of an Application's spec.ignoreDifferences. It follows Argo
+// CD's diff_normalizer.go.
 type Ignore struct {
 	group, kind     glob.Glob
 	namespace, name string
@@ -26,8 +27,9 @@ type Ignore struct {
 	managers        []string
 }
 
-// NewIgnore compiles a rule. group and kind are patterns; a namespace or name of "" is any. The fields of managers are left to them. The error
-// names what does not parse.
+// NewIgnore compiles a rule. group and kind are glob patterns, and an empty namespace or name matches all. The rule
+// ignores the fields selected by the JSON pointers and jq expressions, and the fields owned by the managers. The error
+// names the pattern or expression that is invalid.
 func NewIgnore(group, kind, namespace, name string, pointers, expressions []string, managers ...string) (*Ignore, error) {
 	out := &Ignore{namespace: namespace, name: name, managers: managers}
 	var err error
@@ -58,12 +60,11 @@ func NewIgnore(group, kind, namespace, name string, pointers, expressions []stri
 	return out, nil
 }
 
-// matches tells whether the rule is about an object.
 func (g *Ignore) matches(id ID) bool {
 	return g.group.Match(id.Group) && g.kind.Match(id.Kind) && (g.namespace == "" || g.namespace == id.Namespace) && (g.name == "" || g.name == id.Name)
 }
 
-// without returns an object less the fields. The object can be changed. A path that does not fit the object takes nothing away.
+// without returns object without the ignored fields, and may modify it. Paths that do not match are skipped.
 func (g *Ignore) without(object map[string]any) map[string]any {
 	for _, steps := range g.pointers {
 		removeAt(object, steps)
@@ -76,7 +77,7 @@ func (g *Ignore) without(object map[string]any) map[string]any {
 	return object
 }
 
-// removeAt removes what stands at a pointer; from a list, the items behind it move up.
+// removeAt removes the value at a JSON pointer. Later items of a list move up.
 func removeAt(parent any, steps []string) any {
 	switch p := parent.(type) {
 	case map[string]any:
@@ -101,7 +102,7 @@ func removeAt(parent any, steps []string) any {
 	return parent
 }
 
-// run returns what a query makes of an object. The library wants plain numbers.
+// runQuery applies a jq query to an object. The JSON round trip gives gojq the number types that it requires.
 func run(code *gojq.Code, object map[string]any) (out map[string]any, err error) {
 	text, err := json.Marshal(object)
 	if err != nil {
@@ -121,11 +122,11 @@ func run(code *gojq.Code, object map[string]any) (out map[string]any, err error)
 		return nil, err
 	}
 	left := &unstructured.Unstructured{}
-	err = left.UnmarshalJSON(text) // which tells whole numbers from others again
+	err = left.UnmarshalJSON(text) // restores whole numbers to int64
 	return left.Object, err
 }
 
-// without returns an object less what the rules about it leave out. It is not changed.
+// without returns object without the fields that the matching rules ignore. It does not modify object.
 func without(rules []*Ignore, id ID, object map[string]any) map[string]any {
 	copied := false
 	for _, rule := range rules {

@@ -7,8 +7,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Immutable tells whether a field is one that the API server lets nobody change once an object is there, so that a sync fails until the object is deleted.
-// It knows built-in kinds alone. before and after are the forms of the object, which differ at the path.
+// Immutable reports whether the API server rejects updates of the field at path, so that a sync fails until the object
+// is deleted. before and after are the two versions of the object. Only built-in kinds are covered.
 func Immutable(id ID, before, after map[string]any, path values.Path) bool {
 	if len(path) == 0 {
 		return false
@@ -47,7 +47,7 @@ func Immutable(id ID, before, after map[string]any, path values.Path) bool {
 	return false
 }
 
-// given tells whether there is a text at a path that is not empty.
+// hasString reports whether the value at path is a non-empty string.
 func given(tree map[string]any, path values.Path) bool {
 	v, _ := values.Lookup(tree, path)
 	text, _ := v.(string)

@@ -13,14 +13,14 @@ import (
 // Object is a rendered object.
 type Object struct {
 	ID ID
-	// Tree is the object as it was rendered. It is not to be changed.
+	// Tree is the content of the object. Callers must not modify it.
 	Tree map[string]any
-	// Hook tells that Argo CD makes it for a phase of a sync alone, or not at all.
+	// Hook reports whether Argo CD creates the object only during a sync phase, or skips it.
 	Hook bool
 }
 
-// Objects reads rendered documents. Of an object that is there twice the last one counts, as for Argo CD. The error wraps ErrObject for a document
-// that is none.
+// Objects parses rendered documents. As in Argo CD, the last copy of a duplicated object wins. The error wraps
+// ErrObject if a document is not a Kubernetes object.
 func Objects(texts []Text) ([]Object, error) {
 	parsed, err := parseAll(texts)
 	if err != nil {
@@ -40,19 +40,19 @@ func Objects(texts []Text) ([]Object, error) {
 	return out, nil
 }
 
-// Left is what is left out of a comparison of one object.
+// Left lists the fields to leave out when the object ID is compared with its live version.
 type Left struct {
 	ID ID
-	// Noise is what is random in renderings, of this object and others.
+	// Noise holds the random fields of the rendering. Entries for other objects are skipped.
 	Noise []Difference
-	// Ignored are the rules of the Application.
+	// Ignored holds the Application's ignoreDifferences rules.
 	Ignored []*Ignore
 }
 
-// out returns a form of the object without it. The form can be changed.
+// strip returns object without its random and ignored fields, and may modify it.
 func (l Left) out(object map[string]any) map[string]any {
 	bare := l.ID
-	bare.Namespace = "" // as a template can leave it
+	bare.Namespace = "" // templates can omit the namespace
 	for _, n := range l.Noise {
 		if (n.Object == l.ID || n.Object == bare) && n.Change == Changed && len(n.Path) > 0 {
 			n.blank(object)
@@ -61,18 +61,18 @@ func (l Left) out(object map[string]any) map[string]any {
 	return without(l.Ignored, l.ID, object)
 }
 
-// Served returns the same as Applied for what the API server says the object would be.
+// Served is like Applied, but takes the result of a server-side dry run instead of predicting it.
 func (l Left) Served(applied, live map[string]any) (is, would map[string]any) {
 	is, would = l.out(Plain(live)), l.out(Plain(applied))
 	l.leave(live, is, would)
 	return is, would
 }
 
-// Applied returns what an object of the cluster is, and what it would be once a rendered one is applied: as Argo CD predicts it for a client-side apply, by
-// what was applied last and the defaults of the kind. What the API server keeps about an object, and how Argo CD marks whose it is, is in neither. The two
-// are equal where nothing would change.
+// Applied returns a live object before and after the rendered object is applied. It predicts the result as Argo CD does
+// for a client-side apply, from the last applied configuration and the defaults of the kind. Both results omit status,
+// server-assigned metadata and tracking annotations, so they are equal if nothing would change.
 //
-// The error wraps ErrObject where the object cannot be compared.
+// The error wraps ErrObject if the object cannot be compared.
 func (l Left) Applied(rendered, live map[string]any) (is, would map[string]any, err error) {
 	config, err := canonical(&unstructured.Unstructured{Object: withoutMarks(rendered)})
 	if err != nil {
@@ -80,7 +80,7 @@ func (l Left) Applied(rendered, live map[string]any) (is, would map[string]any, 
 	}
 	last, err := lastApplied(live)
 	if err != nil {
-		last = nil // somebody else's annotation: what was applied is not known
+		last = nil // an unparsable annotation: the last applied configuration is unknown
 	}
 	current, err := canonical(&unstructured.Unstructured{Object: Plain(live)})
 	if err != nil {
@@ -93,7 +93,8 @@ func (l Left) Applied(rendered, live map[string]any) (is, would map[string]any, 
 	}
 	l.leave(live, current.Object, config.Object)
 	if claims, ok, _ := unstructured.NestedFieldCopy(config.Object, "spec", "volumeClaimTemplates"); ok && last != nil && last.GetKind() == "StatefulSet" {
-		_ = unstructured.SetNestedField(last.Object, claims, "spec", "volumeClaimTemplates") // what it lacks, the engine takes for a default in the live ones
+		// The engine would treat live claim fields that are missing from last as defaults.
+		_ = unstructured.SetNestedField(last.Object, claims, "spec", "volumeClaimTemplates")
 	}
 	result, err := predict(last, config, current)
 	if err != nil {
@@ -106,10 +107,10 @@ func (l Left) Applied(rendered, live map[string]any) (is, would map[string]any, 
 	return Plain(now.Object), Plain(then.Object), nil
 }
 
-// predict runs gitops-engine's diff as its Diff does, but for the annotation by which an object chooses another way to be compared.
+// predict works like gitops-engine's Diff, but ignores the annotation that selects another diff strategy.
 func predict(last, config, live *unstructured.Unstructured) (result *diff.DiffResult, err error) {
 	defer func() {
-		if recover() != nil { // the engine gives up so on what it did not expect
+		if recover() != nil { // the engine panics on unexpected input
 			result, err = nil, errNotComparable
 		}
 	}()
@@ -124,8 +125,9 @@ func predict(last, config, live *unstructured.Unstructured) (result *diff.DiffRe
 	return result, nil
 }
 
-// lastApplied returns what Argo CD, or kubectl apply, has applied of the object; nil where nothing tells. What the API server has noted counts before the
-// annotation, which is left as it was when an Application goes over to applying server-side.
+// lastApplied returns the configuration that Argo CD or kubectl last applied, or nil if it is not recorded.
+// managedFields takes precedence over the annotation, which goes stale when an Application switches to server-side
+// apply.
 func lastApplied(live map[string]any) (*unstructured.Unstructured, error) {
 	if applied := appliedServerSide(live); applied != nil {
 		return canonical(&unstructured.Unstructured{Object: withoutMarks(applied.Object)})
@@ -133,14 +135,14 @@ func lastApplied(live map[string]any) (*unstructured.Unstructured, error) {
 	last, err := diff.GetLastAppliedConfigAnnotation(&unstructured.Unstructured{Object: live})
 	switch {
 	case err != nil:
-		return nil, errors.New("cannot parse the last-applied-configuration annotation") // what err quotes can be a secret
+		return nil, errors.New("cannot parse the last-applied-configuration annotation") // err can quote a secret
 	case last == nil:
-		return nil, nil //nolint:nilnil // there need not be one
+		return nil, nil //nolint:nilnil // the annotation is optional
 	}
 	return canonical(&unstructured.Unstructured{Object: withoutMarks(last.Object)})
 }
 
-// Plain returns an object without its status, what the API server keeps about it, and marks of whoever applied it. The object is not changed.
+// Plain returns a copy of object without status, server-assigned metadata and tracking annotations.
 func Plain(object map[string]any) map[string]any {
 	out := withoutMarks(object)
 	delete(out, "status")
@@ -152,7 +154,8 @@ func Plain(object map[string]any) map[string]any {
 	return out
 }
 
-// withoutMarks returns an object without the annotations in which Argo CD and kubectl keep whose it is and what was applied.
+// withoutTracking returns a copy of object without Argo CD's tracking annotations and kubectl's last applied
+// configuration.
 func withoutMarks(object map[string]any) map[string]any {
 	out := (&unstructured.Unstructured{Object: object}).DeepCopy().Object
 	metadata, _ := out["metadata"].(map[string]any)
@@ -166,7 +169,8 @@ func withoutMarks(object map[string]any) map[string]any {
 	return out
 }
 
-// SecretFields returns where an object holds what a Secret does: in data and stringData of itself, or of one that it holds for somebody to make.
+// SecretFields returns the paths of all data and stringData entries of a Secret, including the Secret templates that
+// another object embeds.
 func SecretFields(object map[string]any) []values.Path {
 	var out []values.Path
 	var walk func(v any, path values.Path)
@@ -193,7 +197,7 @@ func SecretFields(object map[string]any) []values.Path {
 	return out
 }
 
-// In returns the object in a namespace, "" for none.
+// In returns a copy of the object in the given namespace. An empty namespace makes it cluster-scoped.
 func (o Object) In(namespace string) Object {
 	tree := (&unstructured.Unstructured{Object: o.Tree}).DeepCopy()
 	tree.SetNamespace(namespace)

@@ -8,8 +8,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// leave takes out of both forms of an object the fields that would change, and that a manager owns to whom the rules leave its fields: Argo CD does not
-// compare them (its managed_fields.go). live is the object as the API server has it, with the record of who owns what.
+// dropManagedFields removes the differing fields that an ignored manager owns from before and after, as Argo CD's
+// managed_fields.go does. live must still have its metadata.managedFields.
 func (l Left) leave(live, is, would map[string]any) {
 	var trusted []string
 	for _, rule := range l.Ignored {
@@ -31,8 +31,8 @@ func (l Left) leave(live, is, would map[string]any) {
 	}
 }
 
-// leaveFields takes out the fields of a set, in the form that managedFields have, where both forms have them and differ. What only one of them has is
-// no change of a field.
+// dropChangedFields removes the fields of a FieldsV1 set that differ between before and after. A field that only one
+// side has is kept.
 func leaveFields(fields map[string]any, is, would any) {
 	for step, below := range fields {
 		further, _ := below.(map[string]any)
@@ -56,8 +56,8 @@ func leaveFields(fields map[string]any, is, would any) {
 	}
 }
 
-// itemOf returns the item of a list that a key names, as {"name":"web"}; nil where there is none. An item can lack a part of its key that has a
-// default: of Kubernetes' own kinds that is the protocol of a port.
+// itemOf returns the list item that matches a key such as {"name":"web"}, or nil. An item may omit a key field that has
+// a default. In built-in kinds, that is only the protocol of a port.
 func itemOf(list any, key string) any {
 	var parts map[string]any
 	if json.Unmarshal([]byte(key), &parts) != nil {

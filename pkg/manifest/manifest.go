@@ -1,6 +1,5 @@
-// Package manifest owns rendered objects: it reads rendered YAML and compares two renderings object by object, as Argo CD
-// would (gitops-engine's diff). It is the only importer of gitops-engine. It knows no charts, no values and no
-// clusters.
+// Package manifest parses rendered Kubernetes manifests and compares them object by object, as Argo CD does. It is the
+// only package that imports gitops-engine. It neither renders charts nor accesses a cluster.
 package manifest
 
 import (
@@ -15,19 +14,19 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
-// ErrObject is wrapped where a rendered document is no Kubernetes object.
+// ErrObject is wrapped by the errors for documents that are not valid Kubernetes objects.
 var ErrObject = errors.New("not a Kubernetes resource")
 
 // Text is one rendered document.
 type Text struct {
-	// Source is the template that it comes from.
+	// Source is the template that rendered the document.
 	Source  string
 	Content string
-	// Namespace is where an object goes that names none.
+	// Namespace is the default for objects that specify none.
 	Namespace string
 }
 
-// ID names an object. The version is no part of it, so that an object which changes its version is one object.
+// ID identifies an object. It omits the API version, so an object keeps its ID when its version changes.
 type ID struct {
 	Group     string `json:"group,omitempty"`
 	Kind      string `json:"kind"`
@@ -35,7 +34,7 @@ type ID struct {
 	Name      string `json:"name"`
 }
 
-// String writes an ID as people do: Deployment.apps web/frontend.
+// String formats the ID like "Deployment.apps web/frontend".
 func (id ID) String() string {
 	kind, name := id.Kind, id.Name
 	if id.Group != "" {
@@ -51,11 +50,11 @@ func (id ID) String() string {
 type object struct {
 	id        ID
 	source    string
-	namespace string // where it goes if it names none
+	namespace string // the default, if the object specifies none
 	tree      *unstructured.Unstructured
 }
 
-// parse reads a document, and takes lists apart as Argo CD does. The error quotes nothing of the document.
+// parse parses a document and expands lists, as Argo CD does. The error never quotes the document.
 func parse(t Text) ([]object, error) {
 	trees, err := kube.SplitYAML([]byte(t.Content))
 	if err != nil {
@@ -90,16 +89,16 @@ func parse(t Text) ([]object, error) {
 	return out, nil
 }
 
-// isNullList tells whether an object is a list whose items are null, as a template writes it that has none. Argo CD passes
-// over it too.
+// isNullList reports whether tree is a List with "items: null", which a template renders for an empty list. Argo CD
+// skips it too.
 func isNullList(tree *unstructured.Unstructured) bool {
 	items, isList := tree.Object["items"]
 	return isList && items == nil && strings.HasSuffix(tree.GetKind(), "List") && tree.Object["spec"] == nil && tree.Object["status"] == nil
 }
 
-// Any tells whether there is an object in any of the documents. It reads no more of them than it must, the shortest first:
-// the first of a rendering is often a CustomResourceDefinition of a megabyte. The error wraps ErrObject for a document that
-// is none.
+// Any reports whether the documents contain at least one object. It parses the shortest first and stops at the first
+// object, because a rendering often starts with a megabyte-sized CustomResourceDefinition. The error wraps ErrObject if
+// a parsed document is not a Kubernetes object.
 func Any(texts []Text) (bool, error) {
 	texts = slices.SortedStableFunc(slices.Values(texts), func(a, b Text) int { return cmp.Compare(len(a.Content), len(b.Content)) })
 	for _, t := range texts {

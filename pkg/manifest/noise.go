@@ -7,11 +7,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Noise compares renderings of one and the same input, and returns what is another each time: fields, as Changed, and
-// objects whose name is another, as Renamed. Compare leaves them out. It looks at all pairs of the renderings: what is
-// random in few values can be the same in two of them by chance.
+// Noise finds the random output in several renderings of the same input. It returns random fields as Changed and
+// objects with random names as Renamed. Pass the result to Compare to exclude them. Noise compares every pair of
+// renderings, because a field with few possible values can be equal in two of them by chance.
 //
-// The error wraps ErrObject for a document that is none.
+// The error wraps ErrObject if a document is not a Kubernetes object.
 func Noise(renderings ...[]Text) ([]Difference, error) {
 	var noise []Difference
 	for i, first := range renderings {
@@ -26,11 +26,14 @@ func Noise(renderings ...[]Text) ([]Difference, error) {
 	return sortedUnique(noise), nil
 }
 
-// Shared returns the noise of two inputs, each rendered several times, the renderings that are to be compared first. What is another each
-// time with one input alone is noise only where the other input has what some rendering of that one has, as when a clock
-// has ticked meanwhile: otherwise something fixed, or nothing, has come in place of what is random, or gone for it.
+// Shared returns the noise to exclude when before[0] is compared with after[0]. before and after each hold several
+// renderings of one input.
 //
-// The error is that of Noise.
+// A field that varies with only one input counts as noise only if one of its values equals the other input's value, as
+// when a clock ticks between renders. Otherwise a random value has replaced a fixed or absent one, or the reverse,
+// which is a real difference.
+//
+// Shared returns the same errors as Noise.
 func Shared(before, after [][]Text) ([]Difference, error) {
 	a, err := Noise(before...)
 	if err != nil {
@@ -42,7 +45,7 @@ func Shared(before, after [][]Text) ([]Difference, error) {
 	}
 	all := sortedUnique(slices.Concat(a, b))
 	renamed := slices.DeleteFunc(slices.Clone(all), func(n Difference) bool { return n.Change != Renamed })
-	var across [2][][]Difference // of all of one input with the first of the other; made when they are needed
+	var across [2][][]Difference // each rendering of one input against the other's first; computed lazily
 	meets := func(n Difference, side int, x, y [][]Text) (bool, error) {
 		if across[side] == nil {
 			for _, first := range x {
@@ -95,7 +98,7 @@ func noiseOf(first, second []Text) ([]Difference, error) {
 	if len(renamed) == 0 {
 		return fields, nil
 	}
-	// What these objects hold is compared by their place, now that it is known that their names are random.
+	// Compare again, now pairing the objects with random names by position.
 	if all, err = Compare(first, second, renamed...); err != nil {
 		return nil, err
 	}
@@ -108,12 +111,12 @@ func noiseOf(first, second []Text) ([]Difference, error) {
 	return append(fields, renamed...), nil
 }
 
-// samePlace tells whether two differences are of one place.
+// samePlace reports whether two differences have the same object, path and lines.
 func (d Difference) samePlace(other Difference) bool {
 	return d.Object == other.Object && d.Path.Compare(other.Path) == 0 && slices.Equal(d.lines, other.lines)
 }
 
-// within tells whether d, which is noise, stands in a difference, or around it.
+// overlaps reports whether the noise d contains other, or is contained in it.
 func (d Difference) within(other Difference) bool {
 	if d.Object != other.Object || !d.Path.HasPrefix(other.Path) && !other.Path.HasPrefix(d.Path) {
 		return false
@@ -122,7 +125,7 @@ func (d Difference) within(other Difference) bool {
 	return !apart || slices.ContainsFunc(d.lines, func(line int) bool { return slices.Contains(other.lines, line) })
 }
 
-// pairRenamed pairs, by their order, what is left over of templates and kinds whose objects have another name each time.
+// pairRenamed pairs the remaining objects that have random names, by template, kind and order.
 func pairRenamed(a, b []object, noise []Difference) (pairs []couple, restA, restB []object) {
 	random := func(o object) bool {
 		return slices.ContainsFunc(noise, func(n Difference) bool {
@@ -140,7 +143,7 @@ func pairRenamed(a, b []object, noise []Difference) (pairs []couple, restA, rest
 			restA = append(restA, old)
 			continue
 		}
-		// The place of the object within its template and kind names it, in this comparison and in every other.
+		// Name the object after its position within its template and kind, which is the same in every comparison.
 		id, place := old.id, old.source+"\x00"+old.id.Group+"\x00"+old.id.Kind
 		seen[place]++
 		id.Name = "*"

@@ -10,11 +10,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
 )
 
-// applier is the name by which Argo CD applies server-side.
+// applier is the field manager that Argo CD uses for server-side apply.
 const applier = "argocd-controller"
 
-// appliedServerSide returns what Argo CD has applied server-side of a live object: the fields that it alone owns, which go with the next apply that does not
-// name them. It is nil where the API server has not noted such an apply (metadata.managedFields).
+// appliedServerSide returns the fields of a live object that only Argo CD owns. A server-side apply that omits such a
+// field deletes it. The result is nil if metadata.managedFields records no apply by Argo CD.
 func appliedServerSide(live map[string]any) *unstructured.Unstructured {
 	metadata, _ := live["metadata"].(map[string]any)
 	managers, _ := metadata["managedFields"].([]any)
@@ -43,8 +43,9 @@ func appliedServerSide(live map[string]any) *unstructured.Unstructured {
 	return object
 }
 
-// owned returns what of v is in a set of fields, and in none of the others; nil for nothing. The sets are written as the API server does: f:name is a key of a
-// map, k:{…} an item of a list by its keys, v:… one by its value, and what has nothing below it is whole.
+// owned returns the part of v that is in the set fields and in none of the others, or nil. The sets use the FieldsV1
+// format: "f:name" is a map key, "k:{…}" selects a list item by its keys, and "v:…" selects it by value. An entry
+// without children covers the whole value.
 func owned(v any, fields map[string]any, others []map[string]any) any {
 	part := func(v any, key string) any {
 		set, _ := fields[key].(map[string]any)
@@ -62,7 +63,7 @@ func owned(v any, fields map[string]any, others []map[string]any) any {
 		}
 		if tree, is := v.(map[string]any); is && tree["divisor"] == "0" {
 			v = maps.Clone(tree)
-			delete(v.(map[string]any), "divisor") // the API server writes it into each resourceFieldRef
+			delete(v.(map[string]any), "divisor") // the API server adds it to each resourceFieldRef
 		}
 		return v
 	}
@@ -88,7 +89,7 @@ func owned(v any, fields map[string]any, others []map[string]any) any {
 				own := part(item, element)
 				if tree, isMap := own.(map[string]any); isMap {
 					tree = maps.Clone(tree)
-					maps.Copy(tree, keys) // by them the item is found, whoever owns them
+					maps.Copy(tree, keys) // the keys identify the item, regardless of their owner
 					own = tree
 				}
 				if own != nil {
@@ -104,7 +105,7 @@ func owned(v any, fields map[string]any, others []map[string]any) any {
 	return v
 }
 
-// matches tells whether an element of a set of fields is an item of a list, and the keys by which it is.
+// matchElement reports whether a FieldsV1 element selects a list item, and returns the keys of a "k:" element.
 func matches(element string, item any) (keys map[string]any, is bool) {
 	kind, text, _ := strings.Cut(element, ":")
 	var want any

@@ -7,8 +7,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// places takes a difference apart that is noise: into the lines of a text, and the items of a list, of which there are
-// equally many, so that those beside them are still compared.
+// split divides a random difference into single lines or list items, so that the others are still compared. It only
+// splits values that have the same number of lines or items on both sides.
 func (d Difference) places() []Difference {
 	before, isList := d.Before.([]any)
 	after, alike := d.After.([]any)
@@ -34,12 +34,13 @@ func (d Difference) places() []Difference {
 	return out
 }
 
-// encoded tells whether what stands at the place is base64 of a text.
+// encoded reports whether the field is base64-encoded Secret data.
 func (d Difference) encoded() bool {
 	return isSecret(d.Object) && len(d.Path) == 2 && d.Path[0].Key == "data"
 }
 
-// changedLines returns which lines of two texts differ; nil unless they have several, and equally many.
+// changedLines returns the indexes of the lines that differ. It returns nil unless both strings have the same number of
+// lines, and at least two.
 func changedLines(before, after any, encoded bool) []int {
 	a, b := linesOf(before, encoded), linesOf(after, encoded)
 	if len(a) < 2 || len(a) != len(b) {
@@ -54,7 +55,7 @@ func changedLines(before, after any, encoded bool) []int {
 	return out
 }
 
-// linesOf returns the lines of a text; none of what is no text.
+// linesOf returns the lines of v, or nil if v is not a string or cannot be decoded.
 func linesOf(v any, encoded bool) []string {
 	text, ok := v.(string)
 	if ok && encoded {
@@ -67,7 +68,7 @@ func linesOf(v any, encoded bool) []string {
 	return strings.Split(text, "\n")
 }
 
-// withoutLines empties lines of a text.
+// withoutLines blanks the given lines of a string.
 func withoutLines(v any, which []int, encoded bool) any {
 	lines := linesOf(v, encoded)
 	if lines == nil {
