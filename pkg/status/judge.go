@@ -11,7 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 )
 
-// look makes the status of one app anew.
+// update recomputes the status of one app, including its drift.
 func (r *reporter) look(ctx context.Context, id app.ID, found fromRepo) error {
 	n, incomparable, err := r.drift(ctx, found, r.live[id])
 	if err != nil {
@@ -28,7 +28,8 @@ func (r *reporter) look(ctx context.Context, id app.ID, found fromRepo) error {
 	return nil
 }
 
-// judge tells the stage of an app, and what a person does next: first about what is broken, then about the move, last about drift.
+// classify sets the stage of an app and its next step. Failures take precedence over the migration, and the migration
+// over drift.
 func (r *reporter) judge(id app.ID, was entry) entry {
 	a, live := &was.App, r.live[id]
 	if live != nil {
@@ -67,7 +68,7 @@ func (r *reporter) judge(id app.ID, was entry) entry {
 	return was
 }
 
-// report lists apps, sorted, with what there is to say of the platform.
+// report returns a report of the given apps, sorted, with the findings about the platform.
 func (r *reporter) report(ids []app.ID) *Report {
 	out := &Report{APIVersion: APIVersion, Kind: Kind, Apps: make([]App, 0, len(ids)), Findings: r.platform}
 	slices.SortFunc(ids, app.Compare)
@@ -81,7 +82,7 @@ func (r *reporter) report(ids []app.ID) *Report {
 	for _, f := range out.Findings {
 		// The operator gives every root app the options that can stall it. That needs action only once it has stalled.
 		risk := f.Rule == preflight.RuleRootStalls && (r.root == nil || r.root.Reported().Sync != "Unknown")
-		if f.Severity != finding.Info && !risk && r.wanted == nil { // who asks for an app wants to know of that
+		if f.Severity != finding.Info && !risk && r.wanted == nil { // platform findings do not count if apps were named
 			out.Waiting++
 		}
 	}

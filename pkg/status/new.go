@@ -15,42 +15,43 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// ErrNoApp is wrapped for a name that neither the cluster nor the repo knows.
+// ErrNoApp is wrapped by the error for a name that matches no app in the cluster or the repo.
 var ErrNoApp = errors.New("app not found in the cluster or the values repo")
 
-// reporter makes reports.
+// reporter holds the state from which reports are built.
 type reporter struct {
 	in   Input
-	root *argocd.Application // nil where there is none
-	// inGit are the names of the Applications that the root app has found in git.
+	root *argocd.Application // nil if there is no root app
+	// inGit holds the names of the Applications that the root app has found in git.
 	inGit map[string]bool
 	live  map[app.ID]*argocd.Application
 	apps  map[app.ID]entry
-	// written, committed and pushed are the app names of the Application files that the work tree has, HEAD, and the remote as it was last seen. The
-	// latter two are nil where that is not known.
+	// written, committed and pushed hold the names of the apps with an Application file in the work tree, in HEAD, and in
+	// the remote-tracking branch. committed and pushed are nil if unknown.
 	written, committed, pushed map[string]bool
-	// wanted are the apps that names stand for; nil for all.
+	// wanted holds the apps that Input.Names selects. Nil selects all.
 	wanted map[app.ID]bool
-	// gate says whether the settings enable an app; nil without a repo.
+	// gate reports whether the settings enable an app. It is nil without a repo.
 	gate func(app.ID) (on, known bool, why string)
-	// platform is what there is to say of the platform as a whole.
+	// platform holds the findings about the platform as a whole.
 	platform []finding.Finding
 }
 
-// entry is the status of an app, with what of it does not depend on the root app.
+// entry is the status of an app, plus the results that stay valid when the root app changes.
 type entry struct {
 	App
-	// problem says why its files cannot be read.
+	// problem explains why the app's files cannot be read.
 	problem string
-	// incomparable says why its drift is not known.
+	// incomparable explains why the drift is unknown.
 	incomparable *finding.Finding
-	// drifts says why it drifts, and what ends that.
+	// drifts explains the drift and how to resolve it.
 	drifts reason
-	// behind says what git lacks of what the operator has computed.
+	// behind explains how git lags behind apl-operator.
 	behind reason
 }
 
-// New returns the report. The error wraps ErrNoApp for a name that fits no app, and is the comparer's where a clone cannot be read.
+// New returns the status of the apps. The error wraps ErrNoApp if a name matches no app. New also fails if the clone
+// cannot be read or ctx ends.
 func New(ctx context.Context, in Input) (*Report, error) {
 	r, err := newReporter(ctx, in)
 	if err != nil {
@@ -104,10 +105,10 @@ func newReporter(ctx context.Context, in Input) (*reporter, error) {
 	return r, nil
 }
 
-// atATime is how many apps of the repo are held in memory at once.
+// batchSize is the number of apps whose files are held in memory at once.
 const atATime = 64
 
-// list finds the Application files of the repo, and how far each has come on its way to the remote.
+// listApplicationFiles sets written, committed and pushed.
 func (r *reporter) list(ctx context.Context) error {
 	if r.in.Repo == nil {
 		return nil
@@ -131,7 +132,7 @@ func (r *reporter) list(ctx context.Context) error {
 	return nil
 }
 
-// applicationFiles returns the app names of those files that hold Applications.
+// applicationFiles returns the app names of the Application files among files.
 func applicationFiles(files []string) map[string]bool {
 	out := map[string]bool{}
 	for _, file := range files {
@@ -143,7 +144,7 @@ func applicationFiles(files []string) map[string]bool {
 	return out
 }
 
-// follow takes what the root app says of git.
+// setRoot sets the root app, which may be nil, and records the Applications that it has found in git.
 func (r *reporter) follow(root *argocd.Application) {
 	r.root, r.inGit = root, map[string]bool{}
 	if root == nil {
@@ -156,14 +157,14 @@ func (r *reporter) follow(root *argocd.Application) {
 	}
 }
 
-// ours returns the identity of an app of the platform.
+// platformID returns the app ID of an Application, and whether it is a platform app.
 func ours(a *argocd.Application) (app.ID, bool) {
 	class, _ := a.Class()
 	id, err := a.ID()
 	return id, class == argocd.Platform && err == nil
 }
 
-// choose finds the apps that names stand for.
+// resolveNames sets wanted to the apps that Input.Names selects.
 func (r *reporter) choose(ids map[app.ID]bool) error {
 	for _, name := range r.in.Names {
 		found := false

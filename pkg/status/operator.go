@@ -27,7 +27,8 @@ func (r *reporter) reconcileCommand() string {
 	return "kubectl apl reconcile --push --wait" + r.in.RepoFlags + r.rootFlag() + r.in.ClusterFlags
 }
 
-// behind says what git lacks of what the operator has written to spec.source, which Argo CD ignores for a moved app.
+// behind explains how git lags behind the spec.source that apl-operator wrote, which Argo CD ignores for a migrated
+// app. It also reports an annotation that hides edits of the value files from Argo CD.
 func (r *reporter) behind(inGit inventory.App, live *argocd.Application) reason {
 	if live == nil {
 		return reason{}
@@ -51,7 +52,7 @@ func (r *reporter) behind(inGit inventory.App, live *argocd.Application) reason 
 		if current && live.Name() != argocd.OperatorApp && valuesDiffer(written, inGit) {
 			return reason{"git is behind apl-operator: it has computed other managed values", r.reconcileCommand(), true}
 		}
-	case live.Name() == argocd.OperatorApp: // which reconcile leaves alone
+	case live.Name() == argocd.OperatorApp: // reconcile skips this app
 		return reason{otherChart + "; set its targetRevision", edit, true}
 	case current:
 		return reason{otherChart, r.reconcileCommand(), true}
@@ -66,13 +67,15 @@ func (r *reporter) behind(inGit inventory.App, live *argocd.Application) reason 
 	return reason{}
 }
 
-// valuesDiffer is false where either side is unknown, as without a repo or in a masked recording.
+// valuesDiffer reports whether the operator's values differ from the managed file. It returns false if either is
+// unknown, as without a repo or in a masked recording.
 func valuesDiffer(written applied.Release, inGit inventory.App) bool {
 	text, err := written.Values()
 	return err == nil && inGit.Managed != nil && !valuesinput.SameMeaning(text, []byte(inGit.Managed.Text()))
 }
 
-// newer compares two revisions as versions. Branches and commits have no order: there, a counts if it is current.
+// newer reports whether revision a is a later version than b. Branches and commits have no order, so a different a
+// counts as newer if current is true.
 func newer(a, b string, current bool) bool {
 	x, errX := semver.NewVersion(argo.ShortRevision(a))
 	y, errY := semver.NewVersion(argo.ShortRevision(b))
@@ -102,7 +105,7 @@ func (r *reporter) readGates() {
 	r.gate = gates.Gate
 }
 
-// disabled explains an app that the settings disable. The reason is empty for any other.
+// disabled returns the reason for an app that the settings disable, and the zero reason for other apps.
 func (r *reporter) disabled(id app.ID, e evidence) reason {
 	if r.gate == nil {
 		return reason{}

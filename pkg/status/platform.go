@@ -6,7 +6,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 )
 
-// findings tell what is about the platform: whether its root app can stall, and what was not looked at.
+// findings returns the findings about the platform: a root app that can stall, and checks that could not run.
 func (r *reporter) findings() []finding.Finding {
 	out := []finding.Finding{}
 	in := preflight.Input{Cluster: &preflight.Facts{ArgoCD: r.in.ArgoCD}, Applications: r.in.Applications, RootApp: r.in.RootApp}
@@ -25,7 +25,7 @@ func (r *reporter) findings() []finding.Finding {
 	return out
 }
 
-// The rules of findings about the report as a whole.
+// Rule IDs of the findings about checks that could not run.
 const (
 	RuleNoRepo   = "status-no-repo"
 	RuleOperator = "status-operator-unknown"

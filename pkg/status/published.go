@@ -9,7 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// drifting says how far the values of an app have come on their way from the work tree to the cluster, and the command that takes them on.
+// driftReason explains why an app's values have not reached the cluster: not committed, not pushed or not synced.
 func (r *reporter) drifting(ctx context.Context, id app.ID, live *argocd.Application) (reason, error) {
 	const why = "values differ from the cluster"
 	clone := r.in.Clone
@@ -44,7 +44,7 @@ func (r *reporter) drifting(ctx context.Context, id app.ID, live *argocd.Applica
 	return reason{why + ": pushed, but not synced yet" + r.says(live), r.goOn(live), true}, nil
 }
 
-// same tells whether both value files of an app are elsewhere as they are in the work tree.
+// matchesWorkTree reports whether read returns both value files of an app as they are in the work tree.
 func (r *reporter) same(id app.ID, elsewhere func(path string) ([]byte, bool, error)) (bool, error) {
 	for _, path := range []string{layout.ManagedFile(id), layout.CustomFile(id)} {
 		there, found, err := elsewhere(path)
@@ -53,7 +53,7 @@ func (r *reporter) same(id app.ID, elsewhere func(path string) ([]byte, bool, er
 		}
 		here, err := r.in.Repo.Read(path)
 		if found != (err == nil) || !charset.SameText(here, there) {
-			return false, nil // what cannot be read is not there
+			return false, nil // an unreadable file counts as missing
 		}
 	}
 	return true, nil

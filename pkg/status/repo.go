@@ -16,14 +16,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// fromRepo is what the repo says of an app.
+// repoApp is an app as read from the repo.
 type fromRepo struct {
 	inventory.App
-	// problem says why it cannot be read.
+	// problem explains why the app cannot be read.
 	problem string
 }
 
-// read reads an app of the repo.
 func (r *reporter) read(id app.ID) fromRepo {
 	if r.in.Repo == nil {
 		return fromRepo{}
@@ -35,7 +34,7 @@ func (r *reporter) read(id app.ID) fromRepo {
 	return fromRepo{App: a}
 }
 
-// readAll reads apps of the repo, as many at a time as there are processors: reading YAML takes most of the time of a report.
+// readAll reads apps from the repo in parallel, because parsing YAML takes most of a report's time.
 func (r *reporter) readAll(ids []app.ID) []fromRepo {
 	out := make([]fromRepo, len(ids))
 	var group errgroup.Group
@@ -50,7 +49,7 @@ func (r *reporter) readAll(ids []app.ID) []fromRepo {
 	return out
 }
 
-// keys counts what a value file sets.
+// countKeys returns the number of leaf values in a value file, or nil if there is no file.
 func keys(doc *values.Document) *int {
 	if doc == nil {
 		return nil
@@ -62,7 +61,8 @@ func keys(doc *values.Document) *int {
 	return &n
 }
 
-// drift tells at how many paths the repo differs from the cluster, or why that cannot be told.
+// drift returns the number of paths at which the repo and the cluster differ, or a finding that explains why they
+// cannot be compared.
 func (r *reporter) drift(ctx context.Context, found fromRepo, live *argocd.Application) (n *int, why *finding.Finding, err error) {
 	if r.in.Comparer == nil || live == nil || found.Managed == nil && found.Custom == nil {
 		return nil, nil, nil
@@ -83,7 +83,7 @@ func (r *reporter) drift(ctx context.Context, found fromRepo, live *argocd.Appli
 	return &count, nil, nil
 }
 
-// deployed tells that the cluster has the very files of the repo, which spares reading them a second time.
+// deployed reports whether the synced commit has the same value files as the work tree, so that they need no parsing.
 func (r *reporter) deployed(ctx context.Context, id app.ID, live *argocd.Application) (bool, error) {
 	applied, ok := live.Deployed()
 	if !ok || applied.Commit == "" || r.in.Comparer.Commits == nil {
@@ -95,16 +95,16 @@ func (r *reporter) deployed(ctx context.Context, id app.ID, live *argocd.Applica
 	for _, path := range []string{layout.ManagedFile(id), layout.CustomFile(id)} {
 		there, found, err := r.in.Comparer.Commits.FileAt(ctx, applied.Commit, path)
 		if err != nil || !found {
-			return false, nil //nolint:nilerr // the comparer says what is wrong
+			return false, nil //nolint:nilerr // the comparer reports the error
 		}
 		if here, err := r.in.Repo.Read(path); err != nil || !charset.SameText(here, there) {
-			return false, nil //nolint:nilerr // as above
+			return false, nil //nolint:nilerr // the comparer reports the error
 		}
 	}
 	return true, ctx.Err()
 }
 
-// incomparable says why the drift of an app is not known, and what to do about it.
+// incomparable explains why the drift of an app is unknown, and suggests the next command.
 func (r *reporter) incomparable(a *App, f *finding.Finding) reason {
 	switch {
 	case f.Rule == compare.RuleUnsynced:
@@ -115,7 +115,7 @@ func (r *reporter) incomparable(a *App, f *finding.Finding) reason {
 	return reason{r.shown(f.Message), r.diff(a.App), true}
 }
 
-// diff is the command that shows the drift of an app.
+// diffCommand returns the command that shows an app's drift.
 func (r *reporter) diff(name string) string {
 	return "kubectl apl diff " + name + r.in.RepoFlags + r.in.ClusterFlags
 }

@@ -8,31 +8,31 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
-// evidence is what a stage is told by.
+// evidence holds the facts that determine a stage.
 type evidence struct {
-	live *argocd.Application // nil where the cluster has none
-	root *argocd.Application // nil where there is no root app
-	// file tells that the repo has the Application file, inGit that the root app has found it, as of its last comparison.
+	live *argocd.Application // nil if the cluster has no Application for the app
+	root *argocd.Application // nil if there is no root app
+	// file is true if the repo has the Application file. inGit is true if the root app's last comparison found it.
 	file, inGit bool
-	// operator says that apl-operator runs, or may.
+	// operator is true if apl-operator is running or may be running.
 	operator bool
 }
 
-// stageOf returns the stage of an app, and who has reverted it.
+// stageOf returns the stage of an app and, for Reverted, the field manager that reverted it.
 //
-// An Application whose values come from the two files of the repo has been taken over by git. Beside spec.sources, Argo CD ignores spec.source;
-// server-side apply leaves it there, and only the API server's record tells whether it is a leftover or was put back. That record has, for each
-// field manager, which fields it owns and when it last changed any of them:
+// An Application that reads the repo's two value files is migrated. Argo CD ignores spec.source when spec.sources is
+// set, but server-side apply does not remove it. Only managedFields shows whether spec.source is a leftover or was
+// restored. It records each manager's fields, and when the manager last changed any of them:
 //
-//   - an apply that changes nothing leaves no trace, so that an operator that goes on applying the same is not seen until a dropped source comes back;
-//   - a source that is dropped leaves the record of its owner, and stands there anew, with a new time, once it is put back;
-//   - so whoever owns spec.source and has written after the one who owns spec.sources has reverted it, or is about to go on doing so.
+//   - An apply that changes nothing is not recorded, so a repeated apply is invisible until it restores the source.
+//   - Removing the source removes it from its manager's entry. Restoring it adds it again, with a new time.
+//   - So a manager of spec.source that wrote after the manager of spec.sources has reverted the app.
 //
-// What a running apl-operator writes there is neither: it is the input of reconcile.
+// A spec.source that a running apl-operator writes is neither a leftover nor a revert: it is the input of reconcile.
 //
-// A manager that writes the status as well has a time that says nothing. Within one second, a leftover is assumed.
+// The time of a manager that also writes the status is meaningless. Writes in the same second count as a leftover.
 //
-// An Application that the root app has once applied (its tracking id says so), and that is inline all the same, was written over as a whole.
+// An inline Application with the root app's tracking ID was once applied from git, and then overwritten as a whole.
 func stageOf(e evidence) (stage Stage, by string) {
 	if e.live == nil {
 		return Written, ""
@@ -57,7 +57,7 @@ func stageOf(e evidence) (stage Stage, by string) {
 	return Inline, ""
 }
 
-// follows tells that the root app applies what is pushed of the app.
+// rootSyncs reports whether the root app automatically applies pushed changes of the Application file.
 func (e evidence) follows() bool {
 	return e.root != nil && e.root.Automated() && e.root.Compared() && e.inGit
 }
@@ -67,8 +67,8 @@ func hasSource(a *argocd.Application) bool {
 	return spec["source"] != nil
 }
 
-// reverter returns the manager of spec.source that has written last, if that was after git did: the owner of spec.sources, or where that is gone
-// whoever applied the Application from git.
+// reverter returns the last manager to write spec.source, if it wrote after the Application was applied from git. That
+// time comes from the managers of spec.sources or, if that field is gone, from Argo CD's entry.
 func reverter(a *argocd.Application) string {
 	git := a.Writes("spec", "sources")
 	if len(git) == 0 {
@@ -84,5 +84,5 @@ func reverter(a *argocd.Application) string {
 	return last.Name
 }
 
-// argoManager is the name under which Argo CD applies what an Application syncs (ArgoCDSSAManager).
+// argoManager is the field manager that Argo CD syncs with (ArgoCDSSAManager).
 const argoManager = "argocd-controller"

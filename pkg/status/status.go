@@ -1,7 +1,6 @@
-// Package status owns the question how far each app has come on its way into git, and what a person types next. It takes what was read of the
-// cluster and the values repo, and returns a report that is fit to be seen. It reads nothing of the cluster itself, and changes nothing.
-//
-// What the stages are told by stands at stageOf.
+// Package status reports how far each app has been migrated to git, and which command to run next. The caller supplies
+// the cluster's Applications and the values repo. The package does not access the cluster and changes nothing. Secrets
+// in the report's messages are masked.
 package status
 
 import (
@@ -16,40 +15,41 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
-// Stage is how far an app has come.
+// Stage is the migration state of an app.
 type Stage string
 
-// The stages, in their order.
+// The stages, in the order of a migration.
 const (
-	// Inline: its values stand in its Application, and git has no file of it.
+	// Inline means that the values are in the Application, and git has no Application file for the app.
 	Inline Stage = "inline"
-	// Written: the repo has its files, and the cluster has not taken them.
+	// Written means that the repo has the app's files, but the cluster does not use them yet.
 	Written Stage = "files written"
-	// Adopted: it takes its values from git, but the root app would not apply a change of its Application file.
+	// Adopted means that the app reads its values from git, but the root app does not sync its Application file.
 	Adopted Stage = "adopted"
-	// Leftover: as HandedOff or Adopted, and the old spec.source still stands beside spec.sources.
+	// Leftover is like HandedOff or Adopted, but the Application still has its old spec.source next to spec.sources.
 	Leftover Stage = "leftover source"
-	// HandedOff: git alone says what it is. A running apl-operator still writes spec.source, which Argo CD ignores.
+	// HandedOff means that git alone defines the app. A running apl-operator still writes spec.source, which Argo CD
+	// ignores.
 	HandedOff Stage = "handed off"
-	// Reverted: git had it, and somebody has put the old form back.
+	// Reverted means that the app was migrated, and then its old spec.source was restored.
 	Reverted Stage = "reverted"
 )
 
-// APIVersion and Kind name the shape of a Report in JSON and YAML.
+// APIVersion and Kind identify the JSON and YAML format of a Report.
 const (
 	APIVersion = "kubectl-apl/v1"
 	Kind       = "StatusReport"
 )
 
-// Report tells of the apps of a platform.
+// Report is the status of a platform's apps.
 type Report struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`
-	// Apps are sorted by identity.
+	// Apps are sorted by app ID.
 	Apps []App `json:"apps"`
 	// Findings are about the platform as a whole.
 	Findings []finding.Finding `json:"findings"`
-	// Waiting is how many apps and findings want a person.
+	// Waiting counts the apps and findings that need manual action.
 	Waiting int `json:"waiting"`
 }
 
@@ -58,53 +58,54 @@ type App struct {
 	App         string `json:"app"`
 	Application string `json:"application"`
 	Stage       Stage  `json:"stage"`
-	// RevertedBy is the field manager that has put the old form back, "" where nobody knows.
+	// RevertedBy is the field manager that restored spec.source, or "" if it is unknown.
 	RevertedBy string `json:"revertedBy,omitempty"`
-	// Managed and Custom count the keys of the two value files; nil where there is none, or no repo.
+	// Managed and Custom count the leaf values in the two value files. They are nil without the file or a repo.
 	Managed *int `json:"managedKeys"`
 	Custom  *int `json:"customKeys"`
-	// Drift is at how many paths the repo's values differ from those in the cluster; nil where that cannot be told.
+	// Drift is the number of paths at which the repo's values differ from the live values, or nil if it is unknown.
 	Drift *int `json:"drift"`
-	// Sync and Health are as Argo CD reports them; "" where it has said nothing.
+	// Sync and Health are the states that Argo CD reports, or "" if it has reported none.
 	Sync   string `json:"sync"`
 	Health string `json:"health"`
-	// Why says why the app stays where it is, Next the command to type; both are "" where nothing is left to do.
+	// Why explains the app's state, and Next is the command to run. Both are empty if nothing is left to do.
 	Why  string `json:"why"`
 	Next string `json:"next"`
-	// Waits tells that it wants a person: a started move that does not go on by itself, or an app that does not run as it should.
+	// Waits reports whether the app needs manual action, because its migration has stalled or it is not running properly.
 	Waits bool `json:"waits"`
 }
 
-// Clone tells how far files have come on their way to the remote; gitrepo.Repo does.
+// Clone reads the files of HEAD and of the remote-tracking branch. gitrepo.Repo implements it.
 type Clone interface {
 	HeadFiles(ctx context.Context, folder string) ([]string, error)
 	TrackedFiles(ctx context.Context, folder string) (files []string, known bool, err error)
-	// Tracked is the remote's commit as it was last seen, "" where that is not known; merged tells that HEAD's history has it.
+	// Tracked returns the commit of the remote-tracking branch, or "" if it is unknown, and whether HEAD contains it.
 	Tracked(ctx context.Context) (commit string, merged bool, err error)
 	HeadFile(path string) (data []byte, found bool, err error)
 	FileAt(ctx context.Context, commit, path string) (data []byte, found bool, err error)
 }
 
-// Input is what a report is made of.
+// Input holds the cluster state and the repo that a report is built from.
 type Input struct {
-	// Applications are those of Argo CD's namespace, the root app among them.
+	// Applications are the Applications in Argo CD's namespace, including the root app.
 	Applications []*argocd.Application
-	// Repo is the values repo; nil where none was looked at.
+	// Repo is the values repo, or nil if none was read.
 	Repo   *inventory.Repo
 	Config *config.Config
-	// Clone is the repo as a clone; nil where it is in no git repository.
+	// Clone is the git clone of Repo, or nil if Repo is not in a git repository.
 	Clone Clone
-	// Comparer tells the drift; nil where there is no repo.
+	// Comparer computes the drift. It is nil without a repo.
 	Comparer *compare.Comparer
 	Detector *secret.Detector
 	ArgoCD   cluster.ArgoCD
 	Operator cluster.Operator
-	// RootApp is the name of the root app, Namespace that of Argo CD.
+	// RootApp is the name of the root app, and Namespace is Argo CD's namespace.
 	RootApp, Namespace string
-	// Names are the apps that are wanted, as namespace/releaseName or app name; none means all.
+	// Names selects apps by namespace/releaseName or by app name. An empty list selects all.
 	Names []string
-	// ClusterFlags and RepoFlags end commands that ask the cluster and the repo, as " --context=x" and " --repo=y". RepoDir is the repo, as a word of a shell.
+	// ClusterFlags and RepoFlags are appended to the suggested commands that use the cluster or the repo, for example "
+	// --context=x" and " --repo=y". RepoDir is the shell-quoted path of the repo.
 	ClusterFlags, RepoFlags, RepoDir string
-	// Progress is told how many apps are looked at; nil is fine.
+	// Progress, if not nil, is called before each app is checked.
 	Progress func(done, total int)
 }

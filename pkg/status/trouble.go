@@ -8,7 +8,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
-// trouble returns what Argo CD says is wrong with an app, "" for nothing. What passes by itself is none: a sync under way, pods that start.
+// trouble returns the problem that Argo CD reports for an Application, or "". Transient states, such as a running sync
+// or starting pods, are not problems.
 func (r *reporter) trouble(a *argocd.Application) string {
 	said := a.Reported()
 	switch {
@@ -26,7 +27,7 @@ func (r *reporter) trouble(a *argocd.Application) string {
 	return ""
 }
 
-// says is what an Application has to say for itself, behind a colon.
+// detail returns an Application's problem or its running sync, prefixed with ": ", or "" if there is neither.
 func (r *reporter) says(a *argocd.Application) string {
 	if text := r.trouble(a); text != "" {
 		return ": " + text
@@ -37,8 +38,8 @@ func (r *reporter) says(a *argocd.Application) string {
 	return ""
 }
 
-// goOn is the command that goes on with an Application that has something to sync: while a sync is under way, which can wait for ever, Argo CD
-// begins no other, and only what it says tells why.
+// syncCommand returns the next command for an Application with unsynced changes. Argo CD starts no new sync while one
+// is running, and a sync can hang forever, so the command then shows the status instead of refreshing.
 func (r *reporter) goOn(a *argocd.Application) string {
 	if a.Syncing() {
 		return r.describe(a.Name())

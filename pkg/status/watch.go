@@ -11,17 +11,18 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
-// Watch keeps a report up to date with what happens in the cluster. What it was told of the repo, and of the platform's operator, stays as it was.
-// It is not for use by more than one goroutine at a time.
+// Watch updates a report as Applications change. The repo and the operator's state stay those of the Input. A Watch is
+// not safe for concurrent use.
 type Watch struct {
 	in Input
 	r  *reporter
 }
 
-// NewWatch returns a Watch that knows nothing of the cluster yet.
+// NewWatch returns a Watch. Call Begin before Change.
 func NewWatch(in Input) *Watch { return &Watch{in: in} }
 
-// Begin takes all Applications, and returns the apps whose status is another than before; at first that is all. The errors are those of New.
+// Begin replaces all Applications, and returns the apps whose status changed. The first call returns all apps. It
+// returns the same errors as New.
 func (w *Watch) Begin(ctx context.Context, apps []*argocd.Application) (*Report, error) {
 	w.in.Applications = apps
 	r, err := newReporter(ctx, w.in)
@@ -36,8 +37,8 @@ func (w *Watch) Begin(ctx context.Context, apps []*argocd.Application) (*Report,
 	return w.changed(before), nil
 }
 
-// Change takes one Application that is new, has changed or is gone, and returns the apps whose status is another than before; none is an empty
-// report. All depend on the root app, which takes no new comparison of values.
+// Change records that an Application was added, updated or deleted, and returns the apps whose status changed. The
+// report can be empty. A change of the root app reclassifies all apps, but does not compare their values again.
 func (w *Watch) Change(ctx context.Context, a *argocd.Application, gone bool) (*Report, error) {
 	before := maps.Clone(w.r.apps)
 	if a.Name() == w.in.RootApp && a.Namespace() == w.in.Namespace {
@@ -59,7 +60,7 @@ func (w *Watch) Change(ctx context.Context, a *argocd.Application, gone bool) (*
 	}
 	found := w.r.read(id)
 	if gone && found.problem == "" && found.Managed == nil && found.Custom == nil {
-		delete(w.r.apps, id) // neither side has it
+		delete(w.r.apps, id) // neither the cluster nor the repo has the app
 		out := w.changed(before)
 		last := before[id].App
 		last.Sync, last.Health, last.Next, last.Waits = "", "", "", false
@@ -73,7 +74,7 @@ func (w *Watch) Change(ctx context.Context, a *argocd.Application, gone bool) (*
 	return w.changed(before), nil
 }
 
-// changed reports the apps that are not as they were.
+// changed returns a report of the apps whose status differs from before.
 func (w *Watch) changed(before map[app.ID]entry) *Report {
 	ids := slices.DeleteFunc(slices.Collect(maps.Keys(w.r.apps)), func(id app.ID) bool {
 		was, ok := before[id]

@@ -8,10 +8,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 )
 
-// reason is why an app stays where it is, and the command that a person types next.
+// reason explains the state of an app, and gives the command to run next.
 type reason struct {
 	why, next string
-	// waits tells that nothing goes on without a person.
+	// waits is true if the app needs manual action.
 	waits bool
 }
 
@@ -51,12 +51,12 @@ func (r *reporter) reasonOf(a *App, e evidence) reason {
 	return reason{}
 }
 
-// dropAgain says how to remove a spec.source that no running operator keeps up to date.
+// dropSource suggests the command that removes a spec.source which no running operator maintains.
 func (r *reporter) dropAgain(a *App, why string) reason {
 	return reason{why, "kubectl apl handoff app/" + a.App + r.in.ClusterFlags, true}
 }
 
-// notFollowed says why the root app does not apply what git has of an app.
+// notSynced explains why the root app does not apply an app's Application file.
 func (r *reporter) notFollowed(name string, e evidence) reason {
 	root := r.in.RootApp
 	held := r.notPushed(name)
@@ -88,7 +88,7 @@ func (r *reporter) notFollowed(name string, e evidence) reason {
 	return reason{"the root app " + root + " has not applied its Application file" + r.says(e.root), r.goOn(e.root), true}
 }
 
-// notPushed says why the remote does not have an Application file of the repo; it is empty for one that the remote has.
+// notPushed explains why the remote lacks an Application file. It returns the zero reason if the remote has it.
 func (r *reporter) notPushed(name string) reason {
 	switch {
 	case r.committed != nil && !r.committed[name]:
@@ -99,7 +99,7 @@ func (r *reporter) notPushed(name string) reason {
 	return reason{"is not pushed", "git -C " + r.in.RepoDir + " push", true}
 }
 
-// rootFlag names a root app that is not the usual one.
+// rootFlag returns the --root-app flag, or "" for the default root app.
 func (r *reporter) rootFlag() string {
 	if r.in.RootApp == argocd.RootApp {
 		return ""
@@ -107,12 +107,12 @@ func (r *reporter) rootFlag() string {
 	return " --root-app=" + r.in.RootApp
 }
 
-// describe is the command that shows what Argo CD says of an Application.
+// describeCommand returns the command that shows the status of an Application.
 func (r *reporter) describe(name string) string {
 	return fmt.Sprintf("kubectl describe applications.argoproj.io %s -n %s%s", name, r.in.Namespace, r.in.ClusterFlags)
 }
 
-// refresh is the command that has Argo CD compare an Application with git.
+// refreshCommand returns the command that makes Argo CD compare an Application with git.
 func (r *reporter) refresh(name string) string {
 	return fmt.Sprintf("kubectl annotate applications.argoproj.io %s -n %s argocd.argoproj.io/refresh=normal --overwrite%s", name, r.in.Namespace, r.in.ClusterFlags)
 }
