@@ -63,8 +63,8 @@ func Compare(before, after []Text, noise ...Difference) ([]Difference, error) {
 	if err != nil {
 		return nil, err
 	}
-	settle(a, b)
-	settle(b, a)
+	inferNamespaces(a, b)
+	inferNamespaces(b, a)
 	pairs, removed, added := pair(a, b)
 	more, removed, added := pairRenamed(removed, added, noise)
 	var out []Difference
@@ -76,7 +76,7 @@ func Compare(before, after []Text, noise ...Difference) ([]Difference, error) {
 		out = append(out, differences...)
 	}
 	for _, o := range removed {
-		out = append(out, Difference{Object: o.id, Source: o.source, Change: Removed, Breaking: withoutCRD(o)})
+		out = append(out, Difference{Object: o.id, Source: o.source, Change: Removed, Breaking: crdRemoval(o)})
 	}
 	for _, o := range added {
 		out = append(out, Difference{Object: o.id, Source: o.source, Change: Added})
@@ -124,7 +124,7 @@ func withoutEqual(a, b []Text) (restA, restB []Text) {
 }
 
 // inferNamespaces gives an object without a namespace its default namespace, if the other side has the object there.
-func settle(list, other []object) {
+func inferNamespaces(list, other []object) {
 	named := map[ID]bool{}
 	for _, o := range other {
 		named[o.id] = true
@@ -152,7 +152,7 @@ func parseAll(texts []Text) ([]object, error) {
 }
 
 // pair pairs objects by ID, duplicates in order, and also returns the unpaired objects.
-func pair(a, b []object) (pairs []couple, restA, restB []object) {
+func pair(a, b []object) (pairs []objectPair, restA, restB []object) {
 	byID := map[ID][]int{}
 	for i, o := range b {
 		byID[o.id] = append(byID[o.id], i)
@@ -165,7 +165,7 @@ func pair(a, b []object) (pairs []couple, restA, restB []object) {
 			continue
 		}
 		used[open[0]], byID[old.id] = true, open[1:]
-		pairs = append(pairs, couple{id: old.id, before: old, after: b[open[0]]})
+		pairs = append(pairs, objectPair{id: old.id, before: old, after: b[open[0]]})
 	}
 	for i, o := range b {
 		if !used[i] {

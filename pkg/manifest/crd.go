@@ -14,7 +14,7 @@ const crdGroup = "apiextensions.k8s.io"
 func isCRD(id ID) bool { return id.Group == crdGroup && id.Kind == "CustomResourceDefinition" }
 
 // crdRemoval describes the effect of deleting a CustomResourceDefinition. It returns "" for other kinds.
-func withoutCRD(o object) string {
+func crdRemoval(o object) string {
 	if !isCRD(o.id) {
 		return ""
 	}

@@ -70,7 +70,7 @@ func (g *Ignore) without(object map[string]any) map[string]any {
 		removeAt(object, steps)
 	}
 	for _, code := range g.queries {
-		if left, err := run(code, object); err == nil {
+		if left, err := runQuery(code, object); err == nil {
 			object = left
 		}
 	}
@@ -103,7 +103,7 @@ func removeAt(parent any, steps []string) any {
 }
 
 // runQuery applies a jq query to an object. The JSON round trip gives gojq the number types that it requires.
-func run(code *gojq.Code, object map[string]any) (out map[string]any, err error) {
+func runQuery(code *gojq.Code, object map[string]any) (out map[string]any, err error) {
 	text, err := json.Marshal(object)
 	if err != nil {
 		return nil, err

@@ -30,7 +30,7 @@ func Immutable(id ID, before, after map[string]any, path values.Path) bool {
 	case "PersistentVolumeClaim.":
 		return within("spec") && !within("spec.resources", "spec.volumeAttributesClassName")
 	case "Service.":
-		return within("spec.clusterIP") && given(before, path) && given(after, path)
+		return within("spec.clusterIP") && hasString(before, path) && hasString(after, path)
 	case "Secret.", "ConfigMap.":
 		return within("type") || before["immutable"] == true && within("data", "binaryData", "immutable")
 	case "RoleBinding.rbac.authorization.k8s.io", "ClusterRoleBinding.rbac.authorization.k8s.io":
@@ -48,7 +48,7 @@ func Immutable(id ID, before, after map[string]any, path values.Path) bool {
 }
 
 // hasString reports whether the value at path is a non-empty string.
-func given(tree map[string]any, path values.Path) bool {
+func hasString(tree map[string]any, path values.Path) bool {
 	v, _ := values.Lookup(tree, path)
 	text, _ := v.(string)
 	return text != ""

@@ -50,7 +50,7 @@ type Left struct {
 }
 
 // strip returns object without its random and ignored fields, and may modify it.
-func (l Left) out(object map[string]any) map[string]any {
+func (l Left) strip(object map[string]any) map[string]any {
 	bare := l.ID
 	bare.Namespace = "" // templates can omit the namespace
 	for _, n := range l.Noise {
@@ -62,10 +62,10 @@ func (l Left) out(object map[string]any) map[string]any {
 }
 
 // Served is like Applied, but takes the result of a server-side dry run instead of predicting it.
-func (l Left) Served(applied, live map[string]any) (is, would map[string]any) {
-	is, would = l.out(Plain(live)), l.out(Plain(applied))
-	l.leave(live, is, would)
-	return is, would
+func (l Left) Served(applied, live map[string]any) (before, after map[string]any) {
+	before, after = l.strip(Plain(live)), l.strip(Plain(applied))
+	l.dropManagedFields(live, before, after)
+	return before, after
 }
 
 // Applied returns a live object before and after the rendered object is applied. It predicts the result as Argo CD does
@@ -73,8 +73,8 @@ func (l Left) Served(applied, live map[string]any) (is, would map[string]any) {
 // server-assigned metadata and tracking annotations, so they are equal if nothing would change.
 //
 // The error wraps ErrObject if the object cannot be compared.
-func (l Left) Applied(rendered, live map[string]any) (is, would map[string]any, err error) {
-	config, err := canonical(&unstructured.Unstructured{Object: withoutMarks(rendered)})
+func (l Left) Applied(rendered, live map[string]any) (before, after map[string]any, err error) {
+	config, err := canonical(&unstructured.Unstructured{Object: withoutTracking(rendered)})
 	if err != nil {
 		return nil, nil, err
 	}
@@ -88,10 +88,10 @@ func (l Left) Applied(rendered, live map[string]any) (is, would map[string]any, 
 	}
 	for _, o := range []*unstructured.Unstructured{config, current, last} {
 		if o != nil {
-			o.Object = l.out(o.Object)
+			o.Object = l.strip(o.Object)
 		}
 	}
-	l.leave(live, current.Object, config.Object)
+	l.dropManagedFields(live, current.Object, config.Object)
 	if claims, ok, _ := unstructured.NestedFieldCopy(config.Object, "spec", "volumeClaimTemplates"); ok && last != nil && last.GetKind() == "StatefulSet" {
 		// The engine would treat live claim fields that are missing from last as defaults.
 		_ = unstructured.SetNestedField(last.Object, claims, "spec", "volumeClaimTemplates")
@@ -130,7 +130,7 @@ func predict(last, config, live *unstructured.Unstructured) (result *diff.DiffRe
 // apply.
 func lastApplied(live map[string]any) (*unstructured.Unstructured, error) {
 	if applied := appliedServerSide(live); applied != nil {
-		return canonical(&unstructured.Unstructured{Object: withoutMarks(applied.Object)})
+		return canonical(&unstructured.Unstructured{Object: withoutTracking(applied.Object)})
 	}
 	last, err := diff.GetLastAppliedConfigAnnotation(&unstructured.Unstructured{Object: live})
 	switch {
@@ -139,12 +139,12 @@ func lastApplied(live map[string]any) (*unstructured.Unstructured, error) {
 	case last == nil:
 		return nil, nil //nolint:nilnil // the annotation is optional
 	}
-	return canonical(&unstructured.Unstructured{Object: withoutMarks(last.Object)})
+	return canonical(&unstructured.Unstructured{Object: withoutTracking(last.Object)})
 }
 
 // Plain returns a copy of object without status, server-assigned metadata and tracking annotations.
 func Plain(object map[string]any) map[string]any {
-	out := withoutMarks(object)
+	out := withoutTracking(object)
 	delete(out, "status")
 	if metadata, ok := out["metadata"].(map[string]any); ok {
 		for _, key := range []string{"managedFields", "resourceVersion", "uid", "generation", "creationTimestamp", "selfLink"} {
@@ -156,7 +156,7 @@ func Plain(object map[string]any) map[string]any {
 
 // withoutTracking returns a copy of object without Argo CD's tracking annotations and kubectl's last applied
 // configuration.
-func withoutMarks(object map[string]any) map[string]any {
+func withoutTracking(object map[string]any) map[string]any {
 	out := (&unstructured.Unstructured{Object: object}).DeepCopy().Object
 	metadata, _ := out["metadata"].(map[string]any)
 	annotations, _ := metadata["annotations"].(map[string]any)

@@ -10,7 +10,7 @@ import (
 
 // dropManagedFields removes the differing fields that an ignored manager owns from before and after, as Argo CD's
 // managed_fields.go does. live must still have its metadata.managedFields.
-func (l Left) leave(live, is, would map[string]any) {
+func (l Left) dropManagedFields(live, before, after map[string]any) {
 	var trusted []string
 	for _, rule := range l.Ignored {
 		if len(rule.managers) > 0 && rule.matches(l.ID) {
@@ -26,32 +26,32 @@ func (l Left) leave(live, is, would map[string]any) {
 		e, _ := entry.(map[string]any)
 		manager, _ := e["manager"].(string)
 		if fields, _ := e["fieldsV1"].(map[string]any); slices.Contains(trusted, manager) {
-			leaveFields(fields, is, would)
+			dropChangedFields(fields, before, after)
 		}
 	}
 }
 
 // dropChangedFields removes the fields of a FieldsV1 set that differ between before and after. A field that only one
 // side has is kept.
-func leaveFields(fields map[string]any, is, would any) {
+func dropChangedFields(fields map[string]any, before, after any) {
 	for step, below := range fields {
-		further, _ := below.(map[string]any)
+		children, _ := below.(map[string]any)
 		switch kind, name, _ := strings.Cut(step, ":"); kind {
 		case "f":
-			a, _ := is.(map[string]any)
-			b, _ := would.(map[string]any)
+			a, _ := before.(map[string]any)
+			b, _ := after.(map[string]any)
 			x, inA := a[name]
 			y, inB := b[name]
 			switch {
 			case !inA || !inB:
-			case len(further) > 0:
-				leaveFields(further, x, y)
+			case len(children) > 0:
+				dropChangedFields(children, x, y)
 			case !values.Equal(x, y):
 				delete(a, name)
 				delete(b, name)
 			}
 		case "k":
-			leaveFields(further, itemOf(is, name), itemOf(would, name))
+			dropChangedFields(children, itemOf(before, name), itemOf(after, name))
 		}
 	}
 }

@@ -46,7 +46,7 @@ func Shared(before, after [][]Text) ([]Difference, error) {
 	all := sortedUnique(slices.Concat(a, b))
 	renamed := slices.DeleteFunc(slices.Clone(all), func(n Difference) bool { return n.Change != Renamed })
 	var across [2][][]Difference // each rendering of one input against the other's first; computed lazily
-	meets := func(n Difference, side int, x, y [][]Text) (bool, error) {
+	coincides := func(n Difference, side int, x, y [][]Text) (bool, error) {
 		if across[side] == nil {
 			for _, first := range x {
 				for _, second := range y {
@@ -58,7 +58,7 @@ func Shared(before, after [][]Text) ([]Difference, error) {
 				}
 			}
 		}
-		return slices.ContainsFunc(across[side], func(list []Difference) bool { return !slices.ContainsFunc(list, n.within) }), nil
+		return slices.ContainsFunc(across[side], func(list []Difference) bool { return !slices.ContainsFunc(list, n.overlaps) }), nil
 	}
 	var out []Difference
 	for _, n := range all {
@@ -66,9 +66,9 @@ func Shared(before, after [][]Text) ([]Difference, error) {
 		switch inA, inB := slices.ContainsFunc(a, n.samePlace), slices.ContainsFunc(b, n.samePlace); {
 		case n.Change == Renamed:
 		case !inB:
-			ok, err = meets(n, 0, before, after[:1])
+			ok, err = coincides(n, 0, before, after[:1])
 		case !inA:
-			ok, err = meets(n, 1, before[:1], after)
+			ok, err = coincides(n, 1, before[:1], after)
 		}
 		if err != nil {
 			return nil, err
@@ -88,7 +88,7 @@ func noiseOf(first, second []Text) ([]Difference, error) {
 	var fields, renamed []Difference
 	for _, d := range all {
 		if d.Change == Changed {
-			fields = append(fields, d.places()...)
+			fields = append(fields, d.split()...)
 			continue
 		}
 		n := Difference{Object: d.Object, Source: d.Source, Change: Renamed, Path: values.Path{}.Key("metadata").Key("name"), name: d.Object.Name}
@@ -105,7 +105,7 @@ func noiseOf(first, second []Text) ([]Difference, error) {
 	fields = nil
 	for _, d := range all {
 		if d.Change == Changed {
-			fields = append(fields, d.places()...)
+			fields = append(fields, d.split()...)
 		}
 	}
 	return append(fields, renamed...), nil
@@ -117,7 +117,7 @@ func (d Difference) samePlace(other Difference) bool {
 }
 
 // overlaps reports whether the noise d contains other, or is contained in it.
-func (d Difference) within(other Difference) bool {
+func (d Difference) overlaps(other Difference) bool {
 	if d.Object != other.Object || !d.Path.HasPrefix(other.Path) && !other.Path.HasPrefix(d.Path) {
 		return false
 	}
@@ -126,7 +126,7 @@ func (d Difference) within(other Difference) bool {
 }
 
 // pairRenamed pairs the remaining objects that have random names, by template, kind and order.
-func pairRenamed(a, b []object, noise []Difference) (pairs []couple, restA, restB []object) {
+func pairRenamed(a, b []object, noise []Difference) (pairs []objectPair, restA, restB []object) {
 	random := func(o object) bool {
 		return slices.ContainsFunc(noise, func(n Difference) bool {
 			id := n.Object
@@ -150,7 +150,7 @@ func pairRenamed(a, b []object, noise []Difference) (pairs []couple, restA, rest
 		if n := seen[place]; n > 1 {
 			id.Name += strconv.Itoa(n)
 		}
-		pairs = append(pairs, couple{id: id, before: old, after: b[i], renamed: true})
+		pairs = append(pairs, objectPair{id: id, before: old, after: b[i], renamed: true})
 		b = slices.Delete(slices.Clone(b), i, i+1)
 	}
 	return pairs, restA, b

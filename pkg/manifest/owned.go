@@ -82,7 +82,7 @@ func owned(v any, fields map[string]any, others []map[string]any) any {
 		var out []any
 		for _, item := range x {
 			for element := range fields {
-				keys, is := matches(element, item)
+				keys, is := matchElement(element, item)
 				if !is {
 					continue
 				}
@@ -106,7 +106,7 @@ func owned(v any, fields map[string]any, others []map[string]any) any {
 }
 
 // matchElement reports whether a FieldsV1 element selects a list item, and returns the keys of a "k:" element.
-func matches(element string, item any) (keys map[string]any, is bool) {
+func matchElement(element string, item any) (keys map[string]any, is bool) {
 	kind, text, _ := strings.Cut(element, ":")
 	var want any
 	if jsonnum.Decode([]byte(text), &want) != nil {

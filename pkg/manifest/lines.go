@@ -9,7 +9,7 @@ import (
 
 // split divides a random difference into single lines or list items, so that the others are still compared. It only
 // splits values that have the same number of lines or items on both sides.
-func (d Difference) places() []Difference {
+func (d Difference) split() []Difference {
 	before, isList := d.Before.([]any)
 	after, alike := d.After.([]any)
 	var out []Difference
@@ -19,7 +19,7 @@ func (d Difference) places() []Difference {
 			item := d
 			item.Path, item.Before, item.After = d.Path.Index(i), before[i], after[i]
 			if item.lines = changedLines(before[i], after[i], false); !values.Equal(before[i], after[i]) {
-				out = append(out, item.places()...)
+				out = append(out, item.split()...)
 			}
 		}
 	case len(d.lines) > 1:

@@ -16,14 +16,14 @@ import (
 const maxPaths = 100
 
 // objectPair holds two versions of one object.
-type couple struct {
+type objectPair struct {
 	id            ID
 	before, after object
 	renamed       bool // the name changes on every render
 }
 
 // compare returns the fields that differ, ignoring noise.
-func (c couple) compare(noise []Difference) ([]Difference, error) {
+func (c objectPair) compare(noise []Difference) ([]Difference, error) {
 	fail := func(err error) ([]Difference, error) {
 		return nil, fmt.Errorf("%s: compare %s: %w", c.before.source, c.id, err)
 	}
@@ -35,7 +35,7 @@ func (c couple) compare(noise []Difference) ([]Difference, error) {
 	if err != nil {
 		return fail(err)
 	}
-	for _, n := range c.random(noise) {
+	for _, n := range c.ownNoise(noise) {
 		n.blank(before.Object)
 		n.blank(after.Object)
 	}
@@ -54,7 +54,7 @@ func (c couple) compare(noise []Difference) ([]Difference, error) {
 		paths = values.Differences(a, b, maxPaths)
 	} else {
 		a, b = before.Object, after.Object
-		if paths = overlooked(a, b); len(paths) == 0 {
+		if paths = missedByEngine(a, b); len(paths) == 0 {
 			return nil, nil
 		}
 	}
@@ -79,7 +79,7 @@ func (c couple) compare(noise []Difference) ([]Difference, error) {
 
 // secret reports whether path is in a Secret, or in the data of a Secret template that another object embeds, as
 // policies and compositions do.
-func (c couple) secret(path values.Path) bool {
+func (c objectPair) secret(path values.Path) bool {
 	if isSecret(c.id) {
 		return true
 	}
@@ -100,7 +100,7 @@ func isSecret(id ID) bool { return id.Group == "" && id.Kind == "Secret" }
 // missedByEngine returns the differing paths that gitops-engine considers equal: it pairs some list items by a key that
 // need not be unique, and reads long numbers as float64. A field that only one side has is skipped, because it is a
 // default or a null.
-func overlooked(before, after map[string]any) []values.Path {
+func missedByEngine(before, after map[string]any) []values.Path {
 	return slices.DeleteFunc(values.Differences(before, after, math.MaxInt), func(path values.Path) bool {
 		x, _ := values.Lookup(before, path)
 		y, _ := values.Lookup(after, path)
@@ -109,7 +109,7 @@ func overlooked(before, after map[string]any) []values.Path {
 }
 
 // ownNoise returns the entries of noise that apply to this object.
-func (c couple) random(noise []Difference) []Difference {
+func (c objectPair) ownNoise(noise []Difference) []Difference {
 	var out []Difference
 	if c.renamed {
 		for _, key := range []string{"name", "generateName"} {
@@ -144,13 +144,13 @@ func canonical(object *unstructured.Unstructured) (out *unstructured.Unstructure
 	return out, nil
 }
 
-type normal struct {
+type normalForm struct {
 	live     map[string]any
 	modified bool
 }
 
 // normalised runs gitops-engine's diff on canonical objects, and returns the live side with the defaults of its type.
-func normalised(config, live *unstructured.Unstructured) (out normal, err error) {
+func normalised(config, live *unstructured.Unstructured) (out normalForm, err error) {
 	defer func() {
 		if recover() != nil { // the engine panics on unexpected input
 			err = errNotComparable
@@ -158,13 +158,13 @@ func normalised(config, live *unstructured.Unstructured) (out normal, err error)
 	}()
 	result, err := diff.TwoWayDiff(config.DeepCopy(), live.DeepCopy())
 	if err != nil {
-		return normal{}, errNotComparable
+		return normalForm{}, errNotComparable
 	}
 	tree := &unstructured.Unstructured{}
 	if tree.UnmarshalJSON(result.NormalizedLive) != nil { // keeps integers exact
-		return normal{}, errNotComparable
+		return normalForm{}, errNotComparable
 	}
-	return normal{live: tree.Object, modified: result.Modified}, nil
+	return normalForm{live: tree.Object, modified: result.Modified}, nil
 }
 
 // errNotComparable replaces the engine's errors, which can quote secrets.
