@@ -48,7 +48,7 @@ func (d *differ) maps(live, repo map[string]any, path values.Path) {
 		at := path.Key(key)
 		enter := isMap && both && len(beforeMap) > 0 && len(afterMap) > 0
 		switch {
-		case enter && !d.masker.whole(d.masker.path(at)):
+		case enter && !d.masker.masksWhole(d.masker.path(at)):
 			d.maps(beforeMap, afterMap, at)
 		case !inLive:
 			d.add(at, Added, nil, after)

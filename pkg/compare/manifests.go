@@ -49,9 +49,9 @@ type Manifests struct {
 // app compares the objects of one app.
 func (c *Manifests) app(ctx context.Context, repo inventory.App, application *argocd.Application) (out App, err error) {
 	out = App{App: repo.ID.String(), Result: Unknown}
-	r := &reading{Comparer: c.Comparer, id: repo.ID}
+	r := &appReader{Comparer: c.Comparer, id: repo.ID}
 	defer func() { out.Findings = r.findings }()
-	if r.repo(repo); len(r.findings) > 0 {
+	if r.checkRepo(repo); len(r.findings) > 0 {
 		return out, nil
 	}
 	source := cmp.Or(repo.Application, application)
@@ -66,7 +66,7 @@ func (c *Manifests) app(ctx context.Context, repo inventory.App, application *ar
 		r.fail(RuleRender, err.Error(), "fix the values or the chart; see kubectl apl validate")
 		return out, ctx.Err()
 	}
-	o := &objects{Manifests: c, application: application, random: random, texts: c.Detector.Texts(rendering.Values)}
+	o := &objectComparer{Manifests: c, application: application, random: random, texts: c.Detector.Texts(rendering.Values)}
 	for _, i := range slices.Concat(c.Ignored, source.Ignored()) {
 		rule, err := manifest.NewIgnore(i.Group, i.Kind, i.Namespace, i.Name, i.Pointers, i.Expressions, i.Managers...)
 		if err != nil {
@@ -76,7 +76,7 @@ func (c *Manifests) app(ctx context.Context, repo inventory.App, application *ar
 		}
 		o.ignored = append(o.ignored, rule)
 	}
-	silent := &reading{Comparer: c.Comparer, id: repo.ID}
+	silent := &appReader{Comparer: c.Comparer, id: repo.ID}
 	if doc, err := silent.live(ctx, application); err == nil && doc != nil {
 		o.texts = append(o.texts, c.Detector.Texts(doc.Values)...)
 	}
@@ -85,11 +85,11 @@ func (c *Manifests) app(ctx context.Context, repo inventory.App, application *ar
 }
 
 // app compares the rendered objects with the live ones, and finds the objects that exist only in the cluster.
-func (o *objects) app(ctx context.Context, out *App, r *reading, rendered []manifest.Object) error {
+func (o *objectComparer) app(ctx context.Context, out *App, r *appReader, rendered []manifest.Object) error {
 	var apply []manifest.Object
 	have := map[manifest.ID]bool{}
 	for _, object := range rendered {
-		object = o.placed(object, r.id.Namespace)
+		object = o.withNamespace(object, r.id.Namespace)
 		have[object.ID] = true
 		if object.Hook {
 			out.Hooks++
@@ -104,7 +104,7 @@ func (o *objects) app(ctx context.Context, out *App, r *reading, rendered []mani
 	for _, outcome := range outcomes {
 		if outcome.differs != nil {
 			out.Objects = append(out.Objects, *outcome.differs)
-			o.immutable(r, outcome.differs)
+			o.reportImmutable(r, outcome.differs)
 		}
 	}
 	left, err := o.onlyLive(ctx, have)
@@ -116,8 +116,8 @@ func (o *objects) app(ctx context.Context, out *App, r *reading, rendered []mani
 			out.OnlyLive = append(out.OnlyLive, outcome.id.String())
 		}
 	}
-	o.pruned(r, left, out.Objects)
-	o.unknown(r, append(outcomes, left...))
+	o.reportPruned(r, left, out.Objects)
+	o.reportUnknown(r, append(outcomes, left...))
 	for _, n := range o.random {
 		f := finding.Finding{Rule: RuleRandom, Severity: finding.Info, Path: o.texts.Hide(n.Path.String()),
 			Message: o.texts.Hide(n.Object.String()) + ": changes on every render, not compared"}
@@ -138,7 +138,7 @@ func (o *objects) app(ctx context.Context, out *App, r *reading, rendered []mani
 }
 
 // reportImmutable warns about a breaking CustomResourceDefinition change, or else about changed immutable fields.
-func (o *objects) immutable(r *reading, object *Object) {
+func (o *objectComparer) reportImmutable(r *appReader, object *Object) {
 	if breaks := manifest.Breaking(object.ID, object.live, object.repo); object.Change == Changed && breaks != "" {
 		r.add(finding.Finding{Rule: RuleDefinition, Severity: finding.Warning, Message: o.texts.Hide(object.ID.String()) + ": " + breaks,
 			Next: "migrate stored resources to a remaining version before the sync"})
@@ -152,7 +152,7 @@ func (o *objects) immutable(r *reading, object *Object) {
 }
 
 // reportUnknown adds one finding for each kind that has objects that could not be compared.
-func (o *objects) unknown(r *reading, outcomes []outcome) {
+func (o *objectComparer) reportUnknown(r *appReader, outcomes []outcome) {
 	type key struct{ group, kind string }
 	names, first := map[key][]string{}, map[key]error{}
 	for _, outcome := range outcomes {

@@ -36,32 +36,32 @@ func (m *masker) path(path values.Path) values.Path {
 }
 
 // masksWhole reports whether the value at path is a secret, or a map with a secret key.
-func (m *masker) whole(path values.Path) bool {
+func (m *masker) masksWhole(path values.Path) bool {
 	return m.found.At(path) || len(m.found.Below(path.Key(redact.Mask))) > 0
 }
 
 // pair returns masked copies of the two values at path.
 func (m *masker) pair(path values.Path, change Change, live, repo any) (shownLive, shownRepo any) {
 	if change != Changed {
-		return m.side(path, live, side{}), m.side(path, repo, side{})
+		return m.masked(path, live, counterpart{}), m.masked(path, repo, counterpart{})
 	}
 	inLive, inRepo := m.secrets(path, live), m.secrets(path, repo)
-	return m.side(path, live, side{maskedBefore, repo, true, inRepo}), m.side(path, repo, side{maskedAfter, live, true, inLive})
+	return m.masked(path, live, counterpart{maskedBefore, repo, true, inRepo}), m.masked(path, repo, counterpart{maskedAfter, live, true, inLive})
 }
 
 // counterpart is the other side of the value being masked. The zero value means that there is no other side.
-type side struct {
+type counterpart struct {
 	mark    string
 	value   any
-	there   bool
+	present bool
 	secrets map[string]bool // all secrets of the other side, as JSON
 }
 
 // masked returns a copy of v with its secrets masked. A secret gets other.mark if it changed: the other side has a
 // different value at the same path, or lacks both the path and the secret.
-func (m *masker) side(path values.Path, v any, other side) any {
+func (m *masker) masked(path values.Path, v any, other counterpart) any {
 	if m.isSecret(path, v) {
-		if other.mark == "" || other.there && values.Equal(v, other.value) || !other.there && other.secrets[phrase.JSON(v)] {
+		if other.mark == "" || other.present && values.Equal(v, other.value) || !other.present && other.secrets[phrase.JSON(v)] {
 			return redact.Mask
 		}
 		return other.mark
@@ -73,8 +73,8 @@ func (m *masker) side(path values.Path, v any, other side) any {
 		for key, item := range x {
 			at := m.path(path.Key(key))
 			below := other
-			below.value, below.there = theirs[key]
-			out[at[len(at)-1].Key] = m.side(at, item, below)
+			below.value, below.present = theirs[key]
+			out[at[len(at)-1].Key] = m.masked(at, item, below)
 		}
 		return out
 	case []any:
@@ -82,11 +82,11 @@ func (m *masker) side(path values.Path, v any, other side) any {
 		theirs, _ := other.value.([]any)
 		for i, item := range x {
 			below := other
-			below.value, below.there = nil, i < len(theirs)
-			if below.there {
+			below.value, below.present = nil, i < len(theirs)
+			if below.present {
 				below.value = theirs[i]
 			}
-			out[i] = m.side(path.Index(i), item, below)
+			out[i] = m.masked(path.Index(i), item, below)
 		}
 		return out
 	}
@@ -98,7 +98,7 @@ func (m *masker) isSecret(path values.Path, v any) bool {
 	if v == nil {
 		return false
 	}
-	if m.whole(path) {
+	if m.masksWhole(path) {
 		return true
 	}
 	switch v.(type) {

@@ -32,7 +32,7 @@ type Cluster interface {
 }
 
 // objectComparer compares the rendered objects of one app with the live ones, concurrently.
-type objects struct {
+type objectComparer struct {
 	*Manifests
 	application *argocd.Application
 	// random holds the fields and names that change on every render.
@@ -51,11 +51,11 @@ type outcome struct {
 }
 
 // compare returns an outcome for each rendered object. It fails only if the cluster is unreachable or ctx ends.
-func (o *objects) compare(ctx context.Context, rendered []manifest.Object) ([]outcome, error) {
+func (o *objectComparer) compare(ctx context.Context, rendered []manifest.Object) ([]outcome, error) {
 	out := make([]outcome, len(rendered))
 	return out, each(ctx, rendered, func(ctx context.Context, i int, r manifest.Object) (err error) {
 		out[i].id = r.ID
-		out[i].differs, err = o.one(ctx, r)
+		out[i].differs, err = o.compareObject(ctx, r)
 		out[i].unknown = err
 		return err
 	})
@@ -82,7 +82,7 @@ func each[T any](ctx context.Context, items []T, do func(ctx context.Context, i 
 
 // onlyLive returns the objects that the Application's status lists but the chart did not render. It omits objects that
 // no longer exist.
-func (o *objects) onlyLive(ctx context.Context, have map[manifest.ID]bool) ([]outcome, error) {
+func (o *objectComparer) onlyLive(ctx context.Context, have map[manifest.ID]bool) ([]outcome, error) {
 	var left []argocd.Resource
 	for _, r := range o.application.Resources() {
 		if !have[idOf(r)] {
@@ -112,7 +112,7 @@ func idOf(r argocd.Resource) manifest.ID {
 }
 
 // compareObject compares a rendered object with the live one. It returns nil if nothing would change.
-func (o *objects) one(ctx context.Context, r manifest.Object) (*Object, error) {
+func (o *objectComparer) compareObject(ctx context.Context, r manifest.Object) (*Object, error) {
 	found, err := o.Cluster.Live(ctx, r.Tree)
 	switch {
 	case errors.Is(err, cluster.ErrNotFound):
@@ -120,13 +120,13 @@ func (o *objects) one(ctx context.Context, r manifest.Object) (*Object, error) {
 	case err != nil:
 		return nil, err
 	}
-	desired, left := o.marked(r.Tree, found), manifest.Left{ID: r.ID, Noise: o.random, Ignored: o.ignored}
+	desired, left := o.withInstanceLabel(r.Tree, found), manifest.Left{ID: r.ID, Noise: o.random, Ignored: o.ignored}
 	predicted := func() (*Object, error) {
-		is, would, err := left.Applied(desired, found)
+		before, after, err := left.Applied(desired, found)
 		if err != nil {
 			return nil, err
 		}
-		return o.object(r.ID, is, would, o.texts), nil
+		return o.object(r.ID, before, after, o.texts), nil
 	}
 	if !o.ServerSide {
 		return predicted()
@@ -140,13 +140,13 @@ func (o *objects) one(ctx context.Context, r manifest.Object) (*Object, error) {
 	if err != nil {
 		return nil, err
 	}
-	is, would := left.Served(applied, found)
-	return o.object(r.ID, is, would, o.texts), nil
+	before, after := left.Served(applied, found)
+	return o.object(r.ID, before, after, o.texts), nil
 }
 
 // withInstanceLabel returns the rendered object with Argo CD's tracking label, if the live object has the label for
 // this Application. Argo CD adds that label during a sync.
-func (o *objects) marked(rendered, live map[string]any) map[string]any {
+func (o *objectComparer) withInstanceLabel(rendered, live map[string]any) map[string]any {
 	metadata, _ := live["metadata"].(map[string]any)
 	labels, _ := metadata["labels"].(map[string]any)
 	owner, _ := labels[o.InstanceLabel].(string)

@@ -12,9 +12,9 @@ import (
 const RulePruned = "object-pruned"
 
 // reportPruned warns about objects that exist only in the cluster and that are risky to prune.
-func (o *objects) pruned(r *reading, left []outcome, differ []Object) {
+func (o *objectComparer) reportPruned(r *appReader, left []outcome, differ []Object) {
 	for _, l := range left {
-		if why := loss(l); why != "" {
+		if why := pruneRisk(l); why != "" {
 			for _, other := range differ {
 				if other.Change == Added && other.Kind == l.id.Kind && other.Group == l.id.Group && other.Namespace == l.id.Namespace {
 					why += "; possibly renamed to " + o.texts.Hide(other.ID.String())
@@ -30,7 +30,7 @@ func (o *objects) pruned(r *reading, left []outcome, differ []Object) {
 
 // pruneRisk returns why an object should not be pruned. It returns "" if there is no known risk, or if the object has
 // Prune=false.
-func loss(o outcome) string {
+func pruneRisk(o outcome) string {
 	metadata, _ := o.live["metadata"].(map[string]any)
 	annotations, _ := metadata["annotations"].(map[string]any)
 	spec, _ := o.live["spec"].(map[string]any)

@@ -53,7 +53,7 @@ func (c *Manifests) render(ctx context.Context, loaded *chart.Chart, in chart.Re
 
 // withNamespace sets an object's namespace as Argo CD does: it defaults to the app's namespace, and is removed for
 // cluster-scoped kinds.
-func (o *objects) placed(object manifest.Object, namespace string) manifest.Object {
+func (o *objectComparer) withNamespace(object manifest.Object, namespace string) manifest.Object {
 	i := slices.IndexFunc(o.Kinds, func(k cluster.Kind) bool { return k.Group == object.ID.Group && k.Kind == object.ID.Kind })
 	switch {
 	case i < 0:

@@ -68,12 +68,12 @@ func (v Values) Compared() bool { return !finding.HasError(v.Findings) }
 // Values that Helm treats alike are equal, and lists are compared whole. Values returns an error if the cluster or the
 // clone cannot be read.
 func (c *Comparer) Values(ctx context.Context, repo inventory.App, application *argocd.Application) (Values, error) {
-	r := &reading{Comparer: c, id: repo.ID}
+	r := &appReader{Comparer: c, id: repo.ID}
 	doc, err := r.live(ctx, application)
 	if err != nil {
 		return Values{}, err
 	}
-	r.repo(repo)
+	r.checkRepo(repo)
 	out := Values{Findings: r.findings}
 	if doc == nil || !out.Compared() {
 		return out, nil
@@ -86,7 +86,7 @@ func (c *Comparer) Values(ctx context.Context, repo inventory.App, application *
 }
 
 // checkRepo adds an error if a value file is missing, or if the repo's Application does not read exactly those files.
-func (r *reading) repo(repo inventory.App) {
+func (r *appReader) checkRepo(repo inventory.App) {
 	if repo.Application != nil {
 		if _, reads := repo.Application.InNewForm(); !reads {
 			r.fail(argocd.RuleValueFiles, repo.Application.File+": the Application must read exactly the app's two value files",
@@ -105,7 +105,7 @@ func (r *reading) repo(repo inventory.App) {
 }
 
 // appReader reads the live values of one app and collects findings.
-type reading struct {
+type appReader struct {
 	*Comparer
 	id       app.ID
 	findings []finding.Finding
@@ -113,26 +113,26 @@ type reading struct {
 	applied *argocd.Application
 }
 
-func (r *reading) add(f finding.Finding) {
+func (r *appReader) add(f finding.Finding) {
 	f.App = r.id.String()
 	r.findings = append(r.findings, f)
 }
 
 // addLive keeps the errors about live values, and the warning that they come from an old Helm release. Other warnings
 // matter only to a migration.
-func (r *reading) ofLive(f finding.Finding) {
+func (r *appReader) addLive(f finding.Finding) {
 	if f.Severity == finding.Error || f.Rule == live.RuleRelease {
 		r.add(f)
 	}
 }
 
-func (r *reading) fail(rule, message, next string) {
+func (r *appReader) fail(rule, message, next string) {
 	r.add(finding.Finding{Rule: rule, Severity: finding.Error, Message: message, Next: next})
 }
 
 // live returns the live values. If they are unknown, it adds a finding and returns nil. For an Application that reads
 // its values from git, it uses the source that Argo CD last synced, which can still have inline values.
-func (r *reading) live(ctx context.Context, application *argocd.Application) (*values.Document, error) {
+func (r *appReader) live(ctx context.Context, application *argocd.Application) (*values.Document, error) {
 	r.applied = application
 	doc, err := r.inline(ctx, application)
 	if !errors.Is(err, live.ErrInRepo) {
@@ -152,10 +152,10 @@ func (r *reading) live(ctx context.Context, application *argocd.Application) (*v
 }
 
 // inline reads the values from an Application or its Helm release. It returns live.ErrInRepo if they are in git.
-func (r *reading) inline(ctx context.Context, application *argocd.Application) (*values.Document, error) {
+func (r *appReader) inline(ctx context.Context, application *argocd.Application) (*values.Document, error) {
 	places := live.Places{Application: application, Charts: r.Charts}
 	doc, err := live.Reader{
-		Application: application, ID: r.id, Add: r.ofLive, File: places.File, Releases: r.Releases, Helm: r.Helm,
+		Application: application, ID: r.id, Add: r.addLive, File: places.File, Releases: r.Releases, Helm: r.Helm,
 	}.Values(ctx)
 	var unreadable live.UnreadableError
 	if errors.As(err, &unreadable) {
@@ -171,7 +171,7 @@ func (r *reading) inline(ctx context.Context, application *argocd.Application) (
 }
 
 // atCommit reads and merges the two value files of a commit in the clone.
-func (r *reading) atCommit(ctx context.Context, commit string) (*values.Document, error) {
+func (r *appReader) atCommit(ctx context.Context, commit string) (*values.Document, error) {
 	const fetch = "run git fetch, and check that --repo is the repo that Argo CD syncs"
 	if r.Commits == nil {
 		r.fail(RuleCommit, fmt.Sprintf("cannot read synced commit %.10s: the values repo is not a git clone", commit),
