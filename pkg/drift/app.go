@@ -15,20 +15,20 @@ import (
 )
 
 // appCheck checks the value files of one app against both charts.
-type user struct {
+type appCheck struct {
 	*comparison
 	app             App
 	managed, custom *values.Document
-	was, is         judged // the merged files, validated by the old and the new chart
+	was, is         validation // the merged files, validated by the old and the new chart
 	findings        []finding.Finding
 	refused         []values.Path // paths already reported as custom-breaks
 }
 
 // app reports how the upgrade affects an app's value files.
 func (c *comparison) app(ctx context.Context, a App) AppReport {
-	u := &user{comparison: c, app: a}
+	u := &appCheck{comparison: c, app: a}
 	if u.read() {
-		u.judge(ctx)
+		u.checkSchemas(ctx)
 		u.effects()
 	} else {
 		c.usage.incomplete = true
@@ -40,13 +40,13 @@ func (c *comparison) app(ctx context.Context, a App) AppReport {
 	return AppReport{App: a.ID.String(), Findings: append([]finding.Finding{}, u.findings...)}
 }
 
-func (u *user) add(f finding.Finding) {
+func (u *appCheck) add(f finding.Finding) {
 	f.App = u.app.ID.String()
 	u.findings = append(u.findings, f)
 }
 
 // read parses both files and reports whether that succeeded.
-func (u *user) read() bool {
+func (u *appCheck) read() bool {
 	ok := true
 	for _, layer := range []struct {
 		file File
@@ -68,26 +68,26 @@ func (u *user) read() bool {
 }
 
 // validation is the result of coalescing values with a chart and validating them against its schemas.
-type judged struct {
+type validation struct {
 	tree   map[string]any
 	part   chart.Part // includes only the enabled subcharts
 	report schema.ChartReport
 	err    error
 }
 
-func (c *comparison) by(ctx context.Context, f *face, supplied map[string]any) judged {
+func (c *comparison) validate(ctx context.Context, f *chartInterface, supplied map[string]any) validation {
 	tree, part, err := f.source.Chart.Judged(supplied)
 	if err != nil {
-		return judged{err: err}
+		return validation{err: err}
 	}
-	return judged{tree: tree, part: part, report: c.in.Schemas.ForChart(ctx, check.Schemas(part), tree)}
+	return validation{tree: tree, part: part, report: c.in.Schemas.ForChart(ctx, check.Schemas(part), tree)}
 }
 
 // checkSchemas validates the values against both charts. It reports each violation that only the new chart has, in the
 // file that causes it.
-func (u *user) judge(ctx context.Context) {
+func (u *appCheck) checkSchemas(ctx context.Context) {
 	supplied := values.Merge(u.managed.Values, u.custom.Values)
-	u.was, u.is = u.by(ctx, u.before, supplied), u.by(ctx, u.after, supplied)
+	u.was, u.is = u.validate(ctx, u.before, supplied), u.validate(ctx, u.after, supplied)
 	before, after := u.was, u.is
 	u.usage.add(supplied, before, after)
 	if after.err != nil {
@@ -100,21 +100,21 @@ func (u *user) judge(ctx context.Context) {
 		u.comparison.add(u.after.unusable(e.Name, e))
 	}
 	if before.err == nil {
-		for _, path := range off(before.part, after.part, nil) {
+		for _, path := range disabledSubcharts(before.part, after.part, nil) {
 			f := subchartOff()
 			u.place(&f, u.custom, path)
 			u.add(f)
 		}
 	}
-	managed, alone := u.by(ctx, u.after, u.managed.Values), u.by(ctx, u.after, nil)
+	managed, alone := u.validate(ctx, u.after, u.managed.Values), u.validate(ctx, u.after, nil)
 	for _, v := range after.report.Violations {
-		if has(before.report.Violations, v) {
+		if hasViolation(before.report.Violations, v) {
 			continue
 		}
 		switch missing := v.Keyword == "required"; { // the custom file can supply a missing key
-		case !missing && has(alone.report.Violations, v):
+		case !missing && hasViolation(alone.report.Violations, v):
 			// The chart's own defaults are invalid, which checkOwnDefaults reports.
-		case !missing && has(managed.report.Violations, v):
+		case !missing && hasViolation(managed.report.Violations, v):
 			u.violation("managed-breaks", finding.Warning, u.managed, v, "run kubectl apl reconcile for the new version")
 		default:
 			u.refused = append(u.refused, v.Path)
@@ -128,7 +128,7 @@ func (u *user) judge(ctx context.Context) {
 }
 
 // unmergeable reports that the values cannot be coalesced with the new chart, because a subchart's key is not a map.
-func (u *user) unmergeable(err error) {
+func (u *appCheck) unmergeable(err error) {
 	f := finding.Finding{Rule: "custom-breaks", Severity: finding.Error, File: u.app.Custom.Path,
 		Message: "the new chart rejects the values: " + err.Error(), Next: "fix them before upgrading"}
 	var refused *chart.RefusedError
@@ -140,13 +140,13 @@ func (u *user) unmergeable(err error) {
 	u.add(f)
 }
 
-func has(list []schema.Violation, v schema.Violation) bool {
+func hasViolation(list []schema.Violation, v schema.Violation) bool {
 	return slices.ContainsFunc(list, func(w schema.Violation) bool {
 		return v.Keyword == w.Keyword && v.Path.Compare(w.Path) == 0 && slices.EqualFunc(v.Near, w.Near, func(a, b values.Path) bool { return a.Compare(b) == 0 })
 	})
 }
 
-func (u *user) violation(rule string, severity finding.Severity, in *values.Document, v schema.Violation, next string) {
+func (u *appCheck) violation(rule string, severity finding.Severity, in *values.Document, v schema.Violation, next string) {
 	f := finding.Finding{Severity: severity, Message: "the new chart rejects it: " + v.Message, Next: next}
 	f.Rule = rule
 	if v.Next != "" {
@@ -157,7 +157,7 @@ func (u *user) violation(rule string, severity finding.Severity, in *values.Docu
 }
 
 // place sets the file, path and position of a finding.
-func (u *user) place(f *finding.Finding, in *values.Document, path values.Path) {
-	f.File, f.Path = in.Name, u.after.shown(path)
+func (u *appCheck) place(f *finding.Finding, in *values.Document, path values.Path) {
+	f.File, f.Path = in.Name, u.after.maskedPath(path)
 	f.Line, f.Column = in.Position(path)
 }

@@ -14,11 +14,11 @@ import (
 // Compare reports the effects of upgrading from in.Old to in.New. It returns an error if a chart's defaults cannot be
 // computed, if in.KubeVersion is invalid, or if ctx ends.
 func Compare(ctx context.Context, in Input) (*Report, error) {
-	before, err := newFace(ctx, in.Old, in.Schemas, in.Secrets)
+	before, err := newChartInterface(ctx, in.Old, in.Schemas, in.Secrets)
 	if err != nil {
 		return nil, fmt.Errorf("read chart %s: %w", in.Old.Origin, err)
 	}
-	after, err := newFace(ctx, in.New, in.Schemas, in.Secrets)
+	after, err := newChartInterface(ctx, in.New, in.Schemas, in.Secrets)
 	if err != nil {
 		return nil, fmt.Errorf("read chart %s: %w", in.New.Origin, err)
 	}
@@ -29,7 +29,7 @@ func Compare(ctx context.Context, in Input) (*Report, error) {
 		c.report.Apps = append(c.report.Apps, c.app(ctx, a))
 	}
 	c.interfaces(ctx)
-	if err := c.kubernetes(); err != nil {
+	if err := c.checkKubeVersion(); err != nil {
 		return nil, err
 	}
 	c.crds()
@@ -43,7 +43,7 @@ func Compare(ctx context.Context, in Input) (*Report, error) {
 // comparison holds the state of one call of Compare.
 type comparison struct {
 	in            Input
-	before, after *face
+	before, after *chartInterface
 	report        *Report
 	usage         usage
 	crdsDiffer    bool
@@ -60,10 +60,10 @@ func (c *comparison) conclude() {
 		return cmp.Or(cmp.Compare(a.Path, b.Path), cmp.Compare(a.Keyword, b.Keyword), cmp.Compare(a.Kind, b.Kind))
 	})
 	broken := finding.HasError(r.Findings) || slices.ContainsFunc(r.Changes, func(c Change) bool { return c.Breaking })
-	said := len(r.Findings) > 0
+	hasFindings := len(r.Findings) > 0
 	for _, a := range r.Apps {
 		broken = broken || finding.HasError(a.Findings)
-		said = said || len(a.Findings) > 0
+		hasFindings = hasFindings || len(a.Findings) > 0
 	}
 	switch {
 	case r.Old.empty() && r.New.empty():
@@ -73,7 +73,7 @@ func (c *comparison) conclude() {
 			Next:    "check that both charts are correct and complete"})
 	case broken:
 		r.Verdict = Breaking
-	case len(r.Changes) > 0 || said || c.crdsDiffer:
+	case len(r.Changes) > 0 || hasFindings || c.crdsDiffer:
 		r.Verdict = Compatible
 	default:
 		r.Verdict = Same
@@ -85,7 +85,7 @@ func (s Side) empty() bool { return s.Keys == 0 && s.Defaults == 0 && s.CRDs == 
 func sortFindings(list []finding.Finding) { slices.SortFunc(list, finding.Compare) }
 
 // checkKubeVersion checks the new chart's kubeVersion against the cluster's version, or else against the old chart's.
-func (c *comparison) kubernetes() error {
+func (c *comparison) checkKubeVersion() error {
 	const rule = "chart-kube-version"
 	old, new := c.in.Old.Chart, c.in.New.Chart
 	if version := c.in.KubeVersion; version != "" {

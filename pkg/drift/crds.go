@@ -21,14 +21,14 @@ func (c *comparison) crds() {
 	}{{c.in.Old, before}, {c.in.New, after}} {
 		if _, err := manifest.Compare(side.texts, nil); err != nil {
 			c.add(finding.Finding{Rule: "chart-crd-unread", Severity: finding.Error, File: side.source.Origin,
-				Message: fmt.Sprintf("cannot read a file in crds/: %v", plain(err)), Next: "fix the file in the chart"})
+				Message: fmt.Sprintf("cannot read a file in crds/: %v", safeError(err)), Next: "fix the file in the chart"})
 			return
 		}
 	}
 	differences, err := manifest.Compare(before, after)
 	if err != nil {
 		c.add(finding.Finding{Rule: "chart-crd-unread", Severity: finding.Error, File: c.in.New.Origin,
-			Message: fmt.Sprintf("cannot compare the files in crds/: %v", plain(err)), Next: "compare them by hand"})
+			Message: fmt.Sprintf("cannot compare the files in crds/: %v", safeError(err)), Next: "compare them by hand"})
 		return
 	}
 	c.crdsDiffer = len(differences) > 0
@@ -69,7 +69,7 @@ func (c *comparison) disabled(file manifest.Text) bool {
 }
 
 // safeError returns err if it is safe to print, and a generic error otherwise.
-func plain(err error) error {
+func safeError(err error) error {
 	if errors.Is(err, manifest.ErrObject) {
 		return err // it names the file, and quotes nothing
 	}

@@ -11,20 +11,20 @@ import (
 )
 
 // effects reports the custom values whose effect changes with the new chart.
-func (u *user) effects() {
+func (u *appCheck) effects() {
 	// The effective values without the custom file. If they cannot be computed, no key is reported as droppable.
 	oldBase, _, _ := u.in.Old.Chart.Judged(u.managed.Values)
 	newBase, _, _ := u.in.New.Chart.Judged(u.managed.Values)
-	told := map[string]bool{}
+	reported := map[string]bool{}
 	for _, leaf := range values.Leaves(u.custom.Values, nil) {
 		path := leaf.Path
 		if len(path) == 0 || slices.ContainsFunc(u.refused, func(r values.Path) bool { return path.HasPrefix(r) || r.HasPrefix(path) }) {
 			continue // the file is empty, or the path is already reported
 		}
-		if leaf.Value == nil && u.null(path) {
+		if leaf.Value == nil && u.reportNull(path) {
 			continue
 		}
-		if u.retyped(path, told) || u.unknown(path, told) {
+		if u.reportRetyped(path, reported) || u.reportUnknown(path, reported) {
 			continue
 		}
 		if was, ok := values.Lookup(newBase, path); ok && leaf.Value != nil && values.Equal(was, leaf.Value) {
@@ -35,7 +35,7 @@ func (u *user) effects() {
 	}
 }
 
-func (u *user) effect(rule string, severity finding.Severity, path values.Path, message, next string) {
+func (u *appCheck) effect(rule string, severity finding.Severity, path values.Path, message, next string) {
 	f := finding.Finding{Severity: severity, Message: message, Next: next}
 	f.Rule = rule
 	u.place(&f, u.custom, path)
@@ -44,7 +44,7 @@ func (u *user) effect(rule string, severity finding.Severity, path values.Path, 
 
 // reportNull warns if a null removed a default of the old chart, but reaches the templates of the new chart, which has
 // no such default. It reports whether it warned.
-func (u *user) null(path values.Path) bool {
+func (u *appCheck) reportNull(path values.Path) bool {
 	if u.was.err != nil || u.is.err != nil {
 		return false
 	}
@@ -54,8 +54,8 @@ func (u *user) null(path values.Path) bool {
 		return false
 	}
 	f := finding.Finding{Rule: "null-without-effect", Severity: finding.Warning,
-		Message: fmt.Sprintf("the new chart has no default for null to remove, so .Values.%s is now null", u.after.shown(path)),
-		Next:    u.instead(path, "remove it")}
+		Message: fmt.Sprintf("the new chart has no default for null to remove, so .Values.%s is now null", u.after.maskedPath(path)),
+		Next:    u.suggest(path, "remove it")}
 	u.place(&f, u.custom, path)
 	u.add(f)
 	return true
@@ -63,7 +63,7 @@ func (u *user) null(path values.Path) bool {
 
 // reportRetyped warns if a value has the type of the old default, the new default has another type, and no schema
 // covers it. It warns once, for the topmost key, and reports whether path is affected.
-func (u *user) retyped(path values.Path, told map[string]bool) bool {
+func (u *appCheck) reportRetyped(path values.Path, reported map[string]bool) bool {
 	for n := range path {
 		at := path[:n+1]
 		mine, _ := values.Lookup(u.custom.Values, at)
@@ -74,10 +74,10 @@ func (u *user) retyped(path values.Path, told map[string]bool) bool {
 			return false
 		case kindOf(is) == kindOf(mine):
 			continue
-		case kindOf(was) != kindOf(mine) || u.after.judges(at) || kube.BothQuantities(at, mine, is):
+		case kindOf(was) != kindOf(mine) || u.after.hasSchema(at) || kube.BothQuantities(at, mine, is):
 			return false
-		case !told[at.String()]:
-			told[at.String()] = true
+		case !reported[at.String()]:
+			reported[at.String()] = true
 			u.effect("custom-retyped", finding.Warning, at, fmt.Sprintf("the default changed from a %s to a %s", kindOf(mine), kindOf(is)), "check that the value still works")
 		}
 		return true
@@ -87,64 +87,64 @@ func (u *user) retyped(path values.Path, told map[string]bool) bool {
 
 // reportUnknown adds a finding for a key that one or both charts do not use. It adds one finding, for the topmost key,
 // and reports whether path is affected.
-func (u *user) unknown(path values.Path, told map[string]bool) bool {
-	knew, knows := u.before.knows(path), u.after.knows(path)
-	if knew && knows {
+func (u *appCheck) reportUnknown(path values.Path, reported map[string]bool) bool {
+	inOld, inNew := u.before.accepts(path), u.after.accepts(path)
+	if inOld && inNew {
 		return false
 	}
 	for n := 1; n < len(path); n++ {
-		if above := path[:n]; u.before.knows(above) == knew && u.after.knows(above) == knows {
+		if above := path[:n]; u.before.accepts(above) == inOld && u.after.accepts(above) == inNew {
 			path = above
 			break
 		}
 	}
-	if told[path.String()] {
+	if reported[path.String()] {
 		return true
 	}
-	told[path.String()] = true
+	reported[path.String()] = true
 	switch {
-	case knew:
-		u.effect("custom-without-effect", finding.Warning, path, "no effect: the new chart dropped this key", u.instead(path, "remove or replace it"))
-	case knows:
+	case inOld:
+		u.effect("custom-without-effect", finding.Warning, path, "no effect: the new chart dropped this key", u.suggest(path, "remove or replace it"))
+	case inNew:
 		u.effect("custom-takes-effect", finding.Info, path, "now takes effect: the new chart added this key", "check that you still want it")
 	default:
-		u.effect("custom-unknown", finding.Info, path, "unknown key in both charts", u.instead(path, "remove it"))
+		u.effect("custom-unknown", finding.Info, path, "unknown key in both charts", u.suggest(path, "remove it"))
 	}
 	return true
 }
 
 // suggest proposes a replacement for an unknown key: a new key with the same name under another parent, or a sibling
 // with a similar name. If there is none, it returns fallback.
-func (u *user) instead(path values.Path, otherwise string) string {
+func (u *appCheck) suggest(path values.Path, fallback string) string {
 	last := path[len(path)-1]
 	if last.IsIndex {
-		return otherwise
+		return fallback
 	}
 	parent := path[:len(path)-1]
-	var moved, beside []string
-	for _, known := range u.after.all() {
+	var moved, siblings []string
+	for _, known := range u.after.allKeys() {
 		end := len(known) - 1
 		switch {
 		case known.Compare(path) == 0:
 		case known[:end].Compare(parent) == 0:
-			beside = append(beside, known[end].Key)
-		case known[end] == last && !u.before.knows(known):
-			moved = append(moved, u.after.shown(known))
+			siblings = append(siblings, known[end].Key)
+		case known[end] == last && !u.before.accepts(known):
+			moved = append(moved, u.after.maskedPath(known))
 		}
 	}
 	slices.Sort(moved)
-	slices.Sort(beside)
+	slices.Sort(siblings)
 	if moved = slices.Compact(moved); len(moved) == 1 {
 		return fmt.Sprintf("did you mean the new key %s?", moved[0])
 	}
-	if near := schema.Nearest(last.Key, beside); near != "" {
-		return fmt.Sprintf("did you mean %s?", u.after.shown(parent.Key(near)))
+	if near := schema.Nearest(last.Key, siblings); near != "" {
+		return fmt.Sprintf("did you mean %s?", u.after.maskedPath(parent.Key(near)))
 	}
-	return otherwise
+	return fallback
 }
 
 // allKeys returns the paths of all keys in the chart's schemas and defaults.
-func (f *face) all() []values.Path {
+func (f *chartInterface) allKeys() []values.Path {
 	if f.paths != nil {
 		return f.paths
 	}
@@ -159,7 +159,7 @@ func (f *face) all() []values.Path {
 		}
 	}
 	walk(f.defaults, nil)
-	for _, part := range f.places {
+	for _, part := range f.partPaths {
 		for _, key := range f.keys[part.String()] {
 			if key.Keys != nil {
 				f.paths = append(f.paths, append(slices.Clip(part), key.Keys...))

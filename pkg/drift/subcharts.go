@@ -9,7 +9,7 @@ import (
 )
 
 // disabledSubcharts returns the values paths of the topmost subcharts that before enables and after does not.
-func off(before, after chart.Part, at values.Path) []values.Path {
+func disabledSubcharts(before, after chart.Part, at values.Path) []values.Path {
 	var out []values.Path
 	for _, sub := range before.Parts {
 		if sub.Library {
@@ -21,7 +21,7 @@ func off(before, after chart.Part, at values.Path) []values.Path {
 			out = append(out, path)
 			continue
 		}
-		out = append(out, off(sub, after.Parts[i], path)...)
+		out = append(out, disabledSubcharts(sub, after.Parts[i], path)...)
 	}
 	return out
 }

@@ -18,13 +18,13 @@ type usage struct {
 	incomplete bool
 }
 
-func (u *usage) add(supplied map[string]any, before, after judged) {
+func (u *usage) add(supplied map[string]any, before, after validation) {
 	u.enabled, u.supplied = append(u.enabled, before.part, after.part), append(u.supplied, supplied)
 	if before.err != nil || after.err != nil || after.report.More > 0 || len(after.report.Errors) > 0 {
 		u.incomplete = true
 	}
 	for _, v := range after.report.Violations {
-		if !has(before.report.Violations, v) {
+		if !hasViolation(before.report.Violations, v) {
 			u.rejected = append(u.rejected, append([]values.Path{v.Path}, v.Near...))
 		}
 	}

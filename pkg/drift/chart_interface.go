@@ -14,34 +14,34 @@ import (
 )
 
 // chartInterface holds the defaults and schemas of a chart and its subcharts. A part is the chart or a subchart.
-type face struct {
-	source   Source
-	defaults map[string]any
-	part     chart.Part
-	switches []values.Path
-	schemas  map[string]*schema.Schema // by the values path of the part
-	keys     map[string][]schema.Keyed // by the values path of the part
-	findings []finding.Finding
-	secrets  *secret.Detector
-	hits     mask.Secrets  // the secrets in the defaults
-	places   []values.Path // the values path of each part
-	paths    []values.Path // the cached result of allKeys
+type chartInterface struct {
+	source    Source
+	defaults  map[string]any
+	part      chart.Part
+	switches  []values.Path
+	schemas   map[string]*schema.Schema // by the values path of the part
+	keys      map[string][]schema.Keyed // by the values path of the part
+	findings  []finding.Finding
+	secrets   *secret.Detector
+	hits      mask.Secrets  // the secrets in the defaults
+	partPaths []values.Path // the values path of each part
+	paths     []values.Path // the cached result of allKeys
 }
 
-func newFace(ctx context.Context, source Source, cache *schema.Cache, secrets *secret.Detector) (*face, error) {
+func newChartInterface(ctx context.Context, source Source, cache *schema.Cache, secrets *secret.Detector) (*chartInterface, error) {
 	defaults, part, err := source.Chart.Defaults()
 	if err != nil {
 		return nil, err
 	}
-	f := &face{source: source, defaults: defaults, part: part, switches: source.Chart.Switches(), secrets: secrets, hits: mask.Find(secrets, defaults),
+	f := &chartInterface{source: source, defaults: defaults, part: part, switches: source.Chart.Switches(), secrets: secrets, hits: mask.Find(secrets, defaults),
 		schemas: map[string]*schema.Schema{}, keys: map[string][]schema.Keyed{}}
 	f.compile(ctx, cache, part, part.Name, nil)
 	return f, nil
 }
 
 // compile compiles the schemas of a part and its subcharts.
-func (f *face) compile(ctx context.Context, cache *schema.Cache, part chart.Part, name string, at values.Path) {
-	f.places = append(f.places, at)
+func (f *chartInterface) compile(ctx context.Context, cache *schema.Cache, part chart.Part, name string, at values.Path) {
+	f.partPaths = append(f.partPaths, at)
 	if part.Schema != nil {
 		s, err := cache.Compile(ctx, name, part.Schema)
 		if err != nil {
@@ -57,7 +57,7 @@ func (f *face) compile(ctx context.Context, cache *schema.Cache, part chart.Part
 }
 
 // unusable returns the finding for a schema that cannot be used for validation.
-func (f *face) unusable(name string, err error) finding.Finding {
+func (f *chartInterface) unusable(name string, err error) finding.Finding {
 	out := finding.Finding{Rule: "schema-unusable", Severity: finding.Error, File: f.source.Origin,
 		Message: "the values.schema.json of " + name + " cannot be used"}
 	var e *schema.Error
@@ -68,7 +68,7 @@ func (f *face) unusable(name string, err error) finding.Finding {
 }
 
 // side summarises the chart for the report.
-func (f *face) side() Side {
+func (f *chartInterface) side() Side {
 	out := Side{Name: f.source.Chart.Name(), Origin: f.source.Origin, Schemas: []string{}, KubeVersion: f.source.Chart.KubeVersion(), CRDs: len(f.source.Chart.CRDs())}
 	f.count(&out, f.part, f.part.Name, nil)
 	for _, leaf := range values.Leaves(f.defaults, nil) {
@@ -81,7 +81,7 @@ func (f *face) side() Side {
 	return out
 }
 
-func (f *face) count(out *Side, part chart.Part, name string, at values.Path) {
+func (f *chartInterface) count(out *Side, part chart.Part, name string, at values.Path) {
 	if f.schemas[at.String()] != nil {
 		out.Schemas = append(out.Schemas, name)
 		out.Keys += len(f.keys[at.String()])
@@ -94,7 +94,7 @@ func (f *face) count(out *Side, part chart.Part, name string, at values.Path) {
 func isGlobal(s values.Step) bool { return s.Key == "global" }
 
 // hasSchema reports whether the chart or subchart that contains path has a schema.
-func (f *face) judges(path values.Path) bool {
+func (f *chartInterface) hasSchema(path values.Path) bool {
 	for n := len(path) - 1; n > 0; n-- {
 		if f.isPart(path[:n]) {
 			return f.schemas[path[:n].String()] != nil
@@ -104,7 +104,7 @@ func (f *face) judges(path values.Path) bool {
 }
 
 // isPart reports whether path is the root of a subchart's values.
-func (f *face) isPart(path values.Path) bool {
+func (f *chartInterface) isPart(path values.Path) bool {
 	_, ok := partAt(f.part, path)
 	return ok
 }
@@ -122,16 +122,16 @@ func partAt(part chart.Part, path values.Path) (chart.Part, bool) {
 
 // accepts reports whether the chart may use the value at path: it enables a subchart, a schema or the defaults have the
 // key, or it is inside a free-form map.
-func (f *face) knows(path values.Path) bool {
+func (f *chartInterface) accepts(path values.Path) bool {
 	for _, s := range f.switches {
 		if path.HasPrefix(s) || s.HasPrefix(path) {
 			return true
 		}
 	}
-	return f.partKnows(f.part, nil, path)
+	return f.partAccepts(f.part, nil, path)
 }
 
-func (f *face) partKnows(part chart.Part, at, rest values.Path) bool {
+func (f *chartInterface) partAccepts(part chart.Part, at, rest values.Path) bool {
 	if len(rest) == 0 || isGlobal(rest[0]) {
 		return true
 	}
@@ -144,13 +144,13 @@ func (f *face) partKnows(part chart.Part, at, rest values.Path) bool {
 	}
 	i := slices.IndexFunc(part.Parts, func(p chart.Part) bool { return !rest[0].IsIndex && p.Name == rest[0].Key })
 	if i >= 0 {
-		return f.partKnows(part.Parts[i], at.Key(rest[0].Key), rest[1:])
+		return f.partAccepts(part.Parts[i], at.Key(rest[0].Key), rest[1:])
 	}
 	return f.inDefaults(append(slices.Clip(at), rest...))
 }
 
 // inDefaults reports whether the defaults have path, or whether path is inside a free-form value such as an empty map.
-func (f *face) inDefaults(path values.Path) bool {
+func (f *chartInterface) inDefaults(path values.Path) bool {
 	var here any = f.defaults
 	for _, step := range path {
 		m, ok := here.(map[string]any)
@@ -168,9 +168,11 @@ func (f *face) inDefaults(path values.Path) bool {
 }
 
 // secretAt reports whether the defaults have a secret at, above or below path.
-func (f *face) secretAt(path values.Path) bool {
+func (f *chartInterface) secretAt(path values.Path) bool {
 	return f.hits.At(path) || len(f.hits.Below(path)) > 0
 }
 
 // maskedPath formats path with its secret keys masked.
-func (f *face) shown(path values.Path) string { return f.secrets.MaskPath(path).String() }
+func (f *chartInterface) maskedPath(path values.Path) string {
+	return f.secrets.MaskPath(path).String()
+}

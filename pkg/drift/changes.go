@@ -20,15 +20,15 @@ func (c *comparison) interfaces(ctx context.Context) {
 	for _, f := range slices.Concat(c.before.findings, c.after.findings) {
 		c.add(f)
 	}
-	c.itself(ctx)
+	c.checkOwnDefaults(ctx)
 	c.parts(c.before.part, c.after.part, nil)
 	c.matchViolations()
 }
 
 // checkOwnDefaults reports the defaults that the new chart's own schema rejects, unless the old chart has the same
 // violation. It skips missing required keys, which users are expected to set.
-func (c *comparison) itself(ctx context.Context) {
-	before, after := c.by(ctx, c.before, nil), c.by(ctx, c.after, nil)
+func (c *comparison) checkOwnDefaults(ctx context.Context) {
+	before, after := c.validate(ctx, c.before, nil), c.validate(ctx, c.after, nil)
 	for _, e := range after.report.Errors {
 		c.add(c.after.unusable(e.Name, e))
 	}
@@ -36,17 +36,17 @@ func (c *comparison) itself(ctx context.Context) {
 		c.usage.add(nil, before, after)
 	}
 	if len(c.in.Apps) == 0 && before.err == nil && after.err == nil { // otherwise reported for each app
-		for _, path := range off(before.part, after.part, nil) {
+		for _, path := range disabledSubcharts(before.part, after.part, nil) {
 			f := subchartOff()
-			f.File, f.Path = c.in.New.Origin, c.after.shown(path)
+			f.File, f.Path = c.in.New.Origin, c.after.maskedPath(path)
 			c.add(f)
 		}
 	}
 	for _, v := range after.report.Violations {
-		if v.Keyword == "required" || has(before.report.Violations, v) {
+		if v.Keyword == "required" || hasViolation(before.report.Violations, v) {
 			continue
 		}
-		c.add(finding.Finding{Rule: "chart-refuses-itself", Severity: finding.Error, File: c.in.New.Origin, Path: c.after.shown(v.Path),
+		c.add(finding.Finding{Rule: "chart-refuses-itself", Severity: finding.Error, File: c.in.New.Origin, Path: c.after.maskedPath(v.Path),
 			Message: "invalid default in the new chart: " + v.Message, Next: "tell the chart's maintainers, or set the value"})
 	}
 }
@@ -167,33 +167,33 @@ func (d *defaults) maps(before, after map[string]any, at values.Path) {
 			d.maps(oldMap, nowMap, path)
 		case !has && d.listed[path.String()] == Went, !had && d.listed[path.String()] == Came:
 		case !has:
-			d.went(path, old)
+			d.removed(path, old)
 		case !had:
-			d.came(path, now)
+			d.added(path, now)
 		case values.Equal(old, now):
 		default:
-			d.turned(path, old, now)
+			d.changed(path, old, now)
 		}
 	}
 }
 
-func (d *defaults) went(path values.Path, old any) {
-	c := Change{Path: d.before.shown(path), Kind: Went, Old: d.show(path, old), Text: "removed from the defaults; setting it has no effect"}
+func (d *defaults) removed(path values.Path, old any) {
+	c := Change{Path: d.before.maskedPath(path), Kind: Went, Old: d.show(path, old), Text: "removed from the defaults; setting it has no effect"}
 	switch {
-	case d.after.knows(path): // the key can still be set, but has no default
+	case d.after.accepts(path): // the key can still be set, but has no default
 		c.Kind, c.Text = Default, "default removed, was "+c.Old
-	case d.told(d.before, path):
+	case d.inSchema(d.before, path):
 		return
 	}
 	d.change(c)
 }
 
-func (d *defaults) came(path values.Path, now any) {
-	c := Change{Path: d.before.shown(path), Kind: Came, New: d.show(path, now), Text: "new in the defaults, " + kindOf(now)}
+func (d *defaults) added(path values.Path, now any) {
+	c := Change{Path: d.before.maskedPath(path), Kind: Came, New: d.show(path, now), Text: "new in the defaults, " + kindOf(now)}
 	switch {
-	case d.before.knows(path):
+	case d.before.accepts(path):
 		c.Kind, c.Text = Default, "default added: "+c.New
-	case d.told(d.after, path):
+	case d.inSchema(d.after, path):
 		return
 	}
 	d.change(c)
@@ -201,7 +201,7 @@ func (d *defaults) came(path values.Path, now any) {
 
 // inSchema reports whether both parts have a schema and the one in f defines path. The schema comparison then covers
 // it.
-func (d *defaults) told(f *face, path values.Path) bool {
+func (d *defaults) inSchema(f *chartInterface, path values.Path) bool {
 	if d.before.schemas[d.part.String()] == nil || d.after.schemas[d.part.String()] == nil {
 		return false
 	}
@@ -210,8 +210,8 @@ func (d *defaults) told(f *face, path values.Path) bool {
 
 // changed records a changed default. A new type counts as breaking if there is no schema, because the types that the
 // templates accept are then unknown.
-func (d *defaults) turned(path values.Path, old, now any) {
-	c := Change{Path: d.before.shown(path), Kind: Default, Old: d.show(path, old), New: d.show(path, now)}
+func (d *defaults) changed(path values.Path, old, now any) {
+	c := Change{Path: d.before.maskedPath(path), Kind: Default, Old: d.show(path, old), New: d.show(path, now)}
 	c.Text = fmt.Sprintf("default changed from %s to %s", c.Old, c.New)
 	if c.Old == redact.Mask {
 		c.Text = "default changed (hidden, may be a secret)"
