@@ -21,8 +21,8 @@ func Adopted(files Files, registry *release.Registry) (map[app.ID]bool, error) {
 		if !ok || app.IsTeam(at.Namespace) {
 			continue
 		}
-		if there, err := p.hold(at, nil); err == nil && there != nil && there.object != nil {
-			owners[there.owner] = true // unreadable files belong to no release
+		if file, err := p.readFile(at, nil); err == nil && file != nil && file.object != nil {
+			owners[file.owner] = true // unreadable files belong to no release
 		}
 	}
 	adopted := map[app.ID]bool{}

@@ -22,7 +22,7 @@ const (
 )
 
 // repoFile describes an existing manifest file.
-type held struct {
+type repoFile struct {
 	// same reports whether the file has the wanted text, ignoring line endings. If so, the other fields are not set.
 	same bool
 	// object is nil unless the file contains exactly one object.
@@ -31,7 +31,7 @@ type held struct {
 }
 
 // readFile reads a manifest file and compares it with want, which may be nil. It returns nil if there is no such file.
-func (p *planner) hold(at layout.Object, want []byte) (*held, error) {
+func (p *planner) readFile(at layout.Object, want []byte) (*repoFile, error) {
 	data, found, err := p.in.Repo.ReadFile(at.Path())
 	if err != nil {
 		return nil, errRead(at.Path(), err)
@@ -44,7 +44,7 @@ func (p *planner) hold(at layout.Object, want []byte) (*held, error) {
 	if !found {
 		return nil, nil //nolint:nilnil // a missing file is not an error
 	}
-	h := &held{same: want != nil && charset.SameText(data, want)}
+	h := &repoFile{same: want != nil && charset.SameText(data, want)}
 	if h.same {
 		return h, nil
 	}
@@ -63,15 +63,15 @@ func (p *planner) hold(at layout.Object, want []byte) (*held, error) {
 }
 
 // contains reports whether the file holds any version of the object.
-func (h *held) is(id layout.ObjectID) bool {
+func (h *repoFile) contains(id layout.ObjectID) bool {
 	return h != nil && (h.same || h.object != nil && h.object.ID == id)
 }
 
 // planFiles assigns a file to each item that belongs in git, and compares it with the repo.
-func (p *planner) place(ctx context.Context, items []artifact.Item) error {
+func (p *planner) planFiles(ctx context.Context, items []artifact.Item) error {
 	var ids []layout.ObjectID
 	var written []*artifact.Item
-	p.unwritten, p.written = map[layout.ObjectID]bool{}, map[layout.ObjectID]placed{}
+	p.unwritten, p.written = map[layout.ObjectID]bool{}, map[layout.ObjectID]plannedFile{}
 	for at := range items {
 		i := &items[at]
 		r := p.releases[i.From]
@@ -79,11 +79,11 @@ func (p *planner) place(ctx context.Context, items []artifact.Item) error {
 		switch {
 		case i.Failed():
 			r.add(i, Refused, "", firstError(i.Findings))
-			p.renders(i)
+			p.markUnwritten(i)
 		case i.Left != "":
 			r.add(i, Left, "", i.Left)
-			p.renders(i)
-			if err := p.tellFile(i); err != nil {
+			p.markUnwritten(i)
+			if err := p.warnExistingSecret(i); err != nil {
 				return err
 			}
 		default:
@@ -111,64 +111,64 @@ func (p *planner) place(ctx context.Context, items []artifact.Item) error {
 
 // compare decides whether one object's file is added, changed, unchanged or refused.
 func (p *planner) compare(i *artifact.Item, at layout.Object) error {
-	there, err := p.hold(at, i.Object.Text)
+	file, err := p.readFile(at, i.Object.Text)
 	if err != nil {
 		return err
 	}
-	at, there, from, err := p.settle(i, at, there)
+	at, file, from, err := p.choosePath(i, at, file)
 	if err != nil {
 		return err
 	}
 	id, r, path := i.Object.ID, p.releases[i.From], at.Path()
-	p.taken[path], p.written[id] = true, placed{i, path}
+	p.taken[path], p.written[id] = true, plannedFile{i, path}
 	if i.Owner != p.owners[i.From] {
 		p.unlabelled[i.From]++
 	}
 	refuse := func(rule, message, next string) error {
-		r.blame(finding.Error, rule, path, i.Object.Place(), message, next)
+		r.addFinding(finding.Error, rule, path, i.Object.Place(), message, next)
 		r.add(i, Refused, path, message)
 		return nil
 	}
-	same, inHead, err := p.committed(there, path, i.Object.Text)
+	same, inHead, err := p.committed(file, path, i.Object.Text)
 	if err != nil {
 		return err
 	}
 	switch {
-	case there == nil && from != "":
+	case file == nil && from != "":
 		r.add(i, Add, path, "moves from "+from+", which another resource needs")
-	case there == nil:
+	case file == nil:
 		r.add(i, Add, path, "")
 	case same:
 		r.add(i, Unchanged, path, "")
 		return nil
 	case !inHead:
 		r.add(i, Add, path, "not committed yet")
-	case there.same:
+	case file.same:
 		r.add(i, Change, path, "")
-	case there.object == nil:
+	case file.object == nil:
 		return refuse(ruleOtherObject, "cannot overwrite a file that is not exactly one resource",
 			"move or remove the file, then commit")
-	case there.is(id) && there.owner != i.Owner:
+	case file.contains(id) && file.owner != i.Owner:
 		by := "no release"
-		if there.owner != "" {
-			by = "release " + there.owner
+		if file.owner != "" {
+			by = "release " + file.owner
 		}
 		return refuse(ruleForeignOwner, "the file is not from this release: its labels name "+by,
 			"commit the file's removal, or remove the resource from the release")
-	case there.is(id):
-		if field := claimChange(*there.object, i.Object); field != "" {
+	case file.contains(id):
+		if field := claimChange(*file.object, i.Object); field != "" {
 			return refuse(ruleImmutable, field+" is immutable on an existing claim",
 				"restore the setting; to replace the volume, edit the file yourself")
 		}
 		r.add(i, Change, path, "")
-	case there.moves(p.moves[path]):
-		r.add(i, Change, path, there.object.Place()+" moves to another file")
+	case file.belongsTo(p.moves[path]):
+		r.add(i, Change, path, file.object.Place()+" moves to another file")
 	default:
 		next := "move or remove the file, then commit"
-		if there.other(at) && there.owner != "" {
-			next = fmt.Sprintf("include release %s in this run so that its resource can move", there.owner)
+		if file.holdsOwnObject(at) && file.owner != "" {
+			next = fmt.Sprintf("include release %s in this run so that its resource can move", file.owner)
 		}
-		return refuse(ruleOtherObject, "the file contains another resource, "+there.object.Place(), next)
+		return refuse(ruleOtherObject, "the file contains another resource, "+file.object.Place(), next)
 	}
 	p.plan.changes = append(p.plan.changes, gitrepo.Change{Path: path, Data: i.Object.Text})
 	return nil
@@ -193,8 +193,8 @@ func claimChange(old, updated artifact.Object) string {
 
 // committed reports whether the file has the wanted text in the work tree and, unless Options.WorkTree is set, in HEAD.
 // inHead is false only if the work tree has the text and HEAD lacks the file.
-func (p *planner) committed(there *held, path string, text []byte) (same, inHead bool, err error) {
-	if there == nil || !there.same {
+func (p *planner) committed(file *repoFile, path string, text []byte) (same, inHead bool, err error) {
+	if file == nil || !file.same {
 		return false, true, nil
 	}
 	if p.options.WorkTree {

@@ -39,18 +39,18 @@ func (p *planner) prune(ctx context.Context) error {
 		if !ok || !isObject || app.IsTeam(at.Namespace) || p.taken[path] || p.gone[path] {
 			continue
 		}
-		there, err := p.hold(at, nil)
+		file, err := p.readFile(at, nil)
 		if errors.Is(err, gitrepo.ErrUnsafePath) {
 			continue // a symbolic link, which this package never writes
 		}
 		if err != nil {
 			return err
 		}
-		if there == nil || there.object == nil || there.owner == "" || p.unwritten[there.object.ID] || !slices.Contains(there.object.ID.Files(), at) {
+		if file == nil || file.object == nil || file.owner == "" || p.unwritten[file.object.ID] || !slices.Contains(file.object.ID.Files(), at) {
 			continue
 		}
-		if r := owned[there.owner]; r != nil {
-			p.remove(r, path, there)
+		if r := owned[file.owner]; r != nil {
+			p.remove(r, path, file)
 		}
 	}
 	return nil
@@ -86,7 +86,7 @@ func (p *planner) prunable() (map[string]*Release, error) {
 		r, name := p.releases[at], s.Release.Release
 		_, known := p.in.Registry.Get(s.Release)
 		if n := p.unlabelled[at]; n > 0 {
-			r.blame(finding.Info, ruleUnlabelled, "", "",
+			r.addFinding(finding.Info, ruleUnlabelled, "", "",
 				fmt.Sprintf("%s without release labels cannot be pruned later", finding.Count(n, "object")), "")
 		}
 		switch {
@@ -96,7 +96,7 @@ func (p *planner) prunable() (map[string]*Release, error) {
 		case !known: // the files could belong to another release with the same name
 			return nil, fmt.Errorf("release %s is not in the registry; fix the name, or omit --prune", s.Release)
 		case names[name] > 1:
-			r.blame(finding.Warning, ruleNameTwice, "", "",
+			r.addFinding(finding.Warning, ruleNameTwice, "", "",
 				fmt.Sprintf("not pruned: %d releases are named %s", names[name], name),
 				"remove obsolete files by hand")
 		default:
@@ -106,12 +106,12 @@ func (p *planner) prunable() (map[string]*Release, error) {
 	return owned, nil
 }
 
-func (p *planner) remove(r *Release, path string, there *held) {
-	object := there.object.Place()
+func (p *planner) remove(r *Release, path string, file *repoFile) {
+	object := file.object.Place()
 	r.Objects = append(r.Objects, Object{Object: object, Action: Remove, File: path, Reason: "no longer rendered"})
 	p.gone[path] = true
-	if protected, err := there.object.Protected(); err == nil && protected {
-		r.blame(finding.Info, ruleOutlives, path, object, "the file is removed, but the resource stays (Prune=false)",
+	if protected, err := file.object.Protected(); err == nil && protected {
+		r.addFinding(finding.Info, ruleOutlives, path, object, "the file is removed, but the resource stays (Prune=false)",
 			"delete it with kubectl when it is no longer needed")
 	}
 }

@@ -20,7 +20,7 @@ type progress struct {
 	ctx       context.Context //nolint:containedctx // used for one call; artifact.Scanner takes no context
 	scanner   *scan.Scanner
 	done, all int
-	tell      func(what string, done, all int)
+	report    func(what string, done, all int)
 }
 
 // Scan implements artifact.Scanner.
@@ -28,8 +28,8 @@ func (s *progress) Scan(release app.ID, place string, text []byte) []finding.Fin
 	if s.ctx.Err() != nil {
 		return nil
 	}
-	if s.done++; s.tell != nil {
-		s.tell("scanning resources", s.done, s.all)
+	if s.done++; s.report != nil {
+		s.report("scanning resources", s.done, s.all)
 	}
 	return s.scanner.Artifact(release, place, text)
 }
@@ -49,7 +49,7 @@ func (p *planner) leaveOut(i *artifact.Item) {
 
 // markUnwritten records an object that is rendered but not written, so that its file is not pruned. The scope of a
 // refused object can be unknown, so it is also recorded under the release's namespace.
-func (p *planner) renders(i *artifact.Item) {
+func (p *planner) markUnwritten(i *artifact.Item) {
 	id := i.Object.ID
 	p.unwritten[id] = true
 	if id.Namespace == "" {
@@ -59,20 +59,20 @@ func (p *planner) renders(i *artifact.Item) {
 }
 
 // warnExistingSecret warns if a Secret that is left out of git already has a file there.
-func (p *planner) tellFile(i *artifact.Item) error {
+func (p *planner) warnExistingSecret(i *artifact.Item) error {
 	if i.Object.Kind() != (artifact.GroupKind{Kind: "Secret"}) {
 		return nil
 	}
 	for _, at := range i.Object.ID.Files() {
-		there, err := p.hold(at, nil)
+		file, err := p.readFile(at, nil)
 		if errors.Is(err, gitrepo.ErrUnsafePath) {
 			continue // a symbolic link, which this package never writes
 		}
 		if err != nil {
 			return err
 		}
-		if there.is(i.Object.ID) {
-			p.releases[i.From].blame(finding.Warning, ruleLeftFile, at.Path(), i.Object.Place(),
+		if file.contains(i.Object.ID) {
+			p.releases[i.From].addFinding(finding.Warning, ruleLeftFile, at.Path(), i.Object.Place(),
 				"the Secret is skipped, but its existing file stays in git",
 				"provide the Secret another way before removing the file, or Argo CD deletes it")
 		}
@@ -81,6 +81,6 @@ func (p *planner) tellFile(i *artifact.Item) error {
 }
 
 // unusedExceptions warns about the exceptions for the given apps that matched nothing.
-func (p *planner) idle(apps map[string]bool) []finding.Finding {
+func (p *planner) unusedExceptions(apps map[string]bool) []finding.Finding {
 	return p.scanner.Unused(func(e config.Exception) bool { return apps[e.App.String()] })
 }

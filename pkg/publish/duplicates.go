@@ -14,11 +14,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-const ruleElsewhere = "artifact-file-twice"
+const ruleDuplicate = "artifact-file-twice"
 
 // findDuplicates reports other files that contain a planned object, in a folder that the same Argo CD Application
 // syncs. It skips the files that the plan writes or removes.
-func (p *planner) elsewhere(ctx context.Context) error {
+func (p *planner) findDuplicates(ctx context.Context) error {
 	folders := map[string]bool{}
 	for id := range p.written {
 		folders[folderOf(id.Namespace)] = true
@@ -46,13 +46,13 @@ func (p *planner) elsewhere(ctx context.Context) error {
 		if err != nil {
 			return errRead(file, err) // not reached: reading from memory cannot fail
 		}
-		p.tellTwice(file, namespace, stream.Objects)
+		p.reportDuplicates(file, namespace, stream.Objects)
 	}
 	return nil
 }
 
 // reportDuplicates adds a finding for each object in file that the plan also writes.
-func (p *planner) tellTwice(file, namespace string, objects []artifact.Object) {
+func (p *planner) reportDuplicates(file, namespace string, objects []artifact.Object) {
 	for _, o := range objects {
 		if o.ID.Namespace == "" {
 			o.ID.Namespace = namespace
@@ -65,7 +65,7 @@ func (p *planner) tellTwice(file, namespace string, objects []artifact.Object) {
 		if repofiles.InPlatformFolder(file, o.ID) { // that file is the proper one, so ours would be the duplicate
 			severity = finding.Error
 		}
-		r.blame(severity, ruleElsewhere, file, o.Place(),
+		r.addFinding(severity, ruleDuplicate, file, o.Place(),
 			fmt.Sprintf("duplicate of the resource in %s; Argo CD applies only one", w.path),
 			"remove the resource from this file or from the release")
 		r.Findings[len(r.Findings)-1].Line = o.Line
@@ -73,7 +73,7 @@ func (p *planner) tellTwice(file, namespace string, objects []artifact.Object) {
 }
 
 // plannedFile is an object and the path of its file.
-type placed struct {
+type plannedFile struct {
 	*artifact.Item
 	path string
 }

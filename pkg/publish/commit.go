@@ -70,7 +70,7 @@ func (p *Plan) Body() string {
 	for _, r := range p.Releases {
 		var counts []string
 		for _, action := range []Action{Add, Change, Remove} {
-			if n := r.number(action); n > 0 {
+			if n := r.count(action); n > 0 {
 				counts = append(counts, fmt.Sprintf("%s %d", action, n))
 			}
 		}
@@ -86,7 +86,7 @@ func (p *Plan) Body() string {
 	return b.String()
 }
 
-func (r *Release) number(action Action) (n int) {
+func (r *Release) count(action Action) (n int) {
 	for _, o := range r.Objects {
 		if o.Action == action {
 			n++

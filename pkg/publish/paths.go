@@ -9,22 +9,22 @@ import (
 )
 
 // belongsTo reports whether the file holds the object of i, with the same owner. i may be nil.
-func (h *held) moves(i *artifact.Item) bool {
-	return i != nil && h.is(i.Object.ID) && h.owner == i.Owner
+func (h *repoFile) belongsTo(i *artifact.Item) bool {
+	return i != nil && h.contains(i.Object.ID) && h.owner == i.Owner
 }
 
 // choosePath chooses between an object's plain path and its group-qualified path. The choice must not depend on which
 // releases are written together. An object therefore keeps its existing file, unless the layout now requires the
 // qualified path: then it moves, and the old path is returned too. If an object of another group occupies the plain
 // path, the qualified path is used.
-func (p *planner) settle(i *artifact.Item, at layout.Object, there *held) (layout.Object, *held, string, error) {
+func (p *planner) choosePath(i *artifact.Item, at layout.Object, file *repoFile) (layout.Object, *repoFile, string, error) {
 	id := i.Object.ID
 	places := id.Files()
-	if len(places) == 1 || there.is(id) {
-		return at, there, "", nil
+	if len(places) == 1 || file.contains(id) {
+		return at, file, "", nil
 	}
 	if own, ok := repofiles.PlatformFile(id); ok {
-		if kept, err := p.hold(own, i.Object.Text); err != nil || kept.is(id) {
+		if kept, err := p.readFile(own, i.Object.Text); err != nil || kept.contains(id) {
 			return own, kept, "", err
 		}
 	}
@@ -32,20 +32,20 @@ func (p *planner) settle(i *artifact.Item, at layout.Object, there *held) (layou
 	if grouped := places[1]; at != grouped {
 		other = grouped
 	}
-	before, err := p.hold(other, i.Object.Text)
+	before, err := p.readFile(other, i.Object.Text)
 	switch {
 	case err != nil:
 		return at, nil, "", err
-	case other == places[1] && (before.is(id) || there.other(at)):
+	case other == places[1] && (before.contains(id) || file.holdsOwnObject(at)):
 		return other, before, "", nil
-	case other == places[0] && before.is(id) && (before.same || before.owner == i.Owner):
+	case other == places[0] && before.contains(id) && (before.same || before.owner == i.Owner):
 		p.gone[other.Path()] = true
-		return at, there, other.Path(), nil
+		return at, file, other.Path(), nil
 	}
-	return at, there, "", nil
+	return at, file, "", nil
 }
 
 // holdsOwnObject reports whether at is a valid path for the object that the file holds.
-func (h *held) other(at layout.Object) bool {
+func (h *repoFile) holdsOwnObject(at layout.Object) bool {
 	return h != nil && h.object != nil && slices.Contains(h.object.ID.Files(), at)
 }

@@ -48,7 +48,7 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
-	if err := p.place(ctx, items); err != nil {
+	if err := p.planFiles(ctx, items); err != nil {
 		return nil, err
 	}
 	if options.Prune {
@@ -56,10 +56,10 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 			return nil, err
 		}
 	}
-	if err := p.elsewhere(ctx); err != nil {
+	if err := p.findDuplicates(ctx); err != nil {
 		return nil, err
 	}
-	p.end()
+	p.finish()
 	return p.plan, nil
 }
 
@@ -74,7 +74,7 @@ type planner struct {
 	unlabelled []int // the number of objects without their release's labels
 
 	unwritten map[layout.ObjectID]bool // rendered objects that are refused or left out
-	written   map[layout.ObjectID]placed
+	written   map[layout.ObjectID]plannedFile
 	taken     map[string]bool           // paths that are kept or written
 	gone      map[string]bool           // paths to remove, unless they are also taken
 	moves     map[string]*artifact.Item // objects that get a group-qualified path, by their plain path
@@ -107,8 +107,8 @@ func (p *planner) items(ctx context.Context) []artifact.Item {
 		p.releases, p.owners = append(p.releases, r), append(p.owners, s.Release.Release)
 		p.excluded, p.unlabelled = append(p.excluded, excluded), append(p.unlabelled, 0)
 	}
-	seen := &progress{ctx: ctx, scanner: p.scanner, all: all, tell: p.options.Progress}
-	items, others := artifact.Items(sources, artifact.Rules{Scopes: p.in.Scopes, Protect: p.options.Protect, Scanner: seen, Live: live})
+	seen := &progress{ctx: ctx, scanner: p.scanner, all: all, report: p.options.Progress}
+	items, others := artifact.Items(sources, artifact.Rules{Scopes: p.in.Scopes, Protect: p.options.Protect, Scanner: seen, Live: declaredForm})
 	for _, f := range others {
 		at := slices.IndexFunc(p.in.Sources, func(s Source) bool { return s.Name == f.File })
 		p.releases[at].Findings = append(p.releases[at].Findings, f)
@@ -120,7 +120,7 @@ func (p *planner) items(ctx context.Context) []artifact.Item {
 }
 
 // declaredForm converts an object from kubectl get to its declared form, or returns why it does not belong in git.
-func live(object map[string]any) (declared map[string]any, left string) {
+func declaredForm(object map[string]any) (declared map[string]any, left string) {
 	if left = export.Undeclared(object); left != "" {
 		return nil, left
 	}
@@ -128,7 +128,7 @@ func live(object map[string]any) (declared map[string]any, left string) {
 }
 
 // finish completes the summary and the list of changes, and sorts the plan.
-func (p *planner) end() {
+func (p *planner) finish() {
 	plan, apps := p.plan, map[string]bool{}
 	for at := range plan.Releases {
 		r := &plan.Releases[at]
@@ -143,7 +143,7 @@ func (p *planner) end() {
 			r.Findings = []finding.Finding{}
 		}
 	}
-	plan.Findings = append(plan.Findings, p.idle(apps)...)
+	plan.Findings = append(plan.Findings, p.unusedExceptions(apps)...)
 	slices.SortFunc(plan.Findings, finding.Compare)
 	for _, s := range p.in.Skipped {
 		plan.Releases = append(plan.Releases, Release{App: s.Release.String(), Reason: s.Reason, Objects: []Object{}, Findings: []finding.Finding{}})
@@ -193,7 +193,7 @@ func (s *Summary) count(r *Release) {
 }
 
 // addFinding adds a finding about an object of the release.
-func (r *Release) blame(severity finding.Severity, rule, path, object, message, next string) {
+func (r *Release) addFinding(severity finding.Severity, rule, path, object, message, next string) {
 	r.Findings = append(r.Findings, finding.Finding{Rule: rule, Severity: severity, App: r.App, File: path, Path: object, Message: message, Next: next})
 }
 
