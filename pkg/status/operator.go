@@ -99,7 +99,7 @@ func (r *reporter) readGates() {
 	})
 	if err != nil {
 		r.platform = append(r.platform, finding.Finding{Rule: "settings-parse", Severity: finding.Info,
-			Message: "disabled apps not checked: " + r.shown(err.Error()), Next: "kubectl apl validate" + r.in.RepoFlags})
+			Message: "disabled apps not checked: " + r.masked(err.Error()), Next: "kubectl apl validate" + r.in.RepoFlags})
 		return
 	}
 	r.gate = gates.Gate

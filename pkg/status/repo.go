@@ -17,26 +17,26 @@ import (
 )
 
 // repoApp is an app as read from the repo.
-type fromRepo struct {
+type repoApp struct {
 	inventory.App
 	// problem explains why the app cannot be read.
 	problem string
 }
 
-func (r *reporter) read(id app.ID) fromRepo {
+func (r *reporter) read(id app.ID) repoApp {
 	if r.in.Repo == nil {
-		return fromRepo{}
+		return repoApp{}
 	}
 	a, err := r.in.Repo.App(id)
 	if err != nil {
-		return fromRepo{problem: r.shown(err.Error())}
+		return repoApp{problem: r.masked(err.Error())}
 	}
-	return fromRepo{App: a}
+	return repoApp{App: a}
 }
 
 // readAll reads apps from the repo in parallel, because parsing YAML takes most of a report's time.
-func (r *reporter) readAll(ids []app.ID) []fromRepo {
-	out := make([]fromRepo, len(ids))
+func (r *reporter) readAll(ids []app.ID) []repoApp {
+	out := make([]repoApp, len(ids))
 	var group errgroup.Group
 	group.SetLimit(runtime.GOMAXPROCS(0))
 	for i, id := range ids {
@@ -50,7 +50,7 @@ func (r *reporter) readAll(ids []app.ID) []fromRepo {
 }
 
 // countKeys returns the number of leaf values in a value file, or nil if there is no file.
-func keys(doc *values.Document) *int {
+func countKeys(doc *values.Document) *int {
 	if doc == nil {
 		return nil
 	}
@@ -63,7 +63,7 @@ func keys(doc *values.Document) *int {
 
 // drift returns the number of paths at which the repo and the cluster differ, or a finding that explains why they
 // cannot be compared.
-func (r *reporter) drift(ctx context.Context, found fromRepo, live *argocd.Application) (n *int, why *finding.Finding, err error) {
+func (r *reporter) drift(ctx context.Context, found repoApp, live *argocd.Application) (n *int, why *finding.Finding, err error) {
 	if r.in.Comparer == nil || live == nil || found.Managed == nil && found.Custom == nil {
 		return nil, nil, nil
 	}
@@ -108,14 +108,14 @@ func (r *reporter) deployed(ctx context.Context, id app.ID, live *argocd.Applica
 func (r *reporter) incomparable(a *App, f *finding.Finding) reason {
 	switch {
 	case f.Rule == compare.RuleUnsynced:
-		return reason{f.Message, r.describe(a.Application), true}
+		return reason{f.Message, r.describeCommand(a.Application), true}
 	case f.Rule == compare.RuleCommit && r.in.Comparer.Commits != nil:
 		return reason{f.Message, "git -C " + r.in.RepoDir + " fetch", true}
 	}
-	return reason{r.shown(f.Message), r.diff(a.App), true}
+	return reason{r.masked(f.Message), r.diffCommand(a.App), true}
 }
 
 // diffCommand returns the command that shows an app's drift.
-func (r *reporter) diff(name string) string {
+func (r *reporter) diffCommand(name string) string {
 	return "kubectl apl diff " + name + r.in.RepoFlags + r.in.ClusterFlags
 }

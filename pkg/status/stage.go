@@ -45,7 +45,7 @@ func stageOf(e evidence) (stage Stage, by string) {
 			return Reverted, by
 		}
 		return Leftover, ""
-	case moved && e.follows():
+	case moved && e.rootSyncs():
 		return HandedOff, ""
 	case moved:
 		return Adopted, ""
@@ -58,7 +58,7 @@ func stageOf(e evidence) (stage Stage, by string) {
 }
 
 // rootSyncs reports whether the root app automatically applies pushed changes of the Application file.
-func (e evidence) follows() bool {
+func (e evidence) rootSyncs() bool {
 	return e.root != nil && e.root.Automated() && e.root.Compared() && e.inGit
 }
 

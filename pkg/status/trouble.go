@@ -11,40 +11,40 @@ import (
 // trouble returns the problem that Argo CD reports for an Application, or "". Transient states, such as a running sync
 // or starting pods, are not problems.
 func (r *reporter) trouble(a *argocd.Application) string {
-	said := a.Reported()
+	state := a.Reported()
 	switch {
 	case a.Deleting():
 		return "the Application is being deleted"
-	case len(said.Errors) > 0:
-		return said.Errors[0].Type + ": " + r.shown(said.Errors[0].Message)
-	case said.Sync == "Unknown":
+	case len(state.Errors) > 0:
+		return state.Errors[0].Type + ": " + r.masked(state.Errors[0].Message)
+	case state.Sync == "Unknown":
 		return "Argo CD cannot compare it with git"
-	case said.Phase == "Failed" || said.Phase == "Error":
-		return "last sync failed: " + r.shown(said.Message)
-	case slices.Contains([]string{"Degraded", "Missing", "Unknown"}, said.Health):
-		return strings.TrimSuffix("health is "+said.Health+": "+r.shown(said.HealthMessage), ": ")
+	case state.Phase == "Failed" || state.Phase == "Error":
+		return "last sync failed: " + r.masked(state.Message)
+	case slices.Contains([]string{"Degraded", "Missing", "Unknown"}, state.Health):
+		return strings.TrimSuffix("health is "+state.Health+": "+r.masked(state.HealthMessage), ": ")
 	}
 	return ""
 }
 
 // detail returns an Application's problem or its running sync, prefixed with ": ", or "" if there is neither.
-func (r *reporter) says(a *argocd.Application) string {
+func (r *reporter) detail(a *argocd.Application) string {
 	if text := r.trouble(a); text != "" {
 		return ": " + text
 	}
 	if a.Syncing() {
-		return strings.TrimSuffix(": sync in progress: "+r.shown(a.Reported().Message), ": ")
+		return strings.TrimSuffix(": sync in progress: "+r.masked(a.Reported().Message), ": ")
 	}
 	return ""
 }
 
 // syncCommand returns the next command for an Application with unsynced changes. Argo CD starts no new sync while one
 // is running, and a sync can hang forever, so the command then shows the status instead of refreshing.
-func (r *reporter) goOn(a *argocd.Application) string {
+func (r *reporter) syncCommand(a *argocd.Application) string {
 	if a.Syncing() {
-		return r.describe(a.Name())
+		return r.describeCommand(a.Name())
 	}
-	return r.refresh(a.Name())
+	return r.refreshCommand(a.Name())
 }
 
-func (r *reporter) shown(message string) string { return mask.Message(r.in.Detector, message) }
+func (r *reporter) masked(message string) string { return mask.Message(r.in.Detector, message) }

@@ -42,15 +42,15 @@ func (w *Watch) Begin(ctx context.Context, apps []*argocd.Application) (*Report,
 func (w *Watch) Change(ctx context.Context, a *argocd.Application, gone bool) (*Report, error) {
 	before := maps.Clone(w.r.apps)
 	if a.Name() == w.in.RootApp && a.Namespace() == w.in.Namespace {
-		w.r.follow(a)
+		w.r.setRoot(a)
 		if gone {
-			w.r.follow(nil)
+			w.r.setRoot(nil)
 		}
 		for id, e := range w.r.apps {
-			w.r.apps[id] = w.r.judge(id, e)
+			w.r.apps[id] = w.r.classify(id, e)
 		}
 	}
-	id, ok := ours(a)
+	id, ok := platformID(a)
 	if !ok || w.r.wanted != nil && !w.r.wanted[id] {
 		return w.changed(before), nil
 	}
@@ -68,7 +68,7 @@ func (w *Watch) Change(ctx context.Context, a *argocd.Application, gone bool) (*
 		out.Apps = append(out.Apps, last)
 		return out, nil
 	}
-	if err := w.r.look(ctx, id, found); err != nil {
+	if err := w.r.update(ctx, id, found); err != nil {
 		return nil, err
 	}
 	return w.changed(before), nil

@@ -12,26 +12,26 @@ import (
 )
 
 // update recomputes the status of one app, including its drift.
-func (r *reporter) look(ctx context.Context, id app.ID, found fromRepo) error {
+func (r *reporter) update(ctx context.Context, id app.ID, found repoApp) error {
 	n, incomparable, err := r.drift(ctx, found, r.live[id])
 	if err != nil {
 		return fmt.Errorf("compare %s: %w", id, err)
 	}
-	a := App{App: id.String(), Application: id.Name(), Managed: keys(found.Managed), Custom: keys(found.Custom), Drift: n}
-	was := entry{App: a, problem: found.problem, incomparable: incomparable, behind: r.behind(found.App, r.live[id])}
+	a := App{App: id.String(), Application: id.Name(), Managed: countKeys(found.Managed), Custom: countKeys(found.Custom), Drift: n}
+	result := entry{App: a, problem: found.problem, incomparable: incomparable, behind: r.behind(found.App, r.live[id])}
 	if n != nil && *n > 0 {
-		if was.drifts, err = r.drifting(ctx, id, r.live[id]); err != nil {
+		if result.drifts, err = r.driftReason(ctx, id, r.live[id]); err != nil {
 			return fmt.Errorf("check the sync state of %s: %w", id, err)
 		}
 	}
-	r.apps[id] = r.judge(id, was)
+	r.apps[id] = r.classify(id, result)
 	return nil
 }
 
 // classify sets the stage of an app and its next step. Failures take precedence over the migration, and the migration
 // over drift.
-func (r *reporter) judge(id app.ID, was entry) entry {
-	a, live := &was.App, r.live[id]
+func (r *reporter) classify(id app.ID, result entry) entry {
+	a, live := &result.App, r.live[id]
 	if live != nil {
 		a.Application = live.Name()
 	}
@@ -40,32 +40,32 @@ func (r *reporter) judge(id app.ID, was entry) entry {
 	stage := r.reasonOf(a, e)
 	trouble := ""
 	if live != nil {
-		said := live.Reported()
-		a.Sync, a.Health = said.Sync, said.Health
+		state := live.Reported()
+		a.Sync, a.Health = state.Sync, state.Health
 		trouble = r.trouble(live)
 	}
-	excluded, left := "", false
+	exclusion, isExcluded := "", false
 	if r.in.Config != nil {
-		excluded, left = r.in.Config.Excluded(id)
+		exclusion, isExcluded = r.in.Config.Excluded(id)
 	}
 	switch disabled := r.disabled(id, e); {
-	case disabled.why != "" && !left:
+	case disabled.why != "" && !isExcluded:
 		stage = disabled
 	case trouble != "":
-		stage = reason{trouble, r.describe(a.Application), true}
-	case was.problem != "":
-		stage = reason{was.problem, "kubectl apl validate" + r.in.RepoFlags, true}
-	case was.behind.waits && !left:
-		stage = was.behind
-	case a.Stage == Inline && left:
-		stage = reason{layout.ConfigFile + " excludes it: " + excluded, "", false}
+		stage = reason{trouble, r.describeCommand(a.Application), true}
+	case result.problem != "":
+		stage = reason{result.problem, "kubectl apl validate" + r.in.RepoFlags, true}
+	case result.behind.waits && !isExcluded:
+		stage = result.behind
+	case a.Stage == Inline && isExcluded:
+		stage = reason{layout.ConfigFile + " excludes it: " + exclusion, "", false}
 	case a.Drift != nil && *a.Drift > 0 && a.Stage == HandedOff:
-		stage = was.drifts
-	case was.incomparable != nil && a.Stage == HandedOff:
-		stage = r.incomparable(a, was.incomparable)
+		stage = result.drifts
+	case result.incomparable != nil && a.Stage == HandedOff:
+		stage = r.incomparable(a, result.incomparable)
 	}
 	a.Why, a.Next, a.Waits = stage.why, stage.next, stage.waits
-	return was
+	return result
 }
 
 // report returns a report of the given apps, sorted, with the findings about the platform.

@@ -10,13 +10,13 @@ import (
 )
 
 // driftReason explains why an app's values have not reached the cluster: not committed, not pushed or not synced.
-func (r *reporter) drifting(ctx context.Context, id app.ID, live *argocd.Application) (reason, error) {
+func (r *reporter) driftReason(ctx context.Context, id app.ID, live *argocd.Application) (reason, error) {
 	const why = "values differ from the cluster"
 	clone := r.in.Clone
 	if clone == nil {
-		return reason{why, r.diff(id.String()), true}, nil
+		return reason{why, r.diffCommand(id.String()), true}, nil
 	}
-	committed, err := r.same(id, clone.HeadFile)
+	committed, err := r.matchesWorkTree(id, clone.HeadFile)
 	if err != nil {
 		return reason{}, err
 	}
@@ -28,26 +28,26 @@ func (r *reporter) drifting(ctx context.Context, id app.ID, live *argocd.Applica
 	case err != nil:
 		return reason{}, err
 	case remote == "":
-		return reason{why, r.diff(id.String()), true}, nil
+		return reason{why, r.diffCommand(id.String()), true}, nil
 	case !merged:
 		return reason{why + ": the clone is behind its remote", "git -C " + r.in.RepoDir + " pull", true}, nil
 	}
-	pushed, err := r.same(id, func(path string) ([]byte, bool, error) { return clone.FileAt(ctx, remote, path) })
+	pushed, err := r.matchesWorkTree(id, func(path string) ([]byte, bool, error) { return clone.FileAt(ctx, remote, path) })
 	switch {
 	case err != nil:
 		return reason{}, err
 	case !pushed:
 		return reason{why + ": not pushed", "git -C " + r.in.RepoDir + " push", true}, nil
 	case !live.Automated():
-		return reason{why + ": pushed, but auto-sync is off", r.diff(id.String()), true}, nil
+		return reason{why + ": pushed, but auto-sync is off", r.diffCommand(id.String()), true}, nil
 	}
-	return reason{why + ": pushed, but not synced yet" + r.says(live), r.goOn(live), true}, nil
+	return reason{why + ": pushed, but not synced yet" + r.detail(live), r.syncCommand(live), true}, nil
 }
 
 // matchesWorkTree reports whether read returns both value files of an app as they are in the work tree.
-func (r *reporter) same(id app.ID, elsewhere func(path string) ([]byte, bool, error)) (bool, error) {
+func (r *reporter) matchesWorkTree(id app.ID, read func(path string) ([]byte, bool, error)) (bool, error) {
 	for _, path := range []string{layout.ManagedFile(id), layout.CustomFile(id)} {
-		there, found, err := elsewhere(path)
+		there, found, err := read(path)
 		if err != nil {
 			return false, err
 		}

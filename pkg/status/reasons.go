@@ -35,29 +35,29 @@ func (r *reporter) reasonOf(a *App, e evidence) reason {
 		}
 		return reason{"not migrated yet", "kubectl apl migrate --help", false}
 	case Written, Adopted:
-		return r.notFollowed(a.Application, e)
+		return r.notSynced(a.Application, e)
 	case Leftover:
-		return r.dropAgain(a, "unused spec.source remains beside spec.sources")
+		return r.dropSource(a, "unused spec.source remains beside spec.sources")
 	case Reverted:
 		if e.live.HasSources() {
-			return r.dropAgain(a, a.RevertedBy+" restored spec.source: "+preflight.WriterOf(argocd.Manager{Name: a.RevertedBy}).Means)
+			return r.dropSource(a, a.RevertedBy+" restored spec.source: "+preflight.WriterOf(argocd.Manager{Name: a.RevertedBy}).Means)
 		}
 		who := "something reverted"
 		if a.RevertedBy != "" {
 			who = a.RevertedBy + " reverted"
 		}
-		return reason{who + " the Application to inline values", r.refresh(r.in.RootApp), true}
+		return reason{who + " the Application to inline values", r.refreshCommand(r.in.RootApp), true}
 	}
 	return reason{}
 }
 
 // dropSource suggests the command that removes a spec.source which no running operator maintains.
-func (r *reporter) dropAgain(a *App, why string) reason {
+func (r *reporter) dropSource(a *App, why string) reason {
 	return reason{why, "kubectl apl handoff app/" + a.App + r.in.ClusterFlags, true}
 }
 
 // notSynced explains why the root app does not apply an app's Application file.
-func (r *reporter) notFollowed(name string, e evidence) reason {
+func (r *reporter) notSynced(name string, e evidence) reason {
 	root := r.in.RootApp
 	held := r.notPushed(name)
 	switch {
@@ -73,11 +73,11 @@ func (r *reporter) notFollowed(name string, e evidence) reason {
 		return reason{"waiting for Argo CD to refresh the root app " + root,
 			"kubectl get pods -n " + r.in.Namespace + r.in.ClusterFlags, true}
 	case !e.root.Compared():
-		return reason{"the root app " + root + " cannot compare the cluster with git" + r.says(e.root), r.describe(root), true}
+		return reason{"the root app " + root + " cannot compare the cluster with git" + r.detail(e.root), r.describeCommand(root), true}
 	case !e.inGit && e.file && held.waits:
 		return reason{"the root app " + root + " cannot find the Application file: it " + held.why, held.next, true}
 	case e.live != nil && !e.inGit:
-		return reason{"the root app " + root + " cannot find the Application file in git", r.refresh(root), true}
+		return reason{"the root app " + root + " cannot find the Application file in git", r.refreshCommand(root), true}
 	case !e.root.Automated():
 		return reason{"the root app " + root + " has auto-sync off",
 			"kubectl apl handoff apps" + r.rootFlag() + r.in.ClusterFlags, true}
@@ -85,7 +85,7 @@ func (r *reporter) notFollowed(name string, e evidence) reason {
 		return reason{"has value files, but no Application in the repo or the cluster",
 			"kubectl apl validate" + r.in.RepoFlags, true}
 	}
-	return reason{"the root app " + root + " has not applied its Application file" + r.says(e.root), r.goOn(e.root), true}
+	return reason{"the root app " + root + " has not applied its Application file" + r.detail(e.root), r.syncCommand(e.root), true}
 }
 
 // notPushed explains why the remote lacks an Application file. It returns the zero reason if the remote has it.
@@ -108,11 +108,11 @@ func (r *reporter) rootFlag() string {
 }
 
 // describeCommand returns the command that shows the status of an Application.
-func (r *reporter) describe(name string) string {
+func (r *reporter) describeCommand(name string) string {
 	return fmt.Sprintf("kubectl describe applications.argoproj.io %s -n %s%s", name, r.in.Namespace, r.in.ClusterFlags)
 }
 
 // refreshCommand returns the command that makes Argo CD compare an Application with git.
-func (r *reporter) refresh(name string) string {
+func (r *reporter) refreshCommand(name string) string {
 	return fmt.Sprintf("kubectl annotate applications.argoproj.io %s -n %s argocd.argoproj.io/refresh=normal --overwrite%s", name, r.in.Namespace, r.in.ClusterFlags)
 }

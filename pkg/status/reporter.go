@@ -63,15 +63,15 @@ func New(ctx context.Context, in Input) (*Report, error) {
 func newReporter(ctx context.Context, in Input) (*reporter, error) {
 	r := &reporter{in: in, live: map[app.ID]*argocd.Application{}, apps: map[app.ID]entry{}}
 	root, _ := argocd.Find(in.Applications, in.RootApp)
-	r.follow(root)
+	r.setRoot(root)
 	r.platform = r.findings()
 	r.readGates()
-	if err := r.list(ctx); err != nil {
+	if err := r.listApplicationFiles(ctx); err != nil {
 		return nil, err
 	}
 	ids := map[app.ID]bool{}
 	for _, a := range in.Applications {
-		if id, ok := ours(a); ok {
+		if id, ok := platformID(a); ok {
 			r.live[id], ids[id] = a, true
 		}
 	}
@@ -80,7 +80,7 @@ func newReporter(ctx context.Context, in Input) (*reporter, error) {
 			ids[id] = true
 		}
 	}
-	if err := r.choose(ids); err != nil {
+	if err := r.resolveNames(ids); err != nil {
 		return nil, err
 	}
 	chosen := slices.SortedFunc(maps.Keys(ids), app.Compare)
@@ -88,7 +88,7 @@ func newReporter(ctx context.Context, in Input) (*reporter, error) {
 		chosen = slices.DeleteFunc(chosen, func(id app.ID) bool { return !r.wanted[id] })
 	}
 	done := 0
-	for part := range slices.Chunk(chosen, atATime) {
+	for part := range slices.Chunk(chosen, batchSize) {
 		for i, found := range r.readAll(part) {
 			if err := ctx.Err(); err != nil {
 				return nil, err
@@ -96,7 +96,7 @@ func newReporter(ctx context.Context, in Input) (*reporter, error) {
 			if in.Progress != nil {
 				in.Progress(done, len(chosen))
 			}
-			if err := r.look(ctx, part[i], found); err != nil {
+			if err := r.update(ctx, part[i], found); err != nil {
 				return nil, err
 			}
 			done++
@@ -106,10 +106,10 @@ func newReporter(ctx context.Context, in Input) (*reporter, error) {
 }
 
 // batchSize is the number of apps whose files are held in memory at once.
-const atATime = 64
+const batchSize = 64
 
 // listApplicationFiles sets written, committed and pushed.
-func (r *reporter) list(ctx context.Context) error {
+func (r *reporter) listApplicationFiles(ctx context.Context) error {
 	if r.in.Repo == nil {
 		return nil
 	}
@@ -145,7 +145,7 @@ func applicationFiles(files []string) map[string]bool {
 }
 
 // setRoot sets the root app, which may be nil, and records the Applications that it has found in git.
-func (r *reporter) follow(root *argocd.Application) {
+func (r *reporter) setRoot(root *argocd.Application) {
 	r.root, r.inGit = root, map[string]bool{}
 	if root == nil {
 		return
@@ -158,14 +158,14 @@ func (r *reporter) follow(root *argocd.Application) {
 }
 
 // platformID returns the app ID of an Application, and whether it is a platform app.
-func ours(a *argocd.Application) (app.ID, bool) {
+func platformID(a *argocd.Application) (app.ID, bool) {
 	class, _ := a.Class()
 	id, err := a.ID()
 	return id, class == argocd.Platform && err == nil
 }
 
 // resolveNames sets wanted to the apps that Input.Names selects.
-func (r *reporter) choose(ids map[app.ID]bool) error {
+func (r *reporter) resolveNames(ids map[app.ID]bool) error {
 	for _, name := range r.in.Names {
 		found := false
 		for id := range ids {
