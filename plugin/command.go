@@ -89,12 +89,12 @@ func (c *command) view() view.View {
 }
 
 func (c *command) warn(format string, args ...any) {
-	fmt.Fprintln(c.streams.ErrOut, "warning: "+finding.Visible(fmt.Sprintf(format, args...)))
+	fmt.Fprint(c.streams.ErrOut, fitMessage(c.streams.ErrOut, "warning: "+finding.Visible(fmt.Sprintf(format, args...))))
 }
 
 // logStep records a change to the cluster as it happens, so that a killed run leaves a trace.
 func (c *command) logStep(parts ...string) {
-	fmt.Fprintln(c.streams.ErrOut, finding.Visible(strings.Join(parts, ": ")))
+	fmt.Fprint(c.streams.ErrOut, fitMessage(c.streams.ErrOut, finding.Visible(strings.Join(parts, ": "))))
 }
 
 // statusCommand returns kubectl apl status for the same repo and cluster.

@@ -33,7 +33,7 @@ func (s Streams) confirm(ctx context.Context, question string, yes ...string) er
 		return errNobody
 	}
 	s.Quiet()
-	fmt.Fprintln(s.ErrOut, question) // an answer that does not come says enough
+	fmt.Fprint(s.ErrOut, fitMessage(s.ErrOut, question)) // an answer that does not come says enough
 	line, err := bufio.NewReader(io.LimitReader(interruptible{ctx, s.In}, maxAnswer)).ReadString('\n')
 	if err != nil && !errors.Is(err, io.EOF) {
 		return fmt.Errorf("read the answer: %w", err)

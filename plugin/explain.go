@@ -41,7 +41,7 @@ func (c *command) explain(_ context.Context, args []string) error {
 	if len(args) == 0 {
 		r := &report.Report{Verdict: finding.Count(len(rules.All()), "rule") + "."}
 		for _, topic := range report.GroupBy(rules.All(), func(r rules.Rule) string { return r.Topic }) {
-			table := report.Table(topic[0].Topic)
+			table := report.Table(topic[0].Topic).With(report.Name, report.Prose)
 			for _, rule := range topic {
 				table.Row(rule.ID, rule.Meaning)
 			}

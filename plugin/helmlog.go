@@ -28,7 +28,7 @@ func (w *helmWarnings) Write(line []byte) (int, error) {
 	}
 	w.seen[text] = true
 	text = strings.TrimPrefix(strings.TrimPrefix(text, "warning: "), "Warning: ")
-	if _, err := io.WriteString(w.out, "warning: Helm: "+text+"\n"); err != nil {
+	if _, err := io.WriteString(w.out, fitMessage(w.out, "warning: Helm: "+text)); err != nil {
 		return 0, err
 	}
 	return len(line), nil

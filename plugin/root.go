@@ -77,7 +77,7 @@ func Main(ctx context.Context, args []string, streams Streams, env Env) int {
 	if errors.Is(err, context.Canceled) && !errors.Is(err, gitrepo.ErrNotPushed) { // which says that a commit stands
 		err = errors.New("interrupted")
 	}
-	fmt.Fprintf(streams.ErrOut, "error: %s\n", finding.Visible(err.Error())) // there is nowhere left to report it
+	fmt.Fprint(streams.ErrOut, fitMessage(streams.ErrOut, "error: "+finding.Visible(err.Error())))
 	return ExitFailed
 }
 

@@ -47,6 +47,15 @@ func (c *command) renderer(out io.Writer) *report.Text {
 	return t
 }
 
+// fitMessage returns an error, a warning or a question for printing to out. On a terminal, long lines are wrapped.
+func fitMessage(out io.Writer, text string) string {
+	t := &report.Text{}
+	if width, _ := terminalSize(out); width > 0 {
+		t.Width = max(width, minWidth)
+	}
+	return t.Message(text)
+}
+
 // page shows more than a screenful in the pager that git would use. It reports whether it did.
 func (c *command) page(text string) bool {
 	_, height := terminalSize(c.streams.Out)

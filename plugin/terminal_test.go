@@ -33,6 +33,22 @@ func onTerminal(cmd *exec.Cmd, columns, rows int) (string, error) {
 	return strings.ReplaceAll(string(out), "\r\n", "\n"), tty.Close()
 }
 
+func TestErrorsFitTheTerminal(t *testing.T) {
+	const folder = "no/such/folder/with-a-name/that-is-long-enough/to-need-its-own-line"
+	cmd := exec.CommandContext(t.Context(), "kubectl-apl", "values", "shop/web", "--repo", folder)
+	cmd.Dir = t.TempDir()
+	tty, err := pty.StartWithSize(cmd, &pty.Winsize{Cols: 80, Rows: 24})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer tty.Close()
+	out, _ := io.ReadAll(tty) // Linux ends it with EIO
+	if err := cmd.Wait(); err == nil || !strings.HasPrefix(string(out), "error:") || !strings.Contains(string(out), folder) {
+		t.Fatalf("%v: %s", err, out)
+	}
+	checkScreen(t, "the error", strings.ReplaceAll(string(out), "\r", ""), 80)
+}
+
 // terminal runs kubectl-apl on a terminal of the given size.
 func terminal(ts *testscript.TestScript, neg bool, args []string) {
 	usage(ts, neg, len(args) > 1, "terminal COLUMNSxROWS ARG...")
@@ -51,8 +67,8 @@ func scriptOnTerminal(ts *testscript.TestScript, columns, rows int, args []strin
 	return out
 }
 
-// fits runs kubectl-apl at three widths. No line may be longer, and each word must be one of the uncut output, or end
-// in "…" at the end of a part of a name.
+// fits runs kubectl-apl at three widths. No line may be longer, and each word must be one of the uncut output, one half
+// of a name that is grouped by its prefix, or the start of a JSON value with "…".
 func fits(ts *testscript.TestScript, neg bool, args []string) {
 	usage(ts, neg, len(args) > 0, "fits ARG...")
 	whole := map[string]bool{`\`: true, "…": true}
@@ -62,7 +78,10 @@ func fits(ts *testscript.TestScript, neg bool, args []string) {
 			whole[strings.Trim(word, "():")] = true
 			for i, r := range word {
 				if strings.ContainsRune("./-", r) {
-					whole[strings.TrimLeft(word[:i+1], "(")+"…"] = true
+					whole[word[:i+1]], whole[word[i+1:]] = true, true
+				}
+				if strings.ContainsAny(word[:1], `"[{`) {
+					whole[word[:i+1]+"…"] = true
 				}
 			}
 		}

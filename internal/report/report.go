@@ -4,6 +4,7 @@ package report
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -31,7 +32,8 @@ type Group struct {
 	Lines    []string
 	Diff     []string // lines that keep their spacing, and are never cut
 	Header   []string
-	Rows     [][]string
+	Rows     [][]string     // on a terminal, a cell that is too wide breaks at its first "\n"; elsewhere that is a space
+	Columns  map[int]Column // by index; at most one is a Key or a File
 	Findings []finding.Finding
 	Groups   []Group
 
@@ -51,6 +53,12 @@ func NonEmpty(groups ...Group) []Group {
 
 // Table returns a group with a header and no rows yet.
 func Table(title string, header ...string) Group { return Group{Title: title, Header: header} }
+
+// With returns the table with the kinds of its columns set, from the left.
+func (g Group) With(columns ...Column) Group {
+	g.Columns = maps.Collect(slices.All(columns))
+	return g
+}
 
 // Row appends a row.
 func (g *Group) Row(cells ...string) { g.Rows = append(g.Rows, cells) }

@@ -20,8 +20,8 @@ type Text struct {
 	Color bool // use ANSI colours
 	Wide  bool // list every app and place of a cause
 
-	out    strings.Builder
-	widths []int // of the columns of the last table
+	out  strings.Builder
+	grid grid // of the last table
 }
 
 // Render returns the report as text.
@@ -50,10 +50,23 @@ func (t *Text) Render(r *Report) string {
 // Continue returns more rows of a table, aligned with those of earlier calls. Only the first call prints the header.
 func (t *Text) Continue(table Group) string {
 	t.out.Reset()
-	if t.widths != nil {
+	if t.grid.widest != nil {
 		table.Header = nil
 	}
 	t.table("", table)
+	return t.out.String()
+}
+
+// Message returns an error or a warning, with its long lines wrapped between words.
+func (t *Text) Message(text string) string {
+	t.out.Reset()
+	for line := range strings.SplitSeq(text, "\n") {
+		if words := strings.TrimLeft(line, " "); t.Width > 0 && width(line) > t.Width {
+			t.hanging(len(line)-len(words), 2, words, true)
+		} else {
+			t.out.WriteString(line + "\n")
+		}
+	}
 	return t.out.String()
 }
 
@@ -71,7 +84,7 @@ func (t *Text) groups(r *Report, groups []Group) {
 		for _, line := range g.Diff {
 			t.line(indent + t.paint(diffTone(line), strings.ReplaceAll(finding.Visible(line), "\n", " ")))
 		}
-		t.widths = nil
+		t.grid = grid{}
 		t.table(indent, g)
 		t.findings(r, g)
 		t.groups(r, g.Groups)
@@ -124,7 +137,7 @@ func (t *Text) findings(r *Report, g Group) {
 	}
 }
 
-// brief prints a cause as one line. Where the message does not fit, the rule's title takes its place.
+// brief prints a cause without its places. The rule's title replaces a message that does not fit one line.
 func (t *Text) brief(c cause) {
 	of := c.Apps
 	if len(c.Places) == 1 {
@@ -135,7 +148,14 @@ func (t *Text) brief(c cause) {
 	}
 	text := oneLine(c.Message + of)
 	if room := t.Width - width("  "+c.Severity+":  []"+c.Rule); t.Width > 0 && width(text) > room {
-		text = cut(oneLine(phrase.Join(": ", c.meaning(), c.Apps)), room)
+		switch {
+		case len(c.Places) == 1 && c.Places[0].finding.Line > 0:
+			text = phrase.Join(": ", c.Places[0].finding.Path, c.meaning()) + of
+		case c.Apps != "":
+			text = c.meaning() + of
+		default:
+			text = cut(oneLine(c.meaning()), room)
+		}
 	}
 	t.headline(c, text)
 }
@@ -144,7 +164,9 @@ func (t *Text) brief(c cause) {
 func (t *Text) headline(c cause, message string) {
 	lines := wrap(c.Severity+": "+message, t.Width-4, false)
 	rule := "[" + oneLine(c.Rule) + "]"
-	lines = strings.Split("  "+strings.Join(lines, "\n    "), "\n")
+	for i := range lines {
+		lines[i] = t.indented(2+2*min(i, 1), lines[i])
+	}
 	if t.Width > 0 && width(lines[len(lines)-1])+width(rule) >= t.Width {
 		lines = append(lines, "")
 	}
@@ -160,11 +182,7 @@ func (t *Text) headline(c cause, message string) {
 func (t *Text) cause(r *Report, c cause) {
 	t.headline(c, c.Message)
 	for _, p := range c.Places {
-		text := oneLine(phrase.Join(": ", p.Where, p.What))
-		if p.What == p.finding.Path && width(p.Where) < t.Width-8 { // the place stays whole, and leads to the path
-			text = cut(text, t.Width-4)
-		}
-		t.prose("    ", text, false)
+		t.hanging(4, 6, phrase.Join(": ", p.Where, p.What), false)
 		if r.Excerpt != nil && p.finding.Line > 0 && len(c.Places)+c.More <= Few {
 			if line, ok := r.Excerpt(p.finding); ok && strings.TrimSpace(line) != "" {
 				t.excerpt(p.finding, line)
@@ -189,9 +207,33 @@ func (t *Text) cause(r *Report, c cause) {
 // prose prints wrapped text, with further lines indented as far as the prefix.
 func (t *Text) prose(prefix, text string, commands bool) {
 	for _, line := range wrap(text, t.Width-len(prefix), commands) {
-		t.line(prefix + line)
-		prefix = strings.Repeat(" ", len(prefix))
+		if strings.TrimSpace(prefix) == "" {
+			t.line(t.indented(len(prefix), line))
+		} else {
+			t.line(prefix + line)
+		}
+		prefix = spaces(len(prefix))
 	}
+}
+
+// hanging prints wrapped text, with one indent for its first line and another for the rest.
+func (t *Text) hanging(first, rest int, text string, commands bool) {
+	room := t.Width - rest
+	if first+width(oneLine(text)) <= t.Width {
+		room = 0
+	}
+	for _, line := range wrap(text, room, commands) {
+		t.line(t.indented(first, line))
+		first = rest
+	}
+}
+
+// indented returns the line with an indent of n, or less if the line would not fit the terminal.
+func (t *Text) indented(n int, line string) string {
+	if t.Width > 0 {
+		n = min(n, t.Width-width(line))
+	}
+	return spaces(n) + line
 }
 
 // line prints a line that GitHub's runner does not take for a workflow command: a checked file could hold one.

@@ -33,8 +33,8 @@ func Validate(run *finding.Report, failed bool, excerpt func(finding.Finding) (s
 
 // SchemaDiff reports what a chart upgrade breaks, and then its other changes.
 func (v View) SchemaDiff(d *drift.Report) *report.Report {
-	breaking := report.Table("BREAKING CHANGES", "CHANGE", "KEY", "WHAT")
-	others := report.Group{Title: "OTHER CHANGES", Header: breaking.Header, Folded: true}
+	breaking := report.Table("BREAKING CHANGES", "CHANGE", "KEY", "WHAT").With(report.Name, report.Name, report.Prose)
+	others := report.Group{Title: "OTHER CHANGES", Header: breaking.Header, Columns: breaking.Columns, Folded: true}
 	unknown := 0
 	for _, c := range d.Changes {
 		table := &others

@@ -43,7 +43,7 @@ func (v View) mergeAlike(groups []report.Group) (merged []report.Group) {
 func (v View) Bootstrap(plan *bootstrap.Plan) *report.Report {
 	table, facts := report.Table("", "KIND", "NAME", "ACTION", "SYNC", "FROM", "REASON"), report.Group{}
 	if !v.Wide {
-		table.Header = []string{"NAME", "ACTION", "SYNC", "REASON"}
+		table = report.Table("", "NAME", "ACTION", "SYNC", "REASON").With(report.Name, report.Name, report.Name, report.Prose)
 	}
 	for _, o := range plan.Objects {
 		name, action := phrase.Join("/", o.Namespace, o.Name), string(o.Action)+done(o.Done, plan.DryRun)
@@ -86,7 +86,8 @@ func actionVerdict(subject, reason string, findings []finding.Finding) string {
 
 // Handover reports how the objects of -artifacts Applications pass to their new owners.
 func (v View) Handover(plan *handover.Plan) *report.Report {
-	table, objects := report.Table("", "APP", "ACTION", "REASON"), report.Table("", "OBJECT", "STATE", "NEW OWNER")
+	table := report.Table("", "APP", "ACTION", "REASON").With(report.Name, report.Name, report.Prose)
+	objects := report.Table("", "OBJECT", "STATE", "NEW OWNER")
 	findings := slices.Clone(plan.Findings)
 	var steps []report.Group
 	var all []handover.Object
@@ -118,7 +119,7 @@ func (v View) Handover(plan *handover.Plan) *report.Report {
 
 // Rollback reports the steps that restore each app.
 func (v View) Rollback(plan *rollback.Plan) *report.Report {
-	table := report.Table("", "APP", "ACTION", "MANAGER", "REASON")
+	table := report.Table("", "APP", "ACTION", "MANAGER", "REASON").With(report.Name, report.Name, report.Name, report.Prose)
 	var findings []finding.Finding
 	var steps []report.Group
 	for _, a := range plan.Apps {

@@ -49,7 +49,7 @@ func (v View) artifactsPart(plan *publish.Plan) []report.Group {
 }
 
 func (v View) artifactGroups(plan *publish.Plan) []report.Group {
-	table, added, empty := report.Table("", "ACTION", "FILE"), report.Group{}, report.Group{}
+	table, added, empty := report.Table("", "ACTION", "FILE").With(report.Name, report.File), report.Group{}, report.Group{}
 	if v.Wide {
 		table.Header = []string{"ACTION", "RELEASE", "OBJECT", "PROTECTED", "FILE"}
 	}
@@ -84,7 +84,8 @@ func (v View) artifactGroups(plan *publish.Plan) []report.Group {
 
 // Reconcile reports the apps whose files differ from what the platform computes.
 func (v View) Reconcile(plan *reconcile.Plan) *report.Report {
-	table, files, inputs := report.Table("", "APP", "ACTION", "FILES", "REASON"), report.Table("FILES"), report.Group{}
+	table := report.Table("", "APP", "ACTION", "FILES", "REASON").With(report.Name, report.Name, report.Name, report.Prose)
+	files, inputs := report.Table("FILES").With(report.Name, report.File), report.Group{}
 	findings := slices.Clone(plan.Findings)
 	for _, a := range plan.Apps {
 		findings = append(findings, about(a.App, a.Findings)...)
@@ -110,7 +111,7 @@ func (v View) Reconcile(plan *reconcile.Plan) *report.Report {
 
 // Export reports the files of an export, and what it leaves out.
 func (v View) Export(plan *export.Plan) *report.Report {
-	table, left := report.Table("", "ACTION", "OBJECT", "FILE"), report.Group{}
+	table, left := report.Table("", "ACTION", "OBJECT", "FILE").With(report.Name, report.Name, report.File), report.Group{}
 	findings := slices.Clone(plan.Findings)
 	var skipped []*export.Object
 	for _, o := range plan.Objects {
@@ -140,7 +141,7 @@ func (v View) Export(plan *export.Plan) *report.Report {
 
 // Collect reports what becomes of each submission, with the diff of each conflict.
 func (v View) Collect(plan *collect.Plan) *report.Report {
-	groups := []report.Group{report.Table("", "APP", "SUBMITTED BY", "ACTION", "REASON")}
+	groups := []report.Group{report.Table("", "APP", "SUBMITTED BY", "ACTION", "REASON").With(report.Name, report.Name, report.Name, report.Prose)}
 	var findings []finding.Finding
 	for _, s := range plan.Submissions {
 		name, diff := cmp.Or(s.App, "ConfigMap "+s.ConfigMap), s.Diff

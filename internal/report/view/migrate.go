@@ -128,7 +128,7 @@ func planVerdict(plan *migrate.Plan) string {
 
 // apps lists the apps with overrides, and counts the others once there are more than a few.
 func (v View) apps(plan *migrate.Plan) report.Group {
-	table := report.Table("", "APP", "ACTION", "DETAILS")
+	table := report.Table("", "APP", "ACTION", "DETAILS").With(report.Name, report.Name, report.Prose)
 	var fine, skipped []migrate.App
 	for _, a := range byUrgency(plan.Apps) {
 		custom := ""

@@ -17,7 +17,8 @@ const maxValue = 40
 
 // Values reports where each value of an app comes from, and the lines that --set changes.
 func (v View) Values(o *origin.Report) *report.Report {
-	table, removed := report.Table("", "PATH", "VALUE", "FROM"), report.Table("REMOVED BY A NULL")
+	table := report.Table("", "PATH", "VALUE", "FROM").With(report.Key, report.Prose)
+	removed := report.Table("REMOVED BY A NULL")
 	for _, l := range o.Values {
 		table.Row(l.Path, v.value(l.Value), v.history(l))
 	}
@@ -61,7 +62,7 @@ func (v View) keys(title string, keys []origin.Key) report.Group {
 func (v View) history(l origin.Leaf) string {
 	text := v.Origin(l.Origin)
 	if len(l.Overrides) > 0 {
-		text += ", overrides " + v.value(l.Overrides[0].Value) + " of " + v.Origin(l.Overrides[0].Origin)
+		text += ",\noverrides " + v.value(l.Overrides[0].Value) + " of " + v.Origin(l.Overrides[0].Origin)
 	}
 	return text
 }

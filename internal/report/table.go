@@ -1,0 +1,183 @@
+package report
+
+import (
+	"math"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// Column selects how a column is narrowed when its table is wider than the terminal.
+type Column int
+
+// Only Prose is ever cut. Any other cell that is too wide continues its row on a second line.
+const (
+	Name  Column = iota // the default
+	Key                 // rows are grouped by the parent key
+	File                // rows are grouped by the folder
+	Prose               // a value or a description; it is cut unless it contains a command or a flag
+)
+
+const (
+	columnGap = 3
+	minProse  = 20 // the narrowest that a Prose cell is cut to
+	// Columns get narrower than these only as a last resort.
+	minName, minValue = 16, 12
+	// maxPadded is the longest cell that an uncut table makes room for, so that one cell cannot widen every row.
+	maxPadded = 64
+)
+
+var (
+	prefixOf = map[Column]*regexp.Regexp{
+		Key:  regexp.MustCompile(`^(?:(?:"(?:\\.|[^"\\])*"|[^."])+\.)+`),
+		File: regexp.MustCompile(`^\S*/`),
+	}
+	pasted = regexp.MustCompile(`kubectl |[ (]--\w`)
+)
+
+// grid is the layout of a table.
+type grid struct {
+	kinds          map[int]Column
+	wider          map[[2]int]int // by column and width: how many cells are wider
+	widest, widths []int
+	gap            int
+}
+
+// table prints the rows of a group. On a terminal, a row that is too wide takes further lines.
+func (t *Text) table(indent string, g Group) {
+	if len(g.Rows) == 0 {
+		return
+	}
+	rows, room := append([][]string{g.Header}, g.Rows...), t.Width-len(indent)
+	if t.measureRows(g.Columns, rows); t.Width > 0 && !t.grid.shrink(room) {
+		for i, kind := range g.Columns {
+			if prefix := prefixOf[kind]; prefix != nil {
+				rows, t.grid = append(rows[:1], byPrefix(g.Rows, i, prefix, room)...), grid{}
+				t.measureRows(g.Columns, rows)
+				t.grid.shrink(room)
+			}
+		}
+	}
+	for _, row := range rows {
+		if t.Width > 0 {
+			t.fitRow(len(indent), row)
+		} else if line := indent; len(row) > 0 {
+			for i, cell := range row {
+				cell = oneLine(cell)
+				line += t.paint(tone(cell), cell) + spaces(max(t.grid.widest[i]-width(cell), 0)+columnGap)
+			}
+			t.line(strings.TrimRight(line, " "))
+		}
+	}
+}
+
+// byPrefix groups rows by the longest prefix of a column that fits room. The prefix becomes a row of one cell.
+func byPrefix(rows [][]string, column int, prefix *regexp.Regexp, room int) (grouped [][]string) {
+	of := func(row []string) string {
+		return prefix.FindString(measure().Truncate(row[min(column, len(row)-1)], room, "")) // "+3 more" is a short row
+	}
+	for _, same := range GroupBy(rows, of) {
+		if heading := of(same[0]); heading != "" {
+			grouped = append(grouped, []string{heading})
+			for i, row := range same {
+				same[i] = slices.Clone(row)
+				same[i][column] = row[column][len(heading):]
+				same[i][0] = "  " + same[i][0]
+			}
+		}
+		grouped = append(grouped, same...)
+	}
+	return grouped
+}
+
+// measureRows adds the cells of rows to the grid.
+func (t *Text) measureRows(kinds map[int]Column, rows [][]string) {
+	g := &t.grid
+	if g.kinds = kinds; g.wider == nil {
+		g.wider = map[[2]int]int{}
+	}
+	for _, row := range rows {
+		for i, cell := range row {
+			if i == len(g.widest) {
+				g.widest = append(g.widest, 0)
+			}
+			if w := width(oneLine(cell)); t.Width == 0 && w <= maxPadded {
+				g.widest[i] = max(g.widest[i], w)
+			} else if first, _, _ := strings.Cut(cell, "\n"); t.Width > 0 && len(row) > 1 {
+				for at := range min(width(oneLine(first)), t.Width) {
+					g.wider[[2]int{i, at}]++
+					g.widest[i] = max(g.widest[i], at+1)
+				}
+			}
+		}
+	}
+}
+
+// shrink narrows the columns to room, and reports whether narrowing Prose was enough. If it is not, the gaps get
+// narrower too, and each step narrows the column in which the fewest cells overflow.
+func (g *grid) shrink(room int) (enough bool) {
+	g.widths, g.gap = slices.Clone(g.widest), columnGap
+	excess, slack := -columnGap-room, 0
+	for i, w := range g.widths {
+		if excess += w + columnGap; g.kinds[i] == Prose {
+			slack += max(w-minProse, 0)
+		}
+	}
+	if enough = excess <= slack; !enough {
+		g.gap, excess = columnGap-1, excess-(len(g.widths)-1)
+	}
+	for costs := make([]int, len(g.widths)); excess > 0; excess-- {
+		for i, w := range g.widths {
+			prose := g.kinds[i] == Prose
+			if costs[i] = math.MaxInt - w; prose && w > minProse || !enough && (w > minName || prose && w > minValue) {
+				costs[i] = g.wider[[2]int{i, w - 1}]
+			}
+		}
+		g.widths[slices.Index(costs, slices.Min(costs))]--
+	}
+	return enough
+}
+
+// fitRow prints a row within the terminal's width. After a cell that overflows, the row continues in the same columns
+// of the next line. A cell that would pass the right edge gets its own lines, further left.
+func (t *Text) fitRow(indent int, row []string) {
+	line, used, start := "", 0, indent
+	flush := func() {
+		if used > 0 {
+			t.line(line)
+		}
+		line, used = "", 0
+	}
+	for i, cell := range row {
+		end, parts := start+t.grid.widths[i], []string{cell}
+		if i == len(row)-1 {
+			end = t.Width
+		}
+		switch {
+		case t.grid.kinds[i] != Prose || pasted.MatchString(cell):
+			if start+width(oneLine(cell)) > end {
+				parts = strings.SplitN(cell, "\n", 2)
+			}
+		case end-start >= minProse:
+			parts[0] = cut(oneLine(cell), end-start)
+		default: // too little would be left to read, so the cell may overflow
+			parts[0] = cut(oneLine(cell), max(t.Width-start, minProse))
+		}
+		for n, text := range parts {
+			text = strings.TrimRight(oneLine(text), " ")
+			at, w := max(start, used+min(used, t.grid.gap)), width(text)
+			if n > 0 || at+w > t.Width || at > start && (at+w > end || t.grid.kinds[i] != Prose) {
+				flush()
+				at = start
+			}
+			if at+w > t.Width {
+				margin := min(start, indent+t.grid.widths[0]+t.grid.gap, max(t.Width-w, minName))
+				t.hanging(margin, margin, text, true)
+			} else if w > 0 {
+				line, used = line+spaces(at-used)+t.paint(tone(strings.TrimSpace(text)), text), at+w
+			}
+		}
+		start += t.grid.widths[i] + t.grid.gap
+	}
+	flush()
+}
