@@ -6,8 +6,8 @@ import (
 	"encoding/json"
 )
 
-// NormalizeSpec returns a spec without the fields that hold their default, and with short revisions, for comparing. Argo CD
-// drops such fields (allowEmpty: false) whenever it updates an Application, and whoever applies it puts them back.
+// NormalizeSpec prepares a spec for comparison: it drops fields with default values and shortens revisions. Argo CD
+// drops such fields (allowEmpty: false) whenever it updates an Application, and the next apply restores them.
 func NormalizeSpec(spec map[string]any) map[string]any {
 	out := map[string]any{}
 	for key, value := range spec {

@@ -7,12 +7,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// PrintsOtherwise reports whether a value of --set is, or lists, a whole number that templates would print otherwise from a file:
-// Helm makes an int64 of --set's number, and a float64 of a file's, which Go prints as 1e+06 from a million on.
+// PrintsOtherwise reports whether a --set value contains an integer that templates would print differently if it came
+// from a file. Helm parses it as int64 from --set but as float64 from a file, and Go prints a million as 1e+06.
 func PrintsOtherwise(value string) bool {
 	set, err := new(values.Document).Set([]values.Assignment{{Name: "v", Value: value}})
 	if err != nil {
-		return false // folding it says why
+		return false // the caller reports this when it applies the value
 	}
 	items, isList := set.Values["v"].([]any)
 	if !isList {

@@ -9,9 +9,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// WatchValueFiles returns the value of the manifest-generate-paths annotation with those of an app's value files added
-// that it does not cover. Relative entries start at the chart's folder, so only absolute ones count. An empty
-// annotation covers everything.
+// WatchValueFiles adds an app's value files to paths, a manifest-generate-paths annotation, unless it already covers
+// them. Only absolute entries count, because relative ones start at the chart's folder. An empty annotation covers
+// everything.
 func WatchValueFiles(paths string, id app.ID) string {
 	if paths == "" {
 		return ""

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// ShortRevision returns the name of a branch or tag without its prefix. To Argo CD, no revision means HEAD.
+// ShortRevision returns a branch or tag name without its refs/ prefix. An empty revision is HEAD, as in Argo CD.
 func ShortRevision(revision string) string {
 	if branch, ok := strings.CutPrefix(revision, "refs/heads/"); ok {
 		return branch
@@ -13,6 +13,6 @@ func ShortRevision(revision string) string {
 	return cmp.Or(strings.TrimPrefix(revision, "refs/tags/"), "HEAD")
 }
 
-// SameRevision reports whether two revisions name the same ref. Newer operators write refs/heads/main where older ones,
-// and the settings, have main. A branch and a tag of the same name differ if both have their prefix.
+// SameRevision reports whether two revisions name the same ref. Newer operators write refs/heads/main, while older ones
+// and the settings use main. refs/heads/x and refs/tags/x differ.
 func SameRevision(a, b string) bool { return a == b || ShortRevision(a) == b || a == ShortRevision(b) }

@@ -16,13 +16,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Plan is the result of chart set, sync and upgrade: edits to files, and what they do.
+// Plan is the result of chart set, sync and upgrade: the edits to files, and their effects.
 type Plan struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`
-	Subject    string `json:"subject"` // of the commits
+	Subject    string `json:"subject"` // the commit subject
 	Edits      []Edit `json:"edits"`
-	// Kept are pins that only a request has.
+	// Kept lists the pins that a request has but cicd.yaml lacks.
 	Kept     []Edit            `json:"kept,omitempty"`
 	Compared []Compared        `json:"environments,omitempty"`
 	Findings []finding.Finding `json:"findings"`
@@ -43,7 +43,7 @@ type Edit struct {
 	After  string `json:"after"`
 }
 
-// Change is a file as it was read, and as it is to be.
+// Change holds the content of a file before and after the edits.
 type Change struct {
 	File          string
 	Before, After []byte
@@ -56,7 +56,7 @@ type Commit struct {
 	Branch string `json:"branch,omitempty"`
 }
 
-// Refused reports whether nothing may be written.
+// Refused reports whether the plan has errors, so that nothing may be written.
 func (p *Plan) Refused() bool { return finding.HasError(p.Findings) }
 
 // Message returns the commit message for some of the plan's files.
@@ -70,7 +70,8 @@ func (p *Plan) Message(files []string) string {
 	return strings.Join(lines, "\n") + "\n"
 }
 
-// plan has edit fill a plan, unless the files have errors. The edited files are then read again, and must have none.
+// plan calls edit to fill a plan, unless the files have errors. It then reads the edited files, and adds their
+// findings.
 func (f *Fleet) plan(subject string, edit func(*Plan) error) (*Plan, error) {
 	p := &Plan{APIVersion: migrate.APIVersion, Kind: "ChartPlan", Subject: subject, Edits: []Edit{}, fleet: f, texts: map[string][]byte{}}
 	if p.Findings = append([]finding.Finding{}, f.Findings...); p.Refused() {
@@ -93,13 +94,13 @@ func (f *Fleet) plan(subject string, edit func(*Plan) error) (*Plan, error) {
 	return p, nil
 }
 
-// setBlock makes a chart block hold exactly want. An empty one is removed.
+// setBlock replaces the content of a chart block with want. It removes the block if want is empty.
 func (p *Plan) setBlock(of string, b *block, want Reference) {
 	if maps.Equal(want, b.own) {
 		return
 	}
 	p.Edits = append(p.Edits, Edit{Of: of, File: b.file.doc.Name, Before: b.own.minus(want).String(), After: want.minus(b.own).String()})
-	if item := (node{b.file, b.path[:len(b.path)-1]}); len(item.path) == 3 && item.value() == nil { // the implied dev
+	if item := (node{b.file, b.path[:len(b.path)-1]}); len(item.path) == 3 && item.value() == nil { // declare the implicit dev
 		p.set(node{b.file, item.path[:2]}, []any{map[string]any{"name": "dev", "tier": ground}})
 	}
 	for _, field := range Fields() {
@@ -117,7 +118,7 @@ func (p *Plan) setBlock(of string, b *block, want Reference) {
 	}
 }
 
-// set changes one value, or removes its key for nil. All else in the file stays as it is.
+// set changes one value, or removes its key if value is nil. The rest of the file is preserved.
 func (p *Plan) set(n node, value any) {
 	name := filepath.Clean(n.file.doc.Name)
 	if _, begun := p.texts[name]; !begun {
@@ -154,10 +155,10 @@ func replaced(tree any, path values.Path, value any) any {
 	return out
 }
 
-// entry matches a key with a scalar or {} on its line, and the comma that follows it in braces.
+// entry matches a key with a scalar or {} on the same line, and the following comma in a flow mapping.
 var entry = regexp.MustCompile(`^["']?\w+["']? *:[ \t]*("[^"]*"|'[^']*'|\{ *\}|[^\s#,}]*( +[^\s#,}]+)*)([ \t]*,[ \t]*)?`)
 
-// removeKey cuts a key out of its line. A comment on that line stays. Helm's parser confirms the result.
+// removeKey removes a key from its line, and keeps any comment there. It parses the result to verify it.
 func removeKey(doc *values.Document, text []byte, path values.Path) ([]byte, error) {
 	line, column := doc.Position(path)
 	refusal := fmt.Errorf("%s:%d:%d: cannot remove %s without affecting other content (an alias?); edit the file by hand", doc.Name, line, column, path)

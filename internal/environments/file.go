@@ -21,7 +21,7 @@ import (
 
 const ruleInvalid = "environment-invalid"
 
-// readFile reads a regular file below dir. No link leads out of dir: a pull request can add one.
+// readFile reads a regular file below dir. It refuses symbolic links that leave dir, which a pull request could add.
 func readFile(dir, name string) ([]byte, error) {
 	root, err := os.OpenRoot(dir)
 	if err != nil {
@@ -39,10 +39,11 @@ func readFile(dir, name string) ([]byte, error) {
 	return root.ReadFile(name)
 }
 
-// misnamed returns a file in dir that is called like name but for its case or ".yml", and which Argo CD would not find.
+// misnamed returns a file in dir that matches name when case and ".yml" are ignored, or "". Argo CD would not find such
+// a misspelt file.
 func misnamed(dir, name string) string {
 	folder, want := filepath.Split(filepath.Join(dir, name))
-	entries, _ := os.ReadDir(cmp.Or(folder, ".")) // no folder, no such file
+	entries, _ := os.ReadDir(cmp.Or(folder, ".")) // the folder is optional
 	for _, e := range entries {
 		if strings.EqualFold(e.Name(), want) || strings.EqualFold(e.Name(), strings.TrimSuffix(want, "yaml")+"yml") {
 			return folder + e.Name()
@@ -59,7 +60,7 @@ type file struct {
 	broken bool
 }
 
-// open returns the root of a file. ok is false where it is missing, or cannot be parsed, which is reported.
+// open returns the root node of a file. ok is false if the file is missing or invalid. An invalid file adds a finding.
 func (f *Fleet) open(dir, name string) (root node, ok bool) {
 	shown := filepath.Join(dir, name)
 	text, err := readFile(dir, name)
@@ -112,13 +113,13 @@ func (n node) value() any {
 	return v
 }
 
-// has is true also for a key whose value is null.
+// has reports whether the key exists, even with a null value.
 func (n node) has(key string) bool {
 	_, has := values.Lookup(n.file.doc.Values, n.path.Key(key))
 	return has
 }
 
-// chart is key("chart"). It reports fields of a chart that stand beside the block, where nothing reads them.
+// chart returns the chart block. It reports chart fields that are siblings of the block, because they have no effect.
 func (n node) chart() node {
 	for _, field := range []string{RepoURL, Path, Revision} {
 		if n.has(field) && (n.has("chart") || field == Revision) {
@@ -130,9 +131,9 @@ func (n node) chart() node {
 
 func (n node) child(key string) node { return node{n.file, n.path.Key(key)} }
 
-// key is child for a map that may have other keys too. It reports one that is meant to be this key.
+// key is like child, but also reports sibling keys that look like misspellings of key.
 func (n node) key(key string) node {
-	optional := slices.Contains([]string{"deploy", "target", "chart", "environments"}, key) // a typo would give the default
+	optional := slices.Contains([]string{"deploy", "target", "chart", "environments"}, key) // a typo would go unnoticed
 	for other := range n.mapping("write it as a map, with the key " + key) {
 		typo := optional && n.child(key).value() == nil && isTypo(other, key)
 		if other != key && strings.EqualFold(strings.TrimSpace(other), key) || typo {
@@ -155,7 +156,7 @@ func (n node) text() string {
 	switch {
 	case !ok && n.value() != nil:
 		n.fail("expected a string", `put it in quotes, such as "1.10"`)
-		return "?" // set, so that it is not also reported as missing
+		return "?" // not empty, so that it is not also reported as missing
 	case strings.ContainsFunc(text, func(r rune) bool { return !unicode.IsPrint(r) || strings.ContainsRune("“”‘’", r) }):
 		n.fail("the value has a control character or typographic quotes", "type it again")
 	}
@@ -176,14 +177,14 @@ func (n node) fail(message, next string) {
 	n.file.failAt(f.Line, f.Column, f.Path, message, next)
 }
 
-// finding returns f at this place.
+// finding returns f with the file, path and position of n.
 func (n node) finding(f finding.Finding) finding.Finding {
 	f.File, f.Path = n.file.doc.Name, strings.TrimPrefix(n.path.String(), ".")
 	f.Line, f.Column = n.file.doc.Position(n.path)
 	return f
 }
 
-// isTypo is true for a slip of a letter or two, and not for another word that contains the right one.
+// isTypo reports whether typed is a near misspelling of right. A longer word that contains right does not count.
 func isTypo(typed, right string) bool {
 	return max(len(typed)-len(right), len(right)-len(typed)) <= 1 && suggest.Word(typed, []string{right}) != ""
 }

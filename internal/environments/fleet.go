@@ -1,5 +1,5 @@
-// Package environments owns which chart each environment of an app renders: it reads the cluster's defaults, the app
-// repos and the tenants repo, checks them, and plans edits to them. It commits nothing, and asks no cluster.
+// Package environments resolves the chart of each environment of an app. It reads and checks the cluster's defaults,
+// the app repos and the tenants repo, and plans edits to them. It does not commit, and does not contact a cluster.
 package environments
 
 import (
@@ -20,13 +20,13 @@ const (
 	flight = "flight"
 )
 
-// AppFile and TenantsDir mark an app's repo and a tenants repo.
+// AppFile identifies an app's repo, and TenantsDir a tenants repo.
 const (
 	AppFile    = "cicd.yaml"
 	TenantsDir = "tenants"
 )
 
-// Inputs are paths as the user gave them. Apps is one app repo or a folder of them; it or Tenants may be empty.
+// Inputs are paths as the user gave them. Apps is one app repo or a folder of repos. Apps or Tenants may be empty.
 type Inputs struct{ Apps, Tenants, Defaults string }
 
 // Environment is one Helm release of an app.
@@ -36,9 +36,9 @@ type Environment struct {
 	Tier    string `json:"tier"`
 	Cluster string `json:"cluster"`
 	Resolved
-	// Pending is what cicd.yaml or the request asks for, where that has not reached identity.yaml.
+	// Pending is the chart in cicd.yaml or the request, if identity.yaml does not have it yet.
 	Pending *Resolved `json:"pending,omitempty"`
-	// Live is the chart of its Application, where a cluster was read.
+	// Live is the chart of the environment's Application, if a cluster was read.
 	Live Reference `json:"live,omitempty"`
 
 	declared, request, identity *block // each may be nil
@@ -52,7 +52,7 @@ func (e *Environment) Application() string { return e.App + "-" + e.Name }
 
 func (e *Environment) exists() bool { return e.Tier == ground || e.identity != nil }
 
-// editable returns the block in which people set its chart; nil for a Flight environment without a request.
+// editable returns the block in which users set the chart. It is nil for a Flight environment without a request.
 func (e *Environment) editable() *block {
 	if e.Tier == ground {
 		return e.declared
@@ -60,11 +60,11 @@ func (e *Environment) editable() *block {
 	return e.request
 }
 
-// Fleet is all that the inputs say. Environments with an error in one of their files are left out.
+// Fleet holds the environments of all inputs. Environments with an error in one of their files are left out.
 type Fleet struct {
 	Inputs
 	Findings []finding.Finding
-	Files    []string // that were read
+	Files    []string // the files that were read
 
 	defaults       *block
 	validator      node
@@ -72,12 +72,12 @@ type Fleet struct {
 	identityValues bool
 	apps           map[string]*block // deploy.chart of each app
 	byID           map[string]*Environment
-	all            []*Environment    // sorted; with Flight environments that do not exist yet
-	texts          sync.Map          // what was read, for excerpts
+	all            []*Environment    // sorted; includes Flight environments that do not exist yet
+	texts          sync.Map          // file contents by name, for excerpts
 	edited         map[string][]byte // read in place of the files on disk
 }
 
-// Read reads the inputs. Mistakes in files are findings; the error is for an input that is not there.
+// Read reads the inputs. Mistakes in files become findings; a missing input is an error.
 func Read(in Inputs) (*Fleet, error) { return read(in, nil) }
 
 // With reads the inputs again, with texts in place of some of the Files.
@@ -124,7 +124,7 @@ func (f *Fleet) resolve(e *Environment) {
 		return
 	}
 	asked := cmp.Or(e.request, e.identity)
-	if maps.Equal(asked.Chart, e.Chart) && !maps.Equal(e.wanted(asked.own, false), asked.own) { // the request comes first
+	if maps.Equal(asked.Chart, e.Chart) && !maps.Equal(e.wanted(asked.own, false), asked.own) { // not synced yet
 		asked = e.declared
 	}
 	if !maps.Equal(asked.Chart, e.Chart) {
@@ -132,7 +132,8 @@ func (f *Fleet) resolve(e *Environment) {
 	}
 }
 
-// wanted returns what cicd.yaml makes of a request's chart. A pin that only the request has stays, unless it is pruned.
+// wanted returns the chart fields that a request should have according to cicd.yaml. A pin that only the request has is
+// kept, unless prune is set.
 func (e *Environment) wanted(have Reference, prune bool) Reference {
 	if e.declared == nil {
 		return have
@@ -154,7 +155,7 @@ func (f *Fleet) Existing() []*Environment {
 	return slices.DeleteFunc(slices.Clone(f.all), func(e *Environment) bool { return !e.exists() })
 }
 
-// find returns the environment that a user names, which must have a file to edit.
+// find returns the environment APP/ENV. It returns an error unless the environment has a file to edit.
 func (f *Fleet) find(id string) (*Environment, error) {
 	switch e := f.byID[id]; {
 	case e == nil:
@@ -168,7 +169,7 @@ func (f *Fleet) find(id string) (*Environment, error) {
 	}
 }
 
-// Text returns a file that a finding names, as it was read.
+// Text returns the content of a file that a finding names, as it was read.
 func (f *Fleet) Text(name string) ([]byte, bool) {
 	stored, _ := f.texts.Load(name)
 	text, ok := stored.([]byte)

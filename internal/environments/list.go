@@ -46,7 +46,7 @@ func (f *Fleet) List(live []*argocd.Application, pinned bool) *List {
 		}
 	}
 	for _, a := range live {
-		// An Application is left over only by files that were read, and read whole.
+		// Report a leftover Application only if the files of its tier were read without errors.
 		wasRead := a.Label(tierLabel) == flight && f.Tenants != "" || a.Label(tierLabel) == ground && f.apps[a.Label(appLabel)] != nil
 		if e := known[a.Name()]; e != nil {
 			e.Live = liveChart(a)
@@ -61,9 +61,9 @@ func (f *Fleet) List(live []*argocd.Application, pinned bool) *List {
 	return l
 }
 
-// liveChart returns the first source that renders something; a later one has the deploy RBAC.
+// liveChart returns the first source that renders objects. A later source holds the deploy RBAC.
 func liveChart(a *argocd.Application) Reference {
-	sources, _, _ := a.Sources() // none, where they cannot be read
+	sources, _, _ := a.Sources() // empty on an error
 	for _, s := range sources {
 		if s.Renders() {
 			return Reference{RepoURL: argocd.RedactURL(s.RepoURL), Revision: s.TargetRevision}.with(Path, s.Path).with(Chart, s.Chart)

@@ -33,7 +33,7 @@ func Fields() []string { return []string{RepoURL, Path, Chart, Revision} }
 // Reference is a chart reference, or a part of one. It has only the fields that are set.
 type Reference map[string]string
 
-// Source returns the reference as a chart store takes it.
+// Source converts the reference for a chart store.
 func (r Reference) Source() chart.Source {
 	return chart.Source{RepoURL: r[RepoURL], Path: r[Path], Chart: r[Chart], Revision: r[Revision]}
 }
@@ -43,7 +43,7 @@ func (r Reference) String() string {
 	return cmp.Or(phrase.Join(" ", r[RepoURL], r[Path], r[Chart], r[Revision]), "none")
 }
 
-// with returns a copy with a field set, or removed by "".
+// with returns a copy with a field set. An empty value removes the field.
 func (r Reference) with(field, value string) Reference {
 	out := Reference{}
 	maps.Copy(out, r)
@@ -60,8 +60,8 @@ func (r Reference) minus(other Reference) Reference {
 	return out
 }
 
-// over lays r over base. path and chart replace each other, and another repoURL inherits nothing. The templates in
-// config/charts have the same rule.
+// over merges r into a copy of base. path and chart replace each other, and a different repoURL inherits nothing. The
+// templates in config/charts have the same rule.
 func (r Reference) over(base Reference) Reference {
 	out := Reference{}
 	if r[RepoURL] == "" || r[RepoURL] == base[RepoURL] {
@@ -95,14 +95,14 @@ func (r Resolved) Overrides() Reference {
 	return out
 }
 
-// place is the line to blame for a chart that fails: the most specific override, and the revision among equals.
+// place returns the line at which to report a failing chart: the most specific override. On a tie, the revision wins.
 func (r Resolved) place() Origin {
 	rank := func(o Origin) int { return slices.Index([]string{levelDefault, levelApp, levelEnvironment}, o.Level) }
 	origins := []Origin{r.From[Revision], r.From[Path], r.From[Chart]}
 	return slices.MaxFunc(origins, func(a, b Origin) int { return rank(a) - rank(b) })
 }
 
-// block is the place of a chart block in a file, which may have none there yet, and what it resolves to.
+// block is the position of a chart block in a file, and the chart that it resolves to. The block need not exist yet.
 type block struct {
 	node
 	own Reference
@@ -111,7 +111,7 @@ type block struct {
 
 const referenceForm = "write {repoURL: URL, path: DIR or chart: NAME, targetRevision: VERSION}"
 
-// readBlock reads the chart block at n, over base.
+// readBlock reads the chart block at n, and resolves it against base.
 func readBlock(n node, level string, base Resolved) *block {
 	b := &block{node: n, own: Reference{}}
 	for _, key := range slices.Sorted(maps.Keys(n.mapping(referenceForm))) {

@@ -24,11 +24,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Renderer has what it takes to render an environment as its Application does.
+// Renderer holds the dependencies for rendering an environment as its Application does.
 type Renderer struct {
 	Helm        helm.Major   // reads the value files
-	Charts      check.Charts // nil leaves out what needs a chart
-	Checkout    check.Charts // stands in for the default's repo at the default's revision; may be nil
+	Charts      check.Charts // nil skips the checks that need a chart
+	Checkout    check.Charts // a local copy of the default chart's repo and revision; may be nil
 	Repos       *chart.Store // for the values of Flight environments
 	Detector    *secret.Detector
 	KubeVersion string
@@ -39,7 +39,7 @@ type Renderer struct {
 type valueFile struct {
 	name   string
 	text   []byte
-	cached bool // offline, from an earlier fetch
+	cached bool // read offline from an earlier fetch
 }
 
 // valueFiles reads the value files of an environment, lowest first, as the templates in config/charts name them.
@@ -85,8 +85,8 @@ func (f *Fleet) gitopsValues(ctx context.Context, r Renderer, e *Environment) ([
 	return files, err
 }
 
-// readOptional reads those of the files that exist, as Argo CD does with ignoreMissingValueFiles. Where dir is a
-// fetched repo, the files are named by its url.
+// readOptional reads the files that exist, as Argo CD does with ignoreMissingValueFiles. If url is set, it replaces dir
+// in the files' names.
 func readOptional(dir, url string, names ...string) (files []valueFile, err error) {
 	for _, name := range names {
 		shown := filepath.Join(dir, name)

@@ -146,7 +146,7 @@ func (f *Fleet) readTenants() error {
 				f.flight(root, app, name).identity = &block{node: root}
 			}
 		}
-		requests, _ := os.ReadDir(filepath.Join(f.Tenants, dir, "xr-requests")) // they can be in another cluster's repo
+		requests, _ := os.ReadDir(filepath.Join(f.Tenants, dir, "xr-requests")) // may be in another repo
 		for _, entry := range requests {
 			if ext := filepath.Ext(entry.Name()); ext == ".yaml" || ext == ".yml" {
 				f.readRequest(filepath.Join(dir, "xr-requests", entry.Name()))
@@ -156,7 +156,7 @@ func (f *Fleet) readTenants() error {
 	return nil
 }
 
-// flight returns the Flight environment that a file of the tenants repo is about.
+// flight returns the Flight environment app/name, and adds it if needed. It reports a clash with a Ground environment.
 func (f *Fleet) flight(at node, app, name string) *Environment {
 	e := cmp.Or(f.byID[app+"/"+name], &Environment{App: app, Name: name, Tier: flight})
 	if f.byID[e.ID()] = e; e.Tier == ground {

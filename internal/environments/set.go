@@ -27,13 +27,13 @@ const (
 	ruleRequest    = "environment-request"
 )
 
-// Cluster is what is known of Argo CD. Its zero value means that no cluster was read.
+// Cluster holds the Argo CD objects of a cluster. Its zero value means that no cluster was read.
 type Cluster struct {
 	Applications []*argocd.Application
 	Projects     cluster.Projects
 }
 
-// Set plans to lay fields over the chart block of APP or APP/ENV. No fields remove the block.
+// Set plans to merge fields into the chart block of APP or APP/ENV. If fields is empty, it removes the block.
 func (f *Fleet) Set(target string, fields Reference, live Cluster) (*Plan, error) {
 	subject := "Set the chart of " + target + " to " + fields.String()
 	if len(fields) == 0 {
@@ -72,13 +72,13 @@ func (f *Fleet) Set(target string, fields Reference, live Cluster) (*Plan, error
 	})
 }
 
-// Sync plans to carry the charts that cicd.yaml names into the requests of Flight environments.
+// Sync plans to copy the charts in cicd.yaml into the requests of Flight environments.
 func (f *Fleet) Sync(prune bool, live Cluster) (*Plan, error) {
 	return f.plan("Sync the charts of Flight environments from cicd.yaml", func(p *Plan) error {
 		projects := sync.OnceValue(f.projectFiles)
 		for _, e := range f.all {
 			switch {
-			case e.Tier != flight || e.declared == nil: // without its cicd.yaml, no pin can be called the request's own
+			case e.Tier != flight || e.declared == nil: // there is no cicd.yaml to sync from
 			case e.request != nil:
 				want := e.wanted(e.request.own, prune)
 				if !maps.Equal(want, e.declared.Overrides()) {
@@ -102,8 +102,8 @@ func (p *Plan) warn(e *Environment, at node, message, next string) {
 	p.Findings = append(p.Findings, at.finding(f))
 }
 
-// checkRepo reports a chart repo that the environment's AppProject does not allow. That is the live project of its
-// Application or, failing that, the one named after the app or the only one in the tenants repo.
+// checkRepo reports a chart repo that the environment's AppProject does not allow. It uses the project of the live
+// Application. Without one, it uses the project named after the app, or the only project in the tenants repo.
 func (p *Plan) checkRepo(e *Environment, url string, live Cluster, inRepo func() []argocd.Project) {
 	if url == "" || url == p.fleet.defaults.Chart[RepoURL] {
 		return

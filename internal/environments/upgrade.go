@@ -21,14 +21,14 @@ const (
 	ruleValidator = "validator-image"
 )
 
-// Upgrade says how the default chart moves to a revision.
+// Upgrade holds the options for moving the default chart to a revision.
 type Upgrade struct {
 	To       string
-	Canaries []string // pin these environments, and leave the default
-	Finish   bool     // also remove the pins that the new default makes needless
+	Canaries []string // pin these environments instead of changing the default
+	Finish   bool     // also remove the pins that equal the new default
 }
 
-// Compared is what an upgrade does to one environment.
+// Compared describes how an upgrade changes one environment.
 type Compared struct {
 	App         string `json:"app"`
 	Environment string `json:"environment"`
@@ -38,7 +38,7 @@ type Compared struct {
 	Random      []string           `json:"random,omitempty"`
 }
 
-// Upgrade renders each environment that would move on the old and the new chart, and plans the edits.
+// Upgrade renders each affected environment with the old and the new chart, and plans the edits.
 func (f *Fleet) Upgrade(ctx context.Context, r Renderer, u Upgrade) (*Plan, error) {
 	return f.plan("Upgrade the default chart to "+u.To, func(p *Plan) (err error) {
 		list := f.Existing()
@@ -88,14 +88,14 @@ func (p *Plan) setCanaries(u Upgrade) (list []*Environment, err error) {
 	return list, nil
 }
 
-// wantedPin returns the revision that its request or its cicd.yaml pins, if any.
+// wantedPin returns the revision that the environment's request or cicd.yaml pins, or "".
 func (e *Environment) wantedPin() string {
 	return cmp.Or(e.editable().Overrides()[Revision], e.wanted(nil, false)[Revision])
 }
 
 var imageTag = regexp.MustCompile(`^\w[\w.-]{0,127}$`)
 
-// splitImage takes an image reference apart. A colon before the last slash belongs to a port.
+// splitImage splits an image reference. A colon before the last slash belongs to a port.
 func splitImage(image string) (name, tag, digest string) {
 	name, digest, _ = strings.Cut(image, "@")
 	if i := strings.LastIndex(name, ":"); i > strings.LastIndex(name, "/") {
@@ -170,7 +170,7 @@ func (f *Fleet) prove(ctx context.Context, r Renderer, e *Environment, next Refe
 		return proof.Result{}, err
 	}
 	c := proof.Comparison{Detector: r.Detector, Ignore: func(d manifest.Difference) bool {
-		return d.Path.String() == `metadata.labels["helm.sh/chart"]` // in a pod template it restarts pods, and counts
+		return d.Path.String() == `metadata.labels["helm.sh/chart"]` // the label in a pod template does count: it restarts pods
 	}}
 	var layers []*values.Document
 	for _, file := range files {

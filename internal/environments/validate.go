@@ -24,7 +24,7 @@ import (
 
 const ruleRender = "environment-render"
 
-// Validate checks each environment's values against the chart that it renders, and against one that is pending.
+// Validate checks each environment's values against its current chart, and against its pending chart if any.
 func (f *Fleet) Validate(ctx context.Context, r Renderer, settings *config.Config, schemas *schema.Cache) (*check.Result, error) {
 	result := &check.Result{Findings: slices.Clone(f.Findings)}
 	for _, name := range f.Files {
@@ -68,7 +68,7 @@ func (g gate) environment(ctx context.Context, e *Environment, checked *[]findin
 		return []finding.Finding{{Rule: ruleRender, Severity: finding.Error, App: e.ID(), File: cmp.Or(e.identity, e.declared).file.doc.Name,
 			Message: "cannot read the values: " + err.Error(), Next: "correct that; a gitops repo needs --fetch, or a clone in --apps"}}
 	}
-	if err == nil && len(files) == 0 && e.gitopsRepo() != "" { // Argo CD would say nothing of a wrong folder
+	if err == nil && len(files) == 0 && e.gitopsRepo() != "" { // Argo CD silently ignores a wrong folder
 		found = append(found, finding.Finding{Rule: ruleRender, Severity: finding.Warning, App: e.ID(), File: e.identity.file.doc.Name,
 			Message: "the gitops repo has no value file for this environment, so the chart's defaults apply",
 			Next:    "add " + cmp.Or(g.cluster, e.Cluster) + "/" + e.Name + "/values.yaml there, or correct clusterName"})
@@ -91,7 +91,7 @@ func (g gate) environment(ctx context.Context, e *Environment, checked *[]findin
 	}
 	found = append(found, g.against(ctx, e, e.Resolved, layers)...)
 	if at := e.place(); g.Helm == helm.Both {
-		loaded, _ := g.load(ctx, e, e.Resolved) // against has reported a missing chart
+		loaded, _ := g.load(ctx, e, e.Resolved) // checkChart has reported a missing chart
 		place := finding.Finding{App: e.ID(), File: at.File, Line: at.Line}
 		found = append(found, helmdiff.Keys(place, loaded, texts, g.Detector)...)
 	}
@@ -106,7 +106,7 @@ func (g gate) environment(ctx context.Context, e *Environment, checked *[]findin
 	return found
 }
 
-// failure is an error at the line that chooses a chart.
+// failure returns an error finding at the line that selects the chart.
 func failure(rule string, e *Environment, ref Resolved, err error, next string) finding.Finding {
 	at := ref.place()
 	return finding.Finding{
@@ -114,7 +114,7 @@ func failure(rule string, e *Environment, ref Resolved, err error, next string) 
 	}
 }
 
-// load returns a chart, or why there is none.
+// load returns a chart, or a finding if it cannot be loaded. Both are nil if charts are skipped.
 func (g gate) load(ctx context.Context, e *Environment, ref Resolved) (loaded *chart.Chart, _ []finding.Finding) {
 	if g.Charts == nil {
 		return nil, nil
@@ -136,7 +136,7 @@ func (g gate) load(ctx context.Context, e *Environment, ref Resolved) (loaded *c
 	return nil, []finding.Finding{failure(check.RuleChart, e, ref, err, next)}
 }
 
-// against checks values by one chart: its schema, its keys, and a render.
+// checkChart checks values against the schema and the keys of one chart, and then renders the chart.
 func (g gate) against(ctx context.Context, e *Environment, ref Resolved, layers []*values.Document) []finding.Finding {
 	loaded, missing := g.load(ctx, e, ref)
 	if loaded == nil {
@@ -161,7 +161,7 @@ func (g gate) against(ctx context.Context, e *Environment, ref Resolved, layers 
 	if refused {
 		return found
 	}
-	rendering.SkipSchema = true // checked above, with places
+	rendering.SkipSchema = true // checked above, with positions
 	documents, err := loaded.Render(ctx, rendering)
 	texts, _ := proof.Applied(documents, rendering.Namespace)
 	if objects, invalid := manifest.Objects(texts); len(objects) == 0 || invalid != nil {
@@ -171,14 +171,15 @@ func (g gate) against(ctx context.Context, e *Environment, ref Resolved, layers 
 	return found
 }
 
-// locate moves a finding about merged values to the last file that has most of its path, or to the chart's reference.
+// locate points a finding about merged values at the last file with the longest match of its path. Other findings point
+// at the chart reference.
 func locate(f *finding.Finding, reference Origin, layers []*values.Document) {
 	f.File, f.Line, f.Column = reference.File, reference.Line, 0
 	if f.Rule != check.RuleSchema && f.Rule != check.RuleUnknownKey {
 		f.Path = ""
 		return
 	}
-	path, _ := values.ParsePath(f.Path) // one that was cut or masked leads to the top of the last file
+	path, _ := values.ParsePath(f.Path) // a cut or masked path points at the top of the last file
 	best := 0
 	for _, doc := range layers {
 		if line, column, depth := doc.Locate(path); depth >= best && line > 0 {

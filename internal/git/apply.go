@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// Repo is the part of gitrepo.Repo that every plan needs. The released Repo interfaces cannot gain methods, so the
-// fields of Plan that need one more say which.
+// Repo is the part of gitrepo.Repo that every plan needs. The released Repo interfaces cannot gain methods, so some
+// fields of Plan require a further interface.
 type Repo interface {
 	Check(ctx context.Context, changes []gitrepo.Change, keep bool) error
 	Land(ctx context.Context, changes []gitrepo.Change, message string, keep bool) (hash string, err error)
@@ -26,31 +26,31 @@ type pusher interface {
 	Push(ctx context.Context, commit string, inputs []string) (gitrepo.Pushed, error)
 }
 
-// Plan is what to write, and how far to take it.
+// Plan holds the changes to write, and selects whether to commit and push them.
 type Plan struct {
 	Changes []gitrepo.Change
 	Message string
-	Refusal error // the caller's verdict: if set, nothing is written or pushed
+	Refusal error // if set, nothing is written or pushed
 
-	DryRun   bool // only return why a run would be refused
+	DryRun   bool // only check whether a run would be refused
 	NoCommit bool // leave the files in the work tree
-	// Edit says that the changes were made from the work tree's files, so that with NoCommit they lose no uncommitted
-	// work. It needs a *gitrepo.Repo.
+	// Edit means that the changes are based on the work tree's files, so with NoCommit they may overwrite modified files.
+	// It requires a *gitrepo.Repo.
 	Edit    bool
 	Explain bool     // fill in Result.Git; needs an explainer
-	Push    bool     // also without changes, which completes a run that could not push; needs a pusher
+	Push    bool     // push even without changes, to complete an earlier run; needs a pusher
 	Inputs  []string // see Result.Push
 }
 
-// Result is what was done, also when there is an error.
+// Result describes the completed steps. It is valid even after an error.
 type Result struct {
 	Commit string
-	Git    []string        // why the git binary makes the commit
+	Git    []string        // the reasons for committing with the git binary
 	Pushed *gitrepo.Pushed // also set if the commit was rebased before an error
 }
 
-// Apply writes all changes or none, commits exactly them, and pushes. If another run has just committed the same, it
-// still pushes, and returns gitrepo.ErrNothingToCommit; see Failure.
+// Apply writes all changes or none, commits only those files, and pushes. If another run has just committed the same
+// changes, Apply still pushes, and returns gitrepo.ErrNothingToCommit; see Failure.
 func Apply(ctx context.Context, repo Repo, p Plan) (r Result, err error) {
 	err = p.Refusal
 	if p.Explain && !p.NoCommit && len(p.Changes) > 0 {
@@ -75,7 +75,7 @@ func Apply(ctx context.Context, repo Repo, p Plan) (r Result, err error) {
 	return r, err
 }
 
-// Failure returns an error of Apply, or nil if it only says that another run has committed the same changes.
+// Failure returns an error of Apply unchanged, except that it returns nil for gitrepo.ErrNothingToCommit.
 func Failure(err error) error {
 	if errors.Is(err, gitrepo.ErrNothingToCommit) {
 		return nil
@@ -83,8 +83,8 @@ func Failure(err error) error {
 	return err
 }
 
-// Push pushes the commit, or HEAD if there is none. If the remote has moved on, the commit is rebased, unless .apl.yaml
-// or one of inputs has changed there: the plan could then be a different one.
+// Push pushes r.Commit, or HEAD if that is empty. If the remote has new commits, Push rebases. It fails if those
+// commits change .apl.yaml or one of inputs, because the plan could be out of date.
 func (r *Result) Push(ctx context.Context, repo pusher, inputs ...string) error {
 	pushed, err := repo.Push(ctx, r.Commit, append([]string{layout.ConfigFile}, inputs...))
 	if err == nil || pushed.Onto != "" {

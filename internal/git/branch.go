@@ -12,8 +12,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
-// CommitOnBranch has commit write changes in a temporary work tree of HEAD, and only then creates the branch. A branch that
-// exists is never moved: if it already has the changes, its commit is returned.
+// CommitOnBranch calls commit in a temporary work tree of HEAD, and then creates the branch. It never moves an existing
+// branch: it returns that branch's commit if it already has the changes, and an error otherwise.
 func CommitOnBranch(ctx context.Context, repo *gitrepo.Repo, name string, changes []gitrepo.Change, commit func(dir string) (string, error)) (id string, err error) {
 	git := gitcmd.Find(os.Getenv("PATH"), os.Environ(), repo.Root())
 	ctx = context.WithoutCancel(ctx) // an interrupt must not leave half a work tree
@@ -45,14 +45,14 @@ func CommitOnBranch(ctx context.Context, repo *gitrepo.Repo, name string, change
 	return id, errors.Join(err, cleanup)
 }
 
-// copyHooks gives a new work tree the hooks that it lacks. husky keeps them in an ignored folder of the checkout, and
-// git would skip them in silence.
+// copyHooks copies untracked hooks into a new work tree. husky keeps them in an ignored folder of the checkout, and git
+// would silently skip them.
 func copyHooks(ctx context.Context, git gitcmd.Git, dir string) error {
 	hooks, err := git.Line(ctx, "config", "--type=path", "core.hooksPath")
 	if err != nil || !filepath.IsLocal(hooks) {
 		return err
 	}
-	entries, _ := os.ReadDir(filepath.Join(git.Dir, hooks)) // no folder, no hooks
+	entries, _ := os.ReadDir(filepath.Join(git.Dir, hooks)) // the folder is optional
 	if _, err := os.Lstat(filepath.Join(dir, hooks)); err == nil || len(entries) == 0 {
 		return nil
 	}

@@ -1,4 +1,4 @@
-// Package helm names the major version of Helm that a verdict holds for. Package sdk runs it.
+// Package helm identifies the major version of Helm that commands use. Package sdk runs that version.
 package helm
 
 import (
@@ -7,7 +7,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Major is a major version of Helm. Auto, the zero value, acts as V3 until something chooses another.
+// Major is a major version of Helm. Auto, the zero value, acts as V3.
 type Major string
 
 // The choices of --helm.
@@ -15,7 +15,7 @@ const (
 	Auto Major = ""
 	V3   Major = "3"
 	V4   Major = "4"
-	// Both acts as V4, and has validate report where V3 differs.
+	// Both acts as V4, and makes validate report where V3 differs.
 	Both Major = "both"
 )
 
@@ -30,7 +30,7 @@ func ParseMajor(text string) (Major, error) {
 	return Auto, errors.New("use auto, 3 or 4")
 }
 
-// Is4 reports whether Helm 4 decides.
+// Is4 reports whether m acts as Helm 4.
 func (m Major) Is4() bool { return m == V4 || m == Both }
 
 // Version returns the version of the library that is built in.
@@ -41,7 +41,7 @@ func (m Major) Version() string {
 	return "v3.21.4"
 }
 
-// Parse reads a values file as this Helm does.
+// Parse reads a values file as this version of Helm does.
 func (m Major) Parse(name string, text []byte) (*values.Document, error) {
 	if m.Is4() {
 		return values.ParseAll(name, text)

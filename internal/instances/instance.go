@@ -45,7 +45,7 @@ func CheckInstance(i *apps.ApplicationInstance) (p Problems) {
 	return p
 }
 
-// CheckRelease is the part of CheckInstance for spec.release, where there is one.
+// CheckRelease checks spec.release, if it is set. CheckInstance includes it.
 func CheckRelease(i *apps.ApplicationInstance) (p Problems) {
 	if r := i.Spec.Release; r != nil {
 		p.Refuse(r.Namespace != i.Namespace, "spec.release.namespace", "must be the instance's own namespace", "write "+i.Namespace)
@@ -72,7 +72,7 @@ func (p *Problems) checkChart(c *apps.Chart) {
 	p.checkVersion("spec.chart.version", c.Version)
 }
 
-// checkVersion also refuses 1.2, which Helm takes for the range 1.2.x.
+// checkVersion requires an exact version. It also refuses 1.2, which Helm reads as the range 1.2.x.
 func (p *Problems) checkVersion(path, version string) {
 	_, err := semver.StrictNewVersion(strings.TrimPrefix(version, "v"))
 	p.Refuse(err != nil, path, "must be one version, not a range", "write it like 1.2.3")
@@ -95,7 +95,7 @@ func (p *Problems) checkValues(v *apps.Values) {
 	p.Refuse(v.Inline != nil && Inline(v) == nil, "spec.values.inline", "wrong type", "write a map; {} for no values")
 }
 
-// Inline returns the inline values; nil where there are none.
+// Inline returns the inline values, or nil.
 func Inline(v *apps.Values) map[string]any {
 	if v == nil {
 		return nil
@@ -103,15 +103,15 @@ func Inline(v *apps.Values) map[string]any {
 	return Tree(v.Inline)
 }
 
-// Tree returns a JSON object with every digit of its numbers; nil for anything else.
+// Tree decodes a JSON object, and keeps numbers as json.Number. It returns nil for any other JSON value.
 func Tree(raw *runtime.RawExtension) (tree map[string]any) {
 	if raw != nil {
-		_ = jsonnum.Decode(raw.Raw, &tree) // it stays nil
+		_ = jsonnum.Decode(raw.Raw, &tree) // tree stays nil
 	}
 	return tree
 }
 
-// CheckInstanceUpdate refuses the changes that would leave a release behind.
+// CheckInstanceUpdate refuses the changes that would orphan a release.
 func CheckInstanceUpdate(old, updated *apps.ApplicationInstance) (p Problems) {
 	const recreate = "delete the instance, which uninstalls the release, and create it again"
 	switch was := old.Spec.Release; {

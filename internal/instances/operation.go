@@ -20,11 +20,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// DefaultServiceAccount runs Jobs and Workflows that name no other.
+// DefaultServiceAccount runs Jobs and Workflows that do not name a service account.
 const DefaultServiceAccount = "vworkspace-operation-runner"
 
-// Parameters are those of all types. After CheckOperation, only those of the Operation's type are set, and each of two
-// spellings is in the first field.
+// Parameters holds the parameters of all Operation types. CheckOperation sets only those of the Operation's type, and
+// copies aliases into WorkflowTemplate, Retention and SnapshotClassName.
 type Parameters struct {
 	Image                   string            `json:"image"`
 	Command                 []string          `json:"command"`
@@ -73,14 +73,14 @@ func describe(operationType string) (engine string, parameters []string) {
 	return row[0], strings.Fields(row[1])
 }
 
-// Exclusive reports whether an Operation must not run beside another such one on its target.
+// Exclusive reports whether an Operation must wait for other exclusive Operations on its target.
 func Exclusive(o *ops.Operation) bool {
 	return o.Spec.Type == ops.Migration || o.Spec.Type == ops.Upgrade || o.Spec.Type == ops.Restore
 }
 
 const inParameters = "spec.parameters."
 
-// CheckOperation applies the rules for an Operation by itself, and returns its parameters with their defaults.
+// CheckOperation checks an Operation without its target, and returns its parameters with their defaults.
 func CheckOperation(o *ops.Operation) (params Parameters, p Problems) {
 	ref := o.Spec.TargetRef
 	p.Refuse(ref.APIVersion != apps.APIVersion || ref.Kind != apps.Kind || len(validation.IsDNS1123Subdomain(ref.Name)) > 0, "spec.targetRef",
@@ -153,7 +153,7 @@ func (p *Problems) checkParameters(o *ops.Operation, params Parameters) {
 	}
 }
 
-// CheckTarget demands that the target, which is nil where there is none, allows the Operation.
+// CheckTarget checks that the target allows the Operation. target is nil if it does not exist.
 func CheckTarget(o *ops.Operation, target *apps.ApplicationInstance) (p Problems) {
 	const path = "spec.targetRef.name"
 	name, capability := apps.Kind+" "+o.Spec.TargetRef.Name, ops.Group+"/"+strings.ToLower(o.Spec.Type)
@@ -176,7 +176,7 @@ func SameParameters(a, b *ops.Operation) bool {
 	return values.Equal(Tree(a.Spec.Parameters), Tree(b.Spec.Parameters))
 }
 
-// CheckOperationUpdate refuses changes to what has been checked, approved or started.
+// CheckOperationUpdate refuses changes to immutable fields, and to parameters after an approval or the start.
 func CheckOperationUpdate(old, updated *ops.Operation) (p Problems) {
 	const fixed, again = "cannot be changed", "create a new Operation"
 	was, is := old.Spec, updated.Spec

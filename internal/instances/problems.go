@@ -1,5 +1,5 @@
-// Package instances owns the rules for ApplicationInstances and Operations. Admission, the reconcilers and validate all
-// ask it, so they agree. It reads no cluster, and its messages quote no value.
+// Package instances validates ApplicationInstances and Operations. Admission, the reconcilers and validate all use it,
+// so they agree. It reads no cluster, and its messages quote no values.
 package instances
 
 import (
@@ -44,7 +44,7 @@ func (p Problems) Lines(severity finding.Severity) (lines []string) {
 	return lines
 }
 
-// Errors returns the errors as one message; "" for none.
+// Errors returns the first 20 errors as one message, or "".
 func (p Problems) Errors() string {
 	lines := p.Lines(finding.Error)
 	return strings.Join(lines[:min(len(lines), 20)], "\n")
@@ -55,7 +55,7 @@ var (
 	unknownField = regexp.MustCompile(`unknown field "(.*)"`)
 )
 
-// decode reads JSON as the API server does, and returns the paths of unknown fields. prefix leads to data.
+// decode reads JSON as the API server does, and returns the paths of unknown fields. prefix is the path of data.
 func (p *Problems) decode(data []byte, prefix string, into any) (unknown []string) {
 	strict, err := kjson.UnmarshalStrict(data, into, kjson.DisallowUnknownFields)
 	if m := wrongType.FindStringSubmatch(fmt.Sprint(err)); m != nil {
@@ -70,7 +70,7 @@ func (p *Problems) decode(data []byte, prefix string, into any) (unknown []strin
 	return unknown
 }
 
-// Secrets reports the literal secrets in values that stand at path.
+// Secrets reports the literal secrets in tree. path is the prefix for the findings' paths.
 func Secrets(detector *secret.Detector, path string, tree map[string]any) (p Problems) {
 	for _, hit := range detector.Scan(tree) {
 		if hit.Severity != finding.Info {
@@ -86,7 +86,7 @@ type Manifest struct {
 	Operation *ops.Operation
 }
 
-// CheckManifest checks an object by itself, as it would be applied to namespace. It does not search for secrets.
+// CheckManifest checks a single object as if it were applied to namespace. It does not search for secrets.
 func CheckManifest(object map[string]any, namespace string) (m Manifest, p Problems) {
 	var into metav1.Object
 	switch version, kind := object["apiVersion"], object["kind"]; {

@@ -2,8 +2,8 @@ package kube
 
 import "slices"
 
-// FromCluster reports whether an API server has had an object. People strip the uid from a dump and leave the rest, so any
-// trace of the server or a controller counts.
+// FromCluster reports whether an object was read from a cluster. People often strip only the uid from a dump, so any
+// field that the server or a controller writes counts.
 func FromCluster(metadata map[string]any) bool {
 	managers, _ := metadata["managedFields"].([]any)
 	return len(managers) > 0 || has(metadata, "uid", "resourceVersion", "creationTimestamp", "generation") ||
@@ -13,7 +13,7 @@ func FromCluster(metadata map[string]any) bool {
 			"autoscaling.alpha.kubernetes.io/conditions", "autoscaling.alpha.kubernetes.io/current-metrics")
 }
 
-// InjectsCA reports whether an object asks a controller to fill in its caBundle, and to renew it.
+// InjectsCA reports whether an object has an annotation that makes a controller fill in and renew its caBundle.
 func InjectsCA(metadata map[string]any) bool {
 	return has(metadata["annotations"], "cert-manager.io/inject-ca-from", "cert-manager.io/inject-ca-from-secret",
 		"cert-manager.io/inject-apiserver-ca", "service.beta.openshift.io/inject-cabundle")

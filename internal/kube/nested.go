@@ -1,8 +1,8 @@
 // Package kube reads decoded Kubernetes objects: nested fields, metadata and quantities. It needs no cluster.
 package kube
 
-// Nested returns the value that keys lead to, not a copy. It returns the zero value if the field is missing or has
-// another type.
+// Nested returns the value at keys without copying it. It returns the zero value if the field is missing or has another
+// type.
 func Nested[T any](tree any, keys ...string) T {
 	for _, key := range keys {
 		parent, _ := tree.(map[string]any)

@@ -12,8 +12,8 @@ var (
 	quantityKey  = regexp.MustCompile(`(?i)\b(limits|requests|hard)[.\[]|(cpu|memory|storage|size|available|surge)$`)
 )
 
-// BothQuantities reports whether both values are quantities or percentages, which may be numbers or strings. One must have
-// a unit or the key must say so, or else the tag 1.10 would pass for "1.9".
+// BothQuantities reports whether both values are quantities or percentages, as numbers or strings. One value must have
+// a unit, or the key must suggest a quantity. Otherwise image tags such as 1.10 and "1.9" would match.
 func BothQuantities(path values.Path, a, b any) bool {
 	x, y := quantityForm.FindStringSubmatch(fmt.Sprint(a)), quantityForm.FindStringSubmatch(fmt.Sprint(b))
 	return x != nil && y != nil && (x[1]+y[1] != "" || quantityKey.MatchString(path.String()))

@@ -11,8 +11,8 @@ import (
 // ClusterFile is the platform's file of cluster settings.
 const ClusterFile = "env/settings/cluster.yaml"
 
-// FlagConflict describes where the cluster file contradicts the value that apps.yaml has for a flag, or returns "". The
-// flag's path begins with the app's name. cluster is nil when the repo has no such file.
+// FlagConflict returns the value and position of a flag in the cluster file if it contradicts value, which comes from
+// apps.yaml. Otherwise it returns "". flag begins with the app's name, and cluster may be nil.
 func FlagConflict(cluster *values.Document, flag values.Path, value any) string {
 	if cluster == nil || value == nil {
 		return ""
@@ -25,7 +25,7 @@ func FlagConflict(cluster *values.Document, flag values.Path, value any) string 
 	return ""
 }
 
-// FlagPath returns where the cluster file has a flag.
+// FlagPath returns the path of a flag in the cluster file.
 func FlagPath(flag values.Path) values.Path {
 	return append(values.Path{}.Key("spec").Key("apps"), flag...)
 }

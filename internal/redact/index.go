@@ -6,11 +6,11 @@ import (
 	"strings"
 )
 
-// Index finds known secrets in values, in a time that hardly depends on how many there are. It is sorted, and no secret
-// starts with another, so only one of them can stand at a place in a text.
+// Index finds known secrets in values by binary search. It is sorted and no secret is a prefix of another, so at most
+// one secret matches at each offset of a text.
 type Index []string
 
-// NewIndex indexes secrets. It leaves the list as it is.
+// NewIndex indexes secrets. It does not modify the list.
 func NewIndex(secrets []string) (index Index) {
 	for _, secret := range slices.Sorted(slices.Values(secrets)) {
 		if len(index) == 0 || !strings.HasPrefix(secret, index[len(index)-1]) {
@@ -43,6 +43,6 @@ func (x Index) In(v any) bool {
 		}
 		return false
 	}
-	text, _ := json.Marshal(v) // empty for what is not JSON
+	text, _ := json.Marshal(v) // empty if v cannot be encoded
 	return x.In(string(text))
 }

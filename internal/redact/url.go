@@ -38,7 +38,7 @@ func URL(address string) string {
 // minKnown is the length below which masking every occurrence of a secret would only garble the text.
 const minKnown = 4
 
-// Text masks, in a message, the credentials of all URLs and Authorization headers, and each of the known secrets.
+// Text masks the credentials of all URLs and Authorization headers in a message, and each of the known secrets.
 func Text(text string, known ...string) string {
 	// Few runs show such a message, so the expressions are not compiled at start-up.
 	if strings.Contains(text, "://") {
@@ -58,8 +58,8 @@ func Text(text string, known ...string) string {
 	return text
 }
 
-// GitCredentials returns the secrets in one entry of git's configuration, as `git config --list` prints it, in each
-// form in which git, a hook or a server may repeat them. They are meant for Text.
+// GitCredentials returns the secrets in one entry of `git config --list`, in every form in which git, a hook or a
+// server may print them. Pass them to Text.
 func GitCredentials(key, value string) []string {
 	switch {
 	case strings.HasPrefix(key, "http.") && strings.HasSuffix(key, ".extraheader"):
@@ -88,8 +88,8 @@ func urlCredentials(address string) []string {
 	return list
 }
 
-// userInfo returns the password before the last "@", and the user if it is long enough to be a token: as written,
-// unescaped, and as a Basic header holds them.
+// userInfo returns the password before the last "@", and the user if it is long enough to be a token. It returns them
+// as written, unescaped, and encoded for a Basic header.
 func userInfo(text string) []string {
 	const minToken = 16
 	at := strings.LastIndexByte(text, '@')

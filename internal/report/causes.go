@@ -9,13 +9,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// A rule that hits more apps than this, or has more different messages, is shown as one cause.
+// A rule with more apps or distinct messages than these limits is shown as one cause.
 const (
 	maxSeparateApps     = 3
 	maxSeparateMessages = 10
 )
 
-// cause is one entry for findings that say the same.
+// cause is one entry of a report, which combines similar findings.
 type cause struct {
 	Severity string
 	Rule     string
@@ -26,7 +26,7 @@ type cause struct {
 	Fixes    []string
 }
 
-// place is where a cause occurs, and what is particular to it there.
+// place is one occurrence of a cause. What holds the path or message, if those differ between occurrences.
 type place struct {
 	Where, What string
 	finding     finding.Finding
@@ -38,7 +38,7 @@ func bySeverity(a, b finding.Finding) int {
 	return cmp.Compare(slices.Index(order, a.Severity), slices.Index(order, b.Severity))
 }
 
-// causes groups findings, worst first. most bounds the apps and the places that each cause lists.
+// causes groups findings, worst first. most limits the apps and the places that each cause lists.
 func causes(findings []finding.Finding, most int) (out []cause) {
 	findings = slices.SortedStableFunc(slices.Values(findings), bySeverity)
 	for _, ofRule := range GroupBy(findings, func(f finding.Finding) string { return string(f.Severity) + f.Rule }) {

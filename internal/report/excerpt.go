@@ -8,19 +8,19 @@ import (
 )
 
 const (
-	// maxExcerpt is how many columns of a line are shown: it fits a terminal with what stands before it.
+	// maxExcerpt limits the columns of a source line that are shown.
 	maxExcerpt = 100
-	// tabColumns is what a tab counts for where a line is cut; a terminal shows up to eight.
+	// tabColumns is the assumed width of a tab when a line is cut. A terminal shows up to eight columns.
 	tabColumns = 4
 )
 
-// glyph is a character of a line as it is shown, and how many columns of a terminal it takes.
+// glyph is the displayed form of a character, and its width in terminal columns.
 type glyph struct {
 	text  string
 	width int
 }
 
-// excerpt prints a line of a file behind its number, and a caret below the column that the finding names.
+// excerpt prints a source line with its number, and a caret below the finding's column.
 func (t *Text) excerpt(f finding.Finding, line string) {
 	glyphs := glyphsOf(line)
 	at := min(max(f.Column-1, 0), len(glyphs))
@@ -39,7 +39,7 @@ func (t *Text) excerpt(f finding.Finding, line string) {
 		switch {
 		case from+i >= at:
 		case g.text == "\t":
-			pad.WriteString("\t") // whatever a tab is on this terminal, it is the same in both lines
+			pad.WriteString("\t") // keeps the caret aligned at any tab width
 		default:
 			pad.WriteString(strings.Repeat(" ", g.width))
 		}
@@ -54,7 +54,7 @@ func (t *Text) excerpt(f finding.Finding, line string) {
 	}
 }
 
-// glyphsOf returns the characters of a line, one for each that a column counts. What a terminal would obey is spelled out.
+// glyphsOf returns one glyph for each rune of a line. It escapes control characters.
 func glyphsOf(line string) []glyph {
 	var list []glyph
 	for _, r := range strings.TrimRight(line, "\r\n") {
@@ -70,7 +70,7 @@ func glyphsOf(line string) []glyph {
 	return list
 }
 
-// window returns the glyphs around at that fit into room columns, with more after it than before.
+// window returns the range of glyphs around at that fits room columns. About two thirds of it follow at.
 func window(glyphs []glyph, at, room int) (from, to int) {
 	from, to = at, at
 	take := func(until int) {
@@ -86,7 +86,7 @@ func window(glyphs []glyph, at, room int) (from, to int) {
 	}
 	take(0)
 	for from > 0 && from < at && glyphs[from].width == 0 {
-		from++ // it combines with a character that is not shown
+		from++ // skip a combining mark whose base character is not shown
 	}
 	return from, to
 }

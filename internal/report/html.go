@@ -17,9 +17,9 @@ var page string
 //go:embed page.js
 var script string
 
-// HTML returns the report as one file. Its content security policy lets it load nothing, and run only its own script.
+// HTML returns the report as one file. Its content security policy blocks all loads, and allows only its own script.
 func HTML(r *Report) (string, error) {
-	source := strings.ReplaceAll(script, "\r", "") // a checkout can add them, and browsers hash the text without
+	source := strings.ReplaceAll(script, "\r", "") // browsers hash the script without the CRs that a checkout can add
 	digest := sha256.Sum256([]byte(source))
 	t, err := template.New("page").Funcs(template.FuncMap{
 		"text":   finding.Visible,

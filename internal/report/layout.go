@@ -9,14 +9,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
-// measure does not depend on the locale, as the functions of runewidth do.
+// measure returns a width calculator that ignores the locale, unlike runewidth's package functions.
 func measure() *runewidth.Condition { return &runewidth.Condition{StrictEmojiNeutral: true} }
 
 func width(text string) int { return measure().StringWidth(text) }
 
 func spaces(n int) string { return strings.Repeat(" ", max(n, 0)) }
 
-// cut shortens text to room columns: after a word or, within the first word, after one of its parts.
+// cut shortens text to room columns. It cuts after a word if it can, or else after a ".", "/" or "-".
 func cut(text string, room int) string {
 	if width(text) <= room {
 		return text
@@ -36,7 +36,7 @@ var word = regexp.MustCompile(`(?:\S*=)?'(?:'\\''|[^'])*'\S*|"[^"]{1,60}"\S*|\S+
 // Wrap breaks prose between words into lines of at most room columns. A longer word gets a line of its own.
 func Wrap(text string, room int) []string { return wrap(text, room, false) }
 
-// wrap with commands ends a line that breaks a command with a backslash, so that it can still be pasted.
+// wrap is like Wrap. If commands is set, it adds a backslash where it breaks a command, so that it can be pasted.
 func wrap(text string, room int, commands bool) (lines []string) {
 	if text = oneLine(text); text != "" && (room <= 0 || width(text) <= room) {
 		return []string{text}

@@ -11,15 +11,15 @@ import (
 )
 
 const (
-	// maxComment is how many UTF-16 units GitHub accepts in a comment, less room to close it.
+	// maxComment is GitHub's limit for a comment in UTF-16 units, minus room for the closing lines.
 	maxComment = 65536 - 200
-	// Bounds of a text and a name, in characters, and of the places of a cause.
+	// Limits for the characters of a text and of a code span, and for the places of a cause.
 	maxProse  = 1500
 	maxCode   = 300
 	maxPlaces = 50
 )
 
-// markdown is a comment that stops growing when it is full.
+// markdown builds a GitHub comment of limited size.
 type markdown struct {
 	out     strings.Builder
 	room    int
@@ -44,7 +44,7 @@ func Markdown(r *Report) string {
 	return m.out.String() + steps
 }
 
-// write adds text if it fits, and all before it did.
+// write adds text if it fits. Once a text is omitted, all later ones are too.
 func (m *markdown) write(text string) bool {
 	if m.room -= len(utf16.Encode([]rune(text))); m.room < 0 {
 		m.omitted++
@@ -90,7 +90,7 @@ func (m *markdown) table(g Group) {
 	}
 	for i, cells := range g.Rows {
 		if i == 0 {
-			header := make([]string, max(len(g.Header), len(cells))) // Markdown has no table without one
+			header := make([]string, max(len(g.Header), len(cells))) // Markdown tables need a header
 			copy(header, g.Header)
 			m.write("\n" + row(header) + strings.Repeat("|---", len(header)) + "|\n")
 		}
@@ -115,7 +115,7 @@ func (m *markdown) cause(r *Report, c cause) {
 	}
 }
 
-// code returns text as a code span, in which GitHub sees no markup, link or mention.
+// code returns text as a code span, in which GitHub renders no markup, links or mentions.
 func code(text string) string {
 	if text = phrase.Cut(oneLine(text), maxCode); text == "" {
 		return ""
@@ -125,19 +125,19 @@ func code(text string) string {
 		fence += "`"
 	}
 	if strings.Trim(text, "` ") != text {
-		text = " " + text + " " // or a backtick would belong to the fence
+		text = " " + text + " " // separates backticks from the fence
 	}
 	return fence + text + fence
 }
 
-// markup matches what ends in a character to escape: inline markup, the start of a link, and a list marker.
+// markup matches inline markup, the start of a link, and list markers. The last character of a match needs escaping.
 var markup = regexp.MustCompile("(?i)[\\\\`*_\\[\\]>|~$!]|:/|www\\.|^[-+]|^[0-9]+[.)]")
 
-// prose escapes text so that GitHub shows it as it is.
+// prose escapes text so that GitHub shows it literally.
 func prose(text string) string {
 	text = markup.ReplaceAllStringFunc(strings.TrimSpace(phrase.Cut(oneLine(text), maxProse)), func(match string) string {
 		return match[:len(match)-1] + `\` + match[len(match)-1:]
 	})
-	// A mention is made from the rendered text, so only an invisible character stops it.
+	// GitHub finds mentions in the rendered text, so only an invisible character prevents them.
 	return strings.NewReplacer("&", "&amp;", "<", "&lt;", "@", "@\u200b", "#", "#\u200b").Replace(text)
 }

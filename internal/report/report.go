@@ -1,5 +1,6 @@
-// Package report owns the shape of what a command shows to people, and renders it as text, Markdown or HTML. It knows
-// no command. Every string of a report is plain text that the renderers escape; masking secrets is up to the caller.
+// Package report defines the structure of human-readable output, and renders it as text, Markdown or HTML. It is
+// independent of any command. Every string of a report is plain text that the renderers escape. The caller must mask
+// secrets.
 package report
 
 import (
@@ -15,7 +16,7 @@ import (
 // Report is a verdict, the groups that explain it, and the next steps.
 type Report struct {
 	Verdict string
-	Failed  bool   // the verdict is bad news
+	Failed  bool   // marks the verdict as a failure
 	Outcome string // what was written, and where
 	Groups  []Group
 	Next    []string
@@ -28,23 +29,23 @@ type Report struct {
 // Group is a section of a report. Its parts are shown in the order of the fields.
 type Group struct {
 	Title    string
-	Badge    string // one word of state beside the title of a folded group
+	Badge    string // a one-word state, shown after the title of a folded group
 	Lines    []string
 	Diff     []string // lines that keep their spacing, and are never cut
 	Header   []string
-	Rows     [][]string     // on a terminal, a cell that is too wide breaks at its first "\n"; elsewhere that is a space
+	Rows     [][]string     // a cell that is too wide for the terminal breaks at its first "\n"
 	Columns  map[int]Column // by index; at most one is a Key or a File
 	Findings []finding.Finding
 	Groups   []Group
 
 	Folded bool // Markdown and HTML show only the title until it is clicked
-	Brief  bool // notes, and on a terminal warnings, show their fix only if it has a command
+	Brief  bool // show only fixes with a command for notes and, on a terminal, warnings
 }
 
-// Add appends the groups that have something to show.
+// Add appends the groups that are not empty.
 func (r *Report) Add(groups ...Group) { r.Groups = append(r.Groups, NonEmpty(groups...)...) }
 
-// NonEmpty returns the groups that have something to show.
+// NonEmpty returns the groups that have content other than a title and a header.
 func NonEmpty(groups ...Group) []Group {
 	return slices.DeleteFunc(slices.Clone(groups), func(g Group) bool {
 		return len(g.Lines)+len(g.Diff)+len(g.Rows)+len(g.Findings)+len(g.Groups) == 0
@@ -71,7 +72,7 @@ func (g *Group) Line(format string, args ...any) {
 // Step is one of the last lines of a report.
 type Step struct{ Label, Text string }
 
-// Steps returns the next steps, the way back, and the command that explains the first error or warning.
+// Steps returns the next steps, the undo steps, and the command that explains the first error or warning.
 func (r *Report) Steps() (steps []Step) {
 	for _, text := range r.Next {
 		steps = append(steps, Step{"Next", text})
@@ -102,7 +103,7 @@ func GroupBy[T any](list []T, key func(T) string) (groups [][]T) {
 	return groups
 }
 
-// Distinct returns the different values of a field, without the empty one.
+// Distinct returns the distinct non-empty values of a field.
 func Distinct[T any](list []T, field func(T) string) (values []string) {
 	for _, same := range GroupBy(list, field) {
 		if value := field(same[0]); value != "" {
@@ -112,7 +113,7 @@ func Distinct[T any](list []T, field func(T) string) (values []string) {
 	return values
 }
 
-// tone returns the colour class of a word of state, such as an action or a severity.
+// tone returns the colour class of a state, such as an action or a severity.
 func tone(word string) string {
 	switch word {
 	case "error", "blocked", "refused", "conflict", "differs":
@@ -125,7 +126,7 @@ func tone(word string) string {
 	return ""
 }
 
-// oneLine folds line breaks, and spells out the control characters that a terminal would obey.
+// oneLine replaces line breaks and tabs with spaces, and escapes other control characters.
 func oneLine(text string) string {
 	return strings.ReplaceAll(strings.ReplaceAll(finding.Visible(text), "\n", " "), "\t", " ")
 }

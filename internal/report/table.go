@@ -23,7 +23,7 @@ const (
 	minProse  = 20 // the narrowest that a Prose cell is cut to
 	// Columns get narrower than these only as a last resort.
 	minName, minValue = 16, 12
-	// maxPadded is the longest cell that an uncut table makes room for, so that one cell cannot widen every row.
+	// maxPadded limits the padding when the output is not a terminal, so that one cell cannot widen every row.
 	maxPadded = 64
 )
 
@@ -35,7 +35,6 @@ var (
 	pasted = regexp.MustCompile(`kubectl |[ (]--\w`)
 )
 
-// grid is the layout of a table.
 type grid struct {
 	kinds          map[int]Column
 	wider          map[[2]int]int // by column and width: how many cells are wider

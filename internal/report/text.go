@@ -21,7 +21,7 @@ type Text struct {
 	Wide  bool // list every app and place of a cause
 
 	out  strings.Builder
-	grid grid // of the last table
+	grid grid // the layout of the last table
 }
 
 // Render returns the report as text.
@@ -117,7 +117,7 @@ func (t *Text) findings(r *Report, g Group) {
 		}
 		brief := !t.Wide && (c.Severity == "note" || c.Severity == "warning" && g.Brief && t.Width > 0)
 		if apps != "" && (brief || c.Apps == "") {
-			t.gap() // or the entry would seem to belong to the app above
+			t.gap() // otherwise the entry would seem to belong to the app above
 		}
 		if brief {
 			t.brief(c)
@@ -170,7 +170,7 @@ func (t *Text) headline(c cause, message string) {
 	if t.Width > 0 && width(lines[len(lines)-1])+width(rule) >= t.Width {
 		lines = append(lines, "")
 	}
-	const rightmost = 120 // on a wider terminal the rule would stand too far from its message
+	const rightmost = 120 // keeps the rule near its message on wide terminals
 	last := &lines[len(lines)-1]
 	*last += strings.Repeat(" ", max(min(t.Width, rightmost)-width(*last)-width(rule), 1)) + t.paint("faint", rule)
 	lines[0] = strings.Replace(lines[0], c.Severity, t.paint(tone(c.Severity), c.Severity), 1)
@@ -236,7 +236,7 @@ func (t *Text) indented(n int, line string) string {
 	return spaces(n) + line
 }
 
-// line prints a line that GitHub's runner does not take for a workflow command: a checked file could hold one.
+// line prints a line, and escapes GitHub Actions workflow commands, which a checked file could contain.
 func (t *Text) line(text string) {
 	if strings.HasPrefix(strings.TrimSpace(text), "::") {
 		text = strings.Replace(text, "::", "./::", 1)

@@ -138,7 +138,7 @@ func DiffNotes(out io.Writer, style Style, result *compare.Report) error {
 	return text(out, Wide, style, &report.Report{Groups: view.Diff(result, report.Group{}).Groups})
 }
 
-// Name is an app's identity, or its Application in brackets where it has none.
+// Name returns an app's identity, or its Application's name in parentheses if it has no identity.
 //
 // Deprecated: use the fields App and Application.
 func Name(a migrate.App) string { return view.Name(a) }

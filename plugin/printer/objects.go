@@ -14,7 +14,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Bootstrap prints a report, or the objects as kubectl apply takes them. A refused plan has no objects to print.
+// Bootstrap prints a bootstrap plan: as a report for Table and Wide, as object names for Names, and otherwise as
+// manifests for kubectl apply. For a refused plan it prints only the report formats.
 func Bootstrap(out io.Writer, format Format, style Style, plan *bootstrap.Plan) error {
 	switch {
 	case format == Table || format == Wide:
@@ -39,7 +40,7 @@ func Bootstrap(out io.Writer, format Format, style Style, plan *bootstrap.Plan) 
 	return write(out, b.String())
 }
 
-// Objects prints an export as kubectl apply takes it: YAML documents, or one List as JSON.
+// Objects prints an export for kubectl apply: as YAML documents, or as one List in JSON.
 func Objects(out io.Writer, format Format, plan *export.Plan) error {
 	if format == JSON {
 		return list(out, JSON, plan.Trees())
@@ -51,7 +52,7 @@ func Objects(out io.Writer, format Format, plan *export.Plan) error {
 	return write(out, b.String())
 }
 
-// SchemaObjects prints the ConfigMaps as one List, which kubectl apply --server-side takes.
+// SchemaObjects prints the ConfigMaps as one List, for kubectl apply --server-side.
 func SchemaObjects(out io.Writer, format Format, objects []*corev1.ConfigMap) error {
 	return list(out, format, objects)
 }

@@ -1,4 +1,5 @@
-// Package printer prints results in the formats that programs read. Reports for people are built in internal/report/view.
+// Package printer prints the results of commands as JSON, YAML and the other formats of -o. It does not fit text to a
+// terminal's width.
 package printer
 
 import (
@@ -10,7 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Format is how a result is printed.
+// Format is an output format.
 type Format string
 
 // The formats of -o.
@@ -20,7 +21,7 @@ const (
 	Wide Format = "wide"
 	JSON Format = "json"
 	YAML Format = "yaml"
-	// Names prints an object a line, as kubectl's -o name does.
+	// Names prints one object per line, as kubectl's -o name does.
 	Names    Format = "name"
 	Text     Format = "text"
 	SARIF    Format = "sarif"
@@ -46,7 +47,7 @@ func ValidateFormats() []string {
 	return []string{"text", "json", "sarif", "junit", "github", "markdown"}
 }
 
-// escaped writes the control characters that JSON leaves as they are, DEL and C1, as numbers: a terminal would obey them.
+// escaped escapes DEL and the C1 control characters. JSON allows them, but a terminal would interpret them.
 func escaped(text []byte) []byte {
 	if !bytes.ContainsFunc(text, isLateControl) {
 		return text

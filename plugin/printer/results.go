@@ -11,13 +11,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/status"
 )
 
-// Style is how text looks. The zero Style is plain text.
+// Style selects the appearance of text. The zero Style is plain text.
 type Style struct {
-	// Color marks what needs a look. It is for terminals.
+	// Color enables ANSI colours, for terminals.
 	Color bool
 }
 
-// show prints a result as the report that build makes of it, or as data.
+// show prints a result as data, or as the report that build returns, depending on format.
 func show[T any](out io.Writer, format Format, style Style, result T, build func(view.View, T) *report.Report) error {
 	switch format {
 	case Markdown:
@@ -32,10 +32,10 @@ func text(out io.Writer, format Format, style Style, r *report.Report) error {
 	return write(out, (&report.Text{Color: style.Color, Wide: format == Wide}).Render(r))
 }
 
-// Excerpt returns the line that a finding is about, with secrets masked; not ok where there is none to show.
+// Excerpt returns the source line of a finding, with secrets masked. ok is false if no line is available.
 type Excerpt func(f finding.Finding) (line string, ok bool)
 
-// Validate prints what a run of checks found. excerpt may be nil.
+// Validate prints the findings of a validation run. excerpt may be nil.
 func Validate(out io.Writer, format Format, style Style, run *finding.Report, excerpt Excerpt) error {
 	switch format {
 	case SARIF:
@@ -75,7 +75,7 @@ func (s *Status) All(result *status.Report) error {
 	return show(s.out, s.format, Style{Color: s.table.Color}, result, view.View.Status)
 }
 
-// Changed prints the apps of a report as further rows or as a further document, and nothing for none.
+// Changed prints a report as further table rows or as a further document. It prints nothing if there are no apps.
 func (s *Status) Changed(result *status.Report) error {
 	switch {
 	case len(result.Apps) == 0:

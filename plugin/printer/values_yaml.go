@@ -11,7 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// annotated prints leaves as the YAML that they are, each with its origin at the end of its line.
+// annotated prints the values as YAML, with each origin in a trailing comment.
 func annotated(out io.Writer, report *origin.Report) error {
 	tree := map[string]any{}
 	for _, l := range report.Values {
@@ -36,14 +36,14 @@ func annotated(out io.Writer, report *origin.Report) error {
 	}
 	commented := strings.Join(lines, "\n") + "\n"
 	if again, err := values.Parse("values", []byte(commented)); err != nil || !values.Equal(again.Values, doc.Values) {
-		commented = string(text) // a text that comments would change
+		commented = string(text) // the comments would change a value
 	}
 	return write(out, commented)
 }
 
 func comment(l origin.Leaf) string { return finding.OneLine(view.View{Wide: true}.Origin(l.Origin)) }
 
-// keysOf returns the path of a leaf up to the list that it is an item of.
+// keysOf returns the path of a leaf up to its first list index.
 func keysOf(l origin.Leaf) values.Path {
 	for i, step := range l.Shown {
 		if step.IsIndex {
@@ -53,7 +53,7 @@ func keysOf(l origin.Leaf) values.Path {
 	return l.Shown
 }
 
-// put puts a leaf into a tree; an item of a list is a list of its own.
+// put adds a leaf to a tree. A list item becomes a list of one item.
 func put(tree map[string]any, l origin.Leaf) {
 	at, v := keysOf(l), l.Value
 	if len(at) < len(l.Shown) {

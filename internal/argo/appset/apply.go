@@ -26,7 +26,7 @@ type Step struct {
 	proof func(context.Context) (waitingFor string, err error)
 }
 
-// Check has the API server try every step, so that the old set is not deleted when the new one would be refused.
+// Check runs every step as a server dry run, so that the old set is not deleted if the new one would be refused.
 func (p *Plan) Check(ctx context.Context) error {
 	for _, s := range p.Steps {
 		if err := s.write.Do(ctx, true); err != nil {
@@ -36,7 +36,7 @@ func (p *Plan) Check(ctx context.Context) error {
 	return nil
 }
 
-// Apply does each step, and waits up to timeout for its proof. begin is told of a step before it is written.
+// Apply writes each step and waits up to timeout for it to take effect. It calls begin before each write.
 func (p *Plan) Apply(ctx context.Context, timeout time.Duration, begin func(text string)) error {
 	written := 0
 	next := func(ctx context.Context) (*step, error) {
@@ -85,7 +85,7 @@ func (p *Plan) orphan(ctx context.Context, options cluster.WriteOptions) error {
 	return nil
 }
 
-// orphaned waits for the garbage collector, which lets the set go only after it has released the Applications.
+// orphaned checks that the old set is gone. The garbage collector releases its Applications before deleting it.
 func (p *Plan) orphaned(ctx context.Context) (string, error) {
 	if _, err := p.in.Client.Live(ctx, p.old); !errors.Is(err, cluster.ErrNotFound) {
 		return "ApplicationSet " + p.Old + " is still there", err
@@ -93,11 +93,11 @@ func (p *Plan) orphaned(ctx context.Context) (string, error) {
 	return "", nil
 }
 
-// reconcile applies the new set, and asks for a refresh: after "already owned" its controller backs off for minutes.
+// reconcile applies the new set and requests a refresh: after "already owned", its controller backs off for minutes.
 func (p *Plan) reconcile(ctx context.Context, options cluster.WriteOptions) error {
 	const refresh = "argocd.argoproj.io/application-set-refresh"
 	set := p.in.Manifest
-	if set == nil { // under a manager of its own, so that this takes away no field of an earlier apply
+	if set == nil { // a separate field manager keeps the fields of an earlier apply
 		options.Manager += "-refresh"
 		metadata := object{"name": p.New, "namespace": p.in.Namespace, "uid": kube.NestedString(p.new, "metadata", "uid")}
 		set = object{"apiVersion": apiVersion, "kind": kind, "metadata": metadata}

@@ -16,13 +16,13 @@ import (
 
 // The results of a comparison.
 const (
-	SameSources = "same-sources" // nothing was rendered: Argo CD gets the same input
+	SameSources = "same-sources" // not rendered, because Argo CD gets the same input
 	Equal       = "equal"
 	Differs     = "differs"
 	Unproven    = "unproven"
 )
 
-// Compared is what the new set does to the objects of one Application.
+// Compared describes how the new set changes the objects of one Application.
 type Compared struct {
 	Application string             `json:"application"`
 	Result      string             `json:"result"`
@@ -35,8 +35,8 @@ func (p *Plan) MayChangeObjects() bool {
 	return slices.ContainsFunc(p.Compared, func(c Compared) bool { return c.Result == Differs || c.Result == Unproven })
 }
 
-// compare renders an Application as it is and as the new set generates it. The live one stands for the old set, which
-// may have any generator, and is gone in a run that resumes.
+// compare renders the live Application and the one that the new set generates. The old set is not evaluated: it may use
+// any generator, and it no longer exists when a run resumes.
 func (p *Plan) compare(ctx context.Context, now, next *argocd.Application) Compared {
 	before, errBefore := split(now)
 	after, errAfter := split(next)
@@ -62,7 +62,7 @@ func (p *Plan) compare(ctx context.Context, now, next *argocd.Application) Compa
 	return out
 }
 
-// prove compares all objects of both sides together, since one can move from one source to another.
+// prove compares the objects of all sources together, because an object can move between sources.
 func (p *Plan) prove(ctx context.Context, before, after []part) (proof.Result, error) {
 	c := proof.Comparison{Detector: p.in.Detector}
 	side := func(set string, parts, others []part) (proof.Side, error) {
@@ -71,7 +71,7 @@ func (p *Plan) prove(ctx context.Context, before, after []part) (proof.Result, e
 			loaded, err := p.load(ctx, s)
 			if err == nil {
 				charts, c.Layers = append(charts, loaded), append(c.Layers, loaded.Values)
-			} else if !slices.ContainsFunc(others, func(other part) bool { return other.key == s.key }) { // else it cannot differ
+			} else if !slices.ContainsFunc(others, func(other part) bool { return other.key == s.key }) { // shared parts cannot differ
 				return loaded, fmt.Errorf("%s of %s: %w", s.At, set, err)
 			}
 		}
@@ -90,7 +90,8 @@ func (p *Plan) prove(ctx context.Context, before, after []part) (proof.Result, e
 	return c.Run(ctx)
 }
 
-// checkValueFiles refuses to lose a value file even where the objects are equal: the next release may be written to it.
+// checkValueFiles reports value files that only the old set reads, even if the objects are equal today: the next
+// release may be written to such a file.
 func (p *Plan) checkValueFiles(ctx context.Context, application string, before, after []part) {
 	kept := valueFiles(after)
 	for _, file := range valueFiles(before) {

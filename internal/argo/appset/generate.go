@@ -23,8 +23,9 @@ import (
 
 type object = map[string]any
 
-// generate returns the Applications of a set, by name. The controller cannot be asked: while another set owns them, it
-// names only the first. So this covers the generators of config/charts, list and git files, and refuses the others.
+// generate returns the Applications of a set, by name. The ApplicationSet controller cannot provide this list: while
+// another set owns the Applications, it reports only the first. Only the generators that config/charts uses are
+// supported: list and git files.
 func generate(ctx context.Context, set object, repos *chart.Store) (map[string]*argocd.Application, error) {
 	apps := map[string]*argocd.Application{}
 	for i, item := range kube.Nested[[]any](set, "spec", "generators") {
@@ -85,7 +86,7 @@ func parameters(ctx context.Context, generator object, repos *chart.Store) (list
 	return list, nil
 }
 
-// application renders each string of the template, and lays templatePatch over the result.
+// application renders each string of the template, and merges templatePatch into the result.
 func application(spec, params object) (*argocd.Application, error) {
 	var failed error
 	var render func(any) any

@@ -1,6 +1,5 @@
 // Package appset moves Applications from one ApplicationSet to another without deleting any. Only one order is safe:
-// delete the old set with --cascade=orphan, then have the new one reconcile. It stores no progress; each run reads it
-// from the cluster.
+// delete the old set with --cascade=orphan, then reconcile the new one. Each run reads its progress from the cluster.
 package appset
 
 import (
@@ -42,9 +41,9 @@ type Input struct {
 	Client    *cluster.Client
 	Namespace string
 	Old, New  string
-	Manifest  map[string]any // of the new set, to be applied; nil if it is live
+	Manifest  map[string]any // the new set, to be applied; nil if it is already live
 
-	AcceptUnreadValues bool // a value file that only the old set reads is a warning
+	AcceptUnreadValues bool // only warn about value files that the new set does not read
 }
 
 // Plan is the result of chart adopt.
@@ -53,14 +52,14 @@ type Plan struct {
 	Kind         string            `json:"kind"`
 	Old          string            `json:"old"`
 	New          string            `json:"new"`
-	Applications []string          `json:"applications"` // that change their owner
+	Applications []string          `json:"applications"` // those that change owner
 	Compared     []Compared        `json:"compared,omitempty"`
 	Steps        []Step            `json:"steps"`
 	Findings     []finding.Finding `json:"findings"`
 
 	in       Input
 	old, new object
-	uids     map[string]string // of Applications
+	uids     map[string]string // by Application name
 }
 
 // New reads the cluster, and checks that the new set can take over.
@@ -112,7 +111,7 @@ func New(ctx context.Context, in Input) (*Plan, error) {
 	return p, ctx.Err()
 }
 
-// readSets finds both sets, and returns the names of all. The old one is gone in a run that resumes.
+// readSets finds both sets, and returns the names of all sets. The old set may be gone when a run resumes.
 func (p *Plan) readSets(ctx context.Context) (names []string, err error) {
 	if p.new = p.in.Manifest; p.new != nil {
 		manifest := &unstructured.Unstructured{Object: p.new}
@@ -152,14 +151,14 @@ func (p *Plan) add(rule string, severity finding.Severity, app, message, next st
 	p.Findings = append(p.Findings, finding.Finding{Rule: rule, Severity: severity, App: app, Message: message, Next: next})
 }
 
-// checkChanges refuses a change that would create the workloads again, and warns of any other.
+// checkChanges refuses a change that would recreate the workloads, and warns about any other change.
 func (p *Plan) checkChanges(live, next *argocd.Application) {
 	target := func(a *argocd.Application) string {
 		where, release := "", a.Name()
 		if a.Remote() {
 			where = " of " + kube.NestedString(a.Object(), "spec", "destination", "server") + kube.NestedString(a.Object(), "spec", "destination", "name")
 		}
-		sources, _, _ := a.Sources() // none, where they cannot be read
+		sources, _, _ := a.Sources() // empty on an error
 		if i := slices.IndexFunc(sources, argocd.Source.Renders); i >= 0 {
 			release = cmp.Or(kube.NestedString(sources[i].Helm(), "releaseName"), release)
 		}
@@ -176,7 +175,7 @@ func (p *Plan) checkChanges(live, next *argocd.Application) {
 	}
 }
 
-// checkParents looks for anything else that would delete the old set the plain way, or create it again.
+// checkParents reports owners and Applications that would delete the old set with cascading, or recreate it.
 func (p *Plan) checkParents(live []*argocd.Application) {
 	old := &unstructured.Unstructured{Object: p.old}
 	if old.GetDeletionTimestamp() != nil && slices.Contains(old.GetFinalizers(), "foregroundDeletion") {

@@ -22,8 +22,8 @@ import (
 // part is one source of an Application that renders objects.
 type part struct {
 	argocd.Source
-	alone *argocd.Application // has only this source, and those that it can refer to
-	key   string              // the same for parts that render from the same input
+	alone *argocd.Application // a copy with only this source and the ref sources that it uses
+	key   string              // equal for parts that render from the same input
 }
 
 // split returns the parts of an Application, in the order in which Argo CD renders them.
@@ -57,7 +57,6 @@ func split(a *argocd.Application) (parts []part, err error) {
 	return parts, nil
 }
 
-// load fetches the chart and the values of a part.
 func (p *Plan) load(ctx context.Context, s part) (side proof.Side, err error) {
 	if tool := s.OtherTool(); tool != "" {
 		return side, fmt.Errorf("the source is of type %s, not Helm", tool)
@@ -94,17 +93,17 @@ func (p *Plan) load(ctx context.Context, s part) (side proof.Side, err error) {
 type valueFile struct {
 	argocd.ValueFile
 	of   part
-	name string // as it is shown
+	name string // for messages
 }
 
-// same reports whether both are one path of one repo, whatever the revision and the name of the ref.
+// same reports whether both files have the same repo and path. It ignores the revision and the ref name.
 func (f valueFile) same(other valueFile) bool {
 	return f.name == other.name || f.Path != "" && f.Path == other.Path && f.Source.SameRepo(other.Source)
 }
 
 func valueFiles(parts []part) (files []valueFile) {
 	for _, s := range parts {
-		own, _, _ := s.alone.Sources() // split has read them
+		own, _, _ := s.alone.Sources() // split has checked the error
 		for _, entry := range kube.Nested[[]any](s.Helm(), "valueFiles") {
 			file, refused := s.alone.ResolveValueFile(own[0], fmt.Sprint(entry))
 			file.Optional = refused == "" && s.Helm()["ignoreMissingValueFiles"] == true

@@ -17,7 +17,7 @@ type Getter interface {
 	Application(ctx context.Context, namespace, name string) (*argocd.Application, error)
 }
 
-// Get returns an Application, or nil if there is none or on an error.
+// Get returns an Application. It returns nil and no error if the Application does not exist.
 func Get(ctx context.Context, c Getter, namespace, name string) (*argocd.Application, error) {
 	live, err := c.Application(ctx, namespace, name)
 	if errors.Is(err, cluster.ErrNotFound) {
@@ -36,7 +36,7 @@ type lister interface {
 	Applications(ctx context.Context, options cluster.ListOptions) ([]*argocd.Application, error)
 }
 
-// Suggest is suggest.App for the live platform apps. It returns "" if client cannot list Applications.
+// Suggest calls suggest.App with the live platform apps. It returns "" if client cannot list Applications.
 func Suggest(ctx context.Context, client any, namespace, typed string) string {
 	l, ok := client.(lister)
 	if !ok {

@@ -44,8 +44,9 @@ func (u imageUpdater) selects(a *argocd.Application) bool {
 	return false
 }
 
-// OtherWriters warns of each controller that is set up to write to an Application: after the move, it and the root app
-// undo each other. Preflight finds those that already show in managedFields. client is nil without a cluster.
+// OtherWriters warns about each controller that is configured to write to an Application. After the migration, that
+// controller and the root app undo each other's changes. Preflight finds the writers that already appear in
+// managedFields. client may be nil.
 func OtherWriters(ctx context.Context, client *cluster.Client, applications []*argocd.Application) (out []finding.Finding) {
 	updaters, err := imageUpdaters(ctx, client)
 	if err != nil && !errors.Is(err, cluster.ErrUnserved) {
@@ -53,7 +54,7 @@ func OtherWriters(ctx context.Context, client *cluster.Client, applications []*a
 			Message: "cannot tell whether Argo CD Image Updater writes to these apps: " + err.Error()})
 	}
 	for _, a := range applications {
-		id, _ := a.ID() // one without an identity is blocked, and named in the message
+		id, _ := a.ID() // the message names the Application even without an identity
 		warn := func(writer string) {
 			out = append(out, finding.Finding{Rule: writerRule, Severity: finding.Warning, App: id.String(),
 				Message: fmt.Sprintf("%s updates Application %s; after the move, the root app undoes such changes", writer, a.Name()),

@@ -16,10 +16,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// maxNamed bounds the Applications that an error names for one state.
+// maxNamed limits the Applications that an error lists for one state.
 const maxNamed = 5
 
-// checkApps returns the states of the Applications that are not ready, each state once.
+// checkApps describes the Applications that are not ready, grouped by state.
 func (w *waiter) checkApps(ctx context.Context, names []string) (string, error) {
 	if w.root == nil {
 		return "the root app " + w.RootApp + " does not exist", nil
@@ -83,7 +83,7 @@ func (w *waiter) checkApp(ctx context.Context, tip, name string, a *argocd.Appli
 	return "", nil
 }
 
-// sources returns the field sources at a path, in the form in which it is compared.
+// sources returns the sources field at path, normalized for comparison.
 func sources(object map[string]any, path ...string) map[string]any {
 	return argo.NormalizeSpec(map[string]any{"sources": kube.NestedMap(object, path...)["sources"]})
 }

@@ -1,5 +1,5 @@
-// Package rootapp makes Argo CD follow a pushed commit, and waits until it has. Left alone, Argo CD keeps using the
-// commit that it last resolved, for about three minutes. The package only requests refreshes: it starts no sync.
+// Package rootapp refreshes Applications after a push, and waits until Argo CD has read the commit. Without a refresh,
+// Argo CD keeps using the previous commit for about three minutes. The package never starts a sync.
 package rootapp
 
 import (
@@ -15,7 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
-// ErrTimeout is wrapped when Argo CD has not followed in time. The error says which Application is in which state.
+// ErrTimeout is wrapped when Argo CD does not catch up in time. The wrapping error lists the Applications' states.
 var ErrTimeout = errors.New("timed out")
 
 // Cluster reads Applications and annotates them.
@@ -31,31 +31,31 @@ type Repo interface {
 	FileAt(ctx context.Context, commit, path string) (data []byte, found bool, err error)
 }
 
-// Push is a pushed commit, and the Argo CD that is to follow it. A later commit of the same branch counts too: the
-// operator and the console push there.
+// Push identifies a pushed commit and the Argo CD that should read it. A later commit on the same branch also counts,
+// because the operator and the console push there too.
 type Push struct {
 	Cluster   Cluster
 	Repo      Repo
-	Namespace string // of Argo CD
+	Namespace string // Argo CD's namespace
 	RootApp   string
-	Commit    string // a full id
+	Commit    string // the full hash
 	// RootOptional ends AwaitRoot if there is no root app, instead of waiting for apl-operator to create it.
 	RootOptional bool
 }
 
-// Progress is told what the wait is for. total is 0 for the root app. nil disables progress reports.
+// Progress receives the current stage of a wait. total is 0 for the root app. nil disables progress reports.
 type Progress func(stage string, done, total int)
 
-// AwaitRoot refreshes the root app, and waits until it has read the commit and runs no sync of an older one. From then
-// on it applies no file that the commit has changed or removed.
+// AwaitRoot refreshes the root app, and waits until it has read the commit and is not syncing an older one. After that,
+// the root app no longer applies old versions of the files that the commit changed or removed.
 func AwaitRoot(ctx context.Context, push Push, timeout time.Duration, progress Progress) error {
 	w := newWaiter(push, progress)
 	return w.wait(ctx, timeout, w.checkRoot)
 }
 
-// AwaitApps does what AwaitRoot does, and then waits until each named Application has the spec.sources of its file, has
-// read the commit, and is Synced. An app is refreshed only once it has those sources, so that it does not sync new
-// values on its old chart. A name without a file is skipped. The timeout is for all of it.
+// AwaitApps is like AwaitRoot, but also waits until each named Application has the spec.sources of its file, has read
+// the commit, and is Synced. An app is refreshed only once it has those sources, so that it does not sync new values
+// with its old chart. Names without a file are skipped. The timeout covers the whole call.
 func AwaitApps(ctx context.Context, push Push, names []string, timeout time.Duration, progress Progress) error {
 	w := newWaiter(push, progress)
 	return w.wait(ctx, timeout, func(ctx context.Context) (string, error) {
@@ -90,7 +90,7 @@ func newWaiter(push Push, progress Progress) *waiter {
 	return &waiter{Push: push, progress: progress, refreshAt: map[string]int{}, contains: map[string]bool{}}
 }
 
-// wait repeats check, which returns what is still missing, or "" at the end.
+// wait repeats check until it returns "". Any other result describes what is still pending.
 func (w *waiter) wait(ctx context.Context, timeout time.Duration, check func(context.Context) (string, error)) error {
 	var state string
 	done, err := steps.Wait(ctx, timeout, func() (_ bool, err error) {
@@ -129,8 +129,8 @@ func (w *waiter) checkRoot(ctx context.Context) (state string, err error) {
 	return state, err
 }
 
-// follow refreshes an Application that has not read the commit, and returns its state. That is "" once it has read the
-// commit and syncs no older one.
+// follow returns the state of an Application, and refreshes it if it has not read the commit. The state is "" once the
+// Application has read the commit and is not syncing an older one.
 func (w *waiter) follow(ctx context.Context, a *argocd.Application) (state string, err error) {
 	read := revisions(a.Object(), "status", "sync")
 	switch tip, err := w.containing(ctx, read); {
@@ -154,7 +154,7 @@ func (w *waiter) follow(ctx context.Context, a *argocd.Application) (state strin
 
 // containing returns the first of the revisions that contains the commit, or "".
 func (w *waiter) containing(ctx context.Context, revisions []string) (string, error) {
-	if slices.Contains(revisions, w.Commit) { // spares a fetch for the revisions of charts
+	if slices.Contains(revisions, w.Commit) { // avoids a fetch for the revisions of charts
 		return w.Commit, nil
 	}
 	for _, revision := range revisions {
@@ -173,7 +173,7 @@ func (w *waiter) containing(ctx context.Context, revisions []string) (string, er
 	return "", nil
 }
 
-// refresh has Argo CD resolve an Application's branches again.
+// refresh makes Argo CD resolve an Application's branches again.
 func (w *waiter) refresh(ctx context.Context, a *argocd.Application) error {
 	if a.Annotation(refreshAnnotation) != "" || w.round < w.refreshAt[a.Name()] {
 		return nil
@@ -181,7 +181,7 @@ func (w *waiter) refresh(ctx context.Context, a *argocd.Application) error {
 	request := steps.Patch(w.Cluster, a, steps.Annotate(a, refreshAnnotation, "normal"))
 	err := request(ctx, cluster.WriteOptions{Manager: steps.Manager})
 	if errors.Is(err, cluster.ErrChanged) || errors.Is(err, cluster.ErrNotFound) {
-		return nil // the next check sees what has become of it
+		return nil // the next check reads the Application again
 	}
 	w.refreshAt[a.Name()] = w.round + refreshRounds
 	return err

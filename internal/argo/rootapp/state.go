@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
-// revisions returns the revisions at a path of an Application. With spec.sources, even with one, Argo CD fills in
-// revisions, and revision can be left over from spec.source; and the other way round.
+// revisions returns the revisions at a path of an Application. Argo CD fills in "revisions" for spec.sources and
+// "revision" for spec.source. The other field can hold a stale value.
 func revisions(object map[string]any, path ...string) (out []string) {
 	at := kube.NestedMap(object, path...)
 	if list, _ := kube.NestedMap(object, "spec")["sources"].([]any); len(list) == 0 {
@@ -25,7 +25,6 @@ func revisions(object map[string]any, path ...string) (out []string) {
 	return out
 }
 
-// unread describes an Application that has not read the commit.
 func (w *waiter) unread(a *argocd.Application) string {
 	state := fmt.Sprintf("has not read commit %.10s", w.Commit)
 	if why := because(a); why != "" {
@@ -41,7 +40,7 @@ func (w *waiter) unread(a *argocd.Application) string {
 	return fmt.Sprintf("%s (it reads %s at %s; check that the push went there)", state, argocd.RedactURL(url), revision)
 }
 
-// syncState describes an Application that has something left to sync.
+// syncState describes an Application that is not fully synced.
 func syncState(a *argocd.Application) string {
 	status := cmp.Or(a.Reported().Sync, "Unknown")
 	switch {
@@ -53,7 +52,7 @@ func syncState(a *argocd.Application) string {
 	return "is " + status + because(a)
 }
 
-// because returns the cause that Argo CD gives, in parentheses and without secrets, or "".
+// because returns Argo CD's error or operation message, masked and in parentheses, or "".
 func because(a *argocd.Application) string {
 	var message string
 	switch said := a.Reported(); {

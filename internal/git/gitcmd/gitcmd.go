@@ -30,7 +30,7 @@ var dropped = regexp.MustCompile(`^GIT_(DIR|WORK_TREE|INDEX_FILE|COMMON_DIR|PREF
 	`QUARANTINE_PATH|(SHALLOW|GRAFT)_FILE|REPLACE_REF_BASE|\w+_PATHSPECS|REFLOG_ACTION|CONFIG|DEFAULT_HASH|` +
 	`CURL_VERBOSE|TRACE\w*|INTERNAL\w*)=`)
 
-// Git is a way to run git. Its With methods return a changed copy.
+// Git runs the git binary in Dir. Its With methods return a changed copy.
 type Git struct {
 	Dir     string
 	Secrets []string // masked in errors
@@ -75,7 +75,7 @@ func (g Git) WithInput(text string) Git {
 	return g
 }
 
-// Output returns what git prints, even if it fails. When ctx ends, so do git and all that it started.
+// Output returns git's standard output, even if git fails. Cancelling ctx stops git and its child processes.
 func (g Git) Output(ctx context.Context, args ...string) (string, error) {
 	if !g.Found() {
 		return "", fmt.Errorf("git %s: %w", args[0], exec.ErrNotFound)
@@ -106,13 +106,13 @@ func (g Git) Output(ctx context.Context, args ...string) (string, error) {
 	return string(stdout), &Error{Stderr: g.Sanitize(string(stderr)), command: args[0], err: err}
 }
 
-// Run is Output for a command whose output does not matter.
+// Run is like Output, but discards the output.
 func (g Git) Run(ctx context.Context, args ...string) error {
 	_, err := g.Output(ctx, args...)
 	return err
 }
 
-// Line returns the one line that git prints, or "" if git answers "none" with exit code 1.
+// Line returns git's output, trimmed. It returns "" and no error if git exits with code 1 and no message.
 func (g Git) Line(ctx context.Context, args ...string) (string, error) {
 	out, err := g.Output(ctx, args...)
 	if failed, ok := errors.AsType[*Error](err); ok && ExitCode(err) == 1 && failed.Stderr == "" {
@@ -133,9 +133,9 @@ var (
 	lineBreaks  = regexp.MustCompile(`\s*[\r\n]`)
 )
 
-// Sanitize returns the end of a message of git, a hook or a server, without credentials and control characters.
+// Sanitize returns the end of a message from git, a hook or a server, without credentials and control characters.
 func (g Git) Sanitize(text string) string {
-	// Far more is masked than shown, so that no credential is cut in two first.
+	// Mask before truncating, so that a truncated credential cannot escape the mask.
 	text = redact.Text(text[max(0, len(text)-32*maxMessage):], g.Secrets...)
 	text = strings.TrimSpace(lineBreaks.ReplaceAllString(unprintable.ReplaceAllString(text, " "), "\n"))
 	if len(text) > maxMessage {

@@ -5,8 +5,8 @@ package procgroup
 
 import "os/exec"
 
-// Isolate does nothing: there are no process groups as on Unix.
+// Isolate does nothing on systems without Unix process groups.
 func Isolate(*exec.Cmd) {}
 
-// Kill does nothing either.
+// Kill does nothing on systems without Unix process groups.
 func Kill(*exec.Cmd) {}

@@ -15,9 +15,9 @@ func Isolate(cmd *exec.Cmd) {
 	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGTERM) }
 }
 
-// Kill ends what is left of the group.
+// Kill kills the remaining processes of the group.
 func Kill(cmd *exec.Cmd) {
 	if cmd.Process != nil {
-		_ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) // all of it may have ended
+		_ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) // the group may be gone
 	}
 }

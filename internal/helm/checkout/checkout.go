@@ -1,4 +1,4 @@
-// Package checkout tells which version a local checkout of charts is at, and reads other revisions from its history.
+// Package checkout compares a local checkout of charts with a revision, and reads other revisions from its history.
 package checkout
 
 import (
@@ -24,7 +24,7 @@ var commitID = regexp.MustCompile(`^[0-9a-f]{7,64}$`)
 // Checkout is a folder that the user named. It is safe for concurrent use, and warns once for each revision.
 type Checkout struct {
 	dir, root string // root is "" unless dir is a clone, or the charts folder of one
-	isValues  bool   // the clone is the values repo, whose files are what the next push deploys
+	isValues  bool   // the clone is the values repo, so the next push deploys its files
 	git       gitcmd.Git
 	warn      func(format string, args ...any)
 
@@ -44,8 +44,8 @@ func New(dir, valuesRepo string, warn func(format string, args ...any)) *Checkou
 }
 
 func absolute(dir string) string {
-	dir, _ = filepath.Abs(dir)              // "" is no clone
-	target, _ := filepath.EvalSymlinks(dir) // as above
+	dir, _ = filepath.Abs(dir) // on an error, dir is not treated as a clone
+	target, _ := filepath.EvalSymlinks(dir)
 	return cmp.Or(target, dir)
 }
 
@@ -58,8 +58,8 @@ func (c *Checkout) top() string {
 	return dir
 }
 
-// At returns the folder to read a revision from: the checkout, or else a copy from its history in the cache of store.
-// It warns unless the checkout is that revision, or is a plain folder that names no version.
+// At returns the folder to read a revision from: the checkout itself, or a copy from its history in store's cache. It
+// warns unless the checkout is at that revision, or is a plain folder without a version.
 func (c *Checkout) At(ctx context.Context, revision string, store *chart.Store) string {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -86,8 +86,8 @@ func (c *Checkout) read(ctx context.Context, revision string, store *chart.Store
 	return c.dir
 }
 
-// Compare says how the checkout differs from a revision, or returns "". commit is that of the revision, if the clone has
-// it and is at another.
+// Compare describes how the checkout differs from a revision, or returns "". commit is the revision's commit if the
+// clone contains it and HEAD is a different one.
 func (c *Checkout) Compare(ctx context.Context, revision string) (problem, commit string) {
 	name, subject := argo.ShortRevision(revision), "the checkout "+c.dir
 	if c.root == "" {
@@ -111,7 +111,8 @@ func (c *Checkout) Compare(ctx context.Context, revision string) (problem, commi
 	return fmt.Sprintf("%s is at %s, not at %s", subject, at, name), commit
 }
 
-// resolve returns the commit of a revision, or "". Argo CD sees the remote's branch, so that comes before the local one.
+// resolve returns the commit of a revision, or "". It prefers the remote's branch, which Argo CD reads, to the local
+// one.
 func (c *Checkout) resolve(ctx context.Context, revision string) (commit string, isBranch bool) {
 	name := argo.ShortRevision(revision)
 	refs := []string{"refs/tags/" + name, "refs/remotes/origin/" + name, "refs/heads/" + name}
@@ -122,14 +123,14 @@ func (c *Checkout) resolve(ctx context.Context, revision string) (commit string,
 		refs = append(refs, name)
 	}
 	for _, ref := range refs {
-		if commit, _ := c.git.Line(ctx, "rev-parse", "-q", "--verify", ref+"^{commit}"); commit != "" { // an invalid name is not found
+		if commit, _ := c.git.Line(ctx, "rev-parse", "-q", "--verify", ref+"^{commit}"); commit != "" { // invalid names fail too
 			return commit, ref == "HEAD" || ref != name && !strings.HasPrefix(ref, "refs/tags/")
 		}
 	}
 	return "", false
 }
 
-// changes names the tracked files that differ from HEAD. Untracked ones, such as helmfile's output, are expected.
+// changes describes the tracked files that differ from HEAD. Untracked files, such as helmfile's output, are ignored.
 func (c *Checkout) changes(ctx context.Context) string {
 	files, err := c.git.Records(ctx, nil, "status", "--porcelain", "-z", "--no-renames", "--untracked-files=no")
 	if err != nil {
@@ -144,11 +145,11 @@ func (c *Checkout) changes(ctx context.Context) string {
 	return fmt.Sprintf("the checkout %s has uncommitted changes in %s", c.dir, phrase.List(files, 2))
 }
 
-// comparePackage is Compare for a download of apl-core, whose package.json has its version, or 0.0.0.
+// comparePackage is Compare for an archive of apl-core. Its package.json has the version, or 0.0.0 if unreleased.
 func (c *Checkout) comparePackage(revision string) string {
 	var manifest struct{ Version string }
 	data, _ := os.ReadFile(filepath.Join(c.top(), "package.json")) // a plain folder of charts has none
-	_ = json.Unmarshal(data, &manifest)                            // which leaves no version
+	_ = json.Unmarshal(data, &manifest)                            // on an error, the version is empty
 	switch manifest.Version {
 	case "", strings.TrimPrefix(revision, "v"):
 		return ""

@@ -1,4 +1,4 @@
-// Package helmdiff finds the keys at which templates see other values under Helm 4 than under Helm 3.
+// Package helmdiff finds the keys whose effective values differ between Helm 3 and Helm 4.
 package helmdiff
 
 import (
@@ -24,8 +24,9 @@ type File struct {
 	Text []byte
 }
 
-// Keys compares the two Helms on files, the lowest first, over the defaults of c, which can be nil. A finding is a copy
-// of at, moved to the last file that sets the key. What either Helm refuses is left to the other rules.
+// Keys merges files in order over the defaults of c, which may be nil, with both versions of Helm. For each key that
+// differs, it returns a copy of at that points to the last file that sets the key. It returns nil if either version
+// rejects the input; other rules report that.
 func Keys(at finding.Finding, c *chart.Chart, files []File, detector *secret.Detector) (out []finding.Finding) {
 	with3, _, err3 := effective(helm.V3, c, files)
 	with4, docs, err4 := effective(helm.V4, c, files)
@@ -82,7 +83,7 @@ func state(tree map[string]any, path values.Path) string {
 	return "set"
 }
 
-// Union returns the findings of both Helms, sorted. One that only one of them gives says so.
+// Union merges and sorts the findings of both versions. It marks the findings that only one version produces.
 func Union(with3, with4 []finding.Finding) (out []finding.Finding) {
 	const in3, in4 = 1, 2
 	seen := map[finding.Finding]int{}

@@ -11,15 +11,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
-// maxDifferences bounds the differences and the random places that are listed.
+// maxDifferences limits the listed differences, and the listed random fields.
 const maxDifferences = 50
 
-// secrets are the literal secrets in the values of both sides.
+// secrets returns the literal secrets in the values of both sides.
 func (c Comparison) secrets() secret.Texts {
 	return c.Detector.Texts(append([]map[string]any{c.Before.Values, c.After.Values}, c.Layers...)...)
 }
 
-// show makes differences fit to be seen.
+// maskedDifferences converts differences for display: masked, shortened and limited in number.
 func (c Comparison) show(differences []manifest.Difference, secrets secret.Texts) []Difference {
 	var out []Difference
 	for i, x := range differences {
@@ -32,7 +32,7 @@ func (c Comparison) show(differences []manifest.Difference, secrets secret.Texts
 			before, after := fromChange(x.Before, x.After)
 			shown.Before, shown.After = c.mask(x, x.Before, before, secrets), c.mask(x, x.After, after, secrets)
 			if shown.Before == redact.Mask || shown.After == redact.Mask {
-				shown.Before, shown.After = redact.Mask, redact.Mask // what one side holds tells of the other
+				shown.Before, shown.After = redact.Mask, redact.Mask // one side can reveal the other
 			}
 		}
 		out = append(out, shown)
@@ -47,8 +47,8 @@ func (c Comparison) where(x manifest.Difference) string {
 	return c.Detector.MaskPath(x.Path).String()
 }
 
-// fromChange writes two values as JSON, less what they have in common at their beginnings, but for a little: what is shown
-// of long ones is where they differ.
+// trimCommonPrefix returns two values as JSON. If they are long, it drops most of their common prefix, so that the
+// difference stays visible.
 func fromChange(before, after any) (string, string) {
 	const long, around = 60, 20
 	a, b := phrase.JSON(before), phrase.JSON(after)
@@ -63,8 +63,7 @@ func fromChange(before, after any) (string, string) {
 	return "..." + string(x[same-around:]), "..." + string(y[same-around:])
 }
 
-// mask returns what is shown of a field's value, cut off where it is long; "***" where the value is, or may hold, what is
-// secret.
+// mask returns shown, shortened, or "***" if the field's value v may contain a secret.
 func (c Comparison) mask(x manifest.Difference, v any, shown string, secrets secret.Texts) string {
 	if x.Secret {
 		return redact.Mask
@@ -92,7 +91,7 @@ func (c Comparison) mask(x manifest.Difference, v any, shown string, secrets sec
 	return phrase.Short(shown)
 }
 
-// random lists where renderings of the same values differ, in the order of noise, which is by object and path.
+// random lists the fields that differ between renders of the same values. noise must be sorted by object and path.
 func (c Comparison) random(noise []manifest.Difference, secrets secret.Texts) []string {
 	var out []string
 	for _, n := range noise {

@@ -1,5 +1,5 @@
-// Package proof renders a release twice, with other values or another chart, and compares the objects that Argo CD
-// would apply. Its results hold no secret.
+// Package proof renders a release twice, with different values or charts, and compares the objects that Argo CD would
+// apply. Its results contain no secrets.
 package proof
 
 import (
@@ -16,7 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Side is a chart and what it is rendered with. Errors call it by Name.
+// Side is a chart and its rendering options. Name identifies it in errors.
 type Side struct {
 	Name  string
 	Chart *chart.Chart
@@ -41,13 +41,13 @@ type Comparison struct {
 	Ignore        func(manifest.Difference) bool // may be nil
 }
 
-// Result says how two sides differ. They are equal without Differences.
+// Result describes how two sides differ. They are equal if Differences is empty.
 type Result struct {
 	Objects, ObjectsAfter int
-	Hooks, Tests, Ignored int // hooks are among the objects, and tests are not
-	Count                 int // of all differences
+	Hooks, Tests, Ignored int // the object counts include hooks, but not tests
+	Count                 int // all differences, listed or not
 	Differences           []Difference
-	Random                []string // places that change with each render, and are left out
+	Random                []string // ignored fields that change with each render
 	Breaking, Immutable   []string // CRD changes that break stored objects; fields that cannot be updated
 }
 
@@ -69,7 +69,7 @@ func (c Comparison) Run(ctx context.Context) (Result, error) {
 	}
 	c.After.Known = a
 	if c.Before.Chart == c.After.Chart && !c.Before.SkipSchema && values.Equal(c.Before.Values, c.After.Values) {
-		c.After.SkipSchema = true // Helm would compile the schemas again, for the same answer
+		c.After.SkipSchema = true // Before has passed the same check
 	}
 	b, err := c.After.render(ctx)
 	if err != nil {
@@ -107,10 +107,10 @@ func (c Comparison) Run(ctx context.Context) (Result, error) {
 	return r, nil
 }
 
-// rounds is how often each side is rendered again while there are differences: a random value can come out the same twice.
+// rounds limits the extra renders of each side. One is not enough: a random value can repeat by chance.
 const rounds = 3
 
-// compare returns the differences, and the noise that it leaves out: what changes when a side is rendered again.
+// compare returns the differences, and the noise that it ignores: fields that change when a side is rendered again.
 func (c Comparison) compare(ctx context.Context, before, after []manifest.Text, r *Result) (found, noise []manifest.Difference, err error) {
 	renderings := [2][][]manifest.Text{{before}, {after}}
 	for round := 0; ; round++ {
@@ -150,10 +150,10 @@ func (c Comparison) sameInput() bool {
 	return errA == nil && errB == nil && values.Equal(a, b)
 }
 
-// argoHook makes an object a hook of Argo CD, whatever Helm's annotation says.
+// argoHook makes an object an Argo CD hook, and overrides Helm's hook annotation.
 const argoHook = "argocd.argoproj.io/hook"
 
-// objects counts the objects of a side, of which there can be none in documents.
+// objects formats the object count of a side. has is false if its documents contain no object.
 func objects(has bool, texts []manifest.Text) string {
 	if !has {
 		return "0 objects"
@@ -161,7 +161,7 @@ func objects(has bool, texts []manifest.Text) string {
 	return finding.Count(len(texts), "object")
 }
 
-// hooks counts the hooks, tests aside. Argo CD applies them when it syncs, so that they are compared as all else is.
+// hooks counts the hooks other than tests. Argo CD applies them during a sync, so they are compared too.
 func hooks(documents []chart.Document) int {
 	n := 0
 	for _, doc := range documents {
@@ -172,10 +172,10 @@ func hooks(documents []chart.Document) int {
 	return n
 }
 
-// isTest tells whether a document is for helm test alone.
+// isTest reports whether only helm test uses a document.
 func isTest(doc chart.Document) bool { return doc.Test && !strings.Contains(doc.Text, argoHook) }
 
-// Applied returns what Argo CD applies: no documents without an object, and no tests of Helm's, which are counted.
+// Applied returns the documents that Argo CD applies. It skips empty documents, and skips and counts Helm tests.
 func Applied(documents []chart.Document, namespace string) (out []manifest.Text, tests int) {
 	for _, doc := range documents {
 		switch {
@@ -188,7 +188,7 @@ func Applied(documents []chart.Document, namespace string) (out []manifest.Text,
 	return out, tests
 }
 
-// blank tells whether a document is comments and space alone.
+// blank reports whether a document has only comments and whitespace.
 func blank(text string) bool {
 	for line := range strings.Lines(text) {
 		line = strings.TrimSpace(line)

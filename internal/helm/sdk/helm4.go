@@ -54,7 +54,8 @@ func (helm4) Render(c *chart.Chart, coalesced map[string]any, r Release) (map[st
 	return splitAll(files, split4), err
 }
 
-// originals finds the chart that another was converted from. Helm copies charts for aliases, but keeps their Lock.
+// originals maps converted charts to their Helm 3 originals. The key is the Lock, which Helm keeps when it copies a
+// chart for an alias.
 type originals map[*chart4.Lock]*chart.Chart
 
 // convert returns c with Helm 4's types. The two share values and file contents.
@@ -76,7 +77,7 @@ func (o originals) convert(c *chart.Chart) *chart4.Chart {
 	return out
 }
 
-// restore sets c to the original of a converted chart, with what ProcessDependencies has changed.
+// restore sets c to the original of a converted chart, and applies the changes that ProcessDependencies made.
 func (o originals) restore(c *chart.Chart, from *chart4.Chart) *chart.Chart {
 	*c = *o[from.Lock]
 	c.Values, c.Metadata = from.Values, new(*c.Metadata)

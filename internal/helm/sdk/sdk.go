@@ -1,5 +1,5 @@
 // Package sdk puts the libraries of Helm 3 and Helm 4 behind one interface. Charts have Helm 3's type throughout.
-// Errors are Helm's own and can quote values: pkg/chart decides what of them is shown.
+// Errors come from Helm unchanged and can quote values, so pkg/chart filters them.
 package sdk
 
 import (
@@ -8,7 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 )
 
-// Helm is the steps of helm template, in their order.
+// Helm provides the steps of helm template, listed in order.
 type Helm interface {
 	// LoadValues reads a chart's values.yaml, the only file that the two loaders read differently.
 	LoadValues(text []byte) (map[string]any, error)
@@ -25,7 +25,7 @@ type Helm interface {
 // Release is what templates see as .Release and .Capabilities.
 type Release struct {
 	Name, Namespace, KubeVersion string
-	APIVersions                  []string // in addition to those that Helm knows
+	APIVersions                  []string // added to Helm's defaults
 }
 
 // For returns the library of a major version.

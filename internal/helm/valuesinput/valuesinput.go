@@ -1,5 +1,5 @@
-// Package valuesinput reads the value files that commands work on. It refuses what Helm would parse but must not be
-// taken for an app's values: ciphertext, and the empty file that a failed export leaves.
+// Package valuesinput reads the value files that commands work on. It refuses two kinds of file that Helm would accept:
+// encrypted files, and the empty file that a failed export leaves.
 package valuesinput
 
 import (
@@ -18,10 +18,10 @@ const (
 	ruleUnreadable = "managed-unreadable"
 )
 
-// Parse is values.Parse, except that an encrypted file is a *values.Error too.
+// Parse is like values.Parse, but also returns a *values.Error for an encrypted file.
 func Parse(name string, text []byte) (*values.Document, error) { return For(helm.V3).Parse(name, text) }
 
-// Managed is For.Managed with Helm 3.
+// Managed calls For.Managed with Helm 3.
 func Managed(data []byte, name string, err error) (*values.Document, finding.Finding) {
 	return For(helm.V3).Managed(data, name, err)
 }
@@ -29,7 +29,7 @@ func Managed(data []byte, name string, err error) (*values.Document, finding.Fin
 // For reads files as a version of Helm does.
 type For helm.Major
 
-// Parse is the function Parse with this Helm.
+// Parse is like the function Parse, for this version of Helm.
 func (major For) Parse(name string, text []byte) (*values.Document, error) {
 	if f, encrypted := Encrypted(name, text); encrypted {
 		return nil, &values.Error{Name: name, Line: f.Line, Column: f.Column, Message: f.Message + "; " + f.Next}
@@ -75,20 +75,20 @@ func HasSOPS(doc *values.Document) bool {
 	return sops["mac"] != nil
 }
 
-// FindingError is an error of reading managed values that brings its own rule and next step.
+// FindingError is an error from reading managed values that has its own rule and next step.
 type FindingError finding.Finding
 
 func (e FindingError) Error() string { return e.Message }
 
-// SameMeaning reports whether two value files give Helm the same values, to the last digit of long numbers. A file that
-// does not parse equals nothing.
+// SameMeaning reports whether two value files have the same values, comparing long numbers exactly. It returns false if
+// either file does not parse.
 func SameMeaning(a, b []byte) bool {
 	x, errX := values.Parse("", a)
 	y, errY := values.Parse("", b)
 	return errX == nil && errY == nil && values.Equal(x.Values, y.Values) && len(values.Split(x, y).Custom()) == 0
 }
 
-// Managed parses the result of release.Managed.Read. When the document is nil, the finding says why.
+// Managed parses the result of release.Managed.Read. If the document is nil, the finding gives the reason.
 func (major For) Managed(data []byte, name string, err error) (*values.Document, finding.Finding) {
 	const export = "export it again with helmfile write-values"
 	fail := func(rule, message, next string) (*values.Document, finding.Finding) {

@@ -22,8 +22,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Admission checks instances and Operations. It always enforces, whatever the mode of the other webhooks: the
-// controller has more rights than those who write these objects.
+// Admission checks instances and Operations. It enforces regardless of the other webhooks' mode, because the controller
+// has more permissions than the users who write these objects.
 type Admission struct{ apiClient *apiClient }
 
 // Register adds the routes that config/instances names.
@@ -32,7 +32,7 @@ func (a *Admission) Register(mux *http.ServeMux) {
 	mux.Handle("/operations", webhook(a.operation))
 }
 
-// webhook has review check each create, for which old is nil, and each update that changes the spec.
+// webhook returns a handler that calls review for each create, with old nil, and for each update of the spec.
 func webhook[T any](review func(ctx context.Context, request admission.Request, old, updated *T) (instances.Problems, error)) http.Handler {
 	return &admission.Webhook{Handler: admission.HandlerFunc(func(ctx context.Context, request admission.Request) admission.Response {
 		var old *T
@@ -58,12 +58,12 @@ func webhook[T any](review func(ctx context.Context, request admission.Request, 
 	})}
 }
 
-// checkInstance is what admission and the reconciler both demand.
+// checkInstance applies the rules that admission and the reconciler share.
 func (k *apiClient) checkInstance(i *apps.ApplicationInstance) instances.Problems {
 	return append(instances.CheckInstance(i), k.secrets("spec.values.inline", instances.Inline(i.Spec.Values))...)
 }
 
-// secrets bounds the search, which anyone who may write an instance can start. Values beyond the bound are refused.
+// secrets scans values up to a size limit, and refuses larger ones: anyone who may write an instance can start a scan.
 func (k *apiClient) secrets(path string, values tree) instances.Problems {
 	if len(values) == 0 {
 		return nil
@@ -81,7 +81,7 @@ func (a *Admission) instance(ctx context.Context, _ admission.Request, old, i *a
 	return p, nil
 }
 
-// vendorSchema checks inline values, if exactly this chart has been published. Helm checks them in any case.
+// vendorSchema checks inline values against the schema, if this exact chart is published. Helm also checks them later.
 func (a *Admission) vendorSchema(ctx context.Context, i *apps.ApplicationInstance) (p instances.Problems) {
 	c := i.Spec.Chart
 	found, ok := a.apiClient.Catalog().Chart(chart.Source{RepoURL: strings.TrimPrefix(c.URL, "oci://"), Chart: c.Name, Revision: c.Version})
@@ -125,7 +125,7 @@ func (a *Admission) operation(ctx context.Context, request admission.Request, ol
 		failed = cmp.Or(failed, a.apiClient.Create(ctx, review))
 		return review.Status.Allowed
 	}
-	// Whoever changes the command under another's service account needs the right too.
+	// Changing the command that runs under a custom service account needs the same permission.
 	if params.ServiceAccountName != instances.DefaultServiceAccount && (old == nil || !instances.SameParameters(old, o)) {
 		p.Refuse(!may("create", "batch", "jobs", ""), "spec.parameters.serviceAccountName",
 			"only someone who may create Jobs in namespace "+o.Namespace+" can choose a service account", "remove it")

@@ -20,8 +20,8 @@ import (
 
 type argo struct{ *apiClient }
 
-// objects are named by the release, so that two instances cannot both have it. Without the platform's label, the rules
-// of the values repo leave them alone.
+// objects derives the names from the release, so that two instances cannot share one. The objects lack the platform's
+// label, so the rules for the values repo ignore them.
 func (argo) objects(r apps.Release) []*object {
 	name := uniqueName("instance-"+r.Namespace+"-"+r.Name, r.Namespace+"/"+r.Name)
 	return []*object{
@@ -52,9 +52,9 @@ func (a argo) ensure(ctx context.Context, i *apps.ApplicationInstance) (applicat
 		return nil, nil, err
 	}
 	all[0].SetFinalizers([]string{argocd.ResourcesFinalizer})
-	// As text, since the merge patches by which Argo CD writes its status drop the nulls of a valuesObject.
+	// Values are passed as text: the merge patches with which Argo CD writes its status drop nulls from a valuesObject.
 	source := tree{"repoURL": url, "chart": c.Name, "targetRevision": c.Version, "helm": tree{"releaseName": i.Spec.Release.Name, "values": text}}
-	policy := tree{"syncOptions": []string{"FailOnSharedResource=true"}, "retry": tree{"limit": 2}} // a corrected spec waits for the retries
+	policy := tree{"syncOptions": []string{"FailOnSharedResource=true"}, "retry": tree{"limit": 2}} // retries delay a corrected spec
 	switch live, err := a.owned(ctx, i, all[0]); {
 	case err != nil:
 		return nil, nil, err
@@ -110,7 +110,7 @@ var fetchFailed = regexp.MustCompile("error fetching chart|error pulling|helm pu
 
 func (argo) observe(i *apps.ApplicationInstance, application, _ *object) (reason, message string) {
 	status := func(keys ...string) string { return field[string](application, append([]string{"status"}, keys...)...) }
-	// An Application has no observedGeneration, but its status repeats the source that it is about.
+	// An Application has no observedGeneration, but its status repeats the source that it describes.
 	current := func(keys ...string) bool {
 		return values.Equal(field[tree](application, "spec", "source"), field[tree](application, append([]string{"status"}, keys...)...))
 	}
@@ -127,7 +127,7 @@ func (argo) observe(i *apps.ApplicationInstance, application, _ *object) (reason
 	case len(foreign(application)) > 0:
 		return objectExists, existsMessage(foreign(application)...)
 	case !cleared(application):
-		// While the check is repeated, its last result stands.
+		// Keep the last result while the ownership check runs again.
 		last := meta.FindStatusCondition(i.Status.Conditions, ready)
 		if last != nil && last.ObservedGeneration == i.Generation && (last.Reason == objectExists || last.Reason == releaseFailed) {
 			return last.Reason, last.Message

@@ -12,7 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
-// releaseAccount is the ServiceAccount, in the instance's namespace, with whose rights Flux installs a chart.
+// releaseAccount is the ServiceAccount in the instance's namespace that Flux impersonates to install a chart.
 const releaseAccount = "vworkspace-release"
 
 type flux struct{ *apiClient }
@@ -26,7 +26,7 @@ func (flux) objects(r apps.Release) []*object {
 }
 
 func (f flux) ensure(ctx context.Context, i *apps.ApplicationInstance) (release, source *object, err error) {
-	const interval = "10m0s" // as Flux writes it back
+	const interval = "10m0s" // the form that Flux normalizes it to
 	c, v, all := i.Spec.Chart, i.Spec.Values, f.objects(*i.Spec.Release)
 	action := tree{"remediation": tree{"retries": 3}, "disableTakeOwnership": true}
 	spec := tree{"interval": interval, "releaseName": i.Spec.Release.Name, "values": v.Inline, "install": action, "upgrade": action}
@@ -66,7 +66,7 @@ func (f flux) ensure(ctx context.Context, i *apps.ApplicationInstance) (release,
 	return release, source, cmp.Or(err, f.remove(ctx, unused))
 }
 
-// currentReady returns Ready, unless that is about an earlier spec.
+// currentReady returns the Ready condition, or the zero value if it describes an earlier generation.
 func currentReady(o *object) metav1.Condition {
 	c := condition(o, ready)
 	if cmp.Or(c.ObservedGeneration, field[int64](o, "status", "observedGeneration")) != o.GetGeneration() {
@@ -75,7 +75,7 @@ func currentReady(o *object) metav1.Condition {
 	return c
 }
 
-// pullFailed tells a chart that cannot be fetched from one that is being fetched. Flux has one reason for both.
+// pullFailed matches the message of a failed chart fetch. Flux uses the same reason for a fetch in progress.
 var pullFailed = regexp.MustCompile(`is not ready: .*(failed|error|invalid|found)`)
 
 // notOwned matches Helm's refusal of an existing object: its kind, name and namespace.
@@ -85,7 +85,7 @@ func (flux) observe(i *apps.ApplicationInstance, release, source *object) (reaso
 	if c := currentReady(source); c.Status == metav1.ConditionFalse {
 		return chartUnreachable, c.Message
 	}
-	// A new OCI tag changes only the source, so the HelmRelease can be current and still tell of the old version.
+	// A new OCI tag changes only the source, so a current HelmRelease can still report the old version.
 	core := func(version string) string { return strings.TrimPrefix(strings.Split(version, "+")[0], "v") }
 	attempted := field[string](release, "status", "lastAttemptedRevision")
 	switch c := currentReady(release); {

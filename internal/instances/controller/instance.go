@@ -21,7 +21,7 @@ const (
 	deleting    = "Deleting"
 )
 
-// The reasons that an engine gives.
+// The reasons that an engine reports.
 const (
 	releaseReady     = "HelmReleaseReady"
 	releaseFailed    = "HelmReleaseFailed"
@@ -31,17 +31,17 @@ const (
 
 // engine turns an instance into the objects of Flux or Argo CD.
 type engine interface {
-	// objects names all that it may create, the release first: they are deleted in this order.
+	// objects returns references to all objects that the engine may create, in deletion order: the release first.
 	objects(release apps.Release) []*object
-	// ensure writes them, and returns the release and the object that it depends on.
+	// ensure writes the objects, and returns the release and the object that it depends on.
 	ensure(ctx context.Context, i *apps.ApplicationInstance) (release, base *object, err error)
-	// observe returns the reason of Ready for the present spec; "" while there is no result yet.
+	// observe returns the reason of Ready for the current spec, or "" if there is no result yet.
 	observe(i *apps.ApplicationInstance, release, base *object) (reason, message string)
 }
 
 type instanceReconciler struct{ *apiClient }
 
-// state is the condition that is true, and why.
+// state is an instance's true condition, with its reason and message.
 type state struct{ condition, reason, message string }
 
 // Reconcile implements reconcile.Reconciler.
@@ -120,8 +120,8 @@ func (r instanceReconciler) install(ctx context.Context, i *apps.ApplicationInst
 	return state{reconciling, "Upgrading", message}, nil
 }
 
-// engineOf returns the engine that already has the release, so that installing Flux later makes no second one. A new
-// release takes the engine of the options, or else the first that is installed.
+// engineOf returns the engine that already has the release, so that installing Flux later does not duplicate it. A new
+// release uses Options.Engine, or else the first installed engine.
 func (r instanceReconciler) engineOf(ctx context.Context, i *apps.ApplicationInstance) (chosen engine, err error) {
 	for n, e := range r.engines() {
 		release := e.objects(*i.Spec.Release)[0]
@@ -149,9 +149,9 @@ func Engines() []string { return []string{"flux", "argocd"} }
 
 func (r instanceReconciler) engines() []engine { return []engine{flux(r), argo(r)} }
 
-// uninstall deletes one object after the other, each only once the one before it is gone.
+// uninstall deletes the objects in order. It waits for each to be gone before deleting the next.
 func (r instanceReconciler) uninstall(ctx context.Context, i *apps.ApplicationInstance) (gone bool, err error) {
-	if i.Placeholder() || i.Spec.Release == nil || len(instances.CheckRelease(i)) > 0 { // it was never installed
+	if i.Placeholder() || i.Spec.Release == nil || len(instances.CheckRelease(i)) > 0 { // never installed
 		return true, nil
 	}
 	for _, e := range r.engines() {

@@ -20,7 +20,7 @@ import (
 
 const veleroNamespace = "velero"
 
-// jobRef names the object that does the work of an Operation; nil for an Upgrade.
+// jobRef returns a reference to the object that runs an Operation, or nil for an Upgrade.
 func jobRef(o *ops.Operation) *object {
 	name := uniqueName(o.Name, string(o.UID))
 	switch o.Spec.Type {
@@ -65,7 +65,7 @@ func jobSpec(p instances.Parameters) batchv1.JobSpec {
 		container.Env = append(container.Env, corev1.EnvVar{Name: name, Value: p.Env[name]})
 	}
 	return batchv1.JobSpec{
-		BackoffLimit:            &p.BackoffLimit, // 0 unless it is set: a command need not be safe to repeat
+		BackoffLimit:            &p.BackoffLimit, // 0 by default: a command may not be safe to repeat
 		ActiveDeadlineSeconds:   p.ActiveDeadlineSeconds,
 		TTLSecondsAfterFinished: cmp.Or(p.TTLSecondsAfterFinished, new(int32(86400))),
 		Template: corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: noBackup()}, Spec: corev1.PodSpec{
@@ -89,7 +89,7 @@ func workflowSpec(p instances.Parameters) tree {
 	}
 }
 
-// setSnapshotClass names the class as Velero takes it: in an annotation of the Backup, for the class's CSI driver.
+// setSnapshotClass sets the Backup annotation from which Velero reads the snapshot class for a CSI driver.
 func (r operationReconciler) setSnapshotClass(ctx context.Context, backup *object, name string) error {
 	if name == "" {
 		return nil
@@ -102,7 +102,7 @@ func (r operationReconciler) setSnapshotClass(ctx context.Context, backup *objec
 	return nil
 }
 
-// checkBackup gives one answer for a missing Backup and for another tenant's, so that it tells nothing about those.
+// checkBackup returns the same error for a missing Backup and for another tenant's, so that names do not leak.
 func (r operationReconciler) checkBackup(ctx context.Context, namespace, name string) error {
 	backup, err := r.find(ctx, named("velero.io/v1", ops.Backup, veleroNamespace, name))
 	if backup == nil || !values.Equal(field[[]any](backup, "spec", "includedNamespaces"), []any{namespace}) {

@@ -27,13 +27,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
-// What the controller writes on each object that it creates, beside apps.OwnerLabel. Owner references cannot cross namespaces.
+// The annotations on each object that the controller creates. Owner references cannot cross namespaces, so
+// ownerAnnotation and apps.OwnerLabel identify the owner.
 const (
 	ownerAnnotation = "kubectl-apl/owner"
 	specAnnotation  = "kubectl-apl/spec-hash"
 )
 
-// noBackup keeps an object out of Velero's backups. Restored, a job would run again, and a release would name an owner that is gone.
+// noBackup returns the label that excludes an object from Velero's backups. A restored job would run again, and a
+// restored release would refer to a deleted owner.
 func noBackup() labels.Set { return labels.Set{"velero.io/exclude-from-backup": "true"} }
 
 type (
@@ -54,7 +56,7 @@ func named(apiVersion, kind, namespace, name string) *object {
 	return &object{Object: tree{"apiVersion": apiVersion, "kind": kind, "metadata": tree{"namespace": namespace, "name": name}}}
 }
 
-// withSpec sets the spec as the API server would return it, without the fields that are not set.
+// withSpec sets the spec in the form that the API server returns, without unset fields.
 func withSpec(o *object, spec any) *object {
 	var plain tree
 	_ = utiljson.Unmarshal([]byte(phrase.JSON(spec)), &plain) // it was just encoded
@@ -65,7 +67,7 @@ func withSpec(o *object, spec any) *object {
 
 func digest(text string) string { return fmt.Sprintf("%.8x", sha256.Sum256([]byte(text))) }
 
-// uniqueName is a readable name that fits a label, and is another for each identity: a-b/c and a/b-c do not collide.
+// uniqueName returns a readable name that fits a label. A hash of identity keeps a-b/c and a/b-c from colliding.
 func uniqueName(readable, identity string) string {
 	readable = strings.ReplaceAll(readable, ".", "-")
 	return readable[:min(len(readable), 40)] + "-" + digest(identity)
@@ -73,11 +75,11 @@ func uniqueName(readable, identity string) string {
 
 func field[T any](o *object, keys ...string) T { return kube.Nested[T](o.Object, keys...) }
 
-// condition returns a condition of an engine's object; it is empty where there is none.
+// condition returns a condition of an engine's object, or the zero value if it is missing.
 func condition(o *object, kind string) (c metav1.Condition) {
 	for _, item := range field[[]any](o, "status", "conditions") {
 		if m, _ := item.(tree); m["type"] == kind {
-			_ = runtime.DefaultUnstructuredConverter.FromUnstructured(m, &c) // what does not fit stays empty
+			_ = runtime.DefaultUnstructuredConverter.FromUnstructured(m, &c) // invalid fields stay empty
 		}
 	}
 	return c
@@ -106,7 +108,7 @@ func (k *apiClient) serves(o *object) (bool, error) {
 	return err == nil, err
 }
 
-// find reads the object that has the kind and name of ref. It returns nil where there is none.
+// find reads the object that has the kind and name of ref. It returns nil if the object or its kind does not exist.
 func (k *apiClient) find(ctx context.Context, ref *object) (*object, error) {
 	live := named(ref.GetAPIVersion(), ref.GetKind(), "", "")
 	switch err := k.Get(ctx, client.ObjectKeyFromObject(ref), live); {
@@ -118,7 +120,7 @@ func (k *apiClient) find(ctx context.Context, ref *object) (*object, error) {
 	return live, nil
 }
 
-// owned is find for an object that was created for owner. Any other counts as not there, and is never touched.
+// owned is like find, but returns nil unless the object was created for owner.
 func (k *apiClient) owned(ctx context.Context, owner client.Object, ref *object) (*object, error) {
 	live, err := k.find(ctx, ref)
 	if live == nil || live.GetLabels()[apps.OwnerLabel] != string(owner.GetUID()) {
@@ -127,13 +129,13 @@ func (k *apiClient) owned(ctx context.Context, owner client.Object, ref *object)
 	return live, k.watch(ref.GroupVersionKind())
 }
 
-// ensure creates an object for owner, or restores its spec. It writes nothing where the spec is right.
+// ensure creates an object for owner, or restores its spec. It writes nothing if the spec is up to date.
 func (k *apiClient) ensure(ctx context.Context, owner client.Object, want *object) (*object, error) {
 	live, err := k.find(ctx, want)
 	if err = cmp.Or(err, k.watch(want.GroupVersionKind())); err != nil {
 		return nil, err
 	}
-	// The hash shows a field that is no longer wanted, which the comparison below takes for a default.
+	// The hash detects removed fields, which the comparison below would treat as server defaults.
 	marks := labels.Set{ownerAnnotation: client.ObjectKeyFromObject(owner).String(), specAnnotation: digest(phrase.JSON(want.Object["spec"]))}
 	switch {
 	case live == nil:
@@ -156,7 +158,7 @@ func (k *apiClient) ensure(ctx context.Context, owner client.Object, want *objec
 	return live, k.Update(ctx, live)
 }
 
-// remove deletes exactly the object that was read, with what it owns.
+// remove deletes the object and its dependents, unless the object was recreated since it was read.
 func (k *apiClient) remove(ctx context.Context, live *object) error {
 	if live == nil || live.GetDeletionTimestamp() != nil {
 		return nil
@@ -182,12 +184,12 @@ func (k *apiClient) saveStatus(ctx context.Context, before, after client.Object)
 	return k.Status().Patch(ctx, after, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
 }
 
-// isRefusal tells an answer that a person has to act on from an error that a retry may mend.
+// isRefusal reports whether an API error needs a person's action, as opposed to a retry.
 func isRefusal(err error) bool {
 	return apierrors.IsInvalid(err) || apierrors.IsBadRequest(err) || apierrors.IsForbidden(err) || apierrors.IsNotFound(err)
 }
 
-// result ends a reconcile. A conflict only means that a newer object is on its way.
+// result converts an outcome to a reconcile result. A conflict is retried after a second, and is not an error.
 func result(poll bool, err error) (reconcile.Result, error) {
 	switch {
 	case apierrors.IsConflict(err):

@@ -17,12 +17,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/ops"
 )
 
-// operationReconciler runs each Operation at most once, wherever it is stopped. It writes in this order: the finalizer,
-// which is its claim on the target; the Job, under a name from its uid; the status. The Job has a finalizer too, so it
-// cannot vanish before its result is in the status.
+// operationReconciler runs each Operation at most once, even across restarts. It writes in this order: the Operation's
+// finalizer, which claims the target; the Job, named after the Operation's uid; the status. The Job has a finalizer
+// too, so it cannot disappear before its result is in the status.
 type operationReconciler struct{ *apiClient }
 
-// progress is a phase, and why.
 type progress struct{ phase, reason, message string }
 
 // Reconcile implements reconcile.Reconciler.
@@ -56,7 +55,7 @@ func (r operationReconciler) Reconcile(ctx context.Context, request reconcile.Re
 	return result(false, r.setFinalizer(ctx, o, ops.Finalizer, false))
 }
 
-// job returns the Job, Workflow, Backup or Restore that an Operation has created; nil for none.
+// job returns the Job, Workflow, Backup or Restore that an Operation has created, or nil.
 func (r operationReconciler) job(ctx context.Context, o *ops.Operation) (*object, error) {
 	if ref := jobRef(o); ref != nil {
 		return r.owned(ctx, o, ref)
@@ -90,7 +89,7 @@ func (r operationReconciler) begin(ctx context.Context, o *ops.Operation) (progr
 	if err == nil && o.Spec.Type != ops.Upgrade {
 		job, err = r.buildJob(ctx, o, params)
 	}
-	if _, waits := errors.AsType[*blockedError](err); waits || err == nil { // one that waits must not hold up others
+	if _, waits := errors.AsType[*blockedError](err); waits || err == nil { // a blocked Operation releases its claim
 		err = cmp.Or(r.setFinalizer(ctx, o, ops.Finalizer, !waits), err)
 	}
 	if err != nil {
@@ -112,7 +111,8 @@ func (r operationReconciler) begin(ctx context.Context, o *ops.Operation) (progr
 
 const notStarted = "WriteRefused"
 
-// admit applies the rules of admission again, since the target may have changed, and looks for reasons to wait.
+// admit repeats the admission checks, because the target may have changed. It returns a blockedError if the Operation
+// must wait.
 func (r operationReconciler) admit(ctx context.Context, o *ops.Operation) (instances.Parameters, *apps.ApplicationInstance, error) {
 	params, problems := instances.CheckOperation(o)
 	if invalid := problems.Errors(); invalid != "" {
@@ -139,7 +139,7 @@ func (r operationReconciler) admit(ctx context.Context, o *ops.Operation) (insta
 	return params, target, err
 }
 
-// target returns nil where there is none.
+// target returns the instance that an Operation targets, or nil if it does not exist.
 func (k *apiClient) target(ctx context.Context, o *ops.Operation) (*apps.ApplicationInstance, error) {
 	i := &apps.ApplicationInstance{}
 	if err := k.Get(ctx, client.ObjectKey{Namespace: o.Namespace, Name: o.Spec.TargetRef.Name}, i); err != nil {
@@ -168,7 +168,7 @@ func (r operationReconciler) record(ctx context.Context, o *ops.Operation, p pro
 	return r.saveStatus(ctx, before, o)
 }
 
-// waitingFor returns the unfinished Operations that an instance, or the end of an exclusive Operation, may move on.
+// waitingFor returns the unfinished Operations that a changed instance, or a finished exclusive Operation, may unblock.
 func (r operationReconciler) waitingFor(ctx context.Context, changed client.Object) (requests []reconcile.Request) {
 	target := changed.GetName()
 	if o, ok := changed.(*ops.Operation); ok {

@@ -16,12 +16,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Argo CD takes over any object that a chart names, and has no option against it. The controller cannot look for such
-// objects: it may read no Secret. So a new source is written without auto-sync, and Argo CD is asked by two dry runs,
-// which change nothing. docs/design/argocd.md has the details.
+// Argo CD takes over any existing object that a chart renders, and has no option to prevent that. The controller cannot
+// look for such objects, because it may not read Secrets. So it writes a new source without auto-sync, and finds them
+// with two dry-run syncs. docs/design/argocd.md has the details.
 const (
-	askTracked  = "tracked"  // with manifests that have none of the objects, those that the Application tracks need pruning
-	askExisting = "existing" // kubectl apply says which of the others it would create
+	askTracked  = "tracked"  // syncs a placeholder, so that the Application's own objects show up as prunable
+	askExisting = "existing" // syncs the other objects; kubectl apply reports those that it would create
 	checkName   = "ownership check"
 
 	refreshAnnotation = "argocd.argoproj.io/refresh"
@@ -31,7 +31,7 @@ const (
 
 func autoSync() tree { return tree{"prune": true, "selfHeal": true} }
 
-// cleared reports whether the Application's source has passed the check.
+// cleared reports whether the Application's source has passed the ownership check.
 func cleared(application *object) bool {
 	return field[tree](application, "spec", "syncPolicy", "automated") != nil
 }
@@ -64,20 +64,21 @@ func applied(application *object) string {
 	return strings.Join(names, "\n")
 }
 
-// unchecked returns the objects that a sync would write or prune, and that may belong to someone else. Synced is no
-// proof: Argo CD overlooks a missing tracking annotation on an object with the label app.kubernetes.io/instance.
+// unchecked returns the objects that a sync would write or prune, and that may have another owner. The status Synced
+// does not prove ownership: Argo CD ignores a missing tracking annotation on an object with the label
+// app.kubernetes.io/instance.
 func unchecked(application *object) []resource {
 	known := strings.Split(application.GetAnnotations()[appliedAnnotation], "\n")
 	return slices.DeleteFunc(resources(application, "status", "resources"), func(r resource) bool {
-		sameCRD := r["kind"] == "CustomResourceDefinition" && r["status"] == "Synced" // Argo CD neither tracks nor deletes it
+		sameCRD := r["kind"] == "CustomResourceDefinition" && r["status"] == "Synced" // never tracked or deleted
 		return r["hook"] == true || sameCRD || slices.Contains(known, r.String())
 	})
 }
 
-// lastDryRun describes the last operation of an Application. It is empty unless that was a part of the check.
+// lastDryRun describes the last operation of an Application. It is empty unless the ownership check started it.
 type lastDryRun struct {
 	ours     bool
-	question string // "" if it was about another source
+	question string // askTracked or askExisting; "" if the source has changed since
 	answered bool
 	about    []resource
 	result   []resource
@@ -91,7 +92,7 @@ func readDryRun(application *object) (last lastDryRun) {
 		if last.ours = info["name"] == checkName; last.ours && source == sourceDigest(application) {
 			last.question, last.answered = question, field[string](state, "phase") == "Succeeded"
 			last.about, last.result = resources(state, "operation", "sync", "resources"), resources(state, "syncResult", "resources")
-			last.finished, _ = time.Parse(time.RFC3339, field[string](state, "finishedAt")) // without one, it is long ago
+			last.finished, _ = time.Parse(time.RFC3339, field[string](state, "finishedAt")) // zero counts as long ago
 		}
 	}
 	return last
@@ -113,7 +114,7 @@ func foreign(application *object) (names []string) {
 	return names
 }
 
-// checkOwnership takes the next step of the check, and turns auto-sync on once nothing is in the way.
+// checkOwnership runs the next step of the check, and enables auto-sync once no object conflicts.
 func (a argo) checkOwnership(ctx context.Context, application *object) error {
 	if application.Object["operation"] != nil || application.GetAnnotations()[refreshAnnotation] != "" {
 		return nil
@@ -131,17 +132,17 @@ func (a argo) checkOwnership(ctx context.Context, application *object) error {
 		}))
 	case last.answered && len(foreign(application)) == 0:
 		ask(application, askExisting, nil)
-	case a.Now().Sub(last.finished) < recheck: // refused or failed; Argo CD does not tell when the cause is gone
+	case a.Now().Sub(last.finished) < recheck: // refused or failed; only a retry shows whether the cause is gone
 		return nil
-	default: // begin again, with a comparison that has not seen the manifests of a dry run in place of the chart
+	default: // start over, and refresh because Argo CD may have compared with the dry run's manifests
 		application.SetAnnotations(labels.Merge(application.GetAnnotations(), labels.Set{refreshAnnotation: "normal"}))
 	}
-	// Auto-sync would take a dry run for a sync of this source, and then skip the hooks.
+	// Auto-sync would mistake a dry run for a sync of this source, and then skip the hooks.
 	unstructured.RemoveNestedField(application.Object, "status", "operationState")
 	return a.Update(ctx, application)
 }
 
-// ask adds the dry run for a question about some objects. With none left to ask about, it turns auto-sync on.
+// requestDryRun adds a dry-run sync of some objects to the Application. Without objects, it enables auto-sync.
 func ask(application *object, question string, about []resource) {
 	if len(about) == 0 {
 		field[tree](application, "spec", "syncPolicy")["automated"] = autoSync()
@@ -152,7 +153,7 @@ func ask(application *object, question string, about []resource) {
 		only = append(only, tree{"group": r.get("group"), "kind": r["kind"], "namespace": r.get("namespace"), "name": r["name"]})
 	}
 	sync := tree{"dryRun": true, "resources": only}
-	if question == askTracked { // an empty list would mean the chart
+	if question == askTracked { // with no manifests, Argo CD would use the chart
 		sync["manifests"] = []any{phrase.JSON(named("v1", "ConfigMap", "", application.GetName()).Object)}
 	}
 	application.Object["operation"] = tree{
@@ -161,7 +162,7 @@ func ask(application *object, question string, about []resource) {
 	}
 }
 
-// existsMessage is the message of the reason objectExists, on both engines.
+// existsMessage returns the message for the reason objectExists, on both engines.
 func existsMessage(objects ...string) string {
 	return fmt.Sprintf("the chart would overwrite %s, which this release does not own; "+
 		"delete what is no longer needed, or set values with which the chart uses another name", phrase.List(objects, 5))

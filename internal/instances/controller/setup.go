@@ -31,30 +31,30 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
-// recheck is how often something is looked at that is not watched: a missing CRD, a ConfigMap, a Backup.
+// recheck is the polling interval for objects that are not watched: a missing CRD, a ConfigMap, a Backup.
 const recheck = 20 * time.Second
 
 // Options configure the controllers.
 type Options struct {
-	Engine          string // flux or argocd; "" takes the one that is installed
-	ClusterReleases bool   // releases may reach beyond their namespace
+	Engine          string // flux or argocd; "" selects the one that is installed
+	ClusterReleases bool   // releases may create objects outside their namespace
 	Catalog         func() *catalog.Catalog
 	Schemas         *vendor.Cache
 	Detector        *secret.Detector
 	Now             func() time.Time
 }
 
-// apiClient is a controller's access to the cluster. Reads of its client are never cached.
+// apiClient is a controller's access to the cluster. Its embedded Client bypasses the cache.
 type apiClient struct {
 	Options
 	client.Client
 	cache      cache.Cache
 	controller controller.Controller
-	watching   sync.Map // of schema.GroupVersionKind
+	watching   sync.Map // keyed by schema.GroupVersionKind
 }
 
-// Setup adds both reconcilers to a manager, and returns the admission of their kinds. They get a cache of their own:
-// the manager's holds only what the other webhooks need.
+// Setup adds both reconcilers to a manager, and returns their admission handlers. The reconcilers get their own cache,
+// because the manager's holds only the objects of the other webhooks.
 func Setup(m manager.Manager, o Options) (*Admission, error) {
 	scheme := runtime.NewScheme()
 	for version, types := range map[string][]runtime.Object{
@@ -83,7 +83,7 @@ func Setup(m manager.Manager, o Options) (*Admission, error) {
 	if err != nil {
 		return nil, err
 	}
-	// A field that an engine does not know must not be dropped in silence: it can be what confines a release.
+	// Unknown fields must fail rather than be dropped: such a field may be the one that confines a release.
 	live = client.WithFieldValidation(live, metav1.FieldValidationStrict)
 	newClient := func() *apiClient { return &apiClient{Options: o, Client: live, cache: own.GetCache()} }
 	i, op := instanceReconciler{newClient()}, operationReconciler{newClient()}
@@ -109,7 +109,7 @@ func (k *apiClient) start(m manager.Manager, name string, r reconcile.Reconciler
 	return k.controller.Watch(source.Kind(k.cache, kind, &handler.EnqueueRequestForObject{}))
 }
 
-// watch follows our objects of a kind from its first use on, so that an engine's CRDs need not exist at the start.
+// watch starts watching a kind on its first use, so that an engine's CRDs need not exist at startup.
 func (k *apiClient) watch(kind schema.GroupVersionKind) error {
 	if _, already := k.watching.LoadOrStore(kind, true); already {
 		return nil

@@ -25,21 +25,21 @@ import (
 const (
 	poll        = 500 * time.Millisecond
 	requestTime = 30 * time.Second
-	// container is what our Jobs and Argo Workflows both call the one that does the work.
+	// container is the name of the working container, both in our Jobs and in Argo Workflows.
 	container = "main"
 )
 
 // Runner runs one Operation.
 type Runner struct {
 	Client         kubernetes.Interface
-	Log            io.Writer         // of the pods
+	Log            io.Writer         // receives the pods' logs
 	Say            func(text string) // progress and warnings
 	StartTimeout   time.Duration     // until a pod of a Job runs, or a Workflow is created
-	RequestTimeout time.Duration     // of each request but the log; 0 is 30 seconds
+	RequestTimeout time.Duration     // for each request except the log stream; 0 means 30 seconds
 
 	operation *ops.Operation
-	followed  map[string]bool // pods
-	said      map[string]bool // reasons to wait
+	followed  map[string]bool // pods whose log was copied
+	said      map[string]bool // reasons for waiting that were printed
 	exitCode  int
 	waiting   string
 }
@@ -62,8 +62,8 @@ func (r *Runner) request(ctx context.Context, verb, name string, body []byte, dr
 	return json.Unmarshal(data, r.operation)
 }
 
-// Create creates the Operation, and keeps it up to date from then on. An interrupt does not cut the request short, or
-// the Operation could run without anyone knowing its name.
+// Create creates the Operation. The Runner updates o from then on. Cancelling ctx does not abort the request, because
+// the Operation could then run without the user learning its name.
 func (r *Runner) Create(ctx context.Context, o *ops.Operation, dryRun bool) error {
 	r.operation, r.followed, r.said = o, map[string]bool{}, map[string]bool{}
 	err := r.request(context.WithoutCancel(ctx), "POST", "", []byte(phrase.JSON(o)), dryRun)
@@ -76,8 +76,8 @@ func (r *Runner) Create(ctx context.Context, o *ops.Operation, dryRun bool) erro
 	return err
 }
 
-// Follow waits for the Operation's end, and returns the exit code of its last failed pod, or 1 where none tells. When
-// ctx ends, or nothing starts in time, it deletes the Operation, which stops it.
+// Follow waits for the Operation to finish. It returns 0 on success, and otherwise the exit code of the last failed
+// pod, or 1. If ctx is cancelled or nothing starts in time, it deletes the Operation, which stops it.
 func (r *Runner) Follow(ctx context.Context) (exitCode int, err error) {
 	o, late := r.operation, time.After(r.StartTimeout)
 	for {
@@ -99,7 +99,7 @@ func (r *Runner) Follow(ctx context.Context) (exitCode int, err error) {
 		}
 		select {
 		case <-late:
-			if len(r.followed) == 0 && (o.Spec.Type != ops.Runbook || o.Status.StartedAt == nil) { // a runbook may wait on purpose
+			if len(r.followed) == 0 && (o.Spec.Type != ops.Runbook || o.Status.StartedAt == nil) { // a runbook may be suspended
 				why := cmp.Or(r.waiting, "check that its service account exists, and kubectl get events -n "+o.Namespace)
 				return 0, r.stop(ctx, fmt.Sprintf("nothing started within %s (%s)", r.StartTimeout, why))
 			}

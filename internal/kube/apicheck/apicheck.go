@@ -1,6 +1,6 @@
-// Package apicheck finds, without a cluster, what an API server refuses in an object of a built-in kind: its kind and
-// version, the names and types of its fields, and its metadata. It does not know the rules of single fields, such as
-// which are required, nor custom resources.
+// Package apicheck checks objects of built-in kinds as an API server would, without a cluster. It checks the kind and
+// version, the names and types of fields, and the metadata. It does not check custom resources, or per-field rules such
+// as required fields.
 package apicheck
 
 import (
@@ -30,7 +30,7 @@ type Problem struct {
 // oldestMinor is the oldest Kubernetes 1.x that the platform's charts install on.
 const oldestMinor = 29
 
-// Object returns the problems of an object. Of its fields, only the first that is wrong is reported.
+// Object returns the problems of an object. It reports only the first invalid field.
 func Object(object map[string]any) []Problem {
 	u := &unstructured.Unstructured{Object: object}
 	gvk := u.GroupVersionKind()
@@ -91,7 +91,7 @@ func locate(value any, at values.Path, decode func(any) error) Problem {
 	return Problem{at, "wrong type or format", "kubectl explain shows what the field takes"}
 }
 
-// unknownKind reports a misspelt built-in kind. Any other can be a custom resource, unless its group has no dot.
+// unknownKind reports a misspelt built-in kind. Other kinds pass as custom resources if their group has a dot.
 func unknownKind(gvk schema.GroupVersionKind) []Problem {
 	problem := Problem{values.Path{}.Key("kind"), "this apiVersion has no such kind", "kubectl api-resources lists both"}
 	for kind := range scheme.Scheme.KnownTypes(gvk.GroupVersion()) {
@@ -116,7 +116,7 @@ func names(u *unstructured.Unstructured) (out []Problem) {
 	}
 	metadata := values.Path{}.Key("metadata")
 	switch name := u.GetName(); {
-	case name == "": // it is generated
+	case name == "": // generateName may be set
 	case u.GetKind() == "Namespace", u.GetKind() == "Service":
 		check("name", metadata.Key("name"), validation.IsDNS1123Label(name))
 	case slices.Contains([]string{"v1", "apps/v1", "batch/v1"}, u.GetAPIVersion()): // RBAC and others allow more

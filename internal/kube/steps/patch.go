@@ -12,12 +12,12 @@ type patcher interface {
 	Patch(context.Context, string, string, []cluster.Operation, cluster.WriteOptions) (*argocd.Application, error)
 }
 
-// Application names an Application as kubectl takes it.
+// Application returns the kubectl arguments that select an Application.
 func Application(namespace, name string) string {
 	return "applications.argoproj.io " + name + " -n " + namespace
 }
 
-// Patch writes a JSON patch to an Application, unless it was recreated since it was read.
+// Patch returns a Write that patches an Application. It fails if the Application was recreated since it was read.
 func Patch(c patcher, live *argocd.Application, operations ...cluster.Operation) Write {
 	operations = append([]cluster.Operation{cluster.Test(live.UID(), "metadata", "uid")}, operations...)
 	return func(ctx context.Context, options cluster.WriteOptions) error {
@@ -26,7 +26,7 @@ func Patch(c patcher, live *argocd.Application, operations ...cluster.Operation)
 	}
 }
 
-// Annotate sets an annotation, also on an Application that has none yet.
+// Annotate returns the patch operation that sets an annotation, creating the map if needed.
 func Annotate(live *argocd.Application, key, value string) cluster.Operation {
 	if kube.NestedMap(live.Object(), "metadata", "annotations") == nil {
 		return cluster.Add(map[string]any{key: value}, "metadata", "annotations")
@@ -34,7 +34,8 @@ func Annotate(live *argocd.Application, key, value string) cluster.Operation {
 	return cluster.Add(value, "metadata", "annotations", key)
 }
 
-// Replace changes one of the "labels" or "annotations" if it still has its old value. An empty value removes it.
+// Replace returns the operations that change a key of field ("labels" or "annotations") if it still has its old value.
+// An empty value removes the key.
 func Replace(field, key, old, value string) []cluster.Operation {
 	change := cluster.Add(value, "metadata", field, key)
 	if value == "" {

@@ -22,7 +22,7 @@ const (
 	backoff = 100 * time.Millisecond
 )
 
-// Write changes the cluster. It must fail with cluster.ErrChanged if what it was made from is out of date.
+// Write changes the cluster. It must fail with cluster.ErrChanged if it is based on a stale read.
 type Write func(ctx context.Context, options cluster.WriteOptions) error
 
 // Step is one write. N is the type of a command's step names.
@@ -32,7 +32,7 @@ type Step[N ~string] struct {
 	Write Write
 }
 
-// Do sends the write once. A dry run has the API server check it.
+// Do sends the write once, as a server dry run if dryRun is set.
 func (s Step[N]) Do(ctx context.Context, dryRun bool) error {
 	if err := s.Write(ctx, cluster.WriteOptions{Manager: Manager, DryRun: dryRun}); err != nil {
 		return fmt.Errorf("step %s: %w", s.Name, err)
@@ -40,14 +40,14 @@ func (s Step[N]) Do(ctx context.Context, dryRun bool) error {
 	return nil
 }
 
-// Runner does the steps for one object.
+// Runner runs the steps for one object.
 type Runner[N ~string] struct {
-	// Next reads the cluster, verifies what was done so far, and returns the step that is due, or nil at the end.
+	// Next reads the cluster, verifies the earlier steps, and returns the next step, or nil at the end.
 	Next func(ctx context.Context) (*Step[N], error)
-	// Done is told of each step that was written.
+	// Done is called after each successful write.
 	Done   func(Step[N])
 	DryRun bool
-	// Object is what kubectl get takes to show the object, and Unfinished the error if it never runs out of steps.
+	// Object holds the kubectl get arguments for the object. Unfinished is the error if Next never returns nil.
 	Object     string
 	Unfinished error
 }
@@ -85,8 +85,8 @@ func Sleep(ctx context.Context, d time.Duration) error {
 	}
 }
 
-// Wait calls check at once and then every second, until it is done, fails, or the timeout is over. The timeout cancels
-// no request, so the caller can report what the last one saw.
+// Wait calls check immediately and then every second, until it is done, fails, or the timeout expires. The timeout does
+// not cancel a running check, so the caller can report the last state.
 func Wait(ctx context.Context, timeout time.Duration, check func() (done bool, err error)) (done bool, err error) {
 	deadline, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()

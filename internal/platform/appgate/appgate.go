@@ -1,4 +1,4 @@
-// Package appgate tells whether the settings in a values repo enable an app. Unlike pkg/settings it also reads
+// Package appgate reports whether the settings in a values repo enable an app. Unlike pkg/settings it also reads
 // env/apps, which the console edits and the operator reads as long as that folder exists.
 package appgate
 
@@ -13,7 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Gates are the settings of one state of a repo.
+// Gates holds the settings of one revision of a repo.
 type Gates struct {
 	settings *settings.Settings
 	read     func(path string) ([]byte, bool, error)
@@ -25,8 +25,8 @@ func Read(read func(path string) (data []byte, found bool, err error)) (Gates, e
 	return Gates{s, read}, err
 }
 
-// Gate reports whether a release is enabled, whether the settings say so either way, and by which flags. A release that
-// the table of pkg/settings lacks follows the app of its own name.
+// Gate reports whether a release is enabled. known is false if the settings do not decide it, and why lists the
+// deciding flags. A release that pkg/settings does not list uses the flag apps.RELEASE.enabled.
 func (g Gates) Gate(id app.ID) (on, known bool, why string) {
 	gate, listed := settings.GateOf(id)
 	verdict, _ := g.settings.Evaluate(id)
@@ -51,8 +51,8 @@ func (g Gates) Gate(id app.ID) (on, known bool, why string) {
 	return false, true, strings.Join(texts[settings.Off], ", ")
 }
 
-// envelope returns what env/apps says of a flag, or else the other files' reading. A file that cannot be read makes the
-// flag unknown, so that nothing is removed because of it.
+// envelope reads a flag from env/apps, and returns other if it is not set there. An unreadable file makes the flag
+// unknown, so that it cannot cause a removal.
 func (g Gates) envelope(flag settings.Flag, other settings.Reading) settings.Reading {
 	if flag.Root != "apps" || other.State == settings.On && other.File == platform.ClusterFile {
 		return other

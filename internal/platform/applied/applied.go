@@ -1,6 +1,6 @@
 // Package applied reads the platform's releases and managed values from the Applications that apl-operator has applied.
-// The operator keeps writing spec.source after an app has moved to git. Argo CD ignores that field beside spec.sources,
-// so it always holds what the platform computes, and nobody has to run helmfile.
+// The operator keeps writing spec.source after an app has moved to git. Argo CD ignores that field when spec.sources is
+// set, so it always holds the platform's computed values, and helmfile is not needed.
 package applied
 
 import (
@@ -23,7 +23,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 )
 
-// Origin returns how a plan names the source of its managed values. p is nil when they come from helmfile.
+// Origin returns a plan's name for the source of its managed values. p is nil when they come from helmfile.
 func Origin(p *Platform) string {
 	if p == nil {
 		return "helmfile"
@@ -31,17 +31,17 @@ func Origin(p *Platform) string {
 	return "spec.source"
 }
 
-// NoSource is why an Application without spec.source is left as it is.
+// NoSource is the reason given for skipping an Application without spec.source.
 const NoSource = "no spec.source: apl-operator has not written this Application"
 
 // Release is what the operator last applied for one app.
 type Release struct {
-	// Live is the Application in the cluster, and Inline the same without spec.sources.
+	// Live is the Application in the cluster. Inline is a copy without spec.sources.
 	Live, Inline *argocd.Application
 	Source       argocd.Source
 }
 
-// Of returns what spec.source says, and false if the Application has none that names a chart.
+// Of returns the release in spec.source. It returns false if spec.source is missing or names no chart.
 func Of(live *argocd.Application) (Release, bool) {
 	object := maps.Clone(live.Object())
 	spec, _ := object["spec"].(map[string]any)
@@ -56,7 +56,7 @@ func Of(live *argocd.Application) (Release, bool) {
 	return Release{live, inline, source}, err == nil
 }
 
-// OperatorOwns reports whether apl-operator owns spec.source, or nothing says otherwise.
+// OperatorOwns reports whether apl-operator owns spec.source, or no owner is recorded.
 func OperatorOwns(live *argocd.Application) bool {
 	owners := live.SourceOwners()
 	return len(owners) == 0 || slices.ContainsFunc(owners, func(m argocd.Manager) bool { return m.Name == operator.Manager })
@@ -81,8 +81,8 @@ func (r Release) Values() ([]byte, error) {
 	return []byte(text), nil
 }
 
-// Writer names the field manager that owns helm.values in the operator's place. It returns "" if the operator owns
-// them, or if managedFields were not recorded.
+// Writer returns the field manager that last wrote helm.values. It returns "" if the operator owns the field, or if
+// managedFields were not recorded.
 func (r Release) Writer() string {
 	writes := r.Live.Writes("spec", "source", "helm", "values")
 	if len(writes) == 0 || slices.ContainsFunc(writes, byOperator) {
@@ -91,17 +91,17 @@ func (r Release) Writer() string {
 	return slices.MaxFunc(writes, func(a, b argocd.Write) int { return a.At.Compare(b.At) }).Name
 }
 
-// Platform holds the releases of a list of Applications. It is the Managed of migrate, reconcile and publish.
+// Platform holds the releases of a list of Applications. It supplies managed values to migrate, reconcile and publish.
 type Platform struct {
 	Registry *release.Registry
-	// Operator is nil when the input does not tell whether the operator runs.
+	// Operator is nil when the input has no information about the operator.
 	Operator *cluster.Operator
 
 	releases map[app.ID]Release
 }
 
-// Read collects the platform's Applications that have a spec.source. Of two with one identity, the one that is named
-// after it counts.
+// Read collects the platform's Applications that have a spec.source. If two have the same identity, the one named
+// namespace-releaseName wins.
 func Read(applications []*argocd.Application, deployment *cluster.Operator) (*Platform, error) {
 	p := &Platform{Operator: deployment, releases: map[app.ID]Release{}}
 	for _, a := range applications {
@@ -114,7 +114,7 @@ func Read(applications []*argocd.Application, deployment *cluster.Operator) (*Pl
 			p.releases[id] = r
 		}
 	}
-	var entries []map[string]any // as helmfile lists them
+	var entries []map[string]any // in the format of helmfile list
 	for id, r := range p.releases {
 		chart := cmp.Or(r.Source.Chart, "../"+r.Source.Path)
 		entries = append(entries, map[string]any{
@@ -148,9 +148,9 @@ func (p *Platform) Read(id app.ID) (data []byte, name string, err error) {
 // Stopped reports whether the operator is known to be paused or gone. spec.source may then be older than git.
 func (p *Platform) Stopped() bool { return p.Operator != nil && !operator.Check(*p.Operator).Active }
 
-// Gate returns a gate for remove. It knows that an app is not installed when the operator applies other Applications
-// but owns no field of this one, as after the root app has created it again. It never says that an app is installed: the
-// settings may have changed since the operator's last round.
+// Gate returns a gate for remove. It reports an app as not installed when the operator applies other Applications but
+// owns no field of this one, for example after the root app has recreated it. It never reports an app as installed: the
+// settings may have changed since the operator's last run.
 func Gate(applications []*argocd.Application) func(app.ID) (on, known bool, why string) {
 	owns := func(a *argocd.Application) bool { return slices.ContainsFunc(a.Writes("spec"), byOperator) }
 	return func(id app.ID) (on, known bool, why string) {

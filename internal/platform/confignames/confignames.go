@@ -1,5 +1,5 @@
-// Package confignames finds misspelt names around .apl.yaml. Each would switch off what it was written for: the
-// exclusion of docs/wikki does not keep a command away from docs/wiki.
+// Package confignames finds misspelt app names in .apl.yaml, and misspellings of that file's name. Such a typo silently
+// disables a setting: excluding docs/wikki does not protect docs/wiki.
 package confignames
 
 import (
@@ -16,8 +16,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
 
-// UnknownApps warns of entries for apps that are neither in the registry nor among others. Without a registry an
-// unknown app may just have no files, so only a near miss is reported.
+// UnknownApps warns about entries for apps that are neither in the registry nor in others. Without a registry, an
+// unknown app may just have no files, so only likely typos are reported.
 func UnknownApps(c *config.Config, registry *release.Registry, others ...app.ID) (out []finding.Finding) {
 	known := slices.Clone(others)
 	if registry != nil {
@@ -42,7 +42,7 @@ func UnknownApps(c *config.Config, registry *release.Registry, others ...app.ID)
 		check(e.App, e.Line, e.Column)
 	}
 	for _, e := range c.Secrets {
-		if !strings.Contains(e.Path, ":") { // a place in an object that no release renders is accepted under any name
+		if !strings.Contains(e.Path, ":") { // an exception for a standalone object may use any app name
 			check(e.App, e.Line, e.Column)
 		}
 	}
@@ -55,7 +55,7 @@ func nearMiss(a, b app.ID) bool {
 	return a.Namespace == b.Namespace && near(a.Release, b.Release) || a.Release == b.Release && near(a.Namespace, b.Namespace)
 }
 
-// MisnamedFile returns an error if a repo without .apl.yaml has a file that was meant to be it.
+// MisnamedFile returns an error if the repo has a misspelt .apl.yaml. Call it only when .apl.yaml is missing.
 func MisnamedFile(exists func(name string) bool) error {
 	for _, name := range []string{".apl.yml", ".apl.yaml.txt"} {
 		if exists(name) {

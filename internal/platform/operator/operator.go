@@ -1,5 +1,5 @@
-// Package operator checks whether apl-operator can undo a change: it reapplies every Application about every five
-// minutes. Each command decides how bad that is.
+// Package operator checks whether apl-operator is running. If so, it reapplies every Application about every five
+// minutes, which can undo a change. Each command chooses the severity.
 package operator
 
 import (
@@ -22,11 +22,11 @@ func Is(id app.ID) bool { return id == app.ID{Namespace: "apl-operator", Release
 // State is the result of the check.
 type State struct {
 	cluster.Operator
-	Active bool   // it runs, or that cannot be ruled out
+	Active bool   // the operator is running, or its state is unknown
 	Pause  string // the commands that pause it
 }
 
-// Check works on a Deployment and Applications that were read before.
+// Check returns the operator's state from a Deployment and Applications that the caller has read.
 func Check(deployment cluster.Operator, applications ...*argocd.Application) State {
 	var own *argocd.Application
 	for _, a := range applications {
@@ -42,7 +42,7 @@ type reader interface {
 	Operator(ctx context.Context) (cluster.Operator, error)
 }
 
-// Read checks the cluster as it is now. namespace is that of Argo CD.
+// Read returns the operator's current state in the cluster. namespace is Argo CD's namespace.
 func Read(ctx context.Context, c reader, namespace string) (State, error) {
 	deployment, err := c.Operator(ctx)
 	s := Check(deployment)
@@ -50,13 +50,13 @@ func Read(ctx context.Context, c reader, namespace string) (State, error) {
 		return s, err
 	}
 	own, err := liveapps.Get(ctx, c, namespace, argocd.OperatorApp)
-	if s.Pause = argocd.PauseOperator(own); errors.Is(err, cluster.ErrForbidden) { // only the advice depends on it
+	if s.Pause = argocd.PauseOperator(own); errors.Is(err, cluster.ErrForbidden) { // only Pause depends on it
 		return s, nil
 	}
 	return s, err
 }
 
-// Message says why the operator counts as active. effect is what it does if it runs, and may be empty.
+// Message explains why the operator counts as active. effect describes the consequence, and may be empty.
 func (s State) Message(effect string) string {
 	if s.Unknown != "" {
 		return "cannot tell whether apl-operator is running: " + s.Unknown

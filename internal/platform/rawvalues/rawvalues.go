@@ -1,6 +1,6 @@
 // Package rawvalues finds a user's overrides among managed values. The platform merges the _rawValues of
-// env/apps/<app>.yaml into what it computes, so an export has them only for as long as that file does. They last only
-// in the custom file.
+// env/apps/<app>.yaml into the values that it computes. They disappear with that file, unless they are copied to the
+// custom file.
 package rawvalues
 
 import (
@@ -20,13 +20,13 @@ const Rule = "settings-raw"
 // ManagedOnly is the state, in a settings plan, of a raw value that the managed file has and the custom file lacks.
 const ManagedOnly = "managed only"
 
-// Target is where the platform merges an app's _rawValues. With the zero Release they have no effect.
+// Target is the release and path into which the platform merges an app's _rawValues. A zero Release means none.
 type Target struct {
 	Release app.ID
 	Below   values.Path
 }
 
-// exceptions are the apps whose _rawValues do not go to the release of their own name (apl-core, helmfile.d).
+// exceptions returns the apps whose _rawValues do not go to the release of the same name (apl-core, helmfile.d).
 func exceptions() map[string]Target {
 	stack := app.ID{Namespace: "monitoring", Release: "prometheus-operator"}
 	return map[string]Target{
@@ -40,7 +40,7 @@ func exceptions() map[string]Target {
 	}
 }
 
-// TargetOf returns where the _rawValues of an app go, and false if none of the releases has its name.
+// TargetOf returns the target of an app's _rawValues. It returns false if no release has the app's name.
 func TargetOf(name string, releases []app.ID) (Target, bool) {
 	if target, ok := exceptions()[name]; ok {
 		return target, true
@@ -83,7 +83,7 @@ func Has(tree map[string]any, leaf values.Leaf) bool {
 	return found && values.Equal(value, leaf.Value)
 }
 
-// Without returns managed without the raw values that are live, so that values.Split takes them for custom.
+// Without returns managed without the raw values that are live, so that values.Split treats them as custom.
 func Without(managed *values.Document, raw []values.Leaf, live map[string]any) *values.Document {
 	if len(raw) == 0 {
 		return managed

@@ -8,9 +8,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Remove returns the text of a custom file without the key at a path, so that the managed value applies again. Parents
-// that become empty go too: a key without a value is null, which would delete the managed value. The result is read
-// back, and all other values keep their text. A path that the file lacks changes nothing.
+// Remove deletes the key at path from the text of a custom file, so that the managed value applies again. It also
+// deletes parents that become empty, because an empty key is null and would delete the managed value. All other values
+// keep their text, which is verified by parsing the result. A missing path changes nothing.
 func Remove(doc *values.Document, text []byte, path values.Path) ([]byte, error) {
 	if _, found := values.Lookup(doc.Values, path); !found {
 		return text, nil
@@ -34,8 +34,8 @@ func Remove(doc *values.Document, text []byte, path values.Path) ([]byte, error)
 		Message: "cannot remove this key without affecting other content; edit the file by hand"}
 }
 
-// withoutEntry drops the lines of the block mapping entry whose key starts at a line and column. Comments that follow
-// the entry at its own indentation belong to the next one.
+// withoutEntry deletes the block mapping entry whose key starts at line and column. It keeps trailing comments at the
+// key's indentation, because they belong to the next entry.
 func withoutEntry(text []byte, line, column int) []byte {
 	lines := strings.SplitAfter(string(text), "\n")
 	if line < 1 || line > len(lines) {

@@ -1,5 +1,5 @@
-// Package repofiles finds what a values repo keeps at other paths than the layout writes to: files that were renamed,
-// and the platform's own folders.
+// Package repofiles finds files of a values repo outside the standard layout: renamed files, and files in the
+// platform's own folders.
 package repofiles
 
 import (
@@ -26,8 +26,8 @@ type Clone interface {
 	HeadFile(path string) (data []byte, found bool, err error)
 }
 
-// ReadOrFollow reads a file that the caller will not change. The work tree refuses a symbolic link, so a committed one is
-// followed in HEAD, as Argo CD does.
+// ReadOrFollow reads a file that the caller will not change. The work tree refuses symbolic links, so a committed link
+// is resolved in HEAD, as Argo CD does.
 func ReadOrFollow(repo Clone, file string) (data []byte, found bool, err error) {
 	data, found, err = repo.ReadFile(file)
 	if errors.Is(err, gitrepo.ErrUnsafePath) {
@@ -43,15 +43,15 @@ func IsManifest(file string) bool {
 	return slices.Contains([]string{".yaml", ".yml", ".json"}, path.Ext(file))
 }
 
-// IsApplication reports whether the layout keeps an Application at a path.
+// IsApplication reports whether file is the layout's path for an Application.
 func IsApplication(file string) bool {
 	place, _ := layout.Parse(file)
 	_, ok := place.(layout.Application)
 	return ok
 }
 
-// RenamedApplications maps the name of each Application that is not in its own file to the file that holds it. Argo CD
-// reads the whole folder, so writing the own file too would apply it twice. Unreadable files are left to validate.
+// RenamedApplications maps the name of each Application in a non-standard file to that file. Argo CD reads the whole
+// folder, so also writing the standard file would apply it twice. Unreadable files are skipped; validate reports them.
 func RenamedApplications(repo Repo) (map[string]string, error) {
 	files, err := repo.List(path.Dir(layout.ApplicationsDir))
 	found := map[string]string{}
@@ -59,8 +59,8 @@ func RenamedApplications(repo Repo) (map[string]string, error) {
 		if !IsManifest(file) {
 			continue
 		}
-		text, _, _ := repo.ReadFile(file)                                                   // see above
-		_, _ = argocd.Read(file, bytes.NewReader(text), func(a *argocd.Application) error { // see above
+		text, _, _ := repo.ReadFile(file)
+		_, _ = argocd.Read(file, bytes.NewReader(text), func(a *argocd.Application) error {
 			own := layout.Application{Name: a.Name()}.Path()
 			if file != own && (a.Namespace() == argocd.Namespace || a.Namespace() == "") {
 				found[a.Name()] = file
@@ -71,7 +71,7 @@ func RenamedApplications(repo Repo) (map[string]string, error) {
 	return found, err
 }
 
-// RenamedValueFile returns the file beside a missing value file that may be it under another name, or "".
+// RenamedValueFile returns a file in the folder of a missing value file that may be a renamed copy, or "".
 func RenamedValueFile(missing string, files []string) (found string) {
 	layer := strings.Split(path.Base(missing), ".")[1] // values.LAYER.yaml
 	for _, file := range files {
@@ -88,8 +88,8 @@ func RenamedValueFile(missing string, files []string) (found string) {
 	return found
 }
 
-// PlatformFile returns an object's place in the folder that the platform has for its kind, if there is one. A file
-// stays there, and none is created there.
+// PlatformFile returns an object's path in the platform's folder for its kind, if there is such a folder. Existing
+// files stay there, but new files are never created there.
 func PlatformFile(id layout.ObjectID) (layout.Object, bool) {
 	place := id.Files()[0]
 	place.Folder = map[string]string{
@@ -100,7 +100,7 @@ func PlatformFile(id layout.ObjectID) (layout.Object, bool) {
 	return place, place.Folder != ""
 }
 
-// Places returns where an object's file can be: the layout's places, and the platform's.
+// Places returns the possible paths of an object's file: those of the layout, then the platform's.
 func Places(id layout.ObjectID) []layout.Object {
 	if place, ok := PlatformFile(id); ok {
 		return append(id.Files(), place)
@@ -108,10 +108,10 @@ func Places(id layout.ObjectID) []layout.Object {
 	return id.Files()
 }
 
-// InPlatformFolder reports whether the platform expects an object in the folder of a file. Any file name is right
-// there, and so are several objects in one file.
+// InPlatformFolder reports whether file is in the folder where the platform expects the object. That folder allows any
+// file name, and several objects in one file.
 func InPlatformFolder(file string, id layout.ObjectID) bool {
-	const addons = "apl-addons" // where admins put Applications of their own
+	const addons = "apl-addons" // the namespace for admins' own Applications
 	if id.Namespace == addons {
 		return strings.HasPrefix(file, layout.NamespacesDir+"/"+addons+"/")
 	}

@@ -19,7 +19,7 @@ import (
 // File is the name of the assembled file in ENV_DIR.
 const File = "values-repo.yaml"
 
-// shape is how the files of a pattern become a value.
+// shape selects how the files of a pattern are combined.
 type shape int
 
 const (
@@ -28,8 +28,8 @@ const (
 	listed              // a list of specs, each with its name
 )
 
-// fileMap places the files that match a pattern under env/. In key, TEAM and FILE stand for the names of the team's
-// folder and of the file.
+// fileMap maps the files that match a pattern under env/ to a key. In key, TEAM and FILE are replaced by the names of
+// the team's folder and of the file.
 type fileMap struct {
 	pattern, key string
 	shape        shape
@@ -57,8 +57,8 @@ func fileMaps() []fileMap {
 	return all
 }
 
-// Assemble returns the values of a values repo, without the otomi.git that the operator adds from its Secret.
-// It refuses an encrypted file, unless a decrypted copy named FILE.dec is beside it.
+// Assemble returns the values of a values repo, without the otomi.git that the operator adds from its Secret. It
+// refuses an encrypted file, unless the same folder has a decrypted copy named FILE.dec.
 func Assemble(repo fs.FS) (map[string]any, error) {
 	tree := map[string]any{}
 	for _, m := range fileMaps() {
@@ -113,7 +113,7 @@ func (m fileMap) add(tree map[string]any, file string, doc map[string]any) error
 	return nil
 }
 
-// merge is lodash's merge, which unlike Helm's merges lists item by item. It changes base.
+// merge modifies base as lodash's merge does. Unlike Helm, it merges lists item by item.
 func merge(base, over any) any {
 	switch over := over.(type) {
 	case map[string]any:

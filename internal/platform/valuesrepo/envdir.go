@@ -21,8 +21,8 @@ const (
 	builtInRef = "main"
 )
 
-// Write fills an empty folder to serve as ENV_DIR: File, and a copy of env/, some of whose files helmfile reads too.
-// url and branch replace those of otomi.git, unless they are empty.
+// Write prepares an empty folder as ENV_DIR. It writes File and a copy of env/, which helmfile also reads. url and
+// branch replace those of otomi.git, unless they are empty.
 func Write(dir string, repo fs.FS, url, branch string, warn func(string, ...any)) error {
 	tree, err := Assemble(repo)
 	if err != nil {
@@ -72,10 +72,11 @@ func CheckCurrent(dir string, repo fs.FS) error {
 	return nil
 }
 
-// timeAt returns the time that a string spells, or zero. The operator writes 2025-12-18 as 2025-12-18T00:00:00.000Z.
+// timeAt parses the string at key as a time, or returns zero. The operator writes 2025-12-18 as
+// 2025-12-18T00:00:00.000Z.
 func timeAt(tree map[string]any, key values.Path) (at time.Time) {
 	value, _ := values.Lookup(tree, key)
 	text, _ := value.(string)
-	_ = (&yaml.Node{Kind: yaml.ScalarNode, Value: text}).Decode(&at) // most strings are no time
+	_ = (&yaml.Node{Kind: yaml.ScalarNode, Value: text}).Decode(&at) // most strings are not times
 	return at
 }

@@ -42,7 +42,7 @@ func Read(files fs.FS, name string) (tree map[string]any, err error) {
 	return tree, nil
 }
 
-// retag removes what the parser keeps of YAML 1.1, and makes strings of all keys.
+// retag undoes the YAML 1.1 types that the parser still applies, and turns all keys into strings.
 func retag(n *yaml.Node) {
 	switch tag := n.ShortTag(); {
 	case n.Kind != yaml.ScalarNode:

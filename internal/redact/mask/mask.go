@@ -1,5 +1,5 @@
-// Package mask keeps the secrets of values out of reports and recordings. It recognises a masked recording, so that a
-// mask is never taken for a value.
+// Package mask removes secret values from reports and recordings. It also detects masked recordings, so that a mask is
+// never used as a value.
 package mask
 
 import (
@@ -8,7 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Text stands in place of a secret.
+// Text replaces a secret.
 const Text = "masked-by-kubectl-apl-record"
 
 // In reports whether a tree has a mask anywhere.
@@ -32,7 +32,7 @@ func Application(object map[string]any, detector *secret.Detector) map[string]an
 	for _, path := range known.Paths {
 		replace(out, path)
 	}
-	// The same secret can stand under a harmless key too. Names stay: a password can be the app's own name.
+	// The same secret can appear under a harmless key. Names are not masked: a password can equal the app's name.
 	metadata, _ := out["metadata"].(map[string]any)
 	for _, parent := range append(parents, metadata, spec) {
 		for _, key := range []string{"values", "valuesObject", "parameters", "plugin", "kustomize", "directory", "annotations", "info"} {
@@ -47,31 +47,31 @@ func Application(object map[string]any, detector *secret.Detector) map[string]an
 	return out
 }
 
-// unfold replaces helm.values by its tree, so that single values can be masked. The result turns it into text again.
+// unfold replaces helm.values by its parsed tree, so that single values can be masked. fold converts it back to text.
 func unfold(helm map[string]any, detector *secret.Detector) (fold func(known Secrets)) {
 	text, ok := helm["values"].(string)
 	if !ok {
 		return func(Secrets) {}
 	}
 	doc, err := values.Parse("", []byte(text))
-	if err != nil { // no place in it is known
+	if err != nil { // mask everything
 		return func(Secrets) { helm["values"] = Text }
 	}
-	// Comments, repeated keys and further documents are no part of the tree.
+	// Comments, repeated keys and further documents are not in the tree.
 	outside := len(doc.Warnings) > 0 && len(detector.Scan(text)) > 0
 	doc.Comments(func(_ int, comment string) { outside = outside || len(detector.ScanText(comment)) > 0 })
 	helm["values"] = doc.Values
 	return func(known Secrets) {
 		if outside || known.In(text) || In(helm["values"]) {
 			tree, _ := helm["values"].(map[string]any)
-			masked, _ := values.Marshal(tree) // without values, the mask is all that is left
+			masked, _ := values.Marshal(tree) // on an error, only the mask is left
 			text = "# " + Text + "\n" + string(masked)
 		}
 		helm["values"] = text
 	}
 }
 
-// replace masks the value at a path. Where a key is itself a secret the path hides it, and its whole map is masked.
+// replace masks the value at path. If a key on the path is itself masked, the whole map with that key is masked.
 func replace(value any, path values.Path) any {
 	switch v := value.(type) {
 	case map[string]any:

@@ -9,15 +9,15 @@ import (
 )
 
 const (
-	maxShown    = 200  // characters that a line has room for
+	maxShown    = 200  // characters
 	maxSearched = 4000 // bytes that are searched for secrets
 )
 
-// setFlag matches a parameter in the helm command that Argo CD quotes when it fails. Only the other parameters could tell
-// whether it is a secret.
+// setFlag matches a parameter in the helm command that Argo CD quotes when it fails. All parameter values are masked,
+// because a secret cannot be recognised without the other parameters.
 var setFlag = regexp.MustCompile(`(--set(?:-string)? [^=\s]+=)\S+`)
 
-// Message returns the start of a message of Argo CD, on one line and without secrets. Argo CD quotes URLs, and values
+// Message returns the start of an Argo CD message, on one line and without secrets. Argo CD quotes URLs, and values
 // that a template or a webhook rejects.
 func Message(detector *secret.Detector, message string) string {
 	if len(message) > maxSearched {

@@ -9,12 +9,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Secrets decides what of some values must not be shown: the places where the detector finds a secret, and the same
-// text anywhere else. Paths are as Detector.MaskPath returns them.
+// Secrets holds the paths at which the detector found secrets, and their texts, which must be hidden everywhere else
+// too. Paths have the form that Detector.MaskPath returns.
 type Secrets struct {
 	Paths []values.Path // sorted
 	texts secret.Texts
-	index redact.Index // of texts
+	index redact.Index
 }
 
 // Find searches trees for secrets. Placeholders do not count.
@@ -36,19 +36,19 @@ func Find(detector *secret.Detector, trees ...map[string]any) (s Secrets) {
 	return s
 }
 
-// AddTexts makes texts secret wherever they stand.
+// AddTexts marks texts as secret at any path.
 func (s *Secrets) AddTexts(texts secret.Texts) {
 	s.texts = slices.Concat(s.texts, texts)
 	s.index = redact.NewIndex(s.texts)
 }
 
-// In reports whether a value repeats a secret.
+// In reports whether a value contains the text of a secret.
 func (s Secrets) In(value any) bool { return s.index.In(value) }
 
 // Hide masks the secrets in a text.
 func (s Secrets) Hide(text string) string { return s.texts.Hide(text) }
 
-// Add makes the value at path a secret, whatever it is.
+// Add marks the value at path as secret.
 func (s *Secrets) Add(path values.Path) {
 	at, _ := slices.BinarySearchFunc(s.Paths, path, values.Path.Compare)
 	s.Paths = slices.Insert(s.Paths, at, path)
@@ -74,7 +74,7 @@ func (s Secrets) Below(path values.Path) []values.Path {
 	return s.Paths[from:to]
 }
 
-// Hides reports whether a value at path is, holds or repeats a secret.
+// Hides reports whether a value at path must be masked: it is a secret, is part of one, or contains one.
 func (s Secrets) Hides(path values.Path, value any) bool {
 	return s.At(path) || len(s.Below(path)) > 0 || s.In(value)
 }

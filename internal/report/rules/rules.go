@@ -18,7 +18,7 @@ type Rule struct {
 	Severity string // every severity that a finding can have, worst first: "error, warning"
 	Meaning  string // a phrase of at most 55 characters, the title of a group of findings
 	Cause    string // unwrapped paragraphs separated by blank lines; backticks are the only markup
-	Fix      string // as Cause
+	Fix      string // formatted like Cause
 	Example  string // verbatim lines, without a final newline
 }
 

@@ -12,14 +12,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
 )
 
-// Approval reports a migration plan to the people who approve it: the steps with their ways back, and a card for each
-// app. The plan must be made with ListOverrides.
+// Approval reports a migration plan to its approvers: the steps and how to undo them, and a card for each app. The plan
+// must be made with ListOverrides.
 func Approval(plan *migrate.Plan) *report.Report {
 	v := View{Wide: true}
 	r, warnings := v.planHead(plan)
 	r.Groups = slices.Insert(r.Groups, 0, approvalSteps(plan))
 	warnings.Findings = slices.DeleteFunc(warnings.Findings, func(f finding.Finding) bool {
-		return f.Severity == finding.Info && f.App != "" // the app's card has it
+		return f.Severity == finding.Info && f.App != "" // shown in the app's card
 	})
 	apps := report.Table("APPS")
 	for _, a := range byUrgency(plan.Apps) {
@@ -31,7 +31,7 @@ func Approval(plan *migrate.Plan) *report.Report {
 	return r
 }
 
-// approvalSteps is the order of docs/guide/runbook.md or, with artifacts, of docs/guide/artifacts-handover.md.
+// approvalSteps lists the steps of docs/guide/runbook.md or, with artifacts, of docs/guide/artifacts-handover.md.
 func approvalSteps(plan *migrate.Plan) report.Group {
 	g := report.Table("STEPS", "STEP", "WHAT HAPPENS", "THE WAY BACK")
 	step := func(name, effect, back string) { g.Row(fmt.Sprintf("%d. %s", len(g.Rows)+1, name), effect, back) }

@@ -17,7 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 )
 
-// ChartList reports the chart of each environment. live says that a cluster was read.
+// ChartList reports the chart of each environment. live adds a column for the chart in the cluster.
 func (v View) ChartList(l *environments.List, live bool) *report.Report {
 	table, pending := report.Table("", "ENVIRONMENT", "TIER", "CHART", "VERSION", "FROM"), report.Table("PENDING")
 	if live {
@@ -53,7 +53,7 @@ func (v View) ChartList(l *environments.List, live bool) *report.Report {
 	return newReport(verdict, l.Findings, table, pending)
 }
 
-// origins says where the version is set, and each field that another level overrides; with Wide, every field.
+// origins returns where the version is set, and where other levels override fields. Wide lists every field.
 func (v View) origins(r environments.Resolved) string {
 	place := func(o environments.Origin) string { return fmt.Sprintf("%s %s:%d", o.Level, o.File, o.Line) }
 	version := r.From[environments.Revision]

@@ -71,7 +71,7 @@ func (v View) SchemaDiff(d *drift.Report) *report.Report {
 	return r
 }
 
-// compared says how much was compared, so that an empty result is not taken for a proof.
+// compared describes how much was compared, so that an empty result is not mistaken for a proof.
 func (v View) compared(d *drift.Report) (g report.Group) {
 	for i, s := range []drift.Side{d.Old, d.New} {
 		schemas := "no schema"

@@ -19,7 +19,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/rollback"
 )
 
-// done is the suffix of a step that was carried out.
+// done returns the suffix that marks a completed step.
 func done(yes bool, dryRun cluster.DryRun) string {
 	switch {
 	case !yes:
@@ -76,7 +76,7 @@ func (View) Handoff(plan *handoff.Plan) *report.Report {
 	return r
 }
 
-// actionVerdict is the verdict on one subject. The reason of a refusal is left to its findings.
+// actionVerdict returns the verdict on one subject. For a refusal it omits the reason, which the findings give.
 func actionVerdict(subject, reason string, findings []finding.Finding) string {
 	if finding.HasError(findings) {
 		reason = "refused"
@@ -140,7 +140,7 @@ func (v View) Rollback(plan *rollback.Plan) *report.Report {
 	return r
 }
 
-// Remove reports what is deleted with an Application. Resources that hold data are all listed, uncut.
+// Remove reports the resources that are deleted with an Application. It lists all resources that hold data.
 func (v View) Remove(plan *remove.Plan) *report.Report {
 	kinds, steps := report.Table("DELETED WITH IT"), report.Table("STEPS")
 	data, left := report.Table("HOLDS DATA OR OTHER OBJECTS"), report.Table("STILL THERE")

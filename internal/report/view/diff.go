@@ -52,7 +52,7 @@ func unified(t compare.Text) ([]string, error) {
 	return lines, nil
 }
 
-// extent writes the lines of one side of a hunk as diff -u does.
+// extent formats the line range of one side of a hunk, as diff -u does.
 func extent(line, count int) string {
 	switch count {
 	case 0:
@@ -63,7 +63,7 @@ func extent(line, count int) string {
 	return fmt.Sprintf("%d,%d", line, count)
 }
 
-// above returns the keys that lead to a line of YAML, as far as they stand above it: a.b.c.
+// parentKeys returns the dotted path of the keys that enclose a line of YAML.
 func above(lines []string, at int) string {
 	if at >= len(lines) {
 		return ""
@@ -80,10 +80,10 @@ func above(lines []string, at int) string {
 	return strings.Join(keys, ".")
 }
 
-// depth is the column at which a line of YAML begins, the dashes of its items aside.
+// depth returns the indentation of a line of YAML. List dashes count as indentation.
 func depth(line string) int { return len(line) - len(strings.TrimLeft(line, " -")) }
 
-// Diff reports how the repo compares with the cluster: the diffs, and what no diff can show.
+// Diff reports how the repo compares with the cluster: the diffs, then notes and findings.
 func Diff(c *compare.Report, diffs report.Group) *report.Report {
 	var notes report.Group
 	var findings []finding.Finding

@@ -39,7 +39,7 @@ func artifactFindings(plan *publish.Plan) []finding.Finding {
 	return findings
 }
 
-// artifactsPart reports artifacts within another plan, which shows their findings among its own.
+// artifactsPart reports artifacts as part of another plan. That plan shows their findings.
 func (v View) artifactsPart(plan *publish.Plan) []report.Group {
 	head := report.Group{Title: "ARTIFACTS", Lines: []string{artifactsVerdict(plan)}}
 	if plan.Refused() {
@@ -72,7 +72,7 @@ func (v View) artifactGroups(plan *publish.Plan) []report.Group {
 			}
 		}
 	}
-	table.Rows = append(table.Rows, v.limit(added).Rows...) // a change or a removal is never just counted
+	table.Rows = append(table.Rows, v.limit(added).Rows...) // changes and removals are always listed
 	for _, same := range report.GroupBy(plan.Releases, func(r publish.Release) string { return r.Reason }) {
 		if reason := same[0].Reason; reason != "" {
 			names := report.Distinct(same, func(r publish.Release) string { return r.App })
@@ -139,7 +139,7 @@ func (v View) Export(plan *export.Plan) *report.Report {
 	return newReport(verdict, findings, v.limit(table), left)
 }
 
-// Collect reports what becomes of each submission, with the diff of each conflict.
+// Collect reports the action for each submission, with the diff of each conflict.
 func (v View) Collect(plan *collect.Plan) *report.Report {
 	groups := []report.Group{report.Table("", "APP", "SUBMITTED BY", "ACTION", "REASON").With(report.Name, report.Name, report.Name, report.Prose)}
 	var findings []finding.Finding

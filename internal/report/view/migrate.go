@@ -13,7 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 )
 
-// Name is an app's identity, or its Application in brackets where it has none.
+// Name returns an app's identity, or its Application's name in parentheses if it has no identity.
 func Name(a migrate.App) string { return cmp.Or(a.App, "("+a.Application+")") }
 
 // Migrate reports a migration plan.
@@ -44,17 +44,17 @@ func (v View) Migrate(plan *migrate.Plan) *report.Report {
 		warnings.Lines = managedFrom(plan.ManagedFrom)
 	}
 	r.Add(warnings, facts)
-	if plan.ManagedFrom != "" { // else a program has put the plan together, and it may have no .apl.yaml
+	if plan.ManagedFrom != "" { // empty for library callers, who may have no .apl.yaml
 		r.Add(exceptions(plan))
 	}
 	return r
 }
 
-// planHead returns a report with the verdict and the errors; and the warnings, which come last.
+// planHead returns a report with the verdict and the errors. It returns the warnings separately, to be added last.
 func (v View) planHead(plan *migrate.Plan) (*report.Report, report.Group) {
 	r := &report.Report{Verdict: planVerdict(plan), Failed: plan.Blocked() || plan.Refused()}
 	findings := slices.Concat(plan.Preflight, plan.Findings)
-	// Moving the operator's own Application breaks its upgrades, so that warning stands above everything.
+	// Moving the operator's own Application breaks its upgrades, so that warning comes first.
 	if i := slices.IndexFunc(findings, func(f finding.Finding) bool { return f.Rule == "operator-moved" }); i >= 0 {
 		r.Add(report.Group{Findings: []finding.Finding{findings[i]}})
 		findings = slices.Delete(findings, i, i+1)
@@ -108,7 +108,7 @@ func planVerdict(plan *migrate.Plan) string {
 	if plan.Refused() {
 		text = "The preflight failed. Otherwise: " + text
 	}
-	results := map[migrate.Result]int{} // of the apps that move; plan.Proof counts blocked ones too
+	results := map[migrate.Result]int{} // only apps that move; plan.Proof also counts blocked ones
 	for _, a := range plan.Apps {
 		if a.Action == migrate.Migrate && a.Proof != nil {
 			results[a.Proof.Result]++
@@ -172,7 +172,7 @@ func byUrgency(apps []migrate.App) []migrate.App {
 	})
 }
 
-// proofLines lists what a proof found to differ, and what it could not compare.
+// proofLines lists the differences that a proof found, and the fields that it could not compare.
 func proofLines(proof *migrate.Proof) (lines []string) {
 	if proof == nil {
 		return nil
@@ -224,7 +224,7 @@ func managedFrom(origin string) []string {
 	return []string{"Managed values: from the cluster, as apl-operator wrote them to spec.source."}
 }
 
-// planFacts says what the plan and its proof rest on.
+// planFacts lists the inputs and versions that the plan and its proof are based on.
 func planFacts(plan *migrate.Plan) report.Group {
 	g, proof := report.Table("BASIS"), plan.Proof
 	g.Lines = managedFrom(plan.ManagedFrom)

@@ -35,7 +35,7 @@ func (v View) settingsGroups(plan *settings.Plan) []report.Group {
 			}
 		}
 		table.Row(a.Name, enabled, strconv.Itoa(a.Settings), strconv.Itoa(len(a.Raw)), orDash(v.list(a.Releases)))
-		for _, r := range a.Raw { // all of them, and uncut: apps.yaml has no place for these
+		for _, r := range a.Raw { // list all of them, uncut: apps.yaml cannot hold them
 			raw.Line("%s: %s: %s: %s", a.Name, r.Path, r.Value, rawHome(r))
 		}
 		var paths []string

@@ -12,7 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 )
 
-// maxValue bounds what a table shows of a value, in characters.
+// maxValue limits the characters of a value in a table.
 const maxValue = 40
 
 // Values reports where each value of an app comes from, and the lines that --set changes.
@@ -58,7 +58,7 @@ func (v View) keys(title string, keys []origin.Key) report.Group {
 	return g
 }
 
-// history says where a value is set, and what it overrides.
+// history returns the origin of a value, and the value that it overrides.
 func (v View) history(l origin.Leaf) string {
 	text := v.Origin(l.Origin)
 	if len(l.Overrides) > 0 {
@@ -79,7 +79,6 @@ func (v View) Origin(o origin.Origin) string {
 	return phrase.Join(" ", layer, finding.Finding{File: file, Line: o.Line}.Place())
 }
 
-// value returns a value as one line of JSON.
 func (v View) value(value any) string {
 	if v.Wide {
 		return phrase.JSON(value)

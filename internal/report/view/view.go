@@ -1,5 +1,5 @@
-// Package view turns the result of each command into a report. It decides what is listed and what is only counted,
-// and knows no flags and no output format.
+// Package view turns the result of each command into a report. It decides which entries are listed and which are only
+// counted. It is independent of flags and output formats.
 package view
 
 import (
@@ -15,11 +15,11 @@ import (
 
 // View builds reports.
 type View struct {
-	// Wide lists everything, also what is fine.
+	// Wide lists all entries, including those that need no attention.
 	Wide bool
 }
 
-// maxRows bounds a table of things that need no decision.
+// maxRows limits the tables whose rows need no decision.
 const maxRows = 20
 
 // list names the first few, and counts the rest.
@@ -43,7 +43,7 @@ func tally[T any](list []T, noun string, word func(T) string) string {
 	return phrase.Join(": ", finding.Count(len(list), noun), counts(list, word)) + "."
 }
 
-// counts is the second half of a tally, most frequent first.
+// counts returns the part of a tally after the colon, most frequent first.
 func counts[T any](list []T, word func(T) string) string {
 	groups := report.GroupBy(list, word)
 	slices.SortStableFunc(groups, func(a, b []T) int { return len(b) - len(a) })
@@ -61,7 +61,7 @@ func counts[T any](list []T, word func(T) string) string {
 	return strings.Join(parts, ", ")
 }
 
-// about returns findings with the name that a report lists them under.
+// withApp returns a copy of findings with App set to name.
 func about(name string, findings []finding.Finding) []finding.Finding {
 	findings = slices.Clone(findings)
 	for i := range findings {
@@ -70,7 +70,6 @@ func about(name string, findings []finding.Finding) []finding.Finding {
 	return findings
 }
 
-// splitErrors separates errors from warnings and notes.
 func splitErrors(findings []finding.Finding) (errs, rest []finding.Finding) {
 	for _, f := range findings {
 		if f.Severity == finding.Warning || f.Severity == finding.Info {
@@ -82,7 +81,7 @@ func splitErrors(findings []finding.Finding) (errs, rest []finding.Finding) {
 	return errs, rest
 }
 
-// newReport puts a report in its order: errors, the groups, then warnings and notes.
+// newReport returns a report with the errors first, then the groups, then warnings and notes.
 func newReport(verdict string, findings []finding.Finding, groups ...report.Group) *report.Report {
 	errs, rest := splitErrors(findings)
 	r := &report.Report{Verdict: verdict, Failed: len(errs) > 0}
@@ -97,7 +96,7 @@ func newReport(verdict string, findings []finding.Finding, groups ...report.Grou
 
 func orDash(text string) string { return cmp.Or(text, "-") }
 
-// commonReason drops the part of a reason that is about one app or object.
+// commonReason drops the part of a reason after ": ", which is specific to one app or object.
 func commonReason(reason string) string {
 	reason, _, _ = strings.Cut(reason, ": ")
 	return reason

@@ -9,8 +9,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// Apply applies the Applications of YAML or JSON files as programs do that own them: server-side, with force, as manager. edit
-// is given each before; nil is fine. What a server assigns is dropped first. Those that are not there are made.
+// Apply force-applies the Applications in YAML or JSON files server-side, as manager. It first drops the metadata that
+// a server assigns, and then calls edit, which may be nil.
 func (c *Cluster) Apply(t testing.TB, manager string, edit func(*unstructured.Unstructured), files ...string) {
 	t.Helper()
 	for _, file := range files {

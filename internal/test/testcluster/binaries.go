@@ -9,11 +9,11 @@ import (
 	"runtime"
 )
 
-// serverFile is the last file that make controlplane puts into the folder: whoever sees it sees all.
+// serverFile is the last file that make controlplane writes, so its presence means that the folder is complete.
 const serverFile = "kube-apiserver"
 
-// binaries returns the folder of kube-apiserver and etcd: what KUBEBUILDER_ASSETS names, as envtest does, or what make
-// built in this work tree from what hack/controlplane says now. Binaries of other versions are not taken.
+// binaries returns the folder of kube-apiserver and etcd. That is KUBEBUILDER_ASSETS if set, as in envtest, or else the
+// build of the current hack/controlplane in this work tree. Builds of other versions are ignored.
 func binaries(root string) (string, error) {
 	if dir := os.Getenv("KUBEBUILDER_ASSETS"); dir != "" {
 		return dir, nil
@@ -30,8 +30,8 @@ func binaries(root string) (string, error) {
 	return filepath.Dir(found[0]), nil
 }
 
-// recipeSum is the end of the folder's name in the Makefile: the first digits of what git hash-object says of the files that
-// decide on the binaries, one after the other.
+// recipeSum returns the suffix that the Makefile gives the folder: the first digits of the git blob hash of the
+// concatenated build inputs.
 func recipeSum(dir string) (string, error) {
 	var recipe []byte
 	for _, name := range []string{"go.mod", "go.sum", "build.sh"} {

@@ -1,5 +1,5 @@
-// Package testcluster gives tests a real API server: the kube-apiserver and etcd that `make controlplane` builds, started
-// by controller-runtime's envtest with the kinds of Argo CD. Only tests import it. It knows nothing of what is tested.
+// Package testcluster gives tests a real API server with Argo CD's CRDs. It uses envtest to start the kube-apiserver
+// and etcd that `make controlplane` builds. Only tests import it.
 package testcluster
 
 import (
@@ -24,21 +24,20 @@ import (
 // scheduler, no kubelet.
 type Cluster struct {
 	// Config connects as an administrator, with no limit on the rate of requests.
-	Config *rest.Config
-	// Client and Dynamic use it.
+	Config  *rest.Config
 	Client  kubernetes.Interface
 	Dynamic dynamic.Interface
 
 	env *envtest.Environment
 }
 
-// Applications is the resource that most tests are about.
+// Applications returns the resource of Argo CD Applications.
 func Applications() schema.GroupVersionResource {
 	return schema.GroupVersionResource{Group: "argoproj.io", Version: "v1alpha1", Resource: "applications"}
 }
 
-// Start starts a server of its own for the test, with Argo CD's kinds and namespace, and stops it when the test ends. It
-// takes some seconds, so that subtests should share one. A server that cannot start fails the test: it is never skipped.
+// Start starts a server with Argo CD's CRDs and namespace, and stops it when the test ends. It takes several seconds,
+// so subtests should share one. If the server cannot start, the test fails; it is never skipped.
 func Start(t testing.TB) *Cluster {
 	t.Helper()
 	root, err := root()
@@ -80,7 +79,7 @@ func Start(t testing.TB) *Cluster {
 	return c
 }
 
-// Namespace makes a namespace.
+// Namespace creates a namespace.
 func (c *Cluster) Namespace(t testing.TB, name string) {
 	t.Helper()
 	object := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}
@@ -89,7 +88,7 @@ func (c *Cluster) Namespace(t testing.TB, name string) {
 	}
 }
 
-// root is the root of the work tree that the test runs in.
+// root returns the root of the work tree that the test runs in.
 func root() (string, error) {
 	dir, err := os.Getwd()
 	if err != nil {

@@ -12,8 +12,7 @@ import (
 	"k8s.io/client-go/restmapper"
 )
 
-// Install applies the objects of a stream of manifests one after the other, as kubectl apply --server-side does. Kinds that the server does not have
-// fail the test.
+// Install applies manifests in order, as kubectl apply --server-side does. An unknown kind fails the test.
 func (c *Cluster) Install(t testing.TB, manifests []byte) {
 	t.Helper()
 	c.each(t, manifests, func(resource dynamic.ResourceInterface, object *unstructured.Unstructured) error {
@@ -22,7 +21,7 @@ func (c *Cluster) Install(t testing.TB, manifests []byte) {
 	})
 }
 
-// Uninstall deletes the objects of a stream of manifests, as far as they are there.
+// Uninstall deletes the objects in manifests, and ignores missing ones.
 func (c *Cluster) Uninstall(t testing.TB, manifests []byte) {
 	t.Helper()
 	c.each(t, manifests, func(resource dynamic.ResourceInterface, object *unstructured.Unstructured) error {
@@ -34,7 +33,7 @@ func (c *Cluster) Uninstall(t testing.TB, manifests []byte) {
 	})
 }
 
-// each calls do for every object of a stream, with where the server has its kind.
+// each calls do with every object in manifests and the client for its resource.
 func (c *Cluster) each(t testing.TB, manifests []byte, do func(dynamic.ResourceInterface, *unstructured.Unstructured) error) {
 	t.Helper()
 	objects, err := decode(manifests)

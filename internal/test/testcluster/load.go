@@ -23,9 +23,8 @@ import (
 // loaders is how many objects are created at once.
 const loaders = 8
 
-// Load creates the objects of YAML or JSON files, lists item by item, and their namespaces where there are none. What a
-// server assigns (uid, resourceVersion, managedFields) is dropped first, as a server demands; status is kept. manager
-// is who the fields belong to, "" for the default.
+// Load creates the objects in YAML or JSON files, and any missing namespaces. It expands lists, drops the metadata that
+// a server assigns, and keeps status. manager is the field manager, or "" for the default.
 func (c *Cluster) Load(t testing.TB, manager string, files ...string) {
 	t.Helper()
 	var objects []*unstructured.Unstructured
@@ -84,7 +83,7 @@ func (c *Cluster) create(mapper meta.RESTMapper, manager string, object *unstruc
 	return nil
 }
 
-// namespaces makes those that objects are in.
+// namespaces creates the missing namespaces of objects.
 func (c *Cluster) namespaces(t testing.TB, objects []*unstructured.Unstructured) {
 	seen := map[string]bool{"": true}
 	for _, object := range objects {
@@ -103,7 +102,7 @@ func (c *Cluster) namespaces(t testing.TB, objects []*unstructured.Unstructured)
 	}
 }
 
-// Unload deletes the objects of files, as far as they are there.
+// Unload deletes the objects in files, and ignores missing ones.
 func (c *Cluster) Unload(t testing.TB, files ...string) {
 	t.Helper()
 	groups, err := restmapper.GetAPIGroupResources(c.Client.Discovery())
@@ -134,7 +133,7 @@ func (c *Cluster) Unload(t testing.TB, files ...string) {
 	}
 }
 
-// DeleteAll deletes all objects of a namespaced resource, whatever finalizers they have.
+// DeleteAll deletes all objects of a namespaced resource, after removing their finalizers.
 func (c *Cluster) DeleteAll(t testing.TB, resource schema.GroupVersionResource) {
 	t.Helper()
 	list, err := c.Dynamic.Resource(resource).List(context.Background(), metav1.ListOptions{})
@@ -156,7 +155,7 @@ func (c *Cluster) DeleteAll(t testing.TB, resource schema.GroupVersionResource) 
 	}
 }
 
-// decode reads a stream of documents, and takes lists apart.
+// decode reads a stream of documents, and expands lists.
 func decode(data []byte) ([]*unstructured.Unstructured, error) {
 	const lookahead = 4096
 	decoder := yaml.NewYAMLOrJSONDecoder(bytes.NewReader(data), lookahead)

@@ -14,14 +14,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 )
 
-// Kubeconfig writes a kubeconfig file by which an administrator connects, and returns its path.
+// Kubeconfig writes an administrator's kubeconfig file, and returns its path.
 func (c *Cluster) Kubeconfig(t testing.TB) string {
 	t.Helper()
 	return c.user(t, envtest.User{Name: "admin", Groups: []string{"system:masters"}})
 }
 
-// UserKubeconfig makes a user who may do what rules allow, in all namespaces, and nothing else, and returns the path of a
-// kubeconfig file by which that user connects.
+// UserKubeconfig creates a user with only the given rules, cluster-wide, and returns the path of its kubeconfig.
 func (c *Cluster) UserKubeconfig(t testing.TB, name string, rules ...rbacv1.PolicyRule) string {
 	t.Helper()
 	meta := metav1.ObjectMeta{Name: name}
@@ -41,8 +40,7 @@ func (c *Cluster) UserKubeconfig(t testing.TB, name string, rules ...rbacv1.Poli
 	return c.user(t, envtest.User{Name: name})
 }
 
-// MemberKubeconfig makes a user who may do what rules allow in one namespace, and nothing else anywhere, and returns the path of
-// a kubeconfig file by which that user connects.
+// MemberKubeconfig is like UserKubeconfig, but grants the rules in one namespace only.
 func (c *Cluster) MemberKubeconfig(t testing.TB, namespace, name string, rules ...rbacv1.PolicyRule) string {
 	t.Helper()
 	meta := metav1.ObjectMeta{Name: name, Namespace: namespace}

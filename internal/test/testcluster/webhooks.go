@@ -15,9 +15,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 )
 
-// Webhooks installs the ValidatingWebhookConfigurations of a stream of manifests, and nothing else of it, and returns when the API server asks them.
-// The API server finds no Service here: each is replaced by its path below url (https://127.0.0.1:PORT). caBundle is the PEM that the server is
-// checked by; without one the field is left to whoever writes it. Calling it again changes what is there.
+// Webhooks applies only the ValidatingWebhookConfigurations in manifests, and waits until the API server calls them.
+// Services do not work here, so each is replaced by url (https://127.0.0.1:PORT) plus its path. caBundle is the PEM
+// that verifies the server; if it is empty, the field is not set. A second call updates the configurations.
 func (c *Cluster) Webhooks(t testing.TB, manifests []byte, url string, caBundle []byte) {
 	t.Helper()
 	objects, err := decode(manifests)
@@ -54,8 +54,8 @@ func (c *Cluster) Webhooks(t testing.TB, manifests []byte, url string, caBundle 
 	c.awaitWebhooks(t)
 }
 
-// awaitWebhooks returns when the API server knows all webhooks that there are: it learns of them in their order, so that one more is made, which
-// refuses what no test makes, and asked until it does.
+// awaitWebhooks waits until the API server has loaded all webhooks. It loads them in order, so awaitWebhooks adds an
+// unreachable canary webhook and polls until that one takes effect.
 func (c *Cluster) awaitWebhooks(t testing.TB) {
 	t.Helper()
 	const patience, pause = time.Minute, 20 * time.Millisecond
@@ -85,7 +85,7 @@ func (c *Cluster) awaitWebhooks(t testing.TB) {
 	object := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{GenerateName: "canary-", Labels: label}}
 	err = wait.PollUntilContextTimeout(context.Background(), pause, patience, true, func(ctx context.Context) (bool, error) {
 		_, err := c.Client.CoreV1().ConfigMaps("default").Create(ctx, object, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
-		if apierrors.IsInternalError(err) { // it could not be reached
+		if apierrors.IsInternalError(err) { // the API server tried to call the canary
 			return true, nil
 		}
 		return false, err

@@ -1,4 +1,4 @@
-// Package charset names what shells, editors and web pages do to a text without showing it.
+// Package charset detects invisible changes that shells, editors and web pages make to a text.
 package charset
 
 import (
@@ -7,7 +7,7 @@ import (
 	"unicode"
 )
 
-// UTF16Message is the cause and the next step for a text that IsUTF16.
+// UTF16Message is the error message, with the next step, for UTF-16 text.
 const UTF16Message = "the text is UTF-16, as a Windows shell writes it; save it as UTF-8"
 
 // IsUTF16 recognises UTF-16 by its byte order mark, or by the zero bytes of its first two characters.
@@ -20,8 +20,8 @@ func IsUTF16(text []byte) bool {
 	return mark == "\xff\xfe" || mark == "\xfe\xff" || (even == 0) != (odd == 0)
 }
 
-// Pasted describes a character of an unquoted YAML scalar that looks like syntax and is not, or returns "". Within
-// prose such characters are meant, so only the ends count, and what follows a colon or dash.
+// Pasted describes a character in an unquoted YAML scalar that only looks like syntax, or returns "". Such characters
+// are normal in prose, so it checks only the ends of the scalar and the position after a colon or dash.
 func Pasted(scalar string) string {
 	if strings.HasPrefix(scalar, "```") {
 		return "a Markdown code fence was pasted along; remove it"
@@ -39,7 +39,7 @@ func Pasted(scalar string) string {
 	return ""
 }
 
-// Deceptive reports whether a character is one that Pasted looks for.
+// Deceptive reports whether r is one of the characters that Pasted detects.
 func Deceptive(r rune) bool {
 	what, _ := describe(r)
 	return what != ""

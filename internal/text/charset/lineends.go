@@ -4,8 +4,8 @@ import (
 	"bytes"
 )
 
-// LF returns text with LF for each CRLF, which an editor or a checkout with core.autocrlf may have written.
+// LF replaces each CRLF with LF. Editors, and checkouts with core.autocrlf, write CRLF.
 func LF(text []byte) []byte { return bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")) }
 
-// SameText reports whether two texts differ in line endings at most.
+// SameText reports whether two texts are equal except for line endings.
 func SameText(a, b []byte) bool { return bytes.Equal(a, b) || bytes.Equal(LF(a), LF(b)) }

@@ -1,4 +1,4 @@
-// Package phrase writes lists and values into messages. It masks nothing.
+// Package phrase formats lists and values for messages. It does not mask secrets.
 package phrase
 
 import (
@@ -24,7 +24,7 @@ func Join(separator string, parts ...string) string {
 	return strings.Join(slices.DeleteFunc(slices.Clone(parts), func(s string) bool { return s == "" }), separator)
 }
 
-// Cut returns at most so many characters of text, the last of them "…" if some are left out.
+// Cut limits text to the given number of characters. A shortened text ends in "…".
 func Cut(text string, most int) string {
 	if utf8.RuneCountInString(text) > most {
 		return string([]rune(text)[:most-1]) + "…"
@@ -41,7 +41,7 @@ func JSON(value any) string {
 	return strings.TrimSpace(b.String())
 }
 
-// Short cuts a value's text as plans have it, also in their JSON: after 80 characters, with "...".
+// Short cuts text after 80 characters and appends "...". Plans use this form for values, also in their JSON.
 func Short(text string) string {
 	if runes := []rune(text); len(runes) > 80 {
 		return string(runes[:80]) + "..."
@@ -49,7 +49,7 @@ func Short(text string) string {
 	return text
 }
 
-// Value is JSON, cut by Short.
+// Value returns a value as JSON, cut by Short.
 func Value(value any) string { return Short(JSON(value)) }
 
 // Type names the type of a decoded YAML or JSON value, such as "a map" or "null". Unlisted Go types count as numbers.
@@ -69,8 +69,8 @@ func Type(value any) string {
 	return "a number"
 }
 
-// Printable quotes text with line breaks, control characters or invalid UTF-8, for a commit message: git refuses some
-// of those, and a terminal obeys others.
+// Printable quotes text that has line breaks, control characters or invalid UTF-8, for use in a commit message. git
+// refuses some of those, and terminals interpret others.
 func Printable(text string) string {
 	if utf8.ValidString(text) && !strings.ContainsFunc(text, func(r rune) bool { return !unicode.IsPrint(r) }) {
 		return text

@@ -1,5 +1,5 @@
-// Package suggest finds what a mistyped name was meant to be. Its results go at the end of an error message, and are ""
-// when nothing is near.
+// Package suggest proposes corrections for mistyped names. Its results are suffixes for an error message, and are ""
+// when no name is similar.
 package suggest
 
 import (
