@@ -89,14 +89,14 @@ func (g gate) environment(ctx context.Context, e *Environment, checked *[]findin
 	if slices.Contains(layers, nil) {
 		return found
 	}
-	found = append(found, g.against(ctx, e, e.Resolved, layers)...)
+	found = append(found, g.checkChart(ctx, e, e.Resolved, layers)...)
 	if at := e.place(); g.Helm == helm.Both {
 		loaded, _ := g.load(ctx, e, e.Resolved) // checkChart has reported a missing chart
 		place := finding.Finding{App: e.ID(), File: at.File, Line: at.Line}
 		found = append(found, helmdiff.Keys(place, loaded, texts, g.Detector)...)
 	}
 	if e.Pending != nil {
-		for _, f := range g.against(ctx, e, *e.Pending, layers) {
+		for _, f := range g.checkChart(ctx, e, *e.Pending, layers) {
 			if !slices.Contains(found, f) {
 				f.Message += " (pending chart " + e.Pending.Chart[Revision] + ")"
 				found = append(found, f)
@@ -137,7 +137,7 @@ func (g gate) load(ctx context.Context, e *Environment, ref Resolved) (loaded *c
 }
 
 // checkChart checks values against the schema and the keys of one chart, and then renders the chart.
-func (g gate) against(ctx context.Context, e *Environment, ref Resolved, layers []*values.Document) []finding.Finding {
+func (g gate) checkChart(ctx context.Context, e *Environment, ref Resolved, layers []*values.Document) []finding.Finding {
 	loaded, missing := g.load(ctx, e, ref)
 	if loaded == nil {
 		return missing

@@ -76,7 +76,7 @@ func (w *waiter) checkApp(ctx context.Context, tip, name string, a *argocd.Appli
 	}
 	switch {
 	case !values.Equal(sources(a.Object(), "status", "sync", "comparedTo"), want):
-		return "is not compared with its new sources yet" + because(a), nil
+		return "is not compared with its new sources yet" + causeSuffix(a), nil
 	case a.Syncing(), a.Reported().Sync != "Synced":
 		return syncState(a), nil
 	}

@@ -137,7 +137,7 @@ func (w *waiter) follow(ctx context.Context, a *argocd.Application) (state strin
 	case err != nil: // the git server may be one of the apps that restart
 		return "is at a commit that cannot be checked: " + err.Error(), ctx.Err()
 	case tip == "":
-		return w.unread(a), w.refresh(ctx, a)
+		return w.unreadState(a), w.refresh(ctx, a)
 	case !a.Syncing():
 		return "", nil
 	}
@@ -147,7 +147,7 @@ func (w *waiter) follow(ctx context.Context, a *argocd.Application) (state strin
 		syncing = slices.Concat(syncing, revisions(a.Object(), "status", "operationState", "syncResult"))
 	}
 	if tip, _ := w.containing(ctx, syncing); tip == "" { // a commit that cannot be checked counts as older
-		return "is still syncing an older commit" + because(a), nil
+		return "is still syncing an older commit" + causeSuffix(a), nil
 	}
 	return "", nil
 }

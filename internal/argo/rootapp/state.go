@@ -25,9 +25,9 @@ func revisions(object map[string]any, path ...string) (out []string) {
 	return out
 }
 
-func (w *waiter) unread(a *argocd.Application) string {
+func (w *waiter) unreadState(a *argocd.Application) string {
 	state := fmt.Sprintf("has not read commit %.10s", w.Commit)
-	if why := because(a); why != "" {
+	if why := causeSuffix(a); why != "" {
 		return state + why
 	}
 	if a.Annotation(refreshAnnotation) != "" {
@@ -45,21 +45,21 @@ func syncState(a *argocd.Application) string {
 	status := cmp.Or(a.Reported().Sync, "Unknown")
 	switch {
 	case a.Syncing():
-		return "is syncing" + because(a)
+		return "is syncing" + causeSuffix(a)
 	case status == "OutOfSync" && !a.Automated():
 		return "is OutOfSync (auto-sync is off; sync it)"
 	}
-	return "is " + status + because(a)
+	return "is " + status + causeSuffix(a)
 }
 
-// because returns Argo CD's error or operation message, masked and in parentheses, or "".
-func because(a *argocd.Application) string {
+// causeSuffix returns Argo CD's error or operation message, masked and in parentheses, or "".
+func causeSuffix(a *argocd.Application) string {
 	var message string
-	switch said := a.Reported(); {
-	case len(said.Errors) > 0:
-		message = said.Errors[0].Type + ": " + said.Errors[0].Message
-	case said.Phase != "Succeeded":
-		message = said.Message
+	switch reported := a.Reported(); {
+	case len(reported.Errors) > 0:
+		message = reported.Errors[0].Type + ": " + reported.Errors[0].Message
+	case reported.Phase != "Succeeded":
+		message = reported.Message
 	}
 	if strings.TrimSpace(message) == "" {
 		return ""

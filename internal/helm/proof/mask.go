@@ -20,16 +20,16 @@ func (c Comparison) secrets() secret.Texts {
 }
 
 // maskedDifferences converts differences for display: masked, shortened and limited in number.
-func (c Comparison) show(differences []manifest.Difference, secrets secret.Texts) []Difference {
+func (c Comparison) maskedDifferences(differences []manifest.Difference, secrets secret.Texts) []Difference {
 	var out []Difference
 	for i, x := range differences {
 		if i == maxDifferences {
 			out = append(out, Difference{Change: fmt.Sprintf("and %d more", len(differences)-i)})
 			break
 		}
-		shown := Difference{Object: secrets.Hide(x.Object.String()), Source: x.Source, Change: string(x.Change), Path: secrets.Hide(c.where(x))}
+		shown := Difference{Object: secrets.Hide(x.Object.String()), Source: x.Source, Change: string(x.Change), Path: secrets.Hide(c.maskedPath(x))}
 		if x.Change == manifest.Changed {
-			before, after := fromChange(x.Before, x.After)
+			before, after := trimCommonPrefix(x.Before, x.After)
 			shown.Before, shown.After = c.mask(x, x.Before, before, secrets), c.mask(x, x.After, after, secrets)
 			if shown.Before == redact.Mask || shown.After == redact.Mask {
 				shown.Before, shown.After = redact.Mask, redact.Mask // one side can reveal the other
@@ -40,7 +40,7 @@ func (c Comparison) show(differences []manifest.Difference, secrets secret.Texts
 	return out
 }
 
-func (c Comparison) where(x manifest.Difference) string {
+func (c Comparison) maskedPath(x manifest.Difference) string {
 	if len(x.Path) == 0 {
 		return ""
 	}
@@ -49,7 +49,7 @@ func (c Comparison) where(x manifest.Difference) string {
 
 // trimCommonPrefix returns two values as JSON. If they are long, it drops most of their common prefix, so that the
 // difference stays visible.
-func fromChange(before, after any) (string, string) {
+func trimCommonPrefix(before, after any) (string, string) {
 	const long, around = 60, 20
 	a, b := phrase.JSON(before), phrase.JSON(after)
 	x, y := []rune(a), []rune(b)
@@ -95,7 +95,7 @@ func (c Comparison) mask(x manifest.Difference, v any, shown string, secrets sec
 func (c Comparison) random(noise []manifest.Difference, secrets secret.Texts) []string {
 	var out []string
 	for _, n := range noise {
-		out = append(out, secrets.Hide(strings.TrimSpace(n.Object.String()+" "+c.where(n))))
+		out = append(out, secrets.Hide(strings.TrimSpace(n.Object.String()+" "+c.maskedPath(n))))
 	}
 	out = slices.Compact(out)
 	if more := len(out) - maxDifferences; more > 0 {

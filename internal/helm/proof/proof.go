@@ -96,13 +96,13 @@ func (c Comparison) Run(ctx context.Context) (Result, error) {
 	secrets := c.secrets()
 	for _, x := range differences {
 		if x.Immutable {
-			r.Immutable = append(r.Immutable, secrets.Hide(x.Object.String()+" "+c.where(x)))
+			r.Immutable = append(r.Immutable, secrets.Hide(x.Object.String()+" "+c.maskedPath(x)))
 		}
 		if x.Breaking != "" {
 			r.Breaking = append(r.Breaking, x.Object.String()+": "+x.Breaking)
 		}
 	}
-	r.Count, r.Differences = len(differences), c.show(differences, secrets)
+	r.Count, r.Differences = len(differences), c.maskedDifferences(differences, secrets)
 	r.Random = c.random(noise, secrets)
 	return r, nil
 }

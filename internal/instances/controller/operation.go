@@ -98,7 +98,7 @@ func (r operationReconciler) begin(ctx context.Context, o *ops.Operation) (progr
 	if job != nil {
 		job.SetFinalizers([]string{ops.Finalizer})
 		_, err = r.ensure(ctx, o, job)
-	} else if !holds(target, params) {
+	} else if !isUpgraded(target, params) {
 		if err = upgrade(target, params); err == nil {
 			err = r.Update(ctx, target)
 		}

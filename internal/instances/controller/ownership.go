@@ -80,7 +80,7 @@ type lastDryRun struct {
 	ours     bool
 	question string // askTracked or askExisting; "" if the source has changed since
 	answered bool
-	about    []resource
+	objects  []resource
 	result   []resource
 	finished time.Time
 }
@@ -91,7 +91,7 @@ func readDryRun(application *object) (last lastDryRun) {
 		question, source, _ := strings.Cut(info.get("value"), " ")
 		if last.ours = info["name"] == checkName; last.ours && source == sourceDigest(application) {
 			last.question, last.answered = question, field[string](state, "phase") == "Succeeded"
-			last.about, last.result = resources(state, "operation", "sync", "resources"), resources(state, "syncResult", "resources")
+			last.objects, last.result = resources(state, "operation", "sync", "resources"), resources(state, "syncResult", "resources")
 			last.finished, _ = time.Parse(time.RFC3339, field[string](state, "finishedAt")) // zero counts as long ago
 		}
 	}
@@ -125,13 +125,13 @@ func (a argo) checkOwnership(ctx context.Context, application *object) error {
 	case !last.ours && !compared:
 		return nil
 	case !last.ours:
-		ask(application, askTracked, unchecked(application))
+		requestDryRun(application, askTracked, unchecked(application))
 	case last.answered && last.question == askTracked:
-		ask(application, askExisting, slices.DeleteFunc(last.about, func(r resource) bool {
+		requestDryRun(application, askExisting, slices.DeleteFunc(last.objects, func(r resource) bool {
 			return slices.ContainsFunc(last.result, func(tracked resource) bool { return tracked.String() == r.String() })
 		}))
 	case last.answered && len(foreign(application)) == 0:
-		ask(application, askExisting, nil)
+		requestDryRun(application, askExisting, nil)
 	case a.Now().Sub(last.finished) < recheck: // refused or failed; only a retry shows whether the cause is gone
 		return nil
 	default: // start over, and refresh because Argo CD may have compared with the dry run's manifests
@@ -143,13 +143,13 @@ func (a argo) checkOwnership(ctx context.Context, application *object) error {
 }
 
 // requestDryRun adds a dry-run sync of some objects to the Application. Without objects, it enables auto-sync.
-func ask(application *object, question string, about []resource) {
-	if len(about) == 0 {
+func requestDryRun(application *object, question string, objects []resource) {
+	if len(objects) == 0 {
 		field[tree](application, "spec", "syncPolicy")["automated"] = autoSync()
 		return
 	}
 	var only []any
-	for _, r := range about {
+	for _, r := range objects {
 		only = append(only, tree{"group": r.get("group"), "kind": r["kind"], "namespace": r.get("namespace"), "name": r["name"]})
 	}
 	sync := tree{"dryRun": true, "resources": only}

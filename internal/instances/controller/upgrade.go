@@ -23,7 +23,7 @@ func upgrade(i *apps.ApplicationInstance, params instances.Parameters) (err erro
 }
 
 // isUpgraded reports whether the Upgrade is already applied to an instance's spec.
-func holds(i *apps.ApplicationInstance, params instances.Parameters) bool {
+func isUpgraded(i *apps.ApplicationInstance, params instances.Parameters) bool {
 	if i.Spec.Chart == nil || params.ValuesPatch != nil && instances.Inline(i.Spec.Values) == nil {
 		return false
 	}
@@ -40,7 +40,7 @@ func (r operationReconciler) observeUpgrade(ctx context.Context, o *ops.Operatio
 		return progress{}, err
 	case i == nil || i.DeletionTimestamp != nil:
 		return progress{ops.Failed, "TargetNotFound", "the instance was deleted"}, nil
-	case !holds(i, params):
+	case !isUpgraded(i, params):
 		return progress{ops.Failed, "Superseded", "something else has changed the instance back; if git manages it, upgrade it there"}, nil
 	}
 	for _, c := range i.Status.Conditions {

@@ -39,7 +39,7 @@ type Runner struct {
 
 	operation *ops.Operation
 	followed  map[string]bool // pods whose log was copied
-	said      map[string]bool // reasons for waiting that were printed
+	printed   map[string]bool // reasons for waiting that were printed
 	exitCode  int
 	waiting   string
 }
@@ -65,7 +65,7 @@ func (r *Runner) request(ctx context.Context, verb, name string, body []byte, dr
 // Create creates the Operation. The Runner updates o from then on. Cancelling ctx does not abort the request, because
 // the Operation could then run without the user learning its name.
 func (r *Runner) Create(ctx context.Context, o *ops.Operation, dryRun bool) error {
-	r.operation, r.followed, r.said = o, map[string]bool{}, map[string]bool{}
+	r.operation, r.followed, r.printed = o, map[string]bool{}, map[string]bool{}
 	err := r.request(context.WithoutCancel(ctx), "POST", "", []byte(phrase.JSON(o)), dryRun)
 	if apierrors.IsNotFound(err) {
 		return fmt.Errorf("%w; check -n, and that kubectl apl webhook manifests --instances is applied", err)
@@ -118,8 +118,8 @@ func (r *Runner) stop(ctx context.Context, why string) error {
 }
 
 func (r *Runner) waitsFor(reason string) {
-	if r.waiting = reason; !r.said[reason] {
-		r.said[reason] = true
+	if r.waiting = reason; !r.printed[reason] {
+		r.printed[reason] = true
 		r.Say("waiting: " + reason)
 	}
 }

@@ -39,7 +39,7 @@ func (g Gates) Gate(id app.ID) (on, known bool, why string) {
 	}
 	texts := map[settings.State][]string{}
 	for i, flag := range gate.Flags {
-		reading := g.envelope(flag, verdict.Readings[i])
+		reading := g.readAppFlag(flag, verdict.Readings[i])
 		texts[reading.State] = append(texts[reading.State], reading.Text)
 	}
 	switch {
@@ -51,9 +51,9 @@ func (g Gates) Gate(id app.ID) (on, known bool, why string) {
 	return false, true, strings.Join(texts[settings.Off], ", ")
 }
 
-// envelope reads a flag from env/apps, and returns other if it is not set there. An unreadable file makes the flag
+// readAppFlag reads a flag from env/apps, and returns other if it is not set there. An unreadable file makes the flag
 // unknown, so that it cannot cause a removal.
-func (g Gates) envelope(flag settings.Flag, other settings.Reading) settings.Reading {
+func (g Gates) readAppFlag(flag settings.Flag, other settings.Reading) settings.Reading {
 	if flag.Root != "apps" || other.State == settings.On && other.File == platform.ClusterFile {
 		return other
 	}

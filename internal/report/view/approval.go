@@ -84,7 +84,7 @@ func appCard(a migrate.App, rootApp string) report.Group {
 		introduced.Row(i.Path, i.Value, string(i.Effect))
 	}
 	open, accepted, proof := report.Table("Findings"), report.Table("Accepted findings"), report.Table("Proof")
-	for _, f := range about("", a.Findings) {
+	for _, f := range withApp("", a.Findings) {
 		if scan.Accepted(f) {
 			accepted.Findings = append(accepted.Findings, f)
 		} else {

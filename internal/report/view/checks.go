@@ -48,7 +48,7 @@ func (v View) SchemaDiff(d *drift.Report) *report.Report {
 	}
 	findings, broken := slices.Clone(d.Findings), 0
 	for _, a := range d.Apps {
-		if findings = append(findings, about(a.App, a.Findings)...); finding.HasError(a.Findings) {
+		if findings = append(findings, withApp(a.App, a.Findings)...); finding.HasError(a.Findings) {
 			broken++
 		}
 	}

@@ -92,7 +92,7 @@ func (v View) Handover(plan *handover.Plan) *report.Report {
 	var steps []report.Group
 	var all []handover.Object
 	for _, a := range plan.Apps {
-		findings, all = append(findings, about(a.App, a.Findings)...), append(all, a.Objects...)
+		findings, all = append(findings, withApp(a.App, a.Findings)...), append(all, a.Objects...)
 		if v.Wide || !finding.HasError(a.Findings) {
 			table.Row(a.App, string(a.Action), a.Reason)
 		}
@@ -123,7 +123,7 @@ func (v View) Rollback(plan *rollback.Plan) *report.Report {
 	var findings []finding.Finding
 	var steps []report.Group
 	for _, a := range plan.Apps {
-		findings = append(findings, about(a.App, a.Findings)...)
+		findings = append(findings, withApp(a.App, a.Findings)...)
 		if v.Wide || !finding.HasError(a.Findings) {
 			table.Row(a.App, string(a.Action), orDash(a.Manager), a.Reason)
 		}

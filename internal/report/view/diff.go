@@ -44,7 +44,7 @@ func unified(t compare.Text) ([]string, error) {
 			}
 		}
 		at := fmt.Sprintf("@@ -%s +%s @@", extent(hunk.FromLine, removed), extent(hunk.ToLine, added))
-		lines = append(lines, phrase.Join(" ", at, above(live, hunk.FromLine-1)))
+		lines = append(lines, phrase.Join(" ", at, parentKeys(live, hunk.FromLine-1)))
 		for _, line := range hunk.Lines {
 			lines = append(lines, marks[line.Kind]+strings.TrimSuffix(line.Content, "\n"))
 		}
@@ -64,7 +64,7 @@ func extent(line, count int) string {
 }
 
 // parentKeys returns the dotted path of the keys that enclose a line of YAML.
-func above(lines []string, at int) string {
+func parentKeys(lines []string, at int) string {
 	if at >= len(lines) {
 		return ""
 	}
@@ -88,7 +88,7 @@ func Diff(c *compare.Report, diffs report.Group) *report.Report {
 	var notes report.Group
 	var findings []finding.Finding
 	for _, a := range c.Apps {
-		findings = append(findings, about(a.App, a.Findings)...)
+		findings = append(findings, withApp(a.App, a.Findings)...)
 		if a.Result == compare.New {
 			notes.Line("%s: its Application is not in the cluster yet", a.App)
 		}

@@ -34,7 +34,7 @@ func artifactsVerdict(plan *publish.Plan) string {
 func artifactFindings(plan *publish.Plan) []finding.Finding {
 	findings := slices.Clone(plan.Findings)
 	for _, r := range plan.Releases {
-		findings = append(findings, about(r.App, r.Findings)...)
+		findings = append(findings, withApp(r.App, r.Findings)...)
 	}
 	return findings
 }
@@ -88,7 +88,7 @@ func (v View) Reconcile(plan *reconcile.Plan) *report.Report {
 	files, inputs := report.Table("FILES").With(report.Name, report.File), report.Group{}
 	findings := slices.Clone(plan.Findings)
 	for _, a := range plan.Apps {
-		findings = append(findings, about(a.App, a.Findings)...)
+		findings = append(findings, withApp(a.App, a.Findings)...)
 		if v.Wide || len(a.Files) > 0 && a.Action != reconcile.Same || a.Action == reconcile.Skipped && len(a.Findings) == 0 {
 			table.Row(a.App, string(a.Action), strconv.Itoa(len(a.Files)), a.Reason)
 		}
@@ -115,7 +115,7 @@ func (v View) Export(plan *export.Plan) *report.Report {
 	findings := slices.Clone(plan.Findings)
 	var skipped []*export.Object
 	for _, o := range plan.Objects {
-		findings = append(findings, about(o.Object, o.Findings)...)
+		findings = append(findings, withApp(o.Object, o.Findings)...)
 		if o.Action == export.Skipped {
 			skipped = append(skipped, o)
 		} else if v.Wide || o.Action == export.Add || o.Action == export.Change {
@@ -146,7 +146,7 @@ func (v View) Collect(plan *collect.Plan) *report.Report {
 	for _, s := range plan.Submissions {
 		name, diff := cmp.Or(s.App, "ConfigMap "+s.ConfigMap), s.Diff
 		groups[0].Row(name, s.By, string(s.Action), s.Reason)
-		findings = append(findings, about(name, s.Findings)...)
+		findings = append(findings, withApp(name, s.Findings)...)
 		if more := len(diff) - maxRows; more > 0 && !v.Wide {
 			diff = append(slices.Clone(diff[:maxRows]), fmt.Sprintf("and %d more lines (-o wide shows them)", more))
 		}

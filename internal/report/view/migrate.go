@@ -60,7 +60,7 @@ func (v View) planHead(plan *migrate.Plan) (*report.Report, report.Group) {
 		findings = slices.Delete(findings, i, i+1)
 	}
 	for _, a := range plan.Apps {
-		for _, f := range about(Name(a), a.Findings) {
+		for _, f := range withApp(Name(a), a.Findings) {
 			if f.Rule == "introduced-keys" {
 				f.Message += ": " + v.list(report.Distinct(a.Introduced, func(i migrate.Introduced) string {
 					return i.Path + "=" + i.Value

@@ -62,7 +62,7 @@ func counts[T any](list []T, word func(T) string) string {
 }
 
 // withApp returns a copy of findings with App set to name.
-func about(name string, findings []finding.Finding) []finding.Finding {
+func withApp(name string, findings []finding.Finding) []finding.Finding {
 	findings = slices.Clone(findings)
 	for i := range findings {
 		findings[i].App = name
