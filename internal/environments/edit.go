@@ -100,7 +100,7 @@ func (p *Plan) setBlock(of string, b *block, want Reference) {
 		return
 	}
 	p.Edits = append(p.Edits, Edit{Of: of, File: b.file.doc.Name, Before: b.own.minus(want).String(), After: want.minus(b.own).String()})
-	if item := (node{b.file, b.path[:len(b.path)-1]}); len(item.path) == 3 && item.value() == nil { // declare the implicit dev
+	if item := (node{b.file, b.path[:len(b.path)-1]}); len(item.path) == 3 && item.value() == nil { // the implicit dev
 		p.set(node{b.file, item.path[:2]}, []any{map[string]any{"name": "dev", "tier": ground}})
 	}
 	for _, field := range Fields() {

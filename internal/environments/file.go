@@ -39,8 +39,7 @@ func readFile(dir, name string) ([]byte, error) {
 	return root.ReadFile(name)
 }
 
-// misnamed returns a file in dir that matches name when case and ".yml" are ignored, or "". Argo CD would not find such
-// a misspelt file.
+// misnamed returns the file in dir that equals name, ignoring case and ".yml" for ".yaml". Argo CD ignores neither.
 func misnamed(dir, name string) string {
 	folder, want := filepath.Split(filepath.Join(dir, name))
 	entries, _ := os.ReadDir(cmp.Or(folder, ".")) // the folder is optional

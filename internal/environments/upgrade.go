@@ -170,7 +170,7 @@ func (f *Fleet) prove(ctx context.Context, r Renderer, e *Environment, next Refe
 		return proof.Result{}, err
 	}
 	c := proof.Comparison{Detector: r.Detector, Ignore: func(d manifest.Difference) bool {
-		return d.Path.String() == `metadata.labels["helm.sh/chart"]` // the label in a pod template does count: it restarts pods
+		return d.Path.String() == `metadata.labels["helm.sh/chart"]` // not in pod templates, where it restarts pods
 	}}
 	var layers []*values.Document
 	for _, file := range files {

@@ -123,7 +123,7 @@ func (c *Checkout) resolve(ctx context.Context, revision string) (commit string,
 		refs = append(refs, name)
 	}
 	for _, ref := range refs {
-		if commit, _ := c.git.Line(ctx, "rev-parse", "-q", "--verify", ref+"^{commit}"); commit != "" { // invalid names fail too
+		if commit, _ := c.git.Line(ctx, "rev-parse", "-q", "--verify", ref+"^{commit}"); commit != "" { // "" if invalid
 			return commit, ref == "HEAD" || ref != name && !strings.HasPrefix(ref, "refs/tags/")
 		}
 	}
