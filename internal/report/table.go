@@ -170,7 +170,7 @@ func (t *Text) fitRow(indent int, row []string) {
 				at = start
 			}
 			if at+w > t.Width {
-				margin := min(start, indent+t.grid.widths[0]+t.grid.gap, max(t.Width-w, minName))
+				margin := min(start, indent+t.grid.widths[0]+t.grid.gap, max(t.Width-w, minName+t.grid.gap))
 				t.hanging(margin, margin, text, true)
 			} else if w > 0 {
 				line, used = line+spaces(at-used)+t.paint(tone(strings.TrimSpace(text)), text), at+w
