@@ -28,11 +28,9 @@ const (
 )
 
 var (
-	prefixOf = map[Column]*regexp.Regexp{
-		Key:  regexp.MustCompile(`^(?:(?:"(?:\\.|[^"\\])*"|[^."])+\.)+`),
-		File: regexp.MustCompile(`^\S*/`),
-	}
-	pasted = regexp.MustCompile(`kubectl |[ (]--\w`)
+	parentKey = regexp.MustCompile(`^(?:(?:"(?:\\.|[^"\\])*"|[^."])+\.)+`)
+	folder    = regexp.MustCompile(`^\S*/`)
+	pasted    = regexp.MustCompile(`kubectl |[ (]--\w`)
 )
 
 type grid struct {
@@ -50,7 +48,7 @@ func (t *Text) table(indent string, g Group) {
 	rows, room := append([][]string{g.Header}, g.Rows...), t.Width-len(indent)
 	if t.measureRows(g.Columns, rows); t.Width > 0 && !t.grid.shrink(room) {
 		for i, kind := range g.Columns {
-			if prefix := prefixOf[kind]; prefix != nil {
+			if prefix := (map[Column]*regexp.Regexp{Key: parentKey, File: folder})[kind]; prefix != nil {
 				rows, t.grid = append(rows[:1], byPrefix(g.Rows, i, prefix, room)...), grid{}
 				t.measureRows(g.Columns, rows)
 				t.grid.shrink(room)
