@@ -10,8 +10,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// follow returns what a symbolic link among the value files leads to, since Argo CD reads value files through links. It
-// returns nil for any other entry, and for a link that is broken, absolute, or leads out of the work tree.
+// follow resolves a symbolic link among the value files, because Argo CD reads value files through links. It returns
+// nil for any other entry, and for a link that is broken, absolute, or points outside the work tree.
 func (t *Tree) follow(name string, entry fs.DirEntry) fs.FileInfo {
 	below, ok := strings.CutPrefix(name, layout.ValuesDir+"/")
 	if !ok || entry.Type()&fs.ModeSymlink == 0 {
@@ -36,7 +36,7 @@ func (t *Tree) follow(name string, entry fs.DirEntry) fs.FileInfo {
 	return info
 }
 
-// WithLinks adds to a selection of paths the links that lead to one of them.
+// WithLinks returns the selected paths, plus the links that point to them.
 func (t *Tree) WithLinks(paths []string) []string {
 	for link, target := range t.Links {
 		if slices.ContainsFunc(paths, func(p string) bool { return Covers(p, target) || Covers(target, p) }) {
@@ -46,5 +46,5 @@ func (t *Tree) WithLinks(paths []string) []string {
 	return paths
 }
 
-// Covers reports whether a path is a file, or a folder above it.
+// Covers reports whether a path equals a file, or is one of its parent folders.
 func Covers(p, file string) bool { return p == "." || strings.HasPrefix(file+"/", p+"/") }

@@ -103,7 +103,7 @@ func (t *Tree) Read(path string) ([]byte, error) {
 	case info.Size() > values.MaxSize:
 		return nil, fmt.Errorf("file has %d bytes; the limit is %d", info.Size(), values.MaxSize)
 	}
-	data := make([]byte, info.Size()+1) // one more, to see the end
+	data := make([]byte, info.Size()+1) // one extra byte, to detect the end of the file
 	n, err := io.ReadFull(f, data)
 	switch {
 	case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF):
