@@ -6,11 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
-	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 )
 
 // maxOtherKinds bounds the warnings about objects in one input that are not Applications.
@@ -67,71 +66,18 @@ func (c *command) warnOfCopies(apps []*argocd.Application) {
 // recorded reads Applications from files in place of the cluster. There too, -n names Argo CD's namespace.
 func (c *command) recorded(ctx context.Context, filenames []string) ([]*argocd.Application, error) {
 	apps, err := c.readApplications(ctx, filenames)
-	if namespace := *c.connection.flags.Namespace; err == nil && namespace != "" && !anyIn(namespace, apps) {
+	if namespace := *c.connection.flags.Namespace; err == nil && namespace != "" && !workflow.AnyIn(namespace, apps) {
 		err = fmt.Errorf("the input of -f has no Application in namespace %s; -n names Argo CD's namespace. "+
 			"To select apps, name them as namespace/releaseName", namespace)
 	}
-	return apps, cmp.Or(err, c.connection.checkPlatform(apps))
-}
-
-func anyIn(namespace string, apps []*argocd.Application) bool {
-	return slices.ContainsFunc(apps, func(a *argocd.Application) bool { return a.Namespace() == namespace })
+	return apps, cmp.Or(err, workflow.CheckNamespace(c.connection.namespace(), apps))
 }
 
 // clientOrFiles connects for a command that can also read -f.
 func (c *command) clientOrFiles() (*cluster.Client, error) {
 	client, err := c.connection.client()
-	if errors.Is(err, errNoCluster) {
+	if errors.Is(err, workflow.ErrNoCluster) {
 		err = fmt.Errorf("%w, or pass the Applications with -f", err)
 	}
 	return client, err
-}
-
-func (c *command) reading(done int) { c.streams.Progress("reading Applications", done, 0) }
-
-// listApplications reads the Applications of Argo CD's namespace, which must have some.
-func (c *command) listApplications(ctx context.Context, client *cluster.Client) ([]*argocd.Application, error) {
-	apps, err := client.Applications(ctx, cluster.ListOptions{Namespace: c.connection.namespace(), Progress: c.reading})
-	if err == nil && len(apps) == 0 {
-		err = noApplications(c.connection.namespace())
-	}
-	return apps, cmp.Or(err, c.connection.checkPlatform(apps))
-}
-
-func noApplications(namespace string) error {
-	return fmt.Errorf("no Application found in namespace %s; check -n (Argo CD's namespace) and --context", namespace)
-}
-
-// readPlatform is readAll for a command that works on the platform's apps.
-func (c *command) readPlatform(ctx context.Context, client *cluster.Client) ([]*argocd.Application, *preflight.Facts, error) {
-	apps, facts, err := c.readAll(ctx, client)
-	return apps, facts, cmp.Or(err, c.connection.checkPlatform(apps))
-}
-
-// readAll reads the Applications of all namespaces or, without that permission, of Argo CD's own, where the
-// platform's are. The facts say what could not be read.
-func (c *command) readAll(ctx context.Context, client *cluster.Client) ([]*argocd.Application, *preflight.Facts, error) {
-	namespace := c.connection.namespace()
-	apps, denied, err := client.Everywhere(ctx, namespace, c.reading)
-	if err != nil || !anyIn(namespace, apps) {
-		return nil, nil, cmp.Or(err, noApplications(namespace))
-	}
-	facts, err := readFacts(ctx, client, namespace)
-	if denied != nil {
-		unknown := fmt.Sprintf("Applications outside namespace %s: %v", namespace, denied)
-		facts.ArgoCD.Unknown = append(facts.ArgoCD.Unknown, unknown)
-	}
-	return apps, &facts, err
-}
-
-// readFacts reads what the preflight checks. A missing permission is noted in the facts, and is no error.
-func readFacts(ctx context.Context, client *cluster.Client, namespace string) (facts preflight.Facts, err error) {
-	if facts.ArgoCD, err = client.ArgoCD(ctx, namespace); err != nil {
-		return facts, err
-	}
-	if facts.Operator, err = client.Operator(ctx); err != nil {
-		return facts, err
-	}
-	facts.Projects, err = client.Projects(ctx, namespace)
-	return facts, err
 }

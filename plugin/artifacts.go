@@ -8,19 +8,17 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/git"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/confignames"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
 type artifactsOptions struct {
 	command
-	objects   objectReader
+	objects   objectFlags
 	platform  platformFlags
 	filenames []string
 	release   app.ID // whose objects -f has
@@ -49,7 +47,7 @@ Exits 1 and writes nothing if an object is refused, such as a Secret with data.`
 	f.StringVarP(&o.release.Namespace, "namespace", "n", "", "with -f, the namespace of the release")
 	f.StringVar(&o.release.Release, "release", "", "with -f, its name (default: from the labels)")
 	f.BoolVar(&o.offline, "offline", false, "do not contact a cluster")
-	f.BoolVar(&o.objects.options.Prune, "prune", false, "remove the files of objects that are no longer rendered")
+	f.BoolVar(&o.objects.Options.Prune, "prune", false, "remove the files of objects that are no longer rendered")
 	o.platform.add(f)
 	o.objects.add(f)
 	o.objects.addCharts(f)
@@ -89,66 +87,30 @@ func (o *artifactsOptions) run(ctx context.Context, releases []string) error {
 		return err
 	}
 	boundTexts(o.env)
-	repo, config, err := o.openConfigured()
-	if err != nil {
+	o.objects.Checkout = cmp.Or(o.objects.Checkout, o.platform.helmfile)
+	request := workflow.ArtifactsRequest{
+		Write: o.write(), Objects: o.objects.Objects, Helm: o.helm, Releases: releases, Offline: o.offline,
+	}
+	if len(o.filenames) > 0 {
+		request.Streams = o.readStreams
+	}
+	deps := o.deps()
+	deps.Helmfile, deps.Namespace = o.platform.source(), argocd.Namespace // here, -n names the release's namespace
+	result, err := workflow.Artifacts(ctx, deps, request)
+	if result.Plan == nil {
 		return err
 	}
-	registry, managed, err := o.platform.read(ctx, o.streams)
-	if err != nil {
-		return err
-	}
-	if err := o.readCluster(ctx); err != nil {
-		return fmt.Errorf("%w; --offline works without a cluster", err)
-	}
-	in := publish.Input{Repo: repo, Config: config, Registry: registry}
-	if in.Sources, err = o.readStreams(ctx); err != nil {
-		return err
-	}
-	o.objects.charts = cmp.Or(o.objects.charts, o.platform.helmfile)
-	plan, err := o.objects.plan(ctx, in, releases, managed)
-	if err != nil {
-		return err
-	}
-	plan.Findings = append(plan.Findings, confignames.UnknownApps(config, registry)...)
-	if plan.Refused() {
-		return o.finish(o.view().Artifacts(plan), plan, true, refused())
-	}
-	result, did := o.commit(ctx, repo, git.Plan{Changes: plan.Changes(), Message: plan.Message(), Explain: true})
-	plan.Commit, plan.Git = result.Commit, result.Git
-	if plan.Commit != "" && plan.Summary.Add > 0 {
+	did := o.written(result.Written, err)
+	if result.Commit != "" && result.Plan.Summary.Add > 0 {
 		did.next = o.holdStep()
 	}
-	return o.finish(o.view().Artifacts(plan), plan, false, did)
-}
-
-// readCluster connects, if a cluster is configured, and reads the Applications that releases are compared with.
-func (o *artifactsOptions) readCluster(ctx context.Context) (err error) {
-	if !o.offline {
-		if o.objects.client, err = o.connection.client(); err != nil && !errors.Is(err, errNoCluster) {
-			return err
-		}
-	}
-	client := o.objects.client
-	if client == nil {
-		if len(o.filenames) == 0 {
-			o.warn("without a cluster, the objects are not compared with the live ones")
-		}
-		return nil
-	}
-	if o.objects.kinds, err = client.Kinds(ctx); err != nil || len(o.filenames) > 0 {
-		return err
-	}
-	o.objects.live, err = client.Applications(ctx, cluster.ListOptions{Namespace: argocd.Namespace})
-	if errors.Is(err, cluster.ErrNoKind) {
-		return nil
-	}
-	return err
+	return o.finish(o.view().Artifacts(result.Plan), result.Plan, result.Status == workflow.Refused, did)
 }
 
 // readStreams reads the inputs of -f. Only with --prune may they have no object, and even then not zero bytes: a command
 // that failed before the pipe looks like that.
 func (o *artifactsOptions) readStreams(ctx context.Context) (out []publish.Source, err error) {
-	prune, some := o.objects.options.Prune, false
+	prune, some := o.objects.Options.Prune, false
 	err = eachStream(ctx, "-f", o.filenames, o.streams.In, func(name string, read *artifact.Stream) error {
 		if prune && publish.Nothing(read) {
 			return fmt.Errorf("-f %s: it is empty; did the command that wrote it fail? "+

@@ -66,7 +66,7 @@ func (o *bootstrapOptions) run(ctx context.Context, _ []string) error {
 	case errors.Is(err, bootstrap.ErrRefused):
 		did = refused()
 	case err == nil && plan.Pending() == 0:
-		did = outcome{text: nothingToDo}
+		did = nothingToDo()
 	}
 	did.next = cmp.Or(did.next, o.statusCommand())
 	o.findingsAside(plan.Findings)
@@ -84,7 +84,7 @@ func (o *bootstrapOptions) input(ctx context.Context) (in bootstrap.Input, err e
 	}
 	in.Cluster, in.Namespace = client, o.connection.namespace()
 	var denied error
-	switch in.Applications, denied, err = client.Everywhere(ctx, in.Namespace, o.reading); {
+	switch in.Applications, denied, err = client.Everywhere(ctx, in.Namespace, o.deps().Reading); {
 	case errors.Is(err, cluster.ErrNoKind):
 		return in, fmt.Errorf("%w; install Argo CD first", err)
 	case err != nil:
@@ -92,6 +92,6 @@ func (o *bootstrapOptions) input(ctx context.Context) (in bootstrap.Input, err e
 	case denied != nil:
 		in.Unseen = denied.Error()
 	}
-	in.Facts, err = readFacts(ctx, client, in.Namespace)
+	in.Facts, err = o.deps().ReadFacts(ctx, client)
 	return in, err
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/environments"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -67,7 +68,7 @@ func (o *chartOptions) withCluster(read func(*cluster.Client) error) bool {
 	if err == nil {
 		err = read(client)
 	}
-	if err != nil && !errors.Is(err, errNoCluster) {
+	if err != nil && !errors.Is(err, workflow.ErrNoCluster) {
 		o.warn("continuing without the cluster (--offline skips it): %v", err)
 	}
 	return err == nil
@@ -84,18 +85,17 @@ func (o *chartOptions) readCluster(ctx context.Context) (live environments.Clust
 }
 
 // renderer renders as the cluster's Argo CD does, or by the flags where there is no cluster.
-func (o *chartOptions) renderer(ctx context.Context, target *objectReader, store *chart.Store) environments.Renderer {
-	served, _ := target.capabilities(ctx) // cannot fail without a cluster
+func (o *chartOptions) renderer(ctx context.Context, target *objectFlags, store *chart.Store) environments.Renderer {
+	served, _ := target.Capabilities(ctx, nil) // cannot fail without a cluster
 	o.withCluster(func(client *cluster.Client) (err error) {
-		target.client = client
-		if served, err = target.capabilities(ctx); err != nil {
+		if served, err = target.Capabilities(ctx, client); err != nil {
 			return err
 		}
-		return o.askArgoCD(ctx, client, o.connection.namespace())
+		return o.resolveHelm(ctx, client)
 	})
 	return environments.Renderer{
-		Charts: &loadedCharts{store: store, helm: o.helm}, Repos: store, Detector: secret.New(), Helm: o.helm,
-		KubeVersion: cmp.Or(served.KubeVersion, builtInKubernetes), APIVersions: served.APIVersions,
+		Charts: &workflow.ChartCache{Store: store, Helm: o.helm}, Repos: store, Detector: secret.New(), Helm: o.helm,
+		KubeVersion: cmp.Or(served.KubeVersion, workflow.BuiltInKubernetes), APIVersions: served.APIVersions,
 	}
 }
 

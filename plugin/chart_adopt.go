@@ -69,14 +69,14 @@ func (o *chartOptions) adopt(ctx context.Context, args []string, given adoptFlag
 	if in.Client, err = o.connection.client(); err != nil {
 		return err
 	}
-	in.Renderer = o.renderer(ctx, &objectReader{}, store)
+	in.Renderer = o.renderer(ctx, &objectFlags{}, store)
 	over := o.streams.During(ctx, "rendering")
 	plan, err := appset.New(ctx, in)
 	over()
 	if err != nil {
 		return err
 	}
-	did, begun := outcome{text: nothingToDo}, false
+	did, begun := nothingToDo(), false
 	switch {
 	case finding.HasError(plan.Findings):
 		did = refused()

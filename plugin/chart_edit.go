@@ -136,7 +136,7 @@ the tenants repo. Your checkout and identity.yaml are not touched.`,
 
 func (o *chartOptions) newUpgrade() *cobra.Command {
 	var upgrade environments.Upgrade
-	var target objectReader
+	var target objectFlags
 	run := func(ctx context.Context, _ []string) error {
 		if upgrade.To == "" {
 			return errors.New("missing --to, the new revision of the default chart")

@@ -2,14 +2,10 @@ package plugin
 
 import (
 	"cmp"
-	"context"
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
-	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -58,38 +54,6 @@ func (c *chartFlags) store() (*chart.Store, error) {
 		options = append(options, chart.WithOffline())
 	}
 	return chart.NewStore(options...), nil
-}
-
-// loadedCharts loads each chart once, for all apps that share its source.
-type loadedCharts struct {
-	store *chart.Store
-	helm  helm.Major
-	found sync.Map // of chart.Source to func() (*chart.Chart, error)
-}
-
-// Chart implements check.Charts.
-func (l *loadedCharts) Chart(ctx context.Context, source chart.Source) (*chart.Chart, error) {
-	load := sync.OnceValues(func() (*chart.Chart, error) {
-		located, err := l.store.Locate(ctx, source)
-		if err != nil {
-			return nil, err
-		}
-		return located.LoadFor(l.helm)
-	})
-	kept, _ := l.found.LoadOrStore(source, load)
-	return kept.(func() (*chart.Chart, error))()
-}
-
-func nextForChart(err error) string {
-	switch {
-	case errors.Is(err, chart.ErrOffline):
-		return "pass --charts DIR, or --fetch"
-	case errors.Is(err, chart.ErrUnreachable):
-		return "check the network, or pass --charts DIR"
-	case errors.Is(err, chart.ErrNotFound):
-		return "check the Application's source, and that --charts is the checkout that has source.path"
-	}
-	return "correct the chart"
 }
 
 // schemaCache compiles schemas whose remote $refs are looked up in the folder of --schema-dir, or nowhere.

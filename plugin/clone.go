@@ -33,7 +33,7 @@ func (c *command) withCloneLine(ctx context.Context, err error, filenames []stri
 	if len(filenames) > 0 {
 		apps, _ = c.readApplications(ctx, filenames) // as above
 	} else if client != nil {
-		apps, _ = c.listApplications(ctx, client) // as above
+		apps, _ = c.deps().Applications(ctx, client) // as above
 	}
 	repos := argocd.ValuesRepos(apps)
 	if len(repos) != 1 {

@@ -4,26 +4,13 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/git"
-	"github.com/kubectl-apl/kubectl-apl/pkg/admission"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
-	"github.com/kubectl-apl/kubectl-apl/pkg/collect"
-	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
-	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
-	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
-	"github.com/kubectl-apl/kubectl-apl/pkg/submission"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
-
-// collectBudget is how long the values of one app may be checked. No admission request is waiting here.
-const collectBudget = time.Minute
 
 type collectOptions struct {
 	command
@@ -49,7 +36,7 @@ a submission is refused or conflicts with git; the others are still committed.`,
 	f.StringSliceVar(&o.accept, "accept-unseen", nil, "replace these apps' custom files even if the submitter never saw them")
 	f.complete("accept-unseen", completeApps(repoApps(&o.repo.dir)).list)
 	f.StringVar(&o.catalog, "webhook-namespace", catalog.Namespace, "namespace with the published schemas")
-	o.pushFlag.add(f)
+	f.addPush()
 	f.writesRepo()
 	f.addDryRun()
 	f.output(printer.Formats()...)
@@ -61,61 +48,22 @@ func (o *collectOptions) run(ctx context.Context, _ []string) error {
 	if err = cmp.Or(err, o.excludes("push", "no-commit", "allow-detached")); err != nil {
 		return err
 	}
-	repo, config, err := o.openConfigured()
-	if err != nil {
+	request := workflow.CollectRequest{Write: o.write(), Accept: accept, CatalogNamespace: o.catalog}
+	result, err := workflow.Collect(ctx, o.deps(), request)
+	if result.Plan == nil {
 		return err
 	}
-	client, err := o.connection.client()
-	if err = cmp.Or(o.pushFlag.prepare(ctx, repo), err); err != nil {
-		return err
-	}
-	in := collect.Input{Repo: repo, Config: config, Accept: accept, WorkTree: o.repo.noCommit}
-	if err := o.readCluster(ctx, client, &in); err != nil {
-		return err
-	}
-	plan, err := collect.New(ctx, in)
-	if err != nil {
-		return err
-	}
-	result, did := o.commit(ctx, repo, git.Plan{Changes: plan.Changes(), Message: plan.Message()})
-	if plan.Commit = result.Commit; result.Pushed != nil {
-		plan.Pushed = migrate.NewPushed(*result.Pushed)
-	}
-	if len(plan.Changes()) == 0 && len(plan.Submissions) > 0 {
-		did.text = strings.Replace(did.text, nothingToDo, "Nothing to write.", 1)
-	}
-	if o.repo.noCommit && len(plan.Changes()) > 0 {
+	plan, did := result.Plan, o.committed(result.Written)
+	switch {
+	case result.Status == workflow.Unchanged && len(plan.Submissions) > 0:
+		did = outcome{text: "Nothing to write."}
+	case o.repo.noCommit && result.Files > 0:
 		did.text += " The submissions stay pending until they are committed."
 	}
-	if did.err == nil && !o.dry() {
-		did.err = plan.Mark(ctx, client, o.repo.noCommit)
-	}
+	did = o.finished(did, result.Written, err)
 	if did.err != nil && ctx.Err() != nil && plan.Commit != "" {
 		did.err = fmt.Errorf("interrupted after commit %.10s; run the same command again to continue", plan.Commit)
 	}
 	did.undo = "" // the submissions are marked as collected, so dropping the commit would lose them
 	return o.finish(o.view().Collect(plan), plan, plan.Blocked(), did)
-}
-
-// readCluster reads the submissions, and the published charts that they are validated against.
-func (o *collectOptions) readCluster(ctx context.Context, client *cluster.Client, in *collect.Input) (err error) {
-	in.Judge = &admission.Judge{Detector: secret.New(), Schemas: schema.NewCache(nil), Budget: collectBudget}
-	in.Application = func(ctx context.Context, name string) (*argocd.Application, error) {
-		return client.Application(ctx, o.connection.namespace(), name)
-	}
-	o.streams.Progress("reading submissions", 0, 0)
-	in.ConfigMaps, err = client.ConfigMaps(ctx, submission.Namespace, submission.Label+"="+submission.LabelCustom)
-	if err != nil || len(in.ConfigMaps) == 0 {
-		return err
-	}
-	list, err := client.ConfigMaps(ctx, o.catalog, catalog.Label)
-	store := &catalog.Store{}
-	for i := range list {
-		store.Put(&list[i])
-	}
-	for _, p := range store.Problems() {
-		o.warn("ConfigMap %s in namespace %s: %s; %s", p.ConfigMap, o.catalog, p.Message, p.Next)
-	}
-	in.Catalog = store.Catalog()
-	return err
 }

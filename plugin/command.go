@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/checkout"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -24,12 +25,12 @@ type command struct {
 	env        Env
 	connection *connection // nil for a command that works offline
 
-	cmd      *cobra.Command
-	format   printer.Format
-	dryRun   cluster.DryRun
-	repo     repoFlags
-	helm     helm.Major
-	pushFlag pushFlag
+	cmd    *cobra.Command
+	format printer.Format
+	dryRun cluster.DryRun
+	repo   repoFlags
+	helm   helm.Major
+	push   bool
 
 	stagedDir string                        // a copy of the git index, read in place of the work tree; "" for none
 	checkouts map[string]*checkout.Checkout // by folder
@@ -51,7 +52,7 @@ func (c *command) define(run func(ctx context.Context, args []string) error, cmd
 		}
 		// These get Applications by name, or watch them; other commands check -n on the Applications that they list.
 		if cmd.Name() == "rollback" || cmd.Name() == "collect" || c.has("watch") {
-			if err := c.connection.checkPlatform(nil); err != nil {
+			if err := workflow.CheckNamespace(c.connection.namespace(), nil); err != nil {
 				return err
 			}
 		}

@@ -12,6 +12,7 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -23,12 +24,12 @@ const fromInputs = "kubectl-apl/input"
 // applyInputs sets the flags that were not given from .apl.yaml.
 func (c *command) applyInputs() error {
 	read := sync.OnceValues(c.readInputs)
-	if c.helm == autoHelm && !c.cmd.Flags().Changed("helm") {
+	if c.helm == workflow.AutoHelm && !c.cmd.Flags().Changed("helm") {
 		file, err := read()
 		if err != nil {
 			return err
 		}
-		c.helm = cmp.Or(file.Helm, autoHelm)
+		c.helm = cmp.Or(file.Helm, workflow.AutoHelm)
 	}
 	// An input gives way to the flags that would conflict with it.
 	artifacts := c.cmd.Name() == "artifacts"

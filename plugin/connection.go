@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -14,6 +13,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
@@ -36,15 +36,12 @@ func newConnection(root *cobra.Command) *connection {
 	return c
 }
 
-// errNoCluster says that nothing names a cluster.
-var errNoCluster = errors.New("no cluster is configured; pass --kubeconfig or set KUBECONFIG")
-
 // config returns what to connect by. The error says how to name a cluster when there is none.
 func (c *connection) config() (*rest.Config, error) {
 	config, err := c.flags.ToRESTConfig()
 	switch {
 	case clientcmd.IsEmptyConfig(err), err == nil && c.guessed(config):
-		return nil, errNoCluster
+		return nil, workflow.ErrNoCluster
 	case errors.Is(err, io.EOF): // it asks for a user, as kubectl does, and nobody answers
 		return nil, errors.New("no credentials for the cluster; pass --token, a client certificate, or a kubeconfig")
 	case err != nil && strings.Contains(err.Error(), "proxy-url"):
@@ -72,25 +69,10 @@ func (c *connection) client() (*cluster.Client, error) {
 
 // namespace returns the namespace of Argo CD. That of the kubeconfig's context says nothing about it.
 func (c *connection) namespace() string {
-	if *c.flags.Namespace != "" {
+	if c != nil && *c.flags.Namespace != "" {
 		return *c.flags.Namespace
 	}
 	return argocd.Namespace
-}
-
-// checkPlatform refuses a -n that would hide the platform's apps, which are known only in argocd.Namespace. Argo CD itself
-// may run in another, if apps has the platform's Applications and none with their label in that other namespace.
-func (c *connection) checkPlatform(apps []*argocd.Application) error {
-	labelled := func(namespace string) bool {
-		return slices.ContainsFunc(apps, func(a *argocd.Application) bool {
-			return a.Namespace() == namespace && a.Label(argocd.OwnerLabel) == argocd.LabelManaged
-		})
-	}
-	if namespace := c.namespace(); namespace != argocd.Namespace && (labelled(namespace) || !labelled(argocd.Namespace)) {
-		return fmt.Errorf("-n %s: this command supports only Applications in namespace %s, where the platform keeps them; "+
-			"leave out -n", namespace, argocd.Namespace)
-	}
-	return nil
 }
 
 // given returns the flags that name the cluster, without credentials, to append to a suggested command.

@@ -108,15 +108,15 @@ func (o *diffOptions) input(ctx context.Context, c *compare.Comparer, tree *repo
 	}
 	if len(o.filenames) > 0 {
 		in.Live, err = o.recorded(ctx, o.filenames)
-		return in, cmp.Or(err, o.askArgoCD(ctx, nil, "", o.filenames...))
+		return in, cmp.Or(err, o.resolveHelm(ctx, nil, o.filenames...))
 	}
 	client, err := o.clientOrFiles()
 	if err != nil {
 		return in, err
 	}
 	c.Releases = client
-	if in.Live, err = o.listApplications(ctx, client); err == nil {
-		err = o.askArgoCD(ctx, client, o.connection.namespace())
+	if in.Live, err = o.deps().Applications(ctx, client); err == nil {
+		err = o.resolveHelm(ctx, client)
 	}
 	if err != nil || !o.objects {
 		return in, err

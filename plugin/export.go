@@ -14,6 +14,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/export"
@@ -163,7 +164,7 @@ func (o *exportOptions) toRepo(ctx context.Context, in export.Input) error {
 	}
 	in.Files, in.Config, in.Paths = repo, config, report.Distinct(files, func(f check.File) string { return f.Path })
 	if !o.repo.noCommit {
-		in.Files = workTree{repo}
+		in.Files = workflow.WorkTree{Repo: repo}
 	}
 	in.Repo = &check.Input{Files: files, Read: tree.Read, Config: config, Detector: in.Detector}
 	plan, err := export.New(ctx, in, o.wanted)

@@ -14,10 +14,9 @@ import (
 )
 
 const (
-	formatHTML  = printer.Format("html")
-	runForReal  = "run the same command without --dry-run"
-	nothingToDo = "Nothing to do."
-	runAgain    = "fix the errors above, then run the same command again"
+	formatHTML = printer.Format("html")
+	runForReal = "run the same command without --dry-run"
+	runAgain   = "fix the errors above, then run the same command again"
 )
 
 // outcome is what a command did with its plan.
@@ -26,6 +25,7 @@ type outcome struct {
 	next    string
 	undo    string
 	err     error // exit code 2
+	idle    bool  // there was nothing to do
 	partial bool  // something may have been written despite err, so programs get the result too
 }
 
@@ -41,7 +41,7 @@ func (c *command) finish(r *report.Report, data any, findings bool, did outcome)
 		r.Verdict, r.Outcome, r.Next = "Stopped by an error. "+r.Verdict, "", nil
 	case did.next != "":
 		r.Next = append([]string{did.next}, r.Next...)
-	case findings && did.text == nothingToDo:
+	case findings && did.idle:
 		r.Outcome, r.Next = "Nothing to write.", []string{runAgain}
 	}
 	if did.undo != "" && r.Undo == nil {
@@ -103,6 +103,8 @@ func (c *command) findingsAside(findings []finding.Finding) {
 		c.aside(&report.Report{Groups: []report.Group{{Findings: findings}}})
 	}
 }
+
+func nothingToDo() outcome { return outcome{text: "Nothing to do.", idle: true} }
 
 // refused is the outcome of a plan with errors.
 func refused() outcome { return outcome{text: "Nothing was written.", next: runAgain} }

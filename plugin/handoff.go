@@ -88,7 +88,7 @@ func (o *handoffOptions) run(ctx context.Context, args []string) error {
 	case errors.Is(err, handoff.ErrRefused):
 		did = refused()
 	case err == nil && plan.Action == handoff.Done:
-		did = outcome{text: nothingToDo}
+		did = nothingToDo()
 	}
 	did.next = cmp.Or(did.next, o.statusCommand())
 	return o.finish(o.view().Handoff(plan), plan, errors.Is(err, handoff.ErrRefused), did)

@@ -14,7 +14,7 @@ import (
 )
 
 // runHelmfile returns what the helmfile of a checkout computes from the values repo.
-func (c *command) runHelmfile(ctx context.Context, dir string, streams Streams) (_ *release.Registry, _ release.Managed, err error) {
+func (c *command) runHelmfile(ctx context.Context, dir string) (_ *release.Registry, _ release.Managed, err error) {
 	if err := repotree.CheckFolder("helmfile", dir); err != nil {
 		return nil, release.Managed{}, err
 	}
@@ -31,7 +31,7 @@ func (c *command) runHelmfile(ctx context.Context, dir string, streams Streams) 
 		return nil, release.Managed{}, fmt.Errorf("--helmfile: assemble %s: %w", valuesrepo.File, err)
 	}
 	return release.NewHelmfile(c.platformCheckout(ctx, dir), release.WithEnviron(append(os.Environ(), "ENV_DIR="+envDir)),
-		release.WithMask(secret.New().Mask), release.WithStage(streams.During)).Read(ctx)
+		release.WithMask(secret.New().Mask), release.WithStage(c.streams.During)).Read(ctx)
 }
 
 // envDir returns the user's ENV_DIR if it has values-repo.yaml. Otherwise it fills temp, and returns that.

@@ -11,28 +11,34 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/labels"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/handover"
-	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
+// The values of --backup that name no file.
+const (
+	backupAuto = "auto"
+	backupNone = "none"
+)
+
 type migrateOptions struct {
 	command
-	options   migrate.Options
-	charts    chartFlags
-	platform  platformFlags
-	objects   objectReader
-	backup    backupFlags
-	filenames []string
-	selector  string
-	accept    []string
-	all       bool
+	options    migrate.Options
+	charts     chartFlags
+	platform   platformFlags
+	objects    objectFlags
+	backupFile string
+	backup     workflow.Backup
+	filenames  []string
+	selector   string
+	accept     []string
+	all        bool
 
 	artifacts bool // hand objects over instead
 	handover  handover.Options
@@ -61,7 +67,7 @@ nothing changes, and makes one commit. Exits 1 if an app is blocked.`,
 	f.BoolVar(&o.options.KeepGoing, "keep-going", false, "move the apps that are not blocked")
 	f.BoolVar(&o.options.AcceptOperator, "accept-operator", false, "push artifacts even if apl-operator is running")
 	choice(f, &o.options.Verify, "verify", migrate.VerifyValues, "what to compare", "values", "manifests", "none")
-	f.StringVar(&o.backup.file, "backup", backupAuto, "backup file for rollback, outside the repo; or auto, or none")
+	f.StringVar(&o.backupFile, "backup", backupAuto, "backup file for rollback, outside the repo; or auto, or none")
 	f.BoolVar(&o.all, "all", false, "also commit artifacts and settings")
 	f.BoolVar(&o.artifacts, "artifacts", false, "hand the objects of -artifacts Applications over to git, in the cluster")
 	f.BoolVar(&o.handover.HoldOnly, "hold", false, "with --artifacts, before the push: stop auto-sync")
@@ -71,7 +77,7 @@ nothing changes, and makes one commit. Exits 1 if an app is blocked.`,
 	o.platform.add(f)
 	o.charts.add(f, true)
 	o.objects.add(f)
-	o.pushFlag.add(f)
+	f.addPush()
 	f.addWait()
 	f.writesRepo()
 	f.addDryRun("server")
@@ -89,9 +95,8 @@ func (o *migrateOptions) complete(apps []string) error {
 	if !selector.Empty() {
 		o.options.Selected = func(set map[string]string) bool { return selector.Matches(labels.Set(set)) }
 	}
-	o.options.Apps, o.options.WorkTree, o.options.Push = apps, o.repo.noCommit, o.pushFlag.wanted
-	o.options.Progress, o.options.ListOverrides = o.streams.Progress, o.format == formatHTML || o.format == printer.Markdown
-	o.objects.charts = cmp.Or(o.charts.dir, o.platform.helmfile)
+	o.options.Apps, o.options.ListOverrides = apps, o.format == formatHTML || o.format == printer.Markdown
+	o.objects.Checkout = cmp.Or(o.charts.dir, o.platform.helmfile)
 	o.options.AcceptAll, o.options.Accept, err = accepted("accept-introduced", o.accept)
 	switch {
 	case o.dryRun == cluster.DryRunServer:
@@ -104,12 +109,30 @@ func (o *migrateOptions) complete(apps []string) error {
 		return errors.New("--exact cannot be used with --accept-introduced for all apps; use --accept-introduced=APP,APP")
 	case o.all && (len(apps) > 0 || !selector.Empty()):
 		return errors.New("--all moves the whole platform; leave out the apps and -l, or --all")
-	case o.all && o.objects.rendered+o.objects.charts == "":
+	case o.all && !o.objects.Available():
 		return errors.New("--all needs --charts or --rendered, for the objects of -artifacts releases")
 	}
 	return cmp.Or(err, o.onlyWith("artifacts", "hold"), o.objects.validate(), o.checkHelmfileFlags("releases", "managed"),
 		o.excludes("push", "no-commit", "allow-detached"), o.onlyWith("all", "rendered", "crds", "protect"),
-		o.backup.complete(), o.checkWait())
+		o.completeBackup(), o.checkWait())
+}
+
+// completeBackup reads --backup. An empty name means none.
+func (o *migrateOptions) completeBackup() (err error) {
+	o.backup.Version = o.env.Version
+	switch o.backupFile {
+	case "", backupNone:
+	case "-":
+		err = errors.New("it holds live values, and is not written to standard output; name a file")
+	case backupAuto:
+		o.backup.Folder, err = backup.Folder(o.env.Lookup)
+	default:
+		o.backup.File = o.backupFile
+	}
+	if err != nil {
+		return fmt.Errorf("--backup: %w", err)
+	}
+	return nil
 }
 
 // checkConsent refuses "--accept-introduced APP" beside other apps. The flag's value is optional, so APP is parsed as
@@ -137,15 +160,15 @@ func (o *migrateOptions) run(ctx context.Context, apps []string) error {
 	if err := cmp.Or(o.complete(apps), o.checkConsent(typed, apps)); err != nil {
 		return err
 	}
-	in, repo, err := o.input(ctx)
-	if err != nil {
+	deps := o.platformDeps(ctx, o.filenames, &o.platform)
+	deps.Charts = o.charts.store
+	result, err := workflow.Migrate(ctx, deps, workflow.MigrateRequest{
+		Write: o.write(), Options: o.options, Helm: o.helm, Backup: o.backup, All: o.all, Objects: o.objects.Objects,
+	})
+	if result.Plan == nil {
 		return err
 	}
-	plan, err := migrate.New(ctx, in, o.options)
-	if err != nil {
-		return err
-	}
-	did, build := o.apply(ctx, repo, plan), o.view().Migrate
+	plan, did, build := result.Plan, o.describe(result, err), o.view().Migrate
 	if o.options.ListOverrides {
 		build = view.Approval
 	}
@@ -165,50 +188,25 @@ func (o *migrateOptions) waysBack(plan *migrate.Plan, did outcome) (ways []strin
 		ways = append(ways, "after the push (a revert is not enough): kubectl apl rollback"+flags,
 			"without a running apl-operator: kubectl apl rollback -f "+phrase.ShellQuote(plan.Backup)+flags,
 			"keep that backup private: it holds live values")
-	case o.dry() && plan.Summary.Migrate > 0 && o.backup.file != backupNone:
+	case o.dry() && plan.Summary.Migrate > 0 && o.backupPlace() != "":
 		ways = append(ways, "a real run: drop its commit or, once pushed, kubectl apl rollback --push")
 	}
 	return ways
 }
 
-// apply writes the backup, commits and pushes, as far as the plan and the flags allow.
-func (o *migrateOptions) apply(ctx context.Context, repo *gitrepo.Repo, plan *migrate.Plan) outcome {
-	switch {
-	case plan.Refused():
-		return refused()
-	case plan.Held():
-		return held()
-	}
-	files := git.Plan{Changes: plan.Changes(), Message: plan.Message(), Explain: true}
-	files.Inputs, files.Refusal = []string{layout.SettingsFile}, o.backup.free(plan)
-	if files.Refusal == nil && !o.dry() {
-		files.Refusal = o.backup.write(plan, o.env)
-	}
-	result, did := o.commit(ctx, repo, files)
-	plan.Commit, plan.Git = result.Commit, result.Git
-	if plan.Commit == "" && (did.err != nil || !o.repo.noCommit) { // this run has written nothing
-		did.err = errors.Join(did.err, o.backup.drop(plan))
-	}
-	switch {
-	case result.Pushed != nil:
-		plan.Pushed = migrate.NewPushed(*result.Pushed)
-	case plan.Commit != "" && plan.Artifacts != nil:
+// backupPlace returns the file or folder of the backup, or "" if there is to be none.
+func (o *migrateOptions) backupPlace() string { return cmp.Or(o.backup.File, o.backup.Folder) }
+
+func (o *migrateOptions) describe(result workflow.MigrateResult, err error) outcome {
+	plan, did := result.Plan, o.written(result.Written, err)
+	if result.Pushed == nil && plan.Commit != "" && plan.Artifacts != nil {
 		did.next = o.holdStep()
-	}
-	if plan.Commit != "" {
-		o.warnIfUncommitted(repo, layout.ConfigFile)
 	}
 	if len(plan.Git) > 0 {
 		did.text += " Note: " + strings.TrimSuffix(phrase.List(plan.Git, 1), ".") + "."
 	}
-	if o.dry() && plan.Summary.Migrate > 0 && o.backup.file != backupNone && !o.options.ListOverrides {
-		did.text += " The backup would go to " + cmp.Or(o.backup.folder, o.backup.file) + "."
+	if result.Status == workflow.Planned && plan.Summary.Migrate > 0 && o.backupPlace() != "" && !o.options.ListOverrides {
+		did.text += " The backup would go to " + o.backupPlace() + "."
 	}
-	var names []string
-	for _, a := range plan.Apps {
-		if a.Action == migrate.Migrate || a.Action == migrate.Unchanged {
-			names = append(names, a.Application)
-		}
-	}
-	return o.await(ctx, did, repo, result.Pushed, plan.RootApp.Name, names)
+	return did
 }

@@ -11,15 +11,13 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/handover"
 )
 
-const (
-	// adoptTime is the default of --timeout. Argo CD looks for commits every three minutes.
-	adoptTime = 10 * time.Minute
-	adoptPoll = 3 * time.Second
-)
+// adoptTime is the default of --timeout. Argo CD polls for commits every three minutes.
+const adoptTime = 10 * time.Minute
 
 // holdStep returns the step that has to come before artifacts are pushed.
 func (c *command) holdStep() string {
@@ -54,33 +52,13 @@ func (o *migrateOptions) handOver(ctx context.Context, apps []string) (err error
 	if err := o.validateHandover(); err != nil {
 		return err
 	}
-	in := handover.Input{Namespace: o.connection.namespace()}
-	if in.Repo, in.Config, err = o.openConfigured(); err != nil {
-		return o.withCloneLine(ctx, err, nil)
-	}
-	if in.Registry, _, err = o.platform.read(ctx, o.streams); err != nil {
+	deps := o.platformDeps(ctx, nil, &o.platform)
+	deps.Cluster, o.handover.Apps = o.connection.client, apps
+	plan, err := workflow.Handover(ctx, deps, workflow.HandoverRequest{Options: o.handover, DryRun: o.dryRun,
+		OnStep: func(a *handover.App, s handover.Step) { o.logStep(a.App, string(s.Name), s.Text) }})
+	if plan == nil {
 		return err
 	}
-	client, err := o.connection.client()
-	if err != nil {
-		return err
-	}
-	in.Cluster = client
-	if in.Applications, err = o.listApplications(ctx, client); err != nil {
-		return err
-	}
-	if !o.platform.given() {
-		if in.Registry, _, err = fromApplications(in.Applications, nil); err != nil {
-			return err
-		}
-	}
-	o.streams.Progress("reading objects", 0, 0)
-	o.handover.Apps, o.handover.Poll, o.handover.Now, o.handover.Progress = apps, adoptPoll, o.env.Now, o.streams.Progress
-	plan, err := handover.New(ctx, in, o.handover)
-	if err != nil {
-		return err
-	}
-	err = plan.Carry(ctx, o.dryRun, func(a *handover.App, s handover.Step) { o.logStep(a.App, string(s.Name), s.Text) })
 	n := len(slices.DeleteFunc(slices.Clone(plan.Apps), func(a handover.App) bool { return len(a.Steps) == 0 }))
 	did := o.changed(ctx, err, plan.Begun(), "Handed over "+finding.Count(n, "Application")+".")
 	stopped := errors.Is(err, handover.ErrRefused) || errors.Is(err, handover.ErrNotAdopted)
@@ -90,7 +68,7 @@ func (o *migrateOptions) handOver(ctx context.Context, apps []string) (err error
 	case stopped:
 		did = refused()
 	case err == nil && n == 0:
-		did = outcome{text: nothingToDo}
+		did = nothingToDo()
 	case o.handover.HoldOnly && !o.dry():
 		did.text = "Held " + finding.Count(n, "Application") + "."
 		did.next = "git push, kubectl apl bootstrap, then this command without --hold"

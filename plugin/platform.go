@@ -7,10 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
@@ -42,10 +39,12 @@ func (c *command) checkHelmfileFlags(names ...string) error {
 	return c.needsPlatform(names...)
 }
 
-// fromApplications returns what read does, from spec.source. deployment is nil when the input has only Applications.
-func fromApplications(apps []*argocd.Application, deployment *cluster.Operator) (*release.Registry, migrate.Managed, error) {
-	platform, err := applied.Read(apps, deployment)
-	return platform.Registry, platform, err
+// source returns read, or nil if no flag names a source.
+func (p *platformFlags) source() func(context.Context) (*release.Registry, migrate.Managed, error) {
+	if !p.given() {
+		return nil
+	}
+	return p.read
 }
 
 // needsPlatform demands --helmfile, or else all of the named flags.
@@ -58,9 +57,9 @@ func (c *command) needsPlatform(names ...string) error {
 }
 
 // read returns the releases and their managed values; either is nil if no flag names it.
-func (p *platformFlags) read(ctx context.Context, streams Streams) (*release.Registry, migrate.Managed, error) {
+func (p *platformFlags) read(ctx context.Context) (*release.Registry, migrate.Managed, error) {
 	if p.helmfile != "" {
-		return p.command.runHelmfile(ctx, p.helmfile, streams)
+		return p.command.runHelmfile(ctx, p.helmfile)
 	}
 	p.command.warnIfManagedIsStale(ctx)
 	registry, err := readRegistry(p.releases)

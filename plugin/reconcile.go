@@ -5,14 +5,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"path"
 	"slices"
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/git"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
-	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/reconcile"
@@ -23,7 +20,7 @@ type reconcileOptions struct {
 	command
 	options                         reconcile.Options
 	platform                        platformFlags
-	objects                         objectReader
+	objects                         objectFlags
 	rootApp                         string
 	filenames, accept               []string
 	artifacts, skipArtifacts, check bool
@@ -54,14 +51,14 @@ Exits 1 if an app is blocked or --check finds a change.`,
 	f.StringVar(&o.options.ChartsURL, "charts-repo-url", "", "git URL of the platform's charts (default: the one in use)")
 	f.BoolVar(&o.artifacts, "artifacts", false, "also add -artifacts releases that are not in git yet")
 	f.BoolVar(&o.skipArtifacts, "skip-artifacts", false, "leave the objects of -artifacts releases alone")
-	f.BoolVar(&o.objects.options.Prune, "prune", true, "remove the files of objects that are no longer rendered")
+	f.BoolVar(&o.objects.Options.Prune, "prune", true, "remove the files of objects that are no longer rendered")
 	f.BoolVar(&o.check, "check", false, "write nothing, and exit 1 if anything would change")
 	f.BoolVar(&o.options.KeepGoing, "keep-going", false, "update the apps that are not blocked")
 	f.valuesRepo(&o.options.ValuesURL, &o.options.ValuesRevision)
 	o.platform.add(f)
 	o.objects.add(f)
 	o.objects.addCharts(f)
-	o.pushFlag.add(f)
+	f.addPush()
 	f.addWait()
 	f.rootApp(&o.rootApp)
 	f.writesRepo()
@@ -87,8 +84,8 @@ func (o *reconcileOptions) complete() (err error) {
 	if o.check {
 		o.dryRun = cluster.DryRunClient
 	}
-	o.options.WorkTree, o.objects.charts = o.repo.noCommit, cmp.Or(o.objects.charts, o.platform.helmfile)
-	if err == nil && o.artifacts && o.objects.rendered+o.objects.charts == "" {
+	o.objects.Checkout = cmp.Or(o.objects.Checkout, o.platform.helmfile)
+	if err == nil && o.artifacts && !o.objects.Available() {
 		return errors.New("--artifacts needs --charts or --rendered")
 	}
 	return err
@@ -100,41 +97,24 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 	if err := o.complete(); err != nil {
 		return err
 	}
-	in, repo, err := o.input(ctx)
-	if err != nil {
+	deps := o.platformDeps(ctx, o.filenames, &o.platform)
+	if o.connection == nil {
+		deps.Cluster = func() (*cluster.Client, error) { return nil, o.needsPlatform("releases", "managed") }
+	}
+	if o.connection == nil || o.platform.given() { // -n does not apply
+		deps.Snapshot = snapshot(o.filenames, o.readApplications)
+	}
+	result, err := workflow.Reconcile(ctx, deps, workflow.ReconcileRequest{
+		Write: o.write(), Options: o.options, Helm: o.helm, RootApp: o.rootApp,
+		Objects: o.objects.Objects, AddArtifacts: o.artifacts, SkipArtifacts: o.skipArtifacts,
+	})
+	if result.Plan == nil {
 		return err
 	}
-	plan, err := reconcile.New(ctx, in, o.options)
-	if err != nil {
-		return err
-	}
-	if plan.Held() {
-		return o.finish(o.view().Reconcile(plan), plan, true, held())
-	}
-	files := git.Plan{Changes: plan.Changes(), Message: plan.Message(), Explain: !o.dry()}
-	if plan.Summary.Remove > 0 || o.platform.given() { // newer settings on the remote could give another plan
-		files.Inputs = []string{path.Dir(layout.SettingsFile), layout.AppsDir}
-	}
-	result, did := o.commit(ctx, repo, files)
-	if plan.Commit, plan.Git = result.Commit, result.Git; result.Pushed != nil {
-		plan.Pushed = o.pushFlag.upstream.String()
-	}
-	did = o.await(ctx, did, repo, result.Pushed, o.rootApp, changedApplications(plan))
-	if o.check && did.next == runForReal {
+	plan, did := result.Plan, o.written(result.Written, err)
+	if o.check && result.Status == workflow.Planned {
 		did.next = "run the same command without --check"
 	}
-	platform, _ := in.Managed.(*applied.Platform)
-	unchecked := platform != nil && platform.Stopped()
-	return o.finish(o.view().Reconcile(plan), plan, plan.Blocked() || o.check && (plan.Summary.Files > 0 || unchecked), did)
-}
-
-// changedApplications names the Applications whose files a plan changes. Without any it names all that are in git, so
-// that the same command again keeps waiting.
-func changedApplications(plan *reconcile.Plan) (names []string) {
-	for _, a := range plan.Apps {
-		if id, err := app.Parse(a.App); err == nil && (len(a.Files) > 0 || plan.Summary.Files == 0 && a.Action == reconcile.Same) {
-			names = append(names, id.Name())
-		}
-	}
-	return names
+	differs := o.check && (plan.Summary.Files > 0 || result.OperatorStopped)
+	return o.finish(o.view().Reconcile(plan), plan, result.Status == workflow.Held || plan.Blocked() || differs, did)
 }

@@ -41,7 +41,7 @@ func (o *recordOptions) run(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	applications, facts, err := o.readAll(ctx, client)
+	applications, facts, err := o.deps().ReadAll(ctx, client)
 	if err != nil {
 		return err
 	}

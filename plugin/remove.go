@@ -140,7 +140,7 @@ func (o *removeOptions) outcome(ctx context.Context, plan *remove.Plan, err erro
 	case err != nil && ctx.Err() == nil: // it names its own next step
 		return outcome{err: err, partial: true}
 	case err == nil && plan.Action == remove.Gone:
-		return outcome{text: nothingToDo}
+		return nothingToDo()
 	case o.timeout == 0:
 		text = "Deleted, without waiting until it is gone."
 	case plan.Action == remove.Orphan:

@@ -1,19 +1,14 @@
 package plugin
 
 import (
-	"context"
 	"errors"
 	"fmt"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/git"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/confignames"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
-	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
-	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
 // repoFlags name the values repo, and say what becomes of the files that are written.
@@ -93,14 +88,7 @@ func (c *command) openConfigured() (*gitrepo.Repo, *config.Config, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	data, found, err := repo.ReadFile(layout.ConfigFile)
-	if !found && err == nil {
-		err = confignames.MisnamedFile(func(name string) bool { _, found, _ := repo.ReadFile(name); return found })
-	}
-	if err != nil {
-		return nil, nil, fmt.Errorf("read %s: %w", layout.ConfigFile, err)
-	}
-	parsed, err := config.Parse(layout.ConfigFile, data)
+	parsed, err := workflow.ReadConfig(repo)
 	return repo, parsed, err
 }
 
@@ -119,62 +107,4 @@ func (c *command) history(t *repotree.Tree) (*gitrepo.Repo, error) {
 		return nil, nil
 	}
 	return clone, err
-}
-
-// commit takes a plan as far as --dry-run, --no-commit and --push say.
-func (c *command) commit(ctx context.Context, repo *gitrepo.Repo, plan git.Plan) (git.Result, outcome) {
-	plan.DryRun, plan.NoCommit, plan.Push = c.dry(), c.repo.noCommit, c.pushFlag.wanted
-	if len(plan.Changes) > 0 && !c.dry() {
-		c.streams.Progress("writing files", 0, 0)
-	}
-	result, err := git.Apply(ctx, repo, plan)
-	return result, c.pushed(c.wrote(len(plan.Changes), result.Commit, err), result.Pushed)
-}
-
-// wrote describes a write. In a dry run, err is why a real run would be refused.
-func (c *command) wrote(files int, commit string, err error) outcome {
-	count := finding.Count(files, "file")
-	unpushed := commit != "" && errors.Is(err, gitrepo.ErrNotPushed) // so say how to undo it
-	switch err = git.Failure(err); {
-	case err != nil && !c.dry() && !unpushed:
-		return outcome{err: err, partial: commit != ""}
-	case files == 0:
-		return outcome{text: nothingToDo}
-	case c.dry():
-		if err != nil {
-			c.warn("a run would be refused: %v", err)
-		}
-		return outcome{text: "Dry run: nothing was written. " + count + " would change.", next: runForReal}
-	case c.repo.noCommit:
-		return outcome{text: "Wrote " + count + " to the work tree; nothing was committed.", next: c.repo.git("status")}
-	case commit == "":
-		return outcome{text: "Nothing to do: another run has just committed the same changes."}
-	}
-	text := fmt.Sprintf("Committed %s as %.10s.", count, commit)
-	// By its id: HEAD~ would be the wrong commit once .apl.yaml is committed on top.
-	undo := "before the push, undo the commit: " + c.repo.git(fmt.Sprintf("revert %.10s", commit))
-	return outcome{text: text, next: c.repo.git(c.repo.push()), undo: undo, err: err, partial: true}
-}
-
-// held is the outcome of an all-or-nothing plan with blocked apps.
-func held() outcome {
-	next := "fix what is blocked, exclude it in " + layout.ConfigFile + ", or add --keep-going"
-	return outcome{text: "Nothing was written.", next: next}
-}
-
-// workTree compares a repo's files with HEAD.
-type workTree struct{ *gitrepo.Repo }
-
-// Uncommitted reports whether a file that was read before differs from HEAD.
-func (w workTree) Uncommitted(path string) bool {
-	now, _, _ := w.ReadFile(path) // an error was reported then
-	head, _, err := w.HeadFile(path)
-	return err == nil && !charset.SameText(now, head)
-}
-
-// warnIfUncommitted says when a result rests on a file that CI and Argo CD will not see.
-func (c *command) warnIfUncommitted(repo *gitrepo.Repo, path string) {
-	if (workTree{repo}).Uncommitted(path) {
-		c.warn("%s has uncommitted changes; commit it before you push", path)
-	}
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/rootapp"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
@@ -29,6 +30,7 @@ type rollbackOptions struct {
 	list, clusterOnly bool
 	yes               bool
 
+	branch   workflow.Branch
 	lastPush *gitrepo.Pushed // nil until the run has pushed
 }
 
@@ -50,7 +52,7 @@ restores a backup; no resource is deleted. Exits 1 if an app is refused.`,
 		ValidArgsFunction: completeApps(o.offered).apps,
 	})
 	f.StringSliceVarP(&o.filenames, "filename", "f", nil, "backup of migrate, or Applications saved with kubectl get; or -")
-	f.BoolVar(&o.pushFlag.wanted, "push", false, "push first, wait for the root app, then change the cluster")
+	f.BoolVar(&o.push, "push", false, "push first, wait for the root app, then change the cluster")
 	f.BoolVarP(&o.yes, "yes", "y", false, "with --push, do not ask")
 	f.Duration("timeout", waitTime, "with --push, how long to wait for the root app")
 	f.StringSliceVar(&o.options.Downgrade, "allow-downgrade", nil, "apps that may go back to an older chart")
@@ -84,7 +86,7 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 		return err
 	case o.list:
 		return o.listBackups(apps)
-	case len(o.filenames) == 0 && !o.pushFlag.wanted:
+	case len(o.filenames) == 0 && !o.push:
 		return errors.New("missing -f or --push; kubectl apl rollback --push needs no backup, and takes --dry-run")
 	}
 	in, err := o.input(ctx)
@@ -96,7 +98,7 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 		return err
 	}
 	idle, begun := plan.Pending()+len(plan.Files) == 0, false
-	asks := o.pushFlag.wanted && !o.yes && !o.dry() && !idle && !plan.Refused()
+	asks := o.push && !o.yes && !o.dry() && !idle && !plan.Refused()
 	if asks {
 		if err := o.confirm(ctx, plan); err != nil {
 			return fmt.Errorf("%w; nothing was written", err)
@@ -112,14 +114,14 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 	}
 	begun = begun || plan.Commit != "" || o.lastPush != nil
 	did, files := o.changed(ctx, err, begun, "Restored."), finding.Count(len(plan.Files), "file")
-	isRefused := plan.Refused() && errors.Is(err, rollback.ErrRefused) && (!begun || !o.pushFlag.wanted)
+	isRefused := plan.Refused() && errors.Is(err, rollback.ErrRefused) && (!begun || !o.push)
 	switch {
 	case isRefused:
 		did = refused()
 	case err == nil && o.lastPush != nil:
 		did = o.pushedOutcome(plan, idle)
 	case err == nil && idle:
-		did = outcome{text: nothingToDo}
+		did = nothingToDo()
 	case o.dry():
 		did.text += " " + files + " would be removed."
 	case plan.Commit != "":
@@ -142,7 +144,7 @@ func (o *rollbackOptions) confirm(ctx context.Context, plan *rollback.Plan) erro
 	if err := cmp.Or(plan.Check(ctx), o.print(o.view().Rollback(plan), false)); err != nil {
 		return err
 	}
-	question := fmt.Sprintf("Take %s back to inline values, and push to %s? [y/N]", finding.Count(len(plan.Apps), "app"), o.pushFlag.upstream)
+	question := fmt.Sprintf("Take %s back to inline values, and push to %s? [y/N]", finding.Count(len(plan.Apps), "app"), o.branch.Upstream)
 	return o.streams.confirm(ctx, question, "y", "yes")
 }
 
@@ -155,7 +157,7 @@ func (o *rollbackOptions) pushedOutcome(plan *rollback.Plan, idle bool) outcome 
 	case len(plan.Files) == 0:
 		did.text = "Restored."
 	}
-	did = o.pushed(did, o.lastPush)
+	did = o.pushed(did, o.branch, o.lastPush)
 	did.text += " No root app can reapply the files."
 	return did
 }
@@ -172,11 +174,11 @@ func (o *rollbackOptions) input(ctx context.Context) (in rollback.Input, err err
 	}
 	var repo *gitrepo.Repo
 	if !o.clusterOnly {
-		if repo, err = o.openRepo(); err != nil && !o.pushFlag.wanted {
+		if repo, err = o.openRepo(); err != nil && !o.push {
 			return in, fmt.Errorf("%w; or use --cluster-only", err)
 		}
-		if err == nil {
-			in.Repo, err = repo, o.pushFlag.prepare(ctx, repo)
+		if in.Repo = repo; err == nil && o.push {
+			o.branch, err = workflow.ReadBranch(ctx, repo)
 		}
 		if err != nil {
 			return in, err
@@ -187,7 +189,7 @@ func (o *rollbackOptions) input(ctx context.Context) (in rollback.Input, err err
 		return in, err
 	}
 	in.Cluster, in.Namespace = client, o.connection.namespace()
-	if o.pushFlag.wanted {
+	if o.push {
 		in.Await = func(ctx context.Context, rootApp string, pushed gitrepo.Pushed) error {
 			o.lastPush = &pushed
 			push := rootapp.Push{Cluster: client, Repo: repo, Namespace: o.connection.namespace(), RootApp: rootApp, Commit: pushed.Commit, RootOptional: true}

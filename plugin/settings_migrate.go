@@ -2,12 +2,12 @@ package plugin
 
 import (
 	"context"
-	"errors"
-	"fmt"
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/git"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
+	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
@@ -51,34 +51,15 @@ env/apps stays: a platform that reads only that folder would delete its apps.`,
 }
 
 func (o *settingsMigrateOptions) run(ctx context.Context, _ []string) error {
-	repo, config, err := o.openConfigured()
-	if err != nil {
+	deps := o.deps()
+	deps.Helmfile = func(context.Context) (*release.Registry, migrate.Managed, error) {
+		registry, err := readRegistry(o.releases)
+		return registry, nil, err
+	}
+	result, err := workflow.MigrateSettings(ctx, deps, o.write(), o.options)
+	if result.Plan == nil {
 		return err
 	}
-	registry, err := readRegistry(o.releases)
-	if err != nil {
-		return err
-	}
-	in, err := o.settingsInput(repo, config, registry)
-	if err != nil {
-		return err
-	}
-	plan, err := settings.NewPlan(in, o.options)
-	switch {
-	case errors.Is(err, settings.ErrNoApps):
-		return fmt.Errorf("%w; is %s the values repo of a platform?", err, repo.Root())
-	case err != nil:
-		return err
-	case plan.Refused():
-		return o.finish(o.view().Settings(plan), plan, true, refused())
-	case len(plan.Changes()) > 0 && !o.repo.noCommit: // git must have the files that the commit is made from
-		if err := committed(ctx, repo, in.Files, plan); err != nil && !o.dry() {
-			return err
-		} else if err != nil {
-			o.warn("a run would be refused: %v", err)
-		}
-	}
-	result, did := o.commit(ctx, repo, git.Plan{Changes: gitChanges(plan), Message: plan.Message()})
-	plan.Commit = result.Commit
-	return o.finish(o.view().Settings(plan), plan, false, did)
+	did := o.written(result.Written, err)
+	return o.finish(o.view().Settings(result.Plan), result.Plan, result.Status == workflow.Refused, did)
 }

@@ -123,7 +123,7 @@ func (o *statusOptions) readCluster(ctx context.Context) error {
 	if o.watch {
 		return o.follow(ctx, client)
 	}
-	o.in.Applications, err = o.listApplications(ctx, client)
+	o.in.Applications, err = o.deps().Applications(ctx, client)
 	return err
 }
 

@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
@@ -145,7 +146,8 @@ func (o *submitOptions) show(receipt *collect.Receipt) error {
 		if receipt.Refused {
 			return nil
 		}
-		return printer.Data(w, o.format, treeOf(receipt.Object))
+		tree, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(receipt.Object) // a built-in type always converts
+		return printer.Data(w, o.format, tree)
 	}), receipt.Refused, did)
 }
 

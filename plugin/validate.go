@@ -17,6 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -33,7 +34,7 @@ type validateOptions struct {
 	failOn                            finding.FailOn
 
 	inputs environments.Inputs
-	target objectReader
+	target objectFlags
 	texts  func(name string) ([]byte, bool) // the files of environments
 
 	stagedChanges []string
@@ -153,7 +154,7 @@ func (o *validateOptions) input(t *repotree.Tree) (in check.Input, err error) {
 		return in, nil
 	}
 	store, err := o.charts.store()
-	in.Charts = &loadedCharts{store: store, helm: o.helm}
+	in.Charts = &workflow.ChartCache{Store: store, Helm: o.helm}
 	return in, err
 }
 

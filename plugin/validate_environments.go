@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/environments"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 )
 
@@ -47,10 +48,10 @@ func (o *validateOptions) checkEnvironments(ctx context.Context, in check.Input,
 	}
 	r := environments.Renderer{
 		Repos: store, Detector: in.Detector, Helm: o.helm,
-		KubeVersion: cmp.Or(o.target.kubeVersion, builtInKubernetes), APIVersions: o.target.apiVersions,
+		KubeVersion: cmp.Or(o.target.KubeVersion, workflow.BuiltInKubernetes), APIVersions: o.target.APIVersions,
 	}
 	if !o.skipCharts {
-		r.Charts, r.Checkout = &loadedCharts{store: store, helm: o.helm}, in.Charts
+		r.Charts, r.Checkout = &workflow.ChartCache{Store: store, Helm: o.helm}, in.Charts
 	}
 	more, err := fleet.Validate(ctx, r, in.Config, in.Schemas)
 	result.Findings, result.Checked = append(result.Findings, more.Findings...), append(result.Checked, more.Checked...)

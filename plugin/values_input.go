@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
@@ -125,10 +126,10 @@ func (o *valuesOptions) chart(ctx context.Context, s *valuesSubject) (err error)
 	if err != nil {
 		return err
 	}
-	charts := &loadedCharts{store: store, helm: o.helm}
+	charts := &workflow.ChartCache{Store: store, Helm: o.helm}
 	s.chart, err = charts.Chart(ctx, live.ChartSource(s.source))
 	if err != nil {
-		return fmt.Errorf("the chart of %s: %w: %s; %s", s.app.ID, err, nextForChart(err), without)
+		return fmt.Errorf("the chart of %s: %w: %s; %s", s.app.ID, err, workflow.NextForChart(err), without)
 	}
 	if err := s.chart.Incomplete(); err != nil {
 		o.warn("the defaults of subcharts are not shown: %v", err)

@@ -16,6 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -115,7 +116,7 @@ func (o *valuesOptions) override(ctx context.Context, s *valuesSubject) error {
 	case len(set.Paths) == 0:
 		did = outcome{text: "Nothing to do: the app already has these values."}
 		if repo, err := o.openRepo(); err == nil && o.apply && !o.repo.noCommit {
-			o.warnIfUncommitted(repo, file)
+			o.deps().WarnIfUncommitted(repo, file)
 		}
 	case o.apply:
 		did = o.commitCustom(ctx, s, set, report.Change)
@@ -127,7 +128,7 @@ func (o *valuesOptions) override(ctx context.Context, s *valuesSubject) error {
 // resume starts from HEAD's custom file if the work tree holds just this edit of it, as after a killed run.
 func (o *valuesOptions) resume(s *valuesSubject, file string) {
 	repo, err := o.openRepo()
-	if err != nil || !(workTree{repo}).Uncommitted(file) {
+	if err != nil || !(workflow.WorkTree{Repo: repo}).Uncommitted(file) {
 		return // commitCustom reports the error
 	}
 	head, _, _ := repo.HeadFile(file) // Uncommitted has read it

@@ -2,18 +2,17 @@ package plugin
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/rootapp"
-	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 )
 
 // waitTime allows for a whole round of apl-operator, which may have to create the root app first.
 const waitTime = 10 * time.Minute
+
+func (f flags) addPush() { f.BoolVar(&f.push, "push", false, "push the commit, fast-forward only") }
 
 // addWait adds --wait, and --timeout unless the command has declared it before.
 func (f flags) addWait() {
@@ -32,7 +31,7 @@ func (c *command) checkWait() error {
 		err = errors.New("--timeout must not be negative")
 	case !c.has("wait") || c.dry():
 	case c.connection == nil:
-		err = fmt.Errorf("--wait: %w", errNoCluster)
+		err = fmt.Errorf("--wait: %w", workflow.ErrNoCluster)
 	default:
 		if _, err = c.connection.client(); err != nil {
 			err = fmt.Errorf("--wait: %w", err)
@@ -47,24 +46,4 @@ func (c *command) waitTimeout() time.Duration {
 		return timeout
 	}
 	return waitTime
-}
-
-// await does what --wait asks for after a push, and adds the result to the outcome. names are those of Applications.
-// It does nothing without --wait, a push or names.
-func (c *command) await(ctx context.Context, did outcome, repo *gitrepo.Repo, pushed *gitrepo.Pushed, root string, names []string) outcome {
-	if !c.has("wait") || did.err != nil || pushed == nil || len(names) == 0 {
-		return did
-	}
-	client, err := c.connection.client()
-	push := rootapp.Push{Cluster: client, Repo: repo, Namespace: c.connection.namespace(), RootApp: root, Commit: pushed.Commit}
-	if err == nil {
-		err = rootapp.AwaitApps(ctx, push, names, c.waitTimeout(), c.streams.Progress)
-	}
-	if err != nil {
-		const format = "%w; commit %.10s is pushed, so run the same command again to keep waiting, or %s"
-		did.err, did.partial = fmt.Errorf(format, err, push.Commit, c.statusCommand()), true
-		return did
-	}
-	did.text += " Argo CD has synced " + finding.Count(len(names), "app") + "."
-	return did
 }

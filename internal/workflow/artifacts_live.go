@@ -20,12 +20,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-const rule = "artifact-live-differs"
+const ruleLiveDiffers = "artifact-live-differs"
 
-// CheckLiveArtifacts adds a finding to a source for each difference from what its live Application deploys. Files are
+// checkLiveArtifacts adds a finding to a source for each difference from what its live Application deploys. Files are
 // rendered from managed values, while the live objects also have the user's overrides. Argo CD applies both as one field
 // manager, so it would remove what the files lack. renderer made the sources; it is nil if they came rendered.
-func CheckLiveArtifacts(ctx context.Context, in *publish.Input, applications []*argocd.Application, renderer *publish.Renderer) {
+func checkLiveArtifacts(ctx context.Context, in *publish.Input, applications []*argocd.Application, renderer *publish.Renderer) {
 	deployed := map[app.ID]*argocd.Application{}
 	for _, a := range applications {
 		class, _ := a.Class()
@@ -42,7 +42,7 @@ func CheckLiveArtifacts(ctx context.Context, in *publish.Input, applications []*
 		entry, _ := in.Registry.Get(s.Release)
 		differences, err := compare(ctx, *s, deployed[s.Release], entry, renderer, in.Config.Helm)
 		if err != nil {
-			s.Findings = append(s.Findings, finding.Finding{Rule: rule, Severity: finding.Error, App: s.Release.String(),
+			s.Findings = append(s.Findings, finding.Finding{Rule: ruleLiveDiffers, Severity: finding.Error, App: s.Release.String(),
 				Message: "cannot compare with the live objects: " + err.Error(),
 				Next:    "correct that, or exclude the release in .apl.yaml"})
 		}
@@ -55,7 +55,7 @@ func CheckLiveArtifacts(ctx context.Context, in *publish.Input, applications []*
 }
 
 func describe(id app.ID, d manifest.Difference, detector *secret.Detector) finding.Finding {
-	f := finding.Finding{Rule: rule, Severity: finding.Error, App: id.String(), Path: d.Object.String(),
+	f := finding.Finding{Rule: ruleLiveDiffers, Severity: finding.Error, App: id.String(), Path: d.Object.String(),
 		Next: "render the release from the settings that the cluster runs, with their _rawValues; or exclude it in .apl.yaml"}
 	switch field := detector.MaskPath(d.Path).String(); {
 	case d.Change == manifest.Removed:

@@ -1,2 +1,105 @@
-// Package workflow runs the steps of a command between its flags and its report.
+// Package workflow runs the steps of a command between its flags and its report: read the inputs, plan, then write to
+// git or the cluster.
+//
+// Each workflow is a function that takes Deps and a request, and returns a result. It prints nothing and keeps no
+// state, so a process can call it repeatedly. A plan that is refused or has blocked apps is a result, not an error.
+// If the result has a plan although there is an error, the error came while writing, and the result says how far
+// the run got.
 package workflow
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/confignames"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow/recording"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/config"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
+	"github.com/kubectl-apl/kubectl-apl/pkg/release"
+)
+
+// ErrNoCluster is returned by Deps.Cluster if no cluster is configured.
+var ErrNoCluster = errors.New("no cluster is configured; pass --kubeconfig or set KUBECONFIG")
+
+// Deps are the dependencies of a workflow. A run calls only the functions that it needs.
+type Deps struct {
+	// Repo opens the clone of the values repo. Each call should open it again: a gitrepo.Repo caches what it reads.
+	Repo func() (*gitrepo.Repo, error)
+	// Charts returns the source of charts. Each call should return a new store: a store resolves a branch only once.
+	Charts func() (*chart.Store, error)
+	// Cluster connects to the cluster.
+	Cluster func() (*cluster.Client, error)
+	// Namespace is the namespace of Argo CD.
+	Namespace string
+
+	// Snapshot reads Applications from files, in place of the cluster's. It is nil if there are no such files.
+	Snapshot func(ctx context.Context) (Snapshot, error)
+	// Helmfile returns the releases and managed values that helmfile computes. If it is nil, they are read from the
+	// spec.source that apl-operator has applied.
+	Helmfile func(ctx context.Context) (*release.Registry, migrate.Managed, error)
+
+	Now      func() time.Time
+	Warn     func(format string, args ...any)
+	Progress func(stage string, done, total int)
+}
+
+// Snapshot is the state of a cluster, read from files.
+type Snapshot struct {
+	Applications []*argocd.Application
+	Recording    *recording.Cluster // nil if the files hold only Applications
+}
+
+// run is the state of one call of a workflow.
+type run struct {
+	Deps
+	write  Write
+	repo   *gitrepo.Repo
+	config *config.Config
+	branch Branch
+}
+
+// open starts a run on the values repo. If the run is to push, a branch without an upstream is an error.
+func (d Deps) open(ctx context.Context, write Write) (r *run, err error) {
+	r = &run{Deps: d, write: write}
+	if r.repo, err = d.Repo(); err != nil {
+		return nil, err
+	}
+	if r.config, err = ReadConfig(r.repo); err == nil && write.Push {
+		r.branch, err = ReadBranch(ctx, r.repo)
+	}
+	return r, err
+}
+
+// ReadConfig reads .apl.yaml from the work tree. A missing file is an empty configuration.
+func ReadConfig(repo *gitrepo.Repo) (*config.Config, error) {
+	data, found, err := repo.ReadFile(layout.ConfigFile)
+	if !found && err == nil {
+		err = confignames.MisnamedFile(func(name string) bool { _, found, _ := repo.ReadFile(name); return found })
+	}
+	if err != nil {
+		return nil, fmt.Errorf("read %s: %w", layout.ConfigFile, err)
+	}
+	return config.Parse(layout.ConfigFile, data)
+}
+
+// readHelmfile returns nil values if the run takes them from spec.source.
+func (r *run) readHelmfile(ctx context.Context) (*release.Registry, migrate.Managed, error) {
+	if r.Helmfile == nil {
+		return nil, nil, nil
+	}
+	return r.Helmfile(ctx)
+}
+
+// fromApplications returns the releases and managed values in spec.source. operator is nil if its state is unknown.
+func fromApplications(apps []*argocd.Application, operator *cluster.Operator) (*release.Registry, migrate.Managed, error) {
+	platform, err := applied.Read(apps, operator)
+	return platform.Registry, platform, err
+}

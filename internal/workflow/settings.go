@@ -1,4 +1,4 @@
-package plugin
+package workflow
 
 import (
 	"context"
@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
@@ -16,16 +16,60 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
 )
 
-// maxEnvApps bounds how many files below env/apps are read: a platform has some fifty.
+// maxEnvApps limits the files that are read below env/apps. A platform has about fifty.
 const maxEnvApps = 5000
 
-// settingsInput reads env/apps. registry may be nil.
-func (c *command) settingsInput(repo *gitrepo.Repo, config *config.Config, registry *release.Registry) (in settings.Input, err error) {
-	in = settings.Input{Read: repo.ReadFile, Secrets: settingsSecrets{secret.New()}}
-	if !c.repo.noCommit {
-		in.Head = repo.HeadFile
+// SettingsResult is the output of MigrateSettings.
+type SettingsResult struct {
+	Written
+	Plan *settings.Plan
+}
+
+// MigrateSettings merges env/apps into env/settings/apps.yaml. It needs no cluster, and Deps.Helmfile can be nil.
+func MigrateSettings(ctx context.Context, deps Deps, write Write, options settings.Options) (result SettingsResult, err error) {
+	r, err := deps.open(ctx, write)
+	if err != nil {
+		return result, err
 	}
-	for _, e := range config.Secrets {
+	registry, _, err := r.readHelmfile(ctx)
+	if err != nil {
+		return result, err
+	}
+	in, err := r.settingsInput(registry)
+	if err != nil {
+		return result, err
+	}
+	plan, err := settings.NewPlan(in, options)
+	switch {
+	case errors.Is(err, settings.ErrNoApps):
+		return result, fmt.Errorf("%w; is %s the values repo of a platform?", err, r.repo.Root())
+	case err != nil:
+		return result, err
+	case plan.Refused():
+		return SettingsResult{Written{Status: Refused}, plan}, nil
+	case len(plan.Changes()) > 0 && !write.NoCommit:
+		if err := checkCommitted(ctx, r.repo, in.Files, plan); err != nil && !write.DryRun {
+			return result, err
+		} else if err != nil {
+			r.Warn("a run would be refused: %v", err)
+		}
+	}
+	files := git.Plan{Message: plan.Message()}
+	for _, c := range plan.Changes() {
+		files.Changes = append(files.Changes, gitrepo.Change{Path: c.Path, Data: c.Data, Delete: c.Delete})
+	}
+	written, err := r.commit(ctx, files)
+	plan.Commit = written.Commit
+	return SettingsResult{written, plan}, err
+}
+
+// settingsInput reads env/apps. registry can be nil.
+func (r *run) settingsInput(registry *release.Registry) (in settings.Input, err error) {
+	in = settings.Input{Read: r.repo.ReadFile, Secrets: settingsSecrets{secret.New()}}
+	if !r.write.NoCommit {
+		in.Head = r.repo.HeadFile
+	}
+	for _, e := range r.config.Secrets {
 		if e.File == layout.AppsFile {
 			in.Exceptions = append(in.Exceptions, settings.Exception{Path: e.Path, Rule: e.Rule, Reason: e.Reason, Line: e.Line, Column: e.Column})
 		}
@@ -33,7 +77,7 @@ func (c *command) settingsInput(repo *gitrepo.Repo, config *config.Config, regis
 	if registry != nil {
 		in.Releases = releaseIDs(registry)
 	}
-	in.Files, err = readEnvApps(repo)
+	in.Files, err = readEnvApps(r.repo)
 	return in, err
 }
 
@@ -59,9 +103,9 @@ func readEnvApps(repo *gitrepo.Repo) ([]settings.File, error) {
 	return out, nil
 }
 
-// committed returns an error that names the envelopes which are not as HEAD has them, or which HEAD alone has; and apps.yaml, where it
-// stays as it is in the work tree: without its envelopes it has to be in git.
-func committed(ctx context.Context, repo *gitrepo.Repo, files []settings.File, plan *settings.Plan) error {
+// checkCommitted requires the files of env/apps that a plan is made from to be as HEAD has them. So must apps.yaml be,
+// if the plan does not write it.
+func checkCommitted(ctx context.Context, repo *gitrepo.Repo, files []settings.File, plan *settings.Plan) error {
 	data := map[string][]byte{}
 	for _, f := range files {
 		data[f.Path] = f.Data
@@ -100,7 +144,7 @@ func committed(ctx context.Context, repo *gitrepo.Repo, files []settings.File, p
 	return errors.Join(problems...)
 }
 
-// releaseIDs returns the identities of a registry's releases, teams' apart.
+// releaseIDs returns the identities of a registry's releases, except those of teams.
 func releaseIDs(registry *release.Registry) []app.ID {
 	out := []app.ID{}
 	for r := range registry.All() {
@@ -111,32 +155,21 @@ func releaseIDs(registry *release.Registry) []app.ID {
 	return out
 }
 
-// settingsSecrets finds secrets by pkg/secret.
+// settingsSecrets adapts a secret.Detector to the interface of package settings.
 type settingsSecrets struct{ detector *secret.Detector }
 
-// Tree searches a tree of values.
 func (s settingsSecrets) Tree(tree any) []settings.Hit { return settingsHits(s.detector.Scan(tree)) }
 
-// Text searches text.
 func (s settingsSecrets) Text(text string) []settings.Hit {
 	return settingsHits(s.detector.ScanText(text))
 }
 
-// Knows reports whether there is such a rule.
 func (s settingsSecrets) Knows(rule string) bool { return s.detector.Knows(rule) }
 
 func settingsHits(hits []secret.Hit) []settings.Hit {
 	out := make([]settings.Hit, 0, len(hits))
 	for _, h := range hits {
 		out = append(out, settings.Hit{Path: h.Path, Finding: h.Finding()})
-	}
-	return out
-}
-
-func gitChanges(plan *settings.Plan) []gitrepo.Change {
-	var out []gitrepo.Change
-	for _, c := range plan.Changes() {
-		out = append(out, gitrepo.Change{Path: c.Path, Data: c.Data, Delete: c.Delete})
 	}
 	return out
 }

@@ -1,0 +1,100 @@
+package workflow
+
+import (
+	"cmp"
+	"context"
+	"os"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
+)
+
+// Objects says where the objects of -artifacts releases come from, and how their files are planned.
+type Objects struct {
+	Target
+	Options publish.Options
+	// Rendered is a folder of rendered releases. Without it, releases are rendered from the charts in Checkout.
+	Rendered string
+	Checkout string
+	// AtVersion returns a folder with the platform's version of Checkout.
+	AtVersion func(ctx context.Context, checkout string) string
+	// DefineKinds adds the scopes of custom resources that the cluster may not serve. It can be nil.
+	DefineKinds func(ctx context.Context, scopes *artifact.Scopes) error
+}
+
+// Available reports whether there is a source of objects.
+func (o Objects) Available() bool { return o.Rendered+o.Checkout != "" }
+
+// objectPlanner plans the files of -artifacts releases in one run.
+type objectPlanner struct {
+	*run
+	Objects
+	helm   helm.Major
+	client *cluster.Client       // nil offline
+	kinds  []cluster.Kind        // what the cluster serves
+	live   []*argocd.Application // whose objects must not change; nil compares nothing
+}
+
+// plan plans the files of in.Sources or, without any, of the named releases. No names means all releases.
+func (p *objectPlanner) plan(ctx context.Context, in publish.Input, names []string, managed publish.Managed) (_ *publish.Plan, err error) {
+	in.Repo, in.Config = p.repo, p.config
+	if in.Scopes, err = p.scopes(ctx); err == nil && in.Sources == nil {
+		err = p.readReleases(ctx, &in, names, managed)
+	}
+	if err != nil {
+		return nil, err
+	}
+	p.Options.WorkTree, p.Options.Progress = p.write.NoCommit, p.Progress
+	return publish.New(ctx, in, p.Options)
+}
+
+// scopes returns which kinds are namespaced.
+func (p *objectPlanner) scopes(ctx context.Context) (scopes *artifact.Scopes, err error) {
+	if p.client != nil && p.kinds == nil {
+		if p.kinds, err = p.client.Kinds(ctx); err != nil {
+			return nil, err
+		}
+	}
+	served := map[artifact.GroupKind]bool{}
+	for _, kind := range p.kinds {
+		served[artifact.GroupKind{Group: kind.Group, Kind: kind.Kind}] = kind.Namespaced
+	}
+	if scopes = artifact.NewScopes(served); p.DefineKinds != nil {
+		err = p.DefineKinds(ctx, scopes)
+	}
+	return scopes, err
+}
+
+func (p *objectPlanner) readReleases(ctx context.Context, in *publish.Input, names []string, managed publish.Managed) (err error) {
+	if in.Config.Helm, err = p.ResolveHelm(ctx, p.helm, nil, p.client); err != nil {
+		return err
+	}
+	selected, skipped, err := publish.Select(in.Registry, names)
+	if in.Skipped = skipped; err != nil {
+		return err
+	}
+	if p.Rendered != "" {
+		if err := repotree.CheckFolder("rendered", p.Rendered); err != nil {
+			return err
+		}
+		in.Sources, err = publish.Rendered(p.Rendered, os.DirFS(p.Rendered), selected)
+		checkLiveArtifacts(ctx, in, p.live, nil)
+		return err
+	}
+	target, err := p.Capabilities(ctx, p.client)
+	if err = cmp.Or(repotree.CheckFolder("charts", p.Checkout), err); err != nil {
+		return err
+	}
+	r := publish.Renderer{
+		Charts: chart.NewFolder(p.AtVersion(ctx, p.Checkout)), Managed: managed, Progress: p.Progress, Helm: in.Config.Helm,
+		KubeVersion: cmp.Or(target.KubeVersion, BuiltInKubernetes), APIVersions: target.APIVersions,
+	}
+	in.Sources, err = r.Sources(ctx, selected)
+	checkLiveArtifacts(ctx, in, p.live, &r)
+	return err
+}

@@ -1,0 +1,73 @@
+package workflow
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"sync"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
+)
+
+// BuiltInKubernetes is the version to render for without a cluster. Its kinds are compiled in.
+const BuiltInKubernetes = "1.36.0"
+
+// Target is the cluster that charts are rendered for. Empty fields are read from the cluster, if there is one.
+type Target struct {
+	KubeVersion string
+	APIVersions []string
+}
+
+// Capabilities completes the target from a cluster. client can be nil.
+func (t Target) Capabilities(ctx context.Context, client *cluster.Client) (*migrate.Capabilities, error) {
+	out := &migrate.Capabilities{KubeVersion: t.KubeVersion, APIVersions: t.APIVersions, Source: "flags"}
+	if client == nil || t.KubeVersion != "" && len(t.APIVersions) > 0 {
+		return out, nil
+	}
+	served, err := client.Capabilities(ctx)
+	out.KubeVersion, out.Source = cmp.Or(t.KubeVersion, served.KubeVersion), "flags and the cluster"
+	if len(t.APIVersions) == 0 {
+		if out.APIVersions = served.APIVersions; t.KubeVersion == "" {
+			out.Source = "the cluster"
+		}
+	}
+	return out, err
+}
+
+// ChartCache loads each chart once, for all apps that share its source. It is safe for concurrent use. It never
+// drops a chart, so use it for one run only.
+type ChartCache struct {
+	Store *chart.Store
+	Helm  helm.Major
+
+	found sync.Map // of chart.Source to func() (*chart.Chart, error)
+}
+
+// Chart implements check.Charts.
+func (c *ChartCache) Chart(ctx context.Context, source chart.Source) (*chart.Chart, error) {
+	load := sync.OnceValues(func() (*chart.Chart, error) {
+		located, err := c.Store.Locate(ctx, source)
+		if err != nil {
+			return nil, err
+		}
+		return located.LoadFor(c.Helm)
+	})
+	kept, _ := c.found.LoadOrStore(source, load)
+	return kept.(func() (*chart.Chart, error))()
+}
+
+// NextForChart returns the next step for a chart that could not be loaded.
+func NextForChart(err error) string {
+	switch {
+	case errors.Is(err, chart.ErrOffline):
+		return "pass --charts DIR, or --fetch"
+	case errors.Is(err, chart.ErrUnreachable):
+		return "check the network, or pass --charts DIR"
+	case errors.Is(err, chart.ErrNotFound):
+		return "check the Application's source, and that --charts is the checkout that has source.path"
+	}
+	return "correct the chart"
+}

@@ -1,0 +1,107 @@
+package workflow
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow/recording"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
+)
+
+// AutoHelm selects the Helm that the cluster's Argo CD runs. Until it is resolved, it acts as Helm 3.
+const AutoHelm helm.Major = "auto"
+
+// helmOf resolves AutoHelm by the version of Argo CD, which is "" if unknown.
+func helmOf(major helm.Major, argoCD string) helm.Major {
+	if major != AutoHelm {
+		return major
+	}
+	if is, _ := argocd.AtLeast(argoCD, 3, 5); is {
+		return helm.V4
+	}
+	return helm.V3
+}
+
+// ResolveHelm resolves AutoHelm by the Argo CD of a recording, or else of the cluster. Both can be nil.
+func (d Deps) ResolveHelm(ctx context.Context, major helm.Major, recorded *recording.Cluster, client *cluster.Client) (_ helm.Major, err error) {
+	version := ""
+	if recorded != nil {
+		version = recorded.Facts.ArgoCD.Version
+	} else if client != nil && major == AutoHelm {
+		version, err = client.ArgoCDVersion(ctx, d.Namespace)
+	}
+	if errors.Is(err, cluster.ErrForbidden) || errors.Is(err, cluster.ErrNotFound) {
+		d.Warn("cannot read the version of Argo CD, so Helm 3 is assumed; set --helm")
+		err = nil
+	}
+	return helmOf(major, version), err
+}
+
+// Reading reports how many Applications have been listed.
+func (d Deps) Reading(done int) { d.Progress("reading Applications", done, 0) }
+
+// Applications lists the Applications in Argo CD's namespace. Finding none is an error.
+func (d Deps) Applications(ctx context.Context, client *cluster.Client) ([]*argocd.Application, error) {
+	apps, err := client.Applications(ctx, cluster.ListOptions{Namespace: d.Namespace, Progress: d.Reading})
+	if err == nil && len(apps) == 0 {
+		err = d.noApplications()
+	}
+	return apps, cmp.Or(err, CheckNamespace(d.Namespace, apps))
+}
+
+func (d Deps) noApplications() error {
+	return fmt.Errorf("no Application found in namespace %s; check -n (Argo CD's namespace) and --context", d.Namespace)
+}
+
+// ReadAll lists the Applications of all namespaces or, if that is forbidden, of Argo CD's own. The facts note what
+// could not be read.
+func (d Deps) ReadAll(ctx context.Context, client *cluster.Client) ([]*argocd.Application, *preflight.Facts, error) {
+	apps, denied, err := client.Everywhere(ctx, d.Namespace, d.Reading)
+	if err != nil || !AnyIn(d.Namespace, apps) {
+		return nil, nil, cmp.Or(err, d.noApplications())
+	}
+	facts, err := d.ReadFacts(ctx, client)
+	if denied != nil {
+		unknown := fmt.Sprintf("Applications outside namespace %s: %v", d.Namespace, denied)
+		facts.ArgoCD.Unknown = append(facts.ArgoCD.Unknown, unknown)
+	}
+	return apps, &facts, err
+}
+
+// ReadFacts reads what the preflight checks. A missing permission is noted in the facts, and is not an error.
+func (d Deps) ReadFacts(ctx context.Context, client *cluster.Client) (facts preflight.Facts, err error) {
+	if facts.ArgoCD, err = client.ArgoCD(ctx, d.Namespace); err != nil {
+		return facts, err
+	}
+	if facts.Operator, err = client.Operator(ctx); err != nil {
+		return facts, err
+	}
+	facts.Projects, err = client.Projects(ctx, d.Namespace)
+	return facts, err
+}
+
+// AnyIn reports whether any of the Applications is in a namespace.
+func AnyIn(namespace string, apps []*argocd.Application) bool {
+	return slices.ContainsFunc(apps, func(a *argocd.Application) bool { return a.Namespace() == namespace })
+}
+
+// CheckNamespace refuses a namespace of Argo CD that would hide the platform's apps, which are recognised only in
+// argocd.Namespace. Another is allowed if apps has the platform's Applications, and none with their label in it.
+func CheckNamespace(namespace string, apps []*argocd.Application) error {
+	labelled := func(namespace string) bool {
+		return slices.ContainsFunc(apps, func(a *argocd.Application) bool {
+			return a.Namespace() == namespace && a.Label(argocd.OwnerLabel) == argocd.LabelManaged
+		})
+	}
+	if namespace != argocd.Namespace && (labelled(namespace) || !labelled(argocd.Namespace)) {
+		return fmt.Errorf("-n %s: this command supports only Applications in namespace %s, where the platform keeps them; "+
+			"leave out -n", namespace, argocd.Namespace)
+	}
+	return nil
+}

@@ -1,0 +1,88 @@
+package workflow
+
+import (
+	"context"
+	"time"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/git"
+	"github.com/kubectl-apl/kubectl-apl/pkg/admission"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/collect"
+	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
+	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/submission"
+)
+
+// collectBudget limits the time for checking one app's values. Unlike in the webhook, no request is waiting.
+const collectBudget = time.Minute
+
+// CollectRequest is the input of Collect.
+type CollectRequest struct {
+	Write
+	// Accept lists the apps whose custom file may be replaced even if the submitter never saw it.
+	Accept []app.ID
+	// CatalogNamespace is the namespace with the published schemas.
+	CatalogNamespace string
+}
+
+// CollectResult is the output of Collect.
+type CollectResult struct {
+	Written
+	Plan *collect.Plan
+}
+
+// Collect validates and commits the pending submissions. It marks them in the cluster only after the commit and the
+// push, so a run that fails loses none.
+func Collect(ctx context.Context, deps Deps, request CollectRequest) (result CollectResult, err error) {
+	r, err := deps.open(ctx, request.Write)
+	if err != nil {
+		return result, err
+	}
+	client, err := deps.Cluster()
+	if err != nil {
+		return result, err
+	}
+	in := collect.Input{Repo: r.repo, Config: r.config, Accept: request.Accept, WorkTree: request.NoCommit}
+	if err := r.readSubmissions(ctx, client, request.CatalogNamespace, &in); err != nil {
+		return result, err
+	}
+	plan, err := collect.New(ctx, in)
+	if err != nil {
+		return result, err
+	}
+	written, err := r.commit(ctx, git.Plan{Changes: plan.Changes(), Message: plan.Message()})
+	if plan.Commit = written.Commit; written.Pushed != nil {
+		plan.Pushed = migrate.NewPushed(*written.Pushed)
+	}
+	if err == nil && !request.DryRun {
+		err = plan.Mark(ctx, client, request.NoCommit)
+	}
+	return CollectResult{written, plan}, err
+}
+
+// readSubmissions reads the submissions, and the published charts that they are validated against.
+func (r *run) readSubmissions(ctx context.Context, client *cluster.Client, namespace string, in *collect.Input) (err error) {
+	in.Judge = &admission.Judge{Detector: secret.New(), Schemas: schema.NewCache(nil), Budget: collectBudget}
+	in.Application = func(ctx context.Context, name string) (*argocd.Application, error) {
+		return client.Application(ctx, r.Namespace, name)
+	}
+	r.Progress("reading submissions", 0, 0)
+	in.ConfigMaps, err = client.ConfigMaps(ctx, submission.Namespace, submission.Label+"="+submission.LabelCustom)
+	if err != nil || len(in.ConfigMaps) == 0 {
+		return err
+	}
+	list, err := client.ConfigMaps(ctx, namespace, catalog.Label)
+	store := &catalog.Store{}
+	for i := range list {
+		store.Put(&list[i])
+	}
+	for _, p := range store.Problems() {
+		r.Warn("ConfigMap %s in namespace %s: %s; %s", p.ConfigMap, namespace, p.Message, p.Next)
+	}
+	in.Catalog = store.Catalog()
+	return err
+}

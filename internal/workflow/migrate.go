@@ -1,0 +1,193 @@
+package workflow
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/git"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
+	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
+	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
+)
+
+// MigrateRequest is the input of Migrate. Options.WorkTree, Push and Progress are set from Write and Deps.
+type MigrateRequest struct {
+	Write
+	Options migrate.Options
+	Helm    helm.Major
+	Backup  Backup
+	// All adds artifacts and settings to the commit.
+	All     bool
+	Objects Objects
+}
+
+// MigrateResult is the output of Migrate.
+type MigrateResult struct {
+	Written
+	Plan *migrate.Plan
+}
+
+// Migrate moves live apps to value files in git. It plans, writes the backup, commits, pushes and waits, in that order.
+func Migrate(ctx context.Context, deps Deps, request MigrateRequest) (result MigrateResult, err error) {
+	r, err := deps.open(ctx, request.Write)
+	if err == nil {
+		err = request.Backup.check(r)
+	}
+	if err != nil {
+		return result, err
+	}
+	m := &migration{objectPlanner{run: r, Objects: request.Objects}, request}
+	in, err := m.read(ctx)
+	if err != nil {
+		return result, err
+	}
+	options := request.Options
+	options.WorkTree, options.Push, options.Progress = request.NoCommit, request.Push, deps.Progress
+	plan, err := migrate.New(ctx, in, options)
+	switch {
+	case err != nil:
+		return result, err
+	case plan.Refused():
+		result.Status = Refused
+	case plan.Held():
+		result.Status = Held
+	default:
+		result.Written, err = m.apply(ctx, plan)
+	}
+	result.Plan = plan
+	return result, err
+}
+
+// migration is one run of Migrate.
+type migration struct {
+	objectPlanner
+	request MigrateRequest
+}
+
+func (m *migration) apply(ctx context.Context, plan *migrate.Plan) (Written, error) {
+	backup := m.request.Backup
+	files := git.Plan{Changes: plan.Changes(), Message: plan.Message(), Explain: true}
+	files.Inputs, files.Refusal = []string{layout.SettingsFile}, backup.checkUnused(plan)
+	if files.Refusal == nil && !m.write.DryRun {
+		files.Refusal = backup.write(plan, m.run)
+	}
+	written, err := m.commit(ctx, files)
+	if plan.Commit, plan.Git = written.Commit, written.Git; written.Pushed != nil {
+		plan.Pushed = migrate.NewPushed(*written.Pushed)
+	}
+	switch {
+	case plan.Commit == "" && (err != nil || !m.write.NoCommit): // nothing was written
+		err = errors.Join(err, removeBackup(plan))
+	case plan.Commit != "":
+		m.WarnIfUncommitted(m.repo, layout.ConfigFile)
+	}
+	if err != nil {
+		return written, err
+	}
+	var names []string
+	for _, a := range plan.Apps {
+		if a.Action == migrate.Migrate || a.Action == migrate.Unchanged {
+			names = append(names, a.Application)
+		}
+	}
+	err = m.await(ctx, &written, plan.RootApp.Name, names)
+	return written, err
+}
+
+// read reads everything that the plan is made from.
+func (m *migration) read(ctx context.Context) (in migrate.Input, err error) {
+	in.Repo, in.Config = m.repo, m.config
+	if in.Registry, in.Managed, err = m.readHelmfile(ctx); err != nil {
+		return in, err
+	}
+	if in.Charts, err = m.Charts(); err != nil {
+		return in, err
+	}
+	if m.request.All {
+		in.Parts = func(ctx context.Context, written map[string][]byte) (migrate.Parts, error) {
+			return m.planParts(ctx, in, written)
+		}
+	}
+	read := m.readLive
+	if m.Snapshot != nil {
+		read = m.readSnapshot
+	}
+	if err = read(ctx, &in); err == nil && m.Helmfile == nil {
+		in.Registry, in.Managed, err = fromApplications(in.Applications, nil) // inline apps run spec.source, however old
+	}
+	m.helm = helmOf(m.request.Helm, in.ArgoCD)
+	in.Config.Helm = m.helm
+	return in, err
+}
+
+func (m *migration) readLive(ctx context.Context, in *migrate.Input) (err error) {
+	if m.client, err = m.Cluster(); err != nil {
+		return err
+	}
+	in.Applications, in.Cluster, err = m.ReadAll(ctx, m.client)
+	if err = cmp.Or(err, CheckNamespace(m.Namespace, in.Applications)); err != nil {
+		return err
+	}
+	in.Releases, in.ArgoCD = m.client, in.Cluster.ArgoCD.Version
+	if m.request.Options.Verify == migrate.VerifyManifests {
+		in.Capabilities, err = m.Capabilities(ctx, m.client)
+	}
+	return err
+}
+
+func (m *migration) readSnapshot(ctx context.Context, in *migrate.Input) error {
+	snapshot, err := m.Snapshot(ctx)
+	if err != nil {
+		return err
+	}
+	in.Applications = snapshot.Applications
+	source := "flags"
+	if recorded := snapshot.Recording; recorded != nil {
+		in.ArgoCD, m.kinds = recorded.Facts.ArgoCD.Version, recorded.Kinds
+		if !m.write.Push { // a push must not rely on the operator having been paused back then
+			in.Cluster = &recorded.Facts
+		}
+		if m.KubeVersion == "" {
+			m.KubeVersion, source = recorded.Capabilities.KubeVersion, "the recording"
+		}
+		if len(m.APIVersions) == 0 {
+			m.APIVersions = recorded.Capabilities.APIVersions
+		}
+	}
+	if m.request.Options.Verify == migrate.VerifyManifests {
+		if m.KubeVersion == "" {
+			return migrate.ErrNoKubernetes
+		}
+		in.Capabilities = &migrate.Capabilities{KubeVersion: m.KubeVersion, APIVersions: m.APIVersions, Source: source}
+	}
+	return nil
+}
+
+// planParts plans artifacts and settings for the repo as it will be once the files of the apps are written.
+func (m *migration) planParts(ctx context.Context, in migrate.Input, written map[string][]byte) (out migrate.Parts, err error) {
+	m.live = in.Applications
+	if out.Artifacts, err = m.plan(ctx, publish.Input{Registry: in.Registry}, nil, in.Managed); err != nil {
+		return out, err
+	}
+	input, err := m.settingsInput(in.Registry)
+	if err != nil {
+		return out, err
+	}
+	input.Read = func(path string) ([]byte, bool, error) {
+		if data, ok := written[path]; ok {
+			return data, true, nil
+		}
+		return m.repo.ReadFile(path)
+	}
+	plan, err := settings.NewPlan(input, settings.Options{})
+	if errors.Is(err, settings.ErrNoApps) {
+		return out, nil
+	}
+	if out.Settings = plan; err != nil || m.write.NoCommit {
+		return out, err
+	}
+	return out, checkCommitted(ctx, m.repo, input.Files, plan)
+}

@@ -1,0 +1,199 @@
+package workflow
+
+import (
+	"context"
+	"path"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/git"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appgate"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
+	"github.com/kubectl-apl/kubectl-apl/pkg/reconcile"
+	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
+)
+
+// ReconcileRequest is the input of Reconcile. Options.WorkTree is set from Write.
+type ReconcileRequest struct {
+	Write
+	Options reconcile.Options
+	Helm    helm.Major
+	RootApp string // with Write.Wait, the Application that syncs the Application files
+	// Objects updates the -artifacts releases that are in git. AddArtifacts adds the others; SkipArtifacts ignores all.
+	Objects                     Objects
+	AddArtifacts, SkipArtifacts bool
+}
+
+// ReconcileResult is the output of Reconcile.
+type ReconcileResult struct {
+	Written
+	Plan *reconcile.Plan
+	// OperatorStopped is set if apl-operator is paused or gone. Its spec.source may then be older than git, so the
+	// apps were not compared.
+	OperatorStopped bool
+}
+
+// Reconcile commits the managed values and chart versions that the platform has computed since the last run.
+func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result ReconcileResult, err error) {
+	r, err := deps.open(ctx, request.Write)
+	if err != nil {
+		return result, err
+	}
+	in, err := r.reconcileInput(ctx, request)
+	if err != nil {
+		return result, err
+	}
+	request.Options.WorkTree = request.NoCommit
+	plan, err := reconcile.New(ctx, in, request.Options)
+	if err != nil {
+		return result, err
+	}
+	platform, _ := in.Managed.(*applied.Platform)
+	result.Plan, result.OperatorStopped = plan, platform != nil && platform.Stopped()
+	if plan.Held() {
+		result.Status = Held
+		return result, nil
+	}
+	files := git.Plan{Changes: plan.Changes(), Message: plan.Message(), Explain: !request.DryRun}
+	if plan.Summary.Remove > 0 || deps.Helmfile != nil { // newer settings on the remote could give another plan
+		files.Inputs = []string{path.Dir(layout.SettingsFile), layout.AppsDir}
+	}
+	result.Written, err = r.commit(ctx, files)
+	if plan.Commit, plan.Git = result.Commit, result.Git; result.Pushed != nil {
+		plan.Pushed = r.branch.Upstream.String()
+	}
+	if err == nil {
+		err = r.await(ctx, &result.Written, request.RootApp, changedApplications(plan))
+	}
+	return result, err
+}
+
+// changedApplications names the Applications whose files a plan changes. Without any it names all that are in git, so
+// that a second run keeps waiting.
+func changedApplications(plan *reconcile.Plan) (names []string) {
+	for _, a := range plan.Apps {
+		if id, err := app.Parse(a.App); err == nil && (len(a.Files) > 0 || plan.Summary.Files == 0 && a.Action == reconcile.Same) {
+			names = append(names, id.Name())
+		}
+	}
+	return names
+}
+
+// reconcileInput reads everything that the plan is made from.
+func (r *run) reconcileInput(ctx context.Context, request ReconcileRequest) (in reconcile.Input, err error) {
+	in.Repo, in.Config = r.repo, r.config
+	read := r.inputFromOperator
+	if r.Helmfile != nil {
+		read = r.inputFromHelmfile
+	}
+	apps, err := read(ctx, &in)
+	if err == nil && !request.SkipArtifacts {
+		err = r.reconcileArtifacts(ctx, request, &in, apps)
+	}
+	if err != nil || apps == nil {
+		return in, err
+	}
+	in.Live = map[app.ID]bool{}
+	names := map[string]bool{}
+	for _, a := range apps {
+		names[a.Name()] = true
+		if id, err := a.ID(); err == nil {
+			in.Live[id] = true
+		}
+	}
+	for release := range in.Registry.All() {
+		if names[release.ID.Name()] {
+			in.Live[release.ID] = true
+		}
+	}
+	return in, nil
+}
+
+// inputFromHelmfile needs no cluster. It returns the Applications of the snapshot, or nil without one.
+func (r *run) inputFromHelmfile(ctx context.Context, in *reconcile.Input) (_ []*argocd.Application, err error) {
+	if in.Registry, in.Managed, err = r.Helmfile(ctx); err != nil {
+		return nil, err
+	}
+	gates, err := settings.Read(r.repo.ReadFile)
+	if err != nil {
+		return nil, err
+	}
+	if in.Gate = gates.Gate; r.Snapshot == nil {
+		return nil, nil
+	}
+	snapshot, err := r.Snapshot(ctx)
+	return snapshot.Applications, err
+}
+
+// inputFromOperator reads what apl-operator has applied, and returns the Applications.
+func (r *run) inputFromOperator(ctx context.Context, in *reconcile.Input) ([]*argocd.Application, error) {
+	read := r.repo.HeadFile // the operator never sees a setting that is not committed
+	if r.write.NoCommit {
+		read = r.repo.ReadFile
+	}
+	gates, err := appgate.Read(read)
+	if err != nil {
+		return nil, err
+	}
+	apps, operator, err := r.applicationsAndOperator(ctx)
+	if err != nil {
+		return nil, err
+	}
+	in.Gate = gates.Gate
+	in.Registry, in.Managed, err = fromApplications(apps, operator)
+	return apps, err
+}
+
+// applicationsAndOperator returns a nil operator for a snapshot that is not a recording.
+func (r *run) applicationsAndOperator(ctx context.Context) ([]*argocd.Application, *cluster.Operator, error) {
+	if r.Snapshot != nil {
+		snapshot, err := r.Snapshot(ctx)
+		if snapshot.Recording == nil {
+			return snapshot.Applications, nil, err
+		}
+		return snapshot.Applications, &snapshot.Recording.Facts.Operator, err
+	}
+	client, err := r.Cluster()
+	if err != nil {
+		return nil, nil, err
+	}
+	apps, err := r.Applications(ctx, client)
+	if err != nil {
+		return nil, nil, err
+	}
+	operator, err := client.Operator(ctx)
+	return apps, &operator, err
+}
+
+// reconcileArtifacts sets in.Artifacts or, if the releases in git cannot be rendered, lists them in in.Unseen.
+func (r *run) reconcileArtifacts(ctx context.Context, request ReconcileRequest, in *reconcile.Input, live []*argocd.Application) error {
+	adopted, err := publish.Adopted(r.repo, in.Registry)
+	if err != nil {
+		return err
+	}
+	var names []string
+	for id := range adopted {
+		names = append(names, id.String())
+	}
+	slices.Sort(names)
+	switch {
+	case request.AddArtifacts:
+		names = nil
+	case len(names) == 0 || !request.Objects.Available():
+		in.Unseen = names
+		return nil
+	}
+	planner := &objectPlanner{run: r, Objects: request.Objects, helm: request.Helm}
+	for _, a := range live {
+		if id, err := a.ID(); err == nil && !adopted[id] { // releases in git are meant to follow the platform
+			planner.live = append(planner.live, a)
+		}
+	}
+	in.Artifacts, err = planner.plan(ctx, publish.Input{Registry: in.Registry}, names, in.Managed)
+	return err
+}

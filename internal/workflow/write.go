@@ -1,0 +1,149 @@
+package workflow
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/rootapp"
+	"github.com/kubectl-apl/kubectl-apl/internal/git"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+)
+
+// Write says how far a workflow takes its plan. The zero value commits it.
+type Write struct {
+	DryRun   bool
+	NoCommit bool // leave the files in the work tree
+	Push     bool
+	// Wait waits after the push, for at most Timeout, until Argo CD has synced the changed apps.
+	Wait    bool
+	Timeout time.Duration
+}
+
+// Status is what became of a plan in git.
+type Status string
+
+// The values of Status.
+const (
+	Refused    Status = "refused"   // the plan has errors
+	Held       Status = "held"      // apps are blocked, and the others may not go ahead without them
+	Unchanged  Status = "unchanged" // the plan changes no file
+	Planned    Status = "planned"   // a dry run
+	InWorkTree Status = "worktree"  // written, but not committed
+	Overtaken  Status = "overtaken" // another run has just committed the same changes
+	Committed  Status = "committed" // also if the push or a later step failed
+	Failed     Status = "failed"    // Commit is set if the error came after the commit
+)
+
+// Written is what a workflow did in git.
+type Written struct {
+	git.Result
+	Status Status
+	Files  int    // how many the plan changes
+	Branch Branch // set with Write.Push
+	// Obstacle is, in a dry run, the reason why git would refuse a real run.
+	Obstacle error
+	// Synced is the number of apps that Argo CD has synced, with Write.Wait.
+	Synced int
+}
+
+// Branch is the state of the local branch before a run wrote to it.
+type Branch struct {
+	Upstream gitrepo.Upstream
+	Head     string
+	Ahead    int // commits that the upstream lacked
+}
+
+// ReadBranch reads the state of the branch that is to be pushed. It needs no network.
+func ReadBranch(ctx context.Context, repo *gitrepo.Repo) (b Branch, err error) {
+	head, err := repo.Head()
+	if b.Head = head.Commit; err == nil {
+		b.Upstream, err = repo.Upstream()
+	}
+	if err == nil {
+		b.Ahead, err = repo.Ahead(ctx)
+	}
+	if err != nil {
+		return b, fmt.Errorf("--push: %w", err)
+	}
+	return b, nil
+}
+
+// Commit writes, commits and pushes a plan's files, as far as write allows.
+func (d Deps) Commit(ctx context.Context, repo *gitrepo.Repo, plan git.Plan, write Write) (Written, error) {
+	plan.DryRun, plan.NoCommit, plan.Push = write.DryRun, write.NoCommit, write.Push
+	if len(plan.Changes) > 0 && !write.DryRun {
+		d.Progress("writing files", 0, 0)
+	}
+	result, err := git.Apply(ctx, repo, plan)
+	return write.Classify(len(plan.Changes), result, err)
+}
+
+func (r *run) commit(ctx context.Context, plan git.Plan) (Written, error) {
+	written, err := r.Commit(ctx, r.repo, plan, r.write)
+	written.Branch = r.branch
+	return written, err
+}
+
+// Classify gives the results of git.Apply a status. It returns the error only if the run has failed.
+func (w Write) Classify(files int, result git.Result, err error) (Written, error) {
+	out := Written{Result: result, Files: files}
+	unpushed := result.Commit != "" && errors.Is(err, gitrepo.ErrNotPushed)
+	switch err = git.Failure(err); {
+	case err != nil && !w.DryRun && !unpushed:
+		out.Status = Failed
+	case files == 0:
+		out.Status, err = Unchanged, nil
+	case w.DryRun:
+		out.Status, out.Obstacle, err = Planned, err, nil
+	case w.NoCommit:
+		out.Status = InWorkTree
+	case result.Commit == "":
+		out.Status = Overtaken
+	default:
+		out.Status = Committed
+	}
+	return out, err
+}
+
+// WaitError is returned if the commit is pushed, but Argo CD was not seen to sync it.
+type WaitError struct{ error }
+
+// Unwrap returns the cause, such as rootapp.ErrTimeout.
+func (e WaitError) Unwrap() error { return e.error }
+
+// await waits for the named Applications if the run has pushed and is to wait, and counts them in written.
+func (r *run) await(ctx context.Context, written *Written, rootApp string, names []string) error {
+	if !r.write.Wait || written.Pushed == nil || len(names) == 0 {
+		return nil
+	}
+	client, err := r.Cluster()
+	if err == nil {
+		push := rootapp.Push{Cluster: client, Repo: r.repo, Namespace: r.Namespace, RootApp: rootApp, Commit: written.Pushed.Commit}
+		err = rootapp.AwaitApps(ctx, push, names, r.write.Timeout, r.Progress)
+	}
+	if err != nil {
+		return WaitError{err}
+	}
+	written.Synced = len(names)
+	return nil
+}
+
+// WorkTree compares a repo's files with HEAD.
+type WorkTree struct{ *gitrepo.Repo }
+
+// Uncommitted reports whether a file differs from HEAD. The caller has read the file before, and handled any error.
+func (w WorkTree) Uncommitted(path string) bool {
+	now, _, _ := w.ReadFile(path)
+	head, _, err := w.HeadFile(path)
+	return err == nil && !charset.SameText(now, head)
+}
+
+// WarnIfUncommitted warns if a result depends on a file whose changes CI and Argo CD will not see.
+func (d Deps) WarnIfUncommitted(repo *gitrepo.Repo, path string) {
+	if (WorkTree{repo}).Uncommitted(path) {
+		d.Warn("%s has uncommitted changes; commit it before you push", path)
+	}
+}

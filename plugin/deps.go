@@ -1,0 +1,49 @@
+package plugin
+
+import (
+	"context"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow/recording"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+)
+
+// deps returns the dependencies of a workflow that reads the cluster and has no use for charts or helmfile.
+func (c *command) deps() workflow.Deps {
+	return workflow.Deps{
+		Repo: c.openRepo, Cluster: c.connection.client, Namespace: c.connection.namespace(),
+		Now: c.env.Now, Warn: c.warn, Progress: c.streams.Progress,
+	}
+}
+
+// platformDeps is deps for a command that takes -f and the flags for helmfile.
+func (c *command) platformDeps(ctx context.Context, filenames []string, platform *platformFlags) workflow.Deps {
+	deps := c.deps()
+	deps.Cluster, deps.Snapshot, deps.Helmfile = c.clientOrFiles, snapshot(filenames, c.recorded), platform.source()
+	deps.Repo = func() (*gitrepo.Repo, error) {
+		repo, err := c.openRepo()
+		return repo, c.withCloneLine(ctx, err, filenames)
+	}
+	return deps
+}
+
+// snapshot returns the reader of the files of -f, or nil if there are none.
+func snapshot(filenames []string, read func(context.Context, []string) ([]*argocd.Application, error)) func(context.Context) (workflow.Snapshot, error) {
+	if len(filenames) == 0 {
+		return nil
+	}
+	return func(ctx context.Context) (s workflow.Snapshot, err error) {
+		if s.Recording, err = recording.Read(filenames...); err == nil {
+			s.Applications, err = read(ctx, filenames)
+		}
+		return s, err
+	}
+}
+
+// write returns what --dry-run, --no-commit, --push and --wait ask for.
+func (c *command) write() workflow.Write {
+	return workflow.Write{
+		DryRun: c.dry(), NoCommit: c.repo.noCommit, Push: c.push, Wait: c.has("wait"), Timeout: c.waitTimeout(),
+	}
+}

@@ -1,0 +1,100 @@
+package plugin
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/git"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+)
+
+// commit writes a plan's files as far as --dry-run and --no-commit allow.
+func (c *command) commit(ctx context.Context, repo *gitrepo.Repo, plan git.Plan) (git.Result, outcome) {
+	written, err := c.deps().Commit(ctx, repo, plan, c.write())
+	return written.Result, c.written(written, err)
+}
+
+// wrote is written for a command that has written the files itself. In a dry run, err is why a real run would be refused.
+func (c *command) wrote(files int, commit string, err error) outcome {
+	return c.written(workflow.Write{DryRun: c.dry(), NoCommit: c.repo.noCommit}.Classify(files, git.Result{Commit: commit}, err))
+}
+
+// written describes what a workflow did in git, and the error that it returned.
+func (c *command) written(w workflow.Written, err error) outcome {
+	return c.finished(c.committed(w), w, err)
+}
+
+// committed describes a write up to the push.
+func (c *command) committed(w workflow.Written) outcome {
+	count := finding.Count(w.Files, "file")
+	switch w.Status {
+	case workflow.Refused:
+		return refused()
+	case workflow.Held:
+		next := "fix what is blocked, exclude it in " + layout.ConfigFile + ", or add --keep-going"
+		return outcome{text: "Nothing was written.", next: next}
+	case workflow.Failed:
+		return outcome{partial: w.Commit != ""}
+	case workflow.Unchanged:
+		return nothingToDo()
+	case workflow.Planned:
+		if w.Obstacle != nil {
+			c.warn("a run would be refused: %v", w.Obstacle)
+		}
+		return outcome{text: "Dry run: nothing was written. " + count + " would change.", next: runForReal}
+	case workflow.InWorkTree:
+		return outcome{text: "Wrote " + count + " to the work tree; nothing was committed.", next: c.repo.git("status")}
+	case workflow.Overtaken:
+		return outcome{text: "Nothing to do: another run has just committed the same changes."}
+	}
+	text := fmt.Sprintf("Committed %s as %.10s.", count, w.Commit)
+	// By its id: HEAD~ would be the wrong commit once .apl.yaml is committed on top.
+	undo := "before the push, undo the commit: " + c.repo.git(fmt.Sprintf("revert %.10s", w.Commit))
+	return outcome{text: text, next: c.repo.git(c.repo.push()), undo: undo, partial: true}
+}
+
+// finished adds the push, the wait and the error to the outcome of a write.
+func (c *command) finished(did outcome, w workflow.Written, err error) outcome {
+	if w.Status != workflow.Refused && w.Status != workflow.Held {
+		did = c.pushed(did, w.Branch, w.Pushed)
+	}
+	if w.Synced > 0 {
+		did.text += " Argo CD has synced " + finding.Count(w.Synced, "app") + "."
+	}
+	if did.err = err; errors.As(err, &workflow.WaitError{}) {
+		const format = "%w; commit %.10s is pushed, so run the same command again to keep waiting, or %s"
+		did.err, did.partial = fmt.Errorf(format, err, w.Pushed.Commit, c.statusCommand()), true
+	}
+	return did
+}
+
+// pushed adds the push to an outcome. result is nil if nothing was pushed.
+func (c *command) pushed(did outcome, branch workflow.Branch, result *gitrepo.Pushed) outcome {
+	earlier := branch.Ahead // their author may not have meant to publish these commits
+	switch {
+	case !c.push || result == nil && !c.dry():
+		return did
+	case c.dry():
+		did.text += fmt.Sprintf(" It would be pushed to %s", branch.Upstream)
+	case result.Already:
+		did.text, earlier = fmt.Sprintf("%s Nothing to push: %s has it", did.text, branch.Upstream), 0
+	case result.Onto != "":
+		did.text += fmt.Sprintf(" Rebased onto %.10s and pushed %.10s to %s", result.Onto, result.Commit, branch.Upstream)
+	case result.Commit == branch.Head:
+		did.text, earlier = fmt.Sprintf("Nothing to write. Pushed %.10s to %s", branch.Head, branch.Upstream), earlier-1
+	default:
+		did.text += fmt.Sprintf(" Pushed %.10s to %s", result.Commit, branch.Upstream)
+	}
+	if !c.dry() {
+		did.next, did.undo = c.statusCommand(), ""
+	}
+	if earlier > 0 {
+		did.text += ", with " + finding.Count(earlier, "earlier commit") + " of this branch"
+	}
+	did.text, did.idle = did.text+".", false
+	return did
+}
