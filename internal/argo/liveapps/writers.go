@@ -17,7 +17,7 @@ import (
 )
 
 const (
-	writerRule   = "application-writer"
+	ruleWriter   = "application-writer"
 	updaterGroup = "argocd-image-updater.argoproj.io"
 )
 
@@ -50,13 +50,13 @@ func (u imageUpdater) selects(a *argocd.Application) bool {
 func OtherWriters(ctx context.Context, client *cluster.Client, applications []*argocd.Application) (out []finding.Finding) {
 	updaters, err := imageUpdaters(ctx, client)
 	if err != nil && !errors.Is(err, cluster.ErrUnserved) {
-		out = append(out, finding.Finding{Rule: writerRule, Severity: finding.Info,
+		out = append(out, finding.Finding{Rule: ruleWriter, Severity: finding.Info,
 			Message: "cannot tell whether Argo CD Image Updater writes to these apps: " + err.Error()})
 	}
 	for _, a := range applications {
 		id, _ := a.ID() // the message names the Application even without an identity
 		warn := func(writer string) {
-			out = append(out, finding.Finding{Rule: writerRule, Severity: finding.Warning, App: id.String(),
+			out = append(out, finding.Finding{Rule: ruleWriter, Severity: finding.Warning, App: id.String(),
 				Message: fmt.Sprintf("%s updates Application %s; after the move, the root app undoes such changes", writer, a.Name()),
 				Next:    "have it write to the app's values.custom.yaml in git, or turn it off for this app"})
 		}
