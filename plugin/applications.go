@@ -12,11 +12,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
-// maxOtherKinds bounds the warnings about objects in one input that are not Applications.
+// maxOtherKinds limits the warnings, for each input, about objects that are not Applications.
 const maxOtherKinds = 10
 
-// readApplications reads the inputs of -f. Finding none is an error: a command that failed before the pipe looks like
-// that, and so does an empty list of another API group's Applications.
+// readApplications reads the Applications of -f. Finding none is an error: the command that wrote the input has
+// probably failed, or has listed the Applications of another API group.
 func (c *command) readApplications(ctx context.Context, filenames []string) (apps []*argocd.Application, err error) {
 	documents, others, empty := 0, 0, ""
 	err = eachInput(ctx, "-f", filenames, c.streams.In, func(name string, r io.Reader) error {
@@ -49,7 +49,7 @@ func (c *command) readApplications(ctx context.Context, filenames []string) (app
 	return apps, err
 }
 
-// warnOfCopies names the inputs that repeat an Application, once for each pair of files.
+// warnDuplicates warns about Applications that appear twice, once for each pair of files.
 func (c *command) warnOfCopies(apps []*argocd.Application) {
 	first, warned := map[[2]string]*argocd.Application{}, map[[2]string]bool{}
 	for _, a := range apps {
@@ -63,7 +63,7 @@ func (c *command) warnOfCopies(apps []*argocd.Application) {
 	}
 }
 
-// recorded reads Applications from files in place of the cluster. There too, -n names Argo CD's namespace.
+// readLiveFiles reads the live Applications from files. As with a cluster, -n names Argo CD's namespace.
 func (c *command) recorded(ctx context.Context, filenames []string) ([]*argocd.Application, error) {
 	apps, err := c.readApplications(ctx, filenames)
 	if namespace := *c.connection.flags.Namespace; err == nil && namespace != "" && !workflow.AnyIn(namespace, apps) {
@@ -73,7 +73,7 @@ func (c *command) recorded(ctx context.Context, filenames []string) ([]*argocd.A
 	return apps, cmp.Or(err, workflow.CheckNamespace(c.connection.namespace(), apps))
 }
 
-// clientOrFiles connects for a command that can also read -f.
+// clientOrFiles returns a cluster client. If no cluster is configured, the error suggests -f.
 func (c *command) clientOrFiles() (*cluster.Client, error) {
 	client, err := c.connection.client()
 	if errors.Is(err, workflow.ErrNoCluster) {

@@ -21,7 +21,7 @@ type artifactsOptions struct {
 	objects   objectFlags
 	platform  platformFlags
 	filenames []string
-	release   app.ID // whose objects -f has
+	release   app.ID // the release that rendered the objects of -f
 	offline   bool
 }
 
@@ -77,7 +77,7 @@ func (o *artifactsOptions) validate(releases []string) error {
 	case app.ID{Namespace: "x", Release: cmp.Or(o.release.Release, "x")}.Validate() != nil:
 		return fmt.Errorf("--release %q is not a valid release name", o.release.Release)
 	}
-	// Pruning goes by the release's name, and only the registry tells whether another release has the same.
+	// Files are pruned by release name, and only the registry shows whether two releases share a name.
 	return cmp.Or(o.excludes("filename", "rendered", "charts", "managed", "helmfile"), o.onlyWith("namespace", "release"),
 		o.onlyWith("release", "prune"), o.onlyWith("releases", "prune"), o.onlyWith("prune", "releases"))
 }
@@ -107,8 +107,8 @@ func (o *artifactsOptions) run(ctx context.Context, releases []string) error {
 	return o.finish(o.view().Artifacts(result.Plan), result.Plan, result.Status == workflow.Refused, did)
 }
 
-// readStreams reads the inputs of -f. Only with --prune may they have no object, and even then not zero bytes: a command
-// that failed before the pipe looks like that.
+// readStreams reads the objects of -f. Finding none is an error, except with --prune. Even then, an input of zero bytes
+// is an error, because the command that wrote it has probably failed.
 func (o *artifactsOptions) readStreams(ctx context.Context) (out []publish.Source, err error) {
 	prune, some := o.objects.Options.Prune, false
 	err = eachStream(ctx, "-f", o.filenames, o.streams.In, func(name string, read *artifact.Stream) error {

@@ -17,12 +17,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
-// chartOptions are what the commands on environments share.
+// chartOptions are the options that the subcommands of chart share.
 type chartOptions struct {
 	command
 	inputs environments.Inputs
 	charts chartFlags
-	branch string // commit there, and not on the current branch
+	branch string // if set, commit to this branch instead of the current one
 }
 
 func newCmdChart(streams Streams, env Env, connection *connection) *cobra.Command {
@@ -38,7 +38,7 @@ func (f flags) environments(in *environments.Inputs) {
 	f.mark(fromInputs, "apps", "tenants", "defaults")
 }
 
-// addFlags adds the inputs and, for a command that edits files, the flags of a plan.
+// addFlags adds the input flags and, if the command edits files, the flags that control writing.
 func (o *chartOptions) addFlags(f flags, edits bool) *cobra.Command {
 	f.environments(&o.inputs)
 	f.dir(&o.repo.dir, "repo", "folder with .apl.yaml (default: the nearest)")
@@ -59,7 +59,8 @@ func readFleet(in environments.Inputs) (*environments.Fleet, error) {
 	return environments.Read(in)
 }
 
-// withCluster calls read if there is a cluster. The files alone give an answer, so a failure only warns.
+// withCluster calls read if there is a cluster, and reports whether it succeeded. The cluster is optional, so a failure
+// is only a warning.
 func (o *chartOptions) withCluster(read func(*cluster.Client) error) bool {
 	if o.charts.offline {
 		return false
@@ -84,7 +85,7 @@ func (o *chartOptions) readCluster(ctx context.Context) (live environments.Clust
 	return live, ok
 }
 
-// renderer renders as the cluster's Argo CD does, or by the flags where there is no cluster.
+// renderer returns a Renderer that matches the cluster's Argo CD or, without a cluster, the flags.
 func (o *chartOptions) renderer(ctx context.Context, target *objectFlags, store *chart.Store) environments.Renderer {
 	served, _ := target.Capabilities(ctx, nil) // cannot fail without a cluster
 	o.withCluster(func(client *cluster.Client) (err error) {
@@ -99,7 +100,7 @@ func (o *chartOptions) renderer(ctx context.Context, target *objectFlags, store 
 	}
 }
 
-// offered completes APP/ENV.
+// candidates returns the environments, to complete APP/ENV.
 func (o *chartOptions) offered(context.Context) (ids []app.ID, known bool) {
 	_ = o.applyInputs() // completion has nowhere to report errors
 	if fleet, err := readFleet(o.inputs); err == nil {

@@ -104,7 +104,7 @@ func (o *chartOptions) adopt(ctx context.Context, args []string, given adoptFlag
 	return o.finish(o.view().Adopt(plan), plan, finding.HasError(plan.Findings), did)
 }
 
-// readManifest reads NEW if it names a file, or is "-". It returns nil for the name of a set.
+// readManifest reads the argument NEW if it is a file or "-". It returns nil if NEW is the name of an ApplicationSet.
 func (o *chartOptions) readManifest(ctx context.Context, name string) (object map[string]any, err error) {
 	if name != "-" && !strings.Contains(name, "/") && !slices.Contains([]string{".yaml", ".yml", ".json"}, strings.ToLower(filepath.Ext(name))) {
 		return nil, nil

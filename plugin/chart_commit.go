@@ -17,15 +17,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
-// repoChanges are the files of a plan that lie in one git repository.
+// repoChanges are the changes of a plan that belong to one git repository.
 type repoChanges struct {
 	repo    *gitrepo.Repo
-	dir     string // its root, by the path that the user gave
+	dir     string // the repo's root, derived from the path that the user gave
 	files   []string
 	changes []gitrepo.Change
 }
 
-// splitByRepo finds the repository of each file, and checks all of them before any is written.
+// splitByRepo groups the changes by repository, and checks with a dry run that every repository accepts them.
 func (o *chartOptions) splitByRepo(ctx context.Context, plan *environments.Plan) (parts []*repoChanges, err error) {
 	options := []gitrepo.Option{gitrepo.WithEnv(o.env.Lookup)}
 	if o.branch != "" || o.repo.allowDetached {
@@ -58,7 +58,7 @@ func (o *chartOptions) splitByRepo(ctx context.Context, plan *environments.Plan)
 	return parts, nil
 }
 
-// commitPlan makes one commit in each repository, and adds how to push and undo them to the report.
+// commitPlan makes one commit in each repository, and adds the push and undo commands to the report.
 func (o *chartOptions) commitPlan(ctx context.Context, plan *environments.Plan, r *report.Report) outcome {
 	parts, err := o.splitByRepo(ctx, plan)
 	if o.dry() {
@@ -80,7 +80,7 @@ func (o *chartOptions) commitPlan(ctx context.Context, plan *environments.Plan, 
 		if o.branch != "" {
 			push, undo = "push origin "+phrase.ShellQuote(o.branch), "branch -D "+phrase.ShellQuote(o.branch)
 		}
-		if o.branch == "" && strings.Contains(part.changes[0].Path, "xr-requests/") { // Flight changes by pull request
+		if o.branch == "" && strings.Contains(part.changes[0].Path, "xr-requests/") { // Flight needs a pull request
 			push = fmt.Sprintf("push origin HEAD:refs/heads/chart-%.10s", id)
 			review = " Open a pull request for the tenants repo."
 		}
@@ -94,7 +94,7 @@ func (o *chartOptions) commitPlan(ctx context.Context, plan *environments.Plan, 
 	if len(made) > 0 {
 		did.text = "Committed " + strings.Join(made, ", ") + "." + review
 	}
-	if len(made) > 0 && o.has("finish") { // also in a run that resumes, and commits only a canary
+	if len(made) > 0 && o.has("finish") { // also if a resumed run commits only a canary
 		did.text += " Push the default first, and let it sync: a canary without its pin would go back to the old chart."
 	}
 	return did

@@ -20,7 +20,7 @@ import (
 
 type chartPlanner func(*environments.Fleet) (*environments.Plan, error)
 
-// edit reads the environments, makes a plan, and commits it. With check, any edit is a finding.
+// edit reads the environments, makes a plan, and commits it. With check, a plan with changes exits 1 instead.
 func (o *chartOptions) edit(ctx context.Context, check bool, makePlan chartPlanner) error {
 	fleet, err := readFleet(o.inputs)
 	if err != nil {
@@ -41,10 +41,10 @@ func (o *chartOptions) edit(ctx context.Context, check bool, makePlan chartPlann
 	default:
 		did = o.commitPlan(ctx, plan, r)
 	}
-	if o.cmd.Name() == "set" && len(plan.Commits) > 0 { // it works offline, so the revision may not exist
+	if o.cmd.Name() == "set" && len(plan.Commits) > 0 { // set has not checked that the revision exists
 		r.Next = slices.Insert(r.Next, 0, "check the chart: kubectl apl validate --fetch")
 	}
-	if o.format == printer.Markdown && did.err == nil && !plan.Refused() { // a pull request's text has no local steps
+	if o.format == printer.Markdown && did.err == nil && !plan.Refused() { // keep local steps out of a pull request
 		o.aside(&report.Report{Outcome: did.text, Next: r.Next, Undo: r.Undo})
 		did, r.Next, r.Undo = outcome{}, nil, nil
 	}
@@ -141,7 +141,7 @@ func (o *chartOptions) newUpgrade() *cobra.Command {
 		if upgrade.To == "" {
 			return errors.New("missing --to, the new revision of the default chart")
 		}
-		if o.cmd.Flags().Changed("canary") && len(upgrade.Canaries) == 0 { // an empty variable must not move the default
+		if o.cmd.Flags().Changed("canary") && len(upgrade.Canaries) == 0 { // an unset shell variable must not upgrade all
 			return errors.New("--canary is empty; name an environment as APP/ENV")
 		}
 		o.charts.fetch = true

@@ -9,8 +9,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
-// resume returns the fleet with HEAD's text for each file whose only uncommitted change is the planned edit, so that
-// the plan commits what a killed run has written. Errors are left to the plan and its commit.
+// resume lets a plan commit the files that a killed run has already written. It returns the fleet with HEAD's text for
+// each file whose only uncommitted change is the planned edit. It ignores errors; planning and committing report them.
 func (o *chartOptions) resume(fleet *environments.Fleet, makePlan chartPlanner) *environments.Fleet {
 	heads, texts := o.uncommitted(fleet.Files)
 	if len(heads) == 0 {
@@ -34,11 +34,11 @@ func (o *chartOptions) resume(fleet *environments.Fleet, makePlan chartPlanner) 
 	return cmp.Or(resumed, fleet)
 }
 
-// uncommitted returns the texts in HEAD and in the work tree of those tracked files that differ.
+// uncommitted returns the text in HEAD and the text in the work tree of each tracked file that is modified.
 func (o *chartOptions) uncommitted(files []string) (heads, texts map[string][]byte) {
 	heads, texts = map[string][]byte{}, map[string][]byte{}
 	var repo *gitrepo.Repo
-	var root string // of repo, as the user spells it; the files of one repo come together
+	var root string // the root of repo, as the user typed it; the files of one repo are adjacent
 	for _, file := range files {
 		name, err := filepath.Rel(root, file)
 		if repo == nil || err != nil || !filepath.IsLocal(name) {
@@ -46,10 +46,10 @@ func (o *chartOptions) uncommitted(files []string) (heads, texts map[string][]by
 				continue
 			}
 			name = filepath.Join(repo.Prefix(), filepath.Base(file))
-			up, _ := filepath.Rel(name, ".") // both are relative
+			up, _ := filepath.Rel(name, ".") // cannot fail: both paths are relative
 			root = filepath.Join(file, up)
 		}
-		head, tracked, _ := repo.HeadFile(filepath.ToSlash(name)) // not tracked on an error
+		head, tracked, _ := repo.HeadFile(filepath.ToSlash(name)) // an error counts as untracked
 		if text, found, _ := repo.ReadFile(filepath.ToSlash(name)); tracked && found && !charset.SameText(head, text) {
 			heads[file], texts[file] = head, text
 		}

@@ -12,7 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
 
-// chartFlags say where charts come from.
+// chartFlags select the sources of charts.
 type chartFlags struct {
 	command        *command
 	dir, cache     string
@@ -46,7 +46,7 @@ func (c *chartFlags) store() (*chart.Store, error) {
 		}
 		options = append(options, chart.WithFolder(c.dir), chart.WithFolderAt(c.command.checkoutAt(c.dir)))
 	}
-	// Without a home there is no cache, which matters only once a chart is fetched.
+	// Without a home folder there is no cache. That is an error only when a chart is fetched.
 	if home, err := os.UserCacheDir(); err == nil || c.cache != "" {
 		options = append(options, chart.WithCache(cmp.Or(c.cache, filepath.Join(home, "kubectl-apl", "charts"))))
 	}
@@ -56,7 +56,7 @@ func (c *chartFlags) store() (*chart.Store, error) {
 	return chart.NewStore(options...), nil
 }
 
-// schemaCache compiles schemas whose remote $refs are looked up in the folder of --schema-dir, or nowhere.
+// schemaCache returns a cache that resolves remote $refs in dir (--schema-dir). If dir is "", it resolves none.
 func schemaCache(dir string) (*schema.Cache, error) {
 	if dir == "" {
 		return schema.NewCache(nil), nil
@@ -64,7 +64,7 @@ func schemaCache(dir string) (*schema.Cache, error) {
 	if err := repotree.CheckFolder("schema-dir", dir); err != nil {
 		return nil, err
 	}
-	root, err := os.OpenRoot(dir) // closed with the process; no link leads out of it
+	root, err := os.OpenRoot(dir) // stays open until the process exits; symlinks cannot escape it
 	if err != nil {
 		return nil, fmt.Errorf("--schema-dir %s: %w", dir, repotree.WithoutPath(err))
 	}

@@ -27,21 +27,21 @@ func (c *command) checkout(dir string) *checkout.Checkout {
 	return c.checkouts[dir]
 }
 
-// checkoutAt returns a function that finds the folder with a revision of a checkout.
+// checkoutAt returns a function that returns a folder with the given revision of the checkout in dir.
 func (c *command) checkoutAt(dir string) func(ctx context.Context, revision string) string {
 	own := c.checkout(dir)
-	// This store fetches only from the checkout, so --offline does not apply. It has no folder to fail on.
+	// This store fetches only from the checkout, so --offline does not apply. Without a dir, store cannot fail.
 	store, _ := (&chartFlags{cache: c.flagValue("charts-cache"), fetch: true}).store()
 	return func(ctx context.Context, revision string) string { return own.At(ctx, revision, store) }
 }
 
 // platformVersion returns --revision, or the version in the settings, or "".
 func (c *command) platformVersion() string {
-	settings, _ := valuesrepo.Read(os.DirFS(c.configDir()), layout.SettingsFile) // whoever needs the file reports its errors
+	settings, _ := valuesrepo.Read(os.DirFS(c.configDir()), layout.SettingsFile) // other readers report its errors
 	return cmp.Or(c.flagValue("revision"), kube.NestedString(settings, "spec", "version"))
 }
 
-// platformCheckout returns the folder with the platform's version of a checkout of apl-core.
+// platformCheckout returns a folder with the apl-core checkout at the platform's version, or dir if that is unknown.
 func (c *command) platformCheckout(ctx context.Context, dir string) string {
 	if version := c.platformVersion(); version != "" {
 		return c.checkoutAt(dir)(ctx, version)
@@ -49,7 +49,8 @@ func (c *command) platformCheckout(ctx context.Context, dir string) string {
 	return dir
 }
 
-// warnIfManagedIsStale warns when --charts, where people run helmfile to write --managed, is not the platform's version.
+// warnIfManagedIsStale warns if --charts is not at the platform's version. Users usually generate --managed by running
+// helmfile in that checkout.
 func (c *command) warnIfManagedIsStale(ctx context.Context) {
 	dir, version := c.flagValue("charts"), c.platformVersion()
 	if dir == "" || version == "" || !c.has("managed") {

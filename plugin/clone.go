@@ -19,8 +19,8 @@ import (
 
 var errNoRepo = errors.New("no values repo here: env/ not found in this folder or above; pass --repo")
 
-// withCloneLine adds the git clone command to the error for a missing values repo, if the Applications in the files or
-// the cluster tell its address. It returns any other error as it is.
+// withCloneLine adds a git clone command to the error for a missing values repo, if the Applications in the files or in
+// the cluster name exactly one values repo. It returns other errors unchanged.
 func (c *command) withCloneLine(ctx context.Context, err error, filenames []string) error {
 	if !errors.Is(err, errNoRepo) && !errors.Is(err, gitrepo.ErrNotRepository) && !errors.Is(err, fs.ErrNotExist) {
 		return err
@@ -42,7 +42,7 @@ func (c *command) withCloneLine(ctx context.Context, err error, filenames []stri
 	return fmt.Errorf("%w\nto get a clone: %s", err, cloneLine(repos[0], apps))
 }
 
-// cloneLine returns the command that clones the repo from outside the cluster. It holds no credentials; git asks for them.
+// cloneLine returns the command that clones the repo from outside the cluster. It omits credentials.
 func cloneLine(repo argocd.ValuesRepo, apps []*argocd.Application) string {
 	address, note := argocd.RedactURL(repo.URL), ""
 	if u, err := url.Parse(repo.URL); err == nil && (u.Scheme == "http" || u.Scheme == "https") {
@@ -70,7 +70,7 @@ func gitServerHost(apps []*argocd.Application) string {
 	if !found {
 		return ""
 	}
-	tree, _ := values.DecodeObject("", []byte(kube.NestedString(server.Object(), "spec", "source", "helm", "values"))) // else no route
+	tree, _ := values.DecodeObject("", []byte(kube.NestedString(server.Object(), "spec", "source", "helm", "values"))) // ignore bad values
 	for _, host := range kube.Nested[[]any](tree, "httproute", "hostnames") {
 		return kube.NestedString(host)
 	}

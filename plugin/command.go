@@ -19,7 +19,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
-// command is what all commands share. Each embeds it beside its own flags.
+// command holds the state that all commands share. Each options struct embeds it.
 type command struct {
 	streams    Streams
 	env        Env
@@ -32,7 +32,7 @@ type command struct {
 	helm   helm.Major
 	push   bool
 
-	stagedDir string                        // a copy of the git index, read in place of the work tree; "" for none
+	stagedDir string                        // a copy of the git index that replaces the work tree, or ""
 	checkouts map[string]*checkout.Checkout // by folder
 }
 
@@ -40,7 +40,7 @@ func newCommand(streams Streams, env Env, connection *connection) command {
 	return command{streams: streams, env: env, connection: connection, dryRun: cluster.DryRunNone, checkouts: map[string]*checkout.Checkout{}}
 }
 
-// define has cmd call run, once .apl.yaml has filled in the flags that were not given.
+// define sets up cmd to fill in unset flags from .apl.yaml and then call run. It returns the flags of cmd.
 func (c *command) define(run func(ctx context.Context, args []string) error, cmd *cobra.Command) flags {
 	c.cmd, cmd.DisableFlagsInUseLine = cmd, true
 	if cmd.ValidArgsFunction == nil {
@@ -50,7 +50,7 @@ func (c *command) define(run func(ctx context.Context, args []string) error, cmd
 		if err := c.applyInputs(); err != nil {
 			return err
 		}
-		// These get Applications by name, or watch them; other commands check -n on the Applications that they list.
+		// These commands get Applications by name or watch them. The others check -n when they list Applications.
 		if cmd.Name() == "rollback" || cmd.Name() == "collect" || c.has("watch") {
 			if err := workflow.CheckNamespace(c.connection.namespace(), nil); err != nil {
 				return err
@@ -61,7 +61,7 @@ func (c *command) define(run func(ctx context.Context, args []string) error, cmd
 	return flags{cmd.Flags(), c}
 }
 
-// parent returns a command that only groups others.
+// newParentCmd returns a command that only groups subcommands.
 func parent(use, short string, children ...*cobra.Command) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: use, Short: short, Example: children[0].Example, Args: onlySubcommands,
@@ -71,7 +71,7 @@ func parent(use, short string, children ...*cobra.Command) *cobra.Command {
 	return cmd
 }
 
-// takes demands exactly the named arguments.
+// exactArgs requires exactly the named arguments.
 func takes(names ...string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
 		if len(args) == len(names) {
@@ -93,12 +93,12 @@ func (c *command) warn(format string, args ...any) {
 	fmt.Fprint(c.streams.ErrOut, fitMessage(c.streams.ErrOut, "warning: "+finding.Visible(fmt.Sprintf(format, args...))))
 }
 
-// logStep records a change to the cluster as it happens, so that a killed run leaves a trace.
+// logStep prints a change to the cluster immediately, so that the log of a killed run shows its progress.
 func (c *command) logStep(parts ...string) {
 	fmt.Fprint(c.streams.ErrOut, fitMessage(c.streams.ErrOut, finding.Visible(strings.Join(parts, ": "))))
 }
 
-// statusCommand returns kubectl apl status for the same repo and cluster.
+// statusCommand returns the kubectl apl status command line for the same repo and cluster.
 func (c *command) statusCommand() string {
 	return "kubectl apl status" + c.repo.given() + c.connection.given()
 }

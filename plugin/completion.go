@@ -12,11 +12,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
 
-// completer is the program that kubectl looks for in PATH when a shell completes `kubectl apl`, and asks for what can come next
-// (k8s.io/kubectl/pkg/cmd/plugin). A link to this binary by that name, or a copy, is one.
+// completer is the program that kubectl looks up in PATH to complete `kubectl apl` (k8s.io/kubectl/pkg/cmd/plugin). A
+// link to this binary, or a copy of it, can have that name.
 const completer = "kubectl_complete-apl"
 
-// Arguments returns a command line without the program's name, for Main. What kubectl asks its completer is cobra's to answer.
+// Arguments converts os.Args to the arguments of Main by removing the program's name. If the program was started as
+// kubectl_complete-apl, it prepends cobra's hidden completion command.
 func Arguments(argv []string) []string {
 	if strings.TrimSuffix(strings.ToLower(filepath.Base(argv[0])), ".exe") == completer {
 		return append([]string{cobra.ShellCompRequestCmd}, argv[1:]...)
@@ -24,26 +25,25 @@ func Arguments(argv []string) []string {
 	return argv[1:]
 }
 
-// completionTime bounds how long a shell waits for what it offers.
+// completionTime limits how long a shell waits for completions.
 const completionTime = 2 * time.Second
 
-// completion offers the names of apps, namespace/releaseName, to shells. What cannot be read offers nothing: completion has nobody to
-// tell it to.
+// completion completes app names (namespace/releaseName). It ignores errors, because a shell cannot show them.
 type completion struct {
 	sources []appSource
 }
 
-// appSource returns apps to offer. known tells that they are all that can be meant, so that no other source is asked.
+// appSource returns apps for completion. If final is true, later sources are skipped even if ids is empty.
 type appSource func(ctx context.Context) (ids []app.ID, known bool)
 
-// completeApps returns what completes names of apps, from the first source that knows some:
+// completeApps returns a completion that uses the first source that has apps:
 //
-//	ValidArgsFunction: completeApps(repoApps(&o.repo), clusterApps(connection)).apps
+//	ValidArgsFunction: completeApps(repoApps(&o.repo.dir), clusterApps(connection)).apps
 //
-// The sources look at the command's flags when they are asked.
+// Sources take pointers because flags are parsed later.
 func completeApps(sources ...appSource) *completion { return &completion{sources} }
 
-// apps is the ValidArgsFunction of a command that takes APP...; what was typed already is not offered again.
+// apps is the ValidArgsFunction of a command that takes several apps. It omits those that are already typed.
 func (c *completion) apps(cmd *cobra.Command, args []string, begun string) ([]string, cobra.ShellCompDirective) {
 	return c.offer(cmd, args, "", begun), cobra.ShellCompDirectiveNoFileComp
 }
@@ -62,7 +62,7 @@ func (c *completion) list(cmd *cobra.Command, _ []string, begun string) ([]strin
 	return c.offer(cmd, strings.Split(begun[:last], ","), begun[:last], begun[last:]), cobra.ShellCompDirectiveNoFileComp
 }
 
-// offer returns the apps that begin with what was typed and are none of those before it, each behind prefix.
+// offer returns the apps that start with toComplete and are not in before. It prepends prefix to each.
 func (c *completion) offer(cmd *cobra.Command, before []string, prefix, begun string) []string {
 	ctx, cancel := context.WithTimeout(cmd.Context(), completionTime)
 	defer cancel()

@@ -13,14 +13,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// repoApps offers the apps that have value files in the values repo which *dir names, as --repo does.
+// repoApps offers the apps that have value files in the values repo. dir points to the value of --repo.
 func repoApps(dir *string) appSource {
 	return func(ctx context.Context) ([]app.ID, bool) {
 		return inventory.Repo{Files: repoFiles(ctx, *dir)}.Apps(), false
 	}
 }
 
-// repoFiles lists the files of a values repo, none where there is no repo.
+// repoFiles lists the files of a values repo. It returns nil if the repo cannot be opened.
 func repoFiles(ctx context.Context, dir string) []string {
 	tree, err := openTree(dir)
 	if err != nil {
@@ -31,7 +31,7 @@ func repoFiles(ctx context.Context, dir string) []string {
 	return repo.Files
 }
 
-// clusterApps offers the platform's apps of the cluster, those that fit all of the conditions.
+// clusterApps offers the platform apps in the cluster that meet all conditions.
 func clusterApps(connection *connection, conditions ...func(*argocd.Application) bool) appSource {
 	return func(ctx context.Context) ([]app.ID, bool) {
 		client, err := connection.silent()
@@ -46,21 +46,21 @@ func clusterApps(connection *connection, conditions ...func(*argocd.Application)
 	}
 }
 
-// fileApps offers the platform's apps of the Applications in files, as -f names them. Where it names some, no cluster is asked.
-// Standard input is left alone.
+// fileApps offers the platform apps in the files of -f that meet all conditions. It never reads standard input. If -f
+// is given, the result is final, so the cluster is not contacted.
 func fileApps(filenames *[]string, conditions ...func(*argocd.Application) bool) appSource {
 	return func(ctx context.Context) ([]app.ID, bool) {
 		var read []*argocd.Application
 		files := slices.DeleteFunc(slices.Clone(*filenames), func(name string) bool { return name == "-" })
 		_ = eachInput(ctx, "-f", files, nil, func(name string, r io.Reader) error {
 			_, _ = argocd.Read(name, r, func(a *argocd.Application) error { read = append(read, a); return nil })
-			return nil // what stands before an error is still offered
+			return nil // keep the Applications that were read before an error
 		})
 		return platformApps(read, conditions), len(*filenames) > 0
 	}
 }
 
-// platformApps returns the identities of those Applications that are the platform's and fit all of the conditions.
+// platformApps returns the IDs of the platform's Applications that meet all conditions.
 func platformApps(all []*argocd.Application, conditions []func(*argocd.Application) bool) []app.ID {
 	var ids []app.ID
 	for _, a := range all {
@@ -74,7 +74,7 @@ func platformApps(all []*argocd.Application, conditions []func(*argocd.Applicati
 	return ids
 }
 
-// offered are the apps that migrate can be given: what is moved already is left out, and what is no app.
+// candidates returns the apps that are not migrated yet or, with --artifacts, the -artifacts releases.
 func (o *migrateOptions) offered(ctx context.Context) ([]app.ID, bool) {
 	if o.artifacts {
 		return registryApps(&o.platform.releases, true)(ctx)
@@ -89,7 +89,7 @@ func (o *migrateOptions) offered(ctx context.Context) ([]app.ID, bool) {
 	return clusterApps(o.connection, movable)(ctx)
 }
 
-// withoutFile offers those apps of a source whose Application file is gone from the values repo which *dir names.
+// withoutFile filters a source to the apps that have no Application file in the values repo at *dir.
 func withoutFile(dir *string, from appSource) appSource {
 	return func(ctx context.Context) ([]app.ID, bool) {
 		ids, known := from(ctx)
@@ -98,7 +98,7 @@ func withoutFile(dir *string, from appSource) appSource {
 	}
 }
 
-// registryApps offers the platform's releases that a registry has, as --releases names it: -artifacts ones, or the others.
+// registryApps offers the platform's releases in the file of --releases: either the -artifacts releases or the others.
 func registryApps(file *string, artifacts bool) appSource {
 	return func(context.Context) ([]app.ID, bool) {
 		if *file == "" {

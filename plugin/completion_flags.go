@@ -13,13 +13,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
-// fileFlags are the flags whose value is a file, of any ending, or a folder.
+// fileFlags returns the flags whose value is a file or a folder.
 func fileFlags() []string {
 	return []string{"backup", "certificate-authority", "client-certificate", "client-key", "crds", "defaults", "filename", "kubeconfig", "releases"}
 }
 
-// completeFlags says what shells offer for each flag below a command whose own command did not say it. Without a word they offer files,
-// for a timeout too.
+// completeFlags registers a completion for each flag of cmd and its subcommands that has none. Otherwise shells would
+// offer file names for every flag, even for a timeout.
 func completeFlags(cmd *cobra.Command, connection *connection) {
 	each := func(f *pflag.Flag) {
 		_, known := cmd.GetFlagCompletionFunc(f.Name)
@@ -40,7 +40,7 @@ func completeFlags(cmd *cobra.Command, connection *connection) {
 	}
 }
 
-// completeRootApp offers the Applications of the cluster that sync the values repo.
+// completeRootApp offers the Applications that sync the values repo.
 func (c *connection) completeRootApp(cmd *cobra.Command, _ []string, begun string) ([]string, cobra.ShellCompDirective) {
 	return c.ask(cmd, begun, func(ctx context.Context, client *cluster.Client) (names []string, err error) {
 		live, err := client.Applications(ctx, cluster.ListOptions{Namespace: c.namespace()})
@@ -53,12 +53,11 @@ func (c *connection) completeRootApp(cmd *cobra.Command, _ []string, begun strin
 	})
 }
 
-// completeNamespace offers the namespaces of the cluster.
 func (c *connection) completeNamespace(cmd *cobra.Command, _ []string, begun string) ([]string, cobra.ShellCompDirective) {
 	return c.ask(cmd, begun, func(ctx context.Context, client *cluster.Client) ([]string, error) { return client.Namespaces(ctx) })
 }
 
-// ask offers the names that a cluster has, none where it cannot be asked in time.
+// completeFromCluster offers the results of names. It offers nothing after an error or a timeout.
 func (c *connection) ask(cmd *cobra.Command, begun string, names func(context.Context, *cluster.Client) ([]string, error)) ([]string, cobra.ShellCompDirective) {
 	ctx, cancel := context.WithTimeout(cmd.Context(), completionTime)
 	defer cancel()

@@ -17,11 +17,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// fromInputs marks a flag that takes its default from inputs: in .apl.yaml. A pull request can edit that file, so no
-// such flag of validate may start a program or reach the network.
+// fromInputs marks a flag that takes its default from the inputs section of .apl.yaml. A pull request can edit that
+// file, so validate must not mark a flag that starts a program or uses the network.
 const fromInputs = "kubectl-apl/input"
 
-// applyInputs sets the flags that were not given from .apl.yaml.
+// applyInputs fills in unset flags from .apl.yaml.
 func (c *command) applyInputs() error {
 	read := sync.OnceValues(c.readInputs)
 	if c.helm == workflow.AutoHelm && !c.cmd.Flags().Changed("helm") {
@@ -31,14 +31,14 @@ func (c *command) applyInputs() error {
 		}
 		c.helm = cmp.Or(file.Helm, workflow.AutoHelm)
 	}
-	// An input gives way to the flags that would conflict with it.
+	// An input is skipped if it would conflict with a flag.
 	artifacts := c.cmd.Name() == "artifacts"
 	stream, rendered := artifacts && c.has("filename"), c.has("rendered") && c.cmd.Name() != "migrate"
-	ownHelmfile := c.has("helmfile") // its checkout has the charts that go with it
+	ownHelmfile := c.has("helmfile") // the checkout of --helmfile has the matching charts
 	for _, in := range []struct {
 		key, flag string
 		skip      bool
-		unless    []string // these can have been set by an earlier row
+		unless    []string // conflicting flags, which an earlier row may have set
 	}{
 		{"helmfile", "helmfile", stream, []string{"releases", "managed"}},
 		{"releases", "releases", stream && !c.has("prune"), []string{"helmfile"}},
@@ -70,7 +70,8 @@ func (c *command) applyInputs() error {
 	return nil
 }
 
-// readInputs leaves it to the command to report a missing repo, or errors in a file that has no inputs.
+// readInputs reads .apl.yaml. It returns an error only if the file is invalid and seems to set inputs or helm. The
+// command reports other errors, and a missing repo, itself.
 func (c *command) readInputs() (config.Config, error) {
 	t, _ := repotree.Open(cmp.Or(c.stagedDir, c.configDir()))
 	if t == nil {
@@ -88,7 +89,7 @@ func (c *command) readInputs() (config.Config, error) {
 	return config.Config{}, nil
 }
 
-// inputPath resolves a path from the folder of .apl.yaml.
+// inputPath resolves a path relative to the folder of .apl.yaml, and checks that it is a folder or a regular file.
 func (c *command) inputPath(path string) (string, error) {
 	if strings.HasPrefix(path, `\`) || strings.HasPrefix(path, "//") || strings.HasPrefix(path, `/\`) {
 		return "", errors.New("network paths are not allowed")
@@ -106,9 +107,9 @@ func (c *command) inputPath(path string) (string, error) {
 	return path, nil
 }
 
-// configDir returns the folder whose .apl.yaml counts: --repo, or the nearest one upwards that has that file or env/.
+// configDir returns the folder of .apl.yaml: --repo, or the nearest folder upwards that has that file or env/, or ".".
 func (c *command) configDir() string {
-	here, _ := os.Getwd() // without it, there is no folder above
+	here, _ := os.Getwd() // on an error, the loop is skipped
 	for dir := "."; c.repo.dir == "" && here != filepath.Dir(here); dir, here = filepath.Join(dir, ".."), filepath.Dir(here) {
 		if _, err := os.Lstat(filepath.Join(dir, layout.ConfigFile)); err == nil || isValuesRepo(dir) {
 			return dir

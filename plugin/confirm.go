@@ -12,13 +12,11 @@ import (
 	"golang.org/x/term"
 )
 
-// errNotConfirmed says that a person was asked, and did not say yes.
 var errNotConfirmed = errors.New("not confirmed")
 
-// errNobody says that there is nobody to ask.
 var errNobody = errors.New("standard input is not a terminal; confirm with --yes")
 
-// maxAnswer bounds an answer.
+// maxAnswer limits the length of an answer, in bytes.
 const maxAnswer = 1024
 
 // interactive reports whether standard input is a terminal.
@@ -27,13 +25,13 @@ func (s Streams) interactive() bool {
 	return ok && term.IsTerminal(int(file.Fd()))
 }
 
-// confirm asks a person at a terminal, and returns nil for one of the answers that mean yes.
+// confirm prompts on the terminal, and returns nil if the answer is one of yes.
 func (s Streams) confirm(ctx context.Context, question string, yes ...string) error {
 	if !s.interactive() {
 		return errNobody
 	}
 	s.Quiet()
-	fmt.Fprint(s.ErrOut, fitMessage(s.ErrOut, question)) // an answer that does not come says enough
+	fmt.Fprint(s.ErrOut, fitMessage(s.ErrOut, question))
 	line, err := bufio.NewReader(io.LimitReader(interruptible{ctx, s.In}, maxAnswer)).ReadString('\n')
 	if err != nil && !errors.Is(err, io.EOF) {
 		return fmt.Errorf("read the answer: %w", err)

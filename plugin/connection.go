@@ -18,16 +18,16 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
-// connection is how a command reaches the cluster: kubectl's connection flags, KUBECONFIG, or the service account of
-// the pod that the command runs in. Nothing is read, and nobody is asked, until a command wants to connect.
+// connection configures access to the cluster from kubectl's connection flags, KUBECONFIG, or the pod's service
+// account. It reads no file and prompts for nothing until a command connects.
 type connection struct {
 	flags *genericclioptions.ConfigFlags
 }
 
-// newConnection adds kubectl's connection flags to a command and all below it.
+// newConnection adds kubectl's connection flags to root and all its subcommands.
 func newConnection(root *cobra.Command) *connection {
 	flags := genericclioptions.NewConfigFlags(true).WithDeprecatedPasswordFlag()
-	flags.CacheDir = nil // nothing of a cluster is cached
+	flags.CacheDir = nil // there is no discovery cache, so omit --cache-dir
 	flags.AddFlags(root.PersistentFlags())
 	namespace := root.PersistentFlags().Lookup("namespace")
 	namespace.Usage = "namespace of Argo CD and of the Applications (default " + argocd.Namespace + ")"
@@ -36,13 +36,13 @@ func newConnection(root *cobra.Command) *connection {
 	return c
 }
 
-// config returns what to connect by. The error says how to name a cluster when there is none.
+// config returns the REST config, or workflow.ErrNoCluster if no cluster is configured.
 func (c *connection) config() (*rest.Config, error) {
 	config, err := c.flags.ToRESTConfig()
 	switch {
 	case clientcmd.IsEmptyConfig(err), err == nil && c.guessed(config):
 		return nil, workflow.ErrNoCluster
-	case errors.Is(err, io.EOF): // it asks for a user, as kubectl does, and nobody answers
+	case errors.Is(err, io.EOF): // clientcmd prompted for a user name, and standard input was empty
 		return nil, errors.New("no credentials for the cluster; pass --token, a client certificate, or a kubeconfig")
 	case err != nil && strings.Contains(err.Error(), "proxy-url"):
 		return nil, errors.New("read the kubeconfig: invalid proxy-url") // the URL can hold a password
@@ -52,13 +52,13 @@ func (c *connection) config() (*rest.Config, error) {
 	return config, nil
 }
 
-// guessed tells that nothing named a cluster, and that the host is kubectl's default, http://localhost:8080.
+// isFallback reports whether no cluster is configured and config has kubectl's default host, http://localhost:8080.
 func (c *connection) guessed(config *rest.Config) bool {
 	raw, err := c.flags.ToRawKubeConfigLoader().RawConfig()
 	return err == nil && len(raw.Clusters) == 0 && *c.flags.APIServer == "" && config.Host == clientcmd.ClusterDefaults.Server
 }
 
-// client connects. It makes no request.
+// client returns a cluster client. It makes no request.
 func (c *connection) client() (*cluster.Client, error) {
 	config, err := c.config()
 	if err != nil {
@@ -67,7 +67,7 @@ func (c *connection) client() (*cluster.Client, error) {
 	return cluster.New(config)
 }
 
-// namespace returns the namespace of Argo CD. That of the kubeconfig's context says nothing about it.
+// namespace returns the namespace of Argo CD. It ignores the namespace of the kubeconfig's context.
 func (c *connection) namespace() string {
 	if c != nil && *c.flags.Namespace != "" {
 		return *c.flags.Namespace
@@ -75,7 +75,7 @@ func (c *connection) namespace() string {
 	return argocd.Namespace
 }
 
-// given returns the flags that name the cluster, without credentials, to append to a suggested command.
+// args returns the flags that select the cluster, without credentials, to append to a suggested command.
 func (c *connection) given() (text string) {
 	f := c.flags
 	names := []string{"kubeconfig", "context", "cluster", "user", "server", "as"}

@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
-// complete offers what the kubeconfig names for --context, --cluster and --user, and for --namespace those of the cluster, as
-// kubectl does. What cannot be read offers nothing: completion has nobody to tell it to.
+// complete registers completions as kubectl does: --context, --cluster and --user from the kubeconfig, and --namespace
+// from the cluster. They offer nothing on an error.
 func (c *connection) complete(root *cobra.Command) {
 	for flag, names := range map[string]func(api.Config) []string{
 		"context": func(config api.Config) []string { return slices.Collect(maps.Keys(config.Contexts)) },
@@ -27,13 +27,12 @@ func (c *connection) complete(root *cobra.Command) {
 			return beginning(names(config), begun), cobra.ShellCompDirectiveNoFileComp
 		})
 	}
-	_ = root.RegisterFlagCompletionFunc("namespace", c.completeNamespace) // as above
+	_ = root.RegisterFlagCompletionFunc("namespace", c.completeNamespace)
 }
 
-// silent connects to complete a word in a shell, whose terminal is not ours: nobody is asked for a user or a password, nor by a credential
-// plugin of the kubeconfig.
+// nonInteractiveClient returns a client for shell completion. Neither clientcmd nor a credential plugin may prompt.
 func (c *connection) silent() (*cluster.Client, error) {
-	c.flags.Password = nil // without it, clientcmd asks nobody
+	c.flags.Password = nil // disables the prompt of clientcmd
 	config, err := c.config()
 	if err != nil {
 		return nil, err
@@ -45,7 +44,7 @@ func (c *connection) silent() (*cluster.Client, error) {
 	return cluster.New(config)
 }
 
-// beginning returns the names that begin with what was typed, sorted.
+// withPrefix returns the names that start with toComplete, sorted. It modifies names.
 func beginning(names []string, begun string) []string {
 	names = slices.DeleteFunc(names, func(name string) bool { return !strings.HasPrefix(name, begun) })
 	slices.Sort(names)

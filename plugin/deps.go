@@ -9,7 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
-// deps returns the dependencies of a workflow that reads the cluster and has no use for charts or helmfile.
+// deps returns the dependencies of a workflow that needs neither charts nor helmfile.
 func (c *command) deps() workflow.Deps {
 	return workflow.Deps{
 		Repo: c.openRepo, Cluster: c.connection.client, Namespace: c.connection.namespace(),
@@ -17,7 +17,7 @@ func (c *command) deps() workflow.Deps {
 	}
 }
 
-// platformDeps is deps for a command that takes -f and the flags for helmfile.
+// platformDeps is like deps, for a command that takes -f and the helmfile flags.
 func (c *command) platformDeps(ctx context.Context, filenames []string, platform *platformFlags) workflow.Deps {
 	deps := c.deps()
 	deps.Cluster, deps.Snapshot, deps.Helmfile = c.clientOrFiles, snapshot(filenames, c.recorded), platform.source()
@@ -28,7 +28,7 @@ func (c *command) platformDeps(ctx context.Context, filenames []string, platform
 	return deps
 }
 
-// snapshot returns the reader of the files of -f, or nil if there are none.
+// snapshot returns a function that reads the files of -f, or nil if there are none.
 func snapshot(filenames []string, read func(context.Context, []string) ([]*argocd.Application, error)) func(context.Context) (workflow.Snapshot, error) {
 	if len(filenames) == 0 {
 		return nil
@@ -41,7 +41,7 @@ func snapshot(filenames []string, read func(context.Context, []string) ([]*argoc
 	}
 }
 
-// write returns what --dry-run, --no-commit, --push and --wait ask for.
+// write returns the write options that --dry-run, --no-commit, --push, --wait and --timeout select.
 func (c *command) write() workflow.Write {
 	return workflow.Write{
 		DryRun: c.dry(), NoCommit: c.repo.noCommit, Push: c.push, Wait: c.has("wait"), Timeout: c.waitTimeout(),

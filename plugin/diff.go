@@ -86,7 +86,7 @@ func (o *diffOptions) run(ctx context.Context, names []string) error {
 	return o.finish(&report.Report{Groups: view.Diff(result, diffs).Groups}, result, differ, outcome{})
 }
 
-// input reads the named apps of the repo and the live Applications, and gives the comparer its sources.
+// input reads the named apps of the repo and the live Applications. It also sets the sources of c.
 func (o *diffOptions) input(ctx context.Context, c *compare.Comparer, tree *repotree.Tree, names []string) (in compare.Input, err error) {
 	in.Progress = func(done, total int) { o.streams.Progress("comparing", done, total) }
 	if in.Repo, err = tree.Repo(ctx); err != nil {
@@ -125,7 +125,7 @@ func (o *diffOptions) input(ctx context.Context, c *compare.Comparer, tree *repo
 	return in, o.readSettings(ctx, client, in.Manifests)
 }
 
-// readSettings asks the cluster what charts are rendered for, and how Argo CD compares objects.
+// readSettings reads the cluster's kinds and capabilities, and Argo CD's settings for comparing objects.
 func (o *diffOptions) readSettings(ctx context.Context, client *cluster.Client, m *compare.Manifests) (err error) {
 	if m.Kinds, err = client.Kinds(ctx); err != nil {
 		return err

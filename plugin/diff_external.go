@@ -14,14 +14,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
 )
 
-// externalDiff is the variable by which people choose how kubectl diff shows differences.
+// externalDiff is the environment variable that selects the diff program of kubectl diff.
 const externalDiff = "KUBECTL_EXTERNAL_DIFF"
 
-// externalArgument is what kubectl diff passes on of the variable besides the program; the rest it drops without a word.
+// externalArgument matches the arguments that kubectl diff passes on to that program. It silently drops the others.
 var externalArgument = regexp.MustCompile(`^[a-zA-Z0-9=-]+$`)
 
-// external has a program show the texts, called as kubectl diff calls it: on two folders, LIVE-… and MERGED-…, before its own arguments. The program
-// tells whether anything differs: by 0 or 1, and by more that it failed. The files hold no secrets, and are gone when it is.
+// external runs a diff program as kubectl diff does: with two temporary folders, LIVE-* and MERGED-*, followed by the
+// program's own arguments. Exit code 1 means that the texts differ; a higher code is an error. The files hold no
+// secrets.
 func (o *diffOptions) external(ctx context.Context, command string, texts []compare.Text) (differ bool, err error) {
 	words := strings.Split(command, " ")
 	var folders []string
@@ -53,7 +54,7 @@ func (o *diffOptions) external(ctx context.Context, command string, texts []comp
 		}
 	}
 	program := exec.CommandContext(ctx, words[0], args...)
-	program.WaitDelay = time.Second // once it is interrupted: what it has started can hold on to the streams
+	program.WaitDelay = time.Second // after an interrupt, its child processes can keep the streams open
 	program.Stdin, program.Stdout, program.Stderr = o.streams.In, o.streams.Out, o.streams.ErrOut
 	err = program.Run()
 	var exit *exec.ExitError

@@ -11,7 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// folder is a plain folder that files are written to, by its path. Nothing outside of it is touched, whatever links are in it.
+// folder is the path of the folder of export --dir. Its methods never write outside it, even through symlinks.
 type folder string
 
 const (
@@ -19,13 +19,13 @@ const (
 	plainFolder = 0o755
 )
 
-// unfinished names the file beside its place that one is written to, the i-th of a run. It is short: an object's own name can fill the
-// longest that a file can have.
+// tempName returns the temporary name for the i-th file of a run, in the same folder. It omits the file's own name,
+// which may already have the maximum length.
 func unfinished(i int, file string) string {
 	return path.Join(path.Dir(file), fmt.Sprintf(".kubectl-apl-%d.tmp", i))
 }
 
-// ReadFile returns the content of a file; found is false when there is none.
+// ReadFile returns the content of a file; found is false if the file does not exist.
 func (f folder) ReadFile(name string) (data []byte, found bool, err error) {
 	root, err := os.OpenRoot(string(f))
 	if err == nil {
@@ -41,7 +41,7 @@ func (f folder) ReadFile(name string) (data []byte, found bool, err error) {
 	return data, true, nil
 }
 
-// manifests lists the files of the folder that can be objects, none where there is no folder yet.
+// manifests lists the regular files below env/manifests. A missing folder is not an error.
 func (f folder) manifests() ([]string, error) {
 	var paths []string
 	err := fs.WalkDir(os.DirFS(string(f)), layout.ManifestsDir, func(name string, entry fs.DirEntry, err error) error {
@@ -58,7 +58,7 @@ func (f folder) manifests() ([]string, error) {
 	return paths, err
 }
 
-// readRegular reads a file, and nothing that is none: to open a pipe waits for somebody who writes to it.
+// readRegular reads a regular file and refuses any other type: opening a named pipe would block.
 func readRegular(root *os.Root, name string) ([]byte, error) {
 	info, err := root.Stat(name)
 	if err != nil {
@@ -70,8 +70,8 @@ func readRegular(root *os.Root, name string) ([]byte, error) {
 	return root.ReadFile(name)
 }
 
-// write writes all files or none: each beside its place first, and when all are there they get their names. Where one does not, those before
-// it are put back.
+// write writes all files or none. It writes temporary files first, and then renames them. If a rename fails, it
+// restores the files that it has already replaced.
 func (f folder) write(changes []gitrepo.Change) (err error) {
 	if err := os.MkdirAll(string(f), plainFolder); err != nil {
 		return fmt.Errorf("--dir: %w", err)
@@ -99,7 +99,7 @@ func (f folder) write(changes []gitrepo.Change) (err error) {
 			return err
 		}
 	}
-	var before []gitrepo.Change // what each file was
+	var before []gitrepo.Change // the previous content of each replaced file
 	for i, c := range changes {
 		data, found, err := f.ReadFile(c.Path)
 		if err == nil {
@@ -113,7 +113,6 @@ func (f folder) write(changes []gitrepo.Change) (err error) {
 	return nil
 }
 
-// undo gives files back what they held.
 func undo(root *os.Root, before []gitrepo.Change) error {
 	var failed []error
 	for _, c := range before {

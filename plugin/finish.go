@@ -19,20 +19,21 @@ const (
 	runAgain   = "fix the errors above, then run the same command again"
 )
 
-// outcome is what a command did with its plan.
+// outcome describes the result of applying a plan, for the end of the report.
 type outcome struct {
 	text    string
 	next    string
 	undo    string
-	err     error // exit code 2
+	err     error // causes exit code 2
 	idle    bool  // there was nothing to do
-	partial bool  // something may have been written despite err, so programs get the result too
+	partial bool  // something may have been written despite err, so machine-readable output is printed too
 }
 
-// printFunc prints a result for programs, where that is not just its JSON or YAML.
+// printFunc prints a machine-readable result that is not simply the JSON or YAML of a value.
 type printFunc func(io.Writer) error
 
-// finish prints the result, as a report or as data, and returns the error that gives the exit code. findings asks for 1.
+// finish prints r or, for a machine-readable format, data. It returns the error that determines the exit code. If
+// findings is true and nothing failed, the code is 1.
 func (c *command) finish(r *report.Report, data any, findings bool, did outcome) error {
 	c.streams.Quiet()
 	r.Failed, r.Outcome = r.Failed || findings || did.err != nil, phrase.Join(" ", r.Outcome, did.text)
@@ -92,12 +93,12 @@ func (c *command) print(r *report.Report, mayPage bool) (err error) {
 	return err
 }
 
-// aside prints a report to standard error, where standard output belongs to a program.
+// printStderr renders a report to standard error, which keeps standard output free for data.
 func (c *command) aside(r *report.Report) {
 	fmt.Fprint(c.streams.ErrOut, c.renderer(c.streams.ErrOut).Render(r))
 }
 
-// findingsAside prints findings where the format that was asked for has no place for them.
+// findingsToStderr prints findings to standard error if the output format is machine-readable.
 func (c *command) findingsAside(findings []finding.Finding) {
 	if !c.forPeople() {
 		c.aside(&report.Report{Groups: []report.Group{{Findings: findings}}})
@@ -106,10 +107,11 @@ func (c *command) findingsAside(findings []finding.Finding) {
 
 func nothingToDo() outcome { return outcome{text: "Nothing to do.", idle: true} }
 
-// refused is the outcome of a plan with errors.
+// refused returns the outcome of a plan with errors.
 func refused() outcome { return outcome{text: "Nothing was written.", next: runAgain} }
 
-// changed is the outcome of steps in the cluster. begun says that some were done before err; text describes success.
+// clusterOutcome returns the outcome of changes to the cluster. begun is true if some changes may have been made before
+// err. text is the message for success.
 func (c *command) changed(ctx context.Context, err error, begun bool, text string) outcome {
 	const resume = "run the same command again to continue"
 	switch {

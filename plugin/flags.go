@@ -15,8 +15,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
-// flags declares the flags of a command with their completion. cobra's errors are dropped: they only report a flag that
-// does not exist.
+// flags declares the flags of a command and their completions. It ignores cobra's errors, which only report unknown
+// flag names.
 type flags struct {
 	*pflag.FlagSet
 	*command
@@ -101,7 +101,7 @@ func (f flags) schemaDir(value *string) {
 	f.dir(value, "schema-dir", "local copies of remote $refs, as DIR/<host>/<path>; they are never fetched")
 }
 
-// allApps is the value of an --accept flag that names no app.
+// allApps is the value of an --accept-* flag that is given without apps.
 const allApps = "all"
 
 func (f flags) accept(value *[]string, name, usage string, apps appSource) {
@@ -110,7 +110,7 @@ func (f flags) accept(value *[]string, name, usage string, apps appSource) {
 	f.complete(name, completeApps(apps).list)
 }
 
-// accepted reads an --accept flag.
+// accepted parses the value of an --accept-* flag.
 func accepted(flag string, names []string) (all bool, ids []app.ID, err error) {
 	if slices.Contains(names, allApps) {
 		return true, nil, nil
@@ -136,7 +136,7 @@ func (c *command) has(name string) bool {
 	return f != nil && f.Value.String() != f.DefValue
 }
 
-// excludes refuses a flag together with any of the others.
+// excludes returns an error if the flag is set together with any of the others.
 func (c *command) excludes(name string, others ...string) error {
 	if i := slices.IndexFunc(others, c.has); i >= 0 && c.has(name) {
 		return fmt.Errorf("--%s cannot be used with --%s; leave one out", name, others[i])
@@ -144,7 +144,7 @@ func (c *command) excludes(name string, others ...string) error {
 	return nil
 }
 
-// onlyWith refuses any of the others without the flag.
+// onlyWith returns an error if any of the others is set without the flag.
 func (c *command) onlyWith(name string, others ...string) error {
 	if i := slices.IndexFunc(others, c.has); i >= 0 && !c.has(name) {
 		return fmt.Errorf("--%s needs --%s", others[i], name)

@@ -79,7 +79,7 @@ func (o *handoffOptions) run(ctx context.Context, args []string) error {
 	if err := o.saveUndo(plan); err != nil {
 		return fmt.Errorf("%w; nothing was written", err)
 	}
-	if plan.Action == handoff.Patch && !o.dry() { // the way back is on record before anything changes
+	if plan.Action == handoff.Patch && !o.dry() { // log the undo command before anything changes
 		o.logStep("patching "+plan.Object.Name+"; to undo", plan.Inverse.Command)
 	}
 	err = plan.Carry(ctx, o.dryRun)
@@ -94,14 +94,14 @@ func (o *handoffOptions) run(ctx context.Context, args []string) error {
 	return o.finish(o.view().Handoff(plan), plan, errors.Is(err, handoff.ErrRefused), did)
 }
 
-// saveUndo writes an undo patch that is long or secret to a private file beside the backups. A dry run only says where.
+// saveUndo writes a long or secret undo patch to a private file in the backup folder. A dry run only notes the folder.
 func (o *handoffOptions) saveUndo(plan *handoff.Plan) error {
 	data := plan.Hidden()
 	if data == nil {
 		return nil
 	}
 	folder, err := backup.Folder(o.env.Lookup)
-	if err != nil { // its next step names a flag of migrate
+	if err != nil { // err suggests a flag that only migrate has
 		return errors.New("no folder to save the undo patch in; set XDG_STATE_HOME or HOME")
 	}
 	if o.dry() {

@@ -22,7 +22,7 @@ func (f flags) addHelm() {
 	choice(f, &f.helm, "helm", workflow.AutoHelm, "Helm version; auto is Argo CD's, or 3 offline", allowed...)
 }
 
-// resolveHelm resolves --helm=auto by a recording among files, or else by the cluster. client can be nil.
+// resolveHelm resolves --helm=auto from a recording among files, or else from the cluster. client can be nil.
 func (c *command) resolveHelm(ctx context.Context, client *cluster.Client, files ...string) error {
 	recorded, err := recording.Read(files...)
 	if err == nil {
@@ -31,7 +31,7 @@ func (c *command) resolveHelm(ctx context.Context, client *cluster.Client, files
 	return err
 }
 
-// withEachHelm runs validate once, or for --helm=both twice. A finding that only one Helm gives then says so.
+// withEachHelm runs validate once, or twice for --helm=both. Findings that only one Helm version produces are marked.
 func withEachHelm(major helm.Major, validate func(helm.Major) (*check.Result, error)) (*check.Result, error) {
 	result, err := validate(major)
 	if err != nil || major != helm.Both {

@@ -13,19 +13,19 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
-// runHelmfile returns what the helmfile of a checkout computes from the values repo.
+// runHelmfile runs helmfile in the checkout dir on the values repo, and returns the releases and their managed values.
 func (c *command) runHelmfile(ctx context.Context, dir string) (_ *release.Registry, _ release.Managed, err error) {
 	if err := repotree.CheckFolder("helmfile", dir); err != nil {
 		return nil, release.Managed{}, err
 	}
-	temp, err := os.MkdirTemp("", "kubectl-apl-env-") // 0700
+	temp, err := os.MkdirTemp("", "kubectl-apl-env-") // mode 0700
 	if err != nil {
 		return nil, release.Managed{}, fmt.Errorf("create a temporary folder: %w", err)
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(temp)) }()
 	envDir, err := c.envDir(temp)
 	if err == nil {
-		envDir, err = filepath.Abs(envDir) // helmfile would resolve it from helmfile.d
+		envDir, err = filepath.Abs(envDir) // helmfile would resolve a relative path from helmfile.d
 	}
 	if err != nil {
 		return nil, release.Managed{}, fmt.Errorf("--helmfile: assemble %s: %w", valuesrepo.File, err)
@@ -34,7 +34,7 @@ func (c *command) runHelmfile(ctx context.Context, dir string) (_ *release.Regis
 		release.WithMask(secret.New().Mask), release.WithStage(c.streams.During)).Read(ctx)
 }
 
-// envDir returns the user's ENV_DIR if it has values-repo.yaml. Otherwise it fills temp, and returns that.
+// envDir returns the user's ENV_DIR if it has values-repo.yaml. Otherwise it assembles one in temp, and returns temp.
 func (c *command) envDir(temp string) (string, error) {
 	dir, err := findRepo(c.repo.dir)
 	if err != nil {

@@ -6,18 +6,18 @@ import (
 	"strings"
 )
 
-// helmWarnings passes on what Helm's library logs, each line once, without the values that it quotes in brackets.
+// helmWarnings prints each distinct log line of Helm's library once, without the values that Helm adds in parentheses.
 type helmWarnings struct {
 	out  io.Writer
 	seen map[string]bool
 }
 
-// maxHelmWarnings bounds how many different lines are remembered and shown; a broken chart can log one for each key.
+// maxHelmWarnings limits the distinct lines that are stored and printed. A broken chart can log one for each key.
 const maxHelmWarnings = 100
 
 var quotedInBrackets = regexp.MustCompile(`(?s) \(.*\)\s*$`)
 
-// Write takes one line of the standard logger.
+// Write handles one line of the standard logger.
 func (w *helmWarnings) Write(line []byte) (int, error) {
 	text := strings.TrimSpace(quotedInBrackets.ReplaceAllString(string(line), ""))
 	if w.seen[text] || len(w.seen) >= maxHelmWarnings {

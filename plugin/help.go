@@ -15,7 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
 )
 
-// rare marks a flag that --help leaves to kubectl apl options COMMAND.
+// rare marks a flag that --help omits and kubectl apl options COMMAND lists.
 const rare = "kubectl-apl/rare"
 
 func marked(f *pflag.Flag, key string) bool {
@@ -23,10 +23,10 @@ func marked(f *pflag.Flag, key string) bool {
 	return has
 }
 
-// flagSections are the parts of cobra's usage template that list flags, and its last line.
+// flagSections matches the flag lists and the last line of cobra's usage template.
 var flagSections = regexp.MustCompile(`(?s)\{\{if \.HasAvailable\w+Flags\}\}.*?\{\{end\}\}|\n\nUse ".*command\.`)
 
-// flagList lists flags within the width of a narrow terminal.
+// flagList formats flags for a terminal of minWidth columns. It includes rare flags only if all is true.
 func flagList(set *pflag.FlagSet, all bool) string {
 	const column = 28
 	var b strings.Builder
@@ -60,7 +60,7 @@ func flagList(set *pflag.FlagSet, all bool) string {
 	return b.String()
 }
 
-// setUpHelp keeps rare flags and those of the connection out of the help, and has typos in flags answered.
+// setUpHelp hides rare flags and connection flags from the help, and adds suggestions for mistyped flags.
 func setUpHelp(root *cobra.Command) {
 	template := strings.Replace(root.UsageTemplate(), "{{if .Runnable}}", "{{if not .HasAvailableSubCommands}}", 1)
 	root.SetUsageTemplate(flagSections.ReplaceAllLiteralString(template, ""))
@@ -74,7 +74,7 @@ func setUpHelp(root *cobra.Command) {
 		return err
 	})
 	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error {
-		if cmd.HasParent() && cmd.HasSubCommands() && cmd.Flags().NArg() > 0 { // the flag is that of a mistyped subcommand
+		if cmd.HasParent() && cmd.HasSubCommands() && cmd.Flags().NArg() > 0 { // the subcommand is mistyped, not the flag
 			return onlySubcommands(cmd, cmd.Flags().Args())
 		}
 		next := ""
@@ -119,11 +119,11 @@ func newCmdOptions() *cobra.Command {
 		Short:   "List all flags of a command, and those that choose a cluster",
 		Example: "  # Every flag that migrate takes\n  kubectl apl options migrate",
 		ValidArgsFunction: func(cmd *cobra.Command, args []string, begun string) ([]string, cobra.ShellCompDirective) {
-			named, _, _ := cmd.Root().Find(args) // the root, if it knows none
+			named, _, _ := cmd.Root().Find(args) // the root if no subcommand matches
 			return beginning(subcommands(named), begun), cobra.ShellCompDirectiveNoFileComp
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			named, rest, _ := cmd.Root().Find(args) // what it does not know is in rest
+			named, rest, _ := cmd.Root().Find(args) // unknown names are returned in rest
 			if len(rest) > 0 {
 				return onlySubcommands(named, rest)
 			}

@@ -17,12 +17,12 @@ import (
 
 // input is one stream of YAML or JSON documents that -f named.
 type input struct {
-	name string // as errors show it
+	name string // for error messages
 	open func() (io.ReadCloser, error)
 }
 
-// flagInputs resolves the values of a flag as kubectl does for -f: "-" is stdin, unless that is nil, and a folder means
-// its own .yaml, .yml and .json files in the order of their names.
+// flagInputs resolves the values of a flag as kubectl does for -f. "-" means stdin, unless stdin is nil. A folder means
+// the .yaml, .yml and .json files directly in it, sorted by name.
 func flagInputs(flag string, filenames []string, stdin io.Reader) ([]input, error) {
 	var out []input
 	for i, name := range filenames {
@@ -71,8 +71,7 @@ func manifestFiles(flag, name string) ([]string, error) {
 	return files, nil
 }
 
-// findRepo returns the folder that holds env/: dir when it is given, else the nearest one from the working directory
-// upwards.
+// findRepo returns dir or, if dir is "", the nearest folder with env/ from the working directory upwards.
 func findRepo(dir string) (string, error) {
 	if dir != "" {
 		return dir, repotree.CheckFolder("repo", dir)
@@ -93,7 +92,7 @@ func findRepo(dir string) (string, error) {
 	}
 }
 
-// openTree opens the values repo in a folder, or in the nearest one upwards that holds env/ where dir is "".
+// openTree opens the values repo that findRepo returns for dir.
 func openTree(dir string) (*repotree.Tree, error) {
 	dir, err := findRepo(dir)
 	if err != nil {

@@ -5,7 +5,8 @@ import (
 	"io"
 )
 
-// computed returns what f says, or the error of ctx as soon as that ends. f only computes: it is left behind then, and ends with the process.
+// cancellable returns the result of f, or ctx.Err() as soon as ctx is done. f then keeps running in the background, so
+// it should have no side effects.
 func computed[T any](ctx context.Context, f func() (T, error)) (T, error) {
 	type result struct {
 		v   T
@@ -25,15 +26,14 @@ func computed[T any](ctx context.Context, f func() (T, error)) (T, error) {
 	}
 }
 
-// interruptible ends a read when ctx ends. A read of a terminal or a pipe to which nobody writes cannot be woken up, so
-// that each runs in a goroutine of its own, into a buffer of its own; one that is left behind ends with the process,
-// which is about to.
+// interruptible is a reader that returns as soon as ctx is done. A blocked read of a terminal or a pipe cannot be
+// cancelled, so each read uses its own goroutine and buffer. An abandoned read ends when the process exits.
 type interruptible struct {
 	ctx    context.Context //nolint:containedctx // io.Reader has no room for it
 	reader io.Reader
 }
 
-// Read reads, or returns the error of ctx.
+// Read implements io.Reader.
 func (r interruptible) Read(p []byte) (int, error) {
 	if err := r.ctx.Err(); err != nil {
 		return 0, err

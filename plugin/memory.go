@@ -7,7 +7,7 @@ import (
 	"runtime/metrics"
 )
 
-// tuneGC sets the collector's percentage and its soft memory limit, unless GOGC and GOMEMLIMIT do.
+// tuneGC sets the GC percentage and the soft memory limit, unless GOGC and GOMEMLIMIT override them.
 func tuneGC(env Env, percent int, megabytes int64) {
 	if _, set := env.Lookup("GOGC"); !set {
 		debug.SetGCPercent(percent)
@@ -17,7 +17,7 @@ func tuneGC(env Env, percent int, megabytes int64) {
 	}
 }
 
-// boundMemory keeps a run with 4,200 Applications from holding twice what it uses.
+// limitMemory sets the default soft limit. Without it, a run with 4,200 Applications takes twice its live heap.
 func boundMemory(ctx context.Context, env Env) {
 	tuneGC(env, 100, 360)
 	if _, set := env.Lookup("GOMEMLIMIT"); !set {
@@ -25,8 +25,8 @@ func boundMemory(ctx context.Context, env Env) {
 	}
 }
 
-// growMemoryLimit keeps the soft limit well above the live heap, after each collection until ctx ends. Otherwise a run
-// that needs more than the limit collects without pause, and its time grows with the square of its input.
+// growMemoryLimit raises the soft limit to twice the live heap after each collection, until ctx is done. Otherwise a
+// run that needs more than the limit would collect continuously, and take quadratic time.
 func growMemoryLimit(ctx context.Context) {
 	if ctx.Err() != nil {
 		return
@@ -37,8 +37,8 @@ func growMemoryLimit(ctx context.Context) {
 	runtime.AddCleanup(new(*int), growMemoryLimit, ctx)
 }
 
-// boundTexts collects often. That is cheap for a run that holds large texts, which have no pointers.
+// tuneGCForTexts makes the GC run often. That is cheap if the heap is mostly large texts, which have no pointers.
 func boundTexts(env Env) { tuneGC(env, 25, 640) }
 
-// boundShort collects rarely, for a run that keeps little of what it reads.
+// tuneGCForSmallHeap makes the GC run rarely, for a command that retains little of its input.
 func boundShort(env Env) { tuneGC(env, 400, 270) }

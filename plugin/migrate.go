@@ -21,7 +21,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
-// The values of --backup that name no file.
+// The special values of --backup.
 const (
 	backupAuto = "auto"
 	backupNone = "none"
@@ -40,7 +40,7 @@ type migrateOptions struct {
 	accept     []string
 	all        bool
 
-	artifacts bool // hand objects over instead
+	artifacts bool // hand over the objects of -artifacts Applications instead of migrating apps
 	handover  handover.Options
 }
 
@@ -117,7 +117,7 @@ func (o *migrateOptions) complete(apps []string) error {
 		o.completeBackup(), o.checkWait())
 }
 
-// completeBackup reads --backup. An empty name means none.
+// completeBackup parses --backup. An empty value disables the backup.
 func (o *migrateOptions) completeBackup() (err error) {
 	o.backup.Version = o.env.Version
 	switch o.backupFile {
@@ -135,8 +135,8 @@ func (o *migrateOptions) completeBackup() (err error) {
 	return nil
 }
 
-// checkConsent refuses "--accept-introduced APP" beside other apps. The flag's value is optional, so APP is parsed as
-// an argument, and the bare flag would accept the keys of every app that is named.
+// checkAcceptIntroduced refuses "--accept-introduced APP" if other apps are named too. The flag's value is optional, so
+// APP is parsed as an argument, and the bare flag would accept the keys of every named app.
 func (o *migrateOptions) checkConsent(typed, apps []string) error {
 	for i := 1; i < len(typed); i++ {
 		name := typed[i]
@@ -177,7 +177,7 @@ func (o *migrateOptions) run(ctx context.Context, apps []string) error {
 	return o.finish(r, plan, plan.Blocked() || plan.Refused(), did)
 }
 
-// waysBack never says to drop a commit that this run has not made, or has pushed.
+// undoSteps lists the ways to undo the migration. It suggests reverting only an unpushed commit of this run.
 func (o *migrateOptions) waysBack(plan *migrate.Plan, did outcome) (ways []string) {
 	if did.undo != "" {
 		ways = append(ways, did.undo)
@@ -194,7 +194,7 @@ func (o *migrateOptions) waysBack(plan *migrate.Plan, did outcome) (ways []strin
 	return ways
 }
 
-// backupPlace returns the file or folder of the backup, or "" if there is to be none.
+// backupPlace returns the file or folder of the backup, or "" if the backup is disabled.
 func (o *migrateOptions) backupPlace() string { return cmp.Or(o.backup.File, o.backup.Folder) }
 
 func (o *migrateOptions) describe(result workflow.MigrateResult, err error) outcome {

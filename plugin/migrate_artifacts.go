@@ -19,7 +19,7 @@ import (
 // adoptTime is the default of --timeout. Argo CD polls for commits every three minutes.
 const adoptTime = 10 * time.Minute
 
-// holdStep returns the step that has to come before artifacts are pushed.
+// holdStep returns the instruction that the user must follow before pushing artifacts.
 func (c *command) holdStep() string {
 	text := "before you push, pause apl-operator and run: kubectl apl migrate --artifacts --hold"
 	for _, name := range []string{"releases", "helmfile"} {
@@ -47,7 +47,7 @@ func (o *migrateOptions) validateHandover() error {
 	return o.checkHelmfileFlags("releases")
 }
 
-// handOver is migrate --artifacts.
+// handOver runs migrate --artifacts.
 func (o *migrateOptions) handOver(ctx context.Context, apps []string) (err error) {
 	if err := o.validateHandover(); err != nil {
 		return err

@@ -28,7 +28,7 @@ func (o *objectFlags) add(f flags) {
 	o.addTarget(f)
 }
 
-// addTarget adds the flags that say what charts are rendered for.
+// addTarget adds --kube-version and --api-versions.
 func (o *objectFlags) addTarget(f flags) {
 	fallback := "the cluster's"
 	if f.connection == nil {

@@ -31,7 +31,8 @@ func (p *platformFlags) add(f flags) {
 // given reports whether a flag or .apl.yaml names a source.
 func (p *platformFlags) given() bool { return p.helmfile+p.releases+p.managed != "" }
 
-// checkHelmfileFlags is needsPlatform for a command that reads the Applications when none of the flags is given.
+// checkHelmfileFlags is like requirePlatform, but also accepts that no helmfile flag is set. The command then reads the
+// Applications instead.
 func (c *command) checkHelmfileFlags(names ...string) error {
 	if !slices.ContainsFunc([]string{"helmfile", "releases", "managed"}, c.has) {
 		return nil
@@ -39,7 +40,7 @@ func (c *command) checkHelmfileFlags(names ...string) error {
 	return c.needsPlatform(names...)
 }
 
-// source returns read, or nil if no flag names a source.
+// source returns p.read, or nil if no flag names a source.
 func (p *platformFlags) source() func(context.Context) (*release.Registry, migrate.Managed, error) {
 	if !p.given() {
 		return nil
@@ -47,7 +48,7 @@ func (p *platformFlags) source() func(context.Context) (*release.Registry, migra
 	return p.read
 }
 
-// needsPlatform demands --helmfile, or else all of the named flags.
+// requirePlatform returns an error unless either --helmfile or all of the named flags are set.
 func (c *command) needsPlatform(names ...string) error {
 	if missing := slices.DeleteFunc(names, c.has); len(missing) > 0 && !c.has("helmfile") {
 		return fmt.Errorf("missing --%s, or --helmfile; pass the flags, or set inputs: in %s (see %s --help)",
@@ -69,7 +70,7 @@ func (p *platformFlags) read(ctx context.Context) (*release.Registry, migrate.Ma
 	return registry, release.NewManaged(os.DirFS(p.managed)), repotree.CheckFolder("managed", p.managed)
 }
 
-// readRegistry reads the file of --releases. It returns nil without one.
+// readRegistry reads the file of --releases. It returns nil if file is "".
 func readRegistry(file string) (*release.Registry, error) {
 	if file == "" {
 		return nil, nil

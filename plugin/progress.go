@@ -9,23 +9,23 @@ import (
 	"time"
 )
 
-// maxRedraw is how often the line of progress is drawn at most.
+// maxRedraw is the minimum time between two updates of the progress line.
 const maxRedraw = 100 * time.Millisecond
 
-// status is standard error with a line at its end that says how far long work is. Where it is no terminal that a person
-// looks at, the line is never drawn, and all that remains is an io.Writer. It is safe for several goroutines.
+// progressWriter wraps standard error, and draws a progress line below the output. Without an interactive terminal it
+// only passes writes through. It is safe for concurrent use.
 type status struct {
 	out io.Writer
-	// width asks how wide the terminal is; nil draws nothing.
+	// width returns the width of the terminal. nil disables the progress line.
 	width func() int
 	now   func() time.Time
 
 	mu    sync.Mutex
-	drawn int // how many characters the line that is drawn has
+	drawn int // the length of the progress line on the screen
 	last  time.Time
 }
 
-// newStatus returns the status of a command. It draws on a terminal only, unless the environment says that nobody looks.
+// newProgressWriter wraps out. It enables the progress line only on a terminal, and only if mayDraw allows it.
 func newStatus(out io.Writer, env Env) *status {
 	s := &status{out: out, now: env.Now}
 	width := func() int { columns, _ := terminalSize(out); return columns }
@@ -35,8 +35,8 @@ func newStatus(out io.Writer, env Env) *status {
 	return s
 }
 
-// mayDraw tells whether the environment lets a line be drawn anew. TERM=dumb cannot, CI keeps what is written, and NO_COLOR
-// asks for nothing but text.
+// mayDraw reports whether the environment allows redrawing a line. TERM=dumb does not support it, a CI log would keep
+// every update, and NO_COLOR requests plain text.
 func mayDraw(lookup func(string) (string, bool)) bool {
 	for _, name := range []string{"CI", "NO_COLOR"} {
 		if value, set := lookup(name); set && value != "" && value != "false" {
@@ -47,7 +47,7 @@ func mayDraw(lookup func(string) (string, bool)) bool {
 	return !set || kind != "dumb"
 }
 
-// Write takes the line away and writes.
+// Write clears the progress line, and then writes p.
 func (s *status) Write(p []byte) (int, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -55,8 +55,8 @@ func (s *status) Write(p []byte) (int, error) {
 	return s.out.Write(p)
 }
 
-// progress draws how far a stage is: done of total, or done alone where total is 0. It does nothing when it comes too soon
-// after the last one, so that it can be called for everything that happens.
+// progress draws the stage with "done/total", or only with done if total is 0. Updates are rate-limited, so it can be
+// called for every item.
 func (s *status) progress(stage string, done, total int) {
 	text := stage
 	switch {
@@ -79,15 +79,15 @@ func (s *status) draw(text string) {
 		return
 	}
 	s.last = now
-	if room := s.width() - 1; len(text) > room { // a full line would wrap, and could not be taken away
+	if room := s.width() - 1; len(text) > room { // a wrapped line could not be cleared
 		text = text[:max(room, 0)]
 	}
-	// No escape sequence: a carriage return and blanks do on every terminal. What cannot be drawn does not matter.
+	// A carriage return and spaces work on every terminal, unlike escape sequences. Write errors are ignored.
 	fmt.Fprint(s.out, "\r", text, strings.Repeat(" ", max(s.drawn-len(text), 0)))
 	s.drawn = max(s.drawn, len(text))
 }
 
-// clear takes the line away; the lock is held.
+// clear erases the progress line. The caller must hold s.mu.
 func (s *status) clear() {
 	if s.drawn > 0 {
 		fmt.Fprint(s.out, "\r", strings.Repeat(" ", s.drawn), "\r")
@@ -95,8 +95,7 @@ func (s *status) clear() {
 	}
 }
 
-// during draws for how long a stage takes, second by second, until it is told that it is over. The function that it returns
-// waits for the last line, and is to be called.
+// during draws the elapsed time of a stage every second. The caller must call stop, which waits for the last update.
 func (s *status) during(ctx context.Context, stage string) (over func()) {
 	if s.width == nil {
 		return func() {}
@@ -123,14 +122,15 @@ func (s *status) during(ctx context.Context, stage string) (over func()) {
 	}
 }
 
-// Progress says how far a stage is, to a person at a terminal and to nobody else.
+// Progress shows the progress of a stage on standard error. total is 0 if it is unknown. Progress does nothing unless
+// the command runs under Main on an interactive terminal.
 func (s Streams) Progress(stage string, done, total int) {
 	if line, ok := s.ErrOut.(*status); ok {
 		line.progress(stage, done, total)
 	}
 }
 
-// During says for how long a stage takes, until over is called.
+// During is like Progress, but shows the elapsed time of a stage until the returned function is called.
 func (s Streams) During(ctx context.Context, stage string) (over func()) {
 	if line, ok := s.ErrOut.(*status); ok {
 		return line.during(ctx, stage)
@@ -138,7 +138,7 @@ func (s Streams) During(ctx context.Context, stage string) (over func()) {
 	return func() {}
 }
 
-// Quiet takes the line of progress away, before a result goes to what can be the same terminal.
+// Quiet clears the progress line. Call it before writing to Out, which may be the same terminal.
 func (s Streams) Quiet() {
 	if line, ok := s.ErrOut.(*status); ok {
 		line.mu.Lock()

@@ -74,7 +74,7 @@ func (o *removeOptions) run(ctx context.Context, args []string) error {
 	}
 	in.Cluster, in.Namespace, o.options.App = client, o.connection.namespace(), args[0]
 	if o.releases == "" {
-		apps, _ := client.Applications(ctx, cluster.ListOptions{Namespace: in.Namespace}) // without the list, the gate says nothing
+		apps, _ := client.Applications(ctx, cluster.ListOptions{Namespace: in.Namespace}) // on an error, the gate reports unknown
 		in.Gates = append(in.Gates, applied.Gate(apps))
 	}
 	plan, err := remove.New(ctx, in, o.options)
@@ -93,12 +93,12 @@ func (o *removeOptions) run(ctx context.Context, args []string) error {
 	r := o.view().Remove(plan)
 	news := slices.ContainsFunc(plan.Findings, func(f finding.Finding) bool { return !slices.Contains(shown, f) })
 	if asks && err == nil && len(plan.Left) == 0 && !news {
-		r = &report.Report{} // it stands above the question
+		r = &report.Report{} // the plan was printed before the prompt
 	}
 	return o.finish(r, plan, errors.Is(err, remove.ErrRefused), o.outcome(ctx, plan, err))
 }
 
-// readRepo opens the values repo, and reads what tells whether an app is enabled.
+// readRepo opens the values repo, and reads the gates that determine whether an app is enabled.
 func (o *removeOptions) readRepo() (in remove.Input, err error) {
 	repo, err := o.openRepo()
 	if err != nil {
@@ -120,7 +120,7 @@ func (o *removeOptions) readRepo() (in remove.Input, err error) {
 	return in, err
 }
 
-// confirm shows the plan and asks. Where data is deleted, only the app's name means yes.
+// confirm shows the plan and prompts for confirmation. If data would be deleted, the user must type the app's name.
 func (o *removeOptions) confirm(ctx context.Context, plan *remove.Plan, host string) error {
 	if err := o.print(o.view().Remove(plan), false); err != nil {
 		return err
@@ -137,7 +137,7 @@ func (o *removeOptions) outcome(ctx context.Context, plan *remove.Plan, err erro
 	switch {
 	case errors.Is(err, remove.ErrRefused):
 		return refused()
-	case err != nil && ctx.Err() == nil: // it names its own next step
+	case err != nil && ctx.Err() == nil: // err already includes a next step
 		return outcome{err: err, partial: true}
 	case err == nil && plan.Action == remove.Gone:
 		return nothingToDo()

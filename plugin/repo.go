@@ -11,7 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
-// repoFlags name the values repo, and say what becomes of the files that are written.
+// repoFlags select the values repo, and control whether written files are committed.
 type repoFlags struct {
 	dir           string
 	noCommit      bool
@@ -34,7 +34,7 @@ func (f flags) addAllowDetached() {
 	f.mark(rare, "allow-detached")
 }
 
-// push returns the arguments of git that push the commit.
+// push returns the git arguments that push the commit.
 func (r repoFlags) push() string {
 	if r.allowDetached {
 		return "push origin HEAD:BRANCH"
@@ -42,7 +42,7 @@ func (r repoFlags) push() string {
 	return "push"
 }
 
-// given returns --repo as it was typed, to append to a suggested command.
+// args returns --repo as it was typed, to append to a suggested command.
 func (r repoFlags) given() string {
 	if r.dir == "" {
 		return ""
@@ -82,7 +82,7 @@ func (c *command) openRepo() (*gitrepo.Repo, error) {
 	return repo, nil
 }
 
-// openConfigured also reads .apl.yaml, which may be missing.
+// openConfigured is like openRepo, but also reads .apl.yaml, which may be missing.
 func (c *command) openConfigured() (*gitrepo.Repo, *config.Config, error) {
 	repo, err := c.openRepo()
 	if err != nil {
@@ -92,13 +92,13 @@ func (c *command) openConfigured() (*gitrepo.Repo, *config.Config, error) {
 	return repo, parsed, err
 }
 
-// gitIndexFile names a temporary index in the hooks of git commit -a and git commit PATH.
+// gitIndexFile is the variable that points the hooks of git commit -a and git commit PATH to a temporary index.
 const gitIndexFile = "GIT_INDEX_FILE"
 
-// history opens the git repository of a tree for reading. It returns nil unless the tree is the root of one.
+// openHistory opens the git repository of a tree for reading. It returns nil unless the tree is a repository's root.
 func (c *command) history(t *repotree.Tree) (*gitrepo.Repo, error) {
 	clone, err := gitrepo.Open(t.Dir, c.env.Now, gitrepo.WithDetached(), gitrepo.WithEnv(func(name string) (string, bool) {
-		if name == gitIndexFile { // which only a commit has to refuse
+		if name == gitIndexFile { // Open refuses a temporary index, but reading is safe with one
 			return "", false
 		}
 		return c.env.Lookup(name)

@@ -70,7 +70,7 @@ restores a backup; no resource is deleted. Exits 1 if an app is refused.`,
 	return o.cmd
 }
 
-// offered completes the apps of the backup, or without one those that read value files.
+// candidates returns the apps of the backup or, without -f, the apps in the cluster that read value files.
 func (o *rollbackOptions) offered(ctx context.Context) ([]app.ID, bool) {
 	if len(o.filenames) > 0 {
 		return fileApps(&o.filenames)(ctx)
@@ -131,12 +131,12 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 	}
 	r := o.view().Rollback(plan)
 	if asks && err == nil {
-		r = &report.Report{} // it stands above the question
+		r = &report.Report{} // the plan was printed before the prompt
 	}
 	return o.finish(r, plan, isRefused, did)
 }
 
-// confirm shows the plan, with the values that stop applying, and asks.
+// confirm shows the plan, including the values that will no longer apply, and prompts for confirmation.
 func (o *rollbackOptions) confirm(ctx context.Context, plan *rollback.Plan) error {
 	if !o.forPeople() {
 		return fmt.Errorf("-o %s cannot ask; confirm with --yes", o.format)
@@ -148,7 +148,7 @@ func (o *rollbackOptions) confirm(ctx context.Context, plan *rollback.Plan) erro
 	return o.streams.confirm(ctx, question, "y", "yes")
 }
 
-// pushedOutcome describes a complete run with --push. The plan may have been empty, and a push still due.
+// pushedOutcome describes a successful run with --push. Even an empty plan may have pushed an earlier commit.
 func (o *rollbackOptions) pushedOutcome(plan *rollback.Plan, idle bool) outcome {
 	did := outcome{text: "Restored, and removed " + finding.Count(len(plan.Files), "file") + "."}
 	switch {

@@ -17,7 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// listedBackup is an entry of rollback --list. Error says why the file cannot be used.
+// listedBackup is an entry of rollback --list. Error is set if the file cannot be used.
 type listedBackup struct {
 	File    string    `json:"file"`
 	Written time.Time `json:"written"`
@@ -25,7 +25,7 @@ type listedBackup struct {
 	Error   string    `json:"error,omitempty"`
 }
 
-// listBackups prints the backups in the user's state folder that have all named apps, the newest first.
+// listBackups prints the backups in the user's state folder that contain all named apps, newest first.
 func (o *rollbackOptions) listBackups(apps []string) error {
 	dir, err := backup.Folder(o.env.Lookup)
 	if err != nil {
@@ -64,7 +64,7 @@ func (o *rollbackOptions) listBackups(apps []string) error {
 	return o.finish(r, map[string]any{"apiVersion": "kubectl-apl/v1", "kind": "BackupList", "backups": list}, false, did)
 }
 
-// read fills in Apps, and returns every name by which they can be asked for.
+// read fills in Apps, and returns both names of each app: namespace/releaseName and namespace-releaseName.
 func (b *listedBackup) read() (names []string, err error) {
 	data, err := os.ReadFile(b.File)
 	if err != nil {

@@ -1,5 +1,5 @@
-// Package plugin owns the commands of kubectl apl: one file each, from flags to an input, one call into pkg, and the
-// report. It holds no rule of the domain.
+// Package plugin implements the commands of kubectl apl. A command parses its flags, calls a workflow or a package in
+// pkg, and prints the report. The domain logic is in those packages.
 package plugin
 
 import (
@@ -19,47 +19,47 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
-// Streams are where a command reads and writes. Results go to Out; progress, warnings and errors to ErrOut.
+// Streams are the standard streams of a command. Results go to Out; progress, warnings and errors go to ErrOut.
 type Streams struct {
 	In     io.Reader
 	Out    io.Writer
 	ErrOut io.Writer
 }
 
-// Env is what a command takes from its process.
+// Env is the process environment of a command.
 type Env struct {
-	// Lookup reads an environment variable, as os.LookupEnv.
+	// Lookup reads an environment variable, like os.LookupEnv.
 	Lookup func(string) (string, bool)
-	// Now is the clock.
+	// Now returns the current time.
 	Now func() time.Time
 	// Version is the version of this binary.
 	Version string
-	// Build is what the linker wrote into it; nil where nothing is known.
+	// Build is the build information of this binary, or nil if it is unknown.
 	Build *debug.BuildInfo
 }
 
-// Exit codes, in the manner of kubectl diff.
+// Exit codes. They follow kubectl diff.
 const (
-	ExitDone    = 0 // done, or nothing to do
-	ExitFinding = 1 // findings of severity error, apps blocked, differences
-	ExitFailed  = 2 // it could not be done
+	ExitDone    = 0 // success, or nothing to do
+	ExitFinding = 1 // findings of severity error, blocked apps, or differences
+	ExitFailed  = 2 // the command failed
 )
 
-// errFindings ends a command whose result, already printed, asks for exit code 1.
+// errFindings makes Main return ExitFinding without a message. The command has already printed its result.
 var errFindings = errors.New("findings")
 
-// commandLine is the context key of the arguments as typed: parsing loses their order.
+// commandLine is the context key of the raw arguments. Parsing loses the order of flags and arguments.
 type commandLine struct{}
 
-// Main runs the command line args (without the program's name) and returns the exit code. An error is printed once,
-// here.
+// Main runs the command line args, which exclude the program's name, and returns the exit code. It prints any error to
+// streams.ErrOut. It also reconfigures the process's standard logger and garbage collector.
 func Main(ctx context.Context, args []string, streams Streams, env Env) int {
 	streams.ErrOut = newStatus(streams.ErrOut, env)
 	defer streams.Quiet()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	boundMemory(ctx, env)
-	// Helm's library warns through the global logger, and quotes values when it does.
+	// Helm's library logs warnings to the standard logger, and includes values in them.
 	log.SetOutput(&helmWarnings{out: streams.ErrOut})
 	log.SetFlags(0)
 
@@ -74,7 +74,7 @@ func Main(ctx context.Context, args []string, streams Streams, env Env) int {
 	case errors.Is(err, errFindings):
 		return ExitFinding
 	}
-	if errors.Is(err, context.Canceled) && !errors.Is(err, gitrepo.ErrNotPushed) { // which says that a commit stands
+	if errors.Is(err, context.Canceled) && !errors.Is(err, gitrepo.ErrNotPushed) { // keep the message about the unpushed commit
 		err = errors.New("interrupted")
 	}
 	fmt.Fprint(streams.ErrOut, fitMessage(streams.ErrOut, "error: "+finding.Visible(err.Error())))
@@ -99,7 +99,7 @@ files: what the platform computes (managed), and your overrides (custom).`,
 	cmd.SetErr(streams.ErrOut)
 	setUpHelp(cmd)
 	connection := newConnection(cmd)
-	defer completeFlags(cmd, connection) // once all commands are there
+	defer completeFlags(cmd, connection) // runs after all commands are added
 	cmd.PersistentFlags().Bool("no-pager", false, "do not show long output in a pager")
 	addGroup(cmd, "Start here", NewCmdMigrate(streams, env, connection), NewCmdValidate(streams, env),
 		NewCmdExport(streams, env, connection))
@@ -115,7 +115,7 @@ files: what the platform computes (managed), and your overrides (custom).`,
 	return cmd
 }
 
-// AsksCluster reports whether the connection flags mean something to a command.
+// AsksCluster reports whether a command uses the connection flags.
 //
 // Deprecated: every command accepts them, and kubectl apl options lists them.
 func AsksCluster(cmd *cobra.Command) bool {

@@ -27,12 +27,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// exitCodeError ends the process with the code of a job.
+// exitCodeError makes Main return the exit code of a job.
 type exitCodeError int
 
 func (e exitCodeError) Error() string { return fmt.Sprint("exit code ", int(e)) }
 
-// exitInterrupted is what a shell reports for Ctrl-C.
+// exitInterrupted is the exit code that shells use for Ctrl-C.
 const exitInterrupted = 130
 
 type runOptions struct {
@@ -81,7 +81,7 @@ func (o *runOptions) completeInstance(cmd *cobra.Command, args []string, begun s
 	return o.connection.completeObjects(cmd, begun, path.Dir(apps.APIVersion), apps.Kind, o.namespace())
 }
 
-// literal keeps the kubelet from expanding $(NAME) and $$ in an argument or a variable.
+// escapeDollars keeps the kubelet from expanding $(NAME) and $$ in an argument or a variable.
 func literal(text string) string {
 	if strings.Contains(text, "$(") || strings.Contains(text, "$$") {
 		return strings.ReplaceAll(text, "$", "$$")
@@ -154,7 +154,7 @@ func (o *runOptions) run(ctx context.Context, args []string) error {
 		if err != nil {
 			return err
 		}
-		runner.RequestTimeout, config.Timeout = config.Timeout, 0 // on the client it would cut the log off
+		runner.RequestTimeout, config.Timeout = config.Timeout, 0 // a client timeout would cut off the log
 		if runner.Client, err = kubernetes.NewForConfig(config); err != nil {
 			return err
 		}
@@ -168,7 +168,7 @@ func (o *runOptions) run(ctx context.Context, args []string) error {
 	return o.follow(ctx, runner, operation)
 }
 
-// follow leaves standard output to the job's log.
+// follow streams the job's log to standard output, and returns a non-zero exit code as an exitCodeError.
 func (o *runOptions) follow(ctx context.Context, runner *run.Runner, operation *ops.Operation) error {
 	o.logStep("created operation " + operation.Name + " in namespace " + operation.Namespace)
 	switch code, err := runner.Follow(ctx); {

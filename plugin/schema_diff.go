@@ -50,7 +50,7 @@ A new schema that does not compile exits 1, unless you pass --fail-on=never.`,
 	})
 	o.charts.add(f, true)
 	f.Lookup("charts").Usage = "folder in which to look for OLD and NEW"
-	delete(f.Lookup("charts").Annotations, fromInputs) // not the platform's checkout
+	delete(f.Lookup("charts").Annotations, fromInputs) // here, --charts is not the platform's checkout
 	f.StringVar(&o.chartRepo, "chart-repo", "", "Helm repository or OCI registry for NAME@VERSION")
 	f.StringSliceVar(&o.apps, "app", nil, "apps to check (default: those that use the chart)")
 	f.complete("app", completeApps(repoApps(&o.repo.dir)).list)
@@ -88,8 +88,8 @@ func (o *schemaDiffOptions) run(ctx context.Context, args []string) (err error) 
 	return o.finish(o.view().SchemaDiff(result), result, failed, outcome{})
 }
 
-// compiles reports whether Helm can compile the schemas that the new chart uses by default. A remote reference or a
-// limit of ours does not count against it.
+// compiles reports whether Helm can compile the schemas that the new chart uses by default. It ignores failures that
+// are caused by a remote reference or by this program's limits.
 func compiles(ctx context.Context, in drift.Input) bool {
 	tree, part, _ := in.New.Chart.Judged(nil) // on an error there is no schema to compile
 	return !slices.ContainsFunc(in.Schemas.ForChart(ctx, check.Schemas(part), tree).Errors, func(e *schema.Error) bool {

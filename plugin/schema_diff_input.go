@@ -15,10 +15,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 )
 
-// ociScheme begins the address of a registry.
 const ociScheme = "oci://"
 
-// readCharts finds and loads both charts, and returns the names of the folders or charts that they were asked for by.
+// readCharts loads both charts into in, and returns the folder or chart name of each argument.
 func (o *schemaDiffOptions) readCharts(ctx context.Context, in *drift.Input, old, new string) (names []string, err error) {
 	store, err := o.charts.store()
 	if err != nil {
@@ -45,7 +44,7 @@ func (o *schemaDiffOptions) readCharts(ctx context.Context, in *drift.Input, old
 	return names, nil
 }
 
-// locate makes the chart that an argument names available, and returns the last part of its name.
+// locate finds or fetches the chart that arg names. It also returns the base name of the chart or its folder.
 func (o *schemaDiffOptions) locate(ctx context.Context, store *chart.Store, arg string) (*chart.Located, string, error) {
 	if rest, ok := strings.CutPrefix(arg, ociScheme); ok {
 		source, err := ociSource(rest)
@@ -78,7 +77,7 @@ func (o *schemaDiffOptions) locate(ctx context.Context, store *chart.Store, arg 
 	return nil, "", fmt.Errorf("%w at %s: name a folder, a .tgz, NAME@VERSION with --chart-repo, or %sHOST/PATH/NAME@VERSION", chart.ErrNotFound, argocd.RedactURL(arg), ociScheme)
 }
 
-// ociSource reads HOST/PATH/NAME@VERSION.
+// ociSource parses HOST/PATH/NAME@VERSION.
 func ociSource(rest string) (chart.Source, error) {
 	at := strings.LastIndex(rest, "@")
 	slash := strings.LastIndex(rest, "/")
@@ -88,7 +87,7 @@ func ociSource(rest string) (chart.Source, error) {
 	return chart.Source{RepoURL: ociScheme + rest[:slash], Chart: rest[slash+1 : at], Revision: rest[at+1:]}, nil
 }
 
-// folderName is the name of a chart's folder, by which Applications refer to it; "" for a package, whose name has a version too.
+// folderName returns the name of a chart's folder, which Applications use in their path. It returns "" for a .tgz.
 func folderName(arg string) string {
 	if strings.HasSuffix(arg, ".tgz") {
 		return ""

@@ -59,7 +59,7 @@ func (o *statusOptions) run(ctx context.Context, names []string) error {
 		defer tree.Close()
 		err = o.readRepo(ctx, tree)
 	} else if o.repo.dir == "" {
-		err = nil // the report says that no repo was read
+		err = nil // the repo is optional, and the report notes its absence
 	}
 	if err != nil {
 		return err
@@ -127,7 +127,7 @@ func (o *statusOptions) readCluster(ctx context.Context) error {
 	return err
 }
 
-// follow prints all apps, and then each that changes. An interrupt is its normal end.
+// follow prints all apps, and then each app that changes. An interrupt ends it without an error.
 func (o *statusOptions) follow(ctx context.Context, client *cluster.Client) error {
 	w, table := appstatus.NewWatch(o.in), o.renderer(o.streams.Out)
 	show := func(result *appstatus.Report, err error) error {

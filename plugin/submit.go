@@ -24,7 +24,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
-// maxSubmission is what a ConfigMap holds, in bytes.
+// maxSubmission is the size limit of a ConfigMap, in bytes.
 const maxSubmission = 1 << 20
 
 type submitOptions struct {
@@ -93,7 +93,8 @@ func (o *submitOptions) run(ctx context.Context, args []string) (err error) {
 	return o.show(receipt)
 }
 
-// readValues refuses an empty file: a failed command leaves one, and it would remove all custom values.
+// readValues reads the file of -f. It refuses an empty file, which is usually the output of a failed command and would
+// remove all custom values.
 func (o *submitOptions) readValues(name string, r io.Reader) error {
 	switch data, err := io.ReadAll(io.LimitReader(r, maxSubmission+1)); {
 	case err != nil:

@@ -17,7 +17,7 @@ import (
 // minWidth is the narrowest terminal that reports are laid out for.
 const minWidth = 80
 
-// terminalSize returns 0, 0 unless out is a terminal. One that does not tell its size has no height.
+// terminalSize returns 0, 0 unless out is a terminal. If the terminal's size is unknown, it returns minWidth, 0.
 func terminalSize(out io.Writer) (width, height int) {
 	if line, ok := out.(*status); ok {
 		out = line.out
@@ -35,7 +35,7 @@ func (c *command) getenv(name string) string {
 	return value
 }
 
-// renderer fits text to out, if that is a terminal.
+// renderer returns the text renderer for out. On a terminal, it uses colors and the terminal's width.
 func (c *command) renderer(out io.Writer) *report.Text {
 	t := &report.Text{Wide: c.format == printer.Wide}
 	if width, _ := terminalSize(out); width > 0 {
@@ -47,7 +47,7 @@ func (c *command) renderer(out io.Writer) *report.Text {
 	return t
 }
 
-// fitMessage returns an error, a warning or a question for printing to out. On a terminal, long lines are wrapped.
+// fitMessage formats an error, a warning or a question for out. On a terminal, it wraps long lines.
 func fitMessage(out io.Writer, text string) string {
 	t := &report.Text{}
 	if width, _ := terminalSize(out); width > 0 {
@@ -56,20 +56,20 @@ func fitMessage(out io.Writer, text string) string {
 	return t.Message(text)
 }
 
-// page shows more than a screenful in the pager that git would use. It reports whether it did.
+// page shows text in git's pager if it does not fit on the screen. It reports whether it did.
 func (c *command) page(text string) bool {
 	_, height := terminalSize(c.streams.Out)
 	unattended := c.getenv("TERM") == "dumb" || c.getenv("CI") != "" // some CI systems give jobs a terminal
 	if height == 0 || strings.Count(text, "\n") < height || c.has("no-pager") || unattended {
 		return false
 	}
-	ctx := context.WithoutCancel(c.cmd.Context()) // Ctrl-C belongs to the pager
+	ctx := context.WithoutCancel(c.cmd.Context()) // the pager handles Ctrl-C
 	name := cmp.Or(c.getenv("GIT_PAGER"), c.getenv("PAGER"), "less")
 	if out, err := exec.CommandContext(ctx, "git", "var", "GIT_PAGER").Output(); err == nil {
 		name = strings.TrimSpace(string(out))
 	}
 	pager := exec.CommandContext(ctx, "sh", "-c", name)
-	pager.Env = append([]string{"LESS=FRX", "LV=-c"}, os.Environ()...) // the user's own settings win
+	pager.Env = append([]string{"LESS=FRX", "LV=-c"}, os.Environ()...) // the user's variables override these
 	pager.Stdin, pager.Stdout = strings.NewReader(text), c.streams.Out
 	return pager.Run() == nil
 }

@@ -35,7 +35,7 @@ type validateOptions struct {
 
 	inputs environments.Inputs
 	target objectFlags
-	texts  func(name string) ([]byte, bool) // the files of environments
+	texts  func(name string) ([]byte, bool) // returns the text of an environment's file
 
 	stagedChanges []string
 }
@@ -116,7 +116,7 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 				return text, nil
 			}
 		}
-		if !platform { // it was refused, and may be a pipe
+		if !platform { // the file was refused, and may be a pipe
 			return nil, fs.ErrNotExist
 		}
 		return tree.Read(name)
@@ -158,10 +158,10 @@ func (o *validateOptions) input(t *repotree.Tree) (in check.Input, err error) {
 	return in, err
 }
 
-// selection returns the paths to check: nil for all, and an empty list where nothing changed.
+// selection returns the paths to check. nil means all paths; an empty list means that nothing changed.
 func (o *validateOptions) selection(ctx context.Context, t *repotree.Tree, names []string) (paths []string, err error) {
 	workTree := t
-	if o.staged { // paths are typed for the work tree
+	if o.staged { // PATH arguments refer to the work tree
 		if workTree, err = repotree.Open(o.configDir()); err != nil {
 			return nil, err
 		}
@@ -191,7 +191,7 @@ func (o *validateOptions) selection(ctx context.Context, t *repotree.Tree, names
 		}
 	}
 	if len(paths) > 0 && slices.Contains(changed, layout.ConfigFile) {
-		return paths, nil // it can change the verdict on anything
+		return paths, nil // a change of .apl.yaml can affect every file
 	}
 	return slices.DeleteFunc(append([]string{}, t.WithLinks(changed)...), func(file string) bool {
 		return len(paths) > 0 && !slices.ContainsFunc(paths, func(p string) bool { return repotree.Covers(p, file) })

@@ -12,18 +12,18 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 )
 
-// findRepos decides what validate checks. It returns the folder of .apl.yaml, and whether that is a values repo. An app's
-// repo or a tenants repo, as --repo, as the only PATH or as the working directory, needs no flag of its own.
+// findRepos returns the folder of .apl.yaml, and whether to check it as a values repo. If --repo, the only PATH or the
+// working directory is an app's repo or a tenants repo, it fills in o.inputs, so --apps and --tenants are not needed.
 func (o *validateOptions) findRepos(paths []string) (dir string, platform bool) {
 	here := cmp.Or(o.repo.dir, ".")
 	if _, err := findRepo(""); err != nil && o.repo.dir == "" && len(paths) == 1 && repotree.CheckFolder("", paths[0]) == nil {
 		here = paths[0]
 	}
-	// A values repo with such a file is checked as before, unless it is given defaults.
+	// A values repo is also searched for environments only if --defaults is set.
 	if found, _ := findRepo(o.repo.dir); !isValuesRepo(found) || o.inputs.Defaults != "" {
 		if _, err := os.Stat(filepath.Join(here, environments.AppFile)); err == nil {
 			o.inputs.Apps = cmp.Or(o.inputs.Apps, here)
-			return o.configDir(), false // an app's env/ is its own business
+			return o.configDir(), false // env/ in an app's repo is not the platform's
 		}
 		if o.inputs.Tenants == "" && repotree.CheckFolder("", filepath.Join(here, environments.TenantsDir)) == nil &&
 			repotree.CheckFolder("", filepath.Join(here, environments.TenantsDir, environments.TenantsDir)) != nil {
@@ -33,15 +33,15 @@ func (o *validateOptions) findRepos(paths []string) (dir string, platform bool) 
 	return o.configDir(), o.inputs == environments.Inputs{} || isValuesRepo(o.configDir())
 }
 
-// checkEnvironments adds the findings of all environments, whatever PATH and --changed-since select: a change in
-// another repo can break them.
+// checkEnvironments adds the findings of all environments. It ignores PATH and --changed-since, because a change in
+// another repo can break an environment.
 func (o *validateOptions) checkEnvironments(ctx context.Context, in check.Input, result *check.Result) error {
 	fleet, err := readFleet(o.inputs)
 	if err != nil {
 		return err
 	}
 	remote := o.charts
-	remote.dir = "" // a checkout has one revision
+	remote.dir = "" // a checkout has only one revision, but environments can pin others
 	store, err := remote.store()
 	if err = cmp.Or(err, o.target.validate()); err != nil {
 		return err

@@ -11,25 +11,25 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 )
 
-// versionInfo tells of the binary what decides on what it does.
+// versionInfo is the output of kubectl apl version.
 type versionInfo struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`
 	Version    string `json:"version"`
-	// Commit and CommitTime are missing where the binary was built from a module that was downloaded, as go install MODULE@VERSION does.
+	// Commit and CommitTime are empty if the binary was built from a downloaded module (go install MODULE@VERSION).
 	Commit     string `json:"commit,omitempty"`
 	CommitTime string `json:"commitTime,omitempty"`
-	// Modified tells that the work tree had changes that were not committed.
+	// Modified is true if the work tree had uncommitted changes.
 	Modified bool   `json:"modified,omitempty"`
 	Go       string `json:"go"`
 	Platform string `json:"platform"`
-	// Helm is the version of Helm's library, which decides on what values mean.
+	// Helm is the version of the Helm 3 library, which determines how values are interpreted.
 	Helm     string `json:"helm"`
 	Helm4    string `json:"helm4"`
 	ClientGo string `json:"clientGo"`
 }
 
-// NewCmdVersion returns the command kubectl apl version. It asks no cluster.
+// NewCmdVersion returns the command kubectl apl version. It works offline.
 func NewCmdVersion(streams Streams, env Env) *cobra.Command {
 	c := newCommand(streams, env, nil)
 	run := func(context.Context, []string) error {
@@ -50,7 +50,7 @@ func NewCmdVersion(streams Streams, env Env) *cobra.Command {
 	return c.cmd
 }
 
-// aboutBinary gathers what the linker wrote into the binary; info may be nil.
+// newVersionInfo extracts the versions from the build information. info can be nil.
 func aboutBinary(version string, info *debug.BuildInfo) versionInfo {
 	about := versionInfo{
 		APIVersion: "kubectl-apl/v1", Kind: "Version", Version: version,

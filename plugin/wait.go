@@ -9,7 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 )
 
-// waitTime allows for a whole round of apl-operator, which may have to create the root app first.
+// waitTime is long enough for one reconcile loop of apl-operator, which may have to create the root app first.
 const waitTime = 10 * time.Minute
 
 func (f flags) addPush() { f.BoolVar(&f.push, "push", false, "push the commit, fast-forward only") }
@@ -40,7 +40,7 @@ func (c *command) checkWait() error {
 	return cmp.Or(c.onlyWith("push", "wait"), err)
 }
 
-// waitTimeout returns --timeout if it was given. Its default may be meant for another wait of the command.
+// waitTimeout returns --timeout if it was given, or else waitTime. The flag's own default may be for a different wait.
 func (c *command) waitTimeout() time.Duration {
 	if timeout, err := c.cmd.Flags().GetDuration("timeout"); err == nil && c.cmd.Flags().Changed("timeout") {
 		return timeout

@@ -12,23 +12,24 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// commit writes a plan's files as far as --dry-run and --no-commit allow.
+// commit writes and commits a plan's files, honoring --dry-run and --no-commit.
 func (c *command) commit(ctx context.Context, repo *gitrepo.Repo, plan git.Plan) (git.Result, outcome) {
 	written, err := c.deps().Commit(ctx, repo, plan, c.write())
 	return written.Result, c.written(written, err)
 }
 
-// wrote is written for a command that has written the files itself. In a dry run, err is why a real run would be refused.
+// filesOutcome is like gitOutcome, for a command that writes its files without a workflow. In a dry run, err is the
+// reason why a real run would be refused.
 func (c *command) wrote(files int, commit string, err error) outcome {
 	return c.written(workflow.Write{DryRun: c.dry(), NoCommit: c.repo.noCommit}.Classify(files, git.Result{Commit: commit}, err))
 }
 
-// written describes what a workflow did in git, and the error that it returned.
+// gitOutcome returns the outcome of a workflow that writes to git. err is the workflow's error.
 func (c *command) written(w workflow.Written, err error) outcome {
 	return c.finished(c.committed(w), w, err)
 }
 
-// committed describes a write up to the push.
+// commitOutcome returns the outcome of a write, without the push.
 func (c *command) committed(w workflow.Written) outcome {
 	count := finding.Count(w.Files, "file")
 	switch w.Status {
@@ -52,12 +53,12 @@ func (c *command) committed(w workflow.Written) outcome {
 		return outcome{text: "Nothing to do: another run has just committed the same changes."}
 	}
 	text := fmt.Sprintf("Committed %s as %.10s.", count, w.Commit)
-	// By its id: HEAD~ would be the wrong commit once .apl.yaml is committed on top.
+	// Name the commit by its ID: the user may commit .apl.yaml on top of it.
 	undo := "before the push, undo the commit: " + c.repo.git(fmt.Sprintf("revert %.10s", w.Commit))
 	return outcome{text: text, next: c.repo.git(c.repo.push()), undo: undo, partial: true}
 }
 
-// finished adds the push, the wait and the error to the outcome of a write.
+// withPushAndWait adds the push, the wait and the error to the outcome of a write.
 func (c *command) finished(did outcome, w workflow.Written, err error) outcome {
 	if w.Status != workflow.Refused && w.Status != workflow.Held {
 		did = c.pushed(did, w.Branch, w.Pushed)
@@ -72,9 +73,9 @@ func (c *command) finished(did outcome, w workflow.Written, err error) outcome {
 	return did
 }
 
-// pushed adds the push to an outcome. result is nil if nothing was pushed.
+// withPush adds the push to an outcome. result is nil if nothing was pushed.
 func (c *command) pushed(did outcome, branch workflow.Branch, result *gitrepo.Pushed) outcome {
-	earlier := branch.Ahead // their author may not have meant to publish these commits
+	earlier := branch.Ahead // reported, because the user may not have meant to push these commits
 	switch {
 	case !c.push || result == nil && !c.dry():
 		return did

@@ -18,7 +18,7 @@ type ArtifactsRequest struct {
 	Write
 	Objects
 	Helm helm.Major
-	// Releases selects -artifacts releases; none selects all.
+	// Releases selects -artifacts releases. An empty list selects all.
 	Releases []string
 	// Streams reads objects that are already rendered, in place of releases. It can be nil.
 	Streams func(ctx context.Context) ([]publish.Source, error)

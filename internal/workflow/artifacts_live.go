@@ -22,9 +22,10 @@ import (
 
 const ruleLiveDiffers = "artifact-live-differs"
 
-// checkLiveArtifacts adds a finding to a source for each difference from what its live Application deploys. Files are
-// rendered from managed values, while the live objects also have the user's overrides. Argo CD applies both as one field
-// manager, so it would remove what the files lack. renderer made the sources; it is nil if they came rendered.
+// checkLiveArtifacts adds a finding to a source for each difference from the objects of its live Application. Files are
+// rendered from managed values, while the live objects also have the user's overrides. Argo CD applies both as one
+// field manager, so it would remove the fields that the files lack. renderer is nil if the sources were already
+// rendered.
 func checkLiveArtifacts(ctx context.Context, in *publish.Input, applications []*argocd.Application, renderer *publish.Renderer) {
 	deployed := map[app.ID]*argocd.Application{}
 	for _, a := range applications {
@@ -47,7 +48,7 @@ func checkLiveArtifacts(ctx context.Context, in *publish.Input, applications []*
 				Next:    "correct that, or exclude the release in .apl.yaml"})
 		}
 		for _, d := range differences {
-			if d.Object.Kind != "Secret" && !app.IsTeam(d.Object.Namespace) { // neither goes to git
+			if d.Object.Kind != "Secret" && !app.IsTeam(d.Object.Namespace) { // neither is written to git
 				s.Findings = append(s.Findings, describe(s.Release, d, detector))
 			}
 		}
@@ -87,7 +88,7 @@ func compare(
 	}
 	again := *renderer
 	again.Managed, again.Progress = fixedValues{doc}, nil
-	twice, err := again.Sources(ctx, []release.Release{entry, entry}) // what differs between the two is random
+	twice, err := again.Sources(ctx, []release.Release{entry, entry}) // render twice to find random fields
 	if err != nil {
 		return nil, err
 	}
@@ -101,7 +102,7 @@ func compare(
 	return manifest.Compare(texts(twice[0]), texts(s), noise...)
 }
 
-// compareResources works without the chart: raw renders each entry of resources as it is, and adds labels.
+// compareResources compares without the chart. The chart raw renders each entry of resources unchanged, plus labels.
 func compareResources(user map[string]any, s publish.Source) ([]manifest.Difference, error) {
 	if templates, _ := user["templates"].([]any); len(templates) > 0 {
 		return nil, errors.New("the release has templates, which need --charts in place of --rendered")
@@ -133,7 +134,7 @@ func liveValues(ctx context.Context, a *argocd.Application, id app.ID, major hel
 	return doc, err
 }
 
-// fixedValues has a publish.Renderer render the given values in place of managed ones.
+// fixedValues makes a publish.Renderer render the given values instead of the managed values.
 type fixedValues struct{ doc *values.Document }
 
 func (f fixedValues) Read(app.ID) ([]byte, string, error) {

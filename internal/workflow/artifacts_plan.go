@@ -14,7 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
 )
 
-// Objects says where the objects of -artifacts releases come from, and how their files are planned.
+// Objects configures the source of the objects of -artifacts releases, and how their files are planned.
 type Objects struct {
 	Target
 	Options publish.Options
@@ -36,8 +36,8 @@ type objectPlanner struct {
 	Objects
 	helm   helm.Major
 	client *cluster.Client       // nil offline
-	kinds  []cluster.Kind        // what the cluster serves
-	live   []*argocd.Application // whose objects must not change; nil compares nothing
+	kinds  []cluster.Kind        // the kinds that the cluster serves
+	live   []*argocd.Application // their objects must not change; nil skips the comparison
 }
 
 // plan plans the files of in.Sources or, without any, of the named releases. No names means all releases.
@@ -53,7 +53,7 @@ func (p *objectPlanner) plan(ctx context.Context, in publish.Input, names []stri
 	return publish.New(ctx, in, p.Options)
 }
 
-// scopes returns which kinds are namespaced.
+// scopes determines which kinds are namespaced.
 func (p *objectPlanner) scopes(ctx context.Context) (scopes *artifact.Scopes, err error) {
 	if p.client != nil && p.kinds == nil {
 		if p.kinds, err = p.client.Kinds(ctx); err != nil {

@@ -43,7 +43,7 @@ type ChartCache struct {
 	Store *chart.Store
 	Helm  helm.Major
 
-	found sync.Map // of chart.Source to func() (*chart.Chart, error)
+	found sync.Map // maps chart.Source to func() (*chart.Chart, error)
 }
 
 // Chart implements check.Charts.

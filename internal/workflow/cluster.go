@@ -17,7 +17,7 @@ import (
 // AutoHelm selects the Helm that the cluster's Argo CD runs. Until it is resolved, it acts as Helm 3.
 const AutoHelm helm.Major = "auto"
 
-// helmOf resolves AutoHelm by the version of Argo CD, which is "" if unknown.
+// helmOf resolves AutoHelm from the version of Argo CD, which is "" if unknown.
 func helmOf(major helm.Major, argoCD string) helm.Major {
 	if major != AutoHelm {
 		return major
@@ -28,7 +28,7 @@ func helmOf(major helm.Major, argoCD string) helm.Major {
 	return helm.V3
 }
 
-// ResolveHelm resolves AutoHelm by the Argo CD of a recording, or else of the cluster. Both can be nil.
+// ResolveHelm resolves AutoHelm from the Argo CD version of a recording, or else of the cluster. Both can be nil.
 func (d Deps) ResolveHelm(ctx context.Context, major helm.Major, recorded *recording.Cluster, client *cluster.Client) (_ helm.Major, err error) {
 	version := ""
 	if recorded != nil {
@@ -74,7 +74,7 @@ func (d Deps) ReadAll(ctx context.Context, client *cluster.Client) ([]*argocd.Ap
 	return apps, &facts, err
 }
 
-// ReadFacts reads what the preflight checks. A missing permission is noted in the facts, and is not an error.
+// ReadFacts reads the input of the preflight checks. A missing permission is noted in the facts, and is not an error.
 func (d Deps) ReadFacts(ctx context.Context, client *cluster.Client) (facts preflight.Facts, err error) {
 	if facts.ArgoCD, err = client.ArgoCD(ctx, d.Namespace); err != nil {
 		return facts, err
@@ -91,8 +91,8 @@ func AnyIn(namespace string, apps []*argocd.Application) bool {
 	return slices.ContainsFunc(apps, func(a *argocd.Application) bool { return a.Namespace() == namespace })
 }
 
-// CheckNamespace refuses a namespace of Argo CD that would hide the platform's apps, which are recognised only in
-// argocd.Namespace. Another is allowed if apps has the platform's Applications, and none with their label in it.
+// CheckNamespace checks the value of -n. Platform apps are recognised only in argocd.Namespace, so another namespace is
+// an error, unless apps has Applications with the platform's label in argocd.Namespace and none in that namespace.
 func CheckNamespace(namespace string, apps []*argocd.Application) error {
 	labelled := func(namespace string) bool {
 		return slices.ContainsFunc(apps, func(a *argocd.Application) bool {

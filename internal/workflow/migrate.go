@@ -116,7 +116,7 @@ func (m *migration) read(ctx context.Context) (in migrate.Input, err error) {
 		read = m.readSnapshot
 	}
 	if err = read(ctx, &in); err == nil && m.Helmfile == nil {
-		in.Registry, in.Managed, err = fromApplications(in.Applications, nil) // inline apps run spec.source, however old
+		in.Registry, in.Managed, err = fromApplications(in.Applications, nil) // inline apps run spec.source, even a stale one
 	}
 	m.helm = helmOf(m.request.Helm, in.ArgoCD)
 	in.Config.Helm = m.helm
@@ -147,7 +147,7 @@ func (m *migration) readSnapshot(ctx context.Context, in *migrate.Input) error {
 	source := "flags"
 	if recorded := snapshot.Recording; recorded != nil {
 		in.ArgoCD, m.kinds = recorded.Facts.ArgoCD.Version, recorded.Kinds
-		if !m.write.Push { // a push must not rely on the operator having been paused back then
+		if !m.write.Push { // a push must not rely on a recorded pause of the operator
 			in.Cluster = &recorded.Facts
 		}
 		if m.KubeVersion == "" {

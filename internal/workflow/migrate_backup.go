@@ -13,11 +13,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 )
 
-// Backup says where Migrate saves the Applications that it replaces. Without File and Folder, it saves none.
+// Backup configures where Migrate saves the Applications that it replaces. Without File and Folder, it saves none.
 type Backup struct {
 	File    string // must not exist yet
-	Folder  string // in place of File: a new file is created here
-	Version string // of this program, for the file's header
+	Folder  string // used if File is empty; a new file is created in it
+	Version string // the version of this program, for the file's header
 }
 
 func (b Backup) none() bool { return b.File+b.Folder == "" }
@@ -42,7 +42,7 @@ func (b Backup) check(r *run) error {
 	return nil
 }
 
-// checkUnused refuses a File that exists, unless the plan has nothing to save: the same command can then run again.
+// checkUnused returns an error if File exists. A plan with nothing to save passes, so that a command can be repeated.
 func (b Backup) checkUnused(plan *migrate.Plan) error {
 	if b.File == "" || len(plan.Superseded()) == 0 {
 		return nil
@@ -72,7 +72,7 @@ func (b Backup) write(plan *migrate.Plan, r *run) error {
 	return nil
 }
 
-// create writes the file. In Folder, it adds a number to a name that another run has used in the same second.
+// create writes the file. In Folder, it appends a number if another run has used the name in the same second.
 func (b Backup) create(path string, data []byte) (string, error) {
 	const most = 100
 	stem, extension := strings.TrimSuffix(path, filepath.Ext(path)), filepath.Ext(path)

@@ -73,8 +73,8 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 	return result, err
 }
 
-// changedApplications names the Applications whose files a plan changes. Without any it names all that are in git, so
-// that a second run keeps waiting.
+// changedApplications returns the Applications whose files a plan changes. If no file changes, it returns all
+// Applications that are up to date in git, so that a second run can continue to wait.
 func changedApplications(plan *reconcile.Plan) (names []string) {
 	for _, a := range plan.Apps {
 		if id, err := app.Parse(a.App); err == nil && (len(a.Files) > 0 || plan.Summary.Files == 0 && a.Action == reconcile.Same) {
@@ -130,7 +130,7 @@ func (r *run) inputFromHelmfile(ctx context.Context, in *reconcile.Input) (_ []*
 	return snapshot.Applications, err
 }
 
-// inputFromOperator reads what apl-operator has applied, and returns the Applications.
+// inputFromOperator reads the values that apl-operator has applied, and returns the Applications.
 func (r *run) inputFromOperator(ctx context.Context, in *reconcile.Input) ([]*argocd.Application, error) {
 	read := r.repo.HeadFile // the operator never sees a setting that is not committed
 	if r.write.NoCommit {
@@ -190,7 +190,7 @@ func (r *run) reconcileArtifacts(ctx context.Context, request ReconcileRequest, 
 	}
 	planner := &objectPlanner{run: r, Objects: request.Objects, helm: request.Helm}
 	for _, a := range live {
-		if id, err := a.ID(); err == nil && !adopted[id] { // releases in git are meant to follow the platform
+		if id, err := a.ID(); err == nil && !adopted[id] { // releases in git may differ from the live ones
 			planner.live = append(planner.live, a)
 		}
 	}

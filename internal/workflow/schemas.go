@@ -88,7 +88,7 @@ func (p *publication) read(ctx context.Context) error {
 	if p.request.Tree != nil {
 		return p.readManaged(ctx)
 	}
-	// The operator's values never replace a publication from a repo, which has .apl.yaml too.
+	// Never replace values that were published from a repo, because that publication also includes .apl.yaml.
 	if live, err := p.published(ctx); err != nil || slices.ContainsFunc(live, fromRepo) {
 		return err
 	}
@@ -120,7 +120,7 @@ func (p *publication) published(ctx context.Context) ([]corev1.ConfigMap, error)
 	return p.client.ConfigMaps(ctx, p.request.Namespace, catalog.Label)
 }
 
-// apply deletes last, so that the webhook never lacks a chart.
+// apply updates the ConfigMaps in the cluster. It deletes last, so that the webhook never lacks a chart.
 func (p *publication) apply(ctx context.Context) error {
 	live, err := p.published(ctx)
 	if err != nil {

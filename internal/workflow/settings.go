@@ -103,8 +103,8 @@ func readEnvApps(repo *gitrepo.Repo) ([]settings.File, error) {
 	return out, nil
 }
 
-// checkCommitted requires the files of env/apps that a plan is made from to be as HEAD has them. So must apps.yaml be,
-// if the plan does not write it.
+// checkCommitted returns an error if the plan's input files in env/apps differ from HEAD. It also checks apps.yaml if
+// the plan leaves that file unchanged.
 func checkCommitted(ctx context.Context, repo *gitrepo.Repo, files []settings.File, plan *settings.Plan) error {
 	data := map[string][]byte{}
 	for _, f := range files {

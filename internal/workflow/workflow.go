@@ -2,9 +2,8 @@
 // git or the cluster.
 //
 // Each workflow is a function that takes Deps and a request, and returns a result. It prints nothing and keeps no
-// state, so a process can call it repeatedly. A plan that is refused or has blocked apps is a result, not an error.
-// If the result has a plan although there is an error, the error came while writing, and the result says how far
-// the run got.
+// state, so a process can call it repeatedly. A plan that is refused or has blocked apps is a result, not an error. If
+// a workflow returns both a plan and an error, writing failed, and the result shows which steps were completed.
 package workflow
 
 import (
@@ -90,7 +89,7 @@ func ReadConfig(repo *gitrepo.Repo) (*config.Config, error) {
 	return config.Parse(layout.ConfigFile, data)
 }
 
-// readHelmfile returns nil values if the run takes them from spec.source.
+// readHelmfile calls Deps.Helmfile, or returns nil if it is not set.
 func (r *run) readHelmfile(ctx context.Context) (*release.Registry, migrate.Managed, error) {
 	if r.Helmfile == nil {
 		return nil, nil, nil

@@ -12,7 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
-// Write says how far a workflow takes its plan. The zero value commits it.
+// Write controls how a workflow writes its plan. The zero value commits it without pushing.
 type Write struct {
 	DryRun   bool
 	NoCommit bool // leave the files in the work tree
@@ -22,13 +22,13 @@ type Write struct {
 	Timeout time.Duration
 }
 
-// Status is what became of a plan in git.
+// Status is the result of writing a plan to git.
 type Status string
 
 // The values of Status.
 const (
 	Refused    Status = "refused"   // the plan has errors
-	Held       Status = "held"      // apps are blocked, and the others may not go ahead without them
+	Held       Status = "held"      // some apps are blocked, and that holds back the others
 	Unchanged  Status = "unchanged" // the plan changes no file
 	Planned    Status = "planned"   // a dry run
 	InWorkTree Status = "worktree"  // written, but not committed
@@ -37,11 +37,11 @@ const (
 	Failed     Status = "failed"    // Commit is set if the error came after the commit
 )
 
-// Written is what a workflow did in git.
+// Written describes the changes that a workflow made in git.
 type Written struct {
 	git.Result
 	Status Status
-	Files  int    // how many the plan changes
+	Files  int    // the number of files that the plan changes
 	Branch Branch // set with Write.Push
 	// Obstacle is, in a dry run, the reason why git would refuse a real run.
 	Obstacle error

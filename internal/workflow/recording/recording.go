@@ -1,5 +1,5 @@
-// Package recording saves what a plan needs of a cluster in a folder, and reads it back: the Applications as kubectl
-// prints them, and beside them the facts about Kubernetes, Argo CD and the operator.
+// Package recording saves the cluster state that a plan needs to a folder, and reads it back. A recording holds the
+// Applications as kubectl prints them, and facts about Kubernetes, Argo CD and the operator.
 package recording
 
 import (
@@ -29,18 +29,18 @@ const (
 	factsFile        = "apl-recording.json"
 )
 
-// Cluster is what a recording has besides the Applications.
+// Cluster is the content of a recording other than the Applications.
 type Cluster struct {
 	Facts        preflight.Facts
 	Capabilities cluster.Capabilities
 	Kinds        []cluster.Kind
-	// Digest is that of ApplicationsFile, which is written last: without it the recording is incomplete.
+	// Digest is the digest of ApplicationsFile. That file is written last, so a mismatch reveals an incomplete recording.
 	Digest string
 }
 
-// Write saves a recording that only its owner can read, and returns the names of the Applications that have masks.
+// Write saves a recording that only its owner can read. It returns the names of the Applications with masked secrets.
 func Write(dir string, c Cluster, applications []*argocd.Application, withSecrets bool) (masked []string, err error) {
-	if entries, _ := os.ReadDir(dir); len(entries) > 0 { // any other fault shows when a file is created
+	if entries, _ := os.ReadDir(dir); len(entries) > 0 { // creating the files reports other errors
 		return nil, fmt.Errorf("%s is not empty; name a new folder", dir)
 	}
 	var text bytes.Buffer
@@ -72,8 +72,8 @@ func Write(dir string, c Cluster, applications []*argocd.Application, withSecret
 	return masked, backup.Create(filepath.Join(dir, ApplicationsFile), text.Bytes())
 }
 
-// withoutCopies drops the places where an Application repeats its values, past ones too: history, messages, and the
-// annotations of tools that applied it.
+// withoutCopies returns an Application without the fields that repeat its current or past values: history, messages,
+// and the annotations of tools that applied it.
 func withoutCopies(a *argocd.Application) map[string]any {
 	object := argocd.Copy(a.Object())
 	child := func(parent map[string]any, key string, keep ...string) map[string]any {
@@ -89,7 +89,7 @@ func withoutCopies(a *argocd.Application) map[string]any {
 	annotations := child(child(object, "metadata"), "annotations")
 	for _, key := range a.Records() {
 		if !slices.Contains(argocd.TrackingAnnotations(), key) {
-			annotations[key] = "{}" // that it is there says who applied the Application
+			annotations[key] = "{}" // keep the key: it shows which tool applied the Application
 		}
 	}
 	return object
