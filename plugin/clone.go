@@ -70,7 +70,8 @@ func gitServerHost(apps []*argocd.Application) string {
 	if !found {
 		return ""
 	}
-	tree, _ := values.DecodeObject("", []byte(kube.NestedString(server.Object(), "spec", "source", "helm", "values"))) // ignore bad values
+	// Values that cannot be decoded count as having no route.
+	tree, _ := values.DecodeObject("", []byte(kube.NestedString(server.Object(), "spec", "source", "helm", "values")))
 	for _, host := range kube.Nested[[]any](tree, "httproute", "hostnames") {
 		return kube.NestedString(host)
 	}

@@ -29,7 +29,7 @@ func unfinished(i int, file string) string {
 func (f folder) ReadFile(name string) (data []byte, found bool, err error) {
 	root, err := os.OpenRoot(string(f))
 	if err == nil {
-		defer root.Close() //nolint:errcheck // read only: nothing can be lost
+		defer root.Close() //nolint:errcheck // nothing was written
 		data, err = readRegular(root, name)
 	}
 	switch {
@@ -80,7 +80,7 @@ func (f folder) write(changes []gitrepo.Change) (err error) {
 	if err != nil {
 		return fmt.Errorf("--dir: %w", err)
 	}
-	defer root.Close() //nolint:errcheck // each file was synced and closed by itself
+	defer root.Close() //nolint:errcheck // each file was already synced and closed
 	defer func() {
 		for i, c := range changes {
 			if e := root.Remove(unfinished(i, c.Path)); e != nil && !errors.Is(e, fs.ErrNotExist) {

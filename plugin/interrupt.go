@@ -29,7 +29,7 @@ func computed[T any](ctx context.Context, f func() (T, error)) (T, error) {
 // interruptible is a reader that returns as soon as ctx is done. A blocked read of a terminal or a pipe cannot be
 // cancelled, so each read uses its own goroutine and buffer. An abandoned read ends when the process exits.
 type interruptible struct {
-	ctx    context.Context //nolint:containedctx // io.Reader has no room for it
+	ctx    context.Context //nolint:containedctx // Read cannot take a context
 	reader io.Reader
 }
 

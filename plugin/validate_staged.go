@@ -28,7 +28,7 @@ func (o *validateOptions) withStaged(run func(*cobra.Command, []string) error) f
 		if o.stagedDir, err = os.MkdirTemp("", "kubectl-apl-staged-"); err != nil {
 			return fmt.Errorf("--staged: %w", err)
 		}
-		defer os.RemoveAll(o.stagedDir) //nolint:errcheck // the verdict stands, and only its owner can read the folder
+		defer os.RemoveAll(o.stagedDir) //nolint:errcheck // does not affect the result, and the folder is private
 		o.stagedChanges, err = repo.CheckoutStaged(cmd.Context(), o.getenv(gitIndexFile), o.stagedDir, o.changedSince, "env")
 		if err = cmp.Or(err, os.MkdirAll(filepath.Join(o.stagedDir, "env"), 0o700)); err != nil {
 			return fmt.Errorf("--staged: %w", err)

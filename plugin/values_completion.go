@@ -12,8 +12,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// completePaths offers the paths of the app's values to a shell, a step at a time: for --path as they are shown, for --set as Helm takes them.
-// What cannot be read offers nothing.
+// completePaths completes the paths of the app's values, one segment at a time. format prints a path in the flag's
+// syntax, and end is appended to a complete path. It offers nothing on an error.
 func (o *valuesOptions) completePaths(write func(values.Path) string, end string) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, begun string) ([]string, cobra.ShellCompDirective) {
 		const directive = cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveNoSpace
@@ -22,7 +22,7 @@ func (o *valuesOptions) completePaths(write func(values.Path) string, end string
 		}
 		ctx, cancel := context.WithTimeout(cmd.Context(), completionTime)
 		defer cancel()
-		log.SetOutput(io.Discard) // Helm's warnings
+		log.SetOutput(io.Discard) // silence Helm's warnings
 		quiet := *o
 		quiet.streams.ErrOut, quiet.charts.offline = io.Discard, true
 		subject, err := quiet.read(ctx, args[0])
@@ -36,13 +36,13 @@ func (o *valuesOptions) completePaths(write func(values.Path) string, end string
 			}
 		}
 		leaves := slices.DeleteFunc(values.Leaves(tree, nil), func(l values.Leaf) bool {
-			return subject.detector.MaskPath(l.Path).Compare(l.Path) != 0 // a key that is a secret itself
+			return subject.detector.MaskPath(l.Path).Compare(l.Path) != 0 // omit keys that are themselves secrets
 		})
 		return pathSteps(leaves, begun, write, end), directive
 	}
 }
 
-// pathSteps returns what can follow a path that was begun: of each leaf, the first part that is longer. Whole paths get an end.
+// pathSteps returns the shortest prefix of each leaf's path that extends toComplete. It appends end to a complete path.
 func pathSteps(leaves []values.Leaf, begun string, write func(values.Path) string, end string) (out []string) {
 	for _, leaf := range leaves {
 		for i := range leaf.Path {
