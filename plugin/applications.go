@@ -44,13 +44,13 @@ func (c *command) readApplications(ctx context.Context, filenames []string) (app
 	case len(apps) == 0:
 		err = errors.New("the input of -f holds no Application; use kubectl get applications.argoproj.io -A -o yaml")
 	default:
-		c.warnOfCopies(apps)
+		c.warnDuplicates(apps)
 	}
 	return apps, err
 }
 
 // warnDuplicates warns about Applications that appear twice, once for each pair of files.
-func (c *command) warnOfCopies(apps []*argocd.Application) {
+func (c *command) warnDuplicates(apps []*argocd.Application) {
 	first, warned := map[[2]string]*argocd.Application{}, map[[2]string]bool{}
 	for _, a := range apps {
 		name := [2]string{a.Namespace(), a.Name()}
@@ -64,7 +64,7 @@ func (c *command) warnOfCopies(apps []*argocd.Application) {
 }
 
 // readLiveFiles reads the live Applications from files. As with a cluster, -n names Argo CD's namespace.
-func (c *command) recorded(ctx context.Context, filenames []string) ([]*argocd.Application, error) {
+func (c *command) readLiveFiles(ctx context.Context, filenames []string) ([]*argocd.Application, error) {
 	apps, err := c.readApplications(ctx, filenames)
 	if namespace := *c.connection.flags.Namespace; err == nil && namespace != "" && !workflow.AnyIn(namespace, apps) {
 		err = fmt.Errorf("the input of -f has no Application in namespace %s; -n names Argo CD's namespace. "+

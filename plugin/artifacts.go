@@ -67,7 +67,7 @@ func (o *artifactsOptions) validate(releases []string) error {
 		case !o.has("rendered") && (!o.has("charts") || !o.has("managed")):
 			err = errors.New("--releases needs --rendered, or --charts and --managed")
 		}
-		return cmp.Or(err, o.needsPlatform())
+		return cmp.Or(err, o.requirePlatform())
 	}
 	switch {
 	case len(releases) > 0:
@@ -86,7 +86,7 @@ func (o *artifactsOptions) run(ctx context.Context, releases []string) error {
 	if err := cmp.Or(o.objects.validate(), o.validate(releases)); err != nil {
 		return err
 	}
-	boundTexts(o.env)
+	tuneGCForTexts(o.env)
 	o.objects.Checkout = cmp.Or(o.objects.Checkout, o.platform.helmfile)
 	request := workflow.ArtifactsRequest{
 		Write: o.write(), Objects: o.objects.Objects, Helm: o.helm, Releases: releases, Offline: o.offline,
@@ -100,7 +100,7 @@ func (o *artifactsOptions) run(ctx context.Context, releases []string) error {
 	if result.Plan == nil {
 		return err
 	}
-	did := o.written(result.Written, err)
+	did := o.gitOutcome(result.Written, err)
 	if result.Commit != "" && result.Plan.Summary.Add > 0 {
 		did.next = o.holdStep()
 	}

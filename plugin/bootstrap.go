@@ -34,7 +34,7 @@ HEAD; it deletes nothing. Exits 1 and writes nothing if a check fails.`,
   # Apply without auto-sync, review in Argo CD, then turn it on
   kubectl apl bootstrap --repo values --sync=manual
   kubectl apl bootstrap --repo values --sync=auto`,
-		Args: takes(),
+		Args: exactArgs(),
 	})
 	choice(f, &o.options.Sync, "sync", bootstrap.SyncKeep, "sync policy (default: auto if new, else kept)", "auto", "manual")
 	f.BoolVar(&o.options.Force, "force-conflicts", false, "take over fields of other field managers")
@@ -61,7 +61,7 @@ func (o *bootstrapOptions) run(ctx context.Context, _ []string) error {
 		return fmt.Errorf("%w; nothing was written", err)
 	}
 	err = plan.Carry(ctx, func(done *bootstrap.Object) { o.logStep(done.Kind+" "+done.Name, string(done.Action), "done") })
-	did := o.changed(ctx, err, true, "Applied "+finding.Count(plan.Pending(), "object")+".")
+	did := o.clusterOutcome(ctx, err, true, "Applied "+finding.Count(plan.Pending(), "object")+".")
 	switch {
 	case errors.Is(err, bootstrap.ErrRefused):
 		did = refused()
@@ -69,7 +69,7 @@ func (o *bootstrapOptions) run(ctx context.Context, _ []string) error {
 		did = nothingToDo()
 	}
 	did.next = cmp.Or(did.next, o.statusCommand())
-	o.findingsAside(plan.Findings)
+	o.findingsToStderr(plan.Findings)
 	objects := printFunc(func(w io.Writer) error { return printer.Bootstrap(w, o.format, printer.Style{}, plan) })
 	return o.finish(o.view().Bootstrap(plan), objects, errors.Is(err, bootstrap.ErrRefused), did)
 }

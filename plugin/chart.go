@@ -27,7 +27,7 @@ type chartOptions struct {
 
 func newCmdChart(streams Streams, env Env, connection *connection) *cobra.Command {
 	options := func() *chartOptions { return &chartOptions{command: newCommand(streams, env, connection)} }
-	return parent("chart", "Manage the chart of each environment",
+	return newParentCmd("chart", "Manage the chart of each environment",
 		options().newList(), options().newSet(), options().newUpgrade(), options().newSync(), options().newAdopt())
 }
 
@@ -101,7 +101,7 @@ func (o *chartOptions) renderer(ctx context.Context, target *objectFlags, store 
 }
 
 // candidates returns the environments, to complete APP/ENV.
-func (o *chartOptions) offered(context.Context) (ids []app.ID, known bool) {
+func (o *chartOptions) candidates(context.Context) (ids []app.ID, final bool) {
 	_ = o.applyInputs() // completion has nowhere to report errors
 	if fleet, err := readFleet(o.inputs); err == nil {
 		for _, e := range fleet.Existing() {
@@ -133,7 +133,7 @@ what the cluster runs. Exits 1 if a file has an error.`,
 
   # Those that do not follow the default, with inputs: in .apl.yaml
   kubectl apl chart list --pinned`,
-		Args: takes(),
+		Args: exactArgs(),
 	})
 	f.BoolVar(&pinned, "pinned", false, "only environments that override the default")
 	return o.addFlags(f, false)

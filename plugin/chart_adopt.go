@@ -37,7 +37,7 @@ change, and asks if there are any. Exits 1 if that is not safe.`,
 
   # The same for a set that is not applied yet, checked by the API server
   kubectl apl chart adopt shop-lower shop-ground.yaml --dry-run=server`,
-		Args:              takes("OLD", "NEW"),
+		Args:              exactArgs("OLD", "NEW"),
 		ValidArgsFunction: o.completeSets,
 	})
 	f.DurationVar(&given.timeout, "timeout", 2*time.Minute, "how long to wait for each step")
@@ -49,8 +49,8 @@ change, and asks if there are any. Exits 1 if that is not safe.`,
 	return o.cmd
 }
 
-func (o *chartOptions) completeSets(cmd *cobra.Command, _ []string, begun string) ([]string, cobra.ShellCompDirective) {
-	return o.connection.completeObjects(cmd, begun, "argoproj.io", "ApplicationSet", o.connection.namespace())
+func (o *chartOptions) completeSets(cmd *cobra.Command, _ []string, word string) ([]string, cobra.ShellCompDirective) {
+	return o.connection.completeObjects(cmd, word, "argoproj.io", "ApplicationSet", o.connection.namespace())
 }
 
 func (o *chartOptions) adopt(ctx context.Context, args []string, given adoptFlags) (err error) {
@@ -70,9 +70,9 @@ func (o *chartOptions) adopt(ctx context.Context, args []string, given adoptFlag
 		return err
 	}
 	in.Renderer = o.renderer(ctx, &objectFlags{}, store)
-	over := o.streams.During(ctx, "rendering")
+	stop := o.streams.During(ctx, "rendering")
 	plan, err := appset.New(ctx, in)
-	over()
+	stop()
 	if err != nil {
 		return err
 	}
@@ -89,7 +89,7 @@ func (o *chartOptions) adopt(ctx context.Context, args []string, given adoptFlag
 				did = outcome{text: "Nothing was written: objects may change, and there is no terminal to ask.", next: "run the same command with --yes"}
 				return o.finish(o.view().Adopt(plan), plan, true, did)
 			}
-			o.aside(o.view().Adopt(plan))
+			o.printStderr(o.view().Adopt(plan))
 			if err := o.streams.confirm(ctx, "Adopt, and let Argo CD change these Applications? [y/N]", "y", "yes"); err != nil {
 				return fmt.Errorf("%w; nothing was written", err)
 			}
@@ -97,7 +97,7 @@ func (o *chartOptions) adopt(ctx context.Context, args []string, given adoptFlag
 		if err == nil && !o.dry() {
 			begun, err = true, plan.Apply(ctx, given.timeout, func(text string) { o.logStep(text) })
 		}
-		if did = o.changed(ctx, err, begun, "Adopted. Each Application has kept its uid."); begun && err == nil {
+		if did = o.clusterOutcome(ctx, err, begun, "Adopted. Each Application has kept its uid."); begun && err == nil {
 			did.undo = "with the old set's manifest: kubectl apl chart adopt " + plan.New + " OLD.yaml"
 		}
 	}

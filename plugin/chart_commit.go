@@ -62,7 +62,7 @@ func (o *chartOptions) splitByRepo(ctx context.Context, plan *environments.Plan)
 func (o *chartOptions) commitPlan(ctx context.Context, plan *environments.Plan, r *report.Report) outcome {
 	parts, err := o.splitByRepo(ctx, plan)
 	if o.dry() {
-		return o.wrote(len(plan.Changes), "", err)
+		return o.filesOutcome(len(plan.Changes), "", err)
 	}
 	var last, review string
 	var made []string
@@ -89,7 +89,7 @@ func (o *chartOptions) commitPlan(ctx context.Context, plan *environments.Plan, 
 		plan.Commits = append(plan.Commits, environments.Commit{Repo: part.dir, ID: id, Branch: o.branch})
 		made = append(made, phrase.Join(" on branch ", fmt.Sprintf("%.10s in %s", id, part.dir), o.branch))
 	}
-	did := o.wrote(len(plan.Changes), last, err)
+	did := o.filesOutcome(len(plan.Changes), last, err)
 	did.next, did.undo = "", ""
 	if len(made) > 0 {
 		did.text = "Committed " + strings.Join(made, ", ") + "." + review

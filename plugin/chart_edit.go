@@ -45,7 +45,7 @@ func (o *chartOptions) edit(ctx context.Context, check bool, makePlan chartPlann
 		r.Next = slices.Insert(r.Next, 0, "check the chart: kubectl apl validate --fetch")
 	}
 	if o.format == printer.Markdown && did.err == nil && !plan.Refused() { // keep local steps out of a pull request
-		o.aside(&report.Report{Outcome: did.text, Next: r.Next, Undo: r.Undo})
+		o.printStderr(&report.Report{Outcome: did.text, Next: r.Next, Undo: r.Undo})
 		did, r.Next, r.Undo = outcome{}, nil, nil
 	}
 	return o.finish(r, plan, plan.Refused() || check && len(plan.Changes) > 0, did)
@@ -86,8 +86,8 @@ Exits 1 and writes nothing if the result is invalid, or its repo is not allowed.
 
   # Have it follow its app, or the default, again
   kubectl apl chart set shop/dev --unset`,
-		Args:              takes("APP[/ENV]"),
-		ValidArgsFunction: completeApps(o.offered).app,
+		Args:              exactArgs("APP[/ENV]"),
+		ValidArgsFunction: completeApps(o.candidates).app,
 	})
 	f.StringVar(&source.Revision, "revision", "", "tag, branch, commit or chart version")
 	f.StringVar(&source.RepoURL, "repo-url", "", "another repo; needs --revision, and --path or --chart")
@@ -126,7 +126,7 @@ the tenants repo. Your checkout and identity.yaml are not touched.`,
 
   # Also remove pins that cicd.yaml does not have
   kubectl apl chart sync --prune --branch drop-pins`,
-		Args: takes(),
+		Args: exactArgs(),
 	})
 	f.BoolVar(&check, "check", false, "write nothing, and exit 1 if a request would change")
 	f.BoolVar(&prune, "prune", false, "remove pins that only a request has")
@@ -149,7 +149,7 @@ func (o *chartOptions) newUpgrade() *cobra.Command {
 		if err = cmp.Or(err, o.excludes("canary", "finish"), target.validate()); err != nil {
 			return err
 		}
-		boundShort(o.env)
+		tuneGCForSmallHeap(o.env)
 		return o.edit(ctx, false, func(fleet *environments.Fleet) (*environments.Plan, error) {
 			renderer := o.renderer(ctx, &target, store)
 			defer o.streams.During(ctx, "rendering")()
@@ -167,11 +167,11 @@ differs, and commits. Exits 1 and writes nothing if one cannot be compared.`,
   # Try one environment first, then move the default and remove that pin
   kubectl apl chart upgrade --to v1.1.0 --canary shop/dev
   kubectl apl chart upgrade --to v1.1.0 --finish`,
-		Args: takes(),
+		Args: exactArgs(),
 	})
 	f.StringVar(&upgrade.To, "to", "", "new revision of the default chart")
 	f.StringSliceVar(&upgrade.Canaries, "canary", nil, "pin these environments instead")
-	f.complete("canary", completeApps(o.offered).list)
+	f.complete("canary", completeApps(o.candidates).list)
 	f.BoolVar(&upgrade.Finish, "finish", false, "also remove the environments' pins to that revision")
 	target.addTarget(f)
 	o.charts.addCache(f)

@@ -31,7 +31,7 @@ a submission is refused or conflicts with git; the others are still committed.`,
 
   # Commit it
   kubectl apl collect --repo values`,
-		Args: takes(),
+		Args: exactArgs(),
 	})
 	f.StringSliceVar(&o.accept, "accept-unseen", nil, "replace these apps' custom files even if the submitter never saw them")
 	f.complete("accept-unseen", completeApps(repoApps(&o.repo.dir)).list)
@@ -53,14 +53,14 @@ func (o *collectOptions) run(ctx context.Context, _ []string) error {
 	if result.Plan == nil {
 		return err
 	}
-	plan, did := result.Plan, o.committed(result.Written)
+	plan, did := result.Plan, o.commitOutcome(result.Written)
 	switch {
 	case result.Status == workflow.Unchanged && len(plan.Submissions) > 0:
 		did = outcome{text: "Nothing to write."}
 	case o.repo.noCommit && result.Files > 0:
 		did.text += " The submissions stay pending until they are committed."
 	}
-	did = o.finished(did, result.Written, err)
+	did = o.withPushAndWait(did, result.Written, err)
 	if did.err != nil && ctx.Err() != nil && plan.Commit != "" {
 		did.err = fmt.Errorf("interrupted after commit %.10s; run the same command again to continue", plan.Commit)
 	}

@@ -62,7 +62,7 @@ func (c *command) define(run func(ctx context.Context, args []string) error, cmd
 }
 
 // newParentCmd returns a command that only groups subcommands.
-func parent(use, short string, children ...*cobra.Command) *cobra.Command {
+func newParentCmd(use, short string, children ...*cobra.Command) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: use, Short: short, Example: children[0].Example, Args: onlySubcommands,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
@@ -72,7 +72,7 @@ func parent(use, short string, children ...*cobra.Command) *cobra.Command {
 }
 
 // exactArgs requires exactly the named arguments.
-func takes(names ...string) cobra.PositionalArgs {
+func exactArgs(names ...string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
 		if len(args) == len(names) {
 			return nil
@@ -100,5 +100,5 @@ func (c *command) logStep(parts ...string) {
 
 // statusCommand returns the kubectl apl status command line for the same repo and cluster.
 func (c *command) statusCommand() string {
-	return "kubectl apl status" + c.repo.given() + c.connection.given()
+	return "kubectl apl status" + c.repo.args() + c.connection.args()
 }

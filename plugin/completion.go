@@ -34,7 +34,7 @@ type completion struct {
 }
 
 // appSource returns apps for completion. If final is true, later sources are skipped even if ids is empty.
-type appSource func(ctx context.Context) (ids []app.ID, known bool)
+type appSource func(ctx context.Context) (ids []app.ID, final bool)
 
 // completeApps returns a completion that uses the first source that has apps:
 //
@@ -44,31 +44,31 @@ type appSource func(ctx context.Context) (ids []app.ID, known bool)
 func completeApps(sources ...appSource) *completion { return &completion{sources} }
 
 // apps is the ValidArgsFunction of a command that takes several apps. It omits those that are already typed.
-func (c *completion) apps(cmd *cobra.Command, args []string, begun string) ([]string, cobra.ShellCompDirective) {
-	return c.offer(cmd, args, "", begun), cobra.ShellCompDirectiveNoFileComp
+func (c *completion) apps(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
+	return c.offer(cmd, args, "", word), cobra.ShellCompDirectiveNoFileComp
 }
 
 // app is the ValidArgsFunction of a command that takes one APP.
-func (c *completion) app(cmd *cobra.Command, args []string, begun string) ([]string, cobra.ShellCompDirective) {
+func (c *completion) app(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
 	if len(args) > 0 {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
-	return c.apps(cmd, args, begun)
+	return c.apps(cmd, args, word)
 }
 
 // list completes the value of a flag that takes APP,APP.
-func (c *completion) list(cmd *cobra.Command, _ []string, begun string) ([]string, cobra.ShellCompDirective) {
-	last := strings.LastIndex(begun, ",") + 1
-	return c.offer(cmd, strings.Split(begun[:last], ","), begun[:last], begun[last:]), cobra.ShellCompDirectiveNoFileComp
+func (c *completion) list(cmd *cobra.Command, _ []string, word string) ([]string, cobra.ShellCompDirective) {
+	last := strings.LastIndex(word, ",") + 1
+	return c.offer(cmd, strings.Split(word[:last], ","), word[:last], word[last:]), cobra.ShellCompDirectiveNoFileComp
 }
 
-// offer returns the apps that start with toComplete and are not in before. It prepends prefix to each.
-func (c *completion) offer(cmd *cobra.Command, before []string, prefix, begun string) []string {
+// offer returns the apps that start with word and are not in before. It prepends prefix to each.
+func (c *completion) offer(cmd *cobra.Command, before []string, prefix, word string) []string {
 	ctx, cancel := context.WithTimeout(cmd.Context(), completionTime)
 	defer cancel()
 	for _, source := range c.sources {
-		ids, known := source(ctx)
-		if len(ids) == 0 && !known {
+		ids, final := source(ctx)
+		if len(ids) == 0 && !final {
 			continue
 		}
 		var names []string
@@ -77,7 +77,7 @@ func (c *completion) offer(cmd *cobra.Command, before []string, prefix, begun st
 				names = append(names, name)
 			}
 		}
-		names = slices.Compact(beginning(names, begun))
+		names = slices.Compact(withPrefix(names, word))
 		for i := range names {
 			names[i] = prefix + names[i]
 		}

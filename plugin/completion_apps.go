@@ -34,7 +34,7 @@ func repoFiles(ctx context.Context, dir string) []string {
 // clusterApps offers the platform apps in the cluster that meet all conditions.
 func clusterApps(connection *connection, conditions ...func(*argocd.Application) bool) appSource {
 	return func(ctx context.Context) ([]app.ID, bool) {
-		client, err := connection.silent()
+		client, err := connection.nonInteractiveClient()
 		if err != nil {
 			return nil, false
 		}
@@ -75,7 +75,7 @@ func platformApps(all []*argocd.Application, conditions []func(*argocd.Applicati
 }
 
 // candidates returns the apps that are not migrated yet or, with --artifacts, the -artifacts releases.
-func (o *migrateOptions) offered(ctx context.Context) ([]app.ID, bool) {
+func (o *migrateOptions) candidates(ctx context.Context) ([]app.ID, bool) {
 	if o.artifacts {
 		return registryApps(&o.platform.releases, true)(ctx)
 	}
@@ -83,7 +83,7 @@ func (o *migrateOptions) offered(ctx context.Context) ([]app.ID, bool) {
 		_, moved := a.InNewForm()
 		return !moved && !strings.HasSuffix(a.Release(), "-artifacts")
 	}
-	if ids, known := fileApps(&o.filenames, movable)(ctx); known {
+	if ids, final := fileApps(&o.filenames, movable)(ctx); final {
 		return ids, true
 	}
 	return clusterApps(o.connection, movable)(ctx)
@@ -92,9 +92,9 @@ func (o *migrateOptions) offered(ctx context.Context) ([]app.ID, bool) {
 // withoutFile filters a source to the apps that have no Application file in the values repo at *dir.
 func withoutFile(dir *string, from appSource) appSource {
 	return func(ctx context.Context) ([]app.ID, bool) {
-		ids, known := from(ctx)
+		ids, final := from(ctx)
 		files := repoFiles(ctx, *dir)
-		return slices.DeleteFunc(ids, func(id app.ID) bool { return slices.Contains(files, layout.ApplicationFile(id)) }), known
+		return slices.DeleteFunc(ids, func(id app.ID) bool { return slices.Contains(files, layout.ApplicationFile(id)) }), final
 	}
 }
 

@@ -41,8 +41,8 @@ func completeFlags(cmd *cobra.Command, connection *connection) {
 }
 
 // completeRootApp offers the Applications that sync the values repo.
-func (c *connection) completeRootApp(cmd *cobra.Command, _ []string, begun string) ([]string, cobra.ShellCompDirective) {
-	return c.ask(cmd, begun, func(ctx context.Context, client *cluster.Client) (names []string, err error) {
+func (c *connection) completeRootApp(cmd *cobra.Command, _ []string, word string) ([]string, cobra.ShellCompDirective) {
+	return c.completeFromCluster(cmd, word, func(ctx context.Context, client *cluster.Client) (names []string, err error) {
 		live, err := client.Applications(ctx, cluster.ListOptions{Namespace: c.namespace()})
 		for _, a := range live {
 			if class, _ := a.Class(); class == argocd.GitOps {
@@ -53,15 +53,15 @@ func (c *connection) completeRootApp(cmd *cobra.Command, _ []string, begun strin
 	})
 }
 
-func (c *connection) completeNamespace(cmd *cobra.Command, _ []string, begun string) ([]string, cobra.ShellCompDirective) {
-	return c.ask(cmd, begun, func(ctx context.Context, client *cluster.Client) ([]string, error) { return client.Namespaces(ctx) })
+func (c *connection) completeNamespace(cmd *cobra.Command, _ []string, word string) ([]string, cobra.ShellCompDirective) {
+	return c.completeFromCluster(cmd, word, func(ctx context.Context, client *cluster.Client) ([]string, error) { return client.Namespaces(ctx) })
 }
 
 // completeFromCluster offers the results of names. It offers nothing after an error or a timeout.
-func (c *connection) ask(cmd *cobra.Command, begun string, names func(context.Context, *cluster.Client) ([]string, error)) ([]string, cobra.ShellCompDirective) {
+func (c *connection) completeFromCluster(cmd *cobra.Command, word string, names func(context.Context, *cluster.Client) ([]string, error)) ([]string, cobra.ShellCompDirective) {
 	ctx, cancel := context.WithTimeout(cmd.Context(), completionTime)
 	defer cancel()
-	client, err := c.silent()
+	client, err := c.nonInteractiveClient()
 	if err != nil {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
@@ -69,12 +69,11 @@ func (c *connection) ask(cmd *cobra.Command, begun string, names func(context.Co
 	if err != nil {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
-	return beginning(found, begun), cobra.ShellCompDirectiveNoFileComp
+	return withPrefix(found, word), cobra.ShellCompDirectiveNoFileComp
 }
 
-// completeObjects offers the names of the objects of a kind.
-func (c *connection) completeObjects(cmd *cobra.Command, begun, group, kind, namespace string) ([]string, cobra.ShellCompDirective) {
-	return c.ask(cmd, begun, func(ctx context.Context, client *cluster.Client) ([]string, error) {
+func (c *connection) completeObjects(cmd *cobra.Command, word, group, kind, namespace string) ([]string, cobra.ShellCompDirective) {
+	return c.completeFromCluster(cmd, word, func(ctx context.Context, client *cluster.Client) ([]string, error) {
 		list, err := client.Objects(ctx, group, kind, cluster.ListOptions{Namespace: namespace})
 		return report.Distinct(list, func(o map[string]any) string { return (&unstructured.Unstructured{Object: o}).GetName() }), err
 	})

@@ -14,7 +14,7 @@ import (
 
 var errNotConfirmed = errors.New("not confirmed")
 
-var errNobody = errors.New("standard input is not a terminal; confirm with --yes")
+var errNoTerminal = errors.New("standard input is not a terminal; confirm with --yes")
 
 // maxAnswer limits the length of an answer, in bytes.
 const maxAnswer = 1024
@@ -28,7 +28,7 @@ func (s Streams) interactive() bool {
 // confirm prompts on the terminal, and returns nil if the answer is one of yes.
 func (s Streams) confirm(ctx context.Context, question string, yes ...string) error {
 	if !s.interactive() {
-		return errNobody
+		return errNoTerminal
 	}
 	s.Quiet()
 	fmt.Fprint(s.ErrOut, fitMessage(s.ErrOut, question))

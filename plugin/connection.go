@@ -40,7 +40,7 @@ func newConnection(root *cobra.Command) *connection {
 func (c *connection) config() (*rest.Config, error) {
 	config, err := c.flags.ToRESTConfig()
 	switch {
-	case clientcmd.IsEmptyConfig(err), err == nil && c.guessed(config):
+	case clientcmd.IsEmptyConfig(err), err == nil && c.isFallback(config):
 		return nil, workflow.ErrNoCluster
 	case errors.Is(err, io.EOF): // clientcmd prompted for a user name, and standard input was empty
 		return nil, errors.New("no credentials for the cluster; pass --token, a client certificate, or a kubeconfig")
@@ -53,7 +53,7 @@ func (c *connection) config() (*rest.Config, error) {
 }
 
 // isFallback reports whether no cluster is configured and config has kubectl's default host, http://localhost:8080.
-func (c *connection) guessed(config *rest.Config) bool {
+func (c *connection) isFallback(config *rest.Config) bool {
 	raw, err := c.flags.ToRawKubeConfigLoader().RawConfig()
 	return err == nil && len(raw.Clusters) == 0 && *c.flags.APIServer == "" && config.Host == clientcmd.ClusterDefaults.Server
 }
@@ -76,7 +76,7 @@ func (c *connection) namespace() string {
 }
 
 // args returns the flags that select the cluster, without credentials, to append to a suggested command.
-func (c *connection) given() (text string) {
+func (c *connection) args() (text string) {
 	f := c.flags
 	names := []string{"kubeconfig", "context", "cluster", "user", "server", "as"}
 	for i, value := range []*string{f.KubeConfig, f.Context, f.ClusterName, f.AuthInfoName, f.APIServer, f.Impersonate} {

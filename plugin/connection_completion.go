@@ -19,19 +19,19 @@ func (c *connection) complete(root *cobra.Command) {
 		"cluster": func(config api.Config) []string { return slices.Collect(maps.Keys(config.Clusters)) },
 		"user":    func(config api.Config) []string { return slices.Collect(maps.Keys(config.AuthInfos)) },
 	} {
-		_ = root.RegisterFlagCompletionFunc(flag, func(_ *cobra.Command, _ []string, begun string) ([]string, cobra.ShellCompDirective) { // fails for an unknown flag only
+		_ = root.RegisterFlagCompletionFunc(flag, func(_ *cobra.Command, _ []string, word string) ([]string, cobra.ShellCompDirective) {
 			config, err := c.flags.ToRawKubeConfigLoader().RawConfig()
 			if err != nil {
 				return nil, cobra.ShellCompDirectiveNoFileComp
 			}
-			return beginning(names(config), begun), cobra.ShellCompDirectiveNoFileComp
+			return withPrefix(names(config), word), cobra.ShellCompDirectiveNoFileComp
 		})
 	}
 	_ = root.RegisterFlagCompletionFunc("namespace", c.completeNamespace)
 }
 
 // nonInteractiveClient returns a client for shell completion. Neither clientcmd nor a credential plugin may prompt.
-func (c *connection) silent() (*cluster.Client, error) {
+func (c *connection) nonInteractiveClient() (*cluster.Client, error) {
 	c.flags.Password = nil // disables the prompt of clientcmd
 	config, err := c.config()
 	if err != nil {
@@ -44,9 +44,9 @@ func (c *connection) silent() (*cluster.Client, error) {
 	return cluster.New(config)
 }
 
-// withPrefix returns the names that start with toComplete, sorted. It modifies names.
-func beginning(names []string, begun string) []string {
-	names = slices.DeleteFunc(names, func(name string) bool { return !strings.HasPrefix(name, begun) })
+// withPrefix returns the names that start with word, sorted. It modifies names.
+func withPrefix(names []string, word string) []string {
+	names = slices.DeleteFunc(names, func(name string) bool { return !strings.HasPrefix(name, word) })
 	slices.Sort(names)
 	return names
 }

@@ -69,9 +69,9 @@ func (o *diffOptions) run(ctx context.Context, names []string) error {
 		return err
 	}
 	differ, diffs := !result.Clean(), report.Group{}
-	if o.forPeople() {
+	if o.humanReadable() {
 		// As with kubectl diff, standard output stays empty when nothing differs.
-		o.aside(&report.Report{Verdict: view.Diff(result, diffs).Verdict, Failed: differ})
+		o.printStderr(&report.Report{Verdict: view.Diff(result, diffs).Verdict, Failed: differ})
 		texts, err := result.Texts()
 		if program := o.getenv(externalDiff); err == nil && program != "" && len(texts) > 0 {
 			differ, err = o.external(ctx, program, texts)
@@ -101,13 +101,13 @@ func (o *diffOptions) input(ctx context.Context, c *compare.Comparer, tree *repo
 	if c.Charts, err = o.charts.store(); err != nil {
 		return in, err
 	}
-	if clone, err := o.history(tree); err != nil {
+	if clone, err := o.openHistory(tree); err != nil {
 		return in, err
 	} else if clone != nil {
 		c.Commits = clone
 	}
 	if len(o.filenames) > 0 {
-		in.Live, err = o.recorded(ctx, o.filenames)
+		in.Live, err = o.readLiveFiles(ctx, o.filenames)
 		return in, cmp.Or(err, o.resolveHelm(ctx, nil, o.filenames...))
 	}
 	client, err := o.clientOrFiles()

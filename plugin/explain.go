@@ -26,8 +26,8 @@ func newCmdExplain(streams Streams, env Env) *cobra.Command {
   # Every rule
   kubectl apl explain`,
 		Args: cobra.MaximumNArgs(1),
-		ValidArgsFunction: func(_ *cobra.Command, _ []string, begun string) ([]string, cobra.ShellCompDirective) {
-			return beginning(ruleIDs(), begun), cobra.ShellCompDirectiveNoFileComp
+		ValidArgsFunction: func(_ *cobra.Command, _ []string, word string) ([]string, cobra.ShellCompDirective) {
+			return withPrefix(ruleIDs(), word), cobra.ShellCompDirectiveNoFileComp
 		},
 	})
 	return c.cmd

@@ -59,15 +59,15 @@ if an object is refused, for example for a secret; the others are exported.`,
 }
 
 // completeKinds offers the kinds of the profile that are not in the list yet.
-func (o *exportOptions) completeKinds(_ *cobra.Command, _ []string, begun string) (names []string, _ cobra.ShellCompDirective) {
+func (o *exportOptions) completeKinds(_ *cobra.Command, _ []string, word string) (names []string, _ cobra.ShellCompDirective) {
 	kinds, _ := export.ParseKinds(o.profile, nil) // the flag takes only known profiles
-	typed := begun[:strings.LastIndex(begun, ",")+1]
+	typed := word[:strings.LastIndex(word, ",")+1]
 	for _, k := range kinds {
 		if !slices.Contains(strings.Split(typed, ","), k.Kind) {
 			names = append(names, typed+k.Kind)
 		}
 	}
-	return beginning(names, begun), cobra.ShellCompDirectiveNoFileComp
+	return withPrefix(names, word), cobra.ShellCompDirectiveNoFileComp
 }
 
 func (o *exportOptions) complete(apps []string) (err error) {
@@ -91,7 +91,7 @@ func (o *exportOptions) complete(apps []string) (err error) {
 		return errors.New("--talos-cluster needs --profile ichor")
 	case toStdout && o.dry():
 		return errors.New("--dry-run needs --dir or --repo")
-	case toStdout && o.forPeople():
+	case toStdout && o.humanReadable():
 		return fmt.Errorf("-o %s needs --dir or --repo; objects are printed as yaml or json", o.format)
 	}
 	return cmp.Or(o.excludes("dir", "repo"), o.onlyWith("repo", "no-commit", "allow-detached"))
@@ -118,7 +118,7 @@ func (o *exportOptions) run(ctx context.Context, apps []string) error {
 	}
 	r := o.view().Export(plan)
 	if len(r.Groups) > 0 {
-		defer o.aside(r) // print it after the objects, or it would scroll away
+		defer o.printStderr(r) // print it after the objects, or it would scroll away
 	}
 	return o.finish(r, printFunc(func(w io.Writer) error { return printer.Objects(w, o.format, plan) }), plan.Refused(), outcome{})
 }
@@ -140,7 +140,7 @@ func (o *exportOptions) toFolder(ctx context.Context, in export.Input) error {
 		return err
 	}
 	changes := plan.Changes()
-	did := o.wrote(len(changes), "", nil)
+	did := o.filesOutcome(len(changes), "", nil)
 	if len(changes) > 0 && !o.dry() {
 		did.err = folder(o.dir).write(changes)
 		did.text = "Wrote " + finding.Count(len(changes), "file") + " to " + o.dir + "."

@@ -21,7 +21,7 @@ const (
 
 // tempName returns the temporary name for the i-th file of a run, in the same folder. It omits the file's own name,
 // which may already have the maximum length.
-func unfinished(i int, file string) string {
+func tempName(i int, file string) string {
 	return path.Join(path.Dir(file), fmt.Sprintf(".kubectl-apl-%d.tmp", i))
 }
 
@@ -83,7 +83,7 @@ func (f folder) write(changes []gitrepo.Change) (err error) {
 	defer root.Close() //nolint:errcheck // each file was already synced and closed
 	defer func() {
 		for i, c := range changes {
-			if e := root.Remove(unfinished(i, c.Path)); e != nil && !errors.Is(e, fs.ErrNotExist) {
+			if e := root.Remove(tempName(i, c.Path)); e != nil && !errors.Is(e, fs.ErrNotExist) {
 				err = errors.Join(err, e)
 			}
 		}
@@ -95,7 +95,7 @@ func (f folder) write(changes []gitrepo.Change) (err error) {
 		if err := root.MkdirAll(path.Dir(c.Path), plainFolder); err != nil {
 			return err
 		}
-		if err := writeSynced(root, unfinished(i, c.Path), c.Data); err != nil {
+		if err := writeSynced(root, tempName(i, c.Path), c.Data); err != nil {
 			return err
 		}
 	}
@@ -103,17 +103,17 @@ func (f folder) write(changes []gitrepo.Change) (err error) {
 	for i, c := range changes {
 		data, found, err := f.ReadFile(c.Path)
 		if err == nil {
-			err = root.Rename(unfinished(i, c.Path), c.Path)
+			err = root.Rename(tempName(i, c.Path), c.Path)
 		}
 		if err != nil {
-			return errors.Join(err, undo(root, before))
+			return errors.Join(err, restoreFiles(root, before))
 		}
 		before = append(before, gitrepo.Change{Path: c.Path, Data: data, Delete: !found})
 	}
 	return nil
 }
 
-func undo(root *os.Root, before []gitrepo.Change) error {
+func restoreFiles(root *os.Root, before []gitrepo.Change) error {
 	var failed []error
 	for _, c := range before {
 		if c.Delete {

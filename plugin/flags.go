@@ -52,7 +52,6 @@ func (f flags) complete(name string, offer cobra.CompletionFunc) {
 	_ = f.cmd.RegisterFlagCompletionFunc(name, offer)
 }
 
-// mark sets an annotation on flags.
 func (f flags) mark(key string, names ...string) {
 	for _, name := range names {
 		_ = f.SetAnnotation(name, key, nil)

@@ -41,7 +41,7 @@ Components:`
 
   # Remove an app's inline source, now that git has replaced it
   kubectl apl handoff app/harbor/harbor`,
-		Args:              takes("COMPONENT"),
+		Args:              exactArgs("COMPONENT"),
 		ValidArgsFunction: o.completeComponent,
 	})
 	f.StringVar(&o.options.TalosCluster, "talos-cluster", "", "for cni, [NAMESPACE/]NAME of the TalosCluster")
@@ -52,15 +52,15 @@ Components:`
 	return o.cmd
 }
 
-func (o *handoffOptions) completeComponent(cmd *cobra.Command, args []string, begun string) ([]string, cobra.ShellCompDirective) {
+func (o *handoffOptions) completeComponent(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
 	const noFiles = cobra.ShellCompDirectiveNoFileComp
 	if len(args) > 0 {
 		return nil, noFiles
 	}
-	if rest, ok := strings.CutPrefix(begun, "app/"); ok {
+	if rest, ok := strings.CutPrefix(word, "app/"); ok {
 		return completeApps(clusterApps(o.connection)).offer(cmd, nil, "app/", rest), noFiles
 	}
-	return beginning([]string{"apps", "app/", "cni"}, begun), noFiles | cobra.ShellCompDirectiveNoSpace
+	return withPrefix([]string{"apps", "app/", "cni"}, word), noFiles | cobra.ShellCompDirectiveNoSpace
 }
 
 func (o *handoffOptions) run(ctx context.Context, args []string) error {
@@ -71,7 +71,7 @@ func (o *handoffOptions) run(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	o.options.Component, o.options.Namespace, o.options.Flags = args[0], o.connection.namespace(), o.connection.given()
+	o.options.Component, o.options.Namespace, o.options.Flags = args[0], o.connection.namespace(), o.connection.args()
 	plan, err := handoff.New(ctx, client, o.options)
 	if err != nil {
 		return err
@@ -83,7 +83,7 @@ func (o *handoffOptions) run(ctx context.Context, args []string) error {
 		o.logStep("patching "+plan.Object.Name+"; to undo", plan.Inverse.Command)
 	}
 	err = plan.Carry(ctx, o.dryRun)
-	did := o.changed(ctx, err, true, "Handed off.")
+	did := o.clusterOutcome(ctx, err, true, "Handed off.")
 	switch {
 	case errors.Is(err, handoff.ErrRefused):
 		did = refused()

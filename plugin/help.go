@@ -118,9 +118,9 @@ func newCmdOptions() *cobra.Command {
 		Use:     "options [COMMAND]",
 		Short:   "List all flags of a command, and those that choose a cluster",
 		Example: "  # Every flag that migrate takes\n  kubectl apl options migrate",
-		ValidArgsFunction: func(cmd *cobra.Command, args []string, begun string) ([]string, cobra.ShellCompDirective) {
+		ValidArgsFunction: func(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
 			named, _, _ := cmd.Root().Find(args) // the root if no subcommand matches
-			return beginning(subcommands(named), begun), cobra.ShellCompDirectiveNoFileComp
+			return withPrefix(subcommands(named), word), cobra.ShellCompDirectiveNoFileComp
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			named, rest, _ := cmd.Root().Find(args) // unknown names are returned in rest

@@ -18,7 +18,7 @@ func tuneGC(env Env, percent int, megabytes int64) {
 }
 
 // limitMemory sets the default soft limit. Without it, a run with 4,200 Applications takes twice its live heap.
-func boundMemory(ctx context.Context, env Env) {
+func limitMemory(ctx context.Context, env Env) {
 	tuneGC(env, 100, 360)
 	if _, set := env.Lookup("GOMEMLIMIT"); !set {
 		growMemoryLimit(ctx)
@@ -38,7 +38,7 @@ func growMemoryLimit(ctx context.Context) {
 }
 
 // tuneGCForTexts makes the GC run often. That is cheap if the heap is mostly large texts, which have no pointers.
-func boundTexts(env Env) { tuneGC(env, 25, 640) }
+func tuneGCForTexts(env Env) { tuneGC(env, 25, 640) }
 
 // tuneGCForSmallHeap makes the GC run rarely, for a command that retains little of its input.
-func boundShort(env Env) { tuneGC(env, 400, 270) }
+func tuneGCForSmallHeap(env Env) { tuneGC(env, 400, 270) }

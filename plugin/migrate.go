@@ -58,11 +58,11 @@ nothing changes, and makes one commit. Exits 1 if an app is blocked.`,
 
   # Move two apps (namespace/releaseName), reading the Applications from a file
   kubectl apl migrate argocd/argocd harbor/harbor -f live.yaml --repo values`,
-		ValidArgsFunction: completeApps(o.offered).apps,
+		ValidArgsFunction: completeApps(o.candidates).apps,
 	})
 	f.liveFiles(&o.filenames)
 	f.StringVarP(&o.selector, "selector", "l", "", "move only Applications with these labels")
-	f.accept(&o.accept, "accept-introduced", "accept keys that are managed but not live", o.offered)
+	f.accept(&o.accept, "accept-introduced", "accept keys that are managed but not live", o.candidates)
 	f.BoolVar(&o.options.Exact, "exact", false, "override introduced keys, so that nothing changes")
 	f.BoolVar(&o.options.KeepGoing, "keep-going", false, "move the apps that are not blocked")
 	f.BoolVar(&o.options.AcceptOperator, "accept-operator", false, "push artifacts even if apl-operator is running")
@@ -137,7 +137,7 @@ func (o *migrateOptions) completeBackup() (err error) {
 
 // checkAcceptIntroduced refuses "--accept-introduced APP" if other apps are named too. The flag's value is optional, so
 // APP is parsed as an argument, and the bare flag would accept the keys of every named app.
-func (o *migrateOptions) checkConsent(typed, apps []string) error {
+func (o *migrateOptions) checkAcceptIntroduced(typed, apps []string) error {
 	for i := 1; i < len(typed); i++ {
 		name := typed[i]
 		if typed[i-1] != "--accept-introduced" || strings.HasPrefix(name, "-") {
@@ -157,7 +157,7 @@ func (o *migrateOptions) run(ctx context.Context, apps []string) error {
 		return o.handOver(ctx, apps)
 	}
 	typed, _ := ctx.Value(commandLine{}).([]string)
-	if err := cmp.Or(o.complete(apps), o.checkConsent(typed, apps)); err != nil {
+	if err := cmp.Or(o.complete(apps), o.checkAcceptIntroduced(typed, apps)); err != nil {
 		return err
 	}
 	deps := o.platformDeps(ctx, o.filenames, &o.platform)
@@ -173,32 +173,32 @@ func (o *migrateOptions) run(ctx context.Context, apps []string) error {
 		build = view.Approval
 	}
 	r := build(plan)
-	r.Undo = o.waysBack(plan, did)
+	r.Undo = o.undoSteps(plan, did)
 	return o.finish(r, plan, plan.Blocked() || plan.Refused(), did)
 }
 
 // undoSteps lists the ways to undo the migration. It suggests reverting only an unpushed commit of this run.
-func (o *migrateOptions) waysBack(plan *migrate.Plan, did outcome) (ways []string) {
+func (o *migrateOptions) undoSteps(plan *migrate.Plan, did outcome) (steps []string) {
 	if did.undo != "" {
-		ways = append(ways, did.undo)
+		steps = append(steps, did.undo)
 	}
 	switch {
 	case plan.Backup != "":
-		flags := " --push" + o.repo.given() + o.connection.given()
-		ways = append(ways, "after the push (a revert is not enough): kubectl apl rollback"+flags,
+		flags := " --push" + o.repo.args() + o.connection.args()
+		steps = append(steps, "after the push (a revert is not enough): kubectl apl rollback"+flags,
 			"without a running apl-operator: kubectl apl rollback -f "+phrase.ShellQuote(plan.Backup)+flags,
 			"keep that backup private: it holds live values")
 	case o.dry() && plan.Summary.Migrate > 0 && o.backupPlace() != "":
-		ways = append(ways, "a real run: drop its commit or, once pushed, kubectl apl rollback --push")
+		steps = append(steps, "a real run: drop its commit or, once pushed, kubectl apl rollback --push")
 	}
-	return ways
+	return steps
 }
 
 // backupPlace returns the file or folder of the backup, or "" if the backup is disabled.
 func (o *migrateOptions) backupPlace() string { return cmp.Or(o.backup.File, o.backup.Folder) }
 
 func (o *migrateOptions) describe(result workflow.MigrateResult, err error) outcome {
-	plan, did := result.Plan, o.written(result.Written, err)
+	plan, did := result.Plan, o.gitOutcome(result.Written, err)
 	if result.Pushed == nil && plan.Commit != "" && plan.Artifacts != nil {
 		did.next = o.holdStep()
 	}

@@ -27,7 +27,7 @@ func (c *command) holdStep() string {
 			text += " --" + name + "=" + phrase.ShellQuote(f.Value.String())
 		}
 	}
-	return text + c.repo.given() + c.connection.given()
+	return text + c.repo.args() + c.connection.args()
 }
 
 func (o *migrateOptions) validateHandover() error {
@@ -60,7 +60,7 @@ func (o *migrateOptions) handOver(ctx context.Context, apps []string) (err error
 		return err
 	}
 	n := len(slices.DeleteFunc(slices.Clone(plan.Apps), func(a handover.App) bool { return len(a.Steps) == 0 }))
-	did := o.changed(ctx, err, plan.Begun(), "Handed over "+finding.Count(n, "Application")+".")
+	did := o.clusterOutcome(ctx, err, plan.Begun(), "Handed over "+finding.Count(n, "Application")+".")
 	stopped := errors.Is(err, handover.ErrRefused) || errors.Is(err, handover.ErrNotAdopted)
 	switch {
 	case stopped && plan.Begun():

@@ -14,7 +14,7 @@ const maxRedraw = 100 * time.Millisecond
 
 // progressWriter wraps standard error, and draws a progress line below the output. Without an interactive terminal it
 // only passes writes through. It is safe for concurrent use.
-type status struct {
+type progressWriter struct {
 	out io.Writer
 	// width returns the width of the terminal. nil disables the progress line.
 	width func() int
@@ -26,8 +26,8 @@ type status struct {
 }
 
 // newProgressWriter wraps out. It enables the progress line only on a terminal, and only if mayDraw allows it.
-func newStatus(out io.Writer, env Env) *status {
-	s := &status{out: out, now: env.Now}
+func newProgressWriter(out io.Writer, env Env) *progressWriter {
+	s := &progressWriter{out: out, now: env.Now}
 	width := func() int { columns, _ := terminalSize(out); return columns }
 	if env.Now != nil && env.Lookup != nil && mayDraw(env.Lookup) && width() > 0 {
 		s.width = width
@@ -48,7 +48,7 @@ func mayDraw(lookup func(string) (string, bool)) bool {
 }
 
 // Write clears the progress line, and then writes p.
-func (s *status) Write(p []byte) (int, error) {
+func (s *progressWriter) Write(p []byte) (int, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.clear()
@@ -57,7 +57,7 @@ func (s *status) Write(p []byte) (int, error) {
 
 // progress draws the stage with "done/total", or only with done if total is 0. Updates are rate-limited, so it can be
 // called for every item.
-func (s *status) progress(stage string, done, total int) {
+func (s *progressWriter) progress(stage string, done, total int) {
 	text := stage
 	switch {
 	case total > 0:
@@ -68,7 +68,7 @@ func (s *status) progress(stage string, done, total int) {
 	s.draw(text)
 }
 
-func (s *status) draw(text string) {
+func (s *progressWriter) draw(text string) {
 	if s.width == nil {
 		return
 	}
@@ -88,7 +88,7 @@ func (s *status) draw(text string) {
 }
 
 // clear erases the progress line. The caller must hold s.mu.
-func (s *status) clear() {
+func (s *progressWriter) clear() {
 	if s.drawn > 0 {
 		fmt.Fprint(s.out, "\r", strings.Repeat(" ", s.drawn), "\r")
 		s.drawn = 0
@@ -96,7 +96,7 @@ func (s *status) clear() {
 }
 
 // during draws the elapsed time of a stage every second. The caller must call stop, which waits for the last update.
-func (s *status) during(ctx context.Context, stage string) (over func()) {
+func (s *progressWriter) during(ctx context.Context, stage string) (stop func()) {
 	if s.width == nil {
 		return func() {}
 	}
@@ -125,14 +125,14 @@ func (s *status) during(ctx context.Context, stage string) (over func()) {
 // Progress shows the progress of a stage on standard error. total is 0 if it is unknown. Progress does nothing unless
 // the command runs under Main on an interactive terminal.
 func (s Streams) Progress(stage string, done, total int) {
-	if line, ok := s.ErrOut.(*status); ok {
+	if line, ok := s.ErrOut.(*progressWriter); ok {
 		line.progress(stage, done, total)
 	}
 }
 
 // During is like Progress, but shows the elapsed time of a stage until the returned function is called.
-func (s Streams) During(ctx context.Context, stage string) (over func()) {
-	if line, ok := s.ErrOut.(*status); ok {
+func (s Streams) During(ctx context.Context, stage string) (stop func()) {
+	if line, ok := s.ErrOut.(*progressWriter); ok {
 		return line.during(ctx, stage)
 	}
 	return func() {}
@@ -140,7 +140,7 @@ func (s Streams) During(ctx context.Context, stage string) (over func()) {
 
 // Quiet clears the progress line. Call it before writing to Out, which may be the same terminal.
 func (s Streams) Quiet() {
-	if line, ok := s.ErrOut.(*status); ok {
+	if line, ok := s.ErrOut.(*progressWriter); ok {
 		line.mu.Lock()
 		defer line.mu.Unlock()
 		line.clear()

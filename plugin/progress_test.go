@@ -12,9 +12,9 @@ import (
 )
 
 // screen is a terminal of a width, with a clock that goes on by a step whenever it is asked.
-func screen(out io.Writer, width int, step time.Duration) *status {
+func screen(out io.Writer, width int, step time.Duration) *progressWriter {
 	clock := time.Date(2026, 11, 30, 9, 0, 0, 0, time.UTC)
-	return &status{out: out, width: func() int { return width }, now: func() time.Time {
+	return &progressWriter{out: out, width: func() int { return width }, now: func() time.Time {
 		clock = clock.Add(step)
 		return clock
 	}}
@@ -25,12 +25,12 @@ func TestProgress(t *testing.T) {
 		reason string
 		width  int
 		step   time.Duration
-		run    func(s *status)
+		run    func(s *progressWriter)
 		want   string
 	}{
 		"Stages": {
 			reason: "a shorter line covers what stood there", width: 80, step: time.Second,
-			run: func(s *status) {
+			run: func(s *progressWriter) {
 				s.progress("reading Applications", 500, 0)
 				s.progress("charts", 1, 46)
 				s.progress("writing", 0, 0)
@@ -39,7 +39,7 @@ func TestProgress(t *testing.T) {
 		},
 		"Often": {
 			reason: "ten times a second is enough", width: 80, step: 30 * time.Millisecond,
-			run: func(s *status) {
+			run: func(s *progressWriter) {
 				for i := range 6 {
 					s.progress("charts", i+1, 6)
 				}
@@ -48,17 +48,17 @@ func TestProgress(t *testing.T) {
 		},
 		"Narrow": {
 			reason: "a line that wraps cannot be taken away", width: 10, step: time.Second,
-			run:  func(s *status) { s.progress("reading Applications", 1, 0) },
+			run:  func(s *progressWriter) { s.progress("reading Applications", 1, 0) },
 			want: "\rreading A",
 		},
 		"NoRoom": {
 			reason: "a terminal can be of no width at all", width: 0, step: time.Second,
-			run:  func(s *status) { s.progress("charts", 1, 2) },
+			run:  func(s *progressWriter) { s.progress("charts", 1, 2) },
 			want: "\r",
 		},
 		"Other": {
 			reason: "what else is written stands on a line of its own", width: 80, step: time.Second,
-			run: func(s *status) {
+			run: func(s *progressWriter) {
 				s.progress("charts", 1, 2)
 				_, _ = io.WriteString(s, "warning: x\n")
 				s.progress("charts", 2, 2)
@@ -102,7 +102,7 @@ func TestNoTerminalDrawsNothing(t *testing.T) {
 		}
 	})
 	for name, out := range map[string]io.Writer{"a file": file, "a buffer": &strings.Builder{}} {
-		streams := Streams{ErrOut: newStatus(out, Env{Now: time.Now, Lookup: func(string) (string, bool) { return "", false }})}
+		streams := Streams{ErrOut: newProgressWriter(out, Env{Now: time.Now, Lookup: func(string) (string, bool) { return "", false }})}
 		streams.Progress("charts", 1, 2)
 		streams.During(t.Context(), "helmfile")()
 		streams.Quiet()

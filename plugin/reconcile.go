@@ -43,7 +43,7 @@ Exits 1 if an app is blocked or --check finds a change.`,
 
   # Without a cluster: run the platform's helmfile, and commit what changed
   kubectl apl reconcile --helmfile apl-core --repo values`,
-		Args: takes(),
+		Args: exactArgs(),
 	})
 	f.liveFiles(&o.filenames)
 	f.accept(&o.accept, "accept-new", "add files for newly enabled apps", registryApps(&o.platform.releases, false))
@@ -99,7 +99,7 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 	}
 	deps := o.platformDeps(ctx, o.filenames, &o.platform)
 	if o.connection == nil {
-		deps.Cluster = func() (*cluster.Client, error) { return nil, o.needsPlatform("releases", "managed") }
+		deps.Cluster = func() (*cluster.Client, error) { return nil, o.requirePlatform("releases", "managed") }
 	}
 	if o.connection == nil || o.platform.given() { // -n does not apply
 		deps.Snapshot = snapshot(o.filenames, o.readApplications)
@@ -111,7 +111,7 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 	if result.Plan == nil {
 		return err
 	}
-	plan, did := result.Plan, o.written(result.Written, err)
+	plan, did := result.Plan, o.gitOutcome(result.Written, err)
 	if o.check && result.Status == workflow.Planned {
 		did.next = "run the same command without --check"
 	}

@@ -29,7 +29,7 @@ and diff. Secrets are masked, and an app with a mask cannot be moved.`,
 
   # Keep the secrets, so that every app can be planned
   kubectl apl record private --with-secrets`,
-		Args:              takes("DIR"),
+		Args:              exactArgs("DIR"),
 		ValidArgsFunction: cobra.FixedCompletions(nil, cobra.ShellCompDirectiveFilterDirs),
 	})
 	f.BoolVar(&o.withSecrets, "with-secrets", false, "do not mask secrets; never commit or share the result")

@@ -39,7 +39,7 @@ asking. Exits 1 if git, the settings or apl-operator would create it again.`,
 
   # Delete only the Application, and keep its resources
   kubectl apl remove monitoring/loki --repo values --orphan --yes`,
-		Args:              takes("APP"),
+		Args:              exactArgs("APP"),
 		ValidArgsFunction: completeApps(withoutFile(&o.repo.dir, clusterApps(connection))).app,
 	})
 	f.BoolVar(&o.options.Orphan, "orphan", false, "keep the app's resources")
@@ -61,7 +61,7 @@ func (o *removeOptions) run(ctx context.Context, args []string) error {
 		return errors.New("--timeout must not be negative")
 	case o.options.RootApp == "":
 		return errNoRootApp
-	case asks && !o.forPeople():
+	case asks && !o.humanReadable():
 		return fmt.Errorf("-o %s cannot ask before deleting; confirm with --yes", o.format)
 	}
 	in, err := o.readRepo()
@@ -87,12 +87,12 @@ func (o *removeOptions) run(ctx context.Context, args []string) error {
 		}
 	}
 	shown := slices.Clone(plan.Findings)
-	over := o.streams.During(ctx, "removing "+plan.App)
+	stop := o.streams.During(ctx, "removing "+plan.App)
 	err = plan.Carry(ctx, o.dryRun, o.timeout, func(s remove.Step) { o.logStep(plan.App, string(s.Name), s.Text) })
-	over()
+	stop()
 	r := o.view().Remove(plan)
-	news := slices.ContainsFunc(plan.Findings, func(f finding.Finding) bool { return !slices.Contains(shown, f) })
-	if asks && err == nil && len(plan.Left) == 0 && !news {
+	changed := slices.ContainsFunc(plan.Findings, func(f finding.Finding) bool { return !slices.Contains(shown, f) })
+	if asks && err == nil && len(plan.Left) == 0 && !changed {
 		r = &report.Report{} // the plan was printed before the prompt
 	}
 	return o.finish(r, plan, errors.Is(err, remove.ErrRefused), o.outcome(ctx, plan, err))
@@ -146,5 +146,5 @@ func (o *removeOptions) outcome(ctx context.Context, plan *remove.Plan, err erro
 	case plan.Action == remove.Orphan:
 		text = "Removed. Its resources keep running, unmanaged."
 	}
-	return o.changed(ctx, err, true, text)
+	return o.clusterOutcome(ctx, err, true, text)
 }

@@ -43,7 +43,7 @@ func (r repoFlags) push() string {
 }
 
 // args returns --repo as it was typed, to append to a suggested command.
-func (r repoFlags) given() string {
+func (r repoFlags) args() string {
 	if r.dir == "" {
 		return ""
 	}
@@ -96,7 +96,7 @@ func (c *command) openConfigured() (*gitrepo.Repo, *config.Config, error) {
 const gitIndexFile = "GIT_INDEX_FILE"
 
 // openHistory opens the git repository of a tree for reading. It returns nil unless the tree is a repository's root.
-func (c *command) history(t *repotree.Tree) (*gitrepo.Repo, error) {
+func (c *command) openHistory(t *repotree.Tree) (*gitrepo.Repo, error) {
 	clone, err := gitrepo.Open(t.Dir, c.env.Now, gitrepo.WithDetached(), gitrepo.WithEnv(func(name string) (string, bool) {
 		if name == gitIndexFile { // Open refuses a temporary index, but reading is safe with one
 			return "", false

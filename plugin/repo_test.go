@@ -20,7 +20,7 @@ func TestWriteOvertaken(t *testing.T) {
 	} {
 		c := newCommand(Streams{}, Env{}, nil)
 		c.repo.noCommit = tc.noCommit
-		if got := c.wrote(2, "", tc.err); got != tc.want {
+		if got := c.filesOutcome(2, "", tc.err); got != tc.want {
 			t.Errorf("%+v: got %+v", tc, got)
 		}
 	}

@@ -49,14 +49,14 @@ restores a backup; no resource is deleted. Exits 1 if an app is refused.`,
   # Show the steps for two apps of a backup, checked by the API server
   kubectl apl rollback argocd/argocd harbor/harbor -f backup.yaml --push \
     --repo values --dry-run=server`,
-		ValidArgsFunction: completeApps(o.offered).apps,
+		ValidArgsFunction: completeApps(o.candidates).apps,
 	})
 	f.StringSliceVarP(&o.filenames, "filename", "f", nil, "backup of migrate, or Applications saved with kubectl get; or -")
 	f.BoolVar(&o.push, "push", false, "push first, wait for the root app, then change the cluster")
 	f.BoolVarP(&o.yes, "yes", "y", false, "with --push, do not ask")
 	f.Duration("timeout", waitTime, "with --push, how long to wait for the root app")
 	f.StringSliceVar(&o.options.Downgrade, "allow-downgrade", nil, "apps that may go back to an older chart")
-	f.complete("allow-downgrade", completeApps(o.offered).list)
+	f.complete("allow-downgrade", completeApps(o.candidates).list)
 	f.BoolVar(&o.list, "list", false, "list the backups in the default folder")
 	f.BoolVar(&o.clusterOnly, "cluster-only", false, "leave the values repo alone")
 	f.StringVar(&o.options.RootApp, "root-app", "", "Application that syncs the files (default: from the backup)")
@@ -71,7 +71,7 @@ restores a backup; no resource is deleted. Exits 1 if an app is refused.`,
 }
 
 // candidates returns the apps of the backup or, without -f, the apps in the cluster that read value files.
-func (o *rollbackOptions) offered(ctx context.Context) ([]app.ID, bool) {
+func (o *rollbackOptions) candidates(ctx context.Context) ([]app.ID, bool) {
 	if len(o.filenames) > 0 {
 		return fileApps(&o.filenames)(ctx)
 	}
@@ -113,7 +113,7 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 			"kubectl delete validatingwebhookconfiguration %[2]s", err, catalog.Namespace)
 	}
 	begun = begun || plan.Commit != "" || o.lastPush != nil
-	did, files := o.changed(ctx, err, begun, "Restored."), finding.Count(len(plan.Files), "file")
+	did, files := o.clusterOutcome(ctx, err, begun, "Restored."), finding.Count(len(plan.Files), "file")
 	isRefused := plan.Refused() && errors.Is(err, rollback.ErrRefused) && (!begun || !o.push)
 	switch {
 	case isRefused:
@@ -138,7 +138,7 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 
 // confirm shows the plan, including the values that will no longer apply, and prompts for confirmation.
 func (o *rollbackOptions) confirm(ctx context.Context, plan *rollback.Plan) error {
-	if !o.forPeople() {
+	if !o.humanReadable() {
 		return fmt.Errorf("-o %s cannot ask; confirm with --yes", o.format)
 	}
 	if err := cmp.Or(plan.Check(ctx), o.print(o.view().Rollback(plan), false)); err != nil {
@@ -157,7 +157,7 @@ func (o *rollbackOptions) pushedOutcome(plan *rollback.Plan, idle bool) outcome 
 	case len(plan.Files) == 0:
 		did.text = "Restored."
 	}
-	did = o.pushed(did, o.branch, o.lastPush)
+	did = o.withPush(did, o.branch, o.lastPush)
 	did.text += " No root app can reapply the files."
 	return did
 }

@@ -54,11 +54,11 @@ type commandLine struct{}
 // Main runs the command line args, which exclude the program's name, and returns the exit code. It prints any error to
 // streams.ErrOut. It also reconfigures the process's standard logger and garbage collector.
 func Main(ctx context.Context, args []string, streams Streams, env Env) int {
-	streams.ErrOut = newStatus(streams.ErrOut, env)
+	streams.ErrOut = newProgressWriter(streams.ErrOut, env)
 	defer streams.Quiet()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	boundMemory(ctx, env)
+	limitMemory(ctx, env)
 	// Helm's library logs warnings to the standard logger, and includes values in them.
 	log.SetOutput(&helmWarnings{out: streams.ErrOut})
 	log.SetFlags(0)
@@ -66,8 +66,8 @@ func Main(ctx context.Context, args []string, streams Streams, env Env) int {
 	root := NewCmdRoot(streams, env)
 	root.SetArgs(args)
 	err := root.ExecuteContext(context.WithValue(ctx, commandLine{}, args))
-	switch code, ofJob := errors.AsType[exitCodeError](err); {
-	case ofJob:
+	switch code, isJobCode := errors.AsType[exitCodeError](err); {
+	case isJobCode:
 		return int(code)
 	case err == nil:
 		return ExitDone

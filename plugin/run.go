@@ -74,15 +74,15 @@ func (o *runOptions) namespace() string {
 	return cmp.Or(name, *o.connection.flags.Namespace, "default")
 }
 
-func (o *runOptions) completeInstance(cmd *cobra.Command, args []string, begun string) ([]string, cobra.ShellCompDirective) {
+func (o *runOptions) completeInstance(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
 	if len(args) > 0 {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
-	return o.connection.completeObjects(cmd, begun, path.Dir(apps.APIVersion), apps.Kind, o.namespace())
+	return o.connection.completeObjects(cmd, word, path.Dir(apps.APIVersion), apps.Kind, o.namespace())
 }
 
 // escapeDollars keeps the kubelet from expanding $(NAME) and $$ in an argument or a variable.
-func literal(text string) string {
+func escapeDollars(text string) string {
 	if strings.Contains(text, "$(") || strings.Contains(text, "$$") {
 		return strings.ReplaceAll(text, "$", "$$")
 	}
@@ -99,7 +99,7 @@ func (o *runOptions) operation(instance string, command []string) (*ops.Operatio
 		if o.runbook != "" {
 			values.Put(parameters, values.Path{}.Key("workflowTemplateParameters").Key(name), value)
 		} else {
-			values.Put(parameters, values.Path{}.Key("env").Key(name), literal(value))
+			values.Put(parameters, values.Path{}.Key("env").Key(name), escapeDollars(value))
 		}
 	}
 	for name, value := range map[string]string{"image": o.image, "workflowTemplate": o.runbook, "serviceAccountName": o.account} {
@@ -108,7 +108,7 @@ func (o *runOptions) operation(instance string, command []string) (*ops.Operatio
 		}
 	}
 	for i := range command {
-		command[i] = literal(command[i])
+		command[i] = escapeDollars(command[i])
 	}
 	if len(command) > 0 {
 		parameters["command"] = command
@@ -177,7 +177,7 @@ func (o *runOptions) follow(ctx context.Context, runner *run.Runner, operation *
 		return exitCodeError(exitInterrupted)
 	case code != 0:
 		why := cmp.Or(meta.FindStatusCondition(operation.Status.Conditions, ops.Failed), &metav1.Condition{})
-		o.aside(&report.Report{Verdict: fmt.Sprintf("%s with exit code %d.", operation.Status.Phase, code), Failed: true, Outcome: why.Message})
+		o.printStderr(&report.Report{Verdict: fmt.Sprintf("%s with exit code %d.", operation.Status.Phase, code), Failed: true, Outcome: why.Message})
 		return exitCodeError(code)
 	default:
 		return err

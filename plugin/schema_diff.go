@@ -26,7 +26,7 @@ type schemaDiffOptions struct {
 
 // NewCmdSchema returns the command kubectl apl schema.
 func NewCmdSchema(streams Streams, env Env, connection *connection) *cobra.Command {
-	return parent("schema", "Inspect and publish chart schemas",
+	return newParentCmd("schema", "Inspect and publish chart schemas",
 		NewCmdSchemaDiff(streams, env), NewCmdSchemaPublish(streams, env, connection))
 }
 
@@ -45,7 +45,7 @@ A new schema that does not compile exits 1, unless you pass --fail-on=never.`,
 
   # Compare two packages in a folder
   kubectl apl schema diff wiki@1.0.0 wiki@2.0.0 --charts packages`,
-		Args:              takes("OLD", "NEW"),
+		Args:              exactArgs("OLD", "NEW"),
 		ValidArgsFunction: cobra.FixedCompletions(nil, cobra.ShellCompDirectiveDefault),
 	})
 	o.charts.add(f, true)

@@ -37,7 +37,7 @@ namespace (-n); run it after each upgrade. Exits 1 if something is left out.`,
   # Print the ConfigMaps instead of applying them
   kubectl apl schema publish -f applications.yaml --charts apl-core \
     --repo values -o yaml`,
-		Args: takes(),
+		Args: exactArgs(),
 	})
 	f.dir(&o.repo.dir, "repo", "publish this repo's managed values, not the operator's, and its .apl.yaml")
 	f.BoolVar(&o.prune, "prune", true, "delete what no Application uses any more")
@@ -54,7 +54,7 @@ func (o *schemaPublishOptions) run(ctx context.Context, _ []string) error {
 	deps.Namespace = argocd.Namespace // here, -n names the webhook's namespace
 	request := workflow.SchemasRequest{
 		Namespace: cmp.Or(*o.connection.flags.Namespace, catalog.Namespace),
-		Helm:      o.helm, Prune: o.prune, DryRun: o.dryRun, EncodeOnly: !o.forPeople(),
+		Helm:      o.helm, Prune: o.prune, DryRun: o.dryRun, EncodeOnly: !o.humanReadable(),
 	}
 	if o.repo.dir != "" {
 		request.Tree = func() (*repotree.Tree, error) { return openTree(o.repo.dir) }
@@ -63,7 +63,7 @@ func (o *schemaPublishOptions) run(ctx context.Context, _ []string) error {
 	if result == nil {
 		return err
 	}
-	o.findingsAside(result.Findings)
+	o.findingsToStderr(result.Findings)
 	objects := printFunc(func(w io.Writer) error { return printer.SchemaObjects(w, o.format, result.Objects) })
 	failed := len(result.Rows) == 0 || finding.HasError(result.Findings)
 	return o.finish(o.view().Catalog(result.Rows, result.Findings), objects, failed, o.describe(ctx, result, err))
@@ -79,7 +79,7 @@ func (o *schemaPublishOptions) describe(ctx context.Context, result *workflow.Sc
 	case len(c.Apply)+len(c.Delete) == 0:
 		return outcome{text: fmt.Sprintf("Nothing to do: all %d ConfigMaps are up to date.", len(c.Same))}
 	}
-	did := o.changed(ctx, err, true, "Published.")
+	did := o.clusterOutcome(ctx, err, true, "Published.")
 	did.text += fmt.Sprintf(" ConfigMaps: %d new or changed, %d pruned, %d unchanged.", len(c.Apply), len(c.Delete), len(c.Same))
 	return did
 }

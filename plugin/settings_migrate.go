@@ -20,7 +20,7 @@ type settingsMigrateOptions struct {
 
 // NewCmdSettings returns the command kubectl apl settings.
 func NewCmdSettings(streams Streams, env Env) *cobra.Command {
-	return parent("settings", "Move app settings to one file", NewCmdSettingsMigrate(streams, env))
+	return newParentCmd("settings", "Move app settings to one file", NewCmdSettingsMigrate(streams, env))
 }
 
 // NewCmdSettingsMigrate returns the command kubectl apl settings migrate. It works offline.
@@ -37,7 +37,7 @@ env/apps stays: a platform that reads only that folder would delete its apps.`,
   # Remove env/apps too, once the platform reads the new file
   kubectl apl settings migrate --repo values --remove-env-apps \
     --platform-reads-apps-yaml`,
-		Args: takes(),
+		Args: exactArgs(),
 	})
 	f.BoolVar(&o.options.FlagsOnly, "flags-only", false, "keep only the settings that enable something")
 	f.BoolVar(&o.options.RemoveEnvApps, "remove-env-apps", false, "remove env/apps in the same commit")
@@ -60,6 +60,6 @@ func (o *settingsMigrateOptions) run(ctx context.Context, _ []string) error {
 	if result.Plan == nil {
 		return err
 	}
-	did := o.written(result.Written, err)
+	did := o.gitOutcome(result.Written, err)
 	return o.finish(o.view().Settings(result.Plan), result.Plan, result.Status == workflow.Refused, did)
 }

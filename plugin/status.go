@@ -52,7 +52,7 @@ func (o *statusOptions) run(ctx context.Context, names []string) error {
 	if err := o.excludes("watch", "filename"); err != nil || o.in.RootApp == "" {
 		return cmp.Or(err, errNoRootApp)
 	}
-	o.in.Names, o.in.Namespace, o.in.ClusterFlags = names, o.connection.namespace(), o.connection.given()
+	o.in.Names, o.in.Namespace, o.in.ClusterFlags = names, o.connection.namespace(), o.connection.args()
 	o.in.Detector, o.in.Progress = secret.New(), func(done, total int) { o.streams.Progress("checking apps", done, total) }
 	tree, err := openTree(o.repo.dir)
 	if err == nil {
@@ -83,12 +83,12 @@ func (o *statusOptions) readRepo(ctx context.Context, tree *repotree.Tree) error
 	if err != nil {
 		return err
 	}
-	o.in.Repo, o.in.RepoDir, o.in.RepoFlags = &repo, phrase.ShellQuote(tree.Dir), o.repo.given()
+	o.in.Repo, o.in.RepoDir, o.in.RepoFlags = &repo, phrase.ShellQuote(tree.Dir), o.repo.args()
 	if o.in.Config, err = tree.Config(); err != nil {
 		return err
 	}
 	o.in.Comparer = &compare.Comparer{Detector: o.in.Detector}
-	clone, err := o.history(tree)
+	clone, err := o.openHistory(tree)
 	if clone != nil {
 		o.in.Clone, o.in.Comparer.Commits = clone, clone
 	}
@@ -104,7 +104,7 @@ func (o *statusOptions) readFiles(ctx context.Context) error {
 	if recorded != nil {
 		o.in.ArgoCD, o.in.Operator = recorded.Facts.ArgoCD, recorded.Facts.Operator
 	}
-	o.in.Applications, err = o.recorded(ctx, o.filenames)
+	o.in.Applications, err = o.readLiveFiles(ctx, o.filenames)
 	return err
 }
 
@@ -133,7 +133,7 @@ func (o *statusOptions) follow(ctx context.Context, client *cluster.Client) erro
 	show := func(result *appstatus.Report, err error) error {
 		switch o.streams.Quiet(); {
 		case err != nil:
-		case o.forPeople():
+		case o.humanReadable():
 			_, err = io.WriteString(o.streams.Out, table.Continue(o.view().Stages(result.Apps)))
 		default:
 			err = printer.NewStatus(o.streams.Out, o.format, printer.Style{}).Changed(result)

@@ -46,7 +46,7 @@ collect. Exits 1 if apl-webhook refuses the values.`,
 
   # Submit them
   kubectl apl submit harbor/harbor -f values.custom.yaml`,
-		Args:              takes("APP"),
+		Args:              exactArgs("APP"),
 		ValidArgsFunction: completeApps(repoApps(&o.repo.dir), clusterApps(connection)).app,
 	})
 	f.StringVarP(&o.filename, "filename", "f", "", "file with the custom values, or -")
@@ -135,14 +135,14 @@ func (o *submitOptions) show(receipt *collect.Receipt) error {
 	if !receipt.Refused {
 		o.warnAbout(receipt)
 		if pending && o.dry() {
-			o.warn("there is a pending submission%s; unless it is yours, you will need --replace", by(receipt.Before))
+			o.warn("there is a pending submission%s; unless it is yours, you will need --replace", submittedBy(receipt.Before))
 		} else if pending {
-			did.text = "Submitted, replacing a pending submission" + by(receipt.Before) + "."
+			did.text = "Submitted, replacing a pending submission" + submittedBy(receipt.Before) + "."
 		}
 	}
 	excerpts := check.NewExcerpts(func(string) ([]byte, error) { return []byte(o.request.Text), nil }, secret.New())
 	r := &report.Report{Verdict: verdict, Groups: report.NonEmpty(report.Group{Findings: findings}), Excerpt: excerpts.Line}
-	o.findingsAside(findings)
+	o.findingsToStderr(findings)
 	return o.finish(r, printFunc(func(w io.Writer) error {
 		if receipt.Refused {
 			return nil
@@ -164,7 +164,7 @@ func (o *submitOptions) warnAbout(r *collect.Receipt) {
 	}
 }
 
-func by(s *submission.Submission) string {
+func submittedBy(s *submission.Submission) string {
 	if s.By == "" {
 		return ""
 	}
@@ -176,7 +176,7 @@ func (o *submitOptions) withNextStep(r *collect.Receipt, err error) error {
 	get := "kubectl get configmap " + submission.NameFor(id) + " -n " + submission.Namespace + " -o yaml"
 	switch {
 	case errors.Is(err, collect.ErrWaiting):
-		return fmt.Errorf("%s has a pending submission%s; read it with %s, then have it collected or use --replace", id, by(r.Before), get)
+		return fmt.Errorf("%s has a pending submission%s; read it with %s, then have it collected or use --replace", id, submittedBy(r.Before), get)
 	case errors.Is(err, cluster.ErrChanged):
 		return fmt.Errorf("the submission for %s has just changed; read it with %s, then try again", id, get)
 	case errors.Is(err, cluster.ErrNotFound):

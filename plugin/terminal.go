@@ -19,7 +19,7 @@ const minWidth = 80
 
 // terminalSize returns 0, 0 unless out is a terminal. If the terminal's size is unknown, it returns minWidth, 0.
 func terminalSize(out io.Writer) (width, height int) {
-	if line, ok := out.(*status); ok {
+	if line, ok := out.(*progressWriter); ok {
 		out = line.out
 	}
 	file, ok := out.(interface{ Fd() uintptr })

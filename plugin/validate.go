@@ -76,7 +76,7 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 	if err := o.excludes("skip-charts", "charts", "fetch", "schema-dir"); err != nil {
 		return err
 	}
-	boundShort(o.env)
+	tuneGCForSmallHeap(o.env)
 	// Helm also sees values that are never installed, such as the defaults alone. Its warnings about them would mislead.
 	log.SetOutput(io.Discard)
 	dir, platform := o.findRepos(paths)
@@ -181,7 +181,7 @@ func (o *validateOptions) selection(ctx context.Context, t *repotree.Tree, names
 	case o.changedSince == "":
 		return paths, nil
 	default:
-		repo, err := o.history(t)
+		repo, err := o.openHistory(t)
 		if repo == nil {
 			return nil, fmt.Errorf("--changed-since: %s: %w", t.Dir, cmp.Or(err, errors.New("not the root of a git repository")))
 		}

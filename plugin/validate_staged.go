@@ -20,7 +20,7 @@ func (o *validateOptions) withStaged(run func(*cobra.Command, []string) error) f
 			return run(cmd, args)
 		}
 		dir := o.configDir()
-		repo, err := o.history(&repotree.Tree{Dir: dir})
+		repo, err := o.openHistory(&repotree.Tree{Dir: dir})
 		if repo == nil || !isValuesRepo(dir) {
 			return fmt.Errorf("--staged: %s: %w", dir, cmp.Or(err, errors.New("not the root of a git repository with env/; "+
 				"pass the values repo as --repo, or leave out --staged")))

@@ -40,7 +40,7 @@ func NewCmdValues(streams Streams, env Env) *cobra.Command {
   # Override a value, and commit it
   kubectl apl values docs/wiki --repo values --charts apl-core \
     --set replicas=5 --write`,
-		Args:              takes("APP"),
+		Args:              exactArgs("APP"),
 		ValidArgsFunction: completeApps(repoApps(&o.repo.dir)).app,
 	})
 	f.BoolVar(&o.skipCharts, "skip-charts", false, "leave out the chart's defaults")

@@ -14,10 +14,10 @@ import (
 
 // completePaths completes the paths of the app's values, one segment at a time. format prints a path in the flag's
 // syntax, and end is appended to a complete path. It offers nothing on an error.
-func (o *valuesOptions) completePaths(write func(values.Path) string, end string) cobra.CompletionFunc {
-	return func(cmd *cobra.Command, args []string, begun string) ([]string, cobra.ShellCompDirective) {
+func (o *valuesOptions) completePaths(format func(values.Path) string, end string) cobra.CompletionFunc {
+	return func(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
 		const directive = cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveNoSpace
-		if len(args) != 1 || strings.Contains(begun, "=") {
+		if len(args) != 1 || strings.Contains(word, "=") {
 			return nil, directive
 		}
 		ctx, cancel := context.WithTimeout(cmd.Context(), completionTime)
@@ -38,21 +38,21 @@ func (o *valuesOptions) completePaths(write func(values.Path) string, end string
 		leaves := slices.DeleteFunc(values.Leaves(tree, nil), func(l values.Leaf) bool {
 			return subject.detector.MaskPath(l.Path).Compare(l.Path) != 0 // omit keys that are themselves secrets
 		})
-		return pathSteps(leaves, begun, write, end), directive
+		return pathSteps(leaves, word, format, end), directive
 	}
 }
 
-// pathSteps returns the shortest prefix of each leaf's path that extends toComplete. It appends end to a complete path.
-func pathSteps(leaves []values.Leaf, begun string, write func(values.Path) string, end string) (out []string) {
+// pathSteps returns the shortest prefix of each leaf's path that extends word. It appends end to a complete path.
+func pathSteps(leaves []values.Leaf, word string, format func(values.Path) string, end string) (out []string) {
 	for _, leaf := range leaves {
 		for i := range leaf.Path {
-			text := write(leaf.Path[:i+1])
+			text := format(leaf.Path[:i+1])
 			if i == len(leaf.Path)-1 {
 				text += end
-			} else if next := write(leaf.Path[:i+2]); strings.HasPrefix(next, text+".") {
+			} else if next := format(leaf.Path[:i+2]); strings.HasPrefix(next, text+".") {
 				text += "."
 			}
-			if len(text) > len(begun) && strings.HasPrefix(text, begun) {
+			if len(text) > len(word) && strings.HasPrefix(text, word) {
 				out = append(out, text)
 				break
 			}

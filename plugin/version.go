@@ -33,7 +33,7 @@ type versionInfo struct {
 func NewCmdVersion(streams Streams, env Env) *cobra.Command {
 	c := newCommand(streams, env, nil)
 	run := func(context.Context, []string) error {
-		about := aboutBinary(env.Version, env.Build)
+		about := newVersionInfo(env.Version, env.Build)
 		return c.finish(&report.Report{Groups: []report.Group{about.table()}}, about, false, outcome{})
 	}
 	c.define(run, &cobra.Command{
@@ -45,13 +45,13 @@ func NewCmdVersion(streams Streams, env Env) *cobra.Command {
 
   # The version alone, for a script
   kubectl apl version -o json | jq -r .version`,
-		Args: takes(),
+		Args: exactArgs(),
 	}).output("text", "json", "yaml")
 	return c.cmd
 }
 
 // newVersionInfo extracts the versions from the build information. info can be nil.
-func aboutBinary(version string, info *debug.BuildInfo) versionInfo {
+func newVersionInfo(version string, info *debug.BuildInfo) versionInfo {
 	about := versionInfo{
 		APIVersion: "kubectl-apl/v1", Kind: "Version", Version: version,
 		Go: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH, Helm: unknownVersion, ClientGo: unknownVersion,

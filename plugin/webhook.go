@@ -12,7 +12,7 @@ import (
 
 // NewCmdWebhook returns the command kubectl apl webhook.
 func NewCmdWebhook(streams Streams) *cobra.Command {
-	return parent("webhook", "Install the admission webhook", NewCmdWebhookManifests(streams))
+	return newParentCmd("webhook", "Install the admission webhook", NewCmdWebhookManifests(streams))
 }
 
 // NewCmdWebhookManifests returns the command kubectl apl webhook manifests. It works offline.
@@ -39,7 +39,7 @@ refuses nothing, even while the webhook is down.`,
 
   # Enforce the order of value files without a webhook
   kubectl apl webhook manifests --policy | kubectl apply -f -`,
-		Args: takes(),
+		Args: exactArgs(),
 	})
 	f.StringVar(&options.Mode, "mode", config.Modes()[0], "what a violation does: "+strings.Join(config.Modes(), ", "))
 	f.complete("mode", cobra.FixedCompletions(config.Modes(), cobra.ShellCompDirectiveNoFileComp))

@@ -50,7 +50,7 @@ func (c *command) finish(r *report.Report, data any, findings bool, did outcome)
 	}
 	var err error
 	switch {
-	case c.forPeople():
+	case c.humanReadable():
 		err = c.print(r, did.err == nil)
 	case did.err == nil || did.partial:
 		if custom, ok := data.(printFunc); ok {
@@ -59,7 +59,7 @@ func (c *command) finish(r *report.Report, data any, findings bool, did outcome)
 			err = printer.Data(c.streams.Out, c.format, data)
 		}
 		if did.err == nil {
-			c.aside(&report.Report{Outcome: did.text})
+			c.printStderr(&report.Report{Outcome: did.text})
 		}
 	}
 	if err = errors.Join(did.err, err); err == nil && findings {
@@ -68,7 +68,7 @@ func (c *command) finish(r *report.Report, data any, findings bool, did outcome)
 	return err
 }
 
-func (c *command) forPeople() bool {
+func (c *command) humanReadable() bool {
 	formats := []printer.Format{"", printer.Table, printer.Text, printer.Wide, printer.Markdown, formatHTML}
 	return slices.Contains(formats, c.format)
 }
@@ -94,14 +94,14 @@ func (c *command) print(r *report.Report, mayPage bool) (err error) {
 }
 
 // printStderr renders a report to standard error, which keeps standard output free for data.
-func (c *command) aside(r *report.Report) {
+func (c *command) printStderr(r *report.Report) {
 	fmt.Fprint(c.streams.ErrOut, c.renderer(c.streams.ErrOut).Render(r))
 }
 
 // findingsToStderr prints findings to standard error if the output format is machine-readable.
-func (c *command) findingsAside(findings []finding.Finding) {
-	if !c.forPeople() {
-		c.aside(&report.Report{Groups: []report.Group{{Findings: findings}}})
+func (c *command) findingsToStderr(findings []finding.Finding) {
+	if !c.humanReadable() {
+		c.printStderr(&report.Report{Groups: []report.Group{{Findings: findings}}})
 	}
 }
 
@@ -112,7 +112,7 @@ func refused() outcome { return outcome{text: "Nothing was written.", next: runA
 
 // clusterOutcome returns the outcome of changes to the cluster. begun is true if some changes may have been made before
 // err. text is the message for success.
-func (c *command) changed(ctx context.Context, err error, begun bool, text string) outcome {
+func (c *command) clusterOutcome(ctx context.Context, err error, begun bool, text string) outcome {
 	const resume = "run the same command again to continue"
 	switch {
 	case err == nil && c.dry():

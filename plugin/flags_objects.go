@@ -28,7 +28,6 @@ func (o *objectFlags) add(f flags) {
 	o.addTarget(f)
 }
 
-// addTarget adds --kube-version and --api-versions.
 func (o *objectFlags) addTarget(f flags) {
 	fallback := "the cluster's"
 	if f.connection == nil {

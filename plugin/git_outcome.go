@@ -15,22 +15,22 @@ import (
 // commit writes and commits a plan's files, honoring --dry-run and --no-commit.
 func (c *command) commit(ctx context.Context, repo *gitrepo.Repo, plan git.Plan) (git.Result, outcome) {
 	written, err := c.deps().Commit(ctx, repo, plan, c.write())
-	return written.Result, c.written(written, err)
+	return written.Result, c.gitOutcome(written, err)
 }
 
 // filesOutcome is like gitOutcome, for a command that writes its files without a workflow. In a dry run, err is the
 // reason why a real run would be refused.
-func (c *command) wrote(files int, commit string, err error) outcome {
-	return c.written(workflow.Write{DryRun: c.dry(), NoCommit: c.repo.noCommit}.Classify(files, git.Result{Commit: commit}, err))
+func (c *command) filesOutcome(files int, commit string, err error) outcome {
+	return c.gitOutcome(workflow.Write{DryRun: c.dry(), NoCommit: c.repo.noCommit}.Classify(files, git.Result{Commit: commit}, err))
 }
 
 // gitOutcome returns the outcome of a workflow that writes to git. err is the workflow's error.
-func (c *command) written(w workflow.Written, err error) outcome {
-	return c.finished(c.committed(w), w, err)
+func (c *command) gitOutcome(w workflow.Written, err error) outcome {
+	return c.withPushAndWait(c.commitOutcome(w), w, err)
 }
 
 // commitOutcome returns the outcome of a write, without the push.
-func (c *command) committed(w workflow.Written) outcome {
+func (c *command) commitOutcome(w workflow.Written) outcome {
 	count := finding.Count(w.Files, "file")
 	switch w.Status {
 	case workflow.Refused:
@@ -59,9 +59,9 @@ func (c *command) committed(w workflow.Written) outcome {
 }
 
 // withPushAndWait adds the push, the wait and the error to the outcome of a write.
-func (c *command) finished(did outcome, w workflow.Written, err error) outcome {
+func (c *command) withPushAndWait(did outcome, w workflow.Written, err error) outcome {
 	if w.Status != workflow.Refused && w.Status != workflow.Held {
-		did = c.pushed(did, w.Branch, w.Pushed)
+		did = c.withPush(did, w.Branch, w.Pushed)
 	}
 	if w.Synced > 0 {
 		did.text += " Argo CD has synced " + finding.Count(w.Synced, "app") + "."
@@ -74,7 +74,7 @@ func (c *command) finished(did outcome, w workflow.Written, err error) outcome {
 }
 
 // withPush adds the push to an outcome. result is nil if nothing was pushed.
-func (c *command) pushed(did outcome, branch workflow.Branch, result *gitrepo.Pushed) outcome {
+func (c *command) withPush(did outcome, branch workflow.Branch, result *gitrepo.Pushed) outcome {
 	earlier := branch.Ahead // reported, because the user may not have meant to push these commits
 	switch {
 	case !c.push || result == nil && !c.dry():

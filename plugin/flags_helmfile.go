@@ -37,7 +37,7 @@ func (c *command) checkHelmfileFlags(names ...string) error {
 	if !slices.ContainsFunc([]string{"helmfile", "releases", "managed"}, c.has) {
 		return nil
 	}
-	return c.needsPlatform(names...)
+	return c.requirePlatform(names...)
 }
 
 // source returns p.read, or nil if no flag names a source.
@@ -49,7 +49,7 @@ func (p *platformFlags) source() func(context.Context) (*release.Registry, migra
 }
 
 // requirePlatform returns an error unless either --helmfile or all of the named flags are set.
-func (c *command) needsPlatform(names ...string) error {
+func (c *command) requirePlatform(names ...string) error {
 	if missing := slices.DeleteFunc(names, c.has); len(missing) > 0 && !c.has("helmfile") {
 		return fmt.Errorf("missing --%s, or --helmfile; pass the flags, or set inputs: in %s (see %s --help)",
 			strings.Join(missing, " and --"), layout.ConfigFile, c.cmd.CommandPath())
