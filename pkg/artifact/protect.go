@@ -55,7 +55,10 @@ func holdsData() map[GroupKind]bool {
 }
 
 // HoldsData reports whether deleting an object of this kind loses data or harms other objects.
-func (k GroupKind) HoldsData() bool { return holdsData()[k] }
+func (k GroupKind) HoldsData() bool {
+	_, listed := holdsData()[k]
+	return listed
+}
 
 // protected reports whether the sync options disable both pruning and deletion.
 func protected(options string) bool {
