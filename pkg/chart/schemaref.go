@@ -52,6 +52,11 @@ func (s *schemaRefs) walk(node any, base string, visit func(object map[string]an
 		for key, child := range x {
 			switch key {
 			case "const", "default", "enum", "examples":
+			case "properties", "patternProperties", "definitions", "$defs", "dependencies", "dependentSchemas":
+				named, _ := child.(map[string]any) // its keys are names, even "default"
+				for _, schema := range named {
+					s.walk(schema, base, visit)
+				}
 			default:
 				s.walk(child, base, visit)
 			}
