@@ -137,7 +137,7 @@ func (p *Plan) checkWritable(ctx context.Context, in Input) error {
 			continue
 		}
 		err := in.Repo.Check(ctx, []gitrepo.Change{s.change()}, in.WorkTree)
-		if ctx.Err() != nil {
+		if err := ctx.Err(); err != nil {
 			return fmt.Errorf("inspect the repo: %w", err)
 		}
 		var refused *gitrepo.RefusedError
