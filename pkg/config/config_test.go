@@ -46,6 +46,21 @@ secrets:
 				}},
 			},
 		},
+		"Markers": {
+			reason: "Document markers, empty documents, a BOM and CRLF change nothing.",
+			text:   "\ufeff---\r\n# none\r\n---\r\ninputs:\r\n  apps: a\r\n...\r\n---\r\n",
+			want:   Config{Inputs: map[string]Input{"apps": {Value: "a", Line: 5, Column: 9}}},
+		},
+		"Alias": {
+			reason: "An alias has the value of its anchor, and its own position.",
+			text:   "inputs:\n  apps: &a app\n  charts: *a\n",
+			want:   Config{Inputs: map[string]Input{"apps": {Value: "app", Line: 2, Column: 9}, "charts": {Value: "app", Line: 3, Column: 11}}},
+		},
+		"Merge": {
+			reason: "An entry's own keys win over merged ones, and the first merged map wins over the next.",
+			text:   "exclude:\n- &e {app: gitea/gitea, reason: x}\n- app: gitea/gitea-valkey\n  <<: [*e, {reason: z}]\n",
+			want:   Config{Exclude: []Exclusion{{App: gitea, Reason: "x", Line: 2, Column: 3}, {App: valkey, Reason: "x", Line: 3, Column: 3}}},
+		},
 		"File": {
 			reason: "A settings file belongs to no app, and is named itself.",
 			text:   "secrets:\n- {file: env/settings/apps.yaml, path: apps.cache.password, rule: r1, reason: x}\n",
@@ -185,14 +200,50 @@ func TestParseErrors(t *testing.T) {
 			text:   "- app: a/b\n",
 			want:   []string{".apl.yaml:1:1: the file is a list, not a map; write it as a map with the keys exclude, secrets, rules, inputs, helm"},
 		},
-		"Alias": {
-			reason: "What an exception accepts has to stand where it is read.",
-			text:   "exclude:\n- app: a/b\n  reason: &r x\n- app: a/c\n  reason: *r\n",
-			want:   []string{".apl.yaml:5:11: reason is an unsupported alias, not a string; " + reasonNext},
+		"AliasOfWrongType": {
+			reason: "A problem with an alias is reported where the alias is.",
+			text:   "exclude: &e []\ninputs:\n  apps: *e\n",
+			want:   []string{".apl.yaml:3:9: apps is a list, not a string; set it to a string, or remove the key"},
+		},
+		"MergedUnknownKey": {
+			reason: "A typo in a merged map is reported once.",
+			text:   "exclude:\n- &e {app: a/b, reason: x, why: y}\n- {<<: *e, app: a/c}\n",
+			want:   []string{`.apl.yaml:2:28: an entry of exclude has an unknown key "why"; the known keys are app, reason`},
+		},
+		"AliasCycle": {
+			reason: "A map cannot merge itself.",
+			text:   "---\n---\ninputs: &i\n  <<: *i\n",
+			want:   []string{".apl.yaml:4:7: invalid YAML: anchor value contains itself; write the values out without aliases"},
+		},
+		"AliasBomb": {
+			reason: "Aliases are bounded as in a values file.",
+			text:   "exclude:\n- &e {app: a/b, reason: " + strings.Repeat("x", 1<<19) + "}\n" + strings.Repeat("- *e\n", 1000),
+			want:   []string{".apl.yaml:3:3: invalid YAML: the YAML is larger than 64 MiB with aliases expanded; write the values out without aliases"},
+		},
+		"Tab": {
+			reason: "A tab is named, since an editor does not show it.",
+			text:   "inputs:\n\tapps: app\n",
+			want:   []string{".apl.yaml:2:1: invalid YAML: found a tab; YAML requires spaces"},
+		},
+		"NoBreakSpace": {
+			reason: "So is a pasted space, although the parser stops a line later.",
+			text:   "inputs:\n  apps:\u00a0app\n  defaults: d\n",
+			want: []string{".apl.yaml:3:3: invalid YAML: mapping values are not allowed in this context; on line 2 " +
+				"a non-breaking or wide space (U+00A0), as pasted from a web page, is read as part of the text; type it again"},
+		},
+		"UTF16": {
+			reason: "So is the encoding of a Windows shell.",
+			text:   "\xff\xfe{\x00}\x00",
+			want:   []string{".apl.yaml:1:1: invalid YAML: the text is UTF-16, as a Windows shell writes it; save it as UTF-8"},
+		},
+		"Conflict": {
+			reason: "So are the markers that git leaves.",
+			text:   "helm: 3\n<<<<<<< HEAD\nrules: []\n=======\n>>>>>>> main\n",
+			want:   []string{".apl.yaml:2:1: invalid YAML: unresolved merge conflict; keep one side, and remove the markers"},
 		},
 		"OddKeys": {
 			reason: "A key that is no text cannot be meant, however it reads.",
-			text:   "5: x\n? [a]\n: y\n<<: {exclude: []}\n",
+			text:   "5: x\n? [a]\n: y\n'<<': {exclude: []}\n",
 			want: []string{
 				`.apl.yaml:1:1: the file has an unknown key "5"; the known keys are exclude, secrets, rules, inputs, helm`,
 				`.apl.yaml:2:3: the file has an unknown key that is a list; the known keys are exclude, secrets, rules, inputs, helm`,
@@ -221,36 +272,36 @@ secrets:
 		"Syntax": {
 			reason: "What is no YAML is said with its line.",
 			text:   "exclude:\n- app: a/b\n\treason: x\n",
-			want: []string{".apl.yaml:2: invalid YAML: found a tab character that violates indentation; " +
+			want: []string{".apl.yaml:3:1: invalid YAML: found a tab character that violates indentation; " +
 				"fix the YAML near this line"},
 		},
 		"UnknownAlias": {
 			reason: "A value that begins with a star is an alias to YAML; it is not repeated, as it may be no such thing.",
 			text:   "exclude:\n- app: a/b\n  reason: *important\n",
-			want: []string{".apl.yaml:3:11: invalid YAML: alias to an unknown anchor; " +
-				"inline the value, or quote it if it starts with *"},
+			want: []string{".apl.yaml:3:11: invalid YAML: unknown anchor referenced; " +
+				`a string that starts with "*" needs quotes`},
 		},
 		"FirstLine": {
 			reason: "A file that stops in the middle is said to.",
 			text:   "{",
-			want:   []string{".apl.yaml:1: invalid YAML: did not find expected node content; fix the YAML near this line"},
+			want:   []string{".apl.yaml:1:1: invalid YAML: did not find expected node content; fix the YAML near this line"},
 		},
 		"BadBytes": {
 			reason: "What is no text is said to be none.",
 			text:   "exclude: \x00\n",
-			want:   []string{".apl.yaml: invalid YAML: control characters are not allowed; fix the YAML near this line"},
+			want:   []string{".apl.yaml:1:1: invalid YAML: control characters are not allowed; fix the YAML near this line"},
 		},
 		"NotUTF8": {
 			reason: "Neither is what is written in another encoding.",
 			text:   "exclude: # \xe9\n",
-			want:   []string{".apl.yaml: the file is not UTF-8; save the file as UTF-8"},
+			want:   []string{".apl.yaml:1:12: invalid YAML: the text is not UTF-8; save it as UTF-8"},
 		},
 		"SyntaxAfterDocument": {
 			reason: "A syntax error behind the first document does not pass, and hides no other problem.",
 			text:   "excludes: []\n---\na: [\n",
 			want: []string{
 				`.apl.yaml:1:1: the file has an unknown key "excludes"; the known keys are exclude, secrets, rules, inputs, helm`,
-				".apl.yaml:3: invalid YAML: did not find expected node content; fix the YAML near this line",
+				".apl.yaml:3:1: invalid YAML: did not find expected node content; fix the YAML near this line",
 			},
 		},
 		"TooLarge": {

@@ -1,6 +1,7 @@
 package config
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -23,16 +24,26 @@ func (r *reader) mapping(n *yaml.Node, what, keys string) map[string]*yaml.Node 
 		known[key] = true
 	}
 	values := map[string]*yaml.Node{}
+	var merged []*yaml.Node
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		key := n.Content[i]
 		before, again := values[key.Value]
-		switch {
+		switch value := n.Content[i+1]; {
+		case key.Tag == "!!merge" && value.Kind == yaml.SequenceNode:
+			merged = append(merged, value.Content...)
+		case key.Tag == "!!merge":
+			merged = append(merged, value)
 		case key.Kind != yaml.ScalarNode || key.Tag != "!!str" || !known[key.Value]:
 			r.problem(key, fmt.Sprintf("%s has an unknown key %s", what, shown(key)), "the known keys are "+keys)
 		case again:
 			r.problem(key, fmt.Sprintf("duplicate key %s (first at line %d)", key.Value, before.Line), "keep one of the two")
 		default:
-			values[key.Value] = n.Content[i+1]
+			values[key.Value] = value
+		}
+	}
+	for _, other := range merged { // the map's own keys win, then those of the first merged map
+		for key, value := range r.mapping(other, what, keys) {
+			values[key] = cmp.Or(values[key], value)
 		}
 	}
 	return values
@@ -95,8 +106,6 @@ func kindOf(n *yaml.Node) string {
 		return "a map"
 	case yaml.SequenceNode:
 		return "a list"
-	case yaml.AliasNode:
-		return "an unsupported alias"
 	}
 	switch n.Tag {
 	case "!!str":

@@ -1,15 +1,9 @@
 package config
 
 import (
-	"bytes"
 	"cmp"
-	"errors"
 	"fmt"
-	"io"
-	"regexp"
-	"strconv"
 	"strings"
-	"unicode/utf8"
 
 	"go.yaml.in/yaml/v3"
 
@@ -38,62 +32,12 @@ func Parse(name string, text []byte) (*Config, error) {
 			Next:    "check that this is the file you mean",
 		}})
 	}
-	if charset.IsUTF16(text) {
-		return nil, newError(name, []Problem{{Message: "the file is UTF-16", Next: "save the file as UTF-8"}})
-	}
-	if !utf8.Valid(text) {
-		return nil, newError(name, []Problem{{Message: "the file is not UTF-8", Next: "save the file as UTF-8"}})
-	}
-	decoder := yaml.NewDecoder(bytes.NewReader(text))
-	var document yaml.Node
-	if err := decoder.Decode(&document); errors.Is(err, io.EOF) {
-		return &Config{}, nil
-	} else if err != nil {
-		return nil, newError(name, []Problem{syntaxProblem(text, err)})
-	}
 	r := &reader{config: &Config{}}
-	r.file(&document)
-	var second yaml.Node
-	switch err := decoder.Decode(&second); {
-	case errors.Is(err, io.EOF):
-	case err != nil:
-		r.problems = append(r.problems, syntaxProblem(text, err))
-	default:
-		r.problem(&second, "more than one YAML document", "remove the --- line or what follows it")
-	}
+	r.documents(text)
 	if len(r.problems) > 0 {
 		return nil, newError(name, r.problems)
 	}
 	return r.config, nil
-}
-
-var (
-	syntaxLine    = regexp.MustCompile(`^line ([0-9]+): `)
-	unknownAnchor = regexp.MustCompile(`(?s)^unknown anchor '(.*)' referenced$`)
-)
-
-// syntaxProblem takes the place out of the text of a YAML error, which is the only place where it stands. It can be off
-// by one line, depending on which stage of the parser stopped; an error about the first line, or about a byte, has none.
-func syntaxProblem(text []byte, err error) Problem {
-	p := Problem{Next: "fix the YAML near this line"}
-	message := strings.TrimPrefix(err.Error(), "yaml: ")
-	if found := syntaxLine.FindStringSubmatch(message); found != nil {
-		if n, err := strconv.Atoi(found[1]); err == nil {
-			p.Line, message = n, message[len(found[0]):]
-		}
-	}
-	if found := unknownAnchor.FindStringSubmatch(message); found != nil {
-		// What follows "*" need not have been meant as an alias, so it is not repeated.
-		if at := bytes.Index(text, []byte("*"+found[1])); at >= 0 {
-			p.Line = 1 + bytes.Count(text[:at], []byte("\n"))
-			p.Column = at - bytes.LastIndexByte(text[:at], '\n')
-		}
-		message, p.Next = "alias to an unknown anchor", "inline the value, or quote it if it starts with *"
-	}
-	lines := strings.Split(string(text), "\n")
-	p.Next = cmp.Or(charset.Pasted(strings.Trim(lines[min(max(p.Line, 1), len(lines))-1], " ")), p.Next)
-	p.Message = "invalid YAML: " + message
-	return p
 }
 
 // reader builds a Config and collects every problem on the way.
@@ -107,11 +51,8 @@ func (r *reader) problem(n *yaml.Node, message, next string) {
 	r.problems = append(r.problems, Problem{Line: max(n.Line, 1), Column: max(n.Column, 1), Message: message, Next: next})
 }
 
-func (r *reader) file(document *yaml.Node) {
-	if len(document.Content) != 1 || isNull(document.Content[0]) {
-		return
-	}
-	entries := r.mapping(document.Content[0], "the file", keysOfFile)
+func (r *reader) file(root *yaml.Node) {
+	entries := r.mapping(root, "the file", keysOfFile)
 	for _, n := range r.list(entries["exclude"], "exclude") {
 		r.exclusion(n)
 	}
