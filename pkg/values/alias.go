@@ -9,13 +9,12 @@ import (
 
 // checkAliases refuses a text whose aliases make much of little. Helm's parser counts the nodes that aliases add, not
 // their size, so that a long text with an anchor, and aliases of it by the thousand, would fill the memory.
-// document is the text's first document, nil when it could not be read into nodes.
-func checkAliases(name, text string, document *yamlv3.Node, limit int) error {
+func checkAliases(name, text string, limit int) error {
 	if !mayHold(text, '&') || !mayHold(text, '*') {
 		return nil
 	}
 	var size int
-	if document != nil {
+	if document, _, err := firstDocument(text); err == nil {
 		size = (&expansion{sizes: map[*yamlv3.Node]int{}}).of(document, 0)
 	} else {
 		size = len(text) * strings.Count(text, "*")

@@ -63,15 +63,12 @@ func parse(name string, text []byte, above, limit int) (*Document, error) {
 	if err != nil {
 		return nil, err
 	}
-	document, unread, lookErr := firstDocument(clean)
-	if err := checkAliases(name, clean, document, limit); err != nil {
+	meaning, err := decodeWithin(name, clean, limit, maxValuesDepth)
+	if err != nil {
 		return nil, err
 	}
-	meaning := map[string]any{}
-	if err := decode([]byte(clean), &meaning); err != nil {
-		return nil, parserError(name, clean, err)
-	}
-	if meaning == nil { // the text null
+	document, unread, lookErr := firstDocument(clean) // second, so that the nodes of both parsers are never held at once
+	if meaning == nil {                               // the text null
 		meaning = map[string]any{}
 	}
 	doc := &Document{Name: name, Values: meaning, origin: meaning, text: clean, document: document, above: above}
@@ -127,6 +124,9 @@ func (d *Document) Text() string {
 // FromTree returns the values that tree, a JSON object, becomes when Argo CD hands it to Helm as a file
 // (valuesObject: its ValuesYAML converts the JSON with sigs.k8s.io/yaml). Such a document has no text to keep.
 func FromTree(name string, tree map[string]any) (*Document, error) {
+	if err := checkDepth(name, "", tree, maxValuesDepth); err != nil {
+		return nil, err
+	}
 	encoded, err := encodeJSON(tree)
 	if err != nil {
 		return nil, &Error{Name: name, Message: "cannot convert the values to JSON"}
@@ -153,17 +153,21 @@ func DecodeObject(name string, text []byte) (map[string]any, error) {
 	if err := checkEncoding(name, text); err != nil {
 		return nil, err
 	}
-	if all := string(text); mayHold(all, '&') && mayHold(all, '*') {
-		document, _, _ := firstDocument(all) // what Helm's parser cannot read either, it says below
-		if err := checkAliases(name, all, document, MaxSize); err != nil {
-			return nil, err
-		}
+	return decodeWithin(name, string(text), MaxSize, maxObjectDepth)
+}
+
+// decodeWithin decodes a map whose aliases add at most size bytes, and which has at most depth levels.
+func decodeWithin(name, text string, size, depth int) (tree map[string]any, err error) {
+	if err := checkAliases(name, text, size); err != nil {
+		return nil, err
 	}
-	var object map[string]any
-	if err := decode(text, &object); err != nil {
-		return nil, parserError(name, string(text), err)
+	if err := decode([]byte(text), &tree); err != nil {
+		return nil, parserError(name, text, err, depth)
 	}
-	return object, nil
+	if err := checkDepth(name, text, tree, depth); err != nil {
+		return nil, err
+	}
+	return tree, nil
 }
 
 // normalise returns text as UTF-8 without a BOM and with LF line ends. YAML reads CR LF as one line break, so that

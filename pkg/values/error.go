@@ -62,7 +62,7 @@ var (
 // parserError turns an error of Helm's parser into an Error of ours. Parts of that error can be values: what stands
 // between backquotes, the Go syntax of a map with a key that JSON has no room for, and what looks like an alias, since
 // a password can begin with "*".
-func parserError(name, text string, err error) *Error {
+func parserError(name, text string, err error, depthLimit int) *Error {
 	if at := conflictMarker.FindStringIndex(text); at != nil {
 		return errorAt(name, countLines(text[:at[0]]), 1, "unresolved merge conflict; keep one side, and remove the markers")
 	}
@@ -93,6 +93,8 @@ func parserError(name, text string, err error) *Error {
 		message = "Helm does not support infinite or NaN numbers"
 	case strings.HasPrefix(message, "json: cannot unmarshal"):
 		message, out.err = ErrNoMap.Error(), ErrNoMap
+	case strings.Contains(message, "exceeded max depth"):
+		message = tooDeep(depthLimit)
 	case message == "found unexpected end of stream":
 		out.Line = cmp.Or(quoteLine(text), out.Line)
 		message, out.Column = "a quote on this line is not closed before the document ends", suspectColumn(text, out.Line, message)

@@ -141,8 +141,8 @@ func TestParseRefuses(t *testing.T) {
 		"WrongTag":        {"a tag that does not fit is refused; the value is not shown", "a: 1\nb: !!int s3cr3t`x\n", "v:2:4: cannot decode !!str (a value) as a !!int"},
 		"Base64":          {"binary is base64", "b: !!binary \"%\"\n", "v:1:4: !!binary value contains invalid base64 data"},
 		"NewerVersion":    {"YAML 1.2 is refused by Helm's parser", "%YAML 1.2\n---\na: 1\n", "v:1:1: found incompatible YAML document"},
-		"Deep":            {"10,001 levels are an error, not a crash", "a: " + deep, "v:1:1: exceeded max depth of 10000"},
-		"DeepBlocks":      {"of blocks too", "a:\n" + strings.Repeat("- ", 10_001) + "b\n", "v:2:1: exceeded max depth of 10000"},
+		"Deep":            {"10,001 levels are an error, not a crash", "a: " + deep, "v:1:1: nested more than 128 levels deep; flatten it, or store the deep part as a string"},
+		"DeepBlocks":      {"of blocks too", "a:\n" + strings.Repeat("- ", 10_001) + "b\n", "v:2:1: nested more than 128 levels deep; flatten it, or store the deep part as a string"},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {

@@ -34,6 +34,9 @@ func (d *Document) Set(assignments []Assignment) (*Document, error) {
 			return nil, &Error{Name: d.Name, Message: fmt.Sprintf("cannot apply parameter %q to these values", name)}
 		}
 	}
+	if err := checkDepth(d.Name, "", tree, maxValuesDepth); err != nil {
+		return nil, err
+	}
 	out := *d
 	out.Values = deepCopy(tree)
 	return &out, nil

@@ -28,7 +28,7 @@ func Skim(name string, text []byte) (*Document, bool) {
 	}
 	out, ok := plainJSON(root)
 	tree, isMap := out.(map[string]any)
-	if !ok || !isMap {
+	if _, deep := pathBeyond(tree, maxValuesDepth); !ok || !isMap || deep {
 		return nil, false
 	}
 	return &Document{Name: name, Values: tree, origin: tree, text: all, skimmed: &skimmed{

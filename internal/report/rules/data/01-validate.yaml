@@ -521,8 +521,8 @@ rules:
   meaning: values cannot be read as written
   cause: >-
     Errors: invalid YAML or UTF-8, a list or scalar instead of a map, a null key, keys that differ only in type (`8080`
-    and `"8080"`; Helm picks either), excessive alias expansion, or a Helm parameter that cannot be applied to the
-    values. Argo CD cannot render an app with unreadable values, so it gets no further changes.
+    and `"8080"`; Helm picks either), excessive alias expansion, more than 128 levels of nesting, or a Helm parameter
+    that cannot be applied to the values. Argo CD cannot render an app with unreadable values, so it gets no further changes.
 
 
     An encrypted file (SOPS, git-crypt, Ansible Vault, age, PGP) is an error, because Argo CD passes the ciphertext to

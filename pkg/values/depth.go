@@ -1,0 +1,57 @@
+package values
+
+import (
+	"fmt"
+	"slices"
+)
+
+// Limits on the nesting of maps and lists, with aliases expanded. Paths and indentation grow with the depth, so reports
+// and written files would grow with its square. An object gets more room, because it can hold values or a schema.
+const (
+	maxValuesDepth = 128
+	maxObjectDepth = 512
+)
+
+func tooDeep(limit int) string {
+	return fmt.Sprintf("nested more than %d levels deep; flatten it, or store the deep part as a string", limit)
+}
+
+// checkDepth returns an *Error if tree has more than limit levels. text is the tree's source, or "" if it has none.
+func checkDepth(name, text string, tree map[string]any, limit int) error {
+	path, found := pathBeyond(tree, limit)
+	if !found {
+		return nil
+	}
+	var doc Document
+	if document, _, err := firstDocument(text); err == nil && len(document.Content) == 1 {
+		doc.root = document.Content[0]
+	}
+	line, column := doc.Position(path)
+	return &Error{Name: name, Line: line, Column: column, Message: tooDeep(limit)}
+}
+
+// pathBeyond returns the first path, in sorted order, to a map or list that is inside that many levels of v.
+func pathBeyond(v any, levels int) (path Path, found bool) {
+	visit := func(step Step, item any) {
+		if rest, ok := pathBeyond(item, levels-1); ok && (!found || step.Key < path[0].Key) {
+			path, found = slices.Insert(rest, 0, step), true
+		}
+	}
+	switch x := v.(type) {
+	case map[string]any:
+		if levels == 0 {
+			return nil, true
+		}
+		for key, item := range x {
+			visit(Step{Key: key}, item)
+		}
+	case []any:
+		if levels == 0 {
+			return nil, true
+		}
+		for i, item := range x {
+			visit(Step{Index: i, IsIndex: true}, item)
+		}
+	}
+	return path, found
+}
