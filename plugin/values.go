@@ -77,11 +77,13 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 	}
 	// What takes an override's place is the platform's own value, so a chart is used only if one is named.
 	o.skipCharts = o.skipCharts || len(o.unset) > 0 && !o.has("charts") && !o.has("fetch")
-	tuneGC(o.env, 400, 2048)  // nearly all that is read stays until it is printed, so collecting frees little
 	log.SetOutput(io.Discard) // Helm's warnings about values that are only tried out would mislead
 	subject, err := o.read(ctx, args[0])
 	if err != nil {
 		return err
+	}
+	if len(subject.custom) > 3<<20 {
+		tuneGC(o.env, 30, 360) // parsing it holds up to 60 times its size
 	}
 	if len(o.unset) > 0 {
 		return o.removeOverrides(ctx, subject)
@@ -89,7 +91,7 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 	if len(o.assigned) > 0 {
 		return o.override(ctx, subject)
 	}
-	result, err := computed(ctx, subject.report)
+	result, err := computed(ctx, func() (*origin.Report, error) { return subject.report(subject.app) })
 	if err != nil {
 		return err
 	}

@@ -137,9 +137,9 @@ func (o *valuesOptions) chart(ctx context.Context, s *valuesSubject) (err error)
 	return nil
 }
 
-// report tells where the app's values come from.
-func (s *valuesSubject) report() (*origin.Report, error) {
-	in := origin.Input{App: s.app, Chart: s.chart, Detector: s.detector, Hidden: s.hidden}
+// report traces the values of a, which is the subject's app or a part of it.
+func (s *valuesSubject) report(a inventory.App) (*origin.Report, error) {
+	in := origin.Input{App: a, Chart: s.chart, Detector: s.detector, Hidden: s.hidden}
 	if s.chart != nil {
 		in.Folder = cmp.Or(s.source.Path, s.chart.Name())
 		in.Unknown = s.unknown()

@@ -11,11 +11,11 @@ import (
 // keepDigits deals with the numbers of --set that a template would print as 3.108617e+06 once they are in a file. An
 // image tag, and a number that replaces a string, become strings. Others stay numbers, which toYaml and schemas may need.
 func (o *valuesOptions) keepDigits(s *valuesSubject) {
-	effective, _ := s.chart.Effective(s.app.User()) // the report gives the error
 	for i, a := range o.assigned {
 		if a.String || !argo.PrintsOtherwise(a.Value) {
 			continue
 		}
+		effective, _ := s.chart.Effective(s.app.User()) // the report gives the error
 		isString := strings.HasSuffix(strings.ToLower(a.Name), "tag")
 		if set, err := (&values.Document{Values: effective}).Set([]values.Assignment{a}); err == nil && !isString {
 			isString = slices.ContainsFunc(values.Differences(effective, set.Values, 1), func(p values.Path) bool {

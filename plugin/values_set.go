@@ -20,13 +20,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
-	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
+
+// maxSetDepth is how many dots Helm allows in the path of --set.
+const maxSetDepth = 30
 
 // assignments reads --set and --set-string, in the order in which Helm folds them in. A path can be written as it is printed too.
 func (o *valuesOptions) assignments() (list []values.Assignment, err error) {
@@ -43,7 +45,10 @@ func (o *valuesOptions) assignments() (list []values.Assignment, err error) {
 				name = path.Name()
 			}
 			a := values.Assignment{Name: name, Value: value, String: flag.string}
-			if alone, err := (&values.Document{}).Set([]values.Assignment{a}); err != nil || len(alone.Values) == 0 {
+			switch alone, err := (&values.Document{}).Set([]values.Assignment{a}); {
+			case err != nil && strings.Count(name, ".")+strings.Count(name, "[") > maxSetDepth:
+				return nil, fmt.Errorf("--set: the path is nested more than %d levels deep; edit the custom file by hand", maxSetDepth)
+			case err != nil || len(alone.Values) == 0:
 				return nil, fmt.Errorf(`--set %s: Helm cannot read this; a comma in a value is written \,, a dot in a key \., and a list {a,b}`, name)
 			}
 			list = append(list, a)
@@ -80,19 +85,12 @@ func (o *valuesOptions) override(ctx context.Context, s *valuesSubject) error {
 			text = append(slices.Clip(text), '\n') // as Helm 4 reads it
 		}
 	}
+	s.releaseCustom()
 	set, err := computed(ctx, func() (*origin.Override, error) { return origin.Set(s.app, file, text, o.assigned) })
 	if err != nil {
 		return err
 	}
-	after := *s
-	after.app = set.App
-	if s.app.Custom != nil { // a secret stays one where what named it is another now
-		after.hidden = s.detector.Texts(s.app.Custom.Values)
-	}
-	report, err := computed(ctx, after.report)
-	if err != nil {
-		return err
-	}
+	s.app, set.App.Custom = set.App, nil
 	paths := set.Paths
 	if len(paths) == 0 { // it is so already: by whom, the report says
 		asked, err := (&values.Document{}).Set(o.assigned)
@@ -103,11 +101,16 @@ func (o *valuesOptions) override(ctx context.Context, s *valuesSubject) error {
 			paths = append(paths, leaf.Path)
 		}
 	}
-	report.Below(paths...)
-	report.Change = &origin.Change{File: file, Lines: after.lines(file, string(s.custom), string(set.Text))}
+	report, err := computed(ctx, func() (*origin.Report, error) { return s.reportAt(paths) })
+	if err != nil {
+		return err
+	}
+	notes := s.rules.Notes(s.source, s.chart, s.app.ID, s.app.Custom, paths)
+	s.app.Custom = nil // frees it before judge parses both texts
+	report.Change = &origin.Change{File: file, Lines: s.lines(file, string(s.custom), string(set.Text))}
 	report.Change.Findings, report.Change.Refused = s.judge(ctx, file, set)
 	if !report.Change.Refused {
-		report.Change.Findings = append(report.Change.Findings, s.rules.Notes(s.source, s.chart, s.app.ID, set.App.Custom, paths)...)
+		report.Change.Findings = append(report.Change.Findings, notes...)
 	}
 	did := outcome{text: "Nothing was written.", next: "add --write to commit it"}
 	switch {
@@ -176,8 +179,8 @@ func (s *valuesSubject) lines(file, before, after string) []origin.Line {
 
 // judge returns what the rules of validate say of the new file that they have not said of the old one.
 func (s *valuesSubject) judge(ctx context.Context, file string, set *origin.Override) (out []finding.Finding, refused bool) {
-	said := s.findings(ctx, file, s.custom, s.app)
-	for _, f := range s.findings(ctx, file, set.Text, set.App) {
+	said := s.findings(ctx, file, s.custom)
+	for _, f := range s.findings(ctx, file, set.Text) {
 		known := slices.ContainsFunc(said, func(g finding.Finding) bool { return f.Rule == g.Rule && f.Path == g.Path && f.Message == g.Message })
 		if known && !s.concerns(f, set.Paths) || f.Severity == finding.Info {
 			continue
@@ -199,7 +202,8 @@ func (s *valuesSubject) concerns(f finding.Finding, paths []values.Path) bool {
 	})
 }
 
-func (s *valuesSubject) findings(ctx context.Context, file string, text []byte, a inventory.App) []finding.Finding {
+func (s *valuesSubject) findings(ctx context.Context, file string, text []byte) []finding.Finding {
+	a := s.app
 	custom, out := s.rules.Text(a.ID, file, text)
 	if custom == nil {
 		return out

@@ -15,20 +15,18 @@ import (
 // removeOverrides is --unset: it shows the custom file without the keys, validates it, and writes it with --write.
 func (o *valuesOptions) removeOverrides(ctx context.Context, s *valuesSubject) error {
 	file := layout.CustomFile(s.app.ID)
+	s.releaseCustom()
 	edit, err := o.withoutKeys(s, file)
 	if err != nil {
 		return err
 	}
-	after := *s
-	if after.app = edit.App; s.app.Custom != nil {
-		after.hidden = s.detector.Texts(s.app.Custom.Values)
-	}
-	report, err := computed(ctx, after.report)
+	s.app, edit.App.Custom = edit.App, nil
+	report, err := computed(ctx, func() (*origin.Report, error) { return s.reportAt(edit.Paths) })
 	if err != nil {
 		return err
 	}
-	report.Below(edit.Paths...)
-	report.Change = &origin.Change{File: file, Lines: after.lines(file, string(s.custom), string(edit.Text))}
+	s.app.Custom = nil // frees it before judge parses both texts
+	report.Change = &origin.Change{File: file, Lines: s.lines(file, string(s.custom), string(edit.Text))}
 	if s.chart != nil {
 		report.Change.Findings, report.Change.Refused = s.judge(ctx, file, edit)
 	}
@@ -49,24 +47,23 @@ func (o *valuesOptions) removeOverrides(ctx context.Context, s *valuesSubject) e
 	return o.finish(r, report, report.Change.Refused, did)
 }
 
-func (o *valuesOptions) withoutKeys(s *valuesSubject, file string) (*origin.Override, error) {
-	edit := &origin.Override{App: s.app, Text: s.custom}
-	parse := func() (err error) {
-		edit.App.Custom, err = valuesinput.For(o.helm).Parse(file, edit.Text)
-		return err
-	}
+func (o *valuesOptions) withoutKeys(s *valuesSubject, file string) (edit *origin.Override, err error) {
+	edit = &origin.Override{App: s.app, Text: s.custom}
+	parser := valuesinput.For(o.helm)
 	for _, text := range o.unset {
 		path, err := values.ParsePath(text)
 		if err != nil || len(path) == 0 || slices.ContainsFunc(path, func(s values.Step) bool { return s.IsIndex }) {
 			return nil, fmt.Errorf(`--unset %s: expected the path of a key, such as a.b or labels["a.b/c"]; a list is removed whole`, text)
 		}
-		if err := parse(); err != nil {
+		doc, err := parser.Parse(file, edit.Text)
+		if err != nil {
 			return nil, err
 		}
-		if edit.Text, err = rawvalues.Remove(edit.App.Custom, edit.Text, path); err != nil {
+		if edit.Text, err = rawvalues.Remove(doc, edit.Text, path); err != nil {
 			return nil, err
 		}
 		edit.Paths = append(edit.Paths, path)
 	}
-	return edit, parse()
+	edit.App.Custom, err = parser.Parse(file, edit.Text)
+	return edit, err
 }

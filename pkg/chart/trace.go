@@ -125,7 +125,11 @@ func (t *tracer) leaf(v any, leaf Leaf, from []source) error {
 	for _, s := range from {
 		m, _ := s.value.(map[string]any)
 		if item, has := m[key]; has {
-			s.path, s.value = s.path.Key(key), item
+			if s.value = item; slices.Equal(s.path, leaf.Path[:len(leaf.Path)-1]) {
+				s.path = leaf.Path // a copy would cost as much as the leaf is deep
+			} else {
+				s.path = s.path.Key(key)
+			}
 			sources = append(sources, s)
 		}
 	}
@@ -137,7 +141,7 @@ func (t *tracer) leaf(v any, leaf Leaf, from []source) error {
 			return fmt.Errorf("unexpected value at %s", leaf.Path)
 		}
 		decides = func(e Entry) bool {
-			return e.Layer == winner.layer && e.Defaults == winner.file() && e.Path.Compare(winner.path) == 0
+			return e.Layer == winner.layer && e.Defaults == winner.file() && slices.Equal(e.Path[:len(e.Path)-1], winner.path)
 		}
 	}
 	first := slices.IndexFunc(leaf.Entries, decides)

@@ -34,7 +34,11 @@ type tracer struct {
 	layers  int
 	sources []source
 	leaves  []Leaf
+	err     error // set if a chart's defaults are nested too deep
 }
+
+// maxNesting is the limit of values.Parse. Helm's loader reads the defaults of charts without it.
+const maxNesting = 128
 
 func (t *tracer) add(s source, path values.Path, v any) mark {
 	s.path, s.value = path, v
@@ -44,7 +48,10 @@ func (t *tracer) add(s source, path values.Path, v any) mark {
 
 // mark copies a tree and replaces its values with marks. Nulls are kept, because Helm acts on them.
 func (t *tracer) mark(tree map[string]any, at values.Path, s source) map[string]any {
-	if tree == nil {
+	if len(at) == maxNesting && s.node != nil && t.err == nil {
+		_, t.err = values.Parse(s.file().File, s.file().Text)
+	}
+	if tree == nil || t.err != nil {
 		return nil
 	}
 	id := t.add(s, at, tree)
@@ -56,7 +63,7 @@ func (t *tracer) mark(tree map[string]any, at values.Path, s source) map[string]
 		case map[string]any:
 			out[key] = t.mark(x, at.Key(key), s)
 		default:
-			out[key] = t.add(s, at.Key(key), v)
+			out[key] = t.add(s, at, v) // the path of its map, which its neighbours share
 		}
 	}
 	return out
@@ -101,6 +108,9 @@ func (t *tracer) processed(c *Chart, user map[string]any) (*chart.Chart, error) 
 		}
 	}
 	restore(own, nil)
+	if t.err != nil {
+		return nil, fmt.Errorf("chart %s: %w", own.Name(), t.err)
+	}
 	return own, nil
 }
 

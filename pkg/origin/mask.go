@@ -57,7 +57,7 @@ func (m *masker) raw(leaf, n int) (any, bool) {
 func (m *masker) path(path values.Path) string { return m.masked(path).String() }
 
 func (m *masker) masked(path values.Path) values.Path {
-	out := slices.Clone(path)
+	out := path
 	above := values.Step{}
 	for i, step := range path {
 		if step.IsIndex {
@@ -69,7 +69,10 @@ func (m *masker) masked(path values.Path) values.Path {
 			shown = m.detector.MaskPath(values.Path{above, step})[1].Key
 			m.keys[pair] = shown
 		}
-		out[i].Key = shown
+		if shown != step.Key {
+			out = slices.Clone(out)
+			out[i].Key = shown
+		}
 		above = step
 	}
 	return out

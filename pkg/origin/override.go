@@ -56,14 +56,15 @@ func Set(a inventory.App, file string, text []byte, assignments []values.Assignm
 	if len(out.Paths) == 0 {
 		return out, nil
 	}
+	out.App.Custom = &values.Document{Values: want} // also frees the old nodes before Revise parses the text
+	if !values.Equal(out.App.User(), next.Values) {
+		return nil, fmt.Errorf("%s: %w: set each unwanted key to null", out.Paths[0], ErrNotAbove)
+	}
 	if out.Text, err = values.Revise(file, text, want); err != nil {
 		return nil, err
 	}
 	if out.App.Custom, err = valuesinput.Parse(file, out.Text); err != nil {
 		return nil, err
-	}
-	if !values.Equal(out.App.User(), next.Values) {
-		return nil, fmt.Errorf("%s: %w: set each unwanted key to null", out.Paths[0], ErrNotAbove)
 	}
 	return out, nil
 }

@@ -17,7 +17,7 @@ const maxTried, maxLeaves = 300, 1_000_000
 // leaf, and says the same: chart.Trace is held to that. A file that began as a copy of the chart's has hundreds of such keys.
 func (r *reader) removable(traced []chart.Leaf) []Key {
 	managed, custom := r.layers[0].Values, r.layers[1]
-	if !custom.OwnLines() {
+	if len(custom.Values) == 0 || !custom.OwnLines() {
 		return nil // what stands on a line can be more than one key, or hide another
 	}
 	all, ok := r.seen(managed, custom.Values)
@@ -30,15 +30,17 @@ func (r *reader) removable(traced []chart.Leaf) []Key {
 	}
 	var alone []Key
 	var paths []values.Path
-	reasons, tried, most := r.idle(traced), 0, min(maxTried, maxLeaves/(len(traced)+1))
-	for _, k := range r.highest(custom.Values, nil, reasons) {
-		sure := !slices.ContainsFunc(below(custom.Values, k.At), func(l values.Leaf) bool { return !reasons[l.Path.String()].sure })
-		if !sure {
-			if tried++; tried > most || !same(cut(custom.Values, k.At)) {
+	candidates, _ := highest(nil, custom.Values, nil, r.idle(traced))
+	tried, most := 0, min(maxTried, maxLeaves/(len(traced)+1))
+	for _, c := range candidates {
+		if !c.sure {
+			if tried++; tried > most || !same(cut(custom.Values, c.at)) {
 				continue
 			}
 		}
-		alone, paths = append(alone, k), append(paths, k.At)
+		k := Key{At: c.at, File: custom.Name, Reason: strings.Join(c.reasons, "; ")}
+		k.Line, _ = custom.Position(c.at)
+		alone, paths = append(alone, k), append(paths, c.at)
 	}
 	if len(alone) == 0 || same(cut(custom.Values, paths...)) {
 		return alone
@@ -51,11 +53,6 @@ func (r *reader) removable(traced []chart.Leaf) []Key {
 		}
 	}
 	return out
-}
-
-func below(tree map[string]any, path values.Path) []values.Leaf {
-	v, _ := values.Lookup(tree, path)
-	return values.Leaves(v, path)
 }
 
 func (r *reader) seen(managed, custom map[string]any) (map[string]any, bool) {
@@ -101,11 +98,13 @@ func (r *reader) idle(traced []chart.Leaf) map[string]reason {
 // ordinary tells that a path switches no subchart, is no global, which is seen at several places, and leads through no managed value that is
 // no map and would be back.
 func (r *reader) ordinary(path values.Path, switches []values.Path) bool {
-	for i, step := range path {
-		v, there := values.Lookup(r.layers[0].Values, path[:i])
-		if _, isMap := v.(map[string]any); there && !isMap || step.Key == "global" || step.Key == "tags" {
+	v, there := any(r.layers[0].Values), true
+	for _, step := range path {
+		m, isMap := v.(map[string]any)
+		if there && !isMap || step.Key == "global" || step.Key == "tags" {
 			return false
 		}
+		v, there = m[step.Key]
 	}
 	return !slices.ContainsFunc(switches, func(s values.Path) bool { return s.HasPrefix(path) || path.HasPrefix(s) })
 }
@@ -138,27 +137,38 @@ func cut(tree map[string]any, paths ...values.Path) map[string]any {
 	return out
 }
 
-// highest returns the keys below which all can go, none below another: a map that is left without keys would be a null.
-func (r *reader) highest(tree map[string]any, at values.Path, reasons map[string]reason) (out []Key) {
-	for _, key := range slices.Sorted(maps.Keys(tree)) {
-		path := at.Key(key)
-		var why []string
-		all := true
-		for _, leaf := range values.Leaves(tree[key], path) {
-			reason, ok := reasons[leaf.Path.String()]
-			all = all && ok
-			why = append(why, reason.text)
+// candidate is a key of the custom file whose leaves all seem to have no effect.
+type candidate struct {
+	at values.Path
+	// reasons are the distinct reasons of its leaves; sure reports whether all of them are sure.
+	reasons []string
+	sure    bool
+}
+
+// highest appends the candidates at or below a path to out, and reports whether v is one as a whole. A map then
+// replaces its keys, because a map without keys would be a null. The root is never a candidate.
+func highest(out []candidate, v any, at values.Path, reasons map[string]reason) (_ []candidate, whole bool) {
+	tree, _ := v.(map[string]any)
+	if len(tree) == 0 {
+		reason, ok := reasons[at.String()]
+		if ok {
+			out = append(out, candidate{slices.Clone(at), []string{reason.text}, reason.sure})
 		}
-		if below, isMap := tree[key].(map[string]any); isMap && !all {
-			out = append(out, r.highest(below, path, reasons)...)
-			continue
-		}
-		if all {
-			slices.Sort(why)
-			k := Key{At: path, File: r.layers[1].Name, Reason: strings.Join(slices.Compact(why), "; ")}
-			k.Line, _ = r.layers[1].Position(path)
-			out = append(out, k)
-		}
+		return out, ok
 	}
-	return out
+	first, all := len(out), len(at) > 0
+	for _, key := range slices.Sorted(maps.Keys(tree)) {
+		at = append(at, values.Step{Key: key})
+		out, whole = highest(out, tree[key], at, reasons)
+		at, all = at[:len(at)-1], all && whole
+	}
+	if !all {
+		return out, false
+	}
+	joined := candidate{at: out[first].at[:len(at)], sure: true}
+	for _, c := range out[first:] {
+		joined.reasons, joined.sure = append(joined.reasons, c.reasons...), joined.sure && c.sure
+	}
+	joined.reasons = slices.Compact(slices.Sorted(slices.Values(joined.reasons)))
+	return append(out[:first], joined), true
 }

@@ -47,6 +47,10 @@ func Equal(a, b any) bool {
 			}
 		}
 		return true
+	case json.Number:
+		if x == b {
+			return true
+		}
 	}
 	x, okX := digits(a)
 	y, okY := digits(b)

@@ -19,10 +19,10 @@ type Step struct {
 type Path []Step
 
 // Key returns the path of the value under key; p itself is left as it is.
-func (p Path) Key(key string) Path { return append(slices.Clip(p), Step{Key: key}) }
+func (p Path) Key(key string) Path { return slices.Concat(p, Path{{Key: key}}) }
 
 // Index returns the path of the i-th item; p itself is left as it is.
-func (p Path) Index(i int) Path { return append(slices.Clip(p), Step{Index: i, IsIndex: true}) }
+func (p Path) Index(i int) Path { return slices.Concat(p, Path{{Index: i, IsIndex: true}}) }
 
 // Compare orders paths step by step: list items by number, before keys by their text; a path before what is below it.
 func (p Path) Compare(q Path) int {

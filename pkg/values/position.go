@@ -61,9 +61,9 @@ func (d *Document) child(n *yamlv3.Node, step Step) *entry {
 		}
 		return nil
 	}
-	for _, e := range entries(n) {
-		if e.key == step.Key {
-			return &e
+	for i := len(n.Content) - 2; i >= 0; i -= 2 { // the last duplicate wins
+		if key, _, err := readKey(n.Content[i]); err == nil && key == step.Key {
+			return &entry{key: key, keyNode: n.Content[i], value: n.Content[i+1], at: i / 2}
 		}
 	}
 	return nil

@@ -14,21 +14,23 @@ const maxRevisions = 1000
 // it was: comments, quotes, order, line ends. What it returns was read back by Helm's parser. It returns an *Error, which quotes no value, for a text
 // that Helm does not read, and where a value cannot be changed by itself, such as one that stands behind an alias; and for keys that want lacks.
 func Revise(name string, text []byte, want map[string]any) ([]byte, error) {
+	doc, err := Parse(name, text)
+	if err != nil {
+		return nil, err
+	}
 	for range maxRevisions {
-		doc, err := Parse(name, text)
-		if err != nil {
-			return nil, err
-		}
 		c, differs := firstChange(doc.Values, want, nil)
 		if !differs {
 			return text, nil
 		}
-		next, ok := c.apply(doc, string(text))
-		if !ok {
-			line, column := doc.Position(c.path)
+		line, column := doc.Position(c.path)
+		next := c.in(doc.Values, 0)
+		if Equal(next, want) {
+			next = want // frees one of two equal trees
+		}
+		if doc, text = c.apply(doc, string(text), next); doc == nil {
 			return nil, errorAt(name, max(line, 1), max(column, 1), "cannot change %s without affecting other content; edit the file by hand", c.path)
 		}
-		text = []byte(next)
 	}
 	return nil, &Error{Name: name, Message: fmt.Sprintf("more than %d values would be changed", maxRevisions)}
 }
@@ -111,19 +113,20 @@ func remarks(doc *Document) (out []string) {
 }
 
 // apply makes the change in the text of a document: in the first of several ways that says it, and nothing else.
-func (c change) apply(doc *Document, text string) (string, bool) {
+func (c change) apply(doc *Document, text string, want any) (*Document, []byte) {
 	if c.gone || doc.lines == nil && doc.root != nil {
-		return "", false
+		return nil, nil
 	}
-	want, comments := c.in(doc.Values, 0), remarks(doc)
+	name, warnings, comments := doc.Name, len(doc.Warnings), remarks(doc)
 	body := strings.TrimPrefix(text, "\ufeff")
-	r := &reviser{change: c, doc: doc, lines: strings.SplitAfter(body, "\n")}
-	for _, candidate := range r.ways() {
+	candidates := (&reviser{change: c, doc: doc, lines: strings.SplitAfter(body, "\n")}).ways()
+	*doc = Document{} // its nodes take 30 times the size of the text
+	for _, candidate := range slices.Compact(candidates) {
 		candidate = text[:len(text)-len(body)] + candidate
-		if again, err := Parse(doc.Name, []byte(candidate)); err == nil && len(again.Warnings) <= len(doc.Warnings) && Equal(again.Values, want) &&
+		if again, err := Parse(name, []byte(candidate)); err == nil && len(again.Warnings) <= warnings && Equal(again.Values, want) &&
 			slices.Equal(remarks(again), comments) {
-			return candidate, true
+			return again, []byte(candidate)
 		}
 	}
-	return "", false
+	return nil, nil
 }

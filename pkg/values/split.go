@@ -87,14 +87,17 @@ func (s *splitter) maps(live, managed map[string]any, path Path, a, b *yamlv3.No
 }
 
 // Leaves lists the leaves of a value that stands at path, sorted by key: what is no map, and empty maps.
-func Leaves(v any, path Path) []Leaf {
+func Leaves(v any, path Path) []Leaf { return appendLeaves(nil, v, slices.Clip(path)) }
+
+// appendLeaves reuses the memory of path for each key, so only a leaf costs a copy.
+func appendLeaves(out []Leaf, v any, path Path) []Leaf {
 	m, ok := v.(map[string]any)
 	if !ok || len(m) == 0 {
-		return []Leaf{{Path: path, Value: v}}
+		return append(out, Leaf{Path: slices.Clone(path), Value: v})
 	}
-	var out []Leaf
 	for _, key := range slices.Sorted(maps.Keys(m)) {
-		out = append(out, Leaves(m[key], path.Key(key))...)
+		path = append(path, Step{Key: key})
+		out, path = appendLeaves(out, m[key], path), path[:len(path)-1]
 	}
 	return out
 }

@@ -27,11 +27,19 @@ func Remove(doc *values.Document, text []byte, path values.Path) ([]byte, error)
 	delete(parent(path), path[len(path)-1].Key)
 	line, column := doc.Position(path)
 	edited := withoutEntry(text, line, column)
-	if again, err := values.Parse(doc.Name, edited); err == nil && values.Equal(again.Values, want) && len(values.Split(again, doc).Custom()) == 0 {
+	name, ownLines := doc.Name, doc.OwnLines() // doc is not used below, so a large one is freed before the next parse
+	again, err := values.Parse(name, edited)
+	if err == nil && values.Equal(again.Values, want) && (ownLines || keepsDigits(again, text)) {
 		return edited, nil
 	}
-	return nil, &values.Error{Name: doc.Name, Line: line, Column: column,
+	return nil, &values.Error{Name: name, Line: line, Column: column,
 		Message: "cannot remove this key without affecting other content; edit the file by hand"}
+}
+
+// keepsDigits reports whether the long numbers of edited are as in the old text. An alias can get another anchor.
+func keepsDigits(edited *values.Document, old []byte) bool {
+	doc, err := values.Parse("", old)
+	return err == nil && len(values.Split(edited, doc).Custom()) == 0
 }
 
 // withoutEntry deletes the block mapping entry whose key starts at line and column. It keeps trailing comments at the
