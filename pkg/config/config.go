@@ -1,6 +1,6 @@
-// Package config owns .apl.yaml, the settings that stand at the root of a values repo: which apps every run leaves out,
-// which findings of secrets are accepted, and how bad the findings of a rule are. It refuses to know where the file is, and
-// what an app, a path or a rule that it names stands for.
+// Package config parses .apl.yaml, the configuration file at the root of a values repo. The file lists excluded apps,
+// accepted secrets, rule severities, flag defaults and the Helm version. The package reads no files, and does not check
+// that the named apps, paths and rules exist.
 package config
 
 import (
@@ -9,30 +9,30 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// MaxSize is the size in bytes beyond which Parse refuses a text. People write this file; one that is larger is another.
+// MaxSize is the largest text that Parse accepts, in bytes.
 const MaxSize = 1 << 20
 
-// Config is what the file says. The zero Config is that of an empty file.
+// Config is the content of .apl.yaml. The zero Config equals an empty file.
 type Config struct {
-	Exclude []Exclusion // key exclude, in the file's order
-	Secrets []Exception // key secrets, in the file's order
-	Rules   []Rule      // key rules, in the file's order
+	Exclude []Exclusion // in file order
+	Secrets []Exception // in file order
+	Rules   []Rule      // in file order
 	// Inputs are the defaults for flags, by their key under inputs.
 	Inputs map[string]Input
 	// Helm is the major version that reads values and renders charts: "3", "4", or "" for auto, which acts as 3.
 	Helm helm.Major
 }
 
-// Input is the default for a flag. Line and Column, from 1, are where its value stands.
+// Input is the default for a flag. Line and Column, from 1, locate its value.
 type Input struct {
 	Value        string
 	Line, Column int
 }
 
-// Off is the severity of a rule whose findings are not told.
+// Off is the severity of a rule whose findings are not reported.
 const Off finding.Severity = "off"
 
-// Rule gives all findings of a rule of validate another severity, or Off. Line and Column, from 1, are where its entry stands.
+// Rule overrides the severity of a rule of validate. Line and Column, from 1, locate its entry.
 type Rule struct {
 	Rule     string
 	Severity finding.Severity
@@ -41,7 +41,7 @@ type Rule struct {
 	Column   int
 }
 
-// Exclusion leaves an app out of every run. Line and Column, from 1, are where its entry stands.
+// Exclusion excludes an app from every run. Line and Column, from 1, locate its entry.
 type Exclusion struct {
 	App    app.ID
 	Reason string
@@ -49,13 +49,12 @@ type Exclusion struct {
 	Column int
 }
 
-// Exception accepts findings of one rule at one place of an app's values, or, with File in place of App, of a
-// settings file that belongs to no app. One of the two, path and rule have to be given, so that accepting a known default password does not hide a private key that is put in its place later, nor the
-// same password in another place. Path is as findings write it, Rule is the finding's rule. Line and Column, from 1, are
-// where its entry stands, to point at an exception that accepts nothing any more.
+// Exception accepts the findings of one rule at one path of an app's values, or of a settings file. Path and Rule are
+// both required, so that accepting a default password hides neither a private key that replaces it nor the same
+// password elsewhere. They are spelled as in the finding. Line and Column, from 1, locate the entry.
 type Exception struct {
-	App    app.ID // the zero ID with File
-	File   string // relative to the root of the values repo; "" with App
+	App    app.ID // zero if File is set
+	File   string // relative to the repo root; "" if App is set
 	Path   string
 	Rule   string
 	Reason string
@@ -63,7 +62,7 @@ type Exception struct {
 	Column int
 }
 
-// Excluded returns the reason why an app is left out, and whether it is.
+// Excluded reports whether an app is excluded, and why.
 func (c *Config) Excluded(id app.ID) (reason string, excluded bool) {
 	for _, e := range c.Exclude {
 		if e.App == id {

@@ -7,8 +7,7 @@ import (
 	"strings"
 )
 
-// Problem is one thing wrong with the file: where, what, and what to do next. Line and Column count from 1; 0 means that
-// the place is not known.
+// Problem is one error in the file, with a next step. Line and Column count from 1; 0 means unknown.
 type Problem struct {
 	Line    int
 	Column  int
@@ -16,14 +15,13 @@ type Problem struct {
 	Next    string
 }
 
-// Error is returned for a file that cannot be used. It holds every problem of the file, sorted by place, so that one run
-// shows all there is to repair.
+// Error is returned for an invalid file. It holds all problems, sorted by position.
 type Error struct {
 	Name     string // the file, as given to Parse
 	Problems []Problem
 }
 
-// Error writes one line for each problem: file:line:column: what; what to do next.
+// Error returns one line for each problem: "file:line:column: message; next step".
 func (e *Error) Error() string {
 	var b strings.Builder
 	for i, p := range e.Problems {
@@ -42,7 +40,6 @@ func (e *Error) Error() string {
 	return b.String()
 }
 
-// newError sorts the problems by place.
 func newError(name string, problems []Problem) *Error {
 	slices.SortStableFunc(problems, func(a, b Problem) int {
 		return cmp.Or(cmp.Compare(a.Line, b.Line), cmp.Compare(a.Column, b.Column))

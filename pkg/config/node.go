@@ -10,10 +10,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
 
-// maxShown bounds what a message quotes of the file.
+// maxShown is how many bytes of the file a message may quote.
 const maxShown = 64
 
-// mapping returns the values of a map by key, and nil when n is no map. keys lists those that it may have.
+// mapping returns the values of a map by key, or nil if n is not a map. keys lists the allowed keys.
 func (r *reader) mapping(n *yaml.Node, what, keys string) map[string]*yaml.Node {
 	if n.Kind != yaml.MappingNode {
 		r.problem(n, fmt.Sprintf("%s is %s, not a map", what, kindOf(n)), "write it as a map with the keys "+keys)
@@ -49,7 +49,7 @@ func (r *reader) mapping(n *yaml.Node, what, keys string) map[string]*yaml.Node 
 	return values
 }
 
-// list returns the items of a list. A key with nothing under it is an empty list: its entries may be commented out.
+// list returns the items of a list. Null counts as an empty list, because all entries may be commented out.
 func (r *reader) list(n *yaml.Node, key string) []*yaml.Node {
 	switch {
 	case n == nil || isNull(n):
@@ -61,7 +61,7 @@ func (r *reader) list(n *yaml.Node, key string) []*yaml.Node {
 	return n.Content
 }
 
-// text returns the text under a key of an entry. A missing or blank one is a problem.
+// text returns the string under a key of an entry. It reports a problem if the string is missing or blank.
 func (r *reader) text(entry *yaml.Node, fields map[string]*yaml.Node, key, next string) string {
 	n := fields[key]
 	switch {
@@ -79,7 +79,7 @@ func (r *reader) text(entry *yaml.Node, fields map[string]*yaml.Node, key, next 
 	return ""
 }
 
-// app returns the identity under the key app, the zero ID when there is none to read.
+// app returns the ID under the key app, or the zero ID if it is missing or invalid.
 func (r *reader) app(entry *yaml.Node, fields map[string]*yaml.Node) app.ID {
 	const next = "write it as namespace/releaseName, such as gitea/gitea-valkey"
 	text := r.text(entry, fields, "app", next)
@@ -120,7 +120,6 @@ func kindOf(n *yaml.Node) string {
 	return "a value with the tag " + shorten(n.Tag)
 }
 
-// shown quotes a key for a message.
 func shown(key *yaml.Node) string {
 	if key.Kind != yaml.ScalarNode {
 		return "that is " + kindOf(key)

@@ -22,9 +22,11 @@ const (
 	keysOfRule      = "rule, severity, reason"
 )
 
-// Parse reads the text of .apl.yaml; name is what errors call the file. An empty file gives the zero Config. Anything
-// that the file may not hold (an unknown or repeated key, an entry without a reason, a second document) is an *Error with
-// all problems: a typo in this file must not silently exclude nothing.
+// Parse parses the text of .apl.yaml; name is the file's name in errors. An empty file gives the zero Config. Aliases
+// and merge keys are expanded, and empty documents are ignored.
+//
+// An invalid file gives an *Error with all problems. Unknown or repeated keys, entries without a reason and a second
+// document are invalid, so that a typo cannot silently disable an entry.
 func Parse(name string, text []byte) (*Config, error) {
 	if len(text) > MaxSize {
 		return nil, newError(name, []Problem{{
@@ -40,7 +42,7 @@ func Parse(name string, text []byte) (*Config, error) {
 	return r.config, nil
 }
 
-// reader builds a Config and collects every problem on the way.
+// reader builds a Config and collects all problems.
 type reader struct {
 	config   *Config
 	problems []Problem
@@ -121,7 +123,7 @@ func (r *reader) rule(n *yaml.Node) {
 	e.Rule = r.text(n, fields, "rule", "use the finding's rule, such as stray-file")
 	e.Severity = finding.Severity(r.text(n, fields, "severity", next))
 	switch e.Severity {
-	case finding.Error, finding.Warning, finding.Info, Off, "": // the last is reported
+	case finding.Error, finding.Warning, finding.Info, Off, "": // text has reported ""
 	default:
 		r.problem(fields["severity"], "unknown severity", next)
 	}
@@ -129,7 +131,7 @@ func (r *reader) rule(n *yaml.Node) {
 	r.config.Rules = append(r.config.Rules, e)
 }
 
-// settingsFile reads the file that an exception is about. It returns "" where it is about an app.
+// settingsFile returns the file that an exception names, or "" if the exception has no key file.
 func (r *reader) settingsFile(n *yaml.Node, fields map[string]*yaml.Node) string {
 	if fields["file"] == nil {
 		return ""
@@ -143,12 +145,12 @@ func (r *reader) settingsFile(n *yaml.Node, fields map[string]*yaml.Node) string
 		r.problem(fields["file"], "file is not under env/settings/", next)
 	}
 	if file == "" {
-		return "env/settings/" // reported; an app is not asked for as well
+		return "env/settings/" // not "", which would also report a missing app
 	}
 	return file
 }
 
-// repeats reports entries that say again what an earlier one says: one of the two reasons would go unread.
+// checkDuplicates reports duplicate entries, because one of the two reasons would be ignored.
 func (r *reader) repeats() {
 	const next = "keep one of the two"
 	excluded := map[app.ID]int{}
@@ -167,7 +169,7 @@ func (r *reader) repeats() {
 	for _, e := range r.config.Secrets {
 		p := place{e.App, e.File, e.Path, e.Rule}
 		if e.App == (app.ID{}) && e.File == "" || e.Path == "" || e.Rule == "" {
-			continue // reported as incomplete
+			continue // already reported as incomplete
 		}
 		if line, ok := accepted[p]; ok {
 			r.problem(&yaml.Node{Line: e.Line, Column: e.Column}, fmt.Sprintf("this path and rule are already accepted at line %d", line), next)

@@ -41,7 +41,7 @@ func (r *reader) documents(text []byte) {
 	}
 }
 
-// syntaxProblem describes a text that does not parse, with the place and the words that a values file would get.
+// syntaxProblem describes a text that does not parse, with the same position and message as for a values file.
 func syntaxProblem(text []byte) Problem {
 	_, err := values.Parse("", text)
 	if err == nil { // the error is in a later document

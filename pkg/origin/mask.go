@@ -10,12 +10,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// masker shows places and values without what can be secret in them: what pkg/secret finds where it stands, and the same text elsewhere.
+// masker hides secrets in paths and values: the detector's hits, and the same text anywhere else.
 type masker struct {
 	detector *secret.Detector
 	leaves   []chart.Leaf
-	keys     map[[2]string]string // as they are shown, by the key above and their own
-	hits     []mask.Secrets       // in what templates see, and in what that overrides
+	keys     map[[2]string]string // masked keys, by parent key and key
+	hits     []mask.Secrets       // [0] for effective values, [n] for the n-th overridden ones
 	texts    redact.Index
 }
 
@@ -34,14 +34,14 @@ func newMask(detector *secret.Detector, leaves []chart.Leaf, layers []*values.Do
 		}
 		m.hits = append(m.hits, mask.Find(detector, tree))
 	}
-	for _, layer := range layers { // the defaults of charts are public
+	for _, layer := range layers { // chart defaults are public
 		texts = slices.Concat(texts, detector.Texts(layer.Values))
 	}
 	m.texts = redact.NewIndex(texts)
 	return m
 }
 
-// raw returns what templates see at a leaf, or what the n-th entry says of it.
+// raw returns the effective value of a leaf for n == 0, and otherwise the value of its n-th entry.
 func (m *masker) raw(leaf, n int) (any, bool) {
 	l := m.leaves[leaf]
 	switch {
@@ -53,7 +53,7 @@ func (m *masker) raw(leaf, n int) (any, bool) {
 	return nil, false
 }
 
-// path writes a path without keys that are secrets themselves.
+// path formats a path, and masks the keys that are secrets.
 func (m *masker) path(path values.Path) string { return m.masked(path).String() }
 
 func (m *masker) masked(path values.Path) values.Path {
@@ -78,7 +78,7 @@ func (m *masker) masked(path values.Path) values.Path {
 	return out
 }
 
-// value returns the value of raw as it can be shown, with numbers as templates have them.
+// value returns the result of raw with secrets masked, and with numbers as templates see them.
 func (m *masker) value(leaf, n int) any {
 	const key = "value"
 	v, _ := m.raw(leaf, n)
@@ -87,7 +87,7 @@ func (m *masker) value(leaf, n int) any {
 		return v
 	}
 	at := m.masked(m.leaves[leaf].Path)
-	for _, generation := range []int{0, n} { // of what is secret here, all that it overrides can be
+	for _, generation := range []int{0, n} { // a value that a secret overrides can be a secret too
 		if m.hits[generation].At(at) {
 			return redact.Mask
 		}
@@ -95,7 +95,7 @@ func (m *masker) value(leaf, n int) any {
 			if generation != n {
 				return redact.Mask
 			}
-			v = maskAt(v, hit[len(at):]) // in the copy that Plain has made
+			v = maskAt(v, hit[len(at):]) // changes only the copy made by Plain
 		}
 	}
 	if v != nil && m.texts.In(v) {
@@ -104,7 +104,7 @@ func (m *masker) value(leaf, n int) any {
 	return v
 }
 
-// maskAt masks what stands at a path in v, in place, and all of v where the path leads nowhere.
+// maskAt masks the value at a path in v, in place. If the path does not exist, it masks the last value that does.
 func maskAt(v any, at values.Path) any {
 	if len(at) == 0 {
 		return redact.Mask

@@ -12,21 +12,21 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Input is an app and its chart.
+// Input holds the app and the chart that New traces.
 type Input struct {
 	App inventory.App
-	// Chart is nil where only the app's own files are to be looked at.
+	// Chart is nil to trace only the app's own value files.
 	Chart *chart.Chart
-	// Folder is what the places in the chart's files begin with.
+	// Folder is prepended to the paths of the chart's files.
 	Folder string
-	// Unknown are the keys of the custom file that the chart does not know, and why: see check.Custom.
+	// Unknown are the custom keys that the chart does not define; see check.Custom.Unknown.
 	Unknown  []Key
 	Detector *secret.Detector
-	// Hidden is masked besides what the files hold as secrets.
+	// Hidden are texts to mask in addition to the secrets found in the files.
 	Hidden secret.Texts
 }
 
-// New tells where the values of an app come from. Errors are those of chart.Chart.Trace.
+// New traces the values of an app to their files. It wraps the errors of chart.Chart.Trace.
 func New(in Input) (*Report, error) {
 	r := &reader{in: in, chart: in.Chart, defaults: map[*chart.Defaults]*values.Document{}}
 	report := &Report{APIVersion: "kubectl-apl/v1", Kind: Kind, App: in.App.ID.String(), Unknown: in.Unknown, Values: []Leaf{}, reader: r}
@@ -51,7 +51,7 @@ func New(in Input) (*Report, error) {
 	mask := newMask(in.Detector, traced, r.layers[:], in.Hidden)
 	for i, t := range traced {
 		if t.Gone && !slices.ContainsFunc(t.Entries, func(e chart.Entry) bool { return e.Value != nil }) {
-			continue // there was nothing to take away
+			continue // the null removed nothing
 		}
 		shown := mask.masked(t.Path)
 		leaf := Leaf{At: t.Path, Shown: shown, Path: shown.String(), Value: mask.value(i, 0), Origin: Origin{Layer: Helm}, entries: t.Entries}
@@ -80,15 +80,13 @@ func New(in Input) (*Report, error) {
 	return report, nil
 }
 
-// reader knows the files that values come from.
 type reader struct {
 	in       Input
 	chart    *chart.Chart
 	layers   [2]*values.Document
-	defaults map[*chart.Defaults]*values.Document // those that were read, nil where there is no text
+	defaults map[*chart.Defaults]*values.Document // cache; nil if the text is missing or invalid
 }
 
-// origin returns the place of an entry.
 func (r *reader) origin(e chart.Entry) Origin {
 	o := Origin{Layer: Managed}
 	if e.Layer == 1 {
@@ -109,7 +107,7 @@ func (r *reader) origin(e chart.Entry) Origin {
 func (r *reader) text(d *chart.Defaults) *values.Document {
 	doc, read := r.defaults[d]
 	if !read && d.Text != nil {
-		doc, _ = values.Parse(cmp.Or(d.File, d.Chart), d.Text) // Helm has read it; where we cannot, lines are missing
+		doc, _ = values.Parse(cmp.Or(d.File, d.Chart), d.Text) // Helm has read it, so an error only costs the line numbers
 	}
 	r.defaults[d] = doc
 	return doc

@@ -10,25 +10,24 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Override is an app whose custom file says more.
+// Override is the result of editing an app's custom file.
 type Override struct {
 	// App is the app with the new custom file.
 	App inventory.App
 	// Text is the new custom file.
 	Text []byte
-	// Paths are what the file says now and has not said before, sorted; none where the app has these values already.
+	// Paths are the changed paths, sorted. It is empty if the app already has the values.
 	Paths []values.Path
 }
 
-// maxSet bounds how many values are set at once.
 const maxSet = 1000
 
-// ErrNotAbove says that the custom file cannot bring about what is asked for, since managed values are merged with it.
+// ErrNotAbove means that the custom file cannot produce the requested value, because Helm merges it with a managed map.
 var ErrNotAbove = errors.New("the custom file cannot replace the managed value")
 
-// Set writes assignments, as Helm's --set makes them over the values of the app, into the text of its custom file, file by name. Of the text only
-// what is set changes; see values.Revise, which has the errors besides those of Set of values.Document and ErrNotAbove. A list is written whole
-// where only managed has it: lists do not merge.
+// Set applies assignments to the app's values as Helm's --set does, and writes the changes into text, the content of
+// the custom file. All other text is kept. Changing an item of a managed list copies the whole list, because lists do
+// not merge. Set returns ErrNotAbove, wrapped, and the errors of values.Document.Set and values.Revise.
 func Set(a inventory.App, file string, text []byte, assignments []values.Assignment) (*Override, error) {
 	custom, err := valuesinput.Parse(file, text)
 	if err != nil {
@@ -69,7 +68,7 @@ func Set(a inventory.App, file string, text []byte, assignments []values.Assignm
 	return out, nil
 }
 
-// nested returns a tree that has a value at a path of keys, and nothing else.
+// nested returns a tree that holds only v, at a path of keys.
 func nested(path values.Path, v any) map[string]any {
 	for _, step := range slices.Backward(path) {
 		v = map[string]any{step.Key: v}

@@ -9,16 +9,17 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Each key that is tried takes a coalescing: there are maxTried at most, and fewer where that of maxLeaves values is reached.
+// Testing a key coalesces all values. So at most maxTried keys are tested, and at most maxLeaves values in total.
 const maxTried, maxLeaves = 300, 1_000_000
 
-// removable returns the keys of the custom file that can go, none below another. Entries say which are worth a try; it is shown by computing that
-// templates see the same without all of them, and without each one. The latter is spared where just one other entry is next in line for just one
-// leaf, and says the same: chart.Trace is held to that. A file that began as a copy of the chart's has hundreds of such keys.
+// removable returns the custom keys that can be removed, none below another. It verifies that the effective values stay
+// the same without all of them, and without each one. The second test is skipped for a key that only repeats the next
+// entry of one leaf, because chart.Trace guarantees the result. A copy of the chart's values.yaml has hundreds of such
+// keys.
 func (r *reader) removable(traced []chart.Leaf) []Key {
 	managed, custom := r.layers[0].Values, r.layers[1]
 	if len(custom.Values) == 0 || !custom.OwnLines() {
-		return nil // what stands on a line can be more than one key, or hide another
+		return nil // removing a line could affect other keys
 	}
 	all, ok := r.seen(managed, custom.Values)
 	if !ok {
@@ -45,7 +46,7 @@ func (r *reader) removable(traced []chart.Leaf) []Key {
 	if len(alone) == 0 || same(cut(custom.Values, paths...)) {
 		return alone
 	}
-	var out []Key // some are there for each other: keep those that go one after the other
+	var out []Key // the keys depend on each other, so remove them one by one
 	left := custom.Values
 	for _, k := range alone[:min(len(alone), most)] {
 		if next := cut(left, k.At); same(next) {
@@ -60,14 +61,14 @@ func (r *reader) seen(managed, custom map[string]any) (map[string]any, bool) {
 	return v, err == nil
 }
 
-// reason is why a leaf of the custom file seems to have no effect.
+// reason explains why a custom leaf seems to have no effect.
 type reason struct {
 	text string
-	// sure tells that without it the next entry takes its place, and nothing else changes.
+	// sure is true if removing the leaf only lets the next entry take its place.
 	sure bool
 }
 
-// idle returns the leaves of the custom file that seem to have no effect, by their paths.
+// ineffective returns the custom leaves that seem to have no effect, by path.
 func (r *reader) idle(traced []chart.Leaf) map[string]reason {
 	out := map[string]reason{}
 	for _, leaf := range values.Leaves(r.layers[1].Values, nil) {
@@ -88,15 +89,15 @@ func (r *reader) idle(traced []chart.Leaf) map[string]reason {
 			case t.Gone && len(t.Entries) == 1:
 				out[path] = reason{text: "it removes nothing"}
 			default:
-				delete(out, path) // it decides
+				delete(out, path) // it determines the value
 			}
 		}
 	}
 	return out
 }
 
-// ordinary tells that a path switches no subchart, is no global, which is seen at several places, and leads through no managed value that is
-// no map and would be back.
+// isolated reports whether removing a path can affect only that path. That excludes subchart conditions, tags and
+// globals, and paths through a managed value that is not a map, which would apply again.
 func (r *reader) ordinary(path values.Path, switches []values.Path) bool {
 	v, there := any(r.layers[0].Values), true
 	for _, step := range path {
@@ -119,7 +120,7 @@ func whose(e chart.Entry) string {
 	return "the chart's default"
 }
 
-// cut returns a tree without the values at some paths, none below another, and without the maps that are empty then.
+// cut returns a copy of tree without paths, and without the maps that become empty. No path may be below another.
 func cut(tree map[string]any, paths ...values.Path) map[string]any {
 	out, below := maps.Clone(tree), map[string][]values.Path{}
 	for _, path := range paths {
@@ -145,8 +146,8 @@ type candidate struct {
 	sure    bool
 }
 
-// highest appends the candidates at or below a path to out, and reports whether v is one as a whole. A map then
-// replaces its keys, because a map without keys would be a null. The root is never a candidate.
+// appendCandidates appends the candidates in v to out, and reports whether all of v is removable. In that case one
+// candidate replaces those of its keys, because a map without keys would be null. The root is never a candidate.
 func highest(out []candidate, v any, at values.Path, reasons map[string]reason) (_ []candidate, whole bool) {
 	tree, _ := v.(map[string]any)
 	if len(tree) == 0 {

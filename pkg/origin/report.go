@@ -1,5 +1,6 @@
-// Package origin owns the question where the values of an app come from: of each leaf that its templates see, which file says so, and what
-// that overrides. It reads no file and judges no value: a chart traces them (pkg/chart), and pkg/check knows which keys a chart has.
+// Package origin reports the file and line that set each effective value of an app, and the values that it overrides.
+// It also applies --set to a custom file. It reads no files and validates nothing: pkg/chart traces the values, and
+// pkg/check finds unknown keys.
 package origin
 
 import (
@@ -8,15 +9,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Kind is the kind of a Report, as machines read it.
+// Kind is the kind of a Report in machine-readable output.
 const Kind = "EffectiveValues"
 
-// Layer says whose a value is.
+// Layer is the kind of source that a value comes from.
 type Layer string
 
-// The layers, the lowest first.
+// The layers, from lowest to highest precedence.
 const (
-	// Helm itself puts an empty map where the values and globals of subcharts stand.
+	// Helm marks the empty maps that Helm creates for the values and globals of subcharts.
 	Helm Layer = "helm"
 	// Default is the values.yaml of the chart, or of one of its subcharts.
 	Default Layer = "default"
@@ -24,54 +25,54 @@ const (
 	Custom  Layer = "custom"
 )
 
-// Report is what there is to say about the values of an app. What can be secret in it is masked.
+// Report lists the effective values of an app with their origins. Secrets are masked.
 type Report struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`
 	App        string `json:"app"`
-	// Chart is its name and version; "" where the chart was left out, so that defaults are missing.
+	// Chart is the chart's name and version. It is "" if no chart was given; defaults are then missing.
 	Chart string `json:"chart,omitempty"`
 	// Values are the leaves that templates see, sorted by path.
 	Values []Leaf `json:"values"`
-	// Removed are keys that nulls have taken away.
+	// Removed are the keys that a null has deleted.
 	Removed []Leaf `json:"removed,omitempty"`
-	// Removable are keys of the custom file that can go, as nothing changes without all of them, nor without any one.
+	// Removable are custom keys without effect: removing any one of them, or all, changes no value.
 	Removable []Key `json:"removable,omitempty"`
-	// Unknown are keys of the custom file that are nowhere in the chart.
+	// Unknown are custom keys that the chart does not define.
 	Unknown []Key `json:"unknown,omitempty"`
-	// Change is what is to be written, where values were set: Values are those that were, as they are then.
+	// Change is the edit of the custom file, or nil. With an edit, Values holds the edited paths and their new values.
 	Change *Change `json:"change,omitempty"`
 
 	reader *reader
 }
 
-// Leaf is a value that is no map, or an empty map.
+// Leaf is a scalar, a list or an empty map, with its origin.
 type Leaf struct {
 	At values.Path `json:"-"`
-	// Shown is At without keys that are secrets themselves, and Path its text.
+	// Shown is At with secret keys masked, and may share its memory. Path is Shown as text.
 	Shown values.Path `json:"-"`
 	Path  string      `json:"path"`
-	// Value is what templates see, or null for what is removed.
+	// Value is the effective value, or nil for a removed key.
 	Value  any    `json:"value"`
 	Origin Origin `json:"origin"`
-	// Overrides is what else says something about the leaf, the next in line first.
+	// Overrides are the values that this one overrides, highest precedence first.
 	Overrides []Overridden `json:"overrides,omitempty"`
 
-	entries []chart.Entry // of Origin and Overrides
+	entries []chart.Entry // the entries behind Origin and Overrides
 }
 
-// Origin is a place in a file.
+// Origin is the layer, file and line that set a value.
 type Origin struct {
 	Layer Layer `json:"layer"`
-	// Chart is the name of the chart or subchart that a default is of.
+	// Chart names the chart or subchart that a default belongs to.
 	Chart string `json:"chart,omitempty"`
 	File  string `json:"file,omitempty"`
 	Line  int    `json:"line,omitempty"`
-	// Path is the place in the file, where it is another than in what templates see: in a subchart's file, of a global, of an imported value.
+	// Path is the path in the file if it differs from the leaf's, as for subchart defaults, globals and imports.
 	Path string `json:"path,omitempty"`
 }
 
-// Overridden is a value that has no effect.
+// Overridden is a value that another one overrides.
 type Overridden struct {
 	Origin
 	Value any `json:"value"`
@@ -83,26 +84,26 @@ type Key struct {
 	Path string      `json:"path"`
 	File string      `json:"file"`
 	Line int         `json:"line"`
-	// Reason says why it can go, or what it could have been meant to be.
+	// Reason explains why the key is removable, or suggests a correction for an unknown key.
 	Reason string `json:"reason,omitempty"`
 }
 
-// Change is a change of the custom file.
+// Change describes an edit of the custom file.
 type Change struct {
 	File string `json:"file"`
-	// Lines are those to write, and those that go.
+	// Lines are the added and removed lines.
 	Lines []Line `json:"lines"`
-	// Findings are what the rules say of the file and of the app's values then. Refused tells that they speak against it.
+	// Findings are the results of validating the new file. Refused is true if they include an error.
 	Findings []finding.Finding `json:"findings,omitempty"`
 	Refused  bool              `json:"refused"`
-	// Written tells that the file was changed, and Commit by which commit.
+	// Written is true if the file was changed. Commit is the commit, if one was made.
 	Written bool   `json:"written"`
 	Commit  string `json:"commit,omitempty"`
 }
 
-// Line is a line of the custom file.
+// Line is an added or removed line of the custom file.
 type Line struct {
-	// Number counts from 1, in the file as it is then; in that of before where the line goes.
+	// Number counts from 1: in the new file, or in the old file if Gone is true.
 	Number int    `json:"line"`
 	Text   string `json:"text"`
 	Gone   bool   `json:"gone,omitempty"`

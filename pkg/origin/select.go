@@ -7,11 +7,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Layers lists the layers that leaves can be selected by.
+// Layers returns the names of the layers that users can select.
 func Layers() []string { return []string{string(Default), string(Managed), string(Custom)} }
 
-// Below leaves in the report what stands at any of some paths or below it, and what is said of keys that they lead through. Of a list that a path
-// leads into, the item is left.
+// Below reduces the report to the values at or below paths. Removed, Removable and Unknown also keep the parents of
+// those paths. A path into a list selects that item.
 func (r *Report) Below(paths ...values.Path) {
 	outside := func(at values.Path) bool { return !slices.ContainsFunc(paths, at.HasPrefix) }
 	apart := func(at values.Path) bool {
@@ -37,12 +37,12 @@ func (r *Report) Below(paths ...values.Path) {
 	r.Values = left
 }
 
-// Near says what somebody may mean who asks for a path that is not there: places that end like it.
+// Near returns a hint for a path that does not exist: up to three paths that end in the same step.
 func (r *Report) Near(path values.Path) string {
 	const most = 3
 	var found []string
 	for _, l := range r.Values {
-		for i := range l.At { // the last key of the path can be a map's
+		for i := range l.At { // the step can also name a map above the leaf
 			if l.At[i] != path[len(path)-1] {
 				continue
 			}
@@ -60,7 +60,7 @@ func (r *Report) Near(path values.Path) string {
 	return "did you mean " + strings.Join(found, " or ") + "?"
 }
 
-// item returns what stands in a list. It is the list that overrides, whole, so that what others have at the same place is no matter.
+// item returns the leaf for a path inside a list. It has no overrides, because a list is replaced whole.
 func (r *Report) item(l Leaf, inside values.Path) (Leaf, bool) {
 	const list = "list"
 	below := values.Path{{Key: list}}
@@ -78,7 +78,7 @@ func (r *Report) item(l Leaf, inside values.Path) (Leaf, bool) {
 	return l, true
 }
 
-// From leaves in the report what one layer says.
+// From reduces the report to the values that one layer sets.
 func (r *Report) From(layer Layer) {
 	leaf := func(l Leaf) bool { return l.Origin.Layer != layer }
 	r.Values, r.Removed = slices.DeleteFunc(r.Values, leaf), slices.DeleteFunc(r.Removed, leaf)

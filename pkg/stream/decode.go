@@ -10,13 +10,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Blank reports whether a document holds nothing: blank lines, comments, and its own "---".
+// Blank reports whether the document has only blank lines, comments and its "---".
 func (d Document) Blank() bool {
 	_, ok := d.content()
 	return !ok
 }
 
-// First returns the line of the stream at which the document's content begins; that of the document where it has none.
+// First returns the stream's line number of the document's first content, or Line if the document is blank.
 func (d Document) First() int {
 	line, ok := d.content()
 	if !ok {
@@ -39,7 +39,7 @@ func (d Document) content() (line int, ok bool) {
 	return line, false
 }
 
-// Own returns the document's text in memory of its own, with LF line ends and without the "---" that it began with.
+// Own returns a copy of the document's text, with LF line endings and without the leading "---".
 func (d Document) Own() []byte {
 	text := charset.LF(d.Text)
 	if d.JSON || !indicator(text) {
@@ -48,18 +48,18 @@ func (d Document) Own() []byte {
 	return bytes.TrimPrefix(bytes.TrimLeft(text[3:], " \t"), []byte("\n"))
 }
 
-// Decode reads the document with the parser that Helm and kubectl use; numbers become json.Number. It returns nil for a document
-// that is null or blank. The error is a *values.Error with line and column in the stream, and quotes no value: it wraps
-// values.ErrNoMap for a list or plain text. A document in which several objects run together is an error too.
+// Decode decodes the document with the parser of Helm and kubectl; numbers become json.Number. It returns nil for a
+// null or blank document. Errors are of type *values.Error, have a position in the stream, and quote no value. They
+// wrap values.ErrNoMap for a list or a scalar. Several objects without a separator are an error too.
 func (d Document) Decode() (map[string]any, error) {
 	if err := d.check(); err != nil {
 		return nil, err
 	}
 	if d.JSON {
-		// YAML's parser would lose the digits of long numbers, and refuse what JSON escapes.
+		// The YAML parser would round long numbers and reject some JSON escapes.
 		var object map[string]any
 		if err := jsonnum.Decode(d.Text, &object); err != nil {
-			return nil, d.errorAt(d.Line, 1, "invalid JSON") // not reached: the reader has checked it
+			return nil, d.errorAt(d.Line, 1, "invalid JSON") // unreachable: Reader has validated it
 		}
 		return object, nil
 	}
@@ -87,14 +87,15 @@ func (d Document) Decode() (map[string]any, error) {
 	return object, nil
 }
 
-// Parse is Decode for who wants to know where things stand: doc tells places in the document, from line 1. It is nil where nothing tells.
+// Parse is like Decode, but also returns doc for looking up positions, relative to the document's first line. doc is
+// nil if values.Parse rejects the text.
 func (d Document) Parse() (object map[string]any, doc *values.Document, err error) {
 	doc, err = values.Parse(d.name, d.Text)
 	switch {
-	case err != nil: // Kubernetes' parser can take it all the same: two keys of which one is a number and one its text
+	case err != nil: // Kubernetes accepts more, such as the keys 80 and "80" in one map
 		object, err = d.Decode()
 		return object, nil, err
-	case d.JSON, len(doc.Values) == 0, isList(text(doc.Values["kind"]), doc.Values): // null reads as nothing, and items of lists are changed
+	case d.JSON, len(doc.Values) == 0, isList(text(doc.Values["kind"]), doc.Values): // Objects modifies items
 		object, err = d.Decode()
 		return object, doc, err
 	}
@@ -110,7 +111,7 @@ func (d Document) Parse() (object map[string]any, doc *values.Document, err erro
 	return doc.Values, doc, nil
 }
 
-// unfinished reports whether a document that does not parse lacks its end: the closing brace, or a list's kind.
+// unfinished reports whether an invalid document looks truncated: it lacks its closing brace, or a list's kind.
 func (d Document) unfinished() bool {
 	var scan jsonScan
 	_, closed := scan.find(d.Text, 0)

@@ -8,8 +8,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// glued returns an error where a document that reads as one object was meant as several: the line between two of them is missing, or
-// is none. Parsers take the last of keys that stand several times, so that all objects but the last would be gone without a word.
+// checkSeparators returns an error if the separator between two objects is missing or malformed. Parsers keep the last
+// of duplicate keys, so they would silently drop all objects but the last.
 func (d Document) glued(object map[string]any) error {
 	for key := range object {
 		if strings.HasPrefix(key, "---") {
@@ -21,10 +21,10 @@ func (d Document) glued(object map[string]any) error {
 	}
 	doc, err := values.Parse(d.name, d.Text)
 	if err != nil {
-		return nil //nolint:nilerr // it has been read; this would say less
+		return nil //nolint:nilerr // Decode has accepted the text
 	}
 	lines := slices.Collect(bytes.Lines(d.Text))
-	for _, w := range doc.Warnings { // a line within a quoted text looks like a key, and is none
+	for _, w := range doc.Warnings { // the count above also matches lines inside quoted strings
 		if at := w.Line - 1; w.Column == 1 && at >= 0 && at < len(lines) && bytes.HasPrefix(lines[at], []byte("kind:")) {
 			return d.errorAt(d.Line+at, 1, "duplicate key kind; separate resources with a --- line")
 		}
@@ -32,7 +32,7 @@ func (d Document) glued(object map[string]any) error {
 	return nil
 }
 
-// lineWith returns the line of the stream that begins with a text, or else where the document's content begins.
+// lineWith returns the number of the first line that begins with start, or else First.
 func (d Document) lineWith(start string) int {
 	line := d.Line
 	for text := range bytes.Lines(d.Text) {
@@ -44,8 +44,8 @@ func (d Document) lineWith(start string) int {
 	return d.First()
 }
 
-// trailing returns an error where something stands behind the document's map, which parsers do not read on to. It can where the map is in
-// braces: what is not indented below a block is refused by them.
+// checkTrailing returns an error if content follows the document's map, since parsers ignore it. That can only happen
+// after a map in braces; after a block map, parsers report an error themselves.
 func (d Document) trailing() error {
 	at, ok := d.content()
 	if !ok {

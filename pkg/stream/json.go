@@ -1,6 +1,6 @@
 package stream
 
-// jsonScan follows a document that begins with { up to the end of that object.
+// jsonScan finds the end of a document that begins with {.
 type jsonScan struct {
 	state  scanState
 	begin  int // offset of the {
@@ -11,12 +11,12 @@ type jsonScan struct {
 type scanState int
 
 const (
-	scanStart scanState = iota // nothing but blanks, comments and "---" so far
+	scanStart scanState = iota // only whitespace, comments and "---" so far
 	scanJSON
 	scanYAML
 )
 
-// find goes on at offset from, where a line begins, and returns the offset after the object when it ends.
+// find resumes at from, the start of a line. If the object ends in buf, it returns the offset after it.
 func (j *jsonScan) find(buf []byte, from int) (end int, ok bool) {
 	if j.state == scanStart {
 		from = j.first(buf, from)
@@ -27,7 +27,7 @@ func (j *jsonScan) find(buf []byte, from int) (end int, ok bool) {
 	for i := from; i < len(buf); i++ {
 		switch c := buf[i]; {
 		case j.quoted && c == '\\':
-			i++ // a line does not end within a JSON string, so that the next byte is here
+			i++ // a JSON string cannot span lines, so the escaped byte is in buf
 		case c == '"':
 			j.quoted = !j.quoted
 		case j.quoted:
@@ -42,7 +42,7 @@ func (j *jsonScan) find(buf []byte, from int) (end int, ok bool) {
 	return 0, false
 }
 
-// first decides by the first byte that says something whether this is JSON, and returns where to go on.
+// first detects JSON or YAML by the first byte of content, and returns the offset at which to resume.
 func (j *jsonScan) first(buf []byte, from int) int {
 	for i := from; i < len(buf); i++ {
 		switch c := buf[i]; {
@@ -50,7 +50,7 @@ func (j *jsonScan) first(buf []byte, from int) int {
 		case i == from && indicator(buf[i:]):
 			i += 2
 		case c == '#':
-			return len(buf) // the rest of the line is a comment; from begins a line, so no other line is here
+			return len(buf) // a comment; buf ends with this line
 		case c == '{':
 			j.state, j.begin = scanJSON, i
 			return i

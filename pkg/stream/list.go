@@ -7,23 +7,23 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// maxNesting bounds how deep lists may stand in lists. kubectl writes one level.
+// maxNesting limits the nesting of lists of objects. kubectl writes one level.
 const maxNesting = 8
 
-// Item is an object of a document: the document's own, or one of a list.
+// Item is one object of a document: the top-level object, or an item of a list.
 type Item struct {
 	Object map[string]any
-	// Line is where it begins in the stream, as far as that can be told: else it is that of its list.
+	// Line is the object's first line in the stream or, if that is unknown, the line of its list.
 	Line int
-	// At is its path in the document.
+	// At is the object's path in the document.
 	At values.Path
-	// Whole tells that it is the document's own, and no item of a list.
+	// Whole is true for the top-level object, and false for a list item.
 	Whole bool
 }
 
-// Objects calls each for what the document's object is made of: lists of any kind are taken apart, at any depth, as kubectl does,
-// and an item without kind and apiVersion gets those of its list. What is no object goes to bad, as a *values.Error with its line. An error of
-// either ends it and is returned.
+// Objects calls each for object or, if object is a list, for its items. Like kubectl, it flattens nested lists of any
+// kind, and gives an item without kind and apiVersion those of its list. It calls bad for an invalid list or item. If
+// either function returns an error, Objects stops and returns it.
 func (d Document) Objects(object map[string]any, each func(Item) error, bad func(*values.Error) error) error {
 	w := walk{d, each, bad}
 	return w.visit(Item{Object: object, Line: d.First(), Whole: true}, 0)
@@ -61,7 +61,7 @@ func (w walk) visit(at Item, depth int) error {
 		var err error
 		if item.Object, ok = value.(map[string]any); ok {
 			if of := strings.TrimSuffix(kind, "List"); of != "" && item.Object["kind"] == nil && item.Object["apiVersion"] == nil {
-				// The API server leaves both out of the items of a typed list.
+				// The API server omits both from the items of a typed list.
 				item.Object["kind"], item.Object["apiVersion"] = of, at.Object["apiVersion"]
 			}
 			err = w.visit(item, depth+1)
@@ -75,8 +75,8 @@ func (w walk) visit(at Item, depth int) error {
 	return nil
 }
 
-// isList reports whether an object is a list. kubectl and Argo CD go by its items alone, whatever its kind and name. What has none is a list of
-// nothing where its kind ends in List and it has no name.
+// isList reports whether an object is a list. kubectl and Argo CD treat any object with an items array as one. Without
+// that array, an unnamed object whose kind ends in List counts too.
 func isList(kind string, object map[string]any) bool {
 	items, has := object["items"]
 	if _, ok := items.([]any); ok {
@@ -86,8 +86,8 @@ func isList(kind string, object map[string]any) bool {
 	return strings.HasSuffix(kind, "List") && metadata["name"] == nil && (has || object["spec"] == nil)
 }
 
-// itemLines returns the line of each item of a list as kubectl writes it, with every item's "- " at the line's start. It
-// returns nil where the text is written otherwise; items then stand at the line of their list.
+// itemLines returns the line of each item of a list in kubectl's format, where each "- " starts a line. It returns nil
+// for other formats.
 func (d Document) itemLines(items int) []int {
 	if d.JSON {
 		return nil

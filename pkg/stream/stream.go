@@ -1,5 +1,5 @@
-// Package stream owns the way from a stream of YAML or JSON to its documents, and from a document to the objects in it. It knows
-// text, lines and lists, and nothing of what an object means.
+// Package stream splits a YAML or JSON stream into documents, and documents into Kubernetes objects. It tracks line
+// numbers and flattens lists, but does not interpret the objects.
 package stream
 
 import (
@@ -14,46 +14,46 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// ErrDocument is wrapped for a document that cannot be taken out of its stream. Reading can go on behind it.
+// ErrDocument is wrapped by the error for a document that Next skips. The next call continues after that document.
 var ErrDocument = errors.New("bad document")
 
 // Document is one document of a stream.
 type Document struct {
 	// Text is valid until the next document is read. It can begin with its own "---".
 	Text []byte
-	// Line is where Text begins in the stream, from 1.
+	// Line is the stream's line number, from 1, at which Text begins.
 	Line int
-	// JSON tells that Text is one JSON value.
+	// JSON is true if Text is one JSON value.
 	JSON bool
 
 	name string
 }
 
-// Reader cuts a stream into documents and holds one at a time. YAML documents end at a line that begins with "---" or "..." and a
-// blank, or with "---#"; such a line is no part of any scalar, since block scalars are indented (YAML 1.2, 9.1.2). A document that is one JSON
-// value ends where the value does, so that values can follow each other as kubectl writes them.
+// Reader splits a stream into documents, and buffers one at a time. A YAML document ends at a line that starts with
+// "---#", or with "---" or "..." followed by whitespace. Such a line is never part of a scalar (YAML 1.2, 9.1.2). A
+// JSON document ends with its closing brace, so objects can follow each other as kubectl writes them.
 type Reader struct {
 	name  string
 	lines *bufio.Reader
 	limit int
-	line  int    // lines that were read
+	line  int    // number of lines read
 	buf   []byte // the document so far
-	start int    // line of its first byte
-	rest  []byte // what was read past the end of the last document, behind it in the same memory
+	start int    // line number of buf[0]
+	rest  []byte // input read past the last document; may share buf's array
 	scan  jsonScan
-	bad   *values.Error // why the document so far cannot be used
-	over  bool          // it is over the limit, and what is left of it is to be passed over
-	cut   bool          // in the middle of a line
+	bad   *values.Error // why the current document is invalid
+	over  bool          // the document exceeds the limit, so its rest is skipped
+	cut   bool          // the last read ended in the middle of a line
 }
 
-// New returns a Reader of r. name is how errors name the stream; limit bounds each document, in bytes, and not the stream.
+// New returns a Reader of r. name identifies the stream in errors. limit is the maximum size of a document in bytes.
 func New(name string, r io.Reader, limit int) *Reader {
 	return &Reader{name: name, lines: bufio.NewReaderSize(r, 64<<10), limit: limit}
 }
 
-// Next returns the next document, which can be blank, or io.EOF. A document that is over the limit, or has a directive other than
-// %YAML, is an error that wraps ErrDocument and a *values.Error with its place; Next goes on behind it. Any other error is that of
-// the stream.
+// Next returns the next document, which can be blank, or io.EOF. A document that exceeds the limit, or has a directive
+// other than %YAML, gives an error that wraps ErrDocument and a *values.Error. Reading can then continue. Any other
+// error comes from the underlying reader.
 func (s *Reader) Next() (Document, error) {
 	s.buf, s.scan, s.bad = s.buf[:0], jsonScan{}, nil
 	if err := s.skip(); err != nil {
@@ -93,7 +93,7 @@ func (s *Reader) read() (Document, error) {
 			return Document{}, io.EOF
 		case len(line) == 0:
 			if s.buf[from-1] != '\n' {
-				s.buf = append(s.buf, '\n') // as kubectl and Argo CD read the last line: in a block it counts
+				s.buf = append(s.buf, '\n') // as kubectl and Argo CD do; it changes a block scalar
 			}
 			return Document{Text: s.buf, Line: s.start}, nil
 		}
@@ -105,7 +105,7 @@ func (s *Reader) read() (Document, error) {
 				s.rest = line
 			}
 			return Document{Text: s.buf[:from], Line: s.start}, nil
-		case indicator(line) && line[0] == '.': // the end of a document that holds nothing
+		case indicator(line) && line[0] == '.': // ends an empty document
 			s.buf, s.start = s.buf[:0], s.line+1
 			continue
 		}
@@ -115,7 +115,7 @@ func (s *Reader) read() (Document, error) {
 	}
 }
 
-// skip passes over what is left of a document that is over the limit, up to the line that begins the next one.
+// skip discards the rest of an oversized document.
 func (s *Reader) skip() error {
 	for s.over {
 		part, err := s.lines.ReadSlice('\n')
@@ -140,12 +140,12 @@ func (s *Reader) skip() error {
 	return nil
 }
 
-// clean takes byte order marks and directives out of the line that begins at an offset of buf, and returns it. A directive can
-// stand before content alone. %YAML says which YAML it is, and there is one reading of it here; others change what is read.
+// clean removes byte order marks and directives from the line at buf[from:], and returns the line. Directives can only
+// precede the content. %YAML is ignored; any other would change the meaning, so it invalidates the document.
 func (s *Reader) clean(from int) []byte {
 	line := s.buf[from:]
 	if rest := bytes.TrimLeft(line, byteOrderMark); len(rest) < len(line) && (s.scan.state == scanStart || indicator(rest)) {
-		// Files that were put together bring their marks along.
+		// Concatenated files can each have a byte order mark.
 		s.buf = append(s.buf[:from], rest...)
 		line = s.buf[from:]
 	}
@@ -157,17 +157,17 @@ func (s *Reader) clean(from int) []byte {
 		return line
 	}
 	if name, _, _ := bytes.Cut(bytes.TrimSpace(line), []byte(" ")); string(name) != "%YAML" && s.bad == nil {
-		what := "a directive (a line starting with %)" // what stands there can be a secret
+		what := "a directive (a line starting with %)" // not quoted, because it could be a secret
 		if string(name) == "%TAG" {
 			what = "directive %TAG"
 		}
 		s.bad = s.problem(s.line, what+" is not supported; remove it")
 	}
-	s.buf = append(s.buf[:from], '\n') // the lines behind it keep their numbers
+	s.buf = append(s.buf[:from], '\n') // keeps the line numbers
 	return s.buf[from:]
 }
 
-// readLine appends one line to buf, with its line end where it has one, unless that is over the limit.
+// readLine appends one line to buf, with its line ending. If that would exceed the limit, it sets over instead.
 func (s *Reader) readLine() error {
 	for {
 		part, err := s.lines.ReadSlice('\n')
@@ -187,7 +187,6 @@ func (s *Reader) readLine() error {
 	}
 }
 
-// failed returns the error of a stream with its name, where it has one.
 func (s *Reader) failed(err error) error {
 	if s.name == "" {
 		return err
@@ -199,8 +198,7 @@ func (s *Reader) problem(line int, message string) *values.Error {
 	return &values.Error{Name: s.name, Line: line, Column: 1, Message: message}
 }
 
-// jsonEnd looks at the bytes of buf from offset from, and returns the document when a JSON value ends among them. What
-// only looks like JSON goes on as YAML.
+// jsonEnd scans buf[from:], and returns the document if a JSON object ends there. Invalid JSON is read as YAML.
 func (s *Reader) jsonEnd(from int) (Document, bool) {
 	end, ok := s.scan.find(s.buf, from)
 	if !ok {
@@ -212,15 +210,15 @@ func (s *Reader) jsonEnd(from int) (Document, bool) {
 		return Document{}, false
 	}
 	d := Document{Text: s.buf[begin:end], Line: s.start + bytes.Count(s.buf[:begin], []byte("\n")), JSON: true}
-	// Not more is looked at than needed: a line can hold thousands of values.
+	// Do not scan the rest: one line can hold thousands of objects.
 	s.rest = bytes.TrimLeft(s.buf[end:], " \t\r\n")
 	return d, true
 }
 
 const byteOrderMark = "\ufeff"
 
-// indicator reports whether a line is a document's start or end: --- or ... and then a blank or nothing. Behind --- it can be a
-// comment too, as kubectl takes it: YAML makes a key or a text of it, and of two objects one.
+// indicator reports whether a line is a document marker: --- or ..., followed by whitespace or nothing. Like kubectl,
+// it also accepts "---#". YAML would read that as a key or a string, and join two objects.
 func indicator(line []byte) bool {
 	if !bytes.HasPrefix(line, []byte("---")) && !bytes.HasPrefix(line, []byte("...")) {
 		return false
@@ -228,7 +226,7 @@ func indicator(line []byte) bool {
 	return len(line) == 3 || bytes.IndexByte([]byte(" \t\r\n"), line[3]) >= 0 || line[0] == '-' && line[3] == '#'
 }
 
-// spaced returns a line with the blank that YAML wants between a document's start and a comment.
+// spaced inserts the space that YAML requires between "---" and a comment.
 func spaced(line []byte) []byte {
 	if !bytes.HasPrefix(line, []byte("---#")) {
 		return line

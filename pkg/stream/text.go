@@ -7,8 +7,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 )
 
-// check refuses what parsers read by chance or drop in silence: bytes that are no UTF-8, control characters, and line
-// breaks of YAML 1.1 before a document's start, after which Helm's parser would not read on.
+// checkEncoding rejects text that parsers misread or silently drop: invalid UTF-8, control characters, and a document
+// marker after a YAML 1.1 line break other than LF, where Helm's parser would stop reading.
 func (d Document) check() error {
 	if charset.IsUTF16(d.Text) {
 		return d.errorAt(d.Line, 1, charset.UTF16Message)
@@ -46,5 +46,5 @@ func (d Document) check() error {
 	return nil
 }
 
-// endsLine reports whether text begins with a carriage return alone, which ends a line in YAML.
+// endsLine reports whether the CR at the start of text lacks an LF. YAML then reads it as a line break.
 func endsLine(text []byte) bool { return len(text) == 1 || text[1] != '\n' }

@@ -15,9 +15,9 @@ type Files interface {
 	ReadFile(path string) (data []byte, found bool, err error)
 }
 
-// Settings returns the digest of the settings that people keep in the values repo and the platform computes managed values from,
-// "" where there are none. Files of secrets are left out: the digest of one that is short tells what it says. So is apps.yaml beside
-// env/apps, which it is made from: making it is no change of what the platform computes from.
+// Settings returns a digest of the settings that the platform computes managed values from, or "" if there are none. It
+// skips secret files, because the digest of a short secret reveals it. It also skips apps.yaml while env/apps exists:
+// the file is then generated from env/apps, and is not an input.
 func Settings(files Files) (string, error) {
 	var texts [][]byte
 	apps, err := files.List(layout.AppsDir)
@@ -38,7 +38,7 @@ func Settings(files Files) (string, error) {
 				return "", fmt.Errorf("read settings: %w", err)
 			}
 			if found {
-				texts = append(texts, []byte(file), charset.LF(data)) // a checkout can bring CRs
+				texts = append(texts, []byte(file), charset.LF(data)) // git may check out CRLF
 			}
 		}
 	}

@@ -1,5 +1,5 @@
-// Package valuefile owns the text of an app's two value files: what stands above the values, and what that says of how they came to
-// be. It knows no values, and no disk.
+// Package valuefile writes and reads the header comments of an app's two value files. The managed header records the
+// inputs and a digest of the body. The package does not parse values.
 package valuefile
 
 import (
@@ -21,29 +21,29 @@ const (
 	customIntro  = "# Custom values: they win over values.managed.yaml. Yours to edit; kubectl apl leaves them alone.\n"
 )
 
-// Inputs are what managed values are computed from. Digests are made by Digest; "" is not known.
+// Inputs identifies the inputs of managed values. An empty field means unknown.
 type Inputs struct {
-	// Version is the platform's.
+	// Version is the platform version.
 	Version string
-	// Settings is the digest of the platform's settings in the values repo, Release that of the release's entry in the registry.
+	// Settings and Release are the Digest of the platform's settings and of the release's registry entry.
 	Settings, Release string
 }
 
-// Digest returns a short digest of texts, in their order, "" of none.
+// Digest returns a short digest of texts, which depends on their order. It returns "" for no texts.
 func Digest(texts ...[]byte) string {
 	if len(texts) == 0 {
 		return ""
 	}
 	sum := sha256.New()
 	for _, text := range texts {
-		fmt.Fprintf(sum, "%d:", len(text)) // a hash takes everything
+		fmt.Fprintf(sum, "%d:", len(text)) // writing to a hash never fails
 		sum.Write(text)
 	}
 	return hex.EncodeToString(sum.Sum(nil))[:16]
 }
 
-// Managed composes values.managed.yaml: a comment that says what wrote it, from what, and the digest of the body, by which an edit
-// by hand is seen without rendering anything; then the body as it is. It returns the file, and how many lines stand above the body.
+// Managed returns the content of values.managed.yaml and the number of its header lines. The header records the inputs
+// and a digest of body, which reveals manual edits without rendering. body follows unchanged.
 func Managed(body []byte, in Inputs) (file []byte, above int) {
 	var b bytes.Buffer
 	b.WriteString(managedIntro)
@@ -66,9 +66,8 @@ func Managed(body []byte, in Inputs) (file []byte, above int) {
 	return b.Bytes(), above
 }
 
-// ReadManaged reads a values.managed.yaml: its body, and what it was made from. intact is false for a file that is other than what
-// was written: its digest is missing or does not match. Its body then is all of it, below the comment it begins with if that is ours.
-// The CRs that a checkout adds on some systems are no edit, and the body comes without them.
+// ReadManaged returns the body and the inputs of a values.managed.yaml. intact is false if the digest is missing or
+// does not match. Without a digest, body is the whole file. A conversion to CRLF is not an edit, and is undone in body.
 func ReadManaged(file []byte) (body []byte, in Inputs, intact bool) {
 	rest := string(file)
 	for line := range strings.Lines(rest) {
@@ -105,8 +104,8 @@ func (in *Inputs) read(text string) {
 	}
 }
 
-// Custom composes values.custom.yaml: a comment, which is all of it when nothing is custom, since Argo CD fails on a value file that
-// is missing, and the text below it.
+// Custom returns the content of values.custom.yaml: a header comment, then text. The file is needed even if text is
+// empty, because Argo CD fails on a missing value file.
 func Custom(text []byte) []byte {
 	return append([]byte(customIntro), text...)
 }
@@ -116,7 +115,7 @@ func digest(body []byte) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// Changed names what is other in inputs that came later. What one of both does not tell is passed over.
+// Changed describes the inputs that differ in later. It ignores those that are unknown on either side.
 func (in Inputs) Changed(later Inputs) []string {
 	var out []string
 	differs := func(a, b string) bool { return a != "" && b != "" && a != b }

@@ -7,8 +7,8 @@ import (
 	yamlv3 "go.yaml.in/yaml/v3"
 )
 
-// checkAliases refuses a text whose aliases make much of little. Helm's parser counts the nodes that aliases add, not
-// their size, so that a long text with an anchor, and aliases of it by the thousand, would fill the memory.
+// checkAliases returns an error if aliases add more than limit bytes to text. Helm's parser limits only the number of
+// added nodes, so thousands of aliases of one long string could exhaust the memory.
 func checkAliases(name, text string, limit int) error {
 	if !mayHold(text, '&') || !mayHold(text, '*') {
 		return nil
@@ -25,8 +25,8 @@ func checkAliases(name, text string, limit int) error {
 	return nil
 }
 
-// mayHold tells whether text can hold an anchor (&) or an alias (*): the mark before a name, and not in or after a
-// word. It keeps cron lines, && and query strings from costing a second reading.
+// mayHold reports whether text can contain an anchor (&) or an alias (*): mark before a name, and not inside a word. It
+// saves a second parse for cron schedules, && and query strings.
 func mayHold(text string, mark byte) bool {
 	for i := 0; i+1 < len(text); i++ {
 		next := strings.IndexByte(text[i:], mark)
@@ -45,8 +45,8 @@ func nameByte(c byte) bool {
 	return c >= '0' && c <= '9' || c|0x20 >= 'a' && c|0x20 <= 'z' || c == '_' || c == '-'
 }
 
-// expansion adds up the size of a document with its aliases written out. An anchor stands before its aliases, so that
-// its size is known when they come; one that an alias inside it asks for is refused by Helm's parser.
+// expansion computes the size of a document with its aliases expanded. An anchor precedes its aliases, so its size is
+// already known. Helm's parser rejects an alias inside its own anchor.
 type expansion struct {
 	sizes map[*yamlv3.Node]int
 }
@@ -58,7 +58,7 @@ func (e *expansion) of(n *yamlv3.Node, depth int) int {
 	size := len(n.Value) + 1
 	if depth <= maxDepth {
 		for _, child := range n.Content {
-			size = min(size+e.of(child, depth+1), 2*MaxSize) // no further: sums of sums overflow
+			size = min(size+e.of(child, depth+1), 2*MaxSize) // capped to avoid overflow
 		}
 	}
 	if n.Anchor != "" {

@@ -2,11 +2,11 @@ package values
 
 import "unicode/utf8"
 
-// A node's column counts characters. Counting from the beginning of its line each time would take time quadratic in
-// the length of a long line, and JSON values are one line, so that long lines have marks on the way.
+// A node's column counts characters. Counting from the start of the line for each node would be quadratic, and JSON is
+// one line. So long lines have an index of byte offsets, called marks.
 const (
-	longLine = 4096 // bytes from which on a line has marks
-	markStep = 512  // characters from mark to mark
+	longLine = 4096 // minimum length in bytes of a line with marks
+	markStep = 512  // characters between marks
 )
 
 // marksOf returns the byte offset of every markStep-th character of each long line, by line number from 0.
@@ -30,7 +30,7 @@ func marksOf(lines []string) map[int][]int {
 	return out
 }
 
-// from returns the rest of a line, counted from 1, from a column on; "" when there is none.
+// from returns the rest of a line from a column on, or "" if either is out of range. Both count from 1.
 func (d *Document) from(line, column int) string {
 	if line < 1 || line > len(d.lines) || column < 1 {
 		return ""

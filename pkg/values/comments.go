@@ -7,14 +7,13 @@ import (
 	yamlv3 "go.yaml.in/yaml/v3"
 )
 
-// Comments calls visit for each block of comment in the text, in order: its first line, from 1, and its text, which has
-// a line for each line of the block. Comments on adjacent lines are one block, wherever the parser puts them, and empty
-// lines do not end it: what is commented out line by line is whole again. A comment that has a line for itself keeps its
-// indentation; one behind something begins with its "#".
+// Comments calls visit for each comment block, in order, with its first line number (from 1) and its text. Comments on
+// adjacent lines form one block, even across blank lines, so that commented-out content stays whole. The text has one
+// line for each line of the block. A comment on its own line keeps its indentation; a trailing one starts at "#".
 //
-// It is the text that is read, not the comments that a parser keeps, since parsers drop some: those of directives, for
-// one. What stands below the first document, and a text that has no nodes, is given from the first "#" of each line on,
-// comment or not. Lines are counted as YAML counts them.
+// Comments scans the text itself, because parsers drop some comments, such as those after directives. After the first
+// document, and in a text without nodes, everything from a line's first "#" counts as a comment. Lines are counted as
+// YAML counts them.
 func (d *Document) Comments(visit func(line int, text string)) {
 	if d.skimmed != nil {
 		if d.skimmed.comments != nil {
@@ -39,7 +38,7 @@ func (d *Document) Comments(visit func(line int, text string)) {
 	visitBlocks(lines, comments, visit)
 }
 
-// visitBlocks joins adjacent comments; comments has one for each line, "" for none.
+// visitBlocks joins adjacent comments into blocks. comments has an entry for each line, "" if it has no comment.
 func visitBlocks(lines, comments []string, visit func(line int, text string)) {
 	for start := 0; start < len(lines); start++ {
 		if comments[start] == "" {
@@ -56,7 +55,7 @@ func visitBlocks(lines, comments []string, visit func(line int, text string)) {
 	}
 }
 
-// cutLines cuts a text behind a number of lines that end in LF.
+// cutLines splits text after the given number of LF-terminated lines.
 func cutLines(text string, number int) (head, tail string) {
 	end := 0
 	for range number {
@@ -69,7 +68,7 @@ func cutLines(text string, number int) (head, tail string) {
 	return text[:end], text[end:]
 }
 
-// yamlLines cuts a text at the line breaks of YAML 1.1, by which nodes count their lines.
+// yamlLines splits text at the line breaks of YAML 1.1, which node positions count.
 func yamlLines(text string) []string {
 	if text == "" {
 		return nil
@@ -80,8 +79,8 @@ func yamlLines(text string) []string {
 	return strings.Split(strings.TrimSuffix(text, "\n"), "\n")
 }
 
-// commentFrom returns the comment that begins at a byte of a line, -1 for none, with its indentation when it has the
-// line for itself.
+// commentFrom returns the comment that starts at byte at, or "" if at is -1. A comment on its own line keeps its
+// indentation.
 func commentFrom(line string, at int) string {
 	switch {
 	case at < 0:
@@ -93,19 +92,19 @@ func commentFrom(line string, at int) string {
 	}
 }
 
-// commentReader goes through the lines of a document once. A "#" is a comment's where white space, a bracket, a comma or
-// nothing stands before it, unless it stands in quoted text or in a block scalar. Where those begin the nodes tell. Of
-// one that is not where its node says, all is read as if it were neither: rather too many comments than too few.
+// commentReader finds the comments of a document in one pass. A "#" starts a comment at the start of a line or after
+// whitespace, a bracket or a comma, except inside quoted and block scalars, which the nodes locate. A scalar that is
+// not at its node's position is scanned like other text, because an extra comment is safer than a missed one.
 type commentReader struct {
 	lines    []string
 	comments []string
-	line, at int // how far it has come; at counts bytes
+	line, at int // current position; at counts bytes
 	broken   bool
 
-	seen struct{ line, at, column int } // the last place that was looked up; a line can hold very many
+	seen struct{ line, at, column int } // the last result of byteAt, to resume on long lines
 }
 
-// node passes over a node and those below it.
+// node advances past n and its children.
 func (r *commentReader) node(n *yamlv3.Node, depth int) {
 	if depth > maxDepth || r.broken {
 		return
@@ -126,7 +125,7 @@ func (r *commentReader) node(n *yamlv3.Node, depth int) {
 	}
 }
 
-// byteAt returns the byte of a line at which a column begins, which counts characters from 1.
+// byteAt converts a column, in characters from 1, to a byte offset in the line.
 func (r *commentReader) byteAt(line, column int) int {
 	s := &r.seen
 	if s.line != line || s.column > column || s.column == 0 {
@@ -139,8 +138,8 @@ func (r *commentReader) byteAt(line, column int) int {
 	return s.at
 }
 
-// advance notes the comments between where the reader is and a place, and goes there. It reports false, and stays
-// behind the comment, for a place that it is beyond already.
+// advance moves to a position, and records the comments on the way. It returns false if the position has already been
+// passed, or is inside a comment.
 func (r *commentReader) advance(line, at int) bool {
 	for r.line < line && r.line < len(r.lines) {
 		r.take(len(r.lines[r.line]))
@@ -150,13 +149,13 @@ func (r *commentReader) advance(line, at int) bool {
 		return false
 	}
 	if r.take(at) {
-		return false // the place is in a comment
+		return false
 	}
 	r.at = at
 	return true
 }
 
-// take notes the comment of the line, if one begins before the byte end, and goes behind it.
+// take records the current line's comment and moves past it, if it starts before byte end. It reports whether it did.
 func (r *commentReader) take(end int) bool {
 	line := r.lines[r.line]
 	for i := r.at; i < end; i++ {
@@ -169,8 +168,7 @@ func (r *commentReader) take(end int) bool {
 	return false
 }
 
-// properties goes behind the anchor and the tag that a node begins with, and to its text. Comments can stand between.
-// It reports false where there is no text.
+// properties skips a node's anchor and tag, and any comments between them. It reports whether content follows.
 func (r *commentReader) properties() bool {
 	for r.line < len(r.lines) {
 		line := r.lines[r.line]
@@ -192,7 +190,7 @@ func (r *commentReader) properties() bool {
 	return false
 }
 
-// quoted goes behind the quote that closes. Where there is none, nodes and text do not fit, and no more nodes are asked.
+// quoted moves past the closing quote. If there is none, the nodes do not match the text, so scanning by nodes stops.
 func (r *commentReader) quoted() {
 	mark, from := r.lines[r.line][r.at], r.at+1
 	for line := r.line; line < len(r.lines); line, from = line+1, 0 {
@@ -204,8 +202,8 @@ func (r *commentReader) quoted() {
 	r.broken = true
 }
 
-// block goes behind the lines of a block scalar. How deep they are indented the first one with text tells, less the
-// spaces that are part of the value.
+// block moves past a block scalar. The scalar's indentation is that of its first non-blank line, minus the leading
+// spaces that belong to value.
 func (r *commentReader) block(value string) {
 	r.take(len(r.lines[r.line]))
 	r.line, r.at = r.line+1, 0
@@ -218,7 +216,7 @@ func (r *commentReader) block(value string) {
 		case strings.Trim(text, "\t") == "":
 			continue
 		case margin < 0 && strings.Trim(value, " \t\n") == "":
-			return // a value of empty lines: what has text is behind it
+			return // the scalar is blank, so this line comes after it
 		case margin < 0:
 			margin = indent - leadingSpaces(value)
 		case indent < margin:
@@ -227,7 +225,6 @@ func (r *commentReader) block(value string) {
 	}
 }
 
-// leadingSpaces counts the spaces that the first line with text begins with.
 func leadingSpaces(value string) int {
 	for line := range strings.SplitSeq(value, "\n") {
 		if strings.Trim(line, " \t") != "" {

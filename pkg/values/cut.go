@@ -9,20 +9,21 @@ import (
 	yamlv3 "go.yaml.in/yaml/v3"
 )
 
-// Text is a YAML text that was written and read back, and the values that Helm reads in it.
+// Text is generated YAML together with the values that Helm's parser reads from it.
 type Text struct {
 	Bytes  []byte
 	Values map[string]any
-	// Rewritten is set when the look of live's text could not be kept, in whole or in part: comments and block styles
-	// may be gone. Flow maps and what has no text are written anew without that.
+	// Rewritten is true if some of the live text's comments or block styles may be lost. Reformatting a flow map without
+	// comments, or writing values that had no text, does not count.
 	Rewritten bool
 }
 
-// Text writes custom as YAML: live's own lines with the rest cut out, so that comments, quotes, block scalars, key
-// order and long numbers stay as people wrote them; what has no lines of its own (flow maps, pins, trees) is written
-// anew. What it returns was read back by Helm's parser and is custom to the digit. A text that does not read back,
-// for one with quoted text over several lines at the margin, is written anew as a whole. It returns an error, and
-// no text, when that does not read back either.
+// Text returns the custom values as YAML. It copies their lines from the live text, which keeps comments, quotes, block
+// scalars, key order and long numbers. Values without lines of their own (flow maps, pins, trees) are generated.
+//
+// The result is parsed back with Helm's parser and compared to the last digit. If it differs, as it can for a
+// multi-line quoted string without indentation, the whole text is generated. If that differs too, Text returns an
+// error.
 func (d *Diff) Text() (*Text, error) {
 	want := d.Custom()
 	if len(want) == 0 {
@@ -35,7 +36,7 @@ func (d *Diff) Text() (*Text, error) {
 		text.Rewritten = w.lossy
 		return text, nil
 	}
-	if !strings.HasSuffix(d.live.text, "\n") { // a line end would be content of a block scalar that the text ends in
+	if !strings.HasSuffix(d.live.text, "\n") { // a final newline would change a block scalar at the end
 		if text, ok := readBack(strings.TrimSuffix(written, "\n"), want); ok {
 			text.Rewritten = w.lossy
 			return text, nil
@@ -50,7 +51,7 @@ func (d *Diff) Text() (*Text, error) {
 	return nil, fmt.Errorf("write the custom values of %s: the YAML does not round-trip", d.live.Name)
 }
 
-// readBack puts a text to Helm's parser. Aliases, which could make much of little, are never written.
+// readBack reports whether Helm's parser reads text as want. It needs no alias limit: aliases are never written.
 func readBack(text string, want map[string]any) (*Text, bool) {
 	var values map[string]any
 	if err := decode([]byte(text), &values); err != nil || !Equal(values, want) {
@@ -59,12 +60,12 @@ func readBack(text string, want map[string]any) (*Text, bool) {
 	return &Text{Bytes: []byte(text), Values: values}, true
 }
 
-// writer writes branches of a document as lines of its text.
+// writer writes branches by copying lines from the document's text.
 type writer struct {
 	emitter
 	doc   *Document
-	gap   []string // empty lines to be written before what comes next, if anything does
-	lossy bool     // a comment was not kept
+	gap   []string // blank lines to write before the next output, if any
+	lossy bool     // a comment was dropped
 }
 
 func (w *writer) document(root *branch) {
@@ -79,7 +80,7 @@ func (w *writer) document(root *branch) {
 	w.branches(root.children, spans, n, w.doc.origin)
 }
 
-// preamble keeps comments at the top of the text that stand apart from the first key.
+// preamble copies the comments at the top of the text that are not attached to the first key.
 func (w *writer) preamble(end int) {
 	for _, line := range w.doc.lines[:end] {
 		comment := strings.HasPrefix(strings.TrimSpace(line), "#")
@@ -89,7 +90,7 @@ func (w *writer) preamble(end int) {
 	}
 }
 
-// branches writes the branches of one block mapping: those of the text in its order, then the others.
+// branches writes the branches of one block mapping: first those in the text, in their order, then the others.
 func (w *writer) branches(list []*branch, spans []entry, n *yamlv3.Node, origin map[string]any) {
 	margin := n.Content[0].Column - 1
 	byKey := make(map[string]*branch, len(list))
@@ -115,7 +116,7 @@ func (w *writer) branches(list []*branch, spans []entry, n *yamlv3.Node, origin 
 func (w *writer) branch(b *branch, e *entry, margin int, origin any) {
 	same := b.children == nil && Equal(b.value, origin)
 	if now, isMap := b.value.(map[string]any); isMap && len(now) > 0 && !same && w.cuttable(e.value, origin, now) {
-		b = parts(b.key, now) // some of it was set since: the other lines stay
+		b = parts(b.key, now) // partly changed, so keep the other lines
 	}
 	switch {
 	case same && selfContained(e.value, 0):
@@ -133,7 +134,7 @@ func (w *writer) branch(b *branch, e *entry, margin int, origin any) {
 	}
 }
 
-// parts returns a map's keys as branches of their own.
+// parts returns a branch with one child for each key of m.
 func parts(key string, m map[string]any) *branch {
 	out := &branch{key: key}
 	for _, k := range slices.Sorted(maps.Keys(m)) {
@@ -142,7 +143,7 @@ func parts(key string, m map[string]any) *branch {
 	return out
 }
 
-// anew writes a branch without lines of its own.
+// generate writes a branch whose lines cannot be copied.
 func (w *writer) anew(b *branch, e *entry, margin int) {
 	v := b.value
 	if b.children != nil {
@@ -152,7 +153,7 @@ func (w *writer) anew(b *branch, e *entry, margin int) {
 	w.entry(b.key, v, e, margin)
 }
 
-// copyLines copies an entry's lines. Empty lines at its end belong to what follows, unless a block scalar keeps them.
+// copyLines copies an entry's lines. Trailing blank lines are dropped, unless they are part of a block scalar.
 func (w *writer) copyLines(e *entry) {
 	lines := w.doc.lines[e.start:e.end]
 	last := lastScalar(e.value)
@@ -164,8 +165,8 @@ func (w *writer) copyLines(e *entry) {
 	}
 }
 
-// linesAndGap writes lines without the empty ones at their end. Below a comment those are kept for what comes next,
-// which the comment would seem to be about. Lines of spaces alone stay: they can be content of a block scalar.
+// linesAndGap writes lines without trailing empty lines. After a comment it saves them in gap, so that the comment does
+// not seem to describe the next key. Lines of spaces are kept, because they can belong to a block scalar.
 func (w *writer) linesAndGap(lines []string) {
 	end := len(lines)
 	for end > 0 && lines[end-1] == "" {

@@ -10,8 +10,8 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// decode reads the first document of a YAML or JSON text into out with Helm's parser; numbers in untyped places become json.Number, so
-// that their digits survive. The error can quote what it read: do not show it.
+// decode decodes the first YAML or JSON document into out with Helm's parser. Untyped numbers become json.Number, which
+// keeps their digits. The error can quote values, so it must not be shown.
 func decode(text []byte, out any) error {
 	if tree, ok := out.(*map[string]any); ok {
 		if quick, ok := decodeMap(text); ok {
@@ -25,9 +25,9 @@ func decode(text []byte, out any) error {
 	})
 }
 
-// decodeMap does for ordinary maps what sigs.k8s.io/yaml does, by the parser that this uses, without writing the values as JSON and reading
-// them again. It tells of what is not ordinary, which is left to sigs.k8s.io/yaml: errors, keys that are no text, text that is not UTF-8,
-// numbers that JSON has not. TestDecodeMap and FuzzDecode compare the two.
+// decodeMap is a fast path for sigs.k8s.io/yaml: it uses the same parser, but skips the round trip through JSON. It
+// returns false for errors, non-string keys, invalid UTF-8, infinity and NaN. TestDecodeMap and FuzzDecode compare the
+// two.
 func decodeMap(text []byte) (map[string]any, bool) {
 	var root any
 	if err := yamlv2.Unmarshal(text, &root); err != nil {

@@ -30,7 +30,7 @@ func checkDepth(name, text string, tree map[string]any, limit int) error {
 	return &Error{Name: name, Line: line, Column: column, Message: tooDeep(limit)}
 }
 
-// pathBeyond returns the first path, in sorted order, to a map or list that is inside that many levels of v.
+// pathBeyond returns the first path, in sorted order, to a map or list nested more than levels deep in v.
 func pathBeyond(v any, levels int) (path Path, found bool) {
 	visit := func(step Step, item any) {
 		if rest, ok := pathBeyond(item, levels-1); ok && (!found || step.Key < path[0].Key) {

@@ -5,16 +5,15 @@ import (
 	"slices"
 )
 
-// Differences lists the paths at which two trees differ, sorted by key, at most limit of them: leaves that only one
-// has, and leaves of both with other values. Lists of maps that
-// are equally long are entered; other lists are compared whole.
+// Differences returns up to limit paths at which two trees differ, sorted by key: leaves that only one tree has, and
+// leaves with different values. Lists of maps with equal length are compared by item, other lists as a whole.
 func Differences(a, b map[string]any, limit int) []Path {
 	d := differ{limit: limit}
 	d.maps(a, b, nil)
 	return d.paths
 }
 
-// Keys returns the keys that one of two maps has, or both, sorted, each once.
+// Keys returns the sorted union of the keys of two maps.
 func Keys[V any](a, b map[string]V) []string {
 	keys := slices.Collect(maps.Keys(a))
 	for k := range b {
@@ -56,7 +55,6 @@ func (d *differ) maps(a, b map[string]any, path Path) {
 	}
 }
 
-// lists compares two lists of maps that are equally long, item by item.
 func (d *differ) lists(a, b []any, path Path) {
 	for i := range a {
 		d.maps(a[i].(map[string]any), b[i].(map[string]any), path.Index(i))
@@ -82,7 +80,7 @@ func (d *differ) leaves(v any, path Path) {
 	}
 }
 
-// HasPrefix tells whether path stands at or below prefix.
+// HasPrefix reports whether p equals prefix or is below it.
 func (p Path) HasPrefix(prefix Path) bool {
 	return len(p) >= len(prefix) && slices.Equal(p[:len(prefix)], prefix)
 }

@@ -1,7 +1,7 @@
-// Package values owns YAML values trees: it reads them as Helm does, merges and splits them by Helm's rules, and
-// writes them back with the text that people wrote. It knows nothing of apps, charts, files or Argo CD.
+// Package values parses, merges, splits and edits Helm values by Helm's rules, and preserves their YAML formatting. It
+// does not depend on apps, charts, files or Argo CD.
 //
-// Two readings stand side by side (docs/design/values.md). Meaning comes from Helm's parser, sigs.k8s.io/yaml, so that
-// yes, 0777 and the key 8080 are what Helm makes of them. Text and positions come from go.yaml.in/yaml/v3 nodes:
-// comments, quotes, block scalars, key order and the digits of long numbers. Where the two disagree, meaning wins.
+// Each text is parsed twice (docs/design/values.md). Helm's parser, sigs.k8s.io/yaml, supplies the values, so yes, 0777
+// and the key 8080 mean what they mean to Helm. The nodes of go.yaml.in/yaml/v3 supply positions, comments, quotes,
+// block scalars, key order and the digits of long numbers. If the two disagree, Helm's parser wins.
 package values

@@ -15,49 +15,51 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 )
 
-// MaxSize bounds the text of one document, in bytes. Kubernetes keeps an object under 1.5 MB and Helm a release
-// under 1 MB, so that nothing a cluster holds comes near.
+// MaxSize is the maximum size of a text in bytes. It is far above the limits of a Kubernetes object (1.5 MB) and a Helm
+// release (1 MB).
 const MaxSize = 64 << 20
 
-// Document is one text of values: what it means to Helm, and where everything stands in it.
+// Document is a parsed values file: the values as Helm reads them, and their positions in the text. Position and Locate
+// cache their lookups, so they are not safe for concurrent use.
 type Document struct {
-	// Name is how errors and findings name the text.
+	// Name identifies the text in errors and findings.
 	Name string
-	// Values is Helm's reading. Maps are map[string]any, lists []any, numbers json.Number. It is not to be changed.
+	// Values holds maps as map[string]any, lists as []any and numbers as json.Number. Callers must not modify it.
 	Values map[string]any
-	// Warnings are what Helm accepts in silence: duplicate keys, further documents.
+	// Warnings lists mistakes that Helm accepts silently, such as duplicate keys and extra documents.
 	Warnings []Warning
-	// Renamed warns of keys that Helm reads otherwise than they are written: y and on as true, 1.10 as 1.1. Templates do not find them by their names.
-	// It also warns of pasted characters that only look like indentation or quotes.
+	// Renamed lists keys that Helm rewrites, so that templates cannot find them: y and on become true, 1.10 becomes 1.1.
+	// It also lists pasted characters that only look like indentation or quotes.
 	Renamed []Warning
-	// MoreDocuments tells that the text holds more than the first document. Helm 3 ignores them, Helm 4 merges them.
+	// MoreDocuments is true if content follows the first document. Helm 3 ignores it; Helm 4 merges the documents.
 	MoreDocuments bool
 
-	text   string         // UTF-8, LF, without a BOM; "" when the values come from a tree
-	lines  []string       // text by line, without line ends, of the first document; nil when it cannot be cut by line
-	origin map[string]any // what text says; other than Values once something was set
-	last   int            // how many lines the first document has; 0 when it has no nodes
-	root   *yamlv3.Node   // the mapping that text holds; nil when there is none or Values come from a tree
-	lossy  bool           // text holds numbers with more digits than the tree can
-	marks  map[int][]int  // ways into long lines
-	keys   keyIndex       // ways into wide mappings
+	text   string         // UTF-8, LF, no BOM; "" if built from a tree
+	lines  []string       // lines of the first document; nil if text has otherBreaks
+	origin map[string]any // the values of text; differs from Values after Set
+	last   int            // line count of the first document; 0 without nodes
+	root   *yamlv3.Node   // the top-level mapping, or nil
+	lossy  bool           // text may have numbers that Values has rounded
+	marks  map[int][]int  // index of long lines
+	keys   keyIndex       // index of wide mappings
 
-	document *yamlv3.Node // what holds root, and comments that stand apart from it
-	skimmed  *skimmed     // what Skim knows instead; nil for others
+	document *yamlv3.Node // the parent of root
+	skimmed  *skimmed     // set only by Skim
 
-	parts []*Document // the documents that ParseAll has merged; nil for a single one
-	above int         // of such a part: the lines before it
+	parts []*Document // the documents merged by ParseAll; nil for a single one
+	above int         // for a part, the number of lines before it
 }
 
-// Parse reads one text of values as Helm 3 reads a file given with -f: the first document counts; empty text,
-// comments alone and null are no values; of duplicate keys the last wins; keys that are numbers or booleans become
-// text. name is how errors name the text.
+// Parse parses text as Helm 3 parses a file given with -f; name identifies the text in errors. Only the first document
+// counts. Empty text, comments and null give no values. The last duplicate key wins, and numeric and boolean keys
+// become strings.
 //
-// It returns an *Error for what Helm refuses, and for what Helm takes but reads by chance or not as written: text
-// that is not UTF-8, and two keys of one map that differ only by type, such as 8080 and "8080".
+// Parse returns an *Error for text that Helm rejects or reads unreliably: invalid UTF-8, and keys that differ only in
+// type, such as 8080 and "8080". It also rejects text above MaxSize, excessive aliases, and more than 128 levels of
+// nesting.
 func Parse(name string, text []byte) (*Document, error) { return parse(name, text, 0, MaxSize) }
 
-// parse reads a document that has lines above it in its file, and whose aliases may add up to limit bytes.
+// parse parses a document that starts after line above of its file. Its aliases may add up to limit bytes.
 func parse(name string, text []byte, above, limit int) (*Document, error) {
 	clean, err := normalise(name, text)
 	if err != nil {
@@ -68,7 +70,7 @@ func parse(name string, text []byte, above, limit int) (*Document, error) {
 		return nil, err
 	}
 	document, unread, lookErr := firstDocument(clean) // second, so that the nodes of both parsers are never held at once
-	if meaning == nil {                               // the text null
+	if meaning == nil {                               // the text is null
 		meaning = map[string]any{}
 	}
 	doc := &Document{Name: name, Values: meaning, origin: meaning, text: clean, document: document, above: above}
@@ -85,9 +87,9 @@ func parse(name string, text []byte, above, limit int) (*Document, error) {
 	return doc, nil
 }
 
-// firstDocument reads a text into nodes, for positions and looks. It returns an error, io.EOF for a text without a
-// document, where it cannot: then only the looks are lost, since what the text means is for Helm's parser to say. unread is the line of what follows
-// the document without a separator, 0 for nothing: parsers that read one document do not get there.
+// firstDocument parses the first document into nodes, and returns io.EOF if there is none. After an error, only
+// positions and formatting are lost, because Helm's parser decides whether the text is valid. unread is the line of any
+// content that follows the document without a separator, or 0.
 func firstDocument(text string) (document *yamlv3.Node, unread int, err error) {
 	decoder := yamlv3.NewDecoder(strings.NewReader(text))
 	document = &yamlv3.Node{}
@@ -95,22 +97,22 @@ func firstDocument(text string) (document *yamlv3.Node, unread int, err error) {
 		return nil, 0, err
 	}
 	if len(document.Content) == 1 && document.Content[0].Kind == yamlv3.MappingNode && document.Content[0].Style&yamlv3.FlowStyle == 0 {
-		return document, 0, nil // which ends at a separator, or with the text
+		return document, 0, nil // a block mapping extends to a separator or the end
 	}
 	if err := decoder.Decode(&yamlv3.Node{}); err != nil && !errors.Is(err, io.EOF) {
 		unread = 1
 		if m := yamlLine.FindStringSubmatch(strings.TrimPrefix(err.Error(), "yaml: ")); m != nil {
-			unread, _ = strconv.Atoi(m[1]) // digits, few enough
+			unread, _ = strconv.Atoi(m[1]) // at most nine digits
 		}
-		if strings.HasSuffix(err.Error(), "<document start>") { // of which the parser counts the lines before it
+		if strings.HasSuffix(err.Error(), "<document start>") { // the parser counts this error's line from 0
 			unread++
 		}
 	}
 	return document, unread, nil
 }
 
-// Text returns the text that was read, with a line end at its end, in LF and without a BOM; "" for values that come
-// from a tree. Parse reads it as the same values: where a last line end would be content, there is none.
+// Text returns the parsed text with LF line endings and no BOM, or "" for a document built from a tree. It adds a final
+// newline, unless that would change a value.
 func (d *Document) Text() string {
 	if d.text == "" || strings.HasSuffix(d.text, "\n") {
 		return d.text
@@ -121,8 +123,8 @@ func (d *Document) Text() string {
 	return d.text + "\n"
 }
 
-// FromTree returns the values that tree, a JSON object, becomes when Argo CD hands it to Helm as a file
-// (valuesObject: its ValuesYAML converts the JSON with sigs.k8s.io/yaml). Such a document has no text to keep.
+// FromTree returns the values that Helm receives for an Application's valuesObject, which Argo CD converts from JSON to
+// a file with sigs.k8s.io/yaml. The document has no text or positions.
 func FromTree(name string, tree map[string]any) (*Document, error) {
 	if err := checkDepth(name, "", tree, maxValuesDepth); err != nil {
 		return nil, err
@@ -146,9 +148,9 @@ func encodeJSON(tree any) ([]byte, error) {
 	return b.Bytes(), err
 }
 
-// DecodeObject reads one YAML or JSON document that is an object (a Kubernetes manifest) with the parser that Helm
-// and kubectl use. Numbers become json.Number. It returns nil for a document without content, and an *Error, which
-// quotes no value, for one that does not parse or is no object.
+// DecodeObject decodes one YAML or JSON object, such as a Kubernetes manifest, with the parser of Helm and kubectl.
+// Numbers become json.Number. It returns nil for an empty document. It returns an *Error, which quotes no value, if the
+// text is invalid, is not a map, or has more than 512 levels of nesting.
 func DecodeObject(name string, text []byte) (map[string]any, error) {
 	if err := checkEncoding(name, text); err != nil {
 		return nil, err
@@ -170,8 +172,7 @@ func decodeWithin(name, text string, size, depth int) (tree map[string]any, err 
 	return tree, nil
 }
 
-// normalise returns text as UTF-8 without a BOM and with LF line ends. YAML reads CR LF as one line break, so that
-// this changes no value.
+// normalise checks size and encoding, removes a BOM, and converts CRLF to LF, which changes no value.
 func normalise(name string, text []byte) (string, error) {
 	if len(text) > MaxSize {
 		return "", &Error{Name: name, Message: fmt.Sprintf("the YAML is larger than %d MiB", MaxSize>>20)}
@@ -183,7 +184,7 @@ func normalise(name string, text []byte) (string, error) {
 	if strings.HasPrefix(clean, "\ufeff") {
 		return "", errorAt(name, 1, 1, "two byte order marks at the start; remove them")
 	}
-	if strings.Count(clean, "\r") == strings.Count(clean, "\r\n") { // a CR that stands alone is a line break of its own
+	if strings.Count(clean, "\r") == strings.Count(clean, "\r\n") { // a lone CR is a line break too
 		clean = strings.ReplaceAll(clean, "\r\n", "\n")
 	}
 	return clean, nil
@@ -215,11 +216,11 @@ func invalidUTF8(name, text string) *Error {
 	return errorAt(name, line, column, "the text is not UTF-8; save it as UTF-8")
 }
 
-// otherBreaks are line breaks of YAML 1.1 besides LF: parsers count lines by them too, so that a text that has one
-// cannot be cut by LF lines.
+// otherBreaks are the line breaks of YAML 1.1 other than LF. Parsers count them, so their line numbers do not match a
+// split at LF.
 const otherBreaks = "\r\u0085\u2028\u2029"
 
-// locate finds the text's lines and its root, and collects the warnings.
+// locate sets lines and root, and collects the warnings.
 func (d *Document) locate() error {
 	d.lines = strings.Split(strings.TrimSuffix(d.text, "\n"), "\n")
 	if d.document == nil {
@@ -237,7 +238,7 @@ func (d *Document) locate() error {
 	return d.inspect(d.root, 0)
 }
 
-// endFirstDocument drops the lines after the first document, and warns when there is something.
+// endFirstDocument drops the lines after the first document, and warns if they have content.
 func (d *Document) endFirstDocument(start int) {
 	from := max(start, 1)
 	if d.root != nil {

@@ -11,11 +11,10 @@ import (
 	"k8s.io/apimachinery/pkg/util/yaml"
 )
 
-// maxDocuments bounds the YAML documents of one values file.
 const maxDocuments = 100
 
-// ParseAll is Parse for Helm 4, which merges all documents of a file. It also adds a missing final newline, which
-// becomes part of a block scalar there.
+// ParseAll is like Parse, but follows Helm 4: it merges all documents of the file, and adds a missing final newline,
+// which becomes part of a block scalar at the end.
 func ParseAll(name string, text []byte) (*Document, error) {
 	if bytes.HasSuffix(text, []byte("\n")) && !bytes.Contains(text, []byte("---")) {
 		return Parse(name, text)
@@ -44,16 +43,16 @@ func ParseAll(name string, text []byte) (*Document, error) {
 	return doc, nil
 }
 
-// parseParts cuts a file with the reader that Helm 4 uses, and parses each document.
+// parseParts splits a file with the reader that Helm 4 uses, and parses each document.
 func parseParts(name string, text []byte) (parts []*Document, err error) {
 	reader := yaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(text)))
-	share := MaxSize / min(1+bytes.Count(text, []byte("\n---")), maxDocuments) // of what aliases may add
+	share := MaxSize / min(1+bytes.Count(text, []byte("\n---")), maxDocuments) // each document's alias limit
 	for above := 0; ; {
 		raw, err := reader.Read()
 		switch {
 		case errors.Is(err, io.EOF):
 			return parts, nil
-		case err != nil: // it quotes the line
+		case err != nil: // the error quotes the line, so do not show it
 			line := 1 + slices.IndexFunc(strings.Split(string(text), "\n"), func(line string) bool {
 				rest, ok := strings.CutPrefix(line, "---")
 				return ok && !strings.HasPrefix(strings.TrimSpace(rest+"#"), "#")
@@ -74,7 +73,7 @@ func parseParts(name string, text []byte) (parts []*Document, err error) {
 	}
 }
 
-// inFile moves the warnings of one document to their lines in the file.
+// inFile converts the lines of a part's warnings to lines of the file, in place.
 func (d *Document) inFile(warnings []Warning) []Warning {
 	for i := range warnings {
 		if warnings[i].Line > 0 {
@@ -84,7 +83,7 @@ func (d *Document) inFile(warnings []Warning) []Warning {
 	return warnings
 }
 
-// locateInParts is Locate in the last of the documents that have the most of path.
+// locateInParts is Locate in the part that has the most steps of path. Among equals, the last part wins.
 func (d *Document) locateInParts(path Path) (line, column, depth int) {
 	for _, part := range d.parts {
 		if l, c, n := part.Locate(path); l > 0 && n >= depth {

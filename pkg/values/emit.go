@@ -12,14 +12,13 @@ import (
 	yamlv3 "go.yaml.in/yaml/v3"
 )
 
-// maxSimpleKey is the length up to which "key:" may be written; YAML gives up looking for the colon after 1,024
-// characters.
+// maxSimpleKey is the longest key written as "key:". YAML requires the colon within 1,024 characters.
 const maxSimpleKey = 1000
 
-// Marshal writes a JSON-like tree (map[string]any, []any, strings, booleans, null, json.Number, float64, integers)
-// as block YAML with sorted keys, two spaces a level, and lists that start in their key's column, as kubectl and
-// Helm write. What it returns was read back by Helm's parser and is equal to v; otherwise it returns an error: for what
-// is no JSON, text that is not UTF-8, and numbers with more digits than Helm keeps.
+// Marshal writes a JSON-like tree (map[string]any, []any, strings, booleans, nil, json.Number, float64, integers) as
+// block YAML in the style of kubectl and Helm: sorted keys, two spaces per level, and lists at their key's column. It
+// verifies that Helm's parser reads the result as v. So it returns an error for other types, invalid UTF-8, and numbers
+// with more digits than Helm keeps.
 func Marshal(v any) ([]byte, error) {
 	e := emitter{}
 	e.value(v, nil, 0)
@@ -34,11 +33,11 @@ func Marshal(v any) ([]byte, error) {
 	return []byte(text), nil
 }
 
-// emitter writes trees as YAML text. Where a tree has nodes in source's text, scalars keep their look.
+// emitter writes trees as YAML. Scalars that have a node in source keep their spelling.
 type emitter struct {
 	out     strings.Builder
 	source  *Document
-	midLine bool // the line has been begun up to the next column to be indented to
+	midLine bool // the cursor is already at the next column, so skip one indent
 }
 
 func (e *emitter) indent(column int) {
@@ -51,7 +50,7 @@ func (e *emitter) indent(column int) {
 	}
 }
 
-// value writes v, beginning at the start of a line, every line indented by column.
+// value writes v on lines of its own, indented by column.
 func (e *emitter) value(v any, n *yamlv3.Node, column int) {
 	switch x := v.(type) {
 	case map[string]any:
@@ -74,7 +73,7 @@ func isList(v any) bool {
 	return ok
 }
 
-// mapping writes the keys of a map that is not empty: those of the text in its order, then the rest sorted.
+// mapping writes a non-empty map: first the keys of n in their order, then the others sorted.
 func (e *emitter) mapping(m map[string]any, n *yamlv3.Node, column int) {
 	written := make(map[string]bool, len(m))
 	for _, entry := range entries(n) {
@@ -113,7 +112,7 @@ func (e *emitter) entry(key string, v any, source *entry, column int) {
 		e.inline(v, node, column)
 	case isList(v):
 		e.out.WriteByte('\n')
-		e.value(v, node, column) // lists go to the key's own column
+		e.value(v, node, column) // a list starts at its key's column
 	default:
 		e.out.WriteByte('\n')
 		e.value(v, node, column+2)
@@ -133,7 +132,7 @@ func (e *emitter) list(items []any, n *yamlv3.Node, column int) {
 		e.indent(column)
 		e.out.WriteString("- ")
 		if collection(item) {
-			e.midLine = true // its first line begins right after the dash, in the column of its others
+			e.midLine = true // the first line continues after the dash
 			e.value(item, node, column+2)
 		} else {
 			e.inline(item, node, column)
@@ -141,7 +140,7 @@ func (e *emitter) list(items []any, n *yamlv3.Node, column int) {
 	}
 }
 
-// collection tells whether v is a map or list with something in it.
+// collection reports whether v is a non-empty map or list.
 func collection(v any) bool {
 	switch x := v.(type) {
 	case map[string]any:
@@ -152,8 +151,8 @@ func collection(v any) bool {
 	return false
 }
 
-// inline writes a scalar or an empty map or list at the place where the line stands, and ends the line. Block
-// scalars are indented deeper than column.
+// inline writes a scalar or an empty map or list on the current line, and ends the line. The lines of a block scalar
+// are indented deeper than column.
 func (e *emitter) inline(v any, n *yamlv3.Node, column int) {
 	switch x := v.(type) {
 	case map[string]any:
@@ -184,11 +183,11 @@ func (e *emitter) inline(v any, n *yamlv3.Node, column int) {
 	}
 }
 
-// readsAs tells whether a scalar taken from a text means v to Helm's parser. It guards a text whose tree has been
-// changed since, and text that meant something else where it stood.
+// readsAs reports whether Helm's parser reads a scalar's source text as v. The value may have changed since parsing, or
+// the text may mean something else in its new context.
 func readsAs(text string, v any) bool {
 	if s, ok := v.(string); ok && s == text && plainText(text) && text[len(text)-1] != ':' {
-		return true // what ends in a colon is plain in flow style only
+		return true // a trailing colon is plain text only in flow style
 	}
 	var item []any
 	if err := decode([]byte("- "+text), &item); err != nil || len(item) != 1 {

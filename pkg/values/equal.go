@@ -11,9 +11,9 @@ import (
 	yamlv3 "go.yaml.in/yaml/v3"
 )
 
-// Equal tells whether two values trees mean the same to Helm and, for numbers, say the same with their digits:
-// 493 equals 0755, 1.0 equals 1, but 9007199254740993 is not 9007199254740992 although Helm's float64 is.
-// Numbers may be json.Number, float64 or Go integers. A null and a missing key differ, as do {} and null.
+// Equal reports whether two values trees are equal. Numbers may be json.Number, float64 or Go integers, and are
+// compared exactly: 493 equals 0755 and 1.0 equals 1, but 9007199254740993 differs from 9007199254740992, although Helm
+// rounds both to the same float64. Null differs from a missing key and from {}.
 func Equal(a, b any) bool {
 	switch x := a.(type) {
 	case nil:
@@ -57,11 +57,11 @@ func Equal(a, b any) bool {
 	return okX && okY && x == y
 }
 
-// digits returns the canonical digits of a number, false for what is none.
+// digits returns the canonical form of a number, or false if v is not a number.
 func digits(v any) (string, bool) {
 	switch n := v.(type) {
 	case json.Number:
-		if n == "-0" { // JSON's, a float with a sign that templates print; in YAML text -0 is the integer 0
+		if n == "-0" { // in JSON a float whose sign templates print; in YAML text, the integer 0
 			return "-0", true
 		}
 		return canonical(string(n)), true
@@ -78,9 +78,9 @@ func digits(v any) (string, bool) {
 
 var decimal = regexp.MustCompile(`^([-+]?)([0-9]*)\.?([0-9]*)(?:[eE]([-+]?[0-9]+))?$`)
 
-// canonical writes a YAML 1.1 number (go-yaml v2's forms: 0x, 0b, 0o and 0 prefixes, underscores) so that equal
-// numbers have equal text, whatever their size: sign, digits without zeros at either end, "e", exponent. Working on
-// the digits keeps 1e-999999999 from becoming a number with a billion of them.
+// canonical normalises a YAML 1.1 number (with go-yaml v2's prefixes 0x, 0b, 0o and 0, and underscores), so that equal
+// numbers have equal text: sign, significant digits, "e", exponent. It works on the text, so 1e-999999999 does not
+// expand to a billion digits.
 func canonical(text string) string {
 	plain := strings.ReplaceAll(text, "_", "")
 	if i, err := strconv.ParseInt(plain, 0, 64); err == nil {
@@ -110,8 +110,8 @@ func canonical(text string) string {
 	return sign + kept + "e" + strconv.Itoa(exponent+len(all)-len(kept))
 }
 
-// sameDigits tells whether the numbers in v, which stand at a and b in two texts and are equal in both trees, have the
-// same digits there too: a tree has lost those beyond float64. Where there is no node the tree's own digits count.
+// sameDigits reports whether the numbers in v have the same digits at nodes a and b. It finds differences that were
+// lost when both were rounded to float64. A missing node counts as having the digits of v.
 func sameDigits(v any, a, b *yamlv3.Node) bool {
 	switch x := v.(type) {
 	case map[string]any:
@@ -133,8 +133,8 @@ func sameDigits(v any, a, b *yamlv3.Node) bool {
 	return true
 }
 
-// spelling returns the canonical digits of a number as its node has them. They count only while Helm reads the node
-// as n: a tree can have been changed since.
+// spelling returns the canonical digits of node if Helm reads the node as n. Otherwise the value has changed since
+// parsing, and it returns the digits of n.
 func spelling(node *yamlv3.Node, n json.Number) string {
 	own, _ := digits(n)
 	node = followed(node)
@@ -147,8 +147,7 @@ func spelling(node *yamlv3.Node, n json.Number) string {
 	return own
 }
 
-// lossyNumber tells whether a plain scalar can be a number with more digits than the float64 that Helm makes of it. It
-// says yes to some that have not.
+// lossyNumber reports whether a plain scalar may be a number that float64 rounds. False positives are possible.
 func lossyNumber(text string) bool {
 	if text == "" || text[0] > '9' || strings.IndexByte("+-.0123456789", text[0]) < 0 {
 		return false

@@ -14,10 +14,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 )
 
-// Error says what is wrong with a text of values, and where. Line and Column count from 1; 0 means unknown.
-// Its message never quotes a value: values can be secrets.
+// Error is an error in a values text. Line and Column count from 1; 0 means unknown. Message never quotes a value:
+// values can be secrets.
 type Error struct {
-	Name    string // how the caller named the text: a file, or an Application and its field
+	Name    string // a file, or an Application and its field
 	Line    int
 	Column  int
 	Message string
@@ -25,13 +25,13 @@ type Error struct {
 	err error
 }
 
-// ErrNoMap is wrapped by an Error for values, or an object, that are a list or a scalar.
+// ErrNoMap is wrapped by an Error if the text is a list or a scalar.
 var ErrNoMap = errors.New("the YAML is not a map")
 
 // Unwrap returns ErrNoMap, or nil.
 func (e *Error) Unwrap() error { return e.err }
 
-// Error returns "name:line:column: message", less what is unknown.
+// Error returns "name:line:column: message", without an unknown line or column.
 func (e *Error) Error() string {
 	place := e.Name
 	if e.Line > 0 {
@@ -43,7 +43,7 @@ func (e *Error) Error() string {
 	return place + ": " + e.Message
 }
 
-// Warning is something that Helm accepts and a person should know of.
+// Warning is a likely mistake that Helm accepts.
 type Warning struct {
 	Line    int
 	Column  int
@@ -52,16 +52,15 @@ type Warning struct {
 
 var (
 	yamlLine    = regexp.MustCompile(`^line (\d{1,9}): `)
-	quotedValue = regexp.MustCompile("(?s)`.*`") // a value can hold backquotes itself
+	quotedValue = regexp.MustCompile("(?s)`.*`") // greedy, because a value can contain backquotes
 	namedAnchor = regexp.MustCompile(`(?s)anchor '(.*)' `)
 	// misindented matches the errors for which the parser counts lines from 0.
 	misindented    = regexp.MustCompile(`^did not find expected (key|'-' indicator)$`)
 	conflictMarker = regexp.MustCompile(`(?m)^<{7} `)
 )
 
-// parserError turns an error of Helm's parser into an Error of ours. Parts of that error can be values: what stands
-// between backquotes, the Go syntax of a map with a key that JSON has no room for, and what looks like an alias, since
-// a password can begin with "*".
+// parserError converts an error of Helm's parser to an Error. It removes the parts that can be values: text in
+// backquotes, maps printed in Go syntax, and alias names, since a password can begin with "*".
 func parserError(name, text string, err error, depthLimit int) *Error {
 	if at := conflictMarker.FindStringIndex(text); at != nil {
 		return errorAt(name, countLines(text[:at[0]]), 1, "unresolved merge conflict; keep one side, and remove the markers")
@@ -78,7 +77,7 @@ func parserError(name, text string, err error, depthLimit int) *Error {
 			if misindented.MatchString(message) {
 				out.Line++
 			}
-			out.Line = min(out.Line, countLines(text)) // where no line end is at the end it counts one more
+			out.Line = min(out.Line, countLines(text)) // without a final newline, the parser counts one more
 			out.Column = suspectColumn(text, out.Line, message)
 		}
 	}
@@ -114,7 +113,7 @@ func parserError(name, text string, err error, depthLimit int) *Error {
 	if message == noToken && strings.HasPrefix(lineOf(text, out.Line)[max(out.Column-1, 0):], "\t") {
 		out.Message = "found a tab; YAML requires spaces"
 	}
-	for line := max(out.Line-1, 1); line <= out.Line+1; line++ { // parsers notice it a line early or late
+	for line := max(out.Line-1, 1); line <= out.Line+1; line++ { // the parser can be off by one line
 		if pasted := charset.Pasted(strings.Trim(lineOf(text, line), " ")); pasted != "" {
 			out.Message += fmt.Sprintf("; on line %d %s", line, pasted)
 			break
@@ -123,11 +122,11 @@ func parserError(name, text string, err error, depthLimit int) *Error {
 	return out
 }
 
-// noToken is what Helm's parser says of a tab that indents, among others.
+// noToken is the parser's message for a tab in indentation, among other causes.
 const noToken = "found character that cannot start any token"
 
-// quoteLine returns the line on which a quoted string begins that never ends, or 0. Helm's parser names only the end of
-// the text; yaml.v3 names the beginning, unless that is the first line.
+// quoteLine returns the line on which an unclosed quoted string begins, or 0. Helm's parser reports only the end of the
+// text. yaml.v3 reports the start, except on the first line, so a line is prepended.
 func quoteLine(text string) (line int) {
 	err := yamlv3.Unmarshal([]byte("\n"+strings.TrimPrefix(text, "\ufeff")), new(yamlv3.Node))
 	if _, err := fmt.Sscanf(fmt.Sprint(err), "yaml: line %d: found unexpected end of stream", &line); err != nil {
@@ -136,14 +135,14 @@ func quoteLine(text string) (line int) {
 	return line - 1
 }
 
-// placeOf returns the line and column at which part first stands in text.
+// placeOf returns the line and column of the first occurrence of part in text.
 func placeOf(text, part string) (line, column int) {
 	before, _, _ := strings.Cut(text, part)
 	return strings.Count(before, "\n") + 1, utf8.RuneCountInString(before[strings.LastIndexByte(before, '\n')+1:]) + 1
 }
 
-// suspectPlace finds what a parser error that has no line is about, in the nodes of the text where it has some.
-// Helm's parser gives no line for its first line, nor for what only its conversion to JSON refuses.
+// suspectPlace guesses the position of a parser error that has no line. Helm's parser omits it for the first line, and
+// for errors of the conversion to JSON.
 func suspectPlace(text, message string) (line, column int) {
 	var document yamlv3.Node
 	if yamlv3.Unmarshal([]byte(text), &document) != nil || len(document.Content) == 0 {
@@ -155,8 +154,7 @@ func suspectPlace(text, message string) (line, column int) {
 	return document.Content[0].Line, document.Content[0].Column
 }
 
-// refused finds the first node that JSON, or Helm, has no room for: a key that is null or no scalar, an infinite
-// number, a tag that does not fit.
+// firstInvalid returns the first node that Helm rejects: a null or non-scalar key, an infinite number, or a wrong tag.
 func refused(n *yamlv3.Node, depth int) *yamlv3.Node {
 	if depth > maxDepth {
 		return nil
@@ -178,7 +176,7 @@ func refused(n *yamlv3.Node, depth int) *yamlv3.Node {
 	return nil
 }
 
-// decodeScalar puts one scalar to Helm's parser.
+// decodeScalar returns the error of Helm's parser for one scalar, if any.
 func decodeScalar(n *yamlv3.Node) error {
 	tag := coreTag(n)
 	if tag == "" && (n.Style != 0 || plainText(n.Value)) {
@@ -195,8 +193,7 @@ func quoteUnlessPlain(n *yamlv3.Node) string {
 	return quote(n.Value)
 }
 
-// suspectColumn guesses the column that a parser error, which has a line only, is about: the tab that it complains
-// of, or where the line's text begins.
+// suspectColumn guesses the column of a parser error: the offending tab, or else the line's first non-space.
 func suspectColumn(text string, line int, message string) int {
 	text = lineOf(text, line)
 	if message == noToken || strings.Contains(message, "tab character") {
@@ -207,7 +204,7 @@ func suspectColumn(text string, line int, message string) int {
 	return len(text) - len(strings.TrimLeft(text, " ")) + 1
 }
 
-// countLines counts the lines of text as YAML does. What follows its last line end is one, and empty where nothing does.
+// countLines counts lines as YAML does. The text after the last line break counts as a line, even if it is empty.
 func countLines(text string) int {
 	count := 1 + strings.Count(text, "\n") - strings.Count(text, "\r\n")
 	for _, r := range otherBreaks {
@@ -216,7 +213,7 @@ func countLines(text string) int {
 	return count
 }
 
-// lineOf returns a line of text, counted from 1; "" when there is none.
+// lineOf returns a line of text, counted from 1, or "" if it does not exist.
 func lineOf(text string, line int) string {
 	for n := 1; n < line; n++ {
 		_, text, _ = strings.Cut(text, "\n")

@@ -8,10 +8,11 @@ import (
 	"k8s.io/apimachinery/pkg/util/yaml"
 )
 
-// KubernetesDocuments returns how many documents that hold something kubectl and Argo CD read of a file of objects, and whether they read it to
-// its end. They part documents at lines that begin with --- alone, and read of each part the first document.
+// KubernetesDocuments returns how many non-empty documents kubectl and Argo CD read from a manifest file, and whether
+// they reach its end without an error. They split only at lines that begin with ---, and read the first document of
+// each part.
 func KubernetesDocuments(text []byte) (read int, whole bool) {
-	const buffer = 4096 // how far they look to tell JSON from YAML
+	const buffer = 4096 // bytes examined to detect JSON
 	decoder := yaml.NewYAMLOrJSONDecoder(bytes.NewReader(text), buffer)
 	for {
 		var document map[string]any

@@ -6,9 +6,9 @@ import (
 	"strconv"
 )
 
-// Merge returns base overlaid with over as `helm -f base -f over` has it (helm.sh/helm/v3/pkg/cli/values, mergeMaps,
-// which is not exported): where both hold a map the maps merge key by key; everything else, lists and null too, is
-// replaced whole. Neither input is changed; the result shares their subtrees.
+// Merge merges over into base as `helm -f base -f over` does (the unexported mergeMaps in
+// helm.sh/helm/v3/pkg/cli/values). Maps merge by key; all other values, including lists and null, are replaced whole.
+// The inputs are not modified, but the result shares their subtrees.
 func Merge(base, over map[string]any) map[string]any {
 	out := make(map[string]any, len(base)+len(over))
 	maps.Copy(out, base)
@@ -24,8 +24,8 @@ func Merge(base, over map[string]any) map[string]any {
 	return out
 }
 
-// Plain returns a deep copy of values with numbers as the float64 that Helm's templates see. It is what may be given
-// to Helm's library, which changes the maps that it is given.
+// Plain returns a deep copy of values with numbers as float64, as templates see them. Pass such a copy to Helm's
+// library, which modifies its arguments.
 func Plain(values map[string]any) map[string]any {
 	out := make(map[string]any, len(values))
 	for k, v := range values {
@@ -45,7 +45,7 @@ func plain(v any) any {
 		}
 		return out
 	case json.Number:
-		// Out of range cannot be: Helm's parser has read it as a float64 already.
+		// The number is in range, because Helm's parser has already read it as a float64.
 		f, err := strconv.ParseFloat(string(x), 64)
 		if err != nil {
 			return string(x)

@@ -12,23 +12,22 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 )
 
-// maxDepth bounds recursion into nodes. Helm's parser refuses text nested deeper than 10,000 levels.
+// maxDepth limits recursion into nodes. It is the limit of Helm's parser.
 const maxDepth = 10_000
 
-// maxWarnings bounds how many warnings there are of one text.
 const maxWarnings = 1_000
 
-// entry is one key of a mapping, as text.
+// entry is one key of a mapping, with its nodes.
 type entry struct {
 	key        string // as Helm reads it
 	keyNode    *yamlv3.Node
 	value      *yamlv3.Node
-	at         int // which key of the mapping it is, counting those that do not count
-	start, end int // lines of the text, from 0, end excluded: comments above the key, the key, its value
+	at         int // index among the mapping's keys, including duplicates
+	start, end int // half-open range of lines, from 0, including the comments above the key
 }
 
-// entries lists the keys of a mapping that count (of duplicates the last), in the order of the text. It returns nil
-// for everything that is not a mapping, and for a mapping with a merge key (<<), whose entries stand elsewhere.
+// entries returns the keys of a mapping in text order; of duplicates, only the last. It returns nil if n is not a
+// mapping, or has a merge key (<<) or an invalid key.
 func entries(n *yamlv3.Node) []entry {
 	if n == nil || n.Kind != yamlv3.MappingNode {
 		return nil
@@ -66,8 +65,8 @@ func isMerge(key *yamlv3.Node) bool {
 	return key.Kind == yamlv3.ScalarNode && key.Value == "<<" && (key.Style == 0 || key.Tag == "!!merge")
 }
 
-// readKey returns the key that Helm makes of a key's node, and what tells it apart from a key of another type that
-// becomes the same text. Only plain text that can mean something else is put to Helm's parser.
+// readKey returns the string that Helm makes of a key. identity distinguishes keys of different types that become the
+// same string. Only ambiguous keys are passed to Helm's parser.
 func readKey(n *yamlv3.Node) (text, identity string, err error) {
 	n = followed(n)
 	if n == nil || n.Kind != yamlv3.ScalarNode {
@@ -97,8 +96,8 @@ func readKey(n *yamlv3.Node) (text, identity string, err error) {
 	}
 }
 
-// coreTag returns a scalar's tag, and a space, where it can change what the scalar means to Helm's parser, which reads
-// what has any other tag as text.
+// coreTag returns a scalar's explicit tag and a space if Helm's parser interprets that tag, and otherwise "". The
+// parser reads a scalar with any other tag as a string.
 func coreTag(n *yamlv3.Node) string {
 	if n.Style&yamlv3.TaggedStyle == 0 {
 		return ""
@@ -110,14 +109,14 @@ func coreTag(n *yamlv3.Node) string {
 	return ""
 }
 
-// restoreTag gives a scalar after a lone "!", which makes text of it, the tag that says so: the nodes do not.
+// restoreTag sets the tag !!str on a scalar after a lone "!". That makes it a string, but yaml.v3 drops the tag.
 func (d *Document) restoreTag(n *yamlv3.Node) {
 	if n.Kind == yamlv3.ScalarNode && n.Style == 0 && strings.HasPrefix(d.from(n.Line, n.Column), "!") {
 		n.Tag, n.Style = "!!str", yamlv3.TaggedStyle
 	}
 }
 
-// floatKey is how sigs.k8s.io/yaml writes a float that is a key: as a 32-bit number.
+// floatKey formats a float key as sigs.k8s.io/yaml does, with 32-bit precision.
 func floatKey(f float64) string {
 	switch {
 	case math.IsInf(f, 1):
@@ -130,8 +129,8 @@ func floatKey(f float64) string {
 	return strconv.FormatFloat(f, 'g', -1, 32)
 }
 
-// plainText tells whether an unquoted scalar is text to Helm's parser without asking it: it starts with a letter or
-// an underscore and is none of YAML 1.1's words for booleans and null.
+// plainText reports whether an unquoted scalar is certainly a string: it starts with a letter, "_" or "/", and is not a
+// YAML 1.1 boolean or null.
 func plainText(s string) bool {
 	if s == "" {
 		return false
@@ -148,8 +147,8 @@ func reservedWord(s string) bool {
 	return false
 }
 
-// inspect warns of duplicate keys, and refuses keys that Helm would pick among at random: sigs.k8s.io/yaml turns
-// 8080 and "8080" into one JSON key while it walks a Go map. It also sees whether numbers have lost digits.
+// inspect collects the warnings for n and its children, and sets lossy. It rejects keys such as 8080 and "8080" in one
+// map: sigs.k8s.io/yaml makes them one JSON key, and Go's random map order picks the value.
 func (d *Document) inspect(n *yamlv3.Node, depth int) error {
 	if n == nil || depth > maxDepth {
 		return nil
@@ -189,7 +188,7 @@ func (d *Document) checkMapping(n *yamlv3.Node) error {
 		}
 		text, identity, err := readKey(key)
 		if err != nil {
-			continue // Helm has read it, so that only its text cannot be told
+			continue // Helm has accepted the key; only its text is unknown
 		}
 		if key.Kind == yamlv3.ScalarNode && key.Style == 0 && text != key.Value && len(d.Renamed) < maxWarnings {
 			d.Renamed = append(d.Renamed, Warning{Line: key.Line, Column: key.Column, Message: renamed(identity, text)})
@@ -198,7 +197,7 @@ func (d *Document) checkMapping(n *yamlv3.Node) error {
 		seen[text] = first{line: key.Line, identity: identity}
 		switch {
 		case !twice:
-		case before.identity == identity && identity != "float NaN": // which is no key twice, to a Go map
+		case before.identity == identity && identity != "float NaN": // two NaNs are distinct keys of a Go map
 			if len(d.Warnings) == maxWarnings {
 				continue
 			}
@@ -212,7 +211,7 @@ func (d *Document) checkMapping(n *yamlv3.Node) error {
 	return nil
 }
 
-// renamed says what Helm makes of a key. It names no number, which can be a secret.
+// renamed describes how Helm rewrites a key. It quotes no number, which could be a secret.
 func renamed(identity, text string) string {
 	if identity == "boolean" {
 		return "Helm reads this key as " + text
@@ -220,7 +219,7 @@ func renamed(identity, text string) string {
 	return "Helm reads this key as a number and reformats it"
 }
 
-// valueNodes returns the nodes of a mapping's values by key, nil for what is none (aliases are followed).
+// valueNodes returns a mapping's value nodes by key, following an alias. It returns nil where entries does.
 func valueNodes(n *yamlv3.Node) map[string]*yamlv3.Node {
 	list := entries(followed(n))
 	if list == nil {
@@ -233,7 +232,6 @@ func valueNodes(n *yamlv3.Node) map[string]*yamlv3.Node {
 	return out
 }
 
-// itemNode returns the i-th node of a sequence, or nil.
 func itemNode(n *yamlv3.Node, i int) *yamlv3.Node {
 	n = followed(n)
 	if n == nil || n.Kind != yamlv3.SequenceNode || i < 0 || i >= len(n.Content) {
@@ -242,7 +240,7 @@ func itemNode(n *yamlv3.Node, i int) *yamlv3.Node {
 	return n.Content[i]
 }
 
-// followed returns what a node is an alias of, or the node itself.
+// resolveAlias returns the target of an alias, or else n.
 func followed(n *yamlv3.Node) *yamlv3.Node {
 	for n != nil && n.Kind == yamlv3.AliasNode {
 		n = n.Alias

@@ -1,8 +1,8 @@
 package values
 
-// Overlay returns the values of layers, the lowest first, as `helm -f first -f next` has them. Text is kept of the highest
-// layer that has some; what the others bring is written anew. No layers are no values. Warnings are those of no layer: the
-// caller has read each by itself.
+// Overlay merges layers, lowest first, as `helm -f first -f next` does. The result keeps the text of the highest layer
+// that has text and values. It has no Warnings, because the caller has those of each layer. No layers give an empty
+// document.
 func Overlay(name string, layers ...*Document) *Document {
 	out := Document{Name: name, Values: map[string]any{}}
 	for _, layer := range layers {

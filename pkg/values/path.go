@@ -8,23 +8,23 @@ import (
 	"strings"
 )
 
-// Step is one step of a Path: into a map by its key, or into a list by its index.
+// Step is one element of a Path: a map key or a list index.
 type Step struct {
 	Key     string
 	Index   int
 	IsIndex bool
 }
 
-// Path is where a value stands in a values tree, from the root. The zero Path is the root itself.
+// Path locates a value in a values tree. The empty Path is the root.
 type Path []Step
 
-// Key returns the path of the value under key; p itself is left as it is.
+// Key returns a copy of p extended by a map key.
 func (p Path) Key(key string) Path { return slices.Concat(p, Path{{Key: key}}) }
 
-// Index returns the path of the i-th item; p itself is left as it is.
+// Index returns a copy of p extended by a list index.
 func (p Path) Index(i int) Path { return slices.Concat(p, Path{{Index: i, IsIndex: true}}) }
 
-// Compare orders paths step by step: list items by number, before keys by their text; a path before what is below it.
+// Compare orders paths step by step: indexes by number, then keys by text. A path sorts before the paths below it.
 func (p Path) Compare(q Path) int {
 	return slices.CompareFunc(p, q, func(a, b Step) int {
 		switch {
@@ -37,9 +37,9 @@ func (p Path) Compare(q Path) int {
 	})
 }
 
-// String writes the path as people write it: keys joined by dots, list indexes in brackets, and a key that holds
-// anything but letters, digits, "_", "-" and "/" in brackets and quotes: controller.env[2].value,
-// podAnnotations["prometheus.io/scrape"]. The root is ".".
+// String formats the path with dots between keys and indexes in brackets: controller.env[2].value. A key with
+// characters other than ASCII letters, digits, "_", "-" and "/" is quoted: podAnnotations["prometheus.io/scrape"]. The
+// root is ".".
 func (p Path) String() string {
 	if len(p) == 0 {
 		return "."

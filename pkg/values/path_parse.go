@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// ParsePath reads a path as String writes it, a["b.c"][0].d, and with keys as Helm's --set has them too: a.b\.c[0].d. "." and "" are the root.
+// ParsePath parses the format of String, a["b.c"][0].d, and that of Helm's --set, a.b\.c[0].d. "." and "" are the root.
 func ParsePath(text string) (Path, error) {
 	if text == "" || text == "." {
 		return nil, nil
@@ -34,7 +34,7 @@ func ParsePath(text string) (Path, error) {
 	return out, nil
 }
 
-// bracketed reads what stands behind an opening bracket: a place in a list, or a key in quotes.
+// bracketed parses the list index or quoted key after an opening bracket.
 func bracketed(text string) (step Step, rest string, err error) {
 	if quoted, err := strconv.QuotedPrefix(text); err == nil && quoted[0] == '"' {
 		step.Key, err = strconv.Unquote(quoted)
@@ -52,7 +52,7 @@ func bracketed(text string) (step Step, rest string, err error) {
 	return Step{Index: index, IsIndex: true}, rest, nil
 }
 
-// dotted reads a key up to the next dot or bracket; a backslash takes the character behind it as it is.
+// dotted parses a key up to the next dot or bracket. A backslash escapes the next character.
 func dotted(text string) (step Step, rest string, err error) {
 	var key strings.Builder
 	i := 0

@@ -5,14 +5,15 @@ import (
 	"slices"
 )
 
-// Pin makes custom neutralise the introduced keys, so that they change nothing (--exact). effective is
-// what templates see of live, Helm's effective values of the chart: where it has a value for an introduced path
-// that is not what managed brings, custom pins that value. It returns the paths, as leaves of managed, that no
-// override can undo: where effective has nothing (a null stays visible to templates as null) or has a null (a null
-// over a chart default of null deletes it, in Helm's 3.21 at the top of a chart's values only).
+// Pin adds custom values that cancel the introduced keys (--exact). effective must be the chart's effective values for
+// live. Where managed introduces a different value, custom pins the effective one.
 //
-// Helm has more ways for a key to have an effect elsewhere, which paths do not tell: nulls at the top of a subchart's
-// values, globals, conditions, tags. The caller compares what templates see before and after.
+// Pin returns the leaves of managed that no override can cancel. Either effective lacks the key, and templates would
+// see an overriding null. Or effective has null, and a null over a null default deletes the key (in Helm 3.21, only at
+// the top level of a chart's values).
+//
+// A key can also affect other paths, through globals, conditions, tags, and nulls at the top level of a subchart. So
+// the caller must compare the effective values before and after.
 func (d *Diff) Pin(managed, effective map[string]any) (inexpressible []Path) {
 	p := pinner{}
 	children := p.level(d.live.Values, managed, effective, nil)
@@ -20,8 +21,8 @@ func (d *Diff) Pin(managed, effective map[string]any) (inexpressible []Path) {
 	return p.inexpressible
 }
 
-// Null makes custom hold a null at each of the paths, which Pin found no override for: the nearest to absence that there is,
-// and absence itself to templates that do not tell the two apart.
+// Null sets each path to null in custom. Use it for the paths that Pin returned: many templates treat null like a
+// missing key.
 func (d *Diff) Null(paths []Path) {
 	for _, path := range paths {
 		if len(path) == 0 {
@@ -39,7 +40,7 @@ type pinner struct {
 	inexpressible []Path
 }
 
-// level finds the introduced keys of one map of managed, and returns the branches that pin them.
+// level returns the branches that pin the introduced keys in one map of managed.
 func (p *pinner) level(live, managed, effective map[string]any, path Path) []*branch {
 	var out []*branch
 	for _, key := range slices.Sorted(maps.Keys(managed)) {
@@ -65,7 +66,7 @@ func (p *pinner) level(live, managed, effective map[string]any, path Path) []*br
 	return out
 }
 
-// key pins one key that live has not: managed brings brought, without it templates see there.
+// key pins one key that live lacks. brought is its managed value, and there is its effective value without managed.
 func (p *pinner) key(key string, brought, there any, has bool, path Path) *branch {
 	broughtMap, broughtIsMap := brought.(map[string]any)
 	thereMap, thereIsMap := there.(map[string]any)
@@ -89,8 +90,8 @@ func (p *pinner) key(key string, brought, there any, has bool, path Path) *branc
 	return &branch{key: key, value: there}
 }
 
-// withoutNulls drops nulls from a map of chart defaults that is pinned whole: in custom they would delete, left out
-// they come from the chart.
+// withoutNulls removes the nulls from a map of chart defaults that is pinned whole. In custom they would delete keys;
+// if omitted, they come from the chart.
 func withoutNulls(m map[string]any) map[string]any {
 	out := make(map[string]any, len(m))
 	for k, v := range m {
@@ -105,7 +106,7 @@ func withoutNulls(m map[string]any) map[string]any {
 	return out
 }
 
-// graft joins pinned branches to those of live. They can meet only where both go deeper.
+// graft merges pinned into branches. A key that is in both must have children in both.
 func graft(branches, pinned []*branch) []*branch {
 	for _, p := range pinned {
 		i := slices.IndexFunc(branches, func(b *branch) bool { return b.key == p.key })

@@ -7,14 +7,14 @@ import (
 	yamlv3 "go.yaml.in/yaml/v3"
 )
 
-// Position returns the line and column, from 1, of the key or list item that path names in the text. Where the text
-// does not go that deep (aliases and merge keys followed) it returns the deepest place that it has; 0, 0 when it has none.
+// Position returns the line and column, from 1, of the key or list item at path. It follows aliases and merge keys. If
+// the text has only a prefix of path, it returns that prefix's position. It returns 0, 0 if there are no positions.
 func (d *Document) Position(path Path) (line, column int) {
 	line, column, _ = d.Locate(path)
 	return line, column
 }
 
-// Locate is Position, and tells how many steps of the path the text has.
+// Locate is like Position, but also returns how many steps of path the text has.
 func (d *Document) Locate(path Path) (line, column, depth int) {
 	if d.parts != nil {
 		return d.locateInParts(path)
@@ -37,14 +37,13 @@ func (d *Document) Locate(path Path) (line, column, depth int) {
 	return line, column, len(path)
 }
 
-// keyIndex finds the entries of mappings by key.
+// keyIndex caches the entries of mappings by key.
 type keyIndex map[*yamlv3.Node]map[string]entry
 
-// wide is how many keys a mapping has for which an index pays.
+// wide is the number of keys from which a mapping is indexed.
 const wide = 64
 
-// child finds a step's entry; for a list item key and value are the item. Whoever asks for the place of every key of a wide
-// mapping has it read once.
+// child returns the entry of n for a step, or nil. For a list item, keyNode and value are both the item.
 func (d *Document) child(n *yamlv3.Node, step Step) *entry {
 	if step.IsIndex {
 		if item := itemNode(n, step.Index); item != nil {
@@ -69,8 +68,8 @@ func (d *Document) child(n *yamlv3.Node, step Step) *entry {
 	return nil
 }
 
-// index returns a mapping's entries by key, those that it merges too, each as Helm's parser has it: of a key that comes twice, by
-// its own or out of a merge, the last, and of merged mappings in one list the first.
+// index returns a mapping's entries by key, including merged ones. As in Helm's parser, the last occurrence of a key
+// wins, whether own or merged, but in a list of merged mappings the first wins.
 func (d *Document) index(n *yamlv3.Node) map[string]entry {
 	index, ok := d.keys[n]
 	if ok {
@@ -80,7 +79,7 @@ func (d *Document) index(n *yamlv3.Node) map[string]entry {
 	if d.keys == nil {
 		d.keys = keyIndex{}
 	}
-	d.keys[n] = index // now, so that a mapping within itself ends
+	d.keys[n] = index // stored early, to end the recursion if a mapping merges itself
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		key, value := n.Content[i], n.Content[i+1]
 		if isMerge(key) {
@@ -96,7 +95,6 @@ func (d *Document) index(n *yamlv3.Node) map[string]entry {
 	return index
 }
 
-// merges tells whether a mapping has a merge key.
 func merges(n *yamlv3.Node) bool {
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		if isMerge(n.Content[i]) {
@@ -106,7 +104,7 @@ func merges(n *yamlv3.Node) bool {
 	return false
 }
 
-// merged returns the mappings that the value of a merge key names, those that win last.
+// merged returns the mappings in the value of a merge key, in order of increasing precedence.
 func merged(n *yamlv3.Node) (out []*yamlv3.Node) {
 	n = followed(n)
 	list := []*yamlv3.Node{n}
@@ -122,8 +120,8 @@ func merged(n *yamlv3.Node) (out []*yamlv3.Node) {
 	return out
 }
 
-// OwnLines tells whether each key of the text is there for itself: there are no aliases, merge keys or duplicates, so that whoever removes a key's
-// lines removes that key, and no other.
+// OwnLines reports whether the text is one mapping without aliases, merge keys and duplicate keys. Removing a key from
+// such a text affects no other key.
 func (d *Document) OwnLines() bool {
 	return d.root != nil && d.parts == nil && selfContained(d.root, 0)
 }

@@ -7,12 +7,13 @@ import (
 	"strings"
 )
 
-// maxRevisions bounds how many places of a text are changed one after the other.
 const maxRevisions = 1000
 
-// Revise changes a text of values so that Helm reads want in it. Each value is changed, or added, where it stands; all else stays byte for byte as
-// it was: comments, quotes, order, line ends. What it returns was read back by Helm's parser. It returns an *Error, which quotes no value, for a text
-// that Helm does not read, and where a value cannot be changed by itself, such as one that stands behind an alias; and for keys that want lacks.
+// Revise edits text so that Helm reads it as want. It changes or adds values in place, and keeps all other bytes,
+// including comments, quotes, order and line endings. Each edit is verified with Helm's parser.
+//
+// It returns an *Error, which quotes no value, if text is invalid, if want lacks one of its keys, or if a value cannot
+// be changed on its own, such as one behind an alias.
 func Revise(name string, text []byte, want map[string]any) ([]byte, error) {
 	doc, err := Parse(name, text)
 	if err != nil {
@@ -35,14 +36,14 @@ func Revise(name string, text []byte, want map[string]any) ([]byte, error) {
 	return nil, &Error{Name: name, Message: fmt.Sprintf("more than %d values would be changed", maxRevisions)}
 }
 
-// change is a value that is to be another, or to be there.
+// change sets or adds the value at a path.
 type change struct {
 	path  Path
 	value any
-	gone  bool // it is to be there no more, which is never written
+	gone  bool // the key would have to be removed, which is not supported
 }
 
-// firstChange finds the first place at which a tree is not yet as it is to be.
+// firstChange returns the first difference between have and want, and whether there is one.
 func firstChange(have, want any, at Path) (change, bool) {
 	switch x := have.(type) {
 	case map[string]any:
@@ -83,7 +84,7 @@ func firstChange(have, want any, at Path) (change, bool) {
 	return change{path: at, value: want}, !Equal(have, want)
 }
 
-// in returns a tree with the change.
+// in returns a copy of v with the change applied. It shares the unchanged subtrees.
 func (c change) in(v any, depth int) any {
 	if depth == len(c.path) {
 		return c.value
@@ -106,13 +107,14 @@ func (c change) in(v any, depth int) any {
 	return out
 }
 
-// remarks returns the words of all comments. A text that is cut in the wrong place can lose one, or leave a part of the old value as one.
+// commentWords returns the words of all comments. A wrong edit can drop a comment, or turn part of a value into one.
 func remarks(doc *Document) (out []string) {
 	doc.Comments(func(_ int, text string) { out = append(out, strings.Fields(text)...) })
 	return out
 }
 
-// apply makes the change in the text of a document: in the first of several ways that says it, and nothing else.
+// apply returns the first candidate edit that parses as want, keeps the comments and adds no warning, or nil. It clears
+// doc, which the caller must not use again.
 func (c change) apply(doc *Document, text string, want any) (*Document, []byte) {
 	if c.gone || doc.lines == nil && doc.root != nil {
 		return nil, nil

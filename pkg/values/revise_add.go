@@ -6,8 +6,8 @@ import (
 	yamlv3 "go.yaml.in/yaml/v3"
 )
 
-// ends returns the lines behind which something can be added to a value that reaches from one line to another, the best first: behind what is
-// no comment, and the comments right below that are indented as deep.
+// ends returns the lines at which to append to the value in the range from, to. The best comes first: after the last
+// content, and after the comments directly below it that are indented at least to margin.
 func (r *reviser) ends(from, to, margin int) []int {
 	blank := func(i int) bool { return strings.TrimSpace(r.doc.lines[i]) == "" }
 	comment := func(i int) bool { return strings.HasPrefix(strings.TrimSpace(r.doc.lines[i]), "#") }
@@ -26,7 +26,7 @@ func (r *reviser) ends(from, to, margin int) []int {
 	return []int{own, content, text, to}
 }
 
-// add writes the value into a map or list that does not have it.
+// add adds the candidates that insert the value into a map or list.
 func (r *reviser) add(at region) {
 	n := at.value
 	switch {
@@ -44,7 +44,7 @@ func (r *reviser) add(at region) {
 	}
 }
 
-// addInline writes the value into braces or brackets; empty ones go.
+// addInline adds the candidates that insert the value into a flow map or list. It first tries to replace {} by a block.
 func (r *reviser) addInline(at region) {
 	n, line := at.value, at.value.Line-1
 	rest := r.doc.from(n.Line, n.Column)

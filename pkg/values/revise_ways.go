@@ -7,25 +7,25 @@ import (
 	yamlv3 "go.yaml.in/yaml/v3"
 )
 
-// reviser writes one change in several ways, the one that looks best first. It need not know whether they are right.
+// reviser generates candidate texts for one change, the most readable first. The caller verifies them.
 type reviser struct {
 	change
 	doc   *Document
-	lines []string // with their ends, as the file has them
+	lines []string // with their original line endings
 	out   []string
 }
 
-// region is a value, and the lines that it can reach to.
+// region is a value and the range of lines that it may occupy.
 type region struct {
 	value *yamlv3.Node
-	key   *yamlv3.Node // nil for the root and for items of lists
-	from  int          // a line from 0
-	to    int          // the one behind the last; -1 where that is not known
+	key   *yamlv3.Node // nil for the root and for list items
+	from  int          // first line, from 0
+	to    int          // exclusive; -1 if unknown
 }
 
 func (r *reviser) ways() []string {
 	parent, last := r.path[:len(r.path)-1], r.path[len(r.path)-1]
-	if r.doc.root == nil { // there are comments at most
+	if r.doc.root == nil { // the text is empty or only comments
 		r.put(len(r.lines), len(r.lines), r.block(0))
 		return r.out
 	}
@@ -38,7 +38,6 @@ func (r *reviser) ways() []string {
 	return r.out
 }
 
-// find looks a place up in the text.
 func (r *reviser) find(path Path) (region, bool) {
 	at := region{value: r.doc.root, to: len(r.doc.lines)}
 	for _, step := range path {
@@ -69,7 +68,7 @@ func (r *reviser) find(path Path) (region, bool) {
 	return at, true
 }
 
-// put adds the text in which lines from one to another, excluded, are others.
+// put adds the candidate in which text replaces lines[from:to].
 func (r *reviser) put(from, to int, text string) {
 	end := "\n"
 	if strings.HasSuffix(r.lines[0], "\r\n") {
@@ -83,7 +82,7 @@ func (r *reviser) put(from, to int, text string) {
 	r.out = append(r.out, before+text+strings.Join(r.lines[to:], ""))
 }
 
-// splice adds the text in which a part of one line, counted in bytes, is another.
+// splice adds the candidate in which text replaces the bytes from:to of one line.
 func (r *reviser) splice(line, from, to int, text string) {
 	was := r.lines[line]
 	lines := slices.Clone(r.lines)
@@ -91,7 +90,7 @@ func (r *reviser) splice(line, from, to int, text string) {
 	r.out = append(r.out, strings.Join(lines, ""))
 }
 
-// block writes the value under its key, or as an item, in lines of their own.
+// block formats the value, with its key or dash, in block style.
 func (r *reviser) block(margin int) string {
 	e := emitter{}
 	if last := r.path[len(r.path)-1]; last.IsIndex {
@@ -102,7 +101,7 @@ func (r *reviser) block(margin int) string {
 	return e.out.String()
 }
 
-// inline writes a value for the middle of a line, the plainest first.
+// inline returns the one-line spellings of v, the plainest first.
 func inline(v any) (out []string) {
 	if text, ok := v.(string); ok {
 		out = append(out, scalarText(text))
@@ -113,7 +112,7 @@ func inline(v any) (out []string) {
 	return out
 }
 
-// replace writes the value where another one stands.
+// replace adds the candidates that replace the existing value.
 func (r *reviser) replace(parent region) {
 	own, _ := r.find(r.path)
 	n := own.value
@@ -131,7 +130,7 @@ func (r *reviser) replace(parent region) {
 		if strings.HasPrefix(rest, "[]") || strings.HasPrefix(rest, "{}") {
 			r.splice(line, column, column+len("[]"), text)
 		}
-		if n.Kind == yamlv3.ScalarNode && n.Value == "" && n.Style == 0 && own.key != nil { // key: and nothing
+		if n.Kind == yamlv3.ScalarNode && n.Value == "" && n.Style == 0 && own.key != nil { // a key without a value
 			if at := strings.IndexByte(r.doc.from(own.key.Line, own.key.Column), ':'); at >= 0 {
 				at += len(r.doc.lines[own.key.Line-1]) - len(r.doc.from(own.key.Line, own.key.Column)) + 1
 				r.splice(own.key.Line-1, at, at, " "+text)
@@ -146,7 +145,7 @@ func (r *reviser) replace(parent region) {
 	r.rewrite(parent, own)
 }
 
-// comment returns the byte at which the comment of a line begins, -1 for none.
+// comment returns the byte offset of a line's comment, or -1.
 func (r *reviser) comment(line int) int {
 	at := -1
 	r.doc.Comments(func(first int, text string) {
@@ -158,7 +157,7 @@ func (r *reviser) comment(line int) int {
 	return at
 }
 
-// rewrite writes the value in lines of its own, in place of all that the old one has.
+// rewrite adds the candidates that replace all lines of the old value with a block.
 func (r *reviser) rewrite(parent, own region) {
 	margin := parent.value.Column - 1
 	if own.key != nil {

@@ -8,8 +8,7 @@ import (
 	yamlv3 "go.yaml.in/yaml/v3"
 )
 
-// scalarText writes a string as a YAML scalar on one line: plain where YAML 1.1 and 1.2 both read it back as this
-// text, else in double quotes.
+// scalarText formats s as a one-line YAML scalar: plain if YAML 1.1 and 1.2 both read it as s, else double-quoted.
 func scalarText(s string) string {
 	if plainSafe(s) {
 		return s
@@ -17,7 +16,7 @@ func scalarText(s string) string {
 	return quote(s)
 }
 
-// plainSafe is careful rather than complete: it says no to much that would be safe.
+// plainSafe reports whether s needs no quotes. It is conservative, and rejects some safe strings.
 func plainSafe(s string) bool {
 	if s == "" || strings.HasPrefix(s, "...") || reservedWord(s) || s[0] == ' ' || s[len(s)-1] == ' ' || s[len(s)-1] == ':' {
 		return false
@@ -39,7 +38,7 @@ func plainSafe(s string) bool {
 		}
 	}
 	if c := s[0]; c >= '0' && c <= '9' || c == '.' || c == '+' {
-		// Number-like beginnings go to the resolver: 10.0.0.1 and 100m are text, 1e3 and 2024-01-02 are not.
+		// Let the resolver decide: 10.0.0.1 and 100m are strings, 1e3 and 2024-01-02 are not.
 		probe := yamlv3.Node{Kind: yamlv3.ScalarNode, Value: s}
 		return probe.ShortTag() == "!!str" && !strings.ContainsAny(s, "_:")
 	}
@@ -79,7 +78,7 @@ func quote(s string) string {
 	return b.String()
 }
 
-// printable is YAML 1.1's c-printable without line breaks and the BOM, which readers treat as more than text.
+// printable reports whether r is c-printable in YAML 1.1, excluding line breaks and the BOM, which parsers interpret.
 func printable(r rune) bool {
 	switch {
 	case r == 0x2028, r == 0x2029, r == 0xfeff, r == utf8.RuneError:
@@ -88,9 +87,9 @@ func printable(r rune) bool {
 	return r >= 0x20 && r <= 0x7e || r >= 0xa0 && r <= 0xd7ff || r >= 0xe000 && r <= 0xfffd || r >= 0x10000 && r <= 0x10ffff
 }
 
-// blockText returns the header and lines of a literal block scalar for s, or false when s has a shape that emitters
-// and parsers are known to disagree on: a first line that starts with white space, lines of spaces only, line
-// breaks other than LF, characters that need escapes.
+// blockText returns the header and lines of a literal block scalar for s. It returns false for a single line, and for
+// strings that parsers disagree on: leading whitespace, lines of only spaces, line breaks other than LF, and characters
+// that need escapes.
 func blockText(s string) (header string, lines []string, ok bool) {
 	body := strings.TrimRight(s, "\n")
 	if body == s && !strings.Contains(s, "\n") || body == "" || body[0] == ' ' || body[0] == '\t' || body[0] == '\n' {
@@ -116,8 +115,7 @@ func blockText(s string) (header string, lines []string, ok bool) {
 	return "", nil, false
 }
 
-// sourceText returns a scalar node as its text has it, quotes and all, when it stands on one line and has neither
-// tag nor anchor.
+// sourceText returns a scalar as written, with its quotes, if it is on one line and has no tag or anchor.
 func (d *Document) sourceText(n *yamlv3.Node) (string, bool) {
 	if n == nil || n.Kind != yamlv3.ScalarNode || n.Anchor != "" || n.Style&yamlv3.TaggedStyle != 0 || d.lines == nil {
 		return "", false
@@ -139,7 +137,7 @@ func (d *Document) sourceText(n *yamlv3.Node) (string, bool) {
 	return "", false
 }
 
-// closingQuote returns where quoted text closes that is open where text begins, or -1.
+// closingQuote returns the offset of the closing quote in text, which starts inside the quotes, or -1.
 func closingQuote(text string, mark byte) int {
 	for i := 0; i < len(text); i++ {
 		switch {

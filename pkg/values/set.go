@@ -9,16 +9,16 @@ import (
 	"helm.sh/helm/v3/pkg/strvals"
 )
 
-// Assignment is one --set or --set-string of Helm: Name in strvals' path syntax, and the text of the value.
+// Assignment is one --set or --set-string of Helm. Name uses the path syntax of Helm's strvals package.
 type Assignment struct {
 	Name   string
 	Value  string
-	String bool // --set-string: the value is text whatever it looks like
+	String bool // true for --set-string
 }
 
-// Set returns the document with assignments folded in by Helm's strvals, in the order given. Keys that no assignment
-// touches keep their text. It returns an error that names the assignment, and quotes no value, for one that strvals
-// refuses.
+// Set returns a document with the assignments applied in order by Helm's strvals; d is not modified. Other keys keep
+// their text. It returns an *Error, which quotes no value, if strvals rejects an assignment or the result is nested too
+// deep.
 func (d *Document) Set(assignments []Assignment) (*Document, error) {
 	if len(assignments) == 0 {
 		return d, nil
@@ -30,7 +30,7 @@ func (d *Document) Set(assignments []Assignment) (*Document, error) {
 			parse = strvals.ParseIntoString
 		}
 		if err := parse(a.Name+"="+a.Value, tree); err != nil {
-			name, _, _ := strings.Cut(a.Name, "=") // what follows would be a value
+			name, _, _ := strings.Cut(a.Name, "=") // the rest could be a value
 			return nil, &Error{Name: d.Name, Message: fmt.Sprintf("cannot apply parameter %q to these values", name)}
 		}
 	}
@@ -60,13 +60,13 @@ func copyOf(v any) any {
 			out[i] = copyOf(x[i])
 		}
 		return out
-	case int64: // the numbers of strvals
+	case int64: // strvals parses numbers as int64
 		return json.Number(strconv.FormatInt(x, 10))
 	}
 	return v
 }
 
-// Name writes a path of keys and places in lists as an Assignment names it: a.b\.c[0]. There is none for the root and for empty keys.
+// Name formats the path for Assignment.Name: a.b\.c[0]. The root and empty keys cannot be expressed.
 func (p Path) Name() string {
 	var b strings.Builder
 	for i, s := range p {

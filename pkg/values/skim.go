@@ -10,9 +10,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 )
 
-// Skim reads a text of values as Parse does, in half the time: it looks for places when it is first asked for one. It is false for a text that it
-// cannot read so: one that Parse refuses or warns of, and many others (anchors, tags, texts in quotes on several lines, Windows' line ends). TestSkim
-// compares the two. The document answers what can be asked of its values, its comments and their places; it cannot be split or written.
+// Skim is a fast path for Parse that takes half the time, because it computes positions only when they are first
+// needed. It returns false for any text that Parse rejects or warns about, and for many others: anchors, tags,
+// multi-line quoted strings, CRLF. The document supports Values, Comments and positions, but cannot be split or
+// written. TestSkim compares the two.
 func Skim(name string, text []byte) (*Document, bool) {
 	all := string(text)
 	if len(all) > MaxSize || !ordinary(all) {
@@ -23,7 +24,7 @@ func Skim(name string, text []byte) (*Document, bool) {
 		return nil, false
 	}
 	var root any
-	if err := yamlv2.UnmarshalStrict(text, &root); err != nil { // which refuses keys that come twice
+	if err := yamlv2.UnmarshalStrict(text, &root); err != nil { // strict mode rejects duplicate keys
 		return nil, false
 	}
 	out, ok := plainJSON(root)
@@ -35,7 +36,7 @@ func Skim(name string, text []byte) (*Document, bool) {
 		lines: s.lines, comments: s.comments,
 		placed: sync.OnceValue(func() *Document {
 			placed, err := Parse(name, text)
-			if err != nil { // cannot be: it is read
+			if err != nil { // unreachable: Skim accepts only valid text
 				return &Document{Name: name}
 			}
 			return placed
@@ -43,13 +44,13 @@ func Skim(name string, text []byte) (*Document, bool) {
 	}}, true
 }
 
-// skimmed is what Skim knows of a text.
 type skimmed struct {
 	lines, comments []string
-	placed          func() *Document // the same text with places
+	placed          func() *Document // the result of Parse, for positions
 }
 
-// ordinary tells that a text has no characters that parsers make anything of but letters.
+// plainCharacters reports whether text is valid UTF-8 without control characters, unusual line breaks or deceptive
+// characters.
 func ordinary(text string) bool {
 	ascii := true
 	for i := range len(text) {
@@ -63,14 +64,14 @@ func ordinary(text string) bool {
 	return ascii || utf8.ValidString(text) && !strings.ContainsAny(text, otherBreaks) && !strings.ContainsFunc(text, charset.Deceptive)
 }
 
-// skimmer finds the comments of a text without a parser's help, where text in quotes and blocks begin and end as they mostly do. It gives up wherever it
-// is not sure.
+// skimmer finds the comments of a text without a parser. It handles the common forms of quoted and block scalars, and
+// gives up on anything else.
 type skimmer struct {
 	lines    []string
-	comments []string // by line, as visitBlocks wants them; nil while there are none
-	column   int      // of the innermost key or dash
-	open     int      // brackets
-	plain    bool     // whether the last text had no quotes, so that the next line can go on with it
+	comments []string // by line, for visitBlocks; nil until the first comment
+	column   int      // column of the innermost key or dash
+	open     int      // number of open brackets
+	plain    bool     // the last scalar was unquoted, so the next line may continue it
 	started  bool
 }
 
@@ -97,7 +98,7 @@ func (s *skimmer) skim() bool {
 	return s.started && s.open == 0
 }
 
-// begins tells that a line begins with something new.
+// begins reports whether a line starts a new token. The first line must start a block mapping.
 func (s *skimmer) begins(line string, at int) bool {
 	switch {
 	case !s.started:
@@ -118,7 +119,7 @@ func (s *skimmer) comment(n, at int) {
 	s.comments[n] = commentFrom(s.lines[n], at)
 }
 
-// line goes through a line from a byte on, and returns the last line that belongs to it.
+// line scans line n from byte at, and returns the last line consumed, which is a later one after a block scalar.
 func (s *skimmer) line(n, at int) (last int, ok bool) {
 	line := s.lines[n]
 	for {
@@ -169,13 +170,13 @@ func (s *skimmer) line(n, at int) (last int, ok bool) {
 	}
 }
 
-// ends tells that nothing but a comment follows on a line.
+// ends reports whether the rest of a line is blank or a comment.
 func ends(rest string) bool {
 	text := strings.TrimLeft(rest, " ")
 	return text == "" || text[0] == '#' && len(text) < len(rest)
 }
 
-// quoted goes behind a text in quotes that ends on the line, and behind the colon after a key.
+// quoted returns the offset after a quoted scalar that ends on the line, and after its colon if it is a key.
 func (s *skimmer) quoted(line string, at int) (int, bool) {
 	end := closingQuote(line[at+1:], line[at])
 	if end < 0 {
@@ -194,7 +195,7 @@ func (s *skimmer) quoted(line string, at int) (int, bool) {
 	return next, ends(line[next:])
 }
 
-// word goes behind a text without quotes, or a key and its colon, and returns -1 where it is not sure.
+// word returns the offset after a plain scalar, and after its colon if it is a key. It returns -1 if that is ambiguous.
 func (s *skimmer) word(line string, at int) int {
 	for i := at; i < len(line); i++ {
 		switch c := line[i]; c {
@@ -226,7 +227,7 @@ func (s *skimmer) word(line string, at int) int {
 	return len(line)
 }
 
-// block goes behind a block of text, whose sign stands before a byte of a line, and returns its last line.
+// block skips the block scalar whose indicator precedes byte at of line n, and returns its last line.
 func (s *skimmer) block(n, at int) (last int, ok bool) {
 	line := s.lines[n]
 	if at < len(line) && (line[at] == '-' || line[at] == '+') {
@@ -243,7 +244,7 @@ func (s *skimmer) block(n, at int) (last int, ok bool) {
 		next := s.lines[last+1]
 		indent := leadingBlanks(next)
 		if indent == len(next) {
-			if margin < 0 && indent > 0 { // which can tell how deep the text is
+			if margin < 0 && indent > 0 { // these spaces can determine the indentation
 				return n, false
 			}
 			continue

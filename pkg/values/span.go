@@ -6,8 +6,8 @@ import (
 	yamlv3 "go.yaml.in/yaml/v3"
 )
 
-// cuttable tells whether a mapping's entries have lines of their own in the text, and the text still says what the
-// tree says in shape: a block mapping without merge keys.
+// cuttable reports whether n is a block mapping without merge keys, so that each entry has its own lines, and whether
+// its original and current values are both maps.
 func (w *writer) cuttable(n *yamlv3.Node, origin, now any) bool {
 	if n == nil || w.doc.lines == nil || n.Kind != yamlv3.MappingNode || n.Style&yamlv3.FlowStyle != 0 || len(n.Content) == 0 {
 		return false
@@ -17,11 +17,11 @@ func (w *writer) cuttable(n *yamlv3.Node, origin, now any) bool {
 	return originMap && nowMap && entries(n) != nil
 }
 
-// spans gives the entries of a block mapping their lines, within from and to, and tells where the first begins.
+// spans returns the entries of a block mapping with their line ranges within from and to, and the first entry's start.
 func (w *writer) spans(n *yamlv3.Node, from, to int) (list []entry, first int) {
 	list = entries(n)
 	margin := n.Content[0].Column - 1
-	starts := make([]int, 0, len(n.Content)/2) // of all keys, also of duplicates that do not count
+	starts := make([]int, 0, len(n.Content)/2) // of all keys, including overridden duplicates
 	for i := 0; i < len(n.Content); i += 2 {
 		starts = append(starts, w.aboveKey(n.Content[i].Line-1, margin, from))
 		from = w.afterQuotes(n.Content[i+1])
@@ -34,8 +34,8 @@ func (w *writer) spans(n *yamlv3.Node, from, to int) (list []entry, first int) {
 	return list, starts[0]
 }
 
-// aboveKey goes up from a key's line over the comments that belong to it: those right above, not indented deeper
-// than the key. Deeper ones can be lines of a block scalar.
+// aboveKey returns the first line of the comments directly above a key. It stops at comments indented deeper than the
+// key, which can be part of a block scalar.
 func (w *writer) aboveKey(line, margin, from int) int {
 	for line > from {
 		above := w.doc.lines[line-1]
@@ -48,8 +48,8 @@ func (w *writer) aboveKey(line, margin, from int) int {
 	return line
 }
 
-// afterQuotes returns the first line, from 0, that the quoted text which a value ends in cannot reach. Lines of such a
-// text can stand at the margin and begin with "#".
+// afterQuotes returns the first line, from 0, after the quoted string that ends n, whose lines can look like comments.
+// If n does not end in one, it returns the line of its last scalar.
 func (w *writer) afterQuotes(n *yamlv3.Node) int {
 	n = lastScalar(n)
 	line := n.Line - 1
@@ -57,7 +57,7 @@ func (w *writer) afterQuotes(n *yamlv3.Node) int {
 		return max(line, 0)
 	}
 	rest := w.doc.from(n.Line, n.Column)
-	if rest == "" || rest[0] != '"' && rest[0] != '\'' { // an anchor stands before it
+	if rest == "" || rest[0] != '"' && rest[0] != '\'' { // an anchor precedes the quote
 		return line + 1
 	}
 	end := closingQuote(rest[1:], rest[0])
@@ -68,7 +68,7 @@ func (w *writer) afterQuotes(n *yamlv3.Node) int {
 	return line + 1
 }
 
-// lastScalar returns the node that a value's text ends in, brackets apart.
+// lastScalar returns the last leaf node of n.
 func lastScalar(n *yamlv3.Node) *yamlv3.Node {
 	for len(n.Content) > 0 {
 		n = n.Content[len(n.Content)-1]
@@ -76,11 +76,11 @@ func lastScalar(n *yamlv3.Node) *yamlv3.Node {
 	return n
 }
 
-// foot returns the lines of comment that an entry ends in, below its value.
+// foot returns the comment lines at the end of an entry, below its value.
 func (w *writer) foot(e *entry) []string {
 	last := lastScalar(e.value)
 	if last.Style&(yamlv3.LiteralStyle|yamlv3.FoldedStyle) != 0 {
-		return nil // they can be lines of the block
+		return nil // they could be part of the block scalar
 	}
 	from := max(w.afterQuotes(e.value), e.keyNode.Line)
 	start := e.end
@@ -96,7 +96,7 @@ func (w *writer) foot(e *entry) []string {
 	return w.doc.lines[start:e.end]
 }
 
-// commented tells whether comments stand inside a value's text.
+// commented reports whether n or any node below it has a comment.
 func commented(n *yamlv3.Node, depth int) bool {
 	if n.HeadComment != "" || n.LineComment != "" || n.FootComment != "" || depth > maxDepth {
 		return true
@@ -109,8 +109,8 @@ func commented(n *yamlv3.Node, depth int) bool {
 	return false
 }
 
-// selfContained tells whether a value's lines mean the same on their own: without aliases and merge keys, whose
-// anchors may be cut, and without duplicate keys, which are not worth keeping.
+// selfContained reports whether the lines of n can be copied on their own. They must have no aliases or merge keys,
+// whose anchors may not be copied, and no duplicate keys.
 func selfContained(n *yamlv3.Node, depth int) bool {
 	if n.Kind == yamlv3.AliasNode || depth > maxDepth {
 		return false

@@ -7,35 +7,33 @@ import (
 	yamlv3 "go.yaml.in/yaml/v3"
 )
 
-// Leaf is a path and the value that stands there: a scalar, a list, or an empty map.
+// Leaf is a scalar, a list or an empty map, with its path.
 type Leaf struct {
 	Path  Path
 	Value any
 }
 
-// Diff is what Split found.
+// Diff is the result of Split.
 type Diff struct {
-	// Introduced lists the keys that managed has and live has not, as leaves of managed, sorted by path.
+	// Introduced lists the leaves of managed whose keys live lacks, sorted by path.
 	Introduced []Leaf
 
 	live   *Document
 	custom *branch
 }
 
-// branch is one key of custom. Either all of its value is custom, or only the branches below it.
+// branch is one key of the custom values. It holds either a whole value, or the children that are custom.
 type branch struct {
 	key      string
-	value    any       // when children is nil
-	children []*branch // in the order of live's text, pinned ones last
+	value    any       // used if children is nil
+	children []*branch // sorted by key, then the pinned ones
 }
 
-// Split divides live values into what managed brings and what is custom, so that Merge(managed, custom) is live,
-// plus the keys that managed introduces:
-//   - a key lands in custom iff managed lacks it or has another value (Equal, and the same digits in both texts);
-//   - a map that both have is entered, and custom holds only the branches that differ;
-//   - lists are never entered. An explicit null is a value like any other.
+// Split computes the smallest custom values for which Merge(managed, custom) equals live plus the keys that only
+// managed has. A key is custom if managed lacks it or has a different value, including different digits in the text.
+// Maps in both documents are compared by key, and lists as a whole. An explicit null is a value like any other.
 //
-// Custom is minimal: nothing else lands there. Introduced keys are left to managed; Pin undoes them.
+// Use Pin to cancel the keys that managed introduces.
 func Split(live, managed *Document) *Diff {
 	s := splitter{lossy: live.lossy || managed.lossy}
 	d := &Diff{live: live, custom: &branch{}}
@@ -46,12 +44,11 @@ func Split(live, managed *Document) *Diff {
 }
 
 type splitter struct {
-	lossy      bool // a text has digits that its tree has lost
+	lossy      bool // either document may have rounded numbers
 	introduced []Leaf
 }
 
-// maps compares two maps that stand at path, and at a and b in the texts, and returns the branches of the first that
-// custom needs.
+// maps compares the two maps at path, whose nodes are a and b, and returns the branches of live that are custom.
 func (s *splitter) maps(live, managed map[string]any, path Path, a, b *yamlv3.Node) []*branch {
 	var out []*branch
 	var inA, inB map[string]*yamlv3.Node
@@ -68,7 +65,7 @@ func (s *splitter) maps(live, managed map[string]any, path Path, a, b *yamlv3.No
 		liveMap, isMap := value.(map[string]any)
 		otherMap, otherIsMap := other.(map[string]any)
 		if isMap && otherIsMap {
-			at := append(path, Step{Key: key}) // shared with the next key's: what is kept is cloned below
+			at := append(path, Step{Key: key}) // may share memory with the next key's path; Key copies it below
 			if children := s.maps(liveMap, otherMap, at, inA[key], inB[key]); len(children) > 0 {
 				out = append(out, &branch{key: key, children: children})
 			}
@@ -86,7 +83,7 @@ func (s *splitter) maps(live, managed map[string]any, path Path, a, b *yamlv3.No
 	return out
 }
 
-// Leaves lists the leaves of a value that stands at path, sorted by key: what is no map, and empty maps.
+// Leaves returns the leaves of v, sorted by key, with path as the prefix of their paths.
 func Leaves(v any, path Path) []Leaf { return appendLeaves(nil, v, slices.Clip(path)) }
 
 // appendLeaves reuses the memory of path for each key, so only a leaf costs a copy.
@@ -102,7 +99,7 @@ func appendLeaves(out []Leaf, v any, path Path) []Leaf {
 	return out
 }
 
-// Custom returns the values that custom holds. They share subtrees with live's.
+// Custom returns the custom values. They share subtrees with the live document.
 func (d *Diff) Custom() map[string]any { return d.custom.values() }
 
 func (b *branch) values() map[string]any {
@@ -117,8 +114,8 @@ func (b *branch) values() map[string]any {
 	return out
 }
 
-// Put sets the value at a path of keys, and makes the maps that lead there; what is no map there goes. The tree gets a copy of the value, since
-// something can be put into that later.
+// Put stores a deep copy of v at a non-empty path of keys. It creates the maps on the way, and replaces other values
+// there.
 func Put(tree map[string]any, path Path, v any) {
 	for _, step := range path[:len(path)-1] {
 		below, ok := tree[step.Key].(map[string]any)
@@ -131,7 +128,7 @@ func Put(tree map[string]any, path Path, v any) {
 	tree[path[len(path)-1].Key] = copyOf(v)
 }
 
-// Lookup returns the value at a path of keys and places in lists, false when there is none.
+// Lookup returns the value at path, and whether it exists.
 func Lookup(tree map[string]any, path Path) (any, bool) {
 	var v any = tree
 	for _, step := range path {

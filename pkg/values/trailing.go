@@ -12,11 +12,11 @@ import (
 
 var errorLine = regexp.MustCompile(`^yaml: line (\d{1,9}): `)
 
-// Trailing returns the line of what stands behind the first document of a text without a line that begins another one, and whether there is
-// such. Helm and Kubernetes read the first document and never see it: a map in braces ends where they end. It is asked of a text that they take.
+// Trailing reports whether content follows the first document without a separator, and on which line. Helm and
+// Kubernetes silently ignore such content after a map in braces. text must be valid for their parser.
 func Trailing(text []byte) (line int, ok bool) {
 	decoder := yamlv3.NewDecoder(strings.NewReader(string(text)))
-	for range 2 { // this parser reads on, and fails at what is behind, at the first document already or at the second
+	for range 2 { // yaml.v3 reads on, and fails in the first or the second document
 		var document yamlv3.Node
 		err := decoder.Decode(&document)
 		switch {
@@ -26,9 +26,9 @@ func Trailing(text []byte) (line int, ok bool) {
 			continue
 		}
 		if found := errorLine.FindStringSubmatch(err.Error()); found != nil {
-			line, _ = strconv.Atoi(found[1]) // digits that fit
+			line, _ = strconv.Atoi(found[1]) // at most nine digits
 			if strings.Contains(err.Error(), "<document start>") {
-				line++ // the library counts these from 0
+				line++ // the parser counts this error's line from 0
 			}
 		}
 		return max(line, 1), true
