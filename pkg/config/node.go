@@ -34,7 +34,7 @@ func (r *reader) mapping(n *yaml.Node, what, keys string) map[string]*yaml.Node 
 		case key.Tag == "!!merge":
 			merged = append(merged, value)
 		case key.Kind != yaml.ScalarNode || key.Tag != "!!str" || !known[key.Value]:
-			r.problem(key, fmt.Sprintf("%s has an unknown key %s", what, shown(key)), "the known keys are "+keys)
+			r.problem(key, fmt.Sprintf("%s has an unknown key %s", what, quoteKey(key)), "the known keys are "+keys)
 		case again:
 			r.problem(key, fmt.Sprintf("duplicate key %s (first at line %d)", key.Value, before.Line), "keep one of the two")
 		default:
@@ -120,7 +120,7 @@ func kindOf(n *yaml.Node) string {
 	return "a value with the tag " + shorten(n.Tag)
 }
 
-func shown(key *yaml.Node) string {
+func quoteKey(key *yaml.Node) string {
 	if key.Kind != yaml.ScalarNode {
 		return "that is " + kindOf(key)
 	}

@@ -73,7 +73,7 @@ func (r *reader) file(root *yaml.Node) {
 			r.problem(n, "unknown Helm version", "use auto, 3 or 4")
 		}
 	}
-	r.repeats()
+	r.checkDuplicates()
 }
 
 func (r *reader) inputs(n *yaml.Node) {
@@ -151,7 +151,7 @@ func (r *reader) settingsFile(n *yaml.Node, fields map[string]*yaml.Node) string
 }
 
 // checkDuplicates reports duplicate entries, because one of the two reasons would be ignored.
-func (r *reader) repeats() {
+func (r *reader) checkDuplicates() {
 	const next = "keep one of the two"
 	excluded := map[app.ID]int{}
 	for _, e := range r.config.Exclude {

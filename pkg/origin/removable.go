@@ -21,17 +21,17 @@ func (r *reader) removable(traced []chart.Leaf) []Key {
 	if len(custom.Values) == 0 || !custom.OwnLines() {
 		return nil // removing a line could affect other keys
 	}
-	all, ok := r.seen(managed, custom.Values)
+	all, ok := r.effective(managed, custom.Values)
 	if !ok {
 		return nil
 	}
 	same := func(left map[string]any) bool {
-		seen, ok := r.seen(managed, left)
+		seen, ok := r.effective(managed, left)
 		return ok && values.Equal(seen, all)
 	}
 	var alone []Key
 	var paths []values.Path
-	candidates, _ := highest(nil, custom.Values, nil, r.idle(traced))
+	candidates, _ := appendCandidates(nil, custom.Values, nil, r.ineffective(traced))
 	tried, most := 0, min(maxTried, maxLeaves/(len(traced)+1))
 	for _, c := range candidates {
 		if !c.sure {
@@ -56,7 +56,7 @@ func (r *reader) removable(traced []chart.Leaf) []Key {
 	return out
 }
 
-func (r *reader) seen(managed, custom map[string]any) (map[string]any, bool) {
+func (r *reader) effective(managed, custom map[string]any) (map[string]any, bool) {
 	v, _, err := r.chart.Judged(values.Merge(managed, custom))
 	return v, err == nil
 }
@@ -69,7 +69,7 @@ type reason struct {
 }
 
 // ineffective returns the custom leaves that seem to have no effect, by path.
-func (r *reader) idle(traced []chart.Leaf) map[string]reason {
+func (r *reader) ineffective(traced []chart.Leaf) map[string]reason {
 	out := map[string]reason{}
 	for _, leaf := range values.Leaves(r.layers[1].Values, nil) {
 		out[leaf.Path.String()] = reason{text: "it has no effect"}
@@ -83,9 +83,9 @@ func (r *reader) idle(traced []chart.Leaf) map[string]reason {
 			}
 			switch {
 			case i > 0:
-				out[path] = reason{text: "it has no effect: " + whose(t.Entries[0]) + " wins"}
+				out[path] = reason{text: "it has no effect: " + describeLayer(t.Entries[0]) + " wins"}
 			case len(t.Entries) > 1 && values.Equal(t.Entries[1].Value, e.Value):
-				out[path] = reason{text: "it repeats " + whose(t.Entries[1]), sure: e.Value != nil && e.Path.Compare(t.Path) == 0 && r.ordinary(e.Path, switches)}
+				out[path] = reason{text: "it repeats " + describeLayer(t.Entries[1]), sure: e.Value != nil && e.Path.Compare(t.Path) == 0 && r.isolated(e.Path, switches)}
 			case t.Gone && len(t.Entries) == 1:
 				out[path] = reason{text: "it removes nothing"}
 			default:
@@ -98,7 +98,7 @@ func (r *reader) idle(traced []chart.Leaf) map[string]reason {
 
 // isolated reports whether removing a path can affect only that path. That excludes subchart conditions, tags and
 // globals, and paths through a managed value that is not a map, which would apply again.
-func (r *reader) ordinary(path values.Path, switches []values.Path) bool {
+func (r *reader) isolated(path values.Path, switches []values.Path) bool {
 	v, there := any(r.layers[0].Values), true
 	for _, step := range path {
 		m, isMap := v.(map[string]any)
@@ -110,7 +110,7 @@ func (r *reader) ordinary(path values.Path, switches []values.Path) bool {
 	return !slices.ContainsFunc(switches, func(s values.Path) bool { return s.HasPrefix(path) || path.HasPrefix(s) })
 }
 
-func whose(e chart.Entry) string {
+func describeLayer(e chart.Entry) string {
 	switch e.Layer {
 	case 0:
 		return "the managed value"
@@ -148,7 +148,7 @@ type candidate struct {
 
 // appendCandidates appends the candidates in v to out, and reports whether all of v is removable. In that case one
 // candidate replaces those of its keys, because a map without keys would be null. The root is never a candidate.
-func highest(out []candidate, v any, at values.Path, reasons map[string]reason) (_ []candidate, whole bool) {
+func appendCandidates(out []candidate, v any, at values.Path, reasons map[string]reason) (_ []candidate, whole bool) {
 	tree, _ := v.(map[string]any)
 	if len(tree) == 0 {
 		reason, ok := reasons[at.String()]
@@ -160,7 +160,7 @@ func highest(out []candidate, v any, at values.Path, reasons map[string]reason) 
 	first, all := len(out), len(at) > 0
 	for _, key := range slices.Sorted(maps.Keys(tree)) {
 		at = append(at, values.Step{Key: key})
-		out, whole = highest(out, tree[key], at, reasons)
+		out, whole = appendCandidates(out, tree[key], at, reasons)
 		at, all = at[:len(at)-1], all && whole
 	}
 	if !all {

@@ -52,7 +52,7 @@ func (d Document) Own() []byte {
 // null or blank document. Errors are of type *values.Error, have a position in the stream, and quote no value. They
 // wrap values.ErrNoMap for a list or a scalar. Several objects without a separator are an error too.
 func (d Document) Decode() (map[string]any, error) {
-	if err := d.check(); err != nil {
+	if err := d.checkEncoding(); err != nil {
 		return nil, err
 	}
 	if d.JSON {
@@ -76,10 +76,10 @@ func (d Document) Decode() (map[string]any, error) {
 		placed.Line, placed.Column = line, max(placed.Column, 1)
 	}
 	if err == nil {
-		err = d.trailing()
+		err = d.checkTrailing()
 	}
 	if err == nil {
-		err = d.glued(object)
+		err = d.checkSeparators(object)
 	}
 	if err != nil {
 		return nil, err
@@ -99,13 +99,13 @@ func (d Document) Parse() (object map[string]any, doc *values.Document, err erro
 		object, err = d.Decode()
 		return object, doc, err
 	}
-	if err := d.check(); err != nil {
+	if err := d.checkEncoding(); err != nil {
 		return nil, nil, err
 	}
-	if err := d.trailing(); err != nil {
+	if err := d.checkTrailing(); err != nil {
 		return nil, nil, err
 	}
-	if err := d.glued(doc.Values); err != nil {
+	if err := d.checkSeparators(doc.Values); err != nil {
 		return nil, nil, err
 	}
 	return doc.Values, doc, nil

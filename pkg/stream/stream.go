@@ -88,7 +88,7 @@ func (s *Reader) read() (Document, error) {
 		line := s.buf[from:]
 		switch {
 		case err != nil && !errors.Is(err, io.EOF):
-			return Document{}, s.failed(err)
+			return Document{}, s.readError(err)
 		case len(line) == 0 && from == 0:
 			return Document{}, io.EOF
 		case len(line) == 0:
@@ -134,7 +134,7 @@ func (s *Reader) skip() error {
 		case errors.Is(err, io.EOF):
 			return io.EOF
 		case err != nil:
-			return s.failed(err)
+			return s.readError(err)
 		}
 	}
 	return nil
@@ -187,7 +187,7 @@ func (s *Reader) readLine() error {
 	}
 }
 
-func (s *Reader) failed(err error) error {
+func (s *Reader) readError(err error) error {
 	if s.name == "" {
 		return err
 	}

@@ -65,16 +65,16 @@ func parse(name string, text []byte, above, limit int) (*Document, error) {
 	if err != nil {
 		return nil, err
 	}
-	meaning, err := decodeWithin(name, clean, limit, maxValuesDepth)
+	tree, err := decodeWithin(name, clean, limit, maxValuesDepth)
 	if err != nil {
 		return nil, err
 	}
-	document, unread, lookErr := firstDocument(clean) // second, so that the nodes of both parsers are never held at once
-	if meaning == nil {                               // the text is null
-		meaning = map[string]any{}
+	document, unread, nodeErr := firstDocument(clean) // second, so that the nodes of both parsers are never held at once
+	if tree == nil {                                  // the text is null
+		tree = map[string]any{}
 	}
-	doc := &Document{Name: name, Values: meaning, origin: meaning, text: clean, document: document, above: above}
-	if lookErr != nil && !errors.Is(lookErr, io.EOF) {
+	doc := &Document{Name: name, Values: tree, origin: tree, text: clean, document: document, above: above}
+	if nodeErr != nil && !errors.Is(nodeErr, io.EOF) {
 		doc.Warnings = append(doc.Warnings, Warning{Message: "cannot preserve comments and quotes in this YAML"})
 	}
 	if err := doc.locate(); err != nil {

@@ -137,7 +137,7 @@ func sameDigits(v any, a, b *yamlv3.Node) bool {
 // parsing, and it returns the digits of n.
 func spelling(node *yamlv3.Node, n json.Number) string {
 	own, _ := digits(n)
-	node = followed(node)
+	node = resolveAlias(node)
 	if node == nil || node.Kind != yamlv3.ScalarNode || node.Style != 0 {
 		return own
 	}

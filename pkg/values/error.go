@@ -148,14 +148,14 @@ func suspectPlace(text, message string) (line, column int) {
 	if yamlv3.Unmarshal([]byte(text), &document) != nil || len(document.Content) == 0 {
 		return 1, suspectColumn(text, 1, message)
 	}
-	if n := refused(document.Content[0], 0); n != nil {
+	if n := firstInvalid(document.Content[0], 0); n != nil {
 		return n.Line, n.Column
 	}
 	return document.Content[0].Line, document.Content[0].Column
 }
 
 // firstInvalid returns the first node that Helm rejects: a null or non-scalar key, an infinite number, or a wrong tag.
-func refused(n *yamlv3.Node, depth int) *yamlv3.Node {
+func firstInvalid(n *yamlv3.Node, depth int) *yamlv3.Node {
 	if depth > maxDepth {
 		return nil
 	}
@@ -169,7 +169,7 @@ func refused(n *yamlv3.Node, depth int) *yamlv3.Node {
 		if child.Kind == yamlv3.ScalarNode && decodeScalar(child) != nil {
 			return child
 		}
-		if found := refused(child, depth+1); found != nil {
+		if found := firstInvalid(child, depth+1); found != nil {
 			return found
 		}
 	}

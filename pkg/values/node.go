@@ -68,7 +68,7 @@ func isMerge(key *yamlv3.Node) bool {
 // readKey returns the string that Helm makes of a key. identity distinguishes keys of different types that become the
 // same string. Only ambiguous keys are passed to Helm's parser.
 func readKey(n *yamlv3.Node) (text, identity string, err error) {
-	n = followed(n)
+	n = resolveAlias(n)
 	if n == nil || n.Kind != yamlv3.ScalarNode {
 		return "", "", fmt.Errorf("a key is a list or a map")
 	}
@@ -221,7 +221,7 @@ func renamed(identity, text string) string {
 
 // valueNodes returns a mapping's value nodes by key, following an alias. It returns nil where entries does.
 func valueNodes(n *yamlv3.Node) map[string]*yamlv3.Node {
-	list := entries(followed(n))
+	list := entries(resolveAlias(n))
 	if list == nil {
 		return nil
 	}
@@ -233,7 +233,7 @@ func valueNodes(n *yamlv3.Node) map[string]*yamlv3.Node {
 }
 
 func itemNode(n *yamlv3.Node, i int) *yamlv3.Node {
-	n = followed(n)
+	n = resolveAlias(n)
 	if n == nil || n.Kind != yamlv3.SequenceNode || i < 0 || i >= len(n.Content) {
 		return nil
 	}
@@ -241,7 +241,7 @@ func itemNode(n *yamlv3.Node, i int) *yamlv3.Node {
 }
 
 // resolveAlias returns the target of an alias, or else n.
-func followed(n *yamlv3.Node) *yamlv3.Node {
+func resolveAlias(n *yamlv3.Node) *yamlv3.Node {
 	for n != nil && n.Kind == yamlv3.AliasNode {
 		n = n.Alias
 	}

@@ -66,28 +66,28 @@ func (p *pinner) level(live, managed, effective map[string]any, path Path) []*br
 	return out
 }
 
-// key pins one key that live lacks. brought is its managed value, and there is its effective value without managed.
-func (p *pinner) key(key string, brought, there any, has bool, path Path) *branch {
-	broughtMap, broughtIsMap := brought.(map[string]any)
-	thereMap, thereIsMap := there.(map[string]any)
+// key pins one key that live lacks, given its managed value and its effective value without managed.
+func (p *pinner) key(key string, introduced, effective any, has bool, path Path) *branch {
+	introducedMap, introducedIsMap := introduced.(map[string]any)
+	effectiveMap, effectiveIsMap := effective.(map[string]any)
 	switch {
-	case !has, there == nil && (brought != nil || len(path) == 1):
-		for _, leaf := range Leaves(brought, path) {
+	case !has, effective == nil && (introduced != nil || len(path) == 1):
+		for _, leaf := range Leaves(introduced, path) {
 			p.inexpressible = append(p.inexpressible, leaf.Path)
 		}
 		return nil
-	case broughtIsMap && thereIsMap:
-		children := p.level(nil, broughtMap, thereMap, path)
+	case introducedIsMap && effectiveIsMap:
+		children := p.level(nil, introducedMap, effectiveMap, path)
 		if len(children) == 0 {
 			return nil
 		}
 		return &branch{key: key, children: children}
-	case Equal(brought, there):
+	case Equal(introduced, effective):
 		return nil
-	case thereIsMap:
-		return &branch{key: key, value: withoutNulls(thereMap)}
+	case effectiveIsMap:
+		return &branch{key: key, value: withoutNulls(effectiveMap)}
 	}
-	return &branch{key: key, value: there}
+	return &branch{key: key, value: effective}
 }
 
 // withoutNulls removes the nulls from a map of chart defaults that is pinned whole. In custom they would delete keys;

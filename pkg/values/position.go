@@ -20,7 +20,7 @@ func (d *Document) Locate(path Path) (line, column, depth int) {
 		return d.locateInParts(path)
 	}
 	if d.skimmed != nil {
-		d = d.skimmed.placed()
+		d = d.skimmed.parsed()
 	}
 	n := d.root
 	if n == nil {
@@ -28,7 +28,7 @@ func (d *Document) Locate(path Path) (line, column, depth int) {
 	}
 	line, column = n.Line, n.Column
 	for i, step := range path {
-		next := d.child(followed(n), step)
+		next := d.child(resolveAlias(n), step)
 		if next == nil {
 			return line, column, i
 		}
@@ -106,14 +106,14 @@ func merges(n *yamlv3.Node) bool {
 
 // merged returns the mappings in the value of a merge key, in order of increasing precedence.
 func merged(n *yamlv3.Node) (out []*yamlv3.Node) {
-	n = followed(n)
+	n = resolveAlias(n)
 	list := []*yamlv3.Node{n}
 	if n != nil && n.Kind == yamlv3.SequenceNode {
 		list = slices.Clone(n.Content)
 		slices.Reverse(list)
 	}
 	for _, one := range list {
-		if one = followed(one); one != nil && one.Kind == yamlv3.MappingNode {
+		if one = resolveAlias(one); one != nil && one.Kind == yamlv3.MappingNode {
 			out = append(out, one)
 		}
 	}

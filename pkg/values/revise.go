@@ -108,7 +108,7 @@ func (c change) in(v any, depth int) any {
 }
 
 // commentWords returns the words of all comments. A wrong edit can drop a comment, or turn part of a value into one.
-func remarks(doc *Document) (out []string) {
+func commentWords(doc *Document) (out []string) {
 	doc.Comments(func(_ int, text string) { out = append(out, strings.Fields(text)...) })
 	return out
 }
@@ -119,14 +119,14 @@ func (c change) apply(doc *Document, text string, want any) (*Document, []byte) 
 	if c.gone || doc.lines == nil && doc.root != nil {
 		return nil, nil
 	}
-	name, warnings, comments := doc.Name, len(doc.Warnings), remarks(doc)
+	name, warnings, comments := doc.Name, len(doc.Warnings), commentWords(doc)
 	body := strings.TrimPrefix(text, "\ufeff")
-	candidates := (&reviser{change: c, doc: doc, lines: strings.SplitAfter(body, "\n")}).ways()
+	candidates := (&reviser{change: c, doc: doc, lines: strings.SplitAfter(body, "\n")}).candidates()
 	*doc = Document{} // its nodes take 30 times the size of the text
 	for _, candidate := range slices.Compact(candidates) {
 		candidate = text[:len(text)-len(body)] + candidate
 		if again, err := Parse(name, []byte(candidate)); err == nil && len(again.Warnings) <= warnings && Equal(again.Values, want) &&
-			slices.Equal(remarks(again), comments) {
+			slices.Equal(commentWords(again), comments) {
 			return again, []byte(candidate)
 		}
 	}

@@ -16,7 +16,7 @@ import (
 // written. TestSkim compares the two.
 func Skim(name string, text []byte) (*Document, bool) {
 	all := string(text)
-	if len(all) > MaxSize || !ordinary(all) {
+	if len(all) > MaxSize || !plainCharacters(all) {
 		return nil, false
 	}
 	s := skimmer{lines: strings.Split(strings.TrimSuffix(all, "\n"), "\n")}
@@ -34,7 +34,7 @@ func Skim(name string, text []byte) (*Document, bool) {
 	}
 	return &Document{Name: name, Values: tree, origin: tree, text: all, skimmed: &skimmed{
 		lines: s.lines, comments: s.comments,
-		placed: sync.OnceValue(func() *Document {
+		parsed: sync.OnceValue(func() *Document {
 			placed, err := Parse(name, text)
 			if err != nil { // unreachable: Skim accepts only valid text
 				return &Document{Name: name}
@@ -46,12 +46,12 @@ func Skim(name string, text []byte) (*Document, bool) {
 
 type skimmed struct {
 	lines, comments []string
-	placed          func() *Document // the result of Parse, for positions
+	parsed          func() *Document // the result of Parse, for positions
 }
 
 // plainCharacters reports whether text is valid UTF-8 without control characters, unusual line breaks or deceptive
 // characters.
-func ordinary(text string) bool {
+func plainCharacters(text string) bool {
 	ascii := true
 	for i := range len(text) {
 		switch c := text[i]; {

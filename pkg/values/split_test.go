@@ -158,7 +158,7 @@ func mustFromTree(t fataler, tree map[string]any) *Document {
 
 // nodeAt returns the node that stands at path, or nil.
 func (d *Document) nodeAt(path Path) *yamlv3.Node {
-	n := followed(d.root)
+	n := resolveAlias(d.root)
 	for _, step := range path {
 		if n == nil {
 			return nil
@@ -167,7 +167,7 @@ func (d *Document) nodeAt(path Path) *yamlv3.Node {
 		if next == nil {
 			return nil
 		}
-		n = followed(next.value)
+		n = resolveAlias(next.value)
 	}
 	return n
 }

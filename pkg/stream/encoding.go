@@ -9,7 +9,7 @@ import (
 
 // checkEncoding rejects text that parsers misread or silently drop: invalid UTF-8, control characters, and a document
 // marker after a YAML 1.1 line break other than LF, where Helm's parser would stop reading.
-func (d Document) check() error {
+func (d Document) checkEncoding() error {
 	if charset.IsUTF16(d.Text) {
 		return d.errorAt(d.Line, 1, charset.UTF16Message)
 	}

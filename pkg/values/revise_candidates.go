@@ -23,14 +23,14 @@ type region struct {
 	to    int          // exclusive; -1 if unknown
 }
 
-func (r *reviser) ways() []string {
+func (r *reviser) candidates() []string {
 	parent, last := r.path[:len(r.path)-1], r.path[len(r.path)-1]
 	if r.doc.root == nil { // the text is empty or only comments
 		r.put(len(r.lines), len(r.lines), r.block(0))
 		return r.out
 	}
 	if at, ok := r.find(parent); ok {
-		if r.doc.child(followed(at.value), last) != nil {
+		if r.doc.child(resolveAlias(at.value), last) != nil {
 			r.replace(at)
 		}
 		r.add(at)
@@ -41,7 +41,7 @@ func (r *reviser) ways() []string {
 func (r *reviser) find(path Path) (region, bool) {
 	at := region{value: r.doc.root, to: len(r.doc.lines)}
 	for _, step := range path {
-		e := r.doc.child(followed(at.value), step)
+		e := r.doc.child(resolveAlias(at.value), step)
 		if e == nil {
 			return at, false
 		}

@@ -10,7 +10,7 @@ import (
 
 // checkSeparators returns an error if the separator between two objects is missing or malformed. Parsers keep the last
 // of duplicate keys, so they would silently drop all objects but the last.
-func (d Document) glued(object map[string]any) error {
+func (d Document) checkSeparators(object map[string]any) error {
 	for key := range object {
 		if strings.HasPrefix(key, "---") {
 			return d.errorAt(d.lineWith(key), 1, "a key starts with ---; put the document separator on its own line")
@@ -46,7 +46,7 @@ func (d Document) lineWith(start string) int {
 
 // checkTrailing returns an error if content follows the document's map, since parsers ignore it. That can only happen
 // after a map in braces; after a block map, parsers report an error themselves.
-func (d Document) trailing() error {
+func (d Document) checkTrailing() error {
 	at, ok := d.content()
 	if !ok {
 		return nil

@@ -108,7 +108,7 @@ func (w *writer) branches(list []*branch, spans []entry, n *yamlv3.Node, origin 
 	}
 	for _, b := range list {
 		if byKey[b.key] != nil {
-			w.anew(b, nil, margin)
+			w.generate(b, nil, margin)
 		}
 	}
 }
@@ -124,7 +124,7 @@ func (w *writer) branch(b *branch, e *entry, margin int, origin any) {
 	case b.children != nil && !w.cuttable(e.value, origin, origin), b.children == nil:
 		w.lines(w.doc.lines[e.start:max(e.keyNode.Line-1, e.start)])
 		w.lossy = w.lossy || e.keyNode.LineComment != "" || commented(e.value, 0)
-		w.anew(b, e, margin)
+		w.generate(b, e, margin)
 		w.linesAndGap(w.foot(e))
 	default:
 		spans, first := w.spans(e.value, e.keyNode.Line, e.end)
@@ -144,7 +144,7 @@ func parts(key string, m map[string]any) *branch {
 }
 
 // generate writes a branch whose lines cannot be copied.
-func (w *writer) anew(b *branch, e *entry, margin int) {
+func (w *writer) generate(b *branch, e *entry, margin int) {
 	v := b.value
 	if b.children != nil {
 		v = b.values()
