@@ -75,15 +75,15 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	// What takes an override's place is the platform's own value, so a chart is used only if one is named.
+	// --unset only restores the platform's own value, so it loads the chart only with --charts or --fetch.
 	o.skipCharts = o.skipCharts || len(o.unset) > 0 && !o.has("charts") && !o.has("fetch")
-	log.SetOutput(io.Discard) // Helm's warnings about values that are only tried out would mislead
+	log.SetOutput(io.Discard) // Helm's warnings about values that are never installed would mislead
 	subject, err := o.read(ctx, args[0])
 	if err != nil {
 		return err
 	}
 	if len(subject.custom) > 3<<20 {
-		tuneGC(o.env, 30, 360) // parsing it holds up to 60 times its size
+		tuneGC(o.env, 30, 360) // parsing takes up to 60 times the file's size
 	}
 	if len(o.unset) > 0 {
 		return o.removeOverrides(ctx, subject)

@@ -19,18 +19,18 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// maxListed bounds a value file, in bytes. Tracing each key takes about a hundred times that in memory.
+// maxListed limits the size of a value file, in bytes. Tracing every key takes about 100 times that in memory.
 const maxListed = 16 << 20
 
-// valuesSubject is an app with what is known of it.
+// valuesSubject is the app that the values command works on, with its chart and rules.
 type valuesSubject struct {
 	app      inventory.App
 	custom   []byte // the text of its custom file
 	source   argocd.Source
-	chart    *chart.Chart // nil where charts are left out
+	chart    *chart.Chart // nil if charts are skipped
 	rules    *check.Custom
 	detector *secret.Detector
-	hidden   secret.Texts // what is a secret besides those that the files hold
+	hidden   secret.Texts // secrets to hide in addition to those in the parsed files
 }
 
 // read reads the app and its chart.
@@ -104,7 +104,7 @@ func (o *valuesOptions) checkValueFiles(a inventory.App, files []string) error {
 	return nil
 }
 
-// chart finds the app's chart. Without it, what the app's own files say is not what templates see.
+// chart loads the app's chart. Its defaults are part of the values that templates see.
 func (o *valuesOptions) chart(ctx context.Context, s *valuesSubject) (err error) {
 	const without = "--skip-charts shows only the value files"
 	if o.skipCharts {
@@ -147,7 +147,7 @@ func (s *valuesSubject) report(a inventory.App) (*origin.Report, error) {
 	return origin.New(in)
 }
 
-// unknown returns the keys of the custom file that are nowhere in the chart.
+// unknown returns the keys of the custom file that the chart does not have.
 func (s *valuesSubject) unknown() (keys []origin.Key) {
 	if s.app.Custom == nil {
 		return nil
@@ -155,7 +155,7 @@ func (s *valuesSubject) unknown() (keys []origin.Key) {
 	for _, f := range s.rules.Unknown(s.chart, s.app.ID, s.app.Managed, s.app.Custom) {
 		at, err := values.ParsePath(f.Path)
 		if err != nil {
-			at = nil // it was cut off, as it is long
+			at = nil // the finding has truncated a long path
 		}
 		keys = append(keys, origin.Key{At: at, File: f.File, Line: f.Line, Reason: f.Next})
 	}

@@ -20,8 +20,8 @@ func (s *valuesSubject) releaseCustom() {
 	}
 }
 
-// reportAt returns the report of the values at paths. For a large custom file it traces only the keys that can affect
-// them, and names no keys without effect, which depend on the rest.
+// reportAt returns the report of the values at paths. For a large custom file, it traces only the keys that can affect
+// those paths. It then omits the list of removable keys, which needs the whole file.
 func (s *valuesSubject) reportAt(paths []values.Path) (*origin.Report, error) {
 	a, part := s.app, *s
 	var secrets mask.Secrets

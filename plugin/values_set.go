@@ -30,7 +30,7 @@ import (
 // maxSetDepth is how many dots Helm allows in the path of --set.
 const maxSetDepth = 30
 
-// assignments reads --set and --set-string, in the order in which Helm folds them in. A path can be written as it is printed too.
+// assignments parses --set and then --set-string, in Helm's order. It also accepts a path in the syntax of --path.
 func (o *valuesOptions) assignments() (list []values.Assignment, err error) {
 	for _, flag := range []struct {
 		texts  []string
@@ -41,7 +41,7 @@ func (o *valuesOptions) assignments() (list []values.Assignment, err error) {
 			if !ok || name == "" {
 				return nil, errors.New("--set takes PATH=VALUE, as Helm's does: replicas=2, ingress.hosts[0]=a, annotations.a\\.b/c=d")
 			}
-			if path, err := values.ParsePath(name); err == nil && strings.Contains(name, `["`) { // which Helm never takes
+			if path, err := values.ParsePath(name); err == nil && strings.Contains(name, `["`) { // not Helm's syntax
 				name = path.Name()
 			}
 			a := values.Assignment{Name: name, Value: value, String: flag.string}
@@ -57,7 +57,7 @@ func (o *valuesOptions) assignments() (list []values.Assignment, err error) {
 	return list, nil
 }
 
-// customText returns the app's custom file, and what a new one begins with where there is none.
+// customText returns the text of the app's custom file, or the header of a new file if it does not exist.
 func customText(t *repotree.Tree, file string) ([]byte, error) {
 	text, err := t.Read(file)
 	switch {
@@ -69,7 +69,7 @@ func customText(t *repotree.Tree, file string) ([]byte, error) {
 	return text, nil
 }
 
-// override shows what to write for --set, judges it, and writes it where it is asked to.
+// override runs --set: it shows the edit of the custom file, validates it, and writes it with --write.
 func (o *valuesOptions) override(ctx context.Context, s *valuesSubject) error {
 	file := layout.CustomFile(s.app.ID)
 	o.keepDigits(s)
@@ -82,7 +82,7 @@ func (o *valuesOptions) override(ctx context.Context, s *valuesSubject) error {
 			return fmt.Errorf("%s has more than one YAML document; merge them, or edit the file by hand", file)
 		}
 		if len(text) > 0 && !bytes.HasSuffix(text, []byte("\n")) {
-			text = append(slices.Clip(text), '\n') // as Helm 4 reads it
+			text = append(slices.Clip(text), '\n') // Helm 4 adds a final newline before parsing
 		}
 	}
 	s.releaseCustom()
@@ -92,7 +92,7 @@ func (o *valuesOptions) override(ctx context.Context, s *valuesSubject) error {
 	}
 	s.app, set.App.Custom = set.App, nil
 	paths := set.Paths
-	if len(paths) == 0 { // it is so already: by whom, the report says
+	if len(paths) == 0 { // the values are already set; report where they come from
 		asked, err := (&values.Document{}).Set(o.assigned)
 		if err != nil {
 			return err
@@ -106,7 +106,7 @@ func (o *valuesOptions) override(ctx context.Context, s *valuesSubject) error {
 		return err
 	}
 	notes := s.rules.Notes(s.source, s.chart, s.app.ID, s.app.Custom, paths)
-	s.app.Custom = nil // frees it before judge parses both texts
+	s.app.Custom = nil // free it before validateEdit parses both texts
 	report.Change = &origin.Change{File: file, Lines: s.lines(file, string(s.custom), string(set.Text))}
 	report.Change.Findings, report.Change.Refused = s.judge(ctx, file, set)
 	if !report.Change.Refused {
@@ -128,25 +128,25 @@ func (o *valuesOptions) override(ctx context.Context, s *valuesSubject) error {
 	return o.finish(o.view().Values(report), report, report.Change.Refused, did)
 }
 
-// resume starts from HEAD's custom file if the work tree holds just this edit of it, as after a killed run.
+// resume starts from HEAD's custom file if its only uncommitted change is this edit, as after a killed run.
 func (o *valuesOptions) resume(s *valuesSubject, file string) {
 	repo, err := o.openRepo()
 	if err != nil || !(workflow.WorkTree{Repo: repo}).Uncommitted(file) {
 		return // commitCustom reports the error
 	}
-	head, _, _ := repo.HeadFile(file) // Uncommitted has read it
+	head, _, _ := repo.HeadFile(file) // Uncommitted has read it without an error
 	if set, err := origin.Set(s.app, file, head, o.assigned); err == nil && charset.SameText(set.Text, s.custom) {
 		s.custom = head
-		s.app.Custom, _ = valuesinput.Parse(file, head) // Set has parsed it
+		s.app.Custom, _ = valuesinput.Parse(file, head) // Set has parsed it without an error
 	}
 }
 
-// lines returns the lines that two texts do not have in common, without secrets.
+// lines returns the lines that differ between two texts, with secrets masked.
 func (s *valuesSubject) lines(file, before, after string) []origin.Line {
 	out := []origin.Line{}
 	unified, err := udiff.ToUnifiedDiff("", "", before, udiff.Lines(before, after), 0)
 	if err != nil {
-		return out // cannot be: the edits are those of the text
+		return out // unreachable: the edits were computed from this text
 	}
 	excerpts := func(text string) func(int) string {
 		e := check.NewExcerpts(func(string) ([]byte, error) { return []byte(text), nil }, s.detector)
@@ -177,7 +177,8 @@ func (s *valuesSubject) lines(file, before, after string) []origin.Line {
 	return out
 }
 
-// judge returns what the rules of validate say of the new file that they have not said of the old one.
+// validateEdit returns the warnings and errors that the edit adds to the custom file. refused is true if any is an
+// error.
 func (s *valuesSubject) judge(ctx context.Context, file string, set *origin.Override) (out []finding.Finding, refused bool) {
 	said := s.findings(ctx, file, s.custom)
 	for _, f := range s.findings(ctx, file, set.Text) {
@@ -190,8 +191,8 @@ func (s *valuesSubject) judge(ctx context.Context, file string, set *origin.Over
 	return out, refused
 }
 
-// concerns reports whether a finding counts against the values at paths even if the old file had it too: a check that
-// did not finish says nothing about them, and a secret that replaces a secret is a new one.
+// concerns reports whether a finding counts against the values at paths even if the old file had it too. An incomplete
+// check has not validated the new values, and a secret that replaces a secret is still a new secret.
 func (s *valuesSubject) concerns(f finding.Finding, paths []values.Path) bool {
 	if f.Rule != check.RuleSecret {
 		return f.Rule == check.RuleSchemaUnusable
@@ -217,7 +218,7 @@ func (o *valuesOptions) commitCustom(ctx context.Context, s *valuesSubject, set 
 	if err != nil {
 		return outcome{err: err}
 	}
-	now, found, err := repo.ReadFile(change.File) // from here on, the repo sees to it that nobody's change is lost
+	now, found, err := repo.ReadFile(change.File) // the repo detects later changes to the file
 	if err != nil {
 		err = fmt.Errorf("read %s: %w", change.File, err)
 	} else if found && !charset.SameText(now, s.custom) && !charset.SameText(now, set.Text) {

@@ -12,7 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// removeOverrides is --unset: it shows the custom file without the keys, validates it, and writes it with --write.
+// removeOverrides runs --unset: it shows the custom file without the keys, validates it, and writes it with --write.
 func (o *valuesOptions) removeOverrides(ctx context.Context, s *valuesSubject) error {
 	file := layout.CustomFile(s.app.ID)
 	s.releaseCustom()
@@ -25,7 +25,7 @@ func (o *valuesOptions) removeOverrides(ctx context.Context, s *valuesSubject) e
 	if err != nil {
 		return err
 	}
-	s.app.Custom = nil // frees it before judge parses both texts
+	s.app.Custom = nil // free it before validateEdit parses both texts
 	report.Change = &origin.Change{File: file, Lines: s.lines(file, string(s.custom), string(edit.Text))}
 	if s.chart != nil {
 		report.Change.Findings, report.Change.Refused = s.judge(ctx, file, edit)
