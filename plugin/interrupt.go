@@ -7,7 +7,7 @@ import (
 
 // cancellable returns the result of f, or ctx.Err() as soon as ctx is done. f then keeps running in the background, so
 // it should have no side effects.
-func computed[T any](ctx context.Context, f func() (T, error)) (T, error) {
+func cancellable[T any](ctx context.Context, f func() (T, error)) (T, error) {
 	type result struct {
 		v   T
 		err error
@@ -39,6 +39,6 @@ func (r interruptible) Read(p []byte) (int, error) {
 		return 0, err
 	}
 	buffer := make([]byte, len(p))
-	n, err := computed(r.ctx, func() (int, error) { return r.reader.Read(buffer) })
+	n, err := cancellable(r.ctx, func() (int, error) { return r.reader.Read(buffer) })
 	return copy(p, buffer[:n]), err
 }

@@ -86,7 +86,7 @@ func (o *valuesOptions) override(ctx context.Context, s *valuesSubject) error {
 		}
 	}
 	s.releaseCustom()
-	set, err := computed(ctx, func() (*origin.Override, error) { return origin.Set(s.app, file, text, o.assigned) })
+	set, err := cancellable(ctx, func() (*origin.Override, error) { return origin.Set(s.app, file, text, o.assigned) })
 	if err != nil {
 		return err
 	}
@@ -101,14 +101,14 @@ func (o *valuesOptions) override(ctx context.Context, s *valuesSubject) error {
 			paths = append(paths, leaf.Path)
 		}
 	}
-	report, err := computed(ctx, func() (*origin.Report, error) { return s.reportAt(paths) })
+	report, err := cancellable(ctx, func() (*origin.Report, error) { return s.reportAt(paths) })
 	if err != nil {
 		return err
 	}
 	notes := s.rules.Notes(s.source, s.chart, s.app.ID, s.app.Custom, paths)
 	s.app.Custom = nil // free it before validateEdit parses both texts
 	report.Change = &origin.Change{File: file, Lines: s.lines(file, string(s.custom), string(set.Text))}
-	report.Change.Findings, report.Change.Refused = s.judge(ctx, file, set)
+	report.Change.Findings, report.Change.Refused = s.validateEdit(ctx, file, set)
 	if !report.Change.Refused {
 		report.Change.Findings = append(report.Change.Findings, notes...)
 	}
@@ -179,10 +179,10 @@ func (s *valuesSubject) lines(file, before, after string) []origin.Line {
 
 // validateEdit returns the warnings and errors that the edit adds to the custom file. refused is true if any is an
 // error.
-func (s *valuesSubject) judge(ctx context.Context, file string, set *origin.Override) (out []finding.Finding, refused bool) {
-	said := s.findings(ctx, file, s.custom)
+func (s *valuesSubject) validateEdit(ctx context.Context, file string, set *origin.Override) (out []finding.Finding, refused bool) {
+	old := s.findings(ctx, file, s.custom)
 	for _, f := range s.findings(ctx, file, set.Text) {
-		known := slices.ContainsFunc(said, func(g finding.Finding) bool { return f.Rule == g.Rule && f.Path == g.Path && f.Message == g.Message })
+		known := slices.ContainsFunc(old, func(g finding.Finding) bool { return f.Rule == g.Rule && f.Path == g.Path && f.Message == g.Message })
 		if known && !s.concerns(f, set.Paths) || f.Severity == finding.Info {
 			continue
 		}

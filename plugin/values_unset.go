@@ -21,14 +21,14 @@ func (o *valuesOptions) removeOverrides(ctx context.Context, s *valuesSubject) e
 		return err
 	}
 	s.app, edit.App.Custom = edit.App, nil
-	report, err := computed(ctx, func() (*origin.Report, error) { return s.reportAt(edit.Paths) })
+	report, err := cancellable(ctx, func() (*origin.Report, error) { return s.reportAt(edit.Paths) })
 	if err != nil {
 		return err
 	}
 	s.app.Custom = nil // free it before validateEdit parses both texts
 	report.Change = &origin.Change{File: file, Lines: s.lines(file, string(s.custom), string(edit.Text))}
 	if s.chart != nil {
-		report.Change.Findings, report.Change.Refused = s.judge(ctx, file, edit)
+		report.Change.Findings, report.Change.Refused = s.validateEdit(ctx, file, edit)
 	}
 	did := outcome{text: "Nothing was written.", next: "add --write to commit it"}
 	switch {

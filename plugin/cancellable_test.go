@@ -11,7 +11,7 @@ func TestComputed(t *testing.T) {
 	ctx, interrupt := context.WithCancel(t.Context())
 	never := make(chan int)
 	defer close(never)
-	_, err := computed(ctx, func() (int, error) { interrupt(); return <-never, nil })
+	_, err := cancellable(ctx, func() (int, error) { interrupt(); return <-never, nil })
 	if !errors.Is(err, context.Canceled) {
 		t.Errorf("%v", err)
 	}
