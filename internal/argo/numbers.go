@@ -12,7 +12,7 @@ import (
 func PrintsOtherwise(value string) bool {
 	set, err := new(values.Document).Set([]values.Assignment{{Name: "v", Value: value}})
 	if err != nil {
-		return false // the caller reports this when it applies the value
+		return false // the caller reports the error when it applies the value
 	}
 	items, isList := set.Values["v"].([]any)
 	if !isList {

@@ -9,9 +9,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// WatchValueFiles adds an app's value files to paths, a manifest-generate-paths annotation, unless it already covers
-// them. Only absolute entries count, because relative ones start at the chart's folder. An empty annotation covers
-// everything.
+// WatchValueFiles adds an app's value files to paths, the value of a manifest-generate-paths annotation, unless an
+// absolute entry covers them. Relative entries start at the chart's folder. An empty annotation covers everything.
 func WatchValueFiles(paths string, id app.ID) string {
 	if paths == "" {
 		return ""

@@ -22,7 +22,7 @@ type Plan struct {
 	Kind       string `json:"kind"`
 	Subject    string `json:"subject"` // the commit subject
 	Edits      []Edit `json:"edits"`
-	// Kept lists the pins that a request has but cicd.yaml lacks.
+	// Kept lists the chart overrides that stay in a request although cicd.yaml does not have them.
 	Kept     []Edit            `json:"kept,omitempty"`
 	Compared []Compared        `json:"environments,omitempty"`
 	Findings []finding.Finding `json:"findings"`
@@ -100,7 +100,7 @@ func (p *Plan) setBlock(of string, b *block, want Reference) {
 		return
 	}
 	p.Edits = append(p.Edits, Edit{Of: of, File: b.file.doc.Name, Before: b.own.minus(want).String(), After: want.minus(b.own).String()})
-	if item := (node{b.file, b.path[:len(b.path)-1]}); len(item.path) == 3 && item.value() == nil { // the implicit dev
+	if item := (node{b.file, b.path[:len(b.path)-1]}); len(item.path) == 3 && item.value() == nil { // dev is only implied
 		p.set(node{b.file, item.path[:2]}, []any{map[string]any{"name": "dev", "tier": ground}})
 	}
 	for _, field := range Fields() {
@@ -188,7 +188,7 @@ func removeKey(doc *values.Document, text []byte, path values.Path) ([]byte, err
 		return nil, refusal
 	}
 	got, parent := any(again.Values), path[:len(path)-1]
-	if left, has := values.Lookup(again.Values, parent); has && left == nil { // a map without its last key reads as null
+	if left, has := values.Lookup(again.Values, parent); has && left == nil { // removing a map's last key leaves null
 		got = replaced(got, parent, map[string]any{})
 	}
 	if !values.Equal(got, replaced(doc.Values, path, nil)) {

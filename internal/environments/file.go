@@ -39,7 +39,7 @@ func readFile(dir, name string) ([]byte, error) {
 	return root.ReadFile(name)
 }
 
-// misnamed returns the file in dir that equals name, ignoring case and ".yml" for ".yaml". Argo CD ignores neither.
+// misnamed returns a file in dir that matches name if case and ".yml" for ".yaml" are ignored. Argo CD is stricter.
 func misnamed(dir, name string) string {
 	folder, want := filepath.Split(filepath.Join(dir, name))
 	entries, _ := os.ReadDir(cmp.Or(folder, ".")) // the folder is optional
@@ -51,7 +51,7 @@ func misnamed(dir, name string) string {
 	return ""
 }
 
-// file is a parsed file of a Fleet. Its document is named by the path as the user gave it.
+// file is a parsed file of a Fleet. doc.Name is the path as the user gave it.
 type file struct {
 	fleet  *Fleet
 	text   []byte
@@ -101,7 +101,7 @@ func (f *file) failAt(line, column int, path, message, next string) {
 	})
 }
 
-// node is a place in a file. Reading it as the wrong type reports an error; a missing or null value is the zero value.
+// node is a path in a file. Reading a value of the wrong type adds a finding. A missing or null value reads as zero.
 type node struct {
 	file *file
 	path values.Path
@@ -118,7 +118,7 @@ func (n node) has(key string) bool {
 	return has
 }
 
-// chart returns the chart block. It reports chart fields that are siblings of the block, because they have no effect.
+// chart returns the chart block. It reports chart fields that are placed next to the block, where they have no effect.
 func (n node) chart() node {
 	for _, field := range []string{RepoURL, Path, Revision} {
 		if n.has(field) && (n.has("chart") || field == Revision) {
@@ -132,7 +132,7 @@ func (n node) child(key string) node { return node{n.file, n.path.Key(key)} }
 
 // key is like child, but also reports sibling keys that look like misspellings of key.
 func (n node) key(key string) node {
-	optional := slices.Contains([]string{"deploy", "target", "chart", "environments"}, key) // a typo would go unnoticed
+	optional := slices.Contains([]string{"deploy", "target", "chart", "environments"}, key) // no later check finds typos
 	for other := range n.mapping("write it as a map, with the key " + key) {
 		typo := optional && n.child(key).value() == nil && isTypo(other, key)
 		if other != key && strings.EqualFold(strings.TrimSpace(other), key) || typo {

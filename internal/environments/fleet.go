@@ -14,13 +14,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// The tiers. A Ground environment changes by a push to the app's repo, a Flight one by a pull request on the tenants repo.
+// The tiers. A Ground environment is changed by a push to the app's repo. A Flight environment is changed by a pull
+// request that edits its request: an ApplicationEnvironment in the tenants repo.
 const (
 	ground = "ground"
 	flight = "flight"
 )
 
-// AppFile identifies an app's repo, and TenantsDir a tenants repo.
+// An app's repo is recognized by AppFile, and a tenants repo by TenantsDir.
 const (
 	AppFile    = "cicd.yaml"
 	TenantsDir = "tenants"
@@ -41,13 +42,13 @@ type Environment struct {
 	// Live is the chart of the environment's Application, if a cluster was read.
 	Live Reference `json:"live,omitempty"`
 
-	declared, request, identity *block // each may be nil
+	declared, request, identity *block // in cicd.yaml, the request and identity.yaml; each may be nil
 }
 
 // ID returns app/environment.
 func (e *Environment) ID() string { return e.App + "/" + e.Name }
 
-// Application returns the name of its Application, and of its Helm release.
+// Application returns the name of the environment's Application, which is also its Helm release name.
 func (e *Environment) Application() string { return e.App + "-" + e.Name }
 
 func (e *Environment) exists() bool { return e.Tier == ground || e.identity != nil }
@@ -80,7 +81,7 @@ type Fleet struct {
 // Read reads the inputs. Mistakes in files become findings; a missing input is an error.
 func Read(in Inputs) (*Fleet, error) { return read(in, nil) }
 
-// With reads the inputs again, with texts in place of some of the Files.
+// With reads the inputs again, but takes the content of the files in texts from there instead of from disk.
 func (f *Fleet) With(texts map[string][]byte) (*Fleet, error) { return read(f.Inputs, texts) }
 
 func read(in Inputs, edited map[string][]byte) (*Fleet, error) {
@@ -95,7 +96,7 @@ func read(in Inputs, edited map[string][]byte) (*Fleet, error) {
 		f.cluster, f.identityValues = root.key("clusterName").text(), root.key("identityValues").value() == true
 		f.validator.text()
 	}
-	if root.file.broken { // every environment depends on it
+	if root.file.broken { // every environment depends on the defaults file
 		return f, nil
 	}
 	if err := cmp.Or(f.readApps(), f.readTenants()); err != nil {
@@ -124,7 +125,7 @@ func (f *Fleet) resolve(e *Environment) {
 		return
 	}
 	asked := cmp.Or(e.request, e.identity)
-	if maps.Equal(asked.Chart, e.Chart) && !maps.Equal(e.wanted(asked.own, false), asked.own) { // not synced yet
+	if maps.Equal(asked.Chart, e.Chart) && !maps.Equal(e.wanted(asked.own, false), asked.own) { // request is stale
 		asked = e.declared
 	}
 	if !maps.Equal(asked.Chart, e.Chart) {

@@ -25,7 +25,7 @@ type List struct {
 	Findings  []finding.Finding `json:"findings"`
 }
 
-// List lists all environments, or only those that override the default. live may be nil.
+// List returns all environments or, if pinned is set, only those that override the default chart. live may be nil.
 func (f *Fleet) List(live []*argocd.Application, pinned bool) *List {
 	l := &List{APIVersion: migrate.APIVersion, Kind: "ChartList", Environments: []*Environment{}}
 	l.Findings = append([]finding.Finding{}, f.Findings...)
@@ -61,7 +61,7 @@ func (f *Fleet) List(live []*argocd.Application, pinned bool) *List {
 	return l
 }
 
-// liveChart returns the first source that renders objects. A later source holds the deploy RBAC.
+// liveChart returns the chart of the first source that renders objects. A later source only adds RBAC for deploying.
 func liveChart(a *argocd.Application) Reference {
 	sources, _, _ := a.Sources() // empty on an error
 	for _, s := range sources {

@@ -60,8 +60,8 @@ func (r Reference) minus(other Reference) Reference {
 	return out
 }
 
-// over merges r into a copy of base. path and chart replace each other, and a different repoURL inherits nothing. The
-// templates in config/charts have the same rule.
+// over merges r into a copy of base. Setting path or chart replaces both. If r has a different repoURL, nothing is
+// inherited from base. The templates in config/charts have the same rule.
 func (r Reference) over(base Reference) Reference {
 	out := Reference{}
 	if r[RepoURL] == "" || r[RepoURL] == base[RepoURL] {

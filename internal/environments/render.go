@@ -26,23 +26,22 @@ import (
 
 // Renderer holds the dependencies for rendering an environment as its Application does.
 type Renderer struct {
-	Helm        helm.Major   // reads the value files
+	Helm        helm.Major   // the Helm version that parses the value files
 	Charts      check.Charts // nil skips the checks that need a chart
 	Checkout    check.Charts // a local copy of the default chart's repo and revision; may be nil
-	Repos       *chart.Store // for the values of Flight environments
+	Repos       *chart.Store // fetches the gitops repos of Flight environments
 	Detector    *secret.Detector
 	KubeVersion string
 	APIVersions []string
 }
 
-// valueFile is one layer of an environment's values.
 type valueFile struct {
 	name   string
 	text   []byte
 	cached bool // read offline from an earlier fetch
 }
 
-// valueFiles reads the value files of an environment, lowest first, as the templates in config/charts name them.
+// valueFiles reads an environment's value files, lowest precedence first. The names match those in config/charts.
 func (f *Fleet) valueFiles(ctx context.Context, r Renderer, e *Environment) ([]valueFile, error) {
 	if e.Tier == ground {
 		return readOptional(filepath.Dir(e.declared.file.doc.Name), "",
@@ -63,7 +62,7 @@ func (e *Environment) gitopsRepo() string {
 	return url
 }
 
-// gitopsValues reads the value files in an app's gitops repo: from a clone among the apps, or fetched.
+// gitopsValues reads the value files in an app's gitops repo. It uses a clone below f.Apps, or else fetches the repo.
 func (f *Fleet) gitopsValues(ctx context.Context, r Renderer, e *Environment) ([]valueFile, error) {
 	if e.Cluster == "" {
 		return nil, errors.New("the cluster's name is unknown; set clusterName in " + f.Defaults)
@@ -117,7 +116,7 @@ func (f *Fleet) rendering(r Renderer, e *Environment, layers []*values.Document)
 	return out
 }
 
-// each runs do for each environment, on all cores, and returns the findings in their order.
+// each calls do for each environment in parallel, and returns the findings in the order of list.
 func each(ctx context.Context, list []*Environment, do func(i int, e *Environment) []finding.Finding) ([]finding.Finding, error) {
 	found := make([][]finding.Finding, len(list))
 	var group errgroup.Group

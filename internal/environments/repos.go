@@ -146,7 +146,7 @@ func (f *Fleet) readTenants() error {
 				f.flight(root, app, name).identity = &block{node: root}
 			}
 		}
-		requests, _ := os.ReadDir(filepath.Join(f.Tenants, dir, "xr-requests")) // may be in another repo
+		requests, _ := os.ReadDir(filepath.Join(f.Tenants, dir, "xr-requests")) // requests are optional here
 		for _, entry := range requests {
 			if ext := filepath.Ext(entry.Name()); ext == ".yaml" || ext == ".yml" {
 				f.readRequest(filepath.Join(dir, "xr-requests", entry.Name()))
@@ -178,7 +178,7 @@ func (f *Fleet) readRequest(name string) {
 	const kind = "ApplicationEnvironment"
 	text, err := readFile(f.Tenants, name)
 	if err == nil && !charset.IsUTF16(text) && !bytes.Contains(text, []byte(kind)) {
-		return // a request of another kind may have any form
+		return // requests of other kinds are not checked
 	}
 	root, ok := f.open(f.Tenants, name)
 	if !ok || root.key("kind").value() != kind {

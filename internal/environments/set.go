@@ -103,7 +103,7 @@ func (p *Plan) warn(e *Environment, at node, message, next string) {
 }
 
 // checkRepo reports a chart repo that the environment's AppProject does not allow. It uses the project of the live
-// Application. Without one, it uses the project named after the app, or the only project in the tenants repo.
+// Application. If none is live, it uses the project named after the app, or the only project in the tenants repo.
 func (p *Plan) checkRepo(e *Environment, url string, live Cluster, inRepo func() []argocd.Project) {
 	if url == "" || url == p.fleet.defaults.Chart[RepoURL] {
 		return
@@ -140,7 +140,7 @@ func (f *Fleet) projectFiles() (projects []argocd.Project) {
 		read, _ := artifact.Read(bytes.NewReader(text))
 		for _, o := range cmp.Or(read, &artifact.Stream{}).Objects {
 			if o.ID.Kind == "AppProject" {
-				object, _ := values.DecodeObject(name, o.Text) // it has just been read
+				object, _ := values.DecodeObject(name, o.Text) // parsed above, so it cannot fail
 				repos, _, _ := unstructured.NestedStringSlice(object, "spec", "sourceRepos")
 				projects = append(projects, argocd.Project{Name: o.ID.Name, SourceRepos: repos})
 			}

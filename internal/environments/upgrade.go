@@ -124,7 +124,7 @@ func (p *Plan) moveDefault(u Upgrade) {
 	}
 	for _, e := range f.all {
 		if b := e.editable(); u.Finish && b != nil && b.own[Revision] == u.To && b.own[RepoURL] == "" {
-			// Without its pin, a canary must fall back to the default, and not to a pin of its app.
+			// Remove a canary's pin only if it then inherits the default revision, and not a pin of its app.
 			if e.Tier == ground && f.apps[e.App].own[Revision] == "" || e.Tier == flight && e.wanted(nil, false)[Revision] == "" {
 				p.setBlock(e.ID(), b, b.own.with(Revision, ""))
 			}
@@ -141,7 +141,7 @@ func (f *Fleet) compare(ctx context.Context, r Renderer, e *Environment, to stri
 		next = e.request.Chart
 	}
 	result, err := f.prove(ctx, r, e, next.with(Revision, to))
-	if err == nil && e.Pending != nil && e.Pending.Overrides()[Revision] == "" { // another path, at the default's revision
+	if err == nil && e.Pending != nil && e.Pending.Overrides()[Revision] == "" { // the pending chart is upgraded too
 		_, err = f.prove(ctx, r, e, e.Pending.Chart.with(Revision, to))
 	}
 	switch out.Differences, out.Random = result.Differences, result.Random; {
@@ -170,7 +170,7 @@ func (f *Fleet) prove(ctx context.Context, r Renderer, e *Environment, next Refe
 		return proof.Result{}, err
 	}
 	c := proof.Comparison{Detector: r.Detector, Ignore: func(d manifest.Difference) bool {
-		return d.Path.String() == `metadata.labels["helm.sh/chart"]` // not in pod templates, where it restarts pods
+		return d.Path.String() == `metadata.labels["helm.sh/chart"]` // in a pod template, it would restart pods
 	}}
 	var layers []*values.Document
 	for _, file := range files {

@@ -49,7 +49,7 @@ func (f *Fleet) Validate(ctx context.Context, r Renderer, settings *config.Confi
 	return result, err
 }
 
-// gate applies the rules for the custom values of platform apps to environments.
+// gate checks environments with the same rules as the custom values of platform apps.
 type gate struct {
 	*Fleet
 	Renderer
@@ -59,7 +59,7 @@ type gate struct {
 
 func (g gate) environment(ctx context.Context, e *Environment, checked *[]finding.Unit) (found []finding.Finding) {
 	*checked = []finding.Unit{{App: e.ID()}}
-	if !e.exists() { // it has no values yet
+	if !e.exists() { // a requested environment has no values yet
 		_, found = g.load(ctx, e, e.Resolved)
 		return found
 	}
@@ -171,8 +171,8 @@ func (g gate) checkChart(ctx context.Context, e *Environment, ref Resolved, laye
 	return found
 }
 
-// locate points a finding about merged values at the last file with the longest match of its path. Other findings point
-// at the chart reference.
+// locate sets the position of a finding about merged values: the layer that matches most of its path, or the last such
+// layer on a tie. Other findings point at the chart reference.
 func locate(f *finding.Finding, reference Origin, layers []*values.Document) {
 	f.File, f.Line, f.Column = reference.File, reference.Line, 0
 	if f.Rule != check.RuleSchema && f.Rule != check.RuleUnknownKey {

@@ -39,18 +39,18 @@ type Plan struct {
 	Edit    bool
 	Explain bool     // fill in Result.Git; needs an explainer
 	Push    bool     // push even without changes, to complete an earlier run; needs a pusher
-	Inputs  []string // see Result.Push
+	Inputs  []string // files that the plan was computed from; a remote change to them fails the push
 }
 
 // Result describes the completed steps. It is valid even after an error.
 type Result struct {
 	Commit string
-	Git    []string        // the reasons for committing with the git binary
+	Git    []string        // why the commit needs the git binary instead of go-git
 	Pushed *gitrepo.Pushed // also set if the commit was rebased before an error
 }
 
 // Apply writes all changes or none, commits only those files, and pushes. If another run has just committed the same
-// changes, Apply still pushes, and returns gitrepo.ErrNothingToCommit; see Failure.
+// changes, Apply still pushes, and returns gitrepo.ErrNothingToCommit, which Failure filters out.
 func Apply(ctx context.Context, repo Repo, p Plan) (r Result, err error) {
 	err = p.Refusal
 	if p.Explain && !p.NoCommit && len(p.Changes) > 0 {

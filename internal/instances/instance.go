@@ -62,7 +62,7 @@ func (p *Problems) checkChart(c *apps.Chart) {
 	switch u, err := url.Parse(c.URL); {
 	case !known:
 		p.Refuse(true, "spec.chart.sourceType", "unknown source type", "write oci or helm")
-	// The URL becomes a pattern in an AppProject.
+	// Refuse glob characters, because an AppProject reads the URL as a pattern.
 	case err != nil || u.Host == "" || !slices.Contains(schemes, u.Scheme) || strings.ContainsAny(c.URL, `*?#{}[]\ `):
 		p.Refuse(true, "spec.chart.url", "not the URL of a repository", "write "+schemes[0]+"://HOST/PATH")
 	default:
@@ -106,7 +106,7 @@ func Inline(v *apps.Values) map[string]any {
 // Tree decodes a JSON object, and keeps numbers as json.Number. It returns nil for any other JSON value.
 func Tree(raw *runtime.RawExtension) (tree map[string]any) {
 	if raw != nil {
-		_ = jsonnum.Decode(raw.Raw, &tree) // tree stays nil
+		_ = jsonnum.Decode(raw.Raw, &tree) // on an error, tree stays nil
 	}
 	return tree
 }

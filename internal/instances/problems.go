@@ -80,7 +80,7 @@ func Secrets(detector *secret.Detector, path string, tree map[string]any) (p Pro
 	return p
 }
 
-// Manifest is an ApplicationInstance or an Operation in a repo. For another kind, both are nil.
+// Manifest is an ApplicationInstance or an Operation in a repo. For any other kind, both fields are nil.
 type Manifest struct {
 	Instance  *apps.ApplicationInstance
 	Operation *ops.Operation

@@ -20,7 +20,7 @@ func NewIndex(secrets []string) (index Index) {
 	return index
 }
 
-// In reports whether a secret is in a scalar or a key of v.
+// In reports whether any scalar or key of v contains a secret.
 func (x Index) In(v any) bool {
 	if len(x) == 0 {
 		return false

@@ -35,12 +35,12 @@ func URL(address string) string {
 	return scheme + user + rest
 }
 
-// minKnown is the length below which masking every occurrence of a secret would only garble the text.
+// minKnown is the shortest secret that is masked. Masking shorter ones would only garble the text.
 const minKnown = 4
 
 // Text masks the credentials of all URLs and Authorization headers in a message, and each of the known secrets.
 func Text(text string, known ...string) string {
-	// Few runs show such a message, so the expressions are not compiled at start-up.
+	// Such messages are rare, so the expressions are compiled here and not at startup.
 	if strings.Contains(text, "://") {
 		// After a ":" the user info reaches to the last "@", since the password can hold a "/".
 		text = regexp.MustCompile(`://(?:[^\s/'"<>]*:[^\s'"<>]*|[^\s/'"<>]*)@`).ReplaceAllString(text, "://"+Mask+"@")
@@ -70,9 +70,9 @@ func GitCredentials(key, value string) []string {
 		_, password, _ := strings.Cut(string(plain), ":")
 		return []string{token, password}
 	case strings.HasPrefix(key, "remote.") && strings.HasSuffix(key, "url") && !strings.Contains(value, "://"):
-		return userInfo(value) // the scheme was left out
+		return userInfo(value) // a remote URL without a scheme
 	}
-	return append(urlCredentials(value), urlCredentials(key)...) // url.<base>.insteadOf
+	return append(urlCredentials(value), urlCredentials(key)...) // a key can hold a URL: url.<base>.insteadOf
 }
 
 func urlCredentials(address string) []string {
@@ -88,8 +88,8 @@ func urlCredentials(address string) []string {
 	return list
 }
 
-// userInfo returns the password before the last "@", and the user if it is long enough to be a token. It returns them
-// as written, unescaped, and encoded for a Basic header.
+// userInfo returns the password before the last "@", and the user if it is long enough to be a token. It returns three
+// forms: raw, URL-decoded and Basic-encoded.
 func userInfo(text string) []string {
 	const minToken = 16
 	at := strings.LastIndexByte(text, '@')

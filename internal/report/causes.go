@@ -9,7 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// A rule with more apps or distinct messages than these limits is shown as one cause.
+// If a rule's findings exceed one of these limits, they are combined into a single cause.
 const (
 	maxSeparateApps     = 3
 	maxSeparateMessages = 10
@@ -26,7 +26,7 @@ type cause struct {
 	Fixes    []string
 }
 
-// place is one occurrence of a cause. What holds the path or message, if those differ between occurrences.
+// place is one occurrence of a cause. The field What holds the path or message, if they differ between occurrences.
 type place struct {
 	Where, What string
 	finding     finding.Finding
@@ -38,7 +38,7 @@ func bySeverity(a, b finding.Finding) int {
 	return cmp.Compare(slices.Index(order, a.Severity), slices.Index(order, b.Severity))
 }
 
-// causes groups findings, worst first. most limits the apps and the places that each cause lists.
+// causes groups findings, worst first. Each cause lists no more than most apps and most places.
 func causes(findings []finding.Finding, most int) (out []cause) {
 	findings = slices.SortedStableFunc(slices.Values(findings), bySeverity)
 	for _, ofRule := range GroupBy(findings, func(f finding.Finding) string { return string(f.Severity) + f.Rule }) {

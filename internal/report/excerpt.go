@@ -70,7 +70,7 @@ func glyphsOf(line string) []glyph {
 	return list
 }
 
-// window returns the range of glyphs around at that fits room columns. About two thirds of it follow at.
+// window returns the range of glyphs around index at that fits in room columns. Two thirds of it come after the index.
 func window(glyphs []glyph, at, room int) (from, to int) {
 	from, to = at, at
 	take := func(until int) {

@@ -19,7 +19,7 @@ var script string
 
 // HTML returns the report as one file. Its content security policy blocks all loads, and allows only its own script.
 func HTML(r *Report) (string, error) {
-	source := strings.ReplaceAll(script, "\r", "") // browsers hash the script without the CRs that a checkout can add
+	source := strings.ReplaceAll(script, "\r", "") // git may add CRs, which browsers drop before hashing
 	digest := sha256.Sum256([]byte(source))
 	t, err := template.New("page").Funcs(template.FuncMap{
 		"text":   finding.Visible,

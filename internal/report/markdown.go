@@ -13,20 +13,19 @@ import (
 const (
 	// maxComment is GitHub's limit for a comment in UTF-16 units, minus room for the closing lines.
 	maxComment = 65536 - 200
-	// Limits for the characters of a text and of a code span, and for the places of a cause.
+	// Limits on the length of a text, the length of a code span, and the number of places listed for a cause.
 	maxProse  = 1500
 	maxCode   = 300
 	maxPlaces = 50
 )
 
-// markdown builds a GitHub comment of limited size.
 type markdown struct {
 	out     strings.Builder
 	room    int
 	omitted int
 }
 
-// Markdown returns the report as a comment for a pull request. Entries that do not fit into one are counted.
+// Markdown returns the report as a pull request comment. Entries beyond GitHub's size limit are only counted.
 func Markdown(r *Report) string {
 	mark, steps := "✅", ""
 	if r.Failed {

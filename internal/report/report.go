@@ -39,7 +39,7 @@ type Group struct {
 	Groups   []Group
 
 	Folded bool // Markdown and HTML show only the title until it is clicked
-	Brief  bool // show only fixes with a command for notes and, on a terminal, warnings
+	Brief  bool // omit fixes without a command from notes; on a terminal, shorten warnings like notes
 }
 
 // Add appends the groups that are not empty.
@@ -69,7 +69,7 @@ func (g *Group) Line(format string, args ...any) {
 	g.Lines = append(g.Lines, fmt.Sprintf(format, args...))
 }
 
-// Step is one of the last lines of a report.
+// Step is a labelled line at the end of a report, such as "Next" or "Undo".
 type Step struct{ Label, Text string }
 
 // Steps returns the next steps, the undo steps, and the command that explains the first error or warning.

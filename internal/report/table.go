@@ -10,7 +10,7 @@ import (
 // Column selects how a column is narrowed when its table is wider than the terminal.
 type Column int
 
-// Only Prose is ever cut. Any other cell that is too wide continues its row on a second line.
+// The kinds of column. Only Prose cells are cut. After any other overlong cell, the row continues on a new line.
 const (
 	Name  Column = iota // the default
 	Key                 // rows are grouped by the parent key
@@ -71,7 +71,7 @@ func (t *Text) table(indent string, g Group) {
 // byPrefix groups rows by the longest prefix of a column that fits room. The prefix becomes a row of one cell.
 func byPrefix(rows [][]string, column int, prefix *regexp.Regexp, room int) (grouped [][]string) {
 	of := func(row []string) string {
-		return prefix.FindString(measure().Truncate(row[min(column, len(row)-1)], room, "")) // "+3 more" is a short row
+		return prefix.FindString(measure().Truncate(row[min(column, len(row)-1)], room, "")) // "+3 more" has fewer cells
 	}
 	for _, same := range GroupBy(rows, of) {
 		if heading := of(same[0]); heading != "" {
@@ -110,8 +110,8 @@ func (t *Text) measureRows(kinds map[int]Column, rows [][]string) {
 	}
 }
 
-// shrink narrows the columns to room, and reports whether narrowing Prose was enough. If it is not, the gaps get
-// narrower too, and each step narrows the column in which the fewest cells overflow.
+// shrink narrows the columns to fit room, and reports whether narrowing the Prose columns was enough. If not, it also
+// narrows the gaps, and then repeatedly narrows the column in which the fewest cells would overflow.
 func (g *grid) shrink(room int) (enough bool) {
 	g.widths, g.gap = slices.Clone(g.widest), columnGap
 	excess, slack := -columnGap-room, 0
@@ -157,7 +157,7 @@ func (t *Text) fitRow(indent int, row []string) {
 			}
 		case end-start >= minProse:
 			parts[0] = cut(oneLine(cell), end-start)
-		default: // too little would be left to read, so the cell may overflow
+		default: // the column is too narrow to be readable, so let the cell overflow
 			parts[0] = cut(oneLine(cell), max(t.Width-start, minProse))
 		}
 		for n, text := range parts {

@@ -194,7 +194,7 @@ func (t *Text) cause(r *Report, c cause) {
 	}
 	advice := ""
 	for _, fix := range c.Fixes {
-		before, entry, found := strings.Cut(fix, " - {") // an entry for .apl.yaml gets its own line, to be copied
+		before, entry, found := strings.Cut(fix, " - {") // put a .apl.yaml entry on its own line, for copying
 		if before != advice {
 			t.prose("    fix: ", before, true)
 		}

@@ -65,7 +65,7 @@ func Artifacts(ctx context.Context, deps Deps, request ArtifactsRequest) (result
 	return ArtifactsResult{written, plan}, err
 }
 
-// readCluster connects, if a cluster is configured, and reads the Applications that releases are compared with.
+// readCluster connects to the cluster, if one is configured, and reads the live Applications for the comparison.
 func (p *objectPlanner) readCluster(ctx context.Context, request ArtifactsRequest) (err error) {
 	if !request.Offline {
 		if p.client, err = p.Cluster(); err != nil && !errors.Is(err, ErrNoCluster) {

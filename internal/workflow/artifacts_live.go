@@ -22,10 +22,9 @@ import (
 
 const ruleLiveDiffers = "artifact-live-differs"
 
-// checkLiveArtifacts adds a finding to a source for each difference from the objects of its live Application. Files are
-// rendered from managed values, while the live objects also have the user's overrides. Argo CD applies both as one
-// field manager, so it would remove the fields that the files lack. renderer is nil if the sources were already
-// rendered.
+// checkLiveArtifacts compares each source with the objects of its live Application, and adds a finding per difference.
+// The files are rendered from managed values only, so they lack the user's overrides. Argo CD applies old and new
+// objects as the same field manager, so it would remove those fields. renderer is nil for pre-rendered sources.
 func checkLiveArtifacts(ctx context.Context, in *publish.Input, applications []*argocd.Application, renderer *publish.Renderer) {
 	deployed := map[app.ID]*argocd.Application{}
 	for _, a := range applications {
@@ -102,7 +101,7 @@ func compare(
 	return manifest.Compare(texts(twice[0]), texts(s), noise...)
 }
 
-// compareResources compares without the chart. The chart raw renders each entry of resources unchanged, plus labels.
+// compareResources compares without rendering. The "raw" chart emits each entry of resources unchanged, plus labels.
 func compareResources(user map[string]any, s publish.Source) ([]manifest.Difference, error) {
 	if templates, _ := user["templates"].([]any); len(templates) > 0 {
 		return nil, errors.New("the release has templates, which need --charts in place of --rendered")

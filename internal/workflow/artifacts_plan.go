@@ -14,14 +14,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
 )
 
-// Objects configures the source of the objects of -artifacts releases, and how their files are planned.
+// Objects configures how the objects of -artifacts releases are rendered, and how their files are planned.
 type Objects struct {
 	Target
 	Options publish.Options
 	// Rendered is a folder of rendered releases. Without it, releases are rendered from the charts in Checkout.
 	Rendered string
 	Checkout string
-	// AtVersion returns a folder with the platform's version of Checkout.
+	// AtVersion returns a folder that holds Checkout at the platform's version.
 	AtVersion func(ctx context.Context, checkout string) string
 	// DefineKinds adds the scopes of custom resources that the cluster may not serve. It can be nil.
 	DefineKinds func(ctx context.Context, scopes *artifact.Scopes) error
@@ -30,17 +30,16 @@ type Objects struct {
 // Available reports whether there is a source of objects.
 func (o Objects) Available() bool { return o.Rendered+o.Checkout != "" }
 
-// objectPlanner plans the files of -artifacts releases in one run.
 type objectPlanner struct {
 	*run
 	Objects
 	helm   helm.Major
 	client *cluster.Client       // nil offline
 	kinds  []cluster.Kind        // the kinds that the cluster serves
-	live   []*argocd.Application // their objects must not change; nil skips the comparison
+	live   []*argocd.Application // compared with the planned files; nil skips the comparison
 }
 
-// plan plans the files of in.Sources or, without any, of the named releases. No names means all releases.
+// plan plans files for in.Sources. If that is nil, it plans the named releases, or all releases if names is empty.
 func (p *objectPlanner) plan(ctx context.Context, in publish.Input, names []string, managed publish.Managed) (_ *publish.Plan, err error) {
 	in.Repo, in.Config = p.repo, p.config
 	if in.Scopes, err = p.scopes(ctx); err == nil && in.Sources == nil {

@@ -12,7 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 )
 
-// BuiltInKubernetes is the version to render for without a cluster. Its kinds are compiled in.
+// BuiltInKubernetes is the Kubernetes version to render for without a cluster. Its API types are compiled in.
 const BuiltInKubernetes = "1.36.0"
 
 // Target is the cluster that charts are rendered for. Empty fields are read from the cluster, if there is one.
@@ -21,7 +21,7 @@ type Target struct {
 	APIVersions []string
 }
 
-// Capabilities completes the target from a cluster. client can be nil.
+// Capabilities returns the target with its empty fields read from the cluster. client can be nil.
 func (t Target) Capabilities(ctx context.Context, client *cluster.Client) (*migrate.Capabilities, error) {
 	out := &migrate.Capabilities{KubeVersion: t.KubeVersion, APIVersions: t.APIVersions, Source: "flags"}
 	if client == nil || t.KubeVersion != "" && len(t.APIVersions) > 0 {

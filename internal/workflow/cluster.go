@@ -43,7 +43,7 @@ func (d Deps) ResolveHelm(ctx context.Context, major helm.Major, recorded *recor
 	return helmOf(major, version), err
 }
 
-// Reading reports how many Applications have been listed.
+// Reading reports progress: the number of Applications listed so far.
 func (d Deps) Reading(done int) { d.Progress("reading Applications", done, 0) }
 
 // Applications lists the Applications in Argo CD's namespace. Finding none is an error.
@@ -59,8 +59,8 @@ func (d Deps) noApplications() error {
 	return fmt.Errorf("no Application found in namespace %s; check -n (Argo CD's namespace) and --context", d.Namespace)
 }
 
-// ReadAll lists the Applications of all namespaces or, if that is forbidden, of Argo CD's own. The facts note what
-// could not be read.
+// ReadAll lists the Applications of all namespaces, and reads the preflight facts. If that listing is forbidden, it
+// lists only Argo CD's namespace and notes this in the facts.
 func (d Deps) ReadAll(ctx context.Context, client *cluster.Client) ([]*argocd.Application, *preflight.Facts, error) {
 	apps, denied, err := client.Everywhere(ctx, d.Namespace, d.Reading)
 	if err != nil || !AnyIn(d.Namespace, apps) {
@@ -91,8 +91,8 @@ func AnyIn(namespace string, apps []*argocd.Application) bool {
 	return slices.ContainsFunc(apps, func(a *argocd.Application) bool { return a.Namespace() == namespace })
 }
 
-// CheckNamespace checks the value of -n. Platform apps are recognised only in argocd.Namespace, so another namespace is
-// an error, unless apps has Applications with the platform's label in argocd.Namespace and none in that namespace.
+// CheckNamespace checks the value of -n. Platform apps are recognised only in argocd.Namespace. Another namespace is
+// accepted only if apps shows that the platform's Applications are in argocd.Namespace, and none is in the other one.
 func CheckNamespace(namespace string, apps []*argocd.Application) error {
 	labelled := func(namespace string) bool {
 		return slices.ContainsFunc(apps, func(a *argocd.Application) bool {

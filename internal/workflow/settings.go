@@ -81,7 +81,7 @@ func (r *run) settingsInput(registry *release.Registry) (in settings.Input, err 
 	return in, err
 }
 
-// readEnvApps reads all files below env/apps. A folder that is missing has none.
+// readEnvApps reads all files below env/apps. A missing folder is not an error.
 func readEnvApps(repo *gitrepo.Repo) ([]settings.File, error) {
 	paths, err := repo.List(layout.AppsDir)
 	if err != nil {
@@ -155,7 +155,6 @@ func releaseIDs(registry *release.Registry) []app.ID {
 	return out
 }
 
-// settingsSecrets adapts a secret.Detector to the interface of package settings.
 type settingsSecrets struct{ detector *secret.Detector }
 
 func (s settingsSecrets) Tree(tree any) []settings.Hit { return settingsHits(s.detector.Scan(tree)) }

@@ -93,7 +93,8 @@ func (p *Plan) orphaned(ctx context.Context) (string, error) {
 	return "", nil
 }
 
-// reconcile applies the new set and requests a refresh: after "already owned", its controller backs off for minutes.
+// reconcile applies the new set and requests a refresh. Otherwise the ApplicationSet controller would back off for
+// minutes after its "already owned" error.
 func (p *Plan) reconcile(ctx context.Context, options cluster.WriteOptions) error {
 	const refresh = "argocd.argoproj.io/application-set-refresh"
 	set := p.in.Manifest
@@ -103,7 +104,7 @@ func (p *Plan) reconcile(ctx context.Context, options cluster.WriteOptions) erro
 		set = object{"apiVersion": apiVersion, "kind": kind, "metadata": metadata}
 	}
 	set = values.Merge(set, object{"metadata": object{"annotations": object{refresh: "true"}}})
-	_, err := p.in.Client.ServerSideApply(ctx, set, options, true) // the controller takes over spec.generators as it writes
+	_, err := p.in.Client.ServerSideApply(ctx, set, options, true) // force: the controller owns spec.generators
 	return err
 }
 

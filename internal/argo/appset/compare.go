@@ -71,7 +71,7 @@ func (p *Plan) prove(ctx context.Context, before, after []part) (proof.Result, e
 			loaded, err := p.load(ctx, s)
 			if err == nil {
 				charts, c.Layers = append(charts, loaded), append(c.Layers, loaded.Values)
-			} else if !slices.ContainsFunc(others, func(other part) bool { return other.key == s.key }) { // else it is unchanged
+			} else if !slices.ContainsFunc(others, func(other part) bool { return other.key == s.key }) { // skip unchanged parts
 				return loaded, fmt.Errorf("%s of %s: %w", s.At, set, err)
 			}
 		}

@@ -36,7 +36,7 @@ const (
 
 // Input names the two sets.
 type Input struct {
-	environments.Renderer // its Repos also serve git generators
+	environments.Renderer // Renderer.Repos also fetches the repos of git generators
 
 	Client    *cluster.Client
 	Namespace string
@@ -52,7 +52,7 @@ type Plan struct {
 	Kind         string            `json:"kind"`
 	Old          string            `json:"old"`
 	New          string            `json:"new"`
-	Applications []string          `json:"applications"` // those that change owner
+	Applications []string          `json:"applications"` // the Applications that change owner
 	Compared     []Compared        `json:"compared,omitempty"`
 	Steps        []Step            `json:"steps"`
 	Findings     []finding.Finding `json:"findings"`
@@ -70,14 +70,14 @@ func New(ctx context.Context, in Input) (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	live, _, err := in.Client.Everywhere(ctx, in.Namespace, nil) // a parent can be in another namespace
+	live, _, err := in.Client.Everywhere(ctx, in.Namespace, nil) // the old set's parent app may be in any namespace
 	if err != nil {
 		return nil, err
 	}
 	generated, err := generate(ctx, p.new, in.Repos)
 	if err != nil {
 		p.add(ruleMissing, finding.Error, "", "cannot tell what "+p.New+" generates: "+err.Error(), "correct the set, or adopt by hand")
-		return p, nil //nolint:nilerr // it is a finding
+		return p, nil //nolint:nilerr // the error is reported as a finding
 	}
 	adopted := 0
 	for _, a := range live {

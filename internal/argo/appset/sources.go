@@ -22,7 +22,7 @@ import (
 // part is one source of an Application that renders objects.
 type part struct {
 	argocd.Source
-	alone *argocd.Application // a copy with only this source and the ref sources that it uses
+	alone *argocd.Application // a copy of the Application with only this source and its ref sources
 	key   string              // equal for parts that render from the same input
 }
 
@@ -89,7 +89,6 @@ func (p *Plan) load(ctx context.Context, s part) (side proof.Side, err error) {
 	return side, err
 }
 
-// valueFile is an entry of a part's helm.valueFiles.
 type valueFile struct {
 	argocd.ValueFile
 	of   part

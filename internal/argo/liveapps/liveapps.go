@@ -36,13 +36,13 @@ type lister interface {
 	Applications(ctx context.Context, options cluster.ListOptions) ([]*argocd.Application, error)
 }
 
-// Suggest calls suggest.App with the live platform apps. It returns "" if client cannot list Applications.
+// Suggest returns a "did you mean" hint from the live platform apps. It returns "" if client cannot list Applications.
 func Suggest(ctx context.Context, client any, namespace, typed string) string {
 	l, ok := client.(lister)
 	if !ok {
 		return ""
 	}
-	list, _ := l.Applications(ctx, cluster.ListOptions{Namespace: namespace}) // may be forbidden
+	list, _ := l.Applications(ctx, cluster.ListOptions{Namespace: namespace}) // on an error, there is no hint
 	var known []app.ID
 	for _, a := range list {
 		class, _ := a.Class()

@@ -16,7 +16,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// maxNamed limits the Applications that an error lists for one state.
 const maxNamed = 5
 
 // checkApps describes the Applications that are not ready, grouped by state.
@@ -24,7 +23,7 @@ func (w *waiter) checkApps(ctx context.Context, names []string) (string, error) 
 	if w.root == nil {
 		return "the root app " + w.RootApp + " does not exist", nil
 	}
-	// A later commit may have changed the files again, and the root app applies those.
+	// Read the files at the root app's revision: a later commit may have changed them again.
 	tip, err := w.containing(ctx, revisions(w.root.Object(), "status", "sync"))
 	if err != nil {
 		return "", err

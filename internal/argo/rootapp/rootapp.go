@@ -39,7 +39,7 @@ type Push struct {
 	Namespace string // Argo CD's namespace
 	RootApp   string
 	Commit    string // the full hash
-	// RootOptional ends AwaitRoot if there is no root app, instead of waiting for apl-operator to create it.
+	// RootOptional makes AwaitRoot return if there is no root app, instead of waiting for apl-operator to create it.
 	RootOptional bool
 }
 
@@ -68,7 +68,7 @@ func AwaitApps(ctx context.Context, push Push, names []string, timeout time.Dura
 
 const (
 	refreshAnnotation = "argocd.argoproj.io/refresh"
-	// refreshRounds is how many checks pass before a refresh is requested again. One is not always enough: a refresh that
+	// refreshRounds is the number of checks between refresh requests. One request is not always enough: a refresh that
 	// began before the push also removes the annotation.
 	refreshRounds = 10
 )
@@ -134,7 +134,7 @@ func (w *waiter) checkRoot(ctx context.Context) (state string, err error) {
 func (w *waiter) follow(ctx context.Context, a *argocd.Application) (state string, err error) {
 	read := revisions(a.Object(), "status", "sync")
 	switch tip, err := w.containing(ctx, read); {
-	case err != nil: // the git server may be one of the apps that restart
+	case err != nil: // keep waiting: the git server may be one of the restarting apps
 		return "is at a commit that cannot be checked: " + err.Error(), ctx.Err()
 	case tip == "":
 		return w.unreadState(a), w.refresh(ctx, a)
@@ -154,7 +154,7 @@ func (w *waiter) follow(ctx context.Context, a *argocd.Application) (state strin
 
 // containing returns the first of the revisions that contains the commit, or "".
 func (w *waiter) containing(ctx context.Context, revisions []string) (string, error) {
-	if slices.Contains(revisions, w.Commit) { // avoids a fetch for the revisions of charts
+	if slices.Contains(revisions, w.Commit) { // checked first, so that chart revisions cause no fetch
 		return w.Commit, nil
 	}
 	for _, revision := range revisions {

@@ -20,7 +20,7 @@ import (
 
 const (
 	timeout    = 10 * time.Minute // hooks can be slow
-	grace      = 3 * time.Second  // for git to remove its locks, and for a hook's children to close our pipes
+	grace      = 3 * time.Second  // time for git to remove its locks, and for child processes to close pipes
 	maxOutput  = 256 << 20
 	maxMessage = 2000
 )
@@ -34,13 +34,13 @@ var dropped = regexp.MustCompile(`^GIT_(DIR|WORK_TREE|INDEX_FILE|COMMON_DIR|PREF
 type Git struct {
 	Dir     string
 	Secrets []string // masked in errors
-	Lock    *os.File // inherited, so that git keeps the lock if this process is killed
+	Lock    *os.File // passed to git, so that the lock is held even if this process is killed
 
 	path, input string
 	env, config []string
 }
 
-// Find looks for git in a PATH. Relative folders are skipped: a git in the work tree is not the user's.
+// Find looks for git in pathList. It skips relative folders, so that it never runs a binary from the work tree.
 func Find(pathList string, environ []string, dir string) Git {
 	g := Git{Dir: dir, env: slices.DeleteFunc(slices.Clone(environ), dropped.MatchString)}
 	for _, folder := range filepath.SplitList(pathList) {
@@ -82,7 +82,7 @@ func (g Git) Output(ctx context.Context, args ...string) (string, error) {
 	}
 	ctx, stop := context.WithTimeout(ctx, timeout)
 	defer stop()
-	if args[0] != "commit" { // messages are parsed, but commit hooks need the user's locale
+	if args[0] != "commit" { // we parse git's messages, but commit hooks need the user's locale
 		g = g.WithEnv("LC_ALL=C", "LANGUAGE=")
 	}
 	// Background maintenance would outlive our temporary files and our lock.
@@ -121,7 +121,7 @@ func (g Git) Line(ctx context.Context, args ...string) (string, error) {
 	return strings.TrimSpace(out), err
 }
 
-// Records feeds git NUL-terminated records and returns those that it prints.
+// Records writes input to git as NUL-terminated records, and returns the records that git prints.
 func (g Git) Records(ctx context.Context, input []string, args ...string) ([]string, error) {
 	out, err := g.WithInput(strings.Join(append(slices.Clip(input), ""), "\x00")).Output(ctx, args...)
 	records := strings.Split(out, "\x00")

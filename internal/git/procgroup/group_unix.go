@@ -8,8 +8,8 @@ import (
 	"syscall"
 )
 
-// Isolate gives a command its own session, so that it cannot prompt on the terminal. Cancelling it sends SIGTERM to the
-// whole group, on which git removes its locks.
+// Isolate gives a command its own session, so that it cannot prompt on the terminal. Cancelling the command sends
+// SIGTERM to the whole process group, which lets git remove its locks.
 func Isolate(cmd *exec.Cmd) {
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true}
 	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGTERM) }

@@ -21,7 +21,7 @@ import (
 
 var commitID = regexp.MustCompile(`^[0-9a-f]{7,64}$`)
 
-// Checkout is a folder that the user named. It is safe for concurrent use, and warns once for each revision.
+// Checkout is a local folder of charts. It is safe for concurrent use, and warns once for each revision.
 type Checkout struct {
 	dir, root string // root is "" unless dir is a clone, or the charts folder of one
 	isValues  bool   // the clone is the values repo, so the next push deploys its files
@@ -58,8 +58,8 @@ func (c *Checkout) top() string {
 	return dir
 }
 
-// At returns the folder to read a revision from: the checkout itself, or a copy from its history in store's cache. It
-// warns unless the checkout is at that revision, or is a plain folder without a version.
+// At returns a folder with the files of a revision: the checkout itself, or an export of that commit in store's cache.
+// It warns unless the checkout is at that revision, or is a plain folder without a version.
 func (c *Checkout) At(ctx context.Context, revision string, store *chart.Store) string {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -104,15 +104,14 @@ func (c *Checkout) Compare(ctx context.Context, revision string) (problem, commi
 	if commit == head {
 		return c.changes(ctx), ""
 	}
-	at, _ := c.git.Line(ctx, "describe", "--tags", "--always") // fails only where rev-parse does
+	at, _ := c.git.Line(ctx, "describe", "--tags", "--always") // cannot fail once rev-parse has succeeded
 	if commit == "" {
 		return fmt.Sprintf("%s is at %s and does not have %s (git fetch --tags)", subject, at, name), ""
 	}
 	return fmt.Sprintf("%s is at %s, not at %s", subject, at, name), commit
 }
 
-// resolve returns the commit of a revision, or "". It prefers the remote's branch, which Argo CD reads, to the local
-// one.
+// resolve returns the commit of a revision, or "". A remote branch wins over a local one, because Argo CD reads that.
 func (c *Checkout) resolve(ctx context.Context, revision string) (commit string, isBranch bool) {
 	name := argo.ShortRevision(revision)
 	refs := []string{"refs/tags/" + name, "refs/remotes/origin/" + name, "refs/heads/" + name}

@@ -12,10 +12,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Rule is the id of its findings.
+// Rule is the rule ID of this package's findings.
 const Rule = "helm-differs"
 
-// maxKeys bounds the findings of one app.
 const maxKeys = 1000
 
 // File is a values file.
@@ -24,9 +23,9 @@ type File struct {
 	Text []byte
 }
 
-// Keys merges files in order over the defaults of c, which may be nil, with both versions of Helm. For each key that
-// differs, it returns a copy of at that points to the last file that sets the key. It returns nil if either version
-// rejects the input; other rules report that.
+// Keys merges files over the defaults of c with both versions of Helm, and returns a finding for each key that differs.
+// Each finding is a copy of at, positioned in the last file that sets the key. c may be nil. Keys returns nil if either
+// version rejects the input; other rules report that.
 func Keys(at finding.Finding, c *chart.Chart, files []File, detector *secret.Detector) (out []finding.Finding) {
 	with3, _, err3 := effective(helm.V3, c, files)
 	with4, docs, err4 := effective(helm.V4, c, files)

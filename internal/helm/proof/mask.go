@@ -63,7 +63,7 @@ func trimCommonPrefix(before, after any) (string, string) {
 	return "..." + string(x[same-around:]), "..." + string(y[same-around:])
 }
 
-// mask returns shown, shortened, or "***" if the field's value v may contain a secret.
+// mask returns "***" if the field's value v may contain a secret. Otherwise it returns the text shown, shortened.
 func (c Comparison) mask(x manifest.Difference, v any, shown string, secrets secret.Texts) string {
 	if x.Secret {
 		return redact.Mask

@@ -69,7 +69,7 @@ func (c Comparison) Run(ctx context.Context) (Result, error) {
 	}
 	c.After.Known = a
 	if c.Before.Chart == c.After.Chart && !c.Before.SkipSchema && values.Equal(c.Before.Values, c.After.Values) {
-		c.After.SkipSchema = true // Before has passed the same check
+		c.After.SkipSchema = true // the same chart and values were just validated
 	}
 	b, err := c.After.render(ctx)
 	if err != nil {
@@ -153,7 +153,6 @@ func (c Comparison) sameInput() bool {
 // argoHook makes an object an Argo CD hook, and overrides Helm's hook annotation.
 const argoHook = "argocd.argoproj.io/hook"
 
-// objects formats the object count of a side. has is false if its documents contain no object.
 func objects(has bool, texts []manifest.Text) string {
 	if !has {
 		return "0 objects"
@@ -175,7 +174,7 @@ func hooks(documents []chart.Document) int {
 // isTest reports whether only helm test uses a document.
 func isTest(doc chart.Document) bool { return doc.Test && !strings.Contains(doc.Text, argoHook) }
 
-// Applied returns the documents that Argo CD applies. It skips empty documents, and skips and counts Helm tests.
+// Applied returns the documents that Argo CD applies, and the number of Helm tests. It skips tests and empty documents.
 func Applied(documents []chart.Document, namespace string) (out []manifest.Text, tests int) {
 	for _, doc := range documents {
 		switch {

@@ -15,7 +15,7 @@ func splitAll(files map[string]string, split func(string) []string) map[string][
 	return out
 }
 
-// split3 trims each document, and so misses a separator that directly follows another.
+// split3 splits as Helm 3 does: it trims each document, and so misses a separator that directly follows another.
 func split3(text string) (out []string) {
 	const space = " \t\n\r\f"
 	for text = "\n" + strings.TrimSpace(text); text != ""; {
@@ -28,7 +28,7 @@ func split3(text string) (out []string) {
 	return out
 }
 
-// split4 keeps the end of each document, which can be part of a block scalar.
+// split4 splits as Helm 4 does: it keeps trailing whitespace, which can be part of a block scalar.
 func split4(text string) (out []string) {
 	documents := strings.Split("\n"+strings.TrimLeftFunc(text, unicode.IsSpace), "\n---")
 	for i, document := range documents {

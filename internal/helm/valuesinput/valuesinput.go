@@ -55,13 +55,13 @@ func encryptedWith(text []byte) string {
 		{"age-encryption.org/v1\n", "age"},
 		{"-----BEGIN AGE ENCRYPTED FILE-----", "age"},
 		{"-----BEGIN PGP MESSAGE-----", "PGP"},
-		{"U2FsdGVkX1", "OpenSSL"}, // as transcrypt stores files
+		{"U2FsdGVkX1", "OpenSSL"}, // the format that transcrypt writes
 	} {
 		if bytes.HasPrefix(start, []byte(format.header)) {
 			return format.tool
 		}
 	}
-	if bytes.Contains(text, []byte("sops")) { // saves most files a second parse
+	if bytes.Contains(text, []byte("sops")) { // avoids parsing most files twice
 		if doc, err := values.Parse("", text); err == nil && HasSOPS(doc) {
 			return "SOPS"
 		}
@@ -75,7 +75,7 @@ func HasSOPS(doc *values.Document) bool {
 	return sops["mac"] != nil
 }
 
-// FindingError is an error from reading managed values that has its own rule and next step.
+// FindingError is a finding used as an error. Managed returns it unchanged, with its rule and next step.
 type FindingError finding.Finding
 
 func (e FindingError) Error() string { return e.Message }
@@ -115,7 +115,7 @@ func (major For) Managed(data []byte, name string, err error) (*values.Document,
 	return doc, finding.Finding{}
 }
 
-// Unreadable returns the finding for an error of Parse, with its place.
+// Unreadable converts an error of Parse to a finding, with the error's file and position.
 func Unreadable(err error, next string) finding.Finding {
 	f := finding.Finding{Rule: ruleParse, Severity: finding.Error, Message: err.Error(), Next: next}
 	if at, ok := errors.AsType[*values.Error](err); ok {

@@ -26,13 +26,13 @@ import (
 // has more permissions than the users who write these objects.
 type Admission struct{ apiClient *apiClient }
 
-// Register adds the routes that config/instances names.
+// Register adds the routes that the webhook configuration in config/instances refers to.
 func (a *Admission) Register(mux *http.ServeMux) {
 	mux.Handle("/applicationinstances", webhook(a.instance))
 	mux.Handle("/operations", webhook(a.operation))
 }
 
-// webhook returns a handler that calls review for each create, with old nil, and for each update of the spec.
+// webhook returns a handler that calls review for each create and each update of the spec. On a create, old is nil.
 func webhook[T any](review func(ctx context.Context, request admission.Request, old, updated *T) (instances.Problems, error)) http.Handler {
 	return &admission.Webhook{Handler: admission.HandlerFunc(func(ctx context.Context, request admission.Request) admission.Response {
 		var old *T

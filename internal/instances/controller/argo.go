@@ -37,10 +37,10 @@ func (a argo) ensure(ctx context.Context, i *apps.ApplicationInstance) (applicat
 		return nil, nil, err
 	}
 	all, c := a.objects(*i.Spec.Release), i.Spec.Chart
-	url := strings.TrimPrefix(c.URL, "oci://") // Argo CD names a registry of charts without a scheme
+	url := strings.TrimPrefix(c.URL, "oci://") // Argo CD expects OCI registries without a scheme
 	limits := tree{
 		"sourceRepos": []string{url}, "destinations": []tree{{"server": server, "namespace": i.Namespace}},
-		// Argo CD would apply these as an administrator: an Operation could approve itself.
+		// Argo CD applies objects as an administrator, so a chart could otherwise ship an approved Operation.
 		"namespaceResourceBlacklist": []tree{{"group": ops.Group, "kind": "*"}, {"group": "", "kind": "ResourceQuota"}, {"group": "", "kind": "LimitRange"}},
 	}
 	if a.ClusterReleases {
@@ -52,7 +52,7 @@ func (a argo) ensure(ctx context.Context, i *apps.ApplicationInstance) (applicat
 		return nil, nil, err
 	}
 	all[0].SetFinalizers([]string{argocd.ResourcesFinalizer})
-	// Values are passed as text: the merge patches with which Argo CD writes its status drop nulls from a valuesObject.
+	// Values are passed as text, because Argo CD's status patches would drop the nulls in a valuesObject.
 	source := tree{"repoURL": url, "chart": c.Name, "targetRevision": c.Version, "helm": tree{"releaseName": i.Spec.Release.Name, "values": text}}
 	policy := tree{"syncOptions": []string{"FailOnSharedResource=true"}, "retry": tree{"limit": 2}} // retries delay a corrected spec
 	switch live, err := a.owned(ctx, i, all[0]); {

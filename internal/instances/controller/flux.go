@@ -62,7 +62,7 @@ func (f flux) ensure(ctx context.Context, i *apps.ApplicationInstance) (release,
 		}
 		return nil, nil, err
 	}
-	unused, err = f.owned(ctx, i, unused) // after a change of sourceType
+	unused, err = f.owned(ctx, i, unused) // left over if sourceType has changed
 	return release, source, cmp.Or(err, f.remove(ctx, unused))
 }
 
@@ -78,7 +78,7 @@ func currentReady(o *object) metav1.Condition {
 // pullFailed matches the message of a failed chart fetch. Flux uses the same reason for a fetch in progress.
 var pullFailed = regexp.MustCompile(`is not ready: .*(failed|error|invalid|found)`)
 
-// notOwned matches Helm's refusal of an existing object: its kind, name and namespace.
+// notOwned matches Helm's refusal to take over an existing object, and captures the kind, name and namespace.
 var notOwned = regexp.MustCompile(`(\w+) "([^"]+)" in namespace "([^"]*)" exists and cannot be imported into the current release`)
 
 func (flux) observe(i *apps.ApplicationInstance, release, source *object) (reason, message string) {

@@ -41,7 +41,7 @@ type engine interface {
 
 type instanceReconciler struct{ *apiClient }
 
-// state is an instance's true condition, with its reason and message.
+// state is the one condition of an instance that is true, with its reason and message.
 type state struct{ condition, reason, message string }
 
 // Reconcile implements reconcile.Reconciler.
@@ -102,10 +102,10 @@ func (r instanceReconciler) install(ctx context.Context, i *apps.ApplicationInst
 	}
 	i.Status.HelmReleaseRef = &apps.Release{Name: release.GetName(), Namespace: release.GetNamespace()}
 	reason, message := e.observe(i, release, base)
-	if reason == objectExists { // its message holds only the names of existing objects
+	if reason == objectExists { // safe to show: the message has only object names
 		return state{isBlocked, reason, message}, nil
 	}
-	if message == "" || i.Spec.Values.SecretRef != nil { // Helm's errors quote values
+	if message == "" || i.Spec.Values.SecretRef != nil { // Helm's errors could quote the Secret's values
 		message = "see " + release.GetKind() + " " + client.ObjectKeyFromObject(release).String()
 	}
 	switch {

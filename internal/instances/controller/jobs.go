@@ -39,7 +39,7 @@ func (r operationReconciler) buildJob(ctx context.Context, o *ops.Operation, p i
 	if installed, err := r.serves(job); !installed {
 		return nil, cmp.Or(err, blocked("DependencyMissing", "%s %s is not installed in this cluster", job.GetAPIVersion(), job.GetKind()))
 	}
-	// A restored Operation has no status, and would run again.
+	// Exclude Operations: a restored one has no status, and would run again.
 	velero := tree{
 		"includedNamespaces": []string{o.Namespace}, "includedResources": p.IncludedResources,
 		"excludedResources": append(p.ExcludedResources, "operations."+ops.Group),

@@ -59,7 +59,7 @@ func named(apiVersion, kind, namespace, name string) *object {
 // withSpec sets the spec in the form that the API server returns, without unset fields.
 func withSpec(o *object, spec any) *object {
 	var plain tree
-	_ = utiljson.Unmarshal([]byte(phrase.JSON(spec)), &plain) // it was just encoded
+	_ = utiljson.Unmarshal([]byte(phrase.JSON(spec)), &plain) // cannot fail on JSON that was just encoded
 	maps.DeleteFunc(plain, func(_ string, value any) bool { return value == nil || value == "" })
 	o.Object["spec"] = plain
 	return o
@@ -99,7 +99,7 @@ func (k *apiClient) setConditions(list *[]metav1.Condition, generation int64, al
 	}
 }
 
-// serves reports whether the cluster has the kind of an object.
+// serves reports whether the API server serves the object's kind.
 func (k *apiClient) serves(o *object) (bool, error) {
 	_, err := k.RESTMapper().RESTMapping(o.GroupVersionKind().GroupKind(), o.GroupVersionKind().Version)
 	if meta.IsNoMatchError(err) {

@@ -31,7 +31,7 @@ func (r operationReconciler) Reconcile(ctx context.Context, request reconcile.Re
 		return result(false, err)
 	}
 	o = &ops.Operation{}
-	if err := r.Get(ctx, request.NamespacedName, o); err != nil { // a stale copy could start it again
+	if err := r.Get(ctx, request.NamespacedName, o); err != nil { // a cached copy could start the Operation twice
 		return result(false, err)
 	}
 	if !o.Finished() {
@@ -168,7 +168,7 @@ func (r operationReconciler) record(ctx context.Context, o *ops.Operation, p pro
 	return r.saveStatus(ctx, before, o)
 }
 
-// waitingFor returns the unfinished Operations that a changed instance, or a finished exclusive Operation, may unblock.
+// waitingFor returns the unfinished Operations that may be unblocked by a change to an instance or another Operation.
 func (r operationReconciler) waitingFor(ctx context.Context, changed client.Object) (requests []reconcile.Request) {
 	target := changed.GetName()
 	if o, ok := changed.(*ops.Operation); ok {

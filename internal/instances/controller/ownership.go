@@ -20,8 +20,8 @@ import (
 // look for such objects, because it may not read Secrets. So it writes a new source without auto-sync, and finds them
 // with two dry-run syncs. docs/design/argocd.md has the details.
 const (
-	askTracked  = "tracked"  // syncs a placeholder, so that the Application's own objects show up as prunable
-	askExisting = "existing" // syncs the other objects; kubectl apply reports those that it would create
+	askTracked  = "tracked"  // dry-runs a placeholder: the Application's own objects show up as prunable
+	askExisting = "existing" // dry-runs the other objects: the result shows which would be created
 	checkName   = "ownership check"
 
 	refreshAnnotation = "argocd.argoproj.io/refresh"
@@ -36,7 +36,7 @@ func cleared(application *object) bool {
 	return field[tree](application, "spec", "syncPolicy", "automated") != nil
 }
 
-// resource is an entry of an Application's status.resources, or of the result of a sync.
+// resource is an entry of an Application's status.resources, or of a sync result.
 type resource tree
 
 func (r resource) get(key string) string { return kube.NestedString(tree(r), key) }
@@ -53,7 +53,7 @@ func resources(application *object, keys ...string) (list []resource) {
 	return list
 }
 
-// applied returns the value of appliedAnnotation for an Application that is cleared.
+// applied returns the value of appliedAnnotation: the names of the Application's synced objects, one per line.
 func applied(application *object) string {
 	var names []string
 	for _, r := range resources(application, "status", "resources") {
@@ -132,9 +132,9 @@ func (a argo) checkOwnership(ctx context.Context, application *object) error {
 		}))
 	case last.answered && len(foreign(application)) == 0:
 		requestDryRun(application, askExisting, nil)
-	case a.Now().Sub(last.finished) < recheck: // refused or failed; only a retry shows whether the cause is gone
+	case a.Now().Sub(last.finished) < recheck: // after a conflict or a failure, wait before checking again
 		return nil
-	default: // start over, and refresh because Argo CD may have compared with the dry run's manifests
+	default: // start over; refresh, because Argo CD may have compared against the dry run's manifests
 		application.SetAnnotations(labels.Merge(application.GetAnnotations(), labels.Set{refreshAnnotation: "normal"}))
 	}
 	// Auto-sync would mistake a dry run for a sync of this source, and then skip the hooks.

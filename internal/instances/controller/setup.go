@@ -83,11 +83,11 @@ func Setup(m manager.Manager, o Options) (*Admission, error) {
 	if err != nil {
 		return nil, err
 	}
-	// Unknown fields must fail rather than be dropped: such a field may be the one that confines a release.
+	// Unknown fields must fail rather than be dropped: a dropped field could lift a restriction on a release.
 	live = client.WithFieldValidation(live, metav1.FieldValidationStrict)
 	newClient := func() *apiClient { return &apiClient{Options: o, Client: live, cache: own.GetCache()} }
 	i, op := instanceReconciler{newClient()}, operationReconciler{newClient()}
-	// One worker for Operations, so that two that exclude each other cannot both start.
+	// Operations get one worker, so that two exclusive Operations cannot start at the same time.
 	err = errors.Join(m.Add(own), i.start(m, "applicationinstance", i, 8, &apps.ApplicationInstance{}), op.start(m, "operation", op, 1, &ops.Operation{}))
 	if err != nil {
 		return nil, err

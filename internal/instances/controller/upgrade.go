@@ -33,7 +33,7 @@ func isUpgraded(i *apps.ApplicationInstance, params instances.Parameters) bool {
 }
 
 func (r operationReconciler) observeUpgrade(ctx context.Context, o *ops.Operation) (progress, error) {
-	params, _ := instances.CheckOperation(o) // checked before the start
+	params, _ := instances.CheckOperation(o) // problems were reported before the Operation started
 	i, err := r.target(ctx, o)
 	switch {
 	case err != nil:

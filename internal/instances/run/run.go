@@ -34,7 +34,7 @@ type Runner struct {
 	Client         kubernetes.Interface
 	Log            io.Writer         // receives the pods' logs
 	Say            func(text string) // progress and warnings
-	StartTimeout   time.Duration     // until a pod of a Job runs, or a Workflow is created
+	StartTimeout   time.Duration     // how long to wait for a Job's pod to run, or a Workflow to be created
 	RequestTimeout time.Duration     // for each request except the log stream; 0 means 30 seconds
 
 	operation *ops.Operation
@@ -99,7 +99,7 @@ func (r *Runner) Follow(ctx context.Context) (exitCode int, err error) {
 		}
 		select {
 		case <-late:
-			if len(r.followed) == 0 && (o.Spec.Type != ops.Runbook || o.Status.StartedAt == nil) { // a runbook may be suspended
+			if len(r.followed) == 0 && (o.Spec.Type != ops.Runbook || o.Status.StartedAt == nil) { // a Workflow may be suspended
 				why := cmp.Or(r.waiting, "check that its service account exists, and kubectl get events -n "+o.Namespace)
 				return 0, r.stop(ctx, fmt.Sprintf("nothing started within %s (%s)", r.StartTimeout, why))
 			}

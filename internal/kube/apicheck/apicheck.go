@@ -21,7 +21,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Problem is one reason for a refusal. It quotes no key or value: either can be a secret.
+// Problem is a reason why an API server would refuse an object. It quotes no key or value: either can be a secret.
 type Problem struct {
 	At            values.Path
 	Message, Next string
@@ -119,7 +119,7 @@ func names(u *unstructured.Unstructured) (out []Problem) {
 	case name == "": // generateName may be set
 	case u.GetKind() == "Namespace", u.GetKind() == "Service":
 		check("name", metadata.Key("name"), validation.IsDNS1123Label(name))
-	case slices.Contains([]string{"v1", "apps/v1", "batch/v1"}, u.GetAPIVersion()): // RBAC and others allow more
+	case slices.Contains([]string{"v1", "apps/v1", "batch/v1"}, u.GetAPIVersion()): // other groups allow more names
 		check("name", metadata.Key("name"), validation.IsDNS1123Subdomain(name))
 	}
 	for key, value := range u.GetLabels() {

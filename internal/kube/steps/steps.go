@@ -18,7 +18,7 @@ const Manager = "kubectl-apl"
 const (
 	// maxRounds allows for five steps and many conflicts: Argo CD writes the status every few seconds.
 	maxRounds = 25
-	// backoff lets another writer finish.
+	// backoff is the pause after a conflict, which lets the other writer finish.
 	backoff = 100 * time.Millisecond
 )
 
@@ -47,7 +47,7 @@ type Runner[N ~string] struct {
 	// Done is called after each successful write.
 	Done   func(Step[N])
 	DryRun bool
-	// Object holds the kubectl get arguments for the object. Unfinished is the error if Next never returns nil.
+	// Object holds the kubectl get arguments that errors suggest. Unfinished is the error if Next never returns nil.
 	Object     string
 	Unfinished error
 }

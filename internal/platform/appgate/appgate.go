@@ -1,5 +1,5 @@
-// Package appgate reports whether the settings in a values repo enable an app. Unlike pkg/settings it also reads
-// env/apps, which the console edits and the operator reads as long as that folder exists.
+// Package appgate reports whether the settings in a values repo enable an app. Unlike pkg/settings, it also reads
+// env/apps. The console edits that folder, and the operator reads it as long as it exists.
 package appgate
 
 import (
@@ -26,7 +26,7 @@ func Read(read func(path string) (data []byte, found bool, err error)) (Gates, e
 }
 
 // Gate reports whether a release is enabled. known is false if the settings do not decide it, and why lists the
-// deciding flags. A release that pkg/settings does not list uses the flag apps.RELEASE.enabled.
+// deciding flags. For a release that pkg/settings does not list, the flag is apps.RELEASE.enabled.
 func (g Gates) Gate(id app.ID) (on, known bool, why string) {
 	gate, listed := settings.GateOf(id)
 	verdict, _ := g.settings.Evaluate(id)

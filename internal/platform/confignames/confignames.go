@@ -42,7 +42,7 @@ func UnknownApps(c *config.Config, registry *release.Registry, others ...app.ID)
 		check(e.App, e.Line, e.Column)
 	}
 	for _, e := range c.Secrets {
-		if !strings.Contains(e.Path, ":") { // an exception for a standalone object may use any app name
+		if !strings.Contains(e.Path, ":") { // exceptions for objects, unlike values, may use any app name
 			check(e.App, e.Line, e.Column)
 		}
 	}

@@ -1,5 +1,5 @@
-// Package operator checks whether apl-operator is running. If so, it reapplies every Application about every five
-// minutes, which can undo a change. Each command chooses the severity.
+// Package operator checks whether apl-operator is running. A running operator reapplies every Application about every
+// five minutes, which can undo a change. Each command decides whether that is an error or a warning.
 package operator
 
 import (
@@ -50,7 +50,7 @@ func Read(ctx context.Context, c reader, namespace string) (State, error) {
 		return s, err
 	}
 	own, err := liveapps.Get(ctx, c, namespace, argocd.OperatorApp)
-	if s.Pause = argocd.PauseOperator(own); errors.Is(err, cluster.ErrForbidden) { // only Pause depends on it
+	if s.Pause = argocd.PauseOperator(own); errors.Is(err, cluster.ErrForbidden) { // own only refines Pause
 		return s, nil
 	}
 	return s, err

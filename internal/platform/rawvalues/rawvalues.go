@@ -1,6 +1,6 @@
 // Package rawvalues finds a user's overrides among managed values. The platform merges the _rawValues of
-// env/apps/<app>.yaml into the values that it computes. They disappear with that file, unless they are copied to the
-// custom file.
+// env/apps/<app>.yaml into the values that it computes. Deleting that file loses the overrides, unless they are first
+// copied to the custom file.
 package rawvalues
 
 import (
@@ -17,7 +17,7 @@ import (
 // Rule is the rule of findings about _rawValues.
 const Rule = "settings-raw"
 
-// ManagedOnly is the state, in a settings plan, of a raw value that the managed file has and the custom file lacks.
+// ManagedOnly is the state that a settings plan gives a raw value that is in the managed file but not the custom file.
 const ManagedOnly = "managed only"
 
 // Target is the release and path into which the platform merges an app's _rawValues. A zero Release means none.
@@ -83,7 +83,7 @@ func Has(tree map[string]any, leaf values.Leaf) bool {
 	return found && values.Equal(value, leaf.Value)
 }
 
-// Without returns managed without the raw values that are live, so that values.Split treats them as custom.
+// Without returns managed minus the raw values that live also has, so that values.Split treats those as custom.
 func Without(managed *values.Document, raw []values.Leaf, live map[string]any) *values.Document {
 	if len(raw) == 0 {
 		return managed

@@ -36,7 +36,7 @@ func Remove(doc *values.Document, text []byte, path values.Path) ([]byte, error)
 		Message: "cannot remove this key without affecting other content; edit the file by hand"}
 }
 
-// keepsDigits reports whether the long numbers of edited are as in the old text. An alias can get another anchor.
+// keepsDigits reports whether long numbers kept their digits. Removing an anchor can rebind an alias to another value.
 func keepsDigits(edited *values.Document, old []byte) bool {
 	doc, err := values.Parse("", old)
 	return err == nil && len(values.Split(edited, doc).Custom()) == 0

@@ -26,8 +26,8 @@ type Clone interface {
 	HeadFile(path string) (data []byte, found bool, err error)
 }
 
-// ReadOrFollow reads a file that the caller will not change. The work tree refuses symbolic links, so a committed link
-// is resolved in HEAD, as Argo CD does.
+// ReadOrFollow reads a file that the caller will not change. ReadFile refuses symbolic links, so a committed link is
+// resolved in HEAD instead, as Argo CD does.
 func ReadOrFollow(repo Clone, file string) (data []byte, found bool, err error) {
 	data, found, err = repo.ReadFile(file)
 	if errors.Is(err, gitrepo.ErrUnsafePath) {
@@ -51,7 +51,7 @@ func IsApplication(file string) bool {
 }
 
 // RenamedApplications maps the name of each Application in a non-standard file to that file. Argo CD reads the whole
-// folder, so also writing the standard file would apply it twice. Unreadable files are skipped; validate reports them.
+// folder, so adding the standard file would define the Application twice. Unreadable files are skipped.
 func RenamedApplications(repo Repo) (map[string]string, error) {
 	files, err := repo.List(path.Dir(layout.ApplicationsDir))
 	found := map[string]string{}
@@ -71,7 +71,7 @@ func RenamedApplications(repo Repo) (map[string]string, error) {
 	return found, err
 }
 
-// RenamedValueFile returns a file in the folder of a missing value file that may be a renamed copy, or "".
+// RenamedValueFile returns the entry of files that is likely a missing value file under another name, or "".
 func RenamedValueFile(missing string, files []string) (found string) {
 	layer := strings.Split(path.Base(missing), ".")[1] // values.LAYER.yaml
 	for _, file := range files {
@@ -88,8 +88,8 @@ func RenamedValueFile(missing string, files []string) (found string) {
 	return found
 }
 
-// PlatformFile returns an object's path in the platform's folder for its kind, if there is such a folder. Existing
-// files stay there, but new files are never created there.
+// PlatformFile returns an object's path in the platform's folder for its kind, if there is such a folder. Files that
+// exist there are kept, but new files go to the standard layout.
 func PlatformFile(id layout.ObjectID) (layout.Object, bool) {
 	place := id.Files()[0]
 	place.Folder = map[string]string{

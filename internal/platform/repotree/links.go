@@ -30,7 +30,7 @@ func (t *Tree) follow(name string, entry fs.DirEntry) fs.FileInfo {
 	}
 	t.Links[name] = target
 	info, err := t.root.Stat(name)
-	if err != nil || info.IsDir() && strings.Count(below, "/") > 1 { // no folder is deeper than an app's, which ends a cycle
+	if err != nil || info.IsDir() && strings.Count(below, "/") > 1 { // the depth limit also stops link cycles
 		return nil
 	}
 	return info

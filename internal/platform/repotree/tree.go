@@ -46,7 +46,7 @@ func Open(dir string) (*Tree, error) {
 // Close closes the folder. Nothing was written, so an error does not matter.
 func (t *Tree) Close() { _ = t.root.Close() }
 
-// Files lists all files below env/, sorted. Among the value files, a link counts as its target.
+// Files lists all files below env/, sorted. It follows symbolic links among the value files.
 func (t *Tree) Files(ctx context.Context) ([]check.File, error) {
 	var files []check.File
 	var visit fs.WalkDirFunc
@@ -149,7 +149,7 @@ func (t *Tree) Within(name string) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("%s: %w", name, WithoutPath(err))
 	}
-	// A link can give the root another name, so compare folders rather than paths.
+	// The root may be reached through a symbolic link, so compare the folders themselves and not their paths.
 	home, err := t.root.Stat(".")
 	if err != nil {
 		return "", fmt.Errorf("%s: %w", t.Dir, WithoutPath(err))

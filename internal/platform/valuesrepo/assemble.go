@@ -23,7 +23,7 @@ const File = "values-repo.yaml"
 type shape int
 
 const (
-	merged shape = iota // their specs are merged
+	merged shape = iota // the files' specs are merged
 	named               // a map of specs, by metadata.name
 	listed              // a list of specs, each with its name
 )
@@ -57,8 +57,8 @@ func fileMaps() []fileMap {
 	return all
 }
 
-// Assemble returns the values of a values repo, without the otomi.git that the operator adds from its Secret. It
-// refuses an encrypted file, unless the same folder has a decrypted copy named FILE.dec.
+// Assemble returns the combined settings of a values repo. They lack otomi.git, which the operator adds from its
+// Secret. An encrypted file is an error, unless the same folder has a decrypted copy named FILE.dec.
 func Assemble(repo fs.FS) (map[string]any, error) {
 	tree := map[string]any{}
 	for _, m := range fileMaps() {

@@ -21,8 +21,8 @@ const (
 	builtInRef = "main"
 )
 
-// Write prepares an empty folder as ENV_DIR. It writes File and a copy of env/, which helmfile also reads. url and
-// branch replace those of otomi.git, unless they are empty.
+// Write prepares an empty folder as helmfile's ENV_DIR. It writes File and a copy of env/, which helmfile also reads. A
+// non-empty url or branch overrides that field of otomi.git.
 func Write(dir string, repo fs.FS, url, branch string, warn func(string, ...any)) error {
 	tree, err := Assemble(repo)
 	if err != nil {

@@ -15,7 +15,7 @@ var (
 	number = regexp.MustCompile(`^([-+]?(0b[01]+|0o[0-7]+|0x[0-9a-fA-F]+|\d+(\.\d*)?([eE][-+]?\d+)?)|\.\d+([eE][-+]?\d+)?)$`)
 	// zeros matches the leading zeros of a decimal number, which YAML 1.1 would read as octal.
 	zeros = regexp.MustCompile(`^([-+]?)0+(\d)`)
-	// errorLine matches the only part of a parser's error that cannot quote a value.
+	// errorLine extracts the line number from a parser error. The rest of the message could quote a value.
 	errorLine = regexp.MustCompile(`line (\d+):`)
 )
 

@@ -8,10 +8,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Text replaces a secret.
+// Text is the placeholder that is written in place of a secret.
 const Text = "masked-by-kubectl-apl-record"
 
-// In reports whether a tree has a mask anywhere.
+// In reports whether the placeholder Text appears anywhere in a tree.
 func In(tree any) bool { return secret.Texts{Text}.In(tree) }
 
 // Application returns a copy of an Application with Text in place of each value that holds a secret. Inline values
@@ -57,7 +57,7 @@ func unfold(helm map[string]any, detector *secret.Detector) (fold func(known Sec
 	if err != nil { // mask everything
 		return func(Secrets) { helm["values"] = Text }
 	}
-	// Comments, repeated keys and further documents are not in the tree.
+	// The parsed tree omits comments, repeated keys and further documents, so scan those as text.
 	outside := len(doc.Warnings) > 0 && len(detector.Scan(text)) > 0
 	doc.Comments(func(_ int, comment string) { outside = outside || len(detector.ScanText(comment)) > 0 })
 	helm["values"] = doc.Values
@@ -71,7 +71,7 @@ func unfold(helm map[string]any, detector *secret.Detector) (fold func(known Sec
 	}
 }
 
-// replace masks the value at path. If a key on the path is itself masked, the whole map with that key is masked.
+// replace masks the value at path. If a key of path is not found, because it is a secret, its whole map is masked.
 func replace(value any, path values.Path) any {
 	switch v := value.(type) {
 	case map[string]any:

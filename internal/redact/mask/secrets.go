@@ -9,8 +9,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Secrets holds the paths at which the detector found secrets, and their texts, which must be hidden everywhere else
-// too. Paths have the form that Detector.MaskPath returns.
+// Secrets holds the paths and the texts of detected secrets. The texts must also be hidden wherever else they appear.
+// Paths have the form that Detector.MaskPath returns.
 type Secrets struct {
 	Paths []values.Path // sorted
 	texts secret.Texts

@@ -1,5 +1,5 @@
-// Package rules holds the explanation of every rule id. `kubectl apl explain` prints it, and docs/rules is
-// generated from it: run `make generate` after editing a file in data.
+// Package rules holds the explanation of every rule id, which `kubectl apl explain` prints. docs/rules is generated
+// from the same files: run `make generate` after editing a file in the data folder.
 package rules
 
 import (

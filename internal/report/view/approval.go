@@ -12,8 +12,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
 )
 
-// Approval reports a migration plan to its approvers: the steps and how to undo them, and a card for each app. The plan
-// must be made with ListOverrides.
+// Approval returns a migration plan as a report for approvers: the steps, how to undo them, and a section for each app.
+// The plan must be made with ListOverrides.
 func Approval(plan *migrate.Plan) *report.Report {
 	v := View{Wide: true}
 	r, warnings := v.planHead(plan)

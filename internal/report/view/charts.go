@@ -53,7 +53,7 @@ func (v View) ChartList(l *environments.List, live bool) *report.Report {
 	return newReport(verdict, l.Findings, table, pending)
 }
 
-// origins returns where the version is set, and where other levels override fields. Wide lists every field.
+// origins returns where the version is set, and any fields overridden at another level. With Wide, it lists all fields.
 func (v View) origins(r environments.Resolved) string {
 	place := func(o environments.Origin) string { return fmt.Sprintf("%s %s:%d", o.Level, o.File, o.Line) }
 	version := r.From[environments.Revision]

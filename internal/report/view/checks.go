@@ -11,7 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// Validate reports the findings of a run of checks. failed is its verdict under --fail-on; excerpt may be nil.
+// Validate reports the findings of validate. failed is whether they reach the --fail-on level. excerpt may be nil.
 func Validate(run *finding.Report, failed bool, excerpt func(finding.Finding) (string, bool)) *report.Report {
 	word := "PASSED  "
 	if failed {

@@ -19,7 +19,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/rollback"
 )
 
-// done returns the suffix that marks a completed step.
 func done(yes bool, dryRun cluster.DryRun) string {
 	switch {
 	case !yes:
@@ -76,7 +75,7 @@ func (View) Handoff(plan *handoff.Plan) *report.Report {
 	return r
 }
 
-// actionVerdict returns the verdict on one subject. For a refusal it omits the reason, which the findings give.
+// actionVerdict returns "subject: reason.", or "subject: refused." if the findings have an error.
 func actionVerdict(subject, reason string, findings []finding.Finding) string {
 	if finding.HasError(findings) {
 		reason = "refused"

@@ -57,7 +57,6 @@ func appendNew(list []string, item string) []string {
 	return append(list, item)
 }
 
-// entry returns the lines of a list item.
 func entry(app string, fields ...string) string {
 	return strings.Join(append([]string{"- app: " + app}, fields...), "\n  ")
 }

@@ -44,7 +44,7 @@ func (v View) Migrate(plan *migrate.Plan) *report.Report {
 		warnings.Lines = managedFrom(plan.ManagedFrom)
 	}
 	r.Add(warnings, facts)
-	if plan.ManagedFrom != "" { // empty for library callers, who may have no .apl.yaml
+	if plan.ManagedFrom != "" { // empty if called as a library, where .apl.yaml may not exist
 		r.Add(exceptions(plan))
 	}
 	return r
@@ -193,7 +193,7 @@ func proofLines(proof *migrate.Proof) (lines []string) {
 	return lines
 }
 
-// parts reports what --all adds to the commit.
+// parts reports the rest of the commit: artifacts, settings, and the Applications that sync their folders.
 func (v View) parts(plan *migrate.Plan) (groups []report.Group) {
 	if plan.Artifacts != nil {
 		groups = append(groups, v.artifactsPart(plan.Artifacts)...)
@@ -213,7 +213,7 @@ func (v View) parts(plan *migrate.Plan) (groups []report.Group) {
 	return append(groups, folders)
 }
 
-// managedFrom returns the line that names the source of a plan's releases and managed values, if the plan has one.
+// managedFrom returns a line that names the source of a plan's managed values, or nil if origin is empty.
 func managedFrom(origin string) []string {
 	switch origin {
 	case "":

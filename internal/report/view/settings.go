@@ -16,7 +16,7 @@ func (v View) Settings(plan *settings.Plan) *report.Report {
 }
 
 func settingsVerdict(plan *settings.Plan) string {
-	file := strings.TrimSuffix(plan.File+" for "+finding.Count(len(plan.Apps), "app"), " for 0 apps") // no env/apps
+	file := strings.TrimSuffix(plan.File+" for "+finding.Count(len(plan.Apps), "app"), " for 0 apps") // env/apps is gone
 	text := file + ": " + string(plan.Effect) + " (" + plan.Reason + ")"
 	if n := len(plan.Removed); n > 0 {
 		text += ", " + finding.Count(n, "file") + " to remove from env/apps"
@@ -35,7 +35,7 @@ func (v View) settingsGroups(plan *settings.Plan) []report.Group {
 			}
 		}
 		table.Row(a.Name, enabled, strconv.Itoa(a.Settings), strconv.Itoa(len(a.Raw)), orDash(v.list(a.Releases)))
-		for _, r := range a.Raw { // list all of them, uncut: apps.yaml cannot hold them
+		for _, r := range a.Raw { // list every raw value, because apps.yaml cannot hold them
 			raw.Line("%s: %s: %s: %s", a.Name, r.Path, r.Value, rawHome(r))
 		}
 		var paths []string

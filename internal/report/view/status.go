@@ -38,7 +38,7 @@ func (v View) Status(s *status.Report) *report.Report {
 	return r
 }
 
-// Stages returns the table of Status, which --watch prints alone.
+// Stages returns the table of apps in the Status report. --watch prints only this table.
 func (v View) Stages(apps []status.App) report.Group {
 	table := report.Table("", "APP", "STAGE", "KEYS", "DRIFT", "SYNC", "HEALTH")
 	if v.Wide {

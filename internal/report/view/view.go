@@ -19,10 +19,10 @@ type View struct {
 	Wide bool
 }
 
-// maxRows limits the tables whose rows need no decision.
+// maxRows limits the rows of tables that are only informational.
 const maxRows = 20
 
-// list names the first few, and counts the rest.
+// list joins the first three names and counts the rest. With Wide, it joins all names.
 func (v View) list(names []string) string {
 	if v.Wide {
 		return strings.Join(names, ", ")
@@ -38,7 +38,7 @@ func (v View) limit(g report.Group) report.Group {
 	return g
 }
 
-// tally counts a list by a word: "3 apps: 2 update, 1 blocked."
+// tally counts the items of list, grouped by word: "3 apps: 2 to update, 1 blocked."
 func tally[T any](list []T, noun string, word func(T) string) string {
 	return phrase.Join(": ", finding.Count(len(list), noun), counts(list, word)) + "."
 }

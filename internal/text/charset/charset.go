@@ -20,8 +20,8 @@ func IsUTF16(text []byte) bool {
 	return mark == "\xff\xfe" || mark == "\xfe\xff" || (even == 0) != (odd == 0)
 }
 
-// Pasted describes a character in an unquoted YAML scalar that only looks like syntax, or returns "". Such characters
-// are normal in prose, so it checks only the ends of the scalar and the position after a colon or dash.
+// Pasted returns an error message if an unquoted scalar has a Unicode lookalike of YAML punctuation, or else "". Such
+// characters are normal in prose, so it checks only the scalar's ends and the position after a colon or dash.
 func Pasted(scalar string) string {
 	if strings.HasPrefix(scalar, "```") {
 		return "a Markdown code fence was pasted along; remove it"

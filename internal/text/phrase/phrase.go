@@ -37,11 +37,11 @@ func JSON(value any) string {
 	var b strings.Builder
 	encoder := json.NewEncoder(&b)
 	encoder.SetEscapeHTML(false)
-	_ = encoder.Encode(value) // a tree of values is always JSON
+	_ = encoder.Encode(value) // a tree of values always encodes
 	return strings.TrimSpace(b.String())
 }
 
-// Short cuts text after 80 characters and appends "...". Plans use this form for values, also in their JSON.
+// Short cuts text after 80 characters and appends "...". Plans show values in this form, even in JSON output.
 func Short(text string) string {
 	if runes := []rune(text); len(runes) > 80 {
 		return string(runes[:80]) + "..."

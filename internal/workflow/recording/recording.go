@@ -40,7 +40,7 @@ type Cluster struct {
 
 // Write saves a recording that only its owner can read. It returns the names of the Applications with masked secrets.
 func Write(dir string, c Cluster, applications []*argocd.Application, withSecrets bool) (masked []string, err error) {
-	if entries, _ := os.ReadDir(dir); len(entries) > 0 { // creating the files reports other errors
+	if entries, _ := os.ReadDir(dir); len(entries) > 0 { // a read error shows up when the files are created
 		return nil, fmt.Errorf("%s is not empty; name a new folder", dir)
 	}
 	var text bytes.Buffer
@@ -101,12 +101,12 @@ func redact(urls []string) {
 	}
 }
 
-// digest ignores the line ends that a checkout on Windows adds.
+// digest hashes text with LF line endings, because a checkout on Windows can convert them to CRLF.
 func digest(text []byte) string {
 	return valuefile.Digest(charset.LF(text))
 }
 
-// Read returns the facts of the first of the paths that is a recording, or nil if none is.
+// Read returns the Cluster of the first path that is a recording, or nil if no path is one.
 func Read(paths ...string) (*Cluster, error) {
 	for _, dir := range paths {
 		if _, err := os.Stat(filepath.Join(dir, factsFile)); err != nil {
