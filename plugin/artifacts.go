@@ -77,7 +77,7 @@ func (o *artifactsOptions) validate(releases []string) error {
 	case app.ID{Namespace: "x", Release: cmp.Or(o.release.Release, "x")}.Validate() != nil:
 		return fmt.Errorf("--release %q is not a valid release name", o.release.Release)
 	}
-	// Files are pruned by release name, and only the registry shows whether two releases share a name.
+	// --prune needs --releases: files are pruned by release name, and two releases can share a name.
 	return cmp.Or(o.excludes("filename", "rendered", "charts", "managed", "helmfile"), o.onlyWith("namespace", "release"),
 		o.onlyWith("release", "prune"), o.onlyWith("releases", "prune"), o.onlyWith("prune", "releases"))
 }

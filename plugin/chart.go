@@ -100,7 +100,7 @@ func (o *chartOptions) renderer(ctx context.Context, target *objectFlags, store 
 	}
 }
 
-// candidates returns the environments, to complete APP/ENV.
+// candidates returns the environments for shell completion of APP/ENV.
 func (o *chartOptions) candidates(context.Context) (ids []app.ID, final bool) {
 	_ = o.applyInputs() // completion has nowhere to report errors
 	if fleet, err := readFleet(o.inputs); err == nil {

@@ -17,7 +17,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
-// repoChanges are the changes of a plan that belong to one git repository.
 type repoChanges struct {
 	repo    *gitrepo.Repo
 	dir     string // the repo's root, derived from the path that the user gave
@@ -94,7 +93,7 @@ func (o *chartOptions) commitPlan(ctx context.Context, plan *environments.Plan, 
 	if len(made) > 0 {
 		did.text = "Committed " + strings.Join(made, ", ") + "." + review
 	}
-	if len(made) > 0 && o.has("finish") { // also if a resumed run commits only a canary
+	if len(made) > 0 && o.has("finish") { // even if a resumed run only unpins a canary
 		did.text += " Push the default first, and let it sync: a canary without its pin would go back to the old chart."
 	}
 	return did

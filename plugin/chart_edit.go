@@ -20,7 +20,7 @@ import (
 
 type chartPlanner func(*environments.Fleet) (*environments.Plan, error)
 
-// edit reads the environments, makes a plan, and commits it. With check, a plan with changes exits 1 instead.
+// edit reads the environments, makes a plan, and commits it. If check is set, it writes nothing and exits 1 on changes.
 func (o *chartOptions) edit(ctx context.Context, check bool, makePlan chartPlanner) error {
 	fleet, err := readFleet(o.inputs)
 	if err != nil {
@@ -41,10 +41,10 @@ func (o *chartOptions) edit(ctx context.Context, check bool, makePlan chartPlann
 	default:
 		did = o.commitPlan(ctx, plan, r)
 	}
-	if o.cmd.Name() == "set" && len(plan.Commits) > 0 { // set has not checked that the revision exists
+	if o.cmd.Name() == "set" && len(plan.Commits) > 0 { // chart set does not check that the revision exists
 		r.Next = slices.Insert(r.Next, 0, "check the chart: kubectl apl validate --fetch")
 	}
-	if o.format == printer.Markdown && did.err == nil && !plan.Refused() { // keep local steps out of a pull request
+	if o.format == printer.Markdown && did.err == nil && !plan.Refused() { // the Markdown becomes a pull request's text
 		o.printStderr(&report.Report{Outcome: did.text, Next: r.Next, Undo: r.Undo})
 		did, r.Next, r.Undo = outcome{}, nil, nil
 	}
@@ -106,7 +106,7 @@ func (o *chartOptions) newSync() *cobra.Command {
 		return o.edit(ctx, check, func(fleet *environments.Fleet) (*environments.Plan, error) {
 			live, _ := o.readCluster(ctx)
 			plan, err := fleet.Sync(prune, live)
-			if err == nil && o.branch == "" && !o.repo.noCommit { // the same edits get the same branch
+			if err == nil && o.branch == "" && !o.repo.noCommit { // name the branch after the edits, so a rerun reuses it
 				digest := sha256.New()
 				for _, c := range plan.Changes {
 					digest.Write(slices.Concat(c.Before, c.After))
@@ -141,7 +141,7 @@ func (o *chartOptions) newUpgrade() *cobra.Command {
 		if upgrade.To == "" {
 			return errors.New("missing --to, the new revision of the default chart")
 		}
-		if o.cmd.Flags().Changed("canary") && len(upgrade.Canaries) == 0 { // an unset shell variable must not upgrade all
+		if o.cmd.Flags().Changed("canary") && len(upgrade.Canaries) == 0 { // --canary "$UNSET" must not upgrade all
 			return errors.New("--canary is empty; name an environment as APP/ENV")
 		}
 		o.charts.fetch = true

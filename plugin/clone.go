@@ -19,8 +19,8 @@ import (
 
 var errNoRepo = errors.New("no values repo here: env/ not found in this folder or above; pass --repo")
 
-// withCloneLine adds a git clone command to the error for a missing values repo, if the Applications in the files or in
-// the cluster name exactly one values repo. It returns other errors unchanged.
+// withCloneLine adds a git clone command to the error for a missing values repo. It does so only if the Applications of
+// -f, or else of the cluster, name exactly one values repo. It returns other errors unchanged.
 func (c *command) withCloneLine(ctx context.Context, err error, filenames []string) error {
 	if !errors.Is(err, errNoRepo) && !errors.Is(err, gitrepo.ErrNotRepository) && !errors.Is(err, fs.ErrNotExist) {
 		return err

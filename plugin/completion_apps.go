@@ -20,7 +20,6 @@ func repoApps(dir *string) appSource {
 	}
 }
 
-// repoFiles lists the files of a values repo. It returns nil if the repo cannot be opened.
 func repoFiles(ctx context.Context, dir string) []string {
 	tree, err := openTree(dir)
 	if err != nil {
@@ -60,7 +59,6 @@ func fileApps(filenames *[]string, conditions ...func(*argocd.Application) bool)
 	}
 }
 
-// platformApps returns the IDs of the platform's Applications that meet all conditions.
 func platformApps(all []*argocd.Application, conditions []func(*argocd.Application) bool) []app.ID {
 	var ids []app.ID
 	for _, a := range all {
@@ -98,7 +96,8 @@ func withoutFile(dir *string, from appSource) appSource {
 	}
 }
 
-// registryApps offers the platform's releases in the file of --releases: either the -artifacts releases or the others.
+// registryApps offers the platform's releases in the file of --releases. artifacts selects the -artifacts releases;
+// otherwise it offers all the others.
 func registryApps(file *string, artifacts bool) appSource {
 	return func(context.Context) ([]app.ID, bool) {
 		if *file == "" {

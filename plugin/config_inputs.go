@@ -34,7 +34,7 @@ func (c *command) applyInputs() error {
 	// An input is skipped if it would conflict with a flag.
 	artifacts := c.cmd.Name() == "artifacts"
 	stream, rendered := artifacts && c.has("filename"), c.has("rendered") && c.cmd.Name() != "migrate"
-	ownHelmfile := c.has("helmfile") // the checkout of --helmfile has the matching charts
+	ownHelmfile := c.has("helmfile") // --helmfile overrides inputs.charts: its checkout has the charts
 	for _, in := range []struct {
 		key, flag string
 		skip      bool
@@ -70,8 +70,8 @@ func (c *command) applyInputs() error {
 	return nil
 }
 
-// readInputs reads .apl.yaml. It returns an error only if the file is invalid and seems to set inputs or helm. The
-// command reports other errors, and a missing repo, itself.
+// readInputs reads .apl.yaml. It returns an error only if the file is invalid and seems to have the key inputs or helm.
+// Other errors, and a missing repo, are reported later by the command.
 func (c *command) readInputs() (config.Config, error) {
 	t, _ := repotree.Open(cmp.Or(c.stagedDir, c.configDir()))
 	if t == nil {

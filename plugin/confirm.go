@@ -19,7 +19,6 @@ var errNoTerminal = errors.New("standard input is not a terminal; confirm with -
 // maxAnswer limits the length of an answer, in bytes.
 const maxAnswer = 1024
 
-// interactive reports whether standard input is a terminal.
 func (s Streams) interactive() bool {
 	file, ok := s.In.(interface{ Fd() uintptr })
 	return ok && term.IsTerminal(int(file.Fd()))

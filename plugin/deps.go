@@ -41,7 +41,7 @@ func snapshot(filenames []string, read func(context.Context, []string) ([]*argoc
 	}
 }
 
-// write returns the write options that --dry-run, --no-commit, --push, --wait and --timeout select.
+// write returns the workflow.Write options from --dry-run, --no-commit, --push, --wait and --timeout.
 func (c *command) write() workflow.Write {
 	return workflow.Write{
 		DryRun: c.dry(), NoCommit: c.repo.noCommit, Push: c.push, Wait: c.has("wait"), Timeout: c.waitTimeout(),

@@ -17,7 +17,7 @@ import (
 // externalDiff is the environment variable that selects the diff program of kubectl diff.
 const externalDiff = "KUBECTL_EXTERNAL_DIFF"
 
-// externalArgument matches the arguments that kubectl diff passes on to that program. It silently drops the others.
+// externalArgument matches the arguments that kubectl diff passes to the diff program. kubectl silently drops others.
 var externalArgument = regexp.MustCompile(`^[a-zA-Z0-9=-]+$`)
 
 // external runs a diff program as kubectl diff does: with two temporary folders, LIVE-* and MERGED-*, followed by the

@@ -11,7 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// folder is the path of the folder of export --dir. Its methods never write outside it, even through symlinks.
+// folder is the directory that export --dir names. Its methods never write outside it, even through symlinks.
 type folder string
 
 const (

@@ -109,7 +109,6 @@ func (f flags) accept(value *[]string, name, usage string, apps appSource) {
 	f.complete(name, completeApps(apps).list)
 }
 
-// accepted parses the value of an --accept-* flag.
 func accepted(flag string, names []string) (all bool, ids []app.ID, err error) {
 	if slices.Contains(names, allApps) {
 		return true, nil, nil

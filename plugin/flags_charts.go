@@ -19,7 +19,7 @@ type chartFlags struct {
 	fetch, offline bool
 }
 
-// add adds --offline to a command that fetches charts by default, and --fetch to one that does not.
+// add adds the chart flags: --offline if the command fetches charts by default, and --fetch otherwise.
 func (c *chartFlags) add(f flags, fetches bool) {
 	c.command = f.command
 	f.dir(&c.dir, "charts", "checkout of apl-core, for its charts")

@@ -28,7 +28,7 @@ func (p *platformFlags) add(f flags) {
 	p.command = f.command
 }
 
-// given reports whether a flag or .apl.yaml names a source.
+// given reports whether --helmfile, --releases or --managed is set, directly or by .apl.yaml.
 func (p *platformFlags) given() bool { return p.helmfile+p.releases+p.managed != "" }
 
 // checkHelmfileFlags is like requirePlatform, but also accepts that no helmfile flag is set. The command then reads the
@@ -40,7 +40,7 @@ func (c *command) checkHelmfileFlags(names ...string) error {
 	return c.requirePlatform(names...)
 }
 
-// source returns p.read, or nil if no flag names a source.
+// source returns p.read, or nil if none of the flags is set.
 func (p *platformFlags) source() func(context.Context) (*release.Registry, migrate.Managed, error) {
 	if !p.given() {
 		return nil
@@ -57,7 +57,7 @@ func (c *command) requirePlatform(names ...string) error {
 	return c.excludes("helmfile", "releases", "managed")
 }
 
-// read returns the releases and their managed values; either is nil if no flag names it.
+// read returns the releases and their managed values. Without --helmfile, each is nil unless its own flag is set.
 func (p *platformFlags) read(ctx context.Context) (*release.Registry, migrate.Managed, error) {
 	if p.helmfile != "" {
 		return p.command.runHelmfile(ctx, p.helmfile)

@@ -53,7 +53,7 @@ func (c *command) commitOutcome(w workflow.Written) outcome {
 		return outcome{text: "Nothing to do: another run has just committed the same changes."}
 	}
 	text := fmt.Sprintf("Committed %s as %.10s.", count, w.Commit)
-	// Name the commit by its ID: the user may commit .apl.yaml on top of it.
+	// Name the commit by ID and not as HEAD: the user may commit .apl.yaml on top of it.
 	undo := "before the push, undo the commit: " + c.repo.git(fmt.Sprintf("revert %.10s", w.Commit))
 	return outcome{text: text, next: c.repo.git(c.repo.push()), undo: undo, partial: true}
 }
@@ -75,7 +75,7 @@ func (c *command) withPushAndWait(did outcome, w workflow.Written, err error) ou
 
 // withPush adds the push to an outcome. result is nil if nothing was pushed.
 func (c *command) withPush(did outcome, branch workflow.Branch, result *gitrepo.Pushed) outcome {
-	earlier := branch.Ahead // reported, because the user may not have meant to push these commits
+	earlier := branch.Ahead // commits from before this run, which the push also publishes
 	switch {
 	case !c.push || result == nil && !c.dry():
 		return did

@@ -22,7 +22,7 @@ func (f flags) addHelm() {
 	choice(f, &f.helm, "helm", workflow.AutoHelm, "Helm version; auto is Argo CD's, or 3 offline", allowed...)
 }
 
-// resolveHelm resolves --helm=auto from a recording among files, or else from the cluster. client can be nil.
+// resolveHelm resolves --helm=auto from a recording, if files has one, or else from the cluster. client can be nil.
 func (c *command) resolveHelm(ctx context.Context, client *cluster.Client, files ...string) error {
 	recorded, err := recording.Read(files...)
 	if err == nil {

@@ -15,7 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
 )
 
-// rare marks a flag that --help omits and kubectl apl options COMMAND lists.
+// rare is the annotation of a flag that is hidden from --help. kubectl apl options COMMAND still lists it.
 const rare = "kubectl-apl/rare"
 
 func marked(f *pflag.Flag, key string) bool {
@@ -87,7 +87,6 @@ func setUpHelp(root *cobra.Command) {
 	})
 }
 
-// addGroup adds commands under a heading of the root's help.
 func addGroup(root *cobra.Command, title string, commands ...*cobra.Command) {
 	root.AddGroup(&cobra.Group{ID: title, Title: title + ":"})
 	for _, cmd := range commands {
@@ -96,7 +95,7 @@ func addGroup(root *cobra.Command, title string, commands ...*cobra.Command) {
 	root.AddCommand(commands...)
 }
 
-// onlySubcommands is the Args of a command that groups others. cobra suggests commands only at the root.
+// onlySubcommands rejects unknown subcommands with a suggestion. cobra itself does that only for the root command.
 func onlySubcommands(cmd *cobra.Command, args []string) error {
 	if len(args) == 0 {
 		return nil

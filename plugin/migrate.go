@@ -177,7 +177,7 @@ func (o *migrateOptions) run(ctx context.Context, apps []string) error {
 	return o.finish(r, plan, plan.Blocked() || plan.Refused(), did)
 }
 
-// undoSteps lists the ways to undo the migration. It suggests reverting only an unpushed commit of this run.
+// undoSteps lists the ways to undo the migration. It suggests git revert only if this run's commit is not pushed.
 func (o *migrateOptions) undoSteps(plan *migrate.Plan, did outcome) (steps []string) {
 	if did.undo != "" {
 		steps = append(steps, did.undo)

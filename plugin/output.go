@@ -32,8 +32,8 @@ type outcome struct {
 // printFunc prints a machine-readable result that is not simply the JSON or YAML of a value.
 type printFunc func(io.Writer) error
 
-// finish prints r or, for a machine-readable format, data. It returns the error that determines the exit code. If
-// findings is true and nothing failed, the code is 1.
+// finish prints r or, for a machine-readable format, data. It returns the error that determines the exit code:
+// errFindings (code 1) if findings is true and nothing failed.
 func (c *command) finish(r *report.Report, data any, findings bool, did outcome) error {
 	c.streams.Quiet()
 	r.Failed, r.Outcome = r.Failed || findings || did.err != nil, phrase.Join(" ", r.Outcome, did.text)
@@ -107,7 +107,6 @@ func (c *command) findingsToStderr(findings []finding.Finding) {
 
 func nothingToDo() outcome { return outcome{text: "Nothing to do.", idle: true} }
 
-// refused returns the outcome of a plan with errors.
 func refused() outcome { return outcome{text: "Nothing was written.", next: runAgain} }
 
 // clusterOutcome returns the outcome of changes to the cluster. begun is true if some changes may have been made before

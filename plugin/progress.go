@@ -35,8 +35,8 @@ func newProgressWriter(out io.Writer, env Env) *progressWriter {
 	return s
 }
 
-// mayDraw reports whether the environment allows redrawing a line. TERM=dumb does not support it, a CI log would keep
-// every update, and NO_COLOR requests plain text.
+// mayDraw reports whether the environment allows redrawing a line. It returns false for TERM=dumb, which cannot redraw,
+// in CI, where the log would keep every update, and for NO_COLOR, which requests plain text.
 func mayDraw(lookup func(string) (string, bool)) bool {
 	for _, name := range []string{"CI", "NO_COLOR"} {
 		if value, set := lookup(name); set && value != "" && value != "false" {

@@ -26,7 +26,7 @@ type reconcileOptions struct {
 	artifacts, skipArtifacts, check bool
 }
 
-// NewCmdReconcile returns the command kubectl apl reconcile without a cluster: its inputs come from flags.
+// NewCmdReconcile returns the command kubectl apl reconcile for offline use. It takes all inputs from flags.
 func NewCmdReconcile(streams Streams, env Env) *cobra.Command {
 	return newCmdReconcile(streams, env, nil)
 }
@@ -101,7 +101,7 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 	if o.connection == nil {
 		deps.Cluster = func() (*cluster.Client, error) { return nil, o.requirePlatform("releases", "managed") }
 	}
-	if o.connection == nil || o.platform.given() { // -n does not apply
+	if o.connection == nil || o.platform.given() { // the files of -f are not checked against -n
 		deps.Snapshot = snapshot(o.filenames, o.readApplications)
 	}
 	result, err := workflow.Reconcile(ctx, deps, workflow.ReconcileRequest{

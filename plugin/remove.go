@@ -74,7 +74,7 @@ func (o *removeOptions) run(ctx context.Context, args []string) error {
 	}
 	in.Cluster, in.Namespace, o.options.App = client, o.connection.namespace(), args[0]
 	if o.releases == "" {
-		apps, _ := client.Applications(ctx, cluster.ListOptions{Namespace: in.Namespace}) // an empty gate reports unknown
+		apps, _ := client.Applications(ctx, cluster.ListOptions{Namespace: in.Namespace}) // errors give an unknown gate
 		in.Gates = append(in.Gates, applied.Gate(apps))
 	}
 	plan, err := remove.New(ctx, in, o.options)
@@ -98,7 +98,7 @@ func (o *removeOptions) run(ctx context.Context, args []string) error {
 	return o.finish(r, plan, errors.Is(err, remove.ErrRefused), o.outcome(ctx, plan, err))
 }
 
-// readRepo opens the values repo, and reads the gates that determine whether an app is enabled.
+// readRepo opens the values repo, and reads the gates: the settings that determine whether an app is enabled.
 func (o *removeOptions) readRepo() (in remove.Input, err error) {
 	repo, err := o.openRepo()
 	if err != nil {

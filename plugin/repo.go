@@ -50,7 +50,7 @@ func (r repoFlags) args() string {
 	return " --repo=" + phrase.ShellQuote(r.dir)
 }
 
-// git returns a git command for the repo.
+// git returns a git command line for the repo, to suggest to the user.
 func (r repoFlags) git(args string) string {
 	if r.dir == "" {
 		return "git " + args
@@ -92,7 +92,7 @@ func (c *command) openConfigured() (*gitrepo.Repo, *config.Config, error) {
 	return repo, parsed, err
 }
 
-// gitIndexFile is the variable that points the hooks of git commit -a and git commit PATH to a temporary index.
+// gitIndexFile is the variable in which git commit -a and git commit PATH pass a temporary index to hooks.
 const gitIndexFile = "GIT_INDEX_FILE"
 
 // openHistory opens the git repository of a tree for reading. It returns nil unless the tree is a repository's root.

@@ -74,7 +74,7 @@ func Main(ctx context.Context, args []string, streams Streams, env Env) int {
 	case errors.Is(err, errFindings):
 		return ExitFinding
 	}
-	if errors.Is(err, context.Canceled) && !errors.Is(err, gitrepo.ErrNotPushed) { // do not hide an unpushed commit
+	if errors.Is(err, context.Canceled) && !errors.Is(err, gitrepo.ErrNotPushed) { // keep a "not pushed" error
 		err = errors.New("interrupted")
 	}
 	fmt.Fprint(streams.ErrOut, fitMessage(streams.ErrOut, "error: "+finding.Visible(err.Error())))

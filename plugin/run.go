@@ -70,7 +70,7 @@ and exits with its code. Ctrl-C stops it; no shell sees the arguments.`,
 }
 
 func (o *runOptions) namespace() string {
-	name, _, _ := o.connection.flags.ToRawKubeConfigLoader().Namespace() // connecting reports a bad kubeconfig
+	name, _, _ := o.connection.flags.ToRawKubeConfigLoader().Namespace() // a bad kubeconfig is reported later
 	return cmp.Or(name, *o.connection.flags.Namespace, "default")
 }
 

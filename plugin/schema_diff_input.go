@@ -87,7 +87,7 @@ func ociSource(rest string) (chart.Source, error) {
 	return chart.Source{RepoURL: ociScheme + rest[:slash], Chart: rest[slash+1 : at], Revision: rest[at+1:]}, nil
 }
 
-// folderName returns the name of a chart's folder, which Applications use in their path. It returns "" for a .tgz.
+// folderName returns the base name of a chart's folder, to match against source.path. It returns "" for a .tgz.
 func folderName(arg string) string {
 	if strings.HasSuffix(arg, ".tgz") {
 		return ""

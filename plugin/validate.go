@@ -77,7 +77,7 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 		return err
 	}
 	tuneGCForSmallHeap(o.env)
-	// Helm also sees values that are never installed, such as the defaults alone. Its warnings about them would mislead.
+	// The checks also pass Helm values that are never installed, such as the defaults alone, so discard its warnings.
 	log.SetOutput(io.Discard)
 	dir, platform := o.findRepos(paths)
 	open := repotree.Open
@@ -116,7 +116,7 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 				return text, nil
 			}
 		}
-		if !platform { // the file was refused, and may be a pipe
+		if !platform { // do not retry a refused file: it may be a pipe
 			return nil, fs.ErrNotExist
 		}
 		return tree.Read(name)

@@ -12,14 +12,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 )
 
-// findRepos returns the folder of .apl.yaml, and whether to check it as a values repo. If --repo, the only PATH or the
-// working directory is an app's repo or a tenants repo, it fills in o.inputs, so --apps and --tenants are not needed.
+// findRepos returns the folder of .apl.yaml, and whether to check it as a values repo. It also detects an app's repo or
+// a tenants repo at --repo, the only PATH, or the working directory, and sets --apps or --tenants to it.
 func (o *validateOptions) findRepos(paths []string) (dir string, platform bool) {
 	here := cmp.Or(o.repo.dir, ".")
 	if _, err := findRepo(""); err != nil && o.repo.dir == "" && len(paths) == 1 && repotree.CheckFolder("", paths[0]) == nil {
 		here = paths[0]
 	}
-	// A values repo is also searched for environments only if --defaults is set.
+	// In a values repo, look for environments only if --defaults is set.
 	if found, _ := findRepo(o.repo.dir); !isValuesRepo(found) || o.inputs.Defaults != "" {
 		if _, err := os.Stat(filepath.Join(here, environments.AppFile)); err == nil {
 			o.inputs.Apps = cmp.Or(o.inputs.Apps, here)

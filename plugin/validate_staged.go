@@ -12,8 +12,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 )
 
-// withStaged wraps the command so that, with --staged, it reads a private copy of the index. The copy is made first,
-// since the staged .apl.yaml fills in flags.
+// withStaged wraps the command so that, with --staged, it reads a private copy of the index. The copy must exist before
+// the command starts, because flag defaults come from the staged .apl.yaml.
 func (o *validateOptions) withStaged(run func(*cobra.Command, []string) error) func(*cobra.Command, []string) error {
 	return func(cmd *cobra.Command, args []string) error {
 		if !o.staged {

@@ -33,7 +33,6 @@ type valuesSubject struct {
 	hidden   secret.Texts // secrets to hide in addition to those in the parsed files
 }
 
-// read reads the app and its chart.
 func (o *valuesOptions) read(ctx context.Context, name string) (*valuesSubject, error) {
 	tree, err := openTree(o.repo.dir)
 	if err != nil {
@@ -84,8 +83,8 @@ func (o *valuesOptions) read(ctx context.Context, name string) (*valuesSubject, 
 	return s, o.chart(ctx, s)
 }
 
-// checkValueFiles warns of a missing value file. It refuses to create the custom file if the old one may have been
-// renamed: Argo CD would then sync the app without its overrides.
+// checkValueFiles warns about a missing value file. It returns an error if --write would create a custom file that may
+// already exist under another name: Argo CD would then sync the app without its overrides.
 func (o *valuesOptions) checkValueFiles(a inventory.App, files []string) error {
 	docs := []*values.Document{a.Managed, a.Custom}
 	for i, file := range []string{layout.ManagedFile(a.ID), layout.CustomFile(a.ID)} {
@@ -137,7 +136,7 @@ func (o *valuesOptions) chart(ctx context.Context, s *valuesSubject) (err error)
 	return nil
 }
 
-// report traces the values of a, which is the subject's app or a part of it.
+// report traces the values of a, which is s.app or a pruned copy of it.
 func (s *valuesSubject) report(a inventory.App) (*origin.Report, error) {
 	in := origin.Input{App: a, Chart: s.chart, Detector: s.detector, Hidden: s.hidden}
 	if s.chart != nil {

@@ -8,15 +8,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// keepDigits handles numbers in --set that a template would print as 3.108617e+06 if they came from a file. It converts
-// an image tag, or a number that replaces a string, to a string. Other numbers only get a warning, because toYaml and
-// schemas may need a number.
+// keepDigits handles large numbers in --set, which a template prints as 3.108617e+06 once they are in a file. It turns
+// the number into a string if it is an image tag or replaces a string. Other numbers only get a warning, because toYaml
+// and schemas may need a number.
 func (o *valuesOptions) keepDigits(s *valuesSubject) {
 	for i, a := range o.assigned {
 		if a.String || !argo.PrintsOtherwise(a.Value) {
 			continue
 		}
-		effective, _ := s.chart.Effective(s.app.User()) // report returns this error later
+		effective, _ := s.chart.Effective(s.app.User()) // s.report returns the error later
 		isString := strings.HasSuffix(strings.ToLower(a.Name), "tag")
 		if set, err := (&values.Document{Values: effective}).Set([]values.Assignment{a}); err == nil && !isString {
 			isString = slices.ContainsFunc(values.Differences(effective, set.Values, 1), func(p values.Path) bool {

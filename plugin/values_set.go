@@ -41,7 +41,7 @@ func (o *valuesOptions) assignments() (list []values.Assignment, err error) {
 			if !ok || name == "" {
 				return nil, errors.New("--set takes PATH=VALUE, as Helm's does: replicas=2, ingress.hosts[0]=a, annotations.a\\.b/c=d")
 			}
-			if path, err := values.ParsePath(name); err == nil && strings.Contains(name, `["`) { // not Helm's syntax
+			if path, err := values.ParsePath(name); err == nil && strings.Contains(name, `["`) { // --path syntax
 				name = path.Name()
 			}
 			a := values.Assignment{Name: name, Value: value, String: flag.string}
@@ -128,7 +128,7 @@ func (o *valuesOptions) override(ctx context.Context, s *valuesSubject) error {
 	return o.finish(o.view().Values(report), report, report.Change.Refused, did)
 }
 
-// resume starts from HEAD's custom file if its only uncommitted change is this edit, as after a killed run.
+// resume resets s to the custom file in HEAD if the only uncommitted change is this edit, left by a killed run.
 func (o *valuesOptions) resume(s *valuesSubject, file string) {
 	repo, err := o.openRepo()
 	if err != nil || !(workflow.WorkTree{Repo: repo}).Uncommitted(file) {
@@ -191,8 +191,8 @@ func (s *valuesSubject) validateEdit(ctx context.Context, file string, set *orig
 	return out, refused
 }
 
-// concerns reports whether a finding counts against the values at paths even if the old file had it too. An incomplete
-// check has not validated the new values, and a secret that replaces a secret is still a new secret.
+// concerns reports whether a finding applies to the edit at paths, even though the old file had it too. That holds for
+// an incomplete check, which has not validated the new values, and for a secret that replaces another secret.
 func (s *valuesSubject) concerns(f finding.Finding, paths []values.Path) bool {
 	if f.Rule != check.RuleSecret {
 		return f.Rule == check.RuleSchemaUnusable
@@ -218,7 +218,7 @@ func (o *valuesOptions) commitCustom(ctx context.Context, s *valuesSubject, set 
 	if err != nil {
 		return outcome{err: err}
 	}
-	now, found, err := repo.ReadFile(change.File) // the repo detects later changes to the file
+	now, found, err := repo.ReadFile(change.File) // after this read, repo detects changes to the file
 	if err != nil {
 		err = fmt.Errorf("read %s: %w", change.File, err)
 	} else if found && !charset.SameText(now, s.custom) && !charset.SameText(now, set.Text) {

@@ -9,7 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// maxTraced is the size of a custom file, in bytes, up to which an edit traces all values.
+// maxTraced is the largest custom file, in bytes, for which an edit traces the origin of every value.
 const maxTraced = 128 << 10
 
 // releaseCustom frees the parsed custom file before an edit. It keeps the file's secrets, which stay hidden even if
@@ -33,8 +33,8 @@ func (s *valuesSubject) reportAt(paths []values.Path) (*origin.Report, error) {
 		custom := *a.Custom
 		custom.Values = pruned(custom.Values, needed)
 		a.Custom = &custom
-		defer func() { custom = values.Document{} }() // the report would keep its nodes alive
-		secrets = mask.Find(s.detector, s.app.User()) // a pruned neighbour can mark a value as secret
+		defer func() { custom = values.Document{} }() // else the report keeps the parsed YAML in memory
+		secrets = mask.Find(s.detector, s.app.User()) // scan all values: a pruned sibling key can mark a secret
 		part.hidden = slices.Concat(s.hidden, s.detector.Texts(s.app.Custom.Values))
 	}
 	report, err := part.report(a)
@@ -52,7 +52,7 @@ func (s *valuesSubject) reportAt(paths []values.Path) (*origin.Report, error) {
 	return report, nil
 }
 
-// pruned returns the parts of tree that are at or below paths, and the globals of the maps that lead to them.
+// pruned returns the parts of tree that are at or below paths. It also keeps the key "global" of each parent map.
 func pruned(tree map[string]any, paths []values.Path) map[string]any {
 	below := map[string][]values.Path{"global": {nil}}
 	for _, path := range paths {

@@ -37,7 +37,7 @@ func (applications) review(_ context.Context, request *admissionv1.AdmissionRequ
 }
 
 // isArgoDiff reports whether the request is the dry run of Argo CD's server-side diff. Denying it would stop the root
-// app's whole folder from syncing. It reaches the webhook only if the match condition not-a-diff is missing.
+// app's whole folder from syncing. Normally the webhook's matchCondition "not-a-diff" filters such requests out.
 func isArgoDiff(request *admissionv1.AdmissionRequest) bool {
 	var options struct{ FieldManager string }
 	return request.DryRun != nil && *request.DryRun &&

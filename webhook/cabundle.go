@@ -12,8 +12,8 @@ import (
 const maxAuthorities = 8
 
 // joinBundle returns the caBundle to publish: the unexpired CAs of published, plus the wanted ones. Keeping old CAs
-// lets replicas serve an old certificate until all have the new one. If nothing changes, the result equals published
-// byte for byte, so replicas do not keep overwriting each other.
+// lets replicas serve an old certificate until all have the new one. If nothing changes, the result is identical to
+// published, so replicas do not keep overwriting each other.
 func joinBundle(published []byte, now time.Time, wanted ...[]byte) []byte {
 	var list [][]byte // DER
 	add := func(bundle []byte, all bool) {
@@ -41,7 +41,7 @@ func joinBundle(published []byte, now time.Time, wanted ...[]byte) []byte {
 			i++
 			continue
 		}
-		list = slices.Delete(list, i, i+1) // the oldest come first
+		list = slices.Delete(list, i, i+1) // drop the oldest first
 	}
 	var out bytes.Buffer
 	for _, authority := range list {

@@ -31,11 +31,11 @@ type catalogWatcher struct {
 	observe func()        // called for each added, updated or deleted ConfigMap
 	prepare func(context.Context, *catalog.Catalog)
 
-	prepared     atomic.Bool // the first preparation has ended
+	prepared     atomic.Bool // the first call of prepare has returned
 	registration toolscache.ResourceEventHandlerRegistration
 }
 
-// watch feeds ConfigMap events into the store, which keeps the last valid version of a broken bundle.
+// watch feeds ConfigMap events into the store. If a ConfigMap is invalid, the store keeps its last valid data.
 func (p *catalogWatcher) watch(ctx context.Context, informers cache.Informers) error {
 	informer, err := informers.GetInformer(ctx, &corev1.ConfigMap{})
 	if err != nil {

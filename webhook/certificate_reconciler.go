@@ -71,7 +71,7 @@ func (k *certReconciler) reconcile(ctx context.Context, _ request) (reconcile.Re
 	}
 	if secret == nil {
 		k.log.WarnContext(ctx, "serving certificate Secret not found", "secret", certificateSecret)
-		return reconcile.Result{}, nil // the watch triggers a reconcile when it is created
+		return reconcile.Result{}, nil // creating the Secret triggers a reconcile
 	}
 	if err := k.serve(ctx, secret.Data, now); err != nil {
 		return reconcile.Result{}, err

@@ -13,8 +13,8 @@ import (
 // maxBody is controller-runtime's limit on a request body: two objects of the maximum size, plus the envelope.
 const maxBody = 7 << 20
 
-// maxInFlight limits the total body bytes being validated at once, because numbers take 200 times their size in memory
-// during validation. A larger request is validated alone.
+// maxInFlight limits the total size of the bodies being validated at once. Validating a body of numbers takes 200 times
+// its size in memory. A larger request is validated alone.
 const maxInFlight = 1 << 20
 
 // maxSmall is the largest body that counts as a small request. Most requests are small.
@@ -28,7 +28,7 @@ const maxReceived = 32 << 20
 type gate struct {
 	slots        int64
 	free         *semaphore.Weighted
-	small, large *semaphore.Weighted // bytes
+	small, large *semaphore.Weighted // budgets for buffered bytes
 	turnedAway   func(reason string)
 }
 

@@ -90,13 +90,12 @@ func (h *handler) Handle(ctx context.Context, request ctrladmission.Request) ctr
 	return ctrladmission.Response{AdmissionResponse: *response}
 }
 
-// isProbe reports whether the request is the deliberately invalid dry run with which kubectl apl submit detects the
-// webhook.
+// isProbe reports whether the request is an invalid dry run that kubectl apl submit sends to detect the webhook.
 func isProbe(request *admissionv1.AdmissionRequest) bool {
 	return request.DryRun != nil && *request.DryRun && bytes.Contains(request.Object.Raw, []byte(`"`+submission.ProbeKey+`":""`))
 }
 
-// review calls the reviewer. On a panic it logs only the type and stack, because the value may quote an object.
+// review calls the reviewer. On a panic it logs only the type and stack, because the panic value may quote an object.
 func (h *handler) review(ctx context.Context, request *admissionv1.AdmissionRequest) (verdict admission.Verdict, err error) {
 	defer func() {
 		if cause := recover(); cause != nil {

@@ -74,7 +74,7 @@ func refuse(response *admissionv1.AdmissionResponse, code int32, reason metav1.S
 	response.Result = &metav1.Status{Status: metav1.StatusFailure, Code: code, Reason: reason, Message: message}
 }
 
-// warnings formats each finding as one line. It avoids truncation if all lines fit, because they end in the next step.
+// warnings formats each finding as one line. If all lines fit, none is truncated, because each ends with its next step.
 // Otherwise it returns as many truncated lines as the API server forwards, and a last line if any are omitted.
 func warnings(lists ...[]finding.Finding) []string {
 	const more = "more warnings omitted"
@@ -89,7 +89,7 @@ func warnings(lists ...[]finding.Finding) []string {
 	return some
 }
 
-// lines formats findings in at most longest bytes each and most bytes in total. all is false if some did not fit.
+// lines formats findings, with each line limited to longest bytes and the total to most. all reports whether all fit.
 func lines(list []finding.Finding, longest, most int) (out []string, all bool) {
 	total := 0
 	for _, f := range list {

@@ -54,7 +54,6 @@ func Run(ctx context.Context, o Options) error {
 	return nil
 }
 
-// server holds the state of one call to Run.
 type server struct {
 	options     Options
 	manager     manager.Manager
@@ -94,7 +93,7 @@ func (s *server) setup(ctx context.Context) (err error) {
 	finish := finishTime
 	s.manager, err = manager.New(config, manager.Options{
 		MapperProvider: mapper, Cache: watch, Logger: logr.FromSlogHandler(o.Log.Handler()),
-		Metrics:                 metricsserver.Options{BindAddress: "0"}, // disabled; see serveMetrics
+		Metrics:                 metricsserver.Options{BindAddress: "0"}, // serveMetrics replaces it
 		GracefulShutdownTimeout: &finish,
 		// Every replica serves the webhooks, and one runs the reconcilers.
 		LeaderElection: o.Instances, LeaderElectionID: "apl-instances", LeaderElectionNamespace: o.Namespace,

@@ -9,7 +9,7 @@ import (
 )
 
 // newServer returns an HTTP server. It uses only HTTP/1.1, as API servers do for webhooks. Its idle timeout is longer
-// than theirs, because closing a connection first could race with an incoming request.
+// than the API server's, because closing a connection from this side could race with an incoming request.
 func newServer(handler http.Handler, log *slog.Logger) *http.Server {
 	return &http.Server{
 		Handler: handler, ErrorLog: slog.NewLogLogger(log.Handler(), slog.LevelWarn),
@@ -21,8 +21,7 @@ func tlsConfig(c *certificate) *tls.Config {
 	return &tls.Config{MinVersion: tls.VersionTLS12, GetCertificate: c.get, NextProtos: []string{"http/1.1"}}
 }
 
-// closing closes each connection after its response once the server is stopping, so that clients move to another
-// replica.
+// closing wraps next to send "Connection: close" once the server is stopping, so that clients move to another replica.
 func closing(stopping *atomic.Bool, next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if stopping.Load() {

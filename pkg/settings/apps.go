@@ -62,7 +62,6 @@ func Parse(name string, data []byte) (*Apps, error) {
 	return apps, nil
 }
 
-// reader validates a document and collects findings.
 type reader struct {
 	doc      *values.Document
 	findings []finding.Finding

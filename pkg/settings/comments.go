@@ -6,9 +6,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// comments returns the envelope's comments that are missing from text, the app's entry in apps.yaml. Comments outside
-// spec are returned in above, to be written above the entry. Comments inside spec are lost: they belong to omitted keys
-// such as _rawValues, or the entry had to be re-encoded.
+// comments returns the comments of the app's env/apps file that are missing from text, its entry in apps.yaml. Those
+// outside spec are returned in above, to be written above the entry. Those inside spec are lost: they belong to omitted
+// keys such as _rawValues, or the entry had to be re-encoded.
 func (e *envelope) comments(text string) (above []string, lost []lostComment) {
 	has := map[string]int{}
 	for line := range strings.Lines(text) {

@@ -115,7 +115,7 @@ func compose(list []*envelope, flagsOnly bool) (*composed, error) {
 	if err == nil && len(doc.Warnings) == 0 && values.Equal(doc.Values, map[string]any{appsKey: c.tree}) {
 		return c, nil
 	}
-	// The entries parse differently once joined, or an anchor broke. Re-encode the whole file.
+	// The joined entries do not parse back to the same values, for example because of an anchor. Re-encode the file.
 	if c.body, err = values.Marshal(map[string]any{appsKey: c.tree}); err != nil {
 		return nil, fmt.Errorf("write %s: %w", layout.AppsFile, err)
 	}

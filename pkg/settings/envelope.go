@@ -30,7 +30,6 @@ type envelope struct {
 	spec map[string]any
 }
 
-// parseFinding converts an error from values.Parse to a finding.
 func parseFinding(file string, err error) finding.Finding {
 	f := finding.Finding{Rule: "settings-parse", Severity: finding.Error, File: file, Message: err.Error(), Next: "fix the YAML"}
 	var parse *values.Error

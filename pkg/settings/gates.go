@@ -75,7 +75,7 @@ func gateIn(list []Gate, id app.ID) (Gate, bool) {
 }
 
 // Gates returns the gates of all platform releases, sorted by ID. They are transcribed from the "installed" expressions
-// in apl-core's helmfile.d. Other platform versions can differ; the release registry that helmfile computes is then
+// in apl-core's helmfile.d. If a platform version differs from this table, the release list that helmfile computes is
 // authoritative.
 func Gates() []Gate {
 	var out []Gate

@@ -7,8 +7,8 @@ import (
 
 // Leftover is the result of comparing apps.yaml with an env/apps folder that still exists after the migration.
 type Leftover struct {
-	// Differences lists the paths at which the two differ, relative to the root of apps.yaml. It is empty if they match,
-	// or if apps.yaml holds only flags and these match.
+	// Differences lists the paths at which apps.yaml and env/apps differ, relative to the root of apps.yaml. It is empty
+	// if they match, or if apps.yaml holds only flags and those match.
 	Differences []values.Path
 	// Edited is true if apps.yaml was edited since it was generated. Changed is true if env/apps changed since then. Both
 	// are true if the header of apps.yaml has no digest.

@@ -35,7 +35,7 @@ func (p *planner) newMasker(tree map[string]any) *masker {
 	return &masker{secrets: p.in.Secrets, hits: p.in.Secrets.Tree(tree)}
 }
 
-// path masks the keys that are themselves secrets, as in Hit.Path.
+// path returns path with each key that is itself a secret replaced by "***".
 func (s *masker) path(path values.Path) values.Path {
 	out := slices.Clone(path)
 	for i, step := range out {

@@ -11,7 +11,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// planner holds the state of one call to NewPlan.
 type planner struct {
 	in        Input
 	options   Options

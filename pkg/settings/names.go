@@ -8,8 +8,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Known returns the sorted names of the apps whose settings at least one of the releases reads. If releases is nil, it
-// uses the releases listed by Gates.
+// Known returns the sorted names of the apps that configure at least one of the releases. If releases is nil, it uses
+// the releases listed by Gates.
 func Known(releases []app.ID) []string {
 	if releases == nil {
 		releases = platformReleases()

@@ -35,7 +35,7 @@ func releasesOf(name string, releases []app.ID) []app.ID {
 			}
 		}
 	}
-	switch name { // apps whose release has another name and is not gated by their flags
+	switch name { // apps with a differently named release that their flags do not gate
 	case "istio":
 		add(app.ID{Namespace: "istio-system", Release: "istiod"})
 	case "cnpg":

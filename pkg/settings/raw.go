@@ -18,7 +18,7 @@ type RawState string
 // Values of RawState.
 const (
 	RawKept     RawState = "kept"      // the release's custom file has the value
-	RawDiffers  RawState = "differs"   // the value files, which are newer, changed or removed it
+	RawDiffers  RawState = "differs"   // a later edit of the value files changed or removed it
 	RawPending  RawState = "pending"   // the release has no value files yet
 	RawNoEffect RawState = "no effect" // the platform never passed the value to a release
 	RawUnknown  RawState = "unknown"   // the release that gets the value is unknown
@@ -71,7 +71,7 @@ func (p *planner) rawValues(e *envelope) ([]Raw, []finding.Finding, error) {
 	return out, p.rawFindings(e, at, out), nil
 }
 
-// rawState compares a raw value with the result of valueFiles.
+// rawState returns the state of a raw value, given a release's merged and custom values.
 func rawState(merged, custom map[string]any, leaf values.Leaf) RawState {
 	switch {
 	case merged == nil:

@@ -28,7 +28,7 @@ func (p *planner) checkExceptions() error {
 func (p *planner) scan(data []byte) error {
 	doc, err := values.Parse(layout.AppsFile, data)
 	if err != nil {
-		return nil //nolint:nilerr // it is not written, and the findings say so already
+		return nil //nolint:nilerr // an invalid apps.yaml is already reported, and never written
 	}
 	used := make([]bool, len(p.in.Exceptions))
 	for _, hit := range p.in.Secrets.Tree(doc.Values) {

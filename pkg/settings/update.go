@@ -15,7 +15,7 @@ import (
 )
 
 // The header of apps.yaml records the digest of the body that was generated from env/apps. A later run compares the
-// digest with the current body and with a regenerated body to detect which side was edited.
+// digest with the current body and with a regenerated one, to detect whether apps.yaml or env/apps was edited.
 const (
 	headerIntro  = "# The apps of the platform: what is on, and their settings. Yours to edit: kubectl apl keeps what you write.\n"
 	digestIntro  = "# Made from env/apps, whose sha256 was "

@@ -30,7 +30,7 @@ const (
 	Markdown Format = "markdown"
 )
 
-// Formats lists the formats, the default first.
+// Formats lists the common formats, the default first.
 func Formats() []string { return []string{string(Table), string(Wide), string(JSON), string(YAML)} }
 
 // ObjectFormats lists the formats of bootstrap, the default first.

@@ -75,7 +75,7 @@ func (s *Status) All(result *status.Report) error {
 	return show(s.out, s.format, Style{Color: s.table.Color}, result, view.View.Status)
 }
 
-// Changed prints a report as further table rows or as a further document. It prints nothing if there are no apps.
+// Changed prints an update: more table rows, or another JSON or YAML document. It prints nothing if there are no apps.
 func (s *Status) Changed(result *status.Report) error {
 	switch {
 	case len(result.Apps) == 0:
