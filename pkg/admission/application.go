@@ -15,8 +15,8 @@ import (
 // check.Binds selects the new Application. Any other Application is allowed, unless the update reverts a migration. The
 // requesting user, status and operation are ignored.
 //
-// An update is always allowed if it changes no spec field that a rule reads, or if the Application is being deleted.
-// Argo CD writes its status through the same resource, and users must be able to pause a broken app without fixing it.
+// An update is always allowed if it changes no checked spec field, or if the Application is being deleted. This lets
+// Argo CD write the status, and lets users pause a broken app without fixing it first.
 //
 // An unmigrated Application gets a warning. A migrated one may revert to spec.source only if it gives a reason in
 // argocd.AllowInlineAnnotation. Findings in metadata are warnings, because a change of metadata alone is never denied.
@@ -76,7 +76,6 @@ func denies(f finding.Finding, created bool) bool {
 	return !strings.HasPrefix(f.Path, "metadata.") || created && f.Path == "metadata.name"
 }
 
-// nonBlocking downgrades an error to a warning.
 func nonBlocking(f finding.Finding) finding.Finding {
 	if f.Severity == finding.Error {
 		f.Severity = finding.Warning
@@ -84,7 +83,6 @@ func nonBlocking(f finding.Finding) finding.Finding {
 	return f
 }
 
-// inline reports whether the Application has a spec.source.
 func inline(a *argocd.Application) bool {
 	spec, _ := a.Object()["spec"].(map[string]any)
 	_, there := spec["source"].(map[string]any)

@@ -18,8 +18,8 @@ import (
 // Submission validates a submitted ConfigMap: its structure, the user's permission and the values. It returns an error
 // if s.MayPatch or s.Application fails.
 //
-// It skips validation if the ConfigMap is no longer labelled as a submission, is being deleted, or keeps its data and
-// submission annotations. Otherwise the user needs permission to patch the app's Application. The verdict reveals
+// It skips validation if the ConfigMap is no longer labelled as a submission, is being deleted, or has unchanged data
+// and submission annotations. Otherwise the user needs permission to patch the app's Application. The verdict reveals
 // nothing about the app to a user without that permission.
 func (j *Judge) Submission(ctx context.Context, s Submission) (Verdict, error) {
 	if !submission.Is(s.New) || s.Old != nil && s.Old.DeletionTimestamp != nil {
@@ -91,7 +91,7 @@ func wrongApplication(a *argocd.Application, id app.ID) (message, next string) {
 	if class, reason := a.Class(); class != argocd.Platform {
 		return fmt.Sprintf("Application %s is not a platform app: %s", a.Name(), reason), "submit values for platform apps only"
 	}
-	if own, err := a.ID(); err != nil || own != id { // a-b/c and a/b-c share an app name
+	if own, err := a.ID(); err != nil || own != id { // a-b/c and a/b-c map to the same Application name
 		return fmt.Sprintf("Application %s does not deploy %s", a.Name(), id), "use its destination namespace and release name"
 	}
 	return "", ""

@@ -65,15 +65,14 @@ func (j *Judge) Values(ctx context.Context, v Values) Verdict {
 	return r.verdict
 }
 
-// Unjudged reports whether a Policy allowed the values although their exact chart is not published or its schema could
-// not be evaluated.
+// Unjudged reports whether the values were allowed without a full schema check: their exact chart is not published, or
+// its schema could not be evaluated.
 func (v Verdict) Unjudged() bool {
 	return len(v.Denied) == 0 && slices.ContainsFunc(v.Warnings, func(f finding.Finding) bool {
 		return f.Rule == check.RuleChart || f.Rule == check.RuleSchemaUnusable
 	})
 }
 
-// valuesReview builds the verdict of one call to Judge.Values.
 type valuesReview struct {
 	Values
 
@@ -114,7 +113,7 @@ func (r *valuesReview) classify(list []finding.Finding) {
 	for _, f := range list {
 		denied := f.Severity == finding.Error && f.File == r.Name
 		switch f.Rule {
-		case check.RuleParse: // even a warning means that Helm would install other values than were written
+		case check.RuleParse: // deny warnings too: Helm would misread the values
 			denied, f.Severity = true, finding.Error
 		case check.RuleSchema: // Helm refuses to install, whichever file causes the violation
 			denied = f.Severity == finding.Error

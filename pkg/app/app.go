@@ -9,8 +9,8 @@ import (
 	"strings"
 )
 
-// ID identifies an app by the namespace and name of its release. An app name cannot be split back into an ID, because
-// both parts may contain hyphens.
+// ID identifies an app by the namespace and name of its release. The result of Name cannot be split back into an ID,
+// because both parts may contain hyphens.
 type ID struct {
 	Namespace string
 	Release   string

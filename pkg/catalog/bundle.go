@@ -21,8 +21,8 @@ import (
 const (
 	maxInflated = 32 << 20
 	maxValues   = 1 << 20   // JSON values per bundle; the largest chart has a few thousand
-	maxManaged  = 1 << 18   // lines, items and keys of managed values, which grow 100-fold when parsed
-	maxTotal    = 128 << 20 // bytes of memory for all bundles, a quarter of the webhook's
+	maxManaged  = 1 << 18   // limit on lines, items and keys of managed values; parsing is costly
+	maxTotal    = 128 << 20 // bytes for all bundles: a quarter of the webhook's memory
 	maxBundles  = 1000
 	maxApps     = 5000
 	maxDepth    = 500 // JSON nesting
@@ -52,7 +52,6 @@ type appJSON struct {
 	Text string `json:"text"` // the body of values.managed.yaml
 }
 
-// loaded is a decoded bundle.
 type loaded struct {
 	size    int // approximate bytes of memory
 	chart   *published
@@ -101,7 +100,7 @@ func unpack(key string, data []byte) (*loaded, error) {
 	if w.Key != key {
 		return nil, errors.New("the bundle does not match its key annotation")
 	}
-	const each = 64 // bytes of memory for an empty map, which takes only three bytes of JSON
+	const each = 64 // estimated bytes of memory per JSON value
 	out := &loaded{size: len(text) + each*count}
 	if key == managedKey {
 		return out, out.readManaged(w)

@@ -40,7 +40,7 @@ type published struct {
 type Found struct {
 	Chart *chart.Chart
 	// Exact is true if the chart was published for the requested repo, path or name, and revision. A moving revision (a
-	// branch, HEAD or a version range) is compared as text, so it matches the chart as of the time of publishing.
+	// branch, HEAD or a version range) is compared as text, so the published chart may be out of date.
 	Exact bool
 	// Revision and Repo are the source that the chart was published for. Repo has no credentials.
 	Revision, Repo string

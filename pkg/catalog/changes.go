@@ -21,9 +21,9 @@ type Changes struct {
 // Key returns the key of a chart's bundle. Sources with the same key refer to the same chart.
 func Key(source chart.Source) string { return keyOf(source).String() }
 
-// Compare returns the changes that turn live, a namespace's ConfigMaps with Label, into wanted. Unwanted ConfigMaps are
-// deleted, unless their key is in kept, which lists the charts that could not be fetched this time. If managed is
-// false, the ConfigMaps of managed values are not deleted either.
+// Compare returns the changes that turn the ConfigMaps in live into those in wanted. It deletes unwanted ConfigMaps
+// that have Label, unless their key is in kept, which lists the charts that could not be fetched this time. If managed
+// is false, the ConfigMaps of managed values are not deleted either.
 func Compare(live []corev1.ConfigMap, wanted []*corev1.ConfigMap, kept []string, managed bool) Changes {
 	var c Changes
 	there := make(map[string]*corev1.ConfigMap, len(live))

@@ -35,8 +35,8 @@ type Managed struct {
 	Text []byte
 }
 
-// Encode returns the ConfigMaps that store in, sorted by name. The result is deterministic, does not depend on the
-// order of the input, and can be read back by a Store. Encode fails if a limit is exceeded, if two different charts
+// Encode returns the ConfigMaps that store the input, sorted by name. The result is deterministic, does not depend on
+// the order of the input, and can be read back by a Store. Encode fails if a limit is exceeded, if two different charts
 // have the same source, or if an app is listed twice.
 func Encode(in Input) ([]*corev1.ConfigMap, error) {
 	namespace := cmp.Or(in.Namespace, Namespace)

@@ -34,7 +34,7 @@ type Store struct {
 
 // object is a ConfigMap in the Store: a part, or the error from parsing it.
 type object struct {
-	key  string // the bundle of its last valid version; "" if it never had one
+	key  string // bundle key of its last valid version; "" if it was never valid
 	part part
 	err  error
 }
@@ -132,7 +132,7 @@ func (s *Store) reload(key string) {
 // partsOf returns the valid parts of a bundle by number, and whether the bundle has any ConfigMap, valid or not.
 func (s *Store) partsOf(key string) (parts map[int]part, any bool) {
 	parts = map[int]part{}
-	for _, o := range s.objects { // a few hundred at most
+	for _, o := range s.objects { // a linear search: there are a few hundred at most
 		if o.key != key {
 			continue
 		}

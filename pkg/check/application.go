@@ -10,7 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// placed is a finding and its path in the Application.
+// placed is a finding together with the path of the Application field that caused it.
 type placed struct {
 	finding.Finding
 
@@ -34,7 +34,7 @@ func Application(a *argocd.Application) []finding.Finding {
 type subject struct {
 	*argocd.Application
 
-	// id is the app that the Application is meant for (see intendedApp). known is false if it cannot be determined.
+	// id is the app that the Application is meant to deploy. known is false if that app cannot be determined.
 	id    app.ID
 	known bool
 	// sources are the sources that Argo CD uses. If any of them is malformed, broken is true and sources is empty.
@@ -77,7 +77,6 @@ func application(s *subject) []placed {
 // against every source, which would take minutes for the longest lists that fit in an object.
 const maxEntries = 100
 
-// tooManyEntries reports a list of sources or value files that exceeds maxEntries.
 func (s *subject) tooManyEntries() []placed {
 	if n := len(s.sources); n > maxEntries {
 		return shape(s.at(-1), fmt.Sprintf("too many sources (%d)", n), "keep only the chart and the values repo")
@@ -111,7 +110,6 @@ func (s *subject) name() string {
 	return s.Name()
 }
 
-// errorAt returns an error finding at a path.
 func errorAt(at values.Path, rule, message, next string) placed {
 	return placed{at: at, Finding: finding.Finding{Rule: rule, Severity: finding.Error, Message: message, Next: next}}
 }

@@ -45,7 +45,7 @@ func (r *run) checkApplication(a *applicationFile) []finding.Finding {
 	s := a.subject()
 	secrets := r.secretsOf(a)
 	list := slices.Concat(application(s), a.clusterFields(), credentials(s, secrets), r.otherRepo(s), r.missingFiles(s), r.misplaced(a))
-	if r.duplicated[a.path] { // the duplicate finding already covers the name
+	if r.duplicated[a.path] { // already reported as a duplicate: drop findings about metadata.name
 		list = slices.DeleteFunc(list, func(p placed) bool { return p.at.Compare(keys("metadata", "name")) == 0 })
 	}
 	return slices.Concat(a.locate(list, s.name()), secrets, a.textFindings())

@@ -12,9 +12,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Binds reports whether the rules apply to an Application. They apply to the Applications of platform apps. They also
-// apply to one that resembles those, for example by reading an app's value files, but has the wrong label or namespace.
-// They do not apply to team, gitops or unrelated Applications.
+// Binds reports whether this package's rules apply to an Application. They apply to a platform app's Application, even
+// if its label or namespace is wrong and only other clues, such as its value files, identify it. They do not apply to
+// team, gitops or unrelated Applications.
 func Binds(a *argocd.Application) bool {
 	files := valueFileApps(a)
 	ours := func(id app.ID) bool { return id.Name() == a.Name() && !app.IsTeam(id.Namespace) }
@@ -109,7 +109,6 @@ func releaseName(a *argocd.Application) string {
 	return ""
 }
 
-// namespace checks that the Application is in Argo CD's namespace.
 func (s *subject) namespace() []placed {
 	if s.Namespace() == argocd.Namespace {
 		return nil
@@ -130,7 +129,7 @@ func (s *subject) identity() []placed {
 	case s.DestinationNamespace() != s.id.Namespace:
 		return shape(atNamespace, fmt.Sprintf("destination namespace %q does not match app %s", s.DestinationNamespace(), s.id),
 			"set namespace: "+s.id.Namespace)
-	case s.chart < 0 || s.sources[s.chart].Helm() == nil: // other rules report this
+	case s.chart < 0 || s.sources[s.chart].Helm() == nil: // other rules report a missing chart or helm field
 	case releaseName(s.Application) == "":
 		return shape(s.releaseAt(), fmt.Sprintf("releaseName is missing, so Argo CD deploys release %s instead of %s", s.Name(), s.id.Release),
 			"set releaseName: "+s.id.Release)
@@ -144,7 +143,6 @@ func (s *subject) identity() []placed {
 	return nil
 }
 
-// releaseAt returns the path of helm.releaseName in the chart source.
 func (s *subject) releaseAt() values.Path { return s.at(s.chart).Key("helm").Key("releaseName") }
 
 // at returns the path of source i, or of spec.sources if i is -1.

@@ -27,7 +27,7 @@ type applicationFile struct {
 	object map[string]any
 	app    *argocd.Application
 	err    error
-	// bound is true if the rules apply to the Application. id is its intended app, or zero if that is unknown.
+	// bound is true if Binds or bindByName accepted the Application. id is the app it should deploy, or zero.
 	bound bool
 	id    app.ID
 	// first is the line of the first non-empty document, and more holds the lines of the following ones.
@@ -148,8 +148,8 @@ func (r *run) splitManifests() {
 	slices.Sort(r.manifests)
 }
 
-// bindByName binds an unrecognized Application to an app with value files if its name or file name matches. Otherwise
-// an Application that lost its label and value files would deploy the chart's defaults, and no rule would check it.
+// bindByName assigns an unrecognized Application to an app that has none, if the Application's name or file name
+// matches the app. Otherwise no rule would check an Application that lost its label and its value files.
 func (r *run) bindByName(units map[app.ID]*unit) {
 	for _, a := range r.applications {
 		if a.app == nil || a.bound {
@@ -169,7 +169,7 @@ func (r *run) bindByName(units map[app.ID]*unit) {
 	}
 }
 
-// subject returns the file's Application for checking, with the app that the file is bound to.
+// subject returns the file's Application as a subject, with a.id as its app if that is known.
 func (a *applicationFile) subject() *subject {
 	s := newSubject(a.app)
 	if a.id != (app.ID{}) {

@@ -22,7 +22,7 @@ func (r *run) misplaced(a *applicationFile) []placed {
 }
 
 // clusterFields warns about fields that the API server or a controller sets, because Argo CD would reapply them from
-// git on every sync. It also warns about refresh paths that omit the value files.
+// git on every sync. It also warns if the annotation argocd.RefreshPaths omits the value files.
 func (a *applicationFile) clusterFields() []placed {
 	var out []placed
 	warn := func(at values.Path, message string) {
@@ -121,7 +121,7 @@ func (r *run) otherRepo(s *subject) []placed {
 	return asWarnings(shape(at.Key(key), fmt.Sprintf("values are read from %s; most other Applications use %s", repo, r.valuesRepo), "use the same repo and revision"))
 }
 
-// missingFiles reports listed value files that do not exist. subject.valueFiles reports a wrong list.
+// missingFiles reports entries of helm.valueFiles whose file does not exist. subject.valueFiles checks the list itself.
 func (r *run) missingFiles(s *subject) []placed {
 	u := r.unitOf(s.id)
 	if s.chart < 0 || u == nil {

@@ -21,7 +21,7 @@ type fields map[string]any
 
 type listOf struct{ item any }
 
-// applicationFields returns the CRD's types for the Application fields that rules read or users often edit.
+// applicationFields returns the expected types, taken from the CRD, of fields that are checked or often edited.
 func applicationFields() fields {
 	source := fields{
 		"repoURL": aText, "path": aText, "chart": aText, "targetRevision": aText, "ref": aText,

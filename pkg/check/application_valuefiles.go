@@ -28,8 +28,8 @@ func (s *subject) valueFiles() []placed {
 	return s.order(list, at)
 }
 
-// order reports each wrong entry. It also reports a missing file, unless a wrong entry may have been meant as that
-// file.
+// order reports each wrong entry of helm.valueFiles. It also reports an unlisted managed or custom file, unless one of
+// the wrong entries could be a misspelling of that file.
 func (s *subject) order(list []any, at values.Path) (out []placed) {
 	slots, why := make([]int, len(list)), make([]string, len(list))
 	for i, item := range list {
@@ -83,7 +83,6 @@ func (s *subject) slotOf(entry string) (slot int, why string) {
 	return slot, "non-canonical path: kubectl apl does not recognize the Application"
 }
 
-// valueFilesHint returns the next step for a wrong valueFiles list.
 func (s *subject) valueFilesHint() string {
 	files := layout.ValueFiles(s.id)
 	return fmt.Sprintf("set valueFiles to exactly %s, then %s", files[0], files[1])

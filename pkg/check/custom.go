@@ -14,8 +14,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Custom checks custom values that are not in a repo yet. It applies the same rules as Run does to a custom file, with
-// the exceptions and severities of one .apl.yaml. It is safe for concurrent use.
+// Custom checks custom values that are not in a repo yet. It applies the rules that Run applies to a custom file, with
+// the exceptions and severities configured in .apl.yaml. It is safe for concurrent use.
 type Custom struct {
 	run        *run
 	severities severities
@@ -32,7 +32,7 @@ func NewCustom(c *config.Config, detector *secret.Detector, schemas *schema.Cach
 
 // Text parses an app's custom values and returns sorted findings about syntax and secrets. name is the file name used
 // in findings. The document is nil if Helm cannot parse the text. The whole text is scanned for secrets, unless the
-// detector is limited.
+// detector has a work limit.
 func (c *Custom) Text(id app.ID, name string, text []byte) (*values.Document, []finding.Finding) {
 	check := c.newCheck(id, nil)
 	doc := check.text(name, text)
@@ -53,7 +53,7 @@ func (c *Custom) Chart(
 	check := c.newCheck(id, a)
 	j := &schemaCheck{check: check, source: source, loaded: loaded, layers: []*values.Document{&own, custom}}
 	j.validate(ctx)
-	if c.severities[ruleType] == finding.Error && ctx.Err() == nil { // deny whatever would fail validate
+	if c.severities[ruleType] == finding.Error && ctx.Err() == nil { // .apl.yaml makes type mismatches errors
 		check.types(loaded, custom)
 	}
 	return c.findings(check)

@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Notes returns extra findings about the custom values at paths, which Chart does not report: values-type findings, and
-// a schema-missing info for each path that no schema checks. The info ignores the severities in .apl.yaml.
+// Notes returns findings that Chart omits, for the custom values at paths: type mismatches (values-type), and a
+// schema-missing finding for each path that no schema checks. The latter always has severity info.
 func (c *Custom) Notes(source argocd.Source, loaded *chart.Chart, id app.ID, custom *values.Document, paths []values.Path) []finding.Finding {
 	unchecked, types := c.newCheck(id, nil), c.newCheck(id, nil)
 	list := keyFindings{check: unchecked, doc: custom, rule: RuleSchemaMissing, severity: finding.Info}
@@ -27,7 +27,7 @@ func (c *Custom) Notes(source argocd.Source, loaded *chart.Chart, id app.ID, cus
 		}
 	}
 	list.close("values that no schema checked")
-	if c.severities[ruleType] != finding.Error { // otherwise Chart reports them
+	if c.severities[ruleType] != finding.Error { // Chart reports type mismatches if they are errors
 		types.types(loaded, custom)
 	}
 	elsewhere := func(f finding.Finding) bool {

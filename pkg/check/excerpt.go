@@ -139,7 +139,7 @@ func (e *Excerpts) mask(line int, text string) string {
 		return shown + redact.Mask
 	}
 	switch {
-	case e.masked.texts[strings.TrimSpace(text)], e.continues(text): // part of a multi-line scalar, so no key
+	case e.masked.texts[strings.TrimSpace(text)], e.continues(text): // inside a multi-line secret: no key to show
 		return rest(indented)
 	case e.masked.all, e.masked.lines[line], len(e.detector.ScanText(text)) > 0:
 		return rest(keyed)

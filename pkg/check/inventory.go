@@ -22,13 +22,13 @@ type inventory struct {
 	manifests []string
 	// parsed holds the parsed manifests, followed by the parsed Application files.
 	parsed []*manifest
-	// strays are unrecognized files in the values and manifests folders, and links there or in the settings folders.
+	// strays are unrecognized files in the values and manifests folders, plus links in those or the settings folders.
 	strays []File
 	// settings are the files below env/settings and env/apps.
 	settings []string
 	// paths lists all files, sorted.
 	paths []string
-	// duplicated marks the files whose Application or release is also defined in another, preferred file.
+	// duplicated marks the files that were reported for repeating another file's Application or release.
 	duplicated map[string]bool
 	// valuesRepo is the values repo that most Applications refer to.
 	valuesRepo argocd.ValuesRepo
@@ -42,7 +42,7 @@ type unit struct {
 	application *applicationFile
 	selected    bool
 	searched    bool   // both value files were scanned for secrets
-	release     string // the digest of its registry entry, from the header of its managed file
+	release     string // digest of the app's release registry entry, from the managed file's header
 }
 
 // files returns the paths of the unit's files, whether or not they exist.
@@ -62,7 +62,7 @@ func (u *unit) valueFile() string {
 	return layout.ManagedFile(u.id)
 }
 
-// checked returns the unit's existing files.
+// checked returns the unit's existing files, as entries for Result.Checked.
 func (u *unit) checked() []finding.Unit {
 	var list []finding.Unit
 	add := func(there bool, file string) {

@@ -18,7 +18,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// manifest is a parsed manifest file.
 type manifest struct {
 	path string
 	// folder is the namespace whose folder contains the file, or "".
@@ -51,7 +50,6 @@ type object struct {
 	begin, kind, name, namespace position
 }
 
-// manifestReader reads one file.
 type manifestReader struct {
 	*run
 	*manifest
@@ -71,7 +69,7 @@ func (m *manifestReader) readFile() {
 	m.folder, _ = layout.DecodeName(folder)
 	var err error
 	m.text, err = m.in.Read(m.path)
-	switch { // in the last case, files that Argo CD does not apply are still scanned for secrets
+	switch { // the last case also reads files that Argo CD does not apply, to scan them for secrets
 	case err != nil:
 		m.fault(RuleManifest, finding.Error, position{}, "cannot read the file: "+err.Error(), "make it a regular UTF-8 file")
 	case path.Ext(m.path) == ".jsonnet":
@@ -142,7 +140,7 @@ func (m *manifestReader) documents() {
 				unparted = d.First()
 			}
 			json = d.JSON
-			m.document(d) // even if blank: it may contain an invisible character that parsers reject
+			m.document(d) // parse blank documents too: they may hide an invalid invisible character
 		}
 	}
 }

@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// oddLine returns the offset of the first line that Argo CD reads differently, or -1. Such a line starts with a
-// document end marker, a directive, a byte order mark or "---#".
+// oddLine returns the offset of the first line at which Argo CD may split documents differently from package stream, or
+// -1. Such a line starts with a document end marker, a directive, a byte order mark or "---#".
 func oddLine(text []byte) int {
 	at := 0
 	for line := range strings.Lines(string(text)) {
@@ -26,8 +26,8 @@ func oddLine(text []byte) int {
 	return -1
 }
 
-// checkSplitting parses the file again as Argo CD does, and reports an error if it gets different documents. That can
-// happen only if the file has an oddLine, or if a document follows JSON. unparted is the line of that document, or 0.
+// checkSplitting parses the file again as Argo CD does, and reports an error if that yields other documents. This
+// requires a line that oddLine finds, or a document after a JSON document. unparted is the latter's line, or 0.
 func (m *manifestReader) checkSplitting(unparted int) {
 	text := bytes.TrimPrefix(m.text, []byte("\ufeff"))
 	odd := oddLine(text)
@@ -70,7 +70,6 @@ func (m *manifestReader) checkSeparators(d stream.Document) {
 	}
 }
 
-// unreadable reports a document that cannot be parsed.
 func (m *manifestReader) unreadable(err error) {
 	var at *values.Error
 	if !errors.As(err, &at) {
@@ -115,7 +114,7 @@ func looksLikeManifest(file string, text []byte) bool {
 	return true
 }
 
-// fault adds a finding about the file, up to maxFaults, unless the file is silent.
+// fault adds a finding about the file, unless m.silent is set or the file already has maxFaults findings.
 func (m *manifestReader) fault(rule string, severity finding.Severity, at position, message, next string) {
 	if m.silent {
 		return

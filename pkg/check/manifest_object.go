@@ -26,7 +26,7 @@ type documentReader struct {
 	comments []scan.Comment   // comments not yet assigned to an object
 }
 
-// at returns the file position of a path in the document, falling back to the start of line.
+// at returns the file position of a path in the document. If that is unknown, it returns column 1 of the given line.
 func (l *documentReader) at(path values.Path, line int) position {
 	if l.doc == nil {
 		return position{line, 1}
@@ -64,7 +64,6 @@ func (l *documentReader) warn() {
 	}
 }
 
-// object records and checks one object of the document.
 func (l *documentReader) object(item stream.Item) {
 	identity, err := artifact.Identify(item.Object)
 	if err != nil {
@@ -121,8 +120,8 @@ func (l *documentReader) serverFields(item stream.Item, metadata values.Path) {
 	}
 }
 
-// hasApp reports whether the repo has an app with this app name. An Application of that name belongs to the app,
-// regardless of its labels.
+// hasApp reports whether name is the namespace-release name of an app in the repo. An Application with that name
+// belongs to the app, regardless of its labels.
 func (r *run) hasApp(name string) bool {
 	return slices.ContainsFunc(r.units, func(u *unit) bool { return u.id.Name() == name })
 }
@@ -134,15 +133,15 @@ func (o *object) groupKind() artifact.GroupKind {
 // home returns the namespace that Argo CD applies the object to: its own, or else its folder's.
 func (o *object) home() string { return cmp.Or(o.ID.Namespace, o.folder) }
 
-// place returns the object's name as kubectl apl artifacts and .apl.yaml write it.
+// place returns the object's "kind/namespace/name" identifier, as used by kubectl apl artifacts and .apl.yaml.
 func (o *object) place() string {
 	id := o.ID
 	id.Namespace = o.home()
 	return artifact.PlaceOf(id)
 }
 
-// exceptionScope returns the "app:" field of an exception for the object. If the release is unknown, any release in its
-// namespace works.
+// exceptionScope returns the "app:" field to suggest for an .apl.yaml exception about the object. An unknown release
+// becomes a placeholder: the exception may then name any release in the namespace.
 func (o *object) exceptionScope() string {
 	if o.release != (app.ID{}) {
 		return "app: " + o.release.String()
@@ -194,7 +193,7 @@ func (l *documentReader) commentsOf(at values.Path) []scan.Comment {
 }
 
 // releaseOf returns the release that an object belongs to, or the zero ID. owner is the release name from the object's
-// labels, which do not include the release's namespace.
+// labels. The labels do not give the release's namespace, so it is inferred.
 func (r *run) releaseOf(owner, place, namespace string) app.ID {
 	if owner != "" && r.in.Registry != nil {
 		var found []app.ID

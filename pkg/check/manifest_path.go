@@ -20,9 +20,9 @@ type placer struct {
 	scopes *artifact.Scopes
 }
 
-// place reports the misplaced objects of a file. It is an error if the layout reserves the file's path for another
-// object. Other paths, and several objects in one file, get one warning per file, because Argo CD still applies them.
-// again holds the objects already reported as duplicates; they are skipped, as are duplicate Applications.
+// place reports the misplaced objects of a file. The severity is error if the layout reserves the file's path for
+// another object. Any other wrong path, or several objects in one file, gives only a warning: Argo CD applies the file.
+// Objects already reported as duplicates (those in again, and duplicate Applications) are skipped.
 func (p *placer) place(m *manifest, again map[*object]bool) []finding.Finding {
 	if !slices.ContainsFunc(m.objects, func(o *object) bool {
 		id := o.ID
@@ -66,8 +66,8 @@ type misplaced struct {
 	why, next string
 }
 
-// misplaced reports whether an object is in the wrong file. If the scope of its kind is unknown, the object's namespace
-// decides, or else its folder.
+// misplaced reports whether an object is in the wrong file. An object of unknown scope counts as namespaced if it has a
+// namespace or is in a namespace's folder.
 func (p *placer) misplaced(o *object) (misplaced, bool) {
 	kind, id := o.groupKind(), o.ID
 	namespaced, known := p.scopes.Namespaced(kind)
@@ -93,7 +93,7 @@ func (p *placer) wrongPath(o *object, id layout.ObjectID) (misplaced, bool) {
 	want, folders, stem := "", []string{}, path.Base(o.path)
 	for _, f := range id.Files() {
 		own := f.Path()
-		if o.Generated { // any file name is allowed
+		if o.Generated { // with generateName, any file name is allowed
 			own = path.Dir(own) + "/" + stem
 		}
 		if own == o.path {
@@ -115,7 +115,7 @@ func (p *placer) wrongPath(o *object, id layout.ObjectID) (misplaced, bool) {
 	return m, true
 }
 
-// move returns the next step that moves an object to want.
+// move returns the advice for moving an object's file to the path want.
 func (p *placer) move(o *object, want string) string {
 	if p.has(want) {
 		return want + " already exists: keep one of the two files"
@@ -123,7 +123,7 @@ func (p *placer) move(o *object, want string) string {
 	return gitMove(o.path, want)
 }
 
-// gitMove returns a command to paste. It quotes the names, which may come from an untrusted pull request.
+// gitMove returns a git mv command for the user. It quotes the names, which may come from an untrusted pull request.
 func gitMove(from, to string) string {
 	return "git mv " + phrase.ShellQuote(from) + " " + phrase.ShellQuote(to)
 }

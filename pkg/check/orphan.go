@@ -23,7 +23,7 @@ func (r *run) checkOrphans(context.Context) error {
 			continue
 		}
 		gone, next := "", "run kubectl apl reconcile, then kubectl apl remove "+u.id.String()
-		// Either the registry or the settings can mark an app as removed. reconcile reports it if they disagree.
+		// An app counts as removed if the registry or the settings say so. reconcile reports a conflict between the two.
 		registered := true
 		if r.in.Registry != nil {
 			release, known := r.in.Registry.Get(u.id)

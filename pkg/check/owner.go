@@ -19,7 +19,7 @@ type declared struct {
 
 	file      string
 	position  func(values.Path) (line, column int)
-	bound     bool // it is a platform app's Application in layout.ApplicationsDir
+	bound     bool // a platform app's Application, defined in layout.ApplicationsDir
 	id        app.ID
 	duplicate bool // already reported as a duplicate
 }
@@ -50,7 +50,7 @@ func (r *run) checkOwners(context.Context) error {
 		}
 	}
 	for id, group := range byRelease {
-		if slices.ContainsFunc(group, func(d *declared) bool { return d.bound }) { // releases outside the layout are not checked
+		if slices.ContainsFunc(group, func(d *declared) bool { return d.bound }) { // check only platform apps
 			r.reportDuplicates(group, func(first, _ *declared) string {
 				return fmt.Sprintf("Application %s in %s also deploys release %s", first.Name(), first.file, id)
 			})
@@ -61,7 +61,8 @@ func (r *run) checkOwners(context.Context) error {
 	return nil
 }
 
-// deploys reports whether the Application renders a chart as the non-team release id, and is not meant for another app.
+// deploys reports whether the Application deploys a chart as release id. It is false in a team's namespace, and for an
+// Application that is meant for another app.
 func (d *declared) deploys(id app.ID) bool {
 	return newSubject(d.Application).chart >= 0 && (!d.bound || d.id == id) && !app.IsTeam(id.Namespace)
 }
@@ -103,7 +104,7 @@ func (r *run) declared() (out []*declared) {
 	return out
 }
 
-// sharedNames reports apps that cannot have an Application, because another app with the same app name uses the file.
+// sharedNames reports apps whose Application file is taken by another app with the same namespace-release name.
 func (r *run) sharedNames() {
 	ids := make([]app.ID, 0, len(r.units))
 	for _, u := range r.units {

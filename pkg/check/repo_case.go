@@ -46,7 +46,6 @@ func (r *run) caseCollisions() []finding.Finding {
 	return out
 }
 
-// fold normalizes the case and Unicode form of name, so that colliding names become equal.
 func fold(name string) string {
 	return norm.NFC.String(strings.Map(func(c rune) rune {
 		least := c

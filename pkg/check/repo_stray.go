@@ -57,7 +57,7 @@ func (r *run) stray(file File) []finding.Finding {
 	return []finding.Finding{f}
 }
 
-// meantValueFile returns the value file that file was probably meant to be, allowing for a typo or wrong case, or "".
+// meantValueFile returns the correct path if file looks like a misspelled value file, and "" otherwise.
 func meantValueFile(file string) string {
 	dir, name := path.Split(strings.ToLower(file))
 	meant := dir + schema.Nearest(name, []string{"values.custom.yaml", "values.managed.yaml"})

@@ -40,17 +40,16 @@ func Run(ctx context.Context, in Input, options Options) (*Result, error) {
 	return &Result{Findings: severities.apply(r.found), Checked: r.checked}, nil
 }
 
-// run holds the state of one call to Run.
 type run struct {
 	in       Input
 	options  Options
 	selected selection
 	scanner  *scan.Scanner
 	known    sync.Map // cache of knownOf, by chart
-	missing  sync.Map // value files reported as missing; a misspelt one is not reported again as unused
+	missing  sync.Map // value files reported as missing, so that misspelt ones are not also reported as unused
 
 	inventory
-	// searchedObjects records, by place, which objects were scanned for secrets.
+	// searchedObjects records which objects were scanned for secrets, by "kind/namespace/name".
 	searchedObjects map[string]bool
 
 	found   []finding.Finding

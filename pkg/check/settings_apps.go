@@ -54,12 +54,12 @@ func (r *run) appsFindings(list []finding.Finding) []finding.Finding {
 	}
 	out := slices.Clone(list)
 	for i := range out {
-		out[i].Rule, out[i].App = RuleApps, "" // a name in the settings is not an app.ID, and Path already has it
+		out[i].Rule, out[i].App = RuleApps, "" // App must be an app.ID; the settings' app name is already in Path
 	}
 	return out
 }
 
-// flagConflicts warns about flags that have the opposite value in cluster.yaml.
+// flagConflicts warns if a flag that enables an app has opposite values in apps.yaml and cluster.yaml.
 func (r *run) flagConflicts(apps *settings.Apps) (out []finding.Finding) {
 	if !r.has(platform.ClusterFile) {
 		return nil
@@ -80,7 +80,7 @@ func (r *run) flagConflicts(apps *settings.Apps) (out []finding.Finding) {
 	return out
 }
 
-// maxUnknown limits the findings about unknown apps, in case the file has entirely different content.
+// maxUnknown limits the findings about unknown apps, in case apps.yaml holds some unrelated document.
 const maxUnknown = 100
 
 // unknownApps reports apps whose settings no platform release reads, and keys that look like misspelled flags.
@@ -122,7 +122,7 @@ func (r *run) unknownApps(apps *settings.Apps) []finding.Finding {
 	return out
 }
 
-// unknownFlags warns about keys that look like a misspelling of a flag that the app does not set.
+// unknownFlags warns about keys that look like a misspelled flag, such as "enabled", if the flag itself is not set.
 func (r *run) unknownFlags(apps *settings.Apps, name string, add func(finding.Severity, string, values.Path, string, string)) {
 	flags := settings.Flags(name)
 	for _, flag := range flags {

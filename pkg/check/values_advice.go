@@ -8,7 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// advice returns the next step for a violation. lowest is the layer that causes it; see schemaCheck.violation.
+// advice returns the next step for a violation. lowest is its layer: 0 chart defaults, 1 managed, -1 the top layer.
 func (j *schemaCheck) advice(v schema.Violation, top chart.Part, lowest int) string {
 	// extra is true if the schema rejects the key itself rather than its value.
 	extra := slices.Contains([]string{"additionalProperties", "propertyNames", "false"}, v.Keyword) &&
@@ -17,7 +17,7 @@ func (j *schemaCheck) advice(v schema.Violation, top chart.Part, lowest int) str
 	switch {
 	case extra && slices.ContainsFunc(j.loaded.Switches(), func(s values.Path) bool { return s.Compare(v.Path) == 0 }):
 		return "ask the subchart's maintainers to allow this condition key; omit it if the subchart is on by default"
-	case lowest == 0 && extra && below: // in a subchart, Helm keeps a null, which the schema also rejects
+	case lowest == 0 && extra && below: // a null would not help: Helm keeps nulls in subcharts
 		return "ask the chart's maintainers to allow it, or disable the subchart"
 	case lowest == 0 && extra:
 		return "set it to null in " + j.top().Name

@@ -13,7 +13,7 @@ import (
 )
 
 // checkExceptions warns about entries in .apl.yaml that name an unknown app, or match nothing in the value files and
-// manifests. It must run after all secret scans. An exception that keeps a Secret out of git is not expected to match.
+// manifests. It must run after all secret scans. Exceptions that leave a Secret out of git never count as unused.
 func (r *run) checkExceptions(context.Context) error {
 	searched := map[app.ID]bool{}
 	var known []app.ID
@@ -35,8 +35,8 @@ func (r *run) checkExceptions(context.Context) error {
 	return nil
 }
 
-// objectOf returns the object in a path of the form "kind/namespace/name:path". A values path never matches, because it
-// quotes keys that contain a colon.
+// objectOf returns the part before the colon of an exception path "kind/namespace/name:path". ok is false for a path
+// into values, where a colon can occur only inside a quoted key.
 func objectOf(path string) (object string, ok bool) {
 	object, _, found := strings.Cut(path, ":")
 	return object, found && !strings.ContainsAny(object, `"[`)

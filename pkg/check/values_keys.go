@@ -30,7 +30,7 @@ func (l *keyFindings) unknown(tree, managed map[string]any, at known, path value
 		set, too := managed[key]
 		if !ok && !too && !l.check.refused[path.Key(key).String()] {
 			next := wrongKey
-			if l.count < maxListed { // a hint compares the key with every name, which is slow
+			if l.count < maxListed { // keyHint is slow, so call it only for listed findings
 				next = keyHint(key, tree[key], append(at.names(), values.Keys(managed, nil)...))
 			}
 			l.addKey(path.Key(key), "unknown key: not in the chart's defaults or schema", next)
@@ -42,7 +42,6 @@ func (l *keyFindings) unknown(tree, managed map[string]any, at known, path value
 	}
 }
 
-// wrongKey is the next step for an unknown key.
 const wrongKey = "check the name in the chart's values.yaml, or remove it"
 
 // keyHint suggests one of the known names for an unknown key.

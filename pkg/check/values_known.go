@@ -54,7 +54,7 @@ func addSwitch(defaults map[string]any, path values.Path) {
 		}
 		defaults, there = next.(map[string]any)
 		if !there {
-			return // the default is not a map
+			return // a parent of the key has a default that is not a map
 		}
 	}
 }

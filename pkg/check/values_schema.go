@@ -101,8 +101,8 @@ func hasSchema(p chart.Part) bool {
 	return p.Schema != nil || slices.ContainsFunc(p.Parts, hasSchema)
 }
 
-// refuses reports whether violation v already occurs in b. If b is truncated or failed, it assumes so unless top, the
-// highest layer, sets the violation's path.
+// refuses reports whether violation v already occurs in b. If b is truncated or failed, v is assumed to occur there
+// unless the highest layer, top, sets v's path.
 func (b layerResult) refuses(v schema.Violation, top *values.Document) bool {
 	same := func(w schema.Violation) bool {
 		if v.Choice != "" || w.Choice != "" {

@@ -25,7 +25,7 @@ const root = "%SRCROOT%"
 // fallbackFile is the location of findings without a file. GitHub rejects a report if any result has no location.
 const fallbackFile = "env"
 
-// fingerprint is the versioned name of the fingerprint method, as SARIF requires.
+// fingerprint is the key in partialFingerprints. SARIF requires it to have a version.
 const fingerprint = "ruleAppFilePath/v1"
 
 // SARIF writes a report in the Static Analysis Results Interchange Format 2.1.0, which GitHub code scanning reads.

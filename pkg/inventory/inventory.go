@@ -69,7 +69,7 @@ func (r Repo) Apps() []app.ID {
 }
 
 // Select returns the sorted apps that match names, or all apps if names is empty. A name is "namespace/releaseName" or
-// an app name. For an unknown name, the error wraps ErrNoApp and suggests similar apps.
+// "namespace-releaseName". For an unknown name, the error wraps ErrNoApp and suggests similar apps.
 func (r Repo) Select(names []string) ([]app.ID, error) {
 	all := r.Apps()
 	if len(names) == 0 {
@@ -135,7 +135,7 @@ func (r Repo) application(a *App) error {
 func (r Repo) renamed(id app.ID) (all []*argocd.Application) {
 	for _, file := range r.Files {
 		if name, ok := strings.CutPrefix(file, layout.ApplicationsDir+"/"); ok && strings.Contains(name, id.Release) && repofiles.IsManifest(file) {
-			found, _ := r.Applications(file) // the file may be another app's; validate reports the error
+			found, _ := r.Applications(file) // ignore errors: the file may belong to another app
 			all = append(all, found...)
 		}
 	}

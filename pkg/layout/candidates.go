@@ -1,7 +1,7 @@
 package layout
 
-// Files returns the files that ObjectFiles may choose for the object: the one in the kind's plain folder and, outside
-// the core group, the one whose folder name includes the group.
+// Files returns the files that ObjectFiles may choose for the object. The first is in a folder named "kind". For an
+// object outside the core group, a second is in a folder named "kind.group".
 func (id ObjectID) Files() []Object {
 	plain := objectFile(id, false)
 	if id.Group == "" {

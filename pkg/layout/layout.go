@@ -15,7 +15,7 @@ const (
 	ValuesDir = "env/values"
 	// ManifestsDir holds everything that Argo CD reconciles as plain manifests.
 	ManifestsDir = "env/manifests"
-	// ApplicationsDir holds the Application files. The platform's operator syncs its parent as gitops-ns-argocd.
+	// ApplicationsDir holds the Application files. The Application gitops-ns-argocd syncs its parent folder.
 	ApplicationsDir = NamespacesDir + "/argocd/applications"
 	// SettingsFile names the platform's version and, on older platforms, the values repo's own URL.
 	SettingsFile = "env/settings/otomi.yaml"
@@ -24,8 +24,8 @@ const (
 	// AppsDir holds one settings file per app, in the format that AppsFile replaces. It is read and removed, never
 	// written.
 	AppsDir = "env/apps"
-	// AlertsFile, DNSFile and VersionsFile are read but never written. Some releases depend on the first two, and
-	// VersionsFile holds the version of the settings format.
+	// AlertsFile, DNSFile and VersionsFile are read but never written. The first two decide whether some releases are
+	// installed. VersionsFile holds the version of the settings format.
 	AlertsFile   = "env/settings/alerts.yaml"
 	DNSFile      = "env/settings/dns.yaml"
 	VersionsFile = "env/settings/versions.yaml"
@@ -46,8 +46,8 @@ func ManagedFile(id app.ID) string { return valueFolder(id) + "/" + managedName 
 // CustomFile returns the path of the values that users maintain for an app.
 func CustomFile(id app.ID) string { return valueFolder(id) + "/" + customName }
 
-// ApplicationFile returns the path of an app's Application. The file is named after the app name, so two IDs can map to
-// the same path; see SharedApplications.
+// ApplicationFile returns the path of an app's Application. The file is named "namespace-releaseName.yaml", so two IDs
+// can map to the same path; see SharedApplications.
 func ApplicationFile(id app.ID) string { return ApplicationsDir + "/" + id.Name() + extension }
 
 // ValueFiles returns the exact list required in spec.sources[].helm.valueFiles of an app's Application: the managed

@@ -5,8 +5,8 @@ import "strings"
 const upperHex = "0123456789ABCDEF"
 
 // EncodeName converts an object name to a file name. Every byte outside [a-z0-9._-] becomes %XX, so names cannot
-// collide on a case-insensitive file system or escape their folder. "." and ".." are encoded entirely. So is the first
-// byte of a Windows device name, because neither Windows nor go-git, on any system, checks out such a file. The result
+// collide on a case-insensitive file system or escape their folder. "." and ".." are encoded entirely. In a Windows
+// device name such as "con", the first byte is encoded: Windows and go-git refuse to check out such files. The result
 // can be three times as long as name; the caller must check that it fits the file system.
 func EncodeName(name string) string {
 	if name == "." || name == ".." {

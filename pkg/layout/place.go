@@ -28,8 +28,8 @@ type Values struct {
 	Layer Layer
 }
 
-// Application is the file of an Application. It holds only the app name, which cannot be split into an app.ID; the ID
-// is in the file's content.
+// Application is the file of an Application. Name is "namespace-releaseName", which cannot be split into an app.ID; the
+// ID is in the file's content.
 type Application struct{ Name string }
 
 // Settings is the platform's settings file.
@@ -114,7 +114,7 @@ func parseValues(rest string) (Place, bool) {
 	return v, true
 }
 
-// isAppName reports whether at least one valid app.ID has this app name.
+// isAppName reports whether name is the "namespace-releaseName" of at least one valid app.ID.
 func isAppName(name string) bool {
 	for i, c := range name {
 		if c != '-' {

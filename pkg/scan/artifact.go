@@ -15,7 +15,7 @@ import (
 const RuleLeftOut = "artifact-secret"
 
 // LeftOut reports whether an exception in .apl.yaml keeps a Secret of release id out of git. If so, it marks the
-// exception as used and returns an info finding and the reason. place names the Secret, as in its finding.
+// exception as used and returns an info finding and the reason. place is the Secret's "kind/namespace/name".
 func (s *Scanner) LeftOut(id app.ID, place string) (f finding.Finding, reason string, ok bool) {
 	for i, e := range s.config.Secrets {
 		if e.App == id && e.Path == place && e.Rule == RuleLeftOut {
@@ -27,14 +27,14 @@ func (s *Scanner) LeftOut(id app.ID, place string) (f finding.Finding, reason st
 	return f, "", false
 }
 
-// Artifact scans an object of a release for secrets, including its comments and text that the parser skips. place names
-// the object; paths in findings and exceptions have the form "place:path". Line numbers refer to text. File is empty,
-// except in findings for accepted exceptions.
+// Artifact scans an object of a release for secrets, including its comments and text that the parser skips. place is
+// the object's "kind/namespace/name"; paths in findings and exceptions have the form "place:path". Line numbers refer
+// to text. File is empty, except in findings for accepted exceptions.
 func (s *Scanner) Artifact(id app.ID, place string, text []byte) []finding.Finding {
 	doc, err := values.Parse("", text)
 	if err != nil {
 		r := report{Scanner: s.forObject(place), id: id}
-		// Kubernetes may still accept the text, for example if it has both the keys 1 and "1".
+		// Scan the raw text: Kubernetes may still accept it, for example with both the keys 1 and "1".
 		r.add(unread(s.detector.Scan(string(text)), nil), func(secret.Hit, *finding.Finding) {})
 		return prefixPaths(r.findings, place)
 	}
@@ -55,7 +55,6 @@ func (s *Scanner) forObject(place string) *Scanner {
 	return &out
 }
 
-// prefixPaths prefixes the path of each finding with the object's place.
 func prefixPaths(list []finding.Finding, place string) []finding.Finding {
 	for i := range list {
 		switch f := &list[i]; {

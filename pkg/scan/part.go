@@ -106,8 +106,8 @@ func (s *Scanner) Left(place string) bool {
 	return left
 }
 
-// ReleaseOf returns the release of the first exception in .apl.yaml that refers to the object at place. A place is
-// unique in the cluster, so any matching exception will do.
+// ReleaseOf returns the release named by the first exception in .apl.yaml for the object at place, which has the form
+// "kind/namespace/name". That is unique in the cluster, so any matching exception will do.
 func (s *Scanner) ReleaseOf(place string) (app.ID, bool) {
 	for _, e := range s.config.Secrets {
 		if e.File == "" && (e.Path == place || strings.HasPrefix(e.Path, place+":")) {
