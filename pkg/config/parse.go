@@ -42,7 +42,6 @@ func Parse(name string, text []byte) (*Config, error) {
 	return r.config, nil
 }
 
-// reader builds a Config and collects all problems.
 type reader struct {
 	config   *Config
 	problems []Problem
@@ -123,7 +122,7 @@ func (r *reader) rule(n *yaml.Node) {
 	e.Rule = r.text(n, fields, "rule", "use the finding's rule, such as stray-file")
 	e.Severity = finding.Severity(r.text(n, fields, "severity", next))
 	switch e.Severity {
-	case finding.Error, finding.Warning, finding.Info, Off, "": // text has reported ""
+	case finding.Error, finding.Warning, finding.Info, Off, "": // r.text has already reported a missing severity
 	default:
 		r.problem(fields["severity"], "unknown severity", next)
 	}
@@ -131,7 +130,7 @@ func (r *reader) rule(n *yaml.Node) {
 	r.config.Rules = append(r.config.Rules, e)
 }
 
-// settingsFile returns the file that an exception names, or "" if the exception has no key file.
+// settingsFile returns the value of an exception's "file" key, or "" if it has no such key.
 func (r *reader) settingsFile(n *yaml.Node, fields map[string]*yaml.Node) string {
 	if fields["file"] == nil {
 		return ""
@@ -145,7 +144,7 @@ func (r *reader) settingsFile(n *yaml.Node, fields map[string]*yaml.Node) string
 		r.problem(fields["file"], "file is not under env/settings/", next)
 	}
 	if file == "" {
-		return "env/settings/" // not "", which would also report a missing app
+		return "env/settings/" // a placeholder: with "", the caller would also report a missing app
 	}
 	return file
 }

@@ -14,7 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// documents reads the only YAML document of text that is not empty.
+// documents parses text and reads its first non-empty YAML document. A second one is reported as a problem.
 func (r *reader) documents(text []byte) {
 	if charset.IsUTF16(text) || !utf8.Valid(text) { // the parser would accept UTF-16
 		r.problems = append(r.problems, syntaxProblem(text))

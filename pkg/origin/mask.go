@@ -10,12 +10,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// masker hides secrets in paths and values: the detector's hits, and the same text anywhere else.
+// masker hides secrets in paths and values. It masks the detector's hits, and any other value with the same text.
 type masker struct {
 	detector *secret.Detector
 	leaves   []chart.Leaf
 	keys     map[[2]string]string // masked keys, by parent key and key
-	hits     []mask.Secrets       // [0] for effective values, [n] for the n-th overridden ones
+	hits     []mask.Secrets       // hits[0] for effective values, hits[n] for each leaf's n-th overridden value
 	texts    redact.Index
 }
 
@@ -34,7 +34,7 @@ func newMask(detector *secret.Detector, leaves []chart.Leaf, layers []*values.Do
 		}
 		m.hits = append(m.hits, mask.Find(detector, tree))
 	}
-	for _, layer := range layers { // chart defaults are public
+	for _, layer := range layers { // only the app's own files: chart defaults are public
 		texts = slices.Concat(texts, detector.Texts(layer.Values))
 	}
 	m.texts = redact.NewIndex(texts)
@@ -78,7 +78,7 @@ func (m *masker) masked(path values.Path) values.Path {
 	return out
 }
 
-// value returns the result of raw with secrets masked, and with numbers as templates see them.
+// value is like raw, but masks secrets and returns numbers as float64, as templates see them.
 func (m *masker) value(leaf, n int) any {
 	const key = "value"
 	v, _ := m.raw(leaf, n)
@@ -87,7 +87,7 @@ func (m *masker) value(leaf, n int) any {
 		return v
 	}
 	at := m.masked(m.leaves[leaf].Path)
-	for _, generation := range []int{0, n} { // a value that a secret overrides can be a secret too
+	for _, generation := range []int{0, n} { // if the winning value is a secret, mask overridden ones too
 		if m.hits[generation].At(at) {
 			return redact.Mask
 		}

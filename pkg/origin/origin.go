@@ -107,7 +107,7 @@ func (r *reader) origin(e chart.Entry) Origin {
 func (r *reader) text(d *chart.Defaults) *values.Document {
 	doc, read := r.defaults[d]
 	if !read && d.Text != nil {
-		doc, _ = values.Parse(cmp.Or(d.File, d.Chart), d.Text) // Helm has read it, so an error only costs the line numbers
+		doc, _ = values.Parse(cmp.Or(d.File, d.Chart), d.Text) // an error only loses the line numbers
 	}
 	r.defaults[d] = doc
 	return doc

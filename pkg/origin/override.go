@@ -22,7 +22,7 @@ type Override struct {
 
 const maxSet = 1000
 
-// ErrNotAbove means that the custom file cannot produce the requested value, because Helm merges it with a managed map.
+// ErrNotAbove means that the custom file cannot replace a managed map, because Helm merges the two.
 var ErrNotAbove = errors.New("the custom file cannot replace the managed value")
 
 // Set applies assignments to the app's values as Helm's --set does, and writes the changes into text, the content of

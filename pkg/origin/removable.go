@@ -9,13 +9,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Testing a key coalesces all values. So at most maxTried keys are tested, and at most maxLeaves values in total.
+// Testing whether a key is removable coalesces all values, so limit the keys tested and the total values coalesced.
 const maxTried, maxLeaves = 300, 1_000_000
 
-// removable returns the custom keys that can be removed, none below another. It verifies that the effective values stay
-// the same without all of them, and without each one. The second test is skipped for a key that only repeats the next
-// entry of one leaf, because chart.Trace guarantees the result. A copy of the chart's values.yaml has hundreds of such
-// keys.
+// removable returns the topmost custom keys that have no effect. It verifies that the effective values stay the same
+// without all of them, and without each one. The test of a single key is skipped if the key only repeats the value that
+// it overrides, because chart.Trace guarantees the result. That matters if the custom file is a copy of the chart's
+// values.yaml, with hundreds of such keys.
 func (r *reader) removable(traced []chart.Leaf) []Key {
 	managed, custom := r.layers[0].Values, r.layers[1]
 	if len(custom.Values) == 0 || !custom.OwnLines() {
@@ -64,7 +64,7 @@ func (r *reader) effective(managed, custom map[string]any) (map[string]any, bool
 // reason explains why a custom leaf seems to have no effect.
 type reason struct {
 	text string
-	// sure is true if removing the leaf only lets the next entry take its place.
+	// sure is true if no test is needed: removing the leaf only uncovers the equal value that it overrides.
 	sure bool
 }
 
@@ -89,15 +89,15 @@ func (r *reader) ineffective(traced []chart.Leaf) map[string]reason {
 			case t.Gone && len(t.Entries) == 1:
 				out[path] = reason{text: "it removes nothing"}
 			default:
-				delete(out, path) // it determines the value
+				delete(out, path) // this custom value takes effect
 			}
 		}
 	}
 	return out
 }
 
-// isolated reports whether removing a path can affect only that path. That excludes subchart conditions, tags and
-// globals, and paths through a managed value that is not a map, which would apply again.
+// isolated reports whether removing a custom path can affect only that path. It is false for subchart conditions, tags
+// and globals. It is also false if a parent's managed value is not a map, because that value would apply again.
 func (r *reader) isolated(path values.Path, switches []values.Path) bool {
 	v, there := any(r.layers[0].Values), true
 	for _, step := range path {
@@ -146,8 +146,8 @@ type candidate struct {
 	sure    bool
 }
 
-// appendCandidates appends the candidates in v to out, and reports whether all of v is removable. In that case one
-// candidate replaces those of its keys, because a map without keys would be null. The root is never a candidate.
+// appendCandidates appends the candidates in v to out, and reports whether all of v is removable. If so, v itself
+// becomes the candidate, because removing only its keys would leave a null. The root is never a candidate.
 func appendCandidates(out []candidate, v any, at values.Path, reasons map[string]reason) (_ []candidate, whole bool) {
 	tree, _ := v.(map[string]any)
 	if len(tree) == 0 {

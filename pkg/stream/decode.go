@@ -95,7 +95,7 @@ func (d Document) Parse() (object map[string]any, doc *values.Document, err erro
 	case err != nil: // Kubernetes accepts more, such as the keys 80 and "80" in one map
 		object, err = d.Decode()
 		return object, nil, err
-	case d.JSON, len(doc.Values) == 0, isList(text(doc.Values["kind"]), doc.Values): // Objects modifies items
+	case d.JSON, len(doc.Values) == 0, isList(text(doc.Values["kind"]), doc.Values): // Objects modifies items: don't share
 		object, err = d.Decode()
 		return object, doc, err
 	}

@@ -16,7 +16,7 @@ const (
 	scanYAML
 )
 
-// find resumes at from, the start of a line. If the object ends in buf, it returns the offset after it.
+// find resumes scanning at from, the start of a line. If the JSON object ends in buf, it returns the offset after it.
 func (j *jsonScan) find(buf []byte, from int) (end int, ok bool) {
 	if j.state == scanStart {
 		from = j.first(buf, from)
@@ -50,7 +50,7 @@ func (j *jsonScan) first(buf []byte, from int) int {
 		case i == from && indicator(buf[i:]):
 			i += 2
 		case c == '#':
-			return len(buf) // a comment; buf ends with this line
+			return len(buf) // skip the comment, which runs to the end of buf
 		case c == '{':
 			j.state, j.begin = scanJSON, i
 			return i

@@ -21,9 +21,9 @@ type Item struct {
 	Whole bool
 }
 
-// Objects calls each for object or, if object is a list, for its items. Like kubectl, it flattens nested lists of any
-// kind, and gives an item without kind and apiVersion those of its list. It calls bad for an invalid list or item. If
-// either function returns an error, Objects stops and returns it.
+// Objects calls the function each for object or, if object is a list, for its items. Like kubectl, it flattens nested
+// lists of any kind, and fills in a missing kind and apiVersion from the list. It calls bad for an invalid list or
+// item. If either function returns an error, Objects stops and returns it.
 func (d Document) Objects(object map[string]any, each func(Item) error, bad func(*values.Error) error) error {
 	w := walk{d, each, bad}
 	return w.visit(Item{Object: object, Line: d.First(), Whole: true}, 0)
@@ -44,7 +44,7 @@ func (w walk) visit(at Item, depth int) error {
 	switch value := at.Object["items"]; {
 	case !ok && value != nil:
 		return w.bad(w.errorAt(at.Line, 1, "items of %s is not a list", kind))
-	case kind == "" && at.Whole: // kubectl sorts keys, so a list's kind comes after its items
+	case kind == "" && at.Whole: // kubectl writes kind after items, so truncation removes it
 		return w.bad(w.errorAt(at.Line, 1, "the list has no kind, so the file is probably truncated; export it again"))
 	case depth == maxNesting:
 		return w.bad(w.errorAt(at.Line, 1, "lists nested more than %d deep", maxNesting))
@@ -61,7 +61,7 @@ func (w walk) visit(at Item, depth int) error {
 		var err error
 		if item.Object, ok = value.(map[string]any); ok {
 			if of := strings.TrimSuffix(kind, "List"); of != "" && item.Object["kind"] == nil && item.Object["apiVersion"] == nil {
-				// The API server omits both from the items of a typed list.
+				// The API server omits kind and apiVersion from the items of a typed list.
 				item.Object["kind"], item.Object["apiVersion"] = of, at.Object["apiVersion"]
 			}
 			err = w.visit(item, depth+1)

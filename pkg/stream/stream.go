@@ -93,7 +93,7 @@ func (s *Reader) read() (Document, error) {
 			return Document{}, io.EOF
 		case len(line) == 0:
 			if s.buf[from-1] != '\n' {
-				s.buf = append(s.buf, '\n') // as kubectl and Argo CD do; it changes a block scalar
+				s.buf = append(s.buf, '\n') // kubectl and Argo CD add it too; it affects block scalars
 			}
 			return Document{Text: s.buf, Line: s.start}, nil
 		}
@@ -105,7 +105,7 @@ func (s *Reader) read() (Document, error) {
 				s.rest = line
 			}
 			return Document{Text: s.buf[:from], Line: s.start}, nil
-		case indicator(line) && line[0] == '.': // ends an empty document
+		case indicator(line) && line[0] == '.': // "..." ends an empty document
 			s.buf, s.start = s.buf[:0], s.line+1
 			continue
 		}
@@ -163,7 +163,7 @@ func (s *Reader) clean(from int) []byte {
 		}
 		s.bad = s.problem(s.line, what+" is not supported; remove it")
 	}
-	s.buf = append(s.buf[:from], '\n') // keeps the line numbers
+	s.buf = append(s.buf[:from], '\n') // leave a blank line, to keep the line numbers
 	return s.buf[from:]
 }
 

@@ -15,8 +15,8 @@ type Files interface {
 	ReadFile(path string) (data []byte, found bool, err error)
 }
 
-// Settings returns a digest of the settings that the platform computes managed values from, or "" if there are none. It
-// skips secret files, because the digest of a short secret reveals it. It also skips apps.yaml while env/apps exists:
+// Settings returns a digest of the settings files that determine the managed values, or "" if there are none. It skips
+// secret files, because a short secret can be guessed from its digest. It also skips apps.yaml while env/apps exists:
 // the file is then generated from env/apps, and is not an input.
 func Settings(files Files) (string, error) {
 	var texts [][]byte

@@ -115,7 +115,7 @@ func digest(body []byte) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// Changed describes the inputs that differ in later. It ignores those that are unknown on either side.
+// Changed returns a description of each input that differs between in and later. Unknown inputs are ignored.
 func (in Inputs) Changed(later Inputs) []string {
 	var out []string
 	differs := func(a, b string) bool { return a != "" && b != "" && a != b }

@@ -25,8 +25,8 @@ func checkAliases(name, text string, limit int) error {
 	return nil
 }
 
-// mayHold reports whether text can contain an anchor (&) or an alias (*): mark before a name, and not inside a word. It
-// saves a second parse for cron schedules, && and query strings.
+// mayHold reports whether text may contain an anchor (mark is '&') or an alias ('*'), that is, mark at the start of a
+// word and followed by a name. This avoids a second parse for cron schedules, && and query strings.
 func mayHold(text string, mark byte) bool {
 	for i := 0; i+1 < len(text); i++ {
 		next := strings.IndexByte(text[i:], mark)

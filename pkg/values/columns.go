@@ -2,8 +2,8 @@ package values
 
 import "unicode/utf8"
 
-// A node's column counts characters. Counting from the start of the line for each node would be quadratic, and JSON is
-// one line. So long lines have an index of byte offsets, called marks.
+// A node's column counts characters, not bytes. Converting it from the start of the line for each node would take
+// quadratic time on one-line JSON. So long lines have an index of byte offsets, called marks.
 const (
 	longLine = 4096 // minimum length in bytes of a line with marks
 	markStep = 512  // characters between marks

@@ -12,8 +12,8 @@ import (
 // line for each line of the block. A comment on its own line keeps its indentation; a trailing one starts at "#".
 //
 // Comments scans the text itself, because parsers drop some comments, such as those after directives. After the first
-// document, and in a text without nodes, everything from a line's first "#" counts as a comment. Lines are counted as
-// YAML counts them.
+// document, or if yaml.v3 cannot parse the text, everything from a line's first "#" counts as a comment. Line numbers
+// count all line breaks of YAML 1.1, not only LF.
 func (d *Document) Comments(visit func(line int, text string)) {
 	if d.skimmed != nil {
 		if d.skimmed.comments != nil {
@@ -93,8 +93,8 @@ func commentFrom(line string, at int) string {
 }
 
 // commentReader finds the comments of a document in one pass. A "#" starts a comment at the start of a line or after
-// whitespace, a bracket or a comma, except inside quoted and block scalars, which the nodes locate. A scalar that is
-// not at its node's position is scanned like other text, because an extra comment is safer than a missed one.
+// whitespace, a bracket or a comma. Quoted and block scalars are skipped, using their nodes' positions. If a position
+// is wrong, the scalar is scanned like other text, because an extra comment is safer than a missed one.
 type commentReader struct {
 	lines    []string
 	comments []string
@@ -155,7 +155,7 @@ func (r *commentReader) advance(line, at int) bool {
 	return true
 }
 
-// take records the current line's comment and moves past it, if it starts before byte end. It reports whether it did.
+// take reports whether a comment starts on the current line before byte end. If so, it records and skips the comment.
 func (r *commentReader) take(end int) bool {
 	line := r.lines[r.line]
 	for i := r.at; i < end; i++ {
@@ -190,7 +190,7 @@ func (r *commentReader) properties() bool {
 	return false
 }
 
-// quoted moves past the closing quote. If there is none, the nodes do not match the text, so scanning by nodes stops.
+// quoted moves past a quoted scalar. If there is no closing quote, the node positions are wrong, and it sets r.broken.
 func (r *commentReader) quoted() {
 	mark, from := r.lines[r.line][r.at], r.at+1
 	for line := r.line; line < len(r.lines); line, from = line+1, 0 {
@@ -216,7 +216,7 @@ func (r *commentReader) block(value string) {
 		case strings.Trim(text, "\t") == "":
 			continue
 		case margin < 0 && strings.Trim(value, " \t\n") == "":
-			return // the scalar is blank, so this line comes after it
+			return // the scalar is blank, so this non-blank line is not part of it
 		case margin < 0:
 			margin = indent - leadingSpaces(value)
 		case indent < margin:

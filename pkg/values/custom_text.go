@@ -19,11 +19,11 @@ type Text struct {
 }
 
 // Text returns the custom values as YAML. It copies their lines from the live text, which keeps comments, quotes, block
-// scalars, key order and long numbers. Values without lines of their own (flow maps, pins, trees) are generated.
+// scalars, key order and long numbers. Values that have no lines to copy, such as those from Pin, are generated.
 //
-// The result is parsed back with Helm's parser and compared to the last digit. If it differs, as it can for a
-// multi-line quoted string without indentation, the whole text is generated. If that differs too, Text returns an
-// error.
+// Text verifies the result by parsing it with Helm's parser and comparing exactly. If the values differ, as they can
+// for a multi-line quoted string without indentation, the whole text is generated. If they still differ, Text returns
+// an error.
 func (d *Diff) Text() (*Text, error) {
 	want := d.Custom()
 	if len(want) == 0 {
@@ -116,7 +116,7 @@ func (w *writer) branches(list []*branch, spans []entry, n *yamlv3.Node, origin 
 func (w *writer) branch(b *branch, e *entry, margin int, origin any) {
 	same := b.children == nil && Equal(b.value, origin)
 	if now, isMap := b.value.(map[string]any); isMap && len(now) > 0 && !same && w.cuttable(e.value, origin, now) {
-		b = parts(b.key, now) // partly changed, so keep the other lines
+		b = parts(b.key, now) // split a partly changed map, to copy the lines of its unchanged keys
 	}
 	switch {
 	case same && selfContained(e.value, 0):
@@ -165,8 +165,8 @@ func (w *writer) copyLines(e *entry) {
 	}
 }
 
-// linesAndGap writes lines without trailing empty lines. After a comment it saves them in gap, so that the comment does
-// not seem to describe the next key. Lines of spaces are kept, because they can belong to a block scalar.
+// linesAndGap writes lines without trailing empty lines. If those follow a comment, it saves them in w.gap, to separate
+// the comment from the next key. Lines of spaces are kept, because they can belong to a block scalar.
 func (w *writer) linesAndGap(lines []string) {
 	end := len(lines)
 	for end > 0 && lines[end-1] == "" {

@@ -26,8 +26,8 @@ func decode(text []byte, out any) error {
 }
 
 // decodeMap is a fast path for sigs.k8s.io/yaml: it uses the same parser, but skips the round trip through JSON. It
-// returns false for errors, non-string keys, invalid UTF-8, infinity and NaN. TestDecodeMap and FuzzDecode compare the
-// two.
+// returns false for errors, non-string keys, invalid UTF-8, infinity and NaN. TestDecodeMap and FuzzDecode check that
+// both give the same result.
 func decodeMap(text []byte) (map[string]any, bool) {
 	var root any
 	if err := yamlv2.Unmarshal(text, &root); err != nil {

@@ -5,8 +5,8 @@ import (
 	"slices"
 )
 
-// Limits on the nesting of maps and lists, with aliases expanded. Paths and indentation grow with the depth, so reports
-// and written files would grow with its square. An object gets more room, because it can hold values or a schema.
+// Limits on the nesting of maps and lists, with aliases expanded. Without them, reports and written files could grow
+// quadratically with depth. Kubernetes objects get a higher limit, because they can embed values or a schema.
 const (
 	maxValuesDepth = 128
 	maxObjectDepth = 512

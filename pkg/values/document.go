@@ -37,7 +37,7 @@ type Document struct {
 	text   string         // UTF-8, LF, no BOM; "" if built from a tree
 	lines  []string       // lines of the first document; nil if text has otherBreaks
 	origin map[string]any // the values of text; differs from Values after Set
-	last   int            // line count of the first document; 0 without nodes
+	last   int            // line count of the first document; 0 if yaml.v3 parsed none
 	root   *yamlv3.Node   // the top-level mapping, or nil
 	lossy  bool           // text may have numbers that Values has rounded
 	marks  map[int][]int  // index of long lines
@@ -69,7 +69,7 @@ func parse(name string, text []byte, above, limit int) (*Document, error) {
 	if err != nil {
 		return nil, err
 	}
-	document, unread, nodeErr := firstDocument(clean) // second, so that the nodes of both parsers are never held at once
+	document, unread, nodeErr := firstDocument(clean) // after decoding, so that only one parse tree is in memory
 	if tree == nil {                                  // the text is null
 		tree = map[string]any{}
 	}
@@ -102,7 +102,7 @@ func firstDocument(text string) (document *yamlv3.Node, unread int, err error) {
 	if err := decoder.Decode(&yamlv3.Node{}); err != nil && !errors.Is(err, io.EOF) {
 		unread = 1
 		if m := yamlLine.FindStringSubmatch(strings.TrimPrefix(err.Error(), "yaml: ")); m != nil {
-			unread, _ = strconv.Atoi(m[1]) // at most nine digits
+			unread, _ = strconv.Atoi(m[1]) // cannot fail: at most nine digits
 		}
 		if strings.HasSuffix(err.Error(), "<document start>") { // the parser counts this error's line from 0
 			unread++
@@ -184,7 +184,7 @@ func normalise(name string, text []byte) (string, error) {
 	if strings.HasPrefix(clean, "\ufeff") {
 		return "", errorAt(name, 1, 1, "two byte order marks at the start; remove them")
 	}
-	if strings.Count(clean, "\r") == strings.Count(clean, "\r\n") { // a lone CR is a line break too
+	if strings.Count(clean, "\r") == strings.Count(clean, "\r\n") { // convert only if there is no lone CR
 		clean = strings.ReplaceAll(clean, "\r\n", "\n")
 	}
 	return clean, nil

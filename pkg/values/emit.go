@@ -140,7 +140,6 @@ func (e *emitter) list(items []any, n *yamlv3.Node, column int) {
 	}
 }
 
-// collection reports whether v is a non-empty map or list.
 func collection(v any) bool {
 	switch x := v.(type) {
 	case map[string]any:
@@ -187,7 +186,7 @@ func (e *emitter) inline(v any, n *yamlv3.Node, column int) {
 // the text may mean something else in its new context.
 func readsAs(text string, v any) bool {
 	if s, ok := v.(string); ok && s == text && plainText(text) && text[len(text)-1] != ':' {
-		return true // a trailing colon is plain text only in flow style
+		return true // a string that ends in a colon would be read as a key
 	}
 	var item []any
 	if err := decode([]byte("- "+text), &item); err != nil || len(item) != 1 {

@@ -61,7 +61,7 @@ func Equal(a, b any) bool {
 func digits(v any) (string, bool) {
 	switch n := v.(type) {
 	case json.Number:
-		if n == "-0" { // in JSON a float whose sign templates print; in YAML text, the integer 0
+		if n == "-0" { // JSON's -0 is a float that templates print with its sign; YAML would read it as 0
 			return "-0", true
 		}
 		return canonical(string(n)), true
@@ -110,8 +110,8 @@ func canonical(text string) string {
 	return sign + kept + "e" + strconv.Itoa(exponent+len(all)-len(kept))
 }
 
-// sameDigits reports whether the numbers in v have the same digits at nodes a and b. It finds differences that were
-// lost when both were rounded to float64. A missing node counts as having the digits of v.
+// sameDigits reports whether the numbers in v are written with the same digits in nodes a and b. It detects differences
+// that rounding to float64 has hidden. For a nil node, the digits of v itself are used.
 func sameDigits(v any, a, b *yamlv3.Node) bool {
 	switch x := v.(type) {
 	case map[string]any:

@@ -17,7 +17,7 @@ import (
 // Error is an error in a values text. Line and Column count from 1; 0 means unknown. Message never quotes a value:
 // values can be secrets.
 type Error struct {
-	Name    string // a file, or an Application and its field
+	Name    string // a file name, or an Application and the field that holds the text
 	Line    int
 	Column  int
 	Message string
@@ -31,7 +31,7 @@ var ErrNoMap = errors.New("the YAML is not a map")
 // Unwrap returns ErrNoMap, or nil.
 func (e *Error) Unwrap() error { return e.err }
 
-// Error returns "name:line:column: message", without an unknown line or column.
+// Error returns "name:line:column: message". An unknown line or column is omitted.
 func (e *Error) Error() string {
 	place := e.Name
 	if e.Line > 0 {
@@ -77,7 +77,7 @@ func parserError(name, text string, err error, depthLimit int) *Error {
 			if misindented.MatchString(message) {
 				out.Line++
 			}
-			out.Line = min(out.Line, countLines(text)) // without a final newline, the parser counts one more
+			out.Line = min(out.Line, countLines(text)) // the parser can report a line past the end
 			out.Column = suspectColumn(text, out.Line, message)
 		}
 	}

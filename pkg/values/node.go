@@ -19,7 +19,7 @@ const maxWarnings = 1_000
 
 // entry is one key of a mapping, with its nodes.
 type entry struct {
-	key        string // as Helm reads it
+	key        string // the key as Helm reads it
 	keyNode    *yamlv3.Node
 	value      *yamlv3.Node
 	at         int // index among the mapping's keys, including duplicates
@@ -109,7 +109,7 @@ func coreTag(n *yamlv3.Node) string {
 	return ""
 }
 
-// restoreTag sets the tag !!str on a scalar after a lone "!". That makes it a string, but yaml.v3 drops the tag.
+// restoreTag tags a scalar as !!str if it is preceded by a lone "!". That tag makes it a string, but yaml.v3 drops it.
 func (d *Document) restoreTag(n *yamlv3.Node) {
 	if n.Kind == yamlv3.ScalarNode && n.Style == 0 && strings.HasPrefix(d.from(n.Line, n.Column), "!") {
 		n.Tag, n.Style = "!!str", yamlv3.TaggedStyle
@@ -219,7 +219,7 @@ func renamed(identity, text string) string {
 	return "Helm reads this key as a number and reformats it"
 }
 
-// valueNodes returns a mapping's value nodes by key, following an alias. It returns nil where entries does.
+// valueNodes returns a mapping's value nodes by key, following an alias. It returns nil if entries returns nil.
 func valueNodes(n *yamlv3.Node) map[string]*yamlv3.Node {
 	list := entries(resolveAlias(n))
 	if list == nil {
@@ -240,7 +240,6 @@ func itemNode(n *yamlv3.Node, i int) *yamlv3.Node {
 	return n.Content[i]
 }
 
-// resolveAlias returns the target of an alias, or else n.
 func resolveAlias(n *yamlv3.Node) *yamlv3.Node {
 	for n != nil && n.Kind == yamlv3.AliasNode {
 		n = n.Alias

@@ -83,7 +83,7 @@ func (d *Document) inFile(warnings []Warning) []Warning {
 	return warnings
 }
 
-// locateInParts is Locate in the part that has the most steps of path. Among equals, the last part wins.
+// locateInParts calls Locate on each part, and returns the result that matches the most steps. On a tie the last wins.
 func (d *Document) locateInParts(path Path) (line, column, depth int) {
 	for _, part := range d.parts {
 		if l, c, n := part.Locate(path); l > 0 && n >= depth {

@@ -5,12 +5,12 @@ import (
 	"slices"
 )
 
-// Pin adds custom values that cancel the introduced keys (--exact). effective must be the chart's effective values for
-// live. Where managed introduces a different value, custom pins the effective one.
+// Pin adds custom values that cancel the keys that managed has and live lacks (--exact). effective must be the live
+// values merged with the chart's defaults. Where such a key would change a value, custom gets the effective one.
 //
-// Pin returns the leaves of managed that no override can cancel. Either effective lacks the key, and templates would
-// see an overriding null. Or effective has null, and a null over a null default deletes the key (in Helm 3.21, only at
-// the top level of a chart's values).
+// Pin returns the leaves of managed that no override can cancel. There are two cases. If effective lacks the key,
+// templates would see the overriding null. If effective has null, a null over a null default deletes the key (in Helm
+// 3.21, only at the top level of a chart's values).
 //
 // A key can also affect other paths, through globals, conditions, tags, and nulls at the top level of a subchart. So
 // the caller must compare the effective values before and after.
@@ -40,7 +40,7 @@ type pinner struct {
 	inexpressible []Path
 }
 
-// level returns the branches that pin the introduced keys in one map of managed.
+// level returns the branches that pin the keys of one managed map that live lacks.
 func (p *pinner) level(live, managed, effective map[string]any, path Path) []*branch {
 	var out []*branch
 	for _, key := range slices.Sorted(maps.Keys(managed)) {
@@ -90,8 +90,8 @@ func (p *pinner) key(key string, introduced, effective any, has bool, path Path)
 	return &branch{key: key, value: effective}
 }
 
-// withoutNulls removes the nulls from a map of chart defaults that is pinned whole. In custom they would delete keys;
-// if omitted, they come from the chart.
+// withoutNulls returns a map of chart defaults without its nulls, for copying into the custom values. There a null
+// would delete the key; if it is omitted, the chart's own null applies.
 func withoutNulls(m map[string]any) map[string]any {
 	out := make(map[string]any, len(m))
 	for k, v := range m {

@@ -14,7 +14,7 @@ func (d *Document) Position(path Path) (line, column int) {
 	return line, column
 }
 
-// Locate is like Position, but also returns how many steps of path the text has.
+// Locate is like Position, but also returns how many leading steps of path exist in the text.
 func (d *Document) Locate(path Path) (line, column, depth int) {
 	if d.parts != nil {
 		return d.locateInParts(path)
@@ -40,7 +40,7 @@ func (d *Document) Locate(path Path) (line, column, depth int) {
 // keyIndex caches the entries of mappings by key.
 type keyIndex map[*yamlv3.Node]map[string]entry
 
-// wide is the number of keys from which a mapping is indexed.
+// wide is the minimum number of keys for which a mapping is indexed.
 const wide = 64
 
 // child returns the entry of n for a step, or nil. For a list item, keyNode and value are both the item.

@@ -27,7 +27,7 @@ func Revise(name string, text []byte, want map[string]any) ([]byte, error) {
 		line, column := doc.Position(c.path)
 		next := c.in(doc.Values, 0)
 		if Equal(next, want) {
-			next = want // frees one of two equal trees
+			next = want // drop the equal copy to save memory
 		}
 		if doc, text = c.apply(doc, string(text), next); doc == nil {
 			return nil, errorAt(name, max(line, 1), max(column, 1), "cannot change %s without affecting other content; edit the file by hand", c.path)
@@ -122,7 +122,7 @@ func (c change) apply(doc *Document, text string, want any) (*Document, []byte) 
 	name, warnings, comments := doc.Name, len(doc.Warnings), commentWords(doc)
 	body := strings.TrimPrefix(text, "\ufeff")
 	candidates := (&reviser{change: c, doc: doc, lines: strings.SplitAfter(body, "\n")}).candidates()
-	*doc = Document{} // its nodes take 30 times the size of the text
+	*doc = Document{} // free the nodes, which take 30 times the size of the text
 	for _, candidate := range slices.Compact(candidates) {
 		candidate = text[:len(text)-len(body)] + candidate
 		if again, err := Parse(name, []byte(candidate)); err == nil && len(again.Warnings) <= warnings && Equal(again.Values, want) &&

@@ -6,8 +6,8 @@ import (
 	yamlv3 "go.yaml.in/yaml/v3"
 )
 
-// ends returns the lines at which to append to the value in the range from, to. The best comes first: after the last
-// content, and after the comments directly below it that are indented at least to margin.
+// ends returns candidate lines for appending to the value in lines[from:to], best first. The best is after the value's
+// last content, and after any comments directly below that are indented at least to margin.
 func (r *reviser) ends(from, to, margin int) []int {
 	blank := func(i int) bool { return strings.TrimSpace(r.doc.lines[i]) == "" }
 	comment := func(i int) bool { return strings.HasPrefix(strings.TrimSpace(r.doc.lines[i]), "#") }
@@ -26,7 +26,7 @@ func (r *reviser) ends(from, to, margin int) []int {
 	return []int{own, content, text, to}
 }
 
-// add adds the candidates that insert the value into a map or list.
+// add generates the candidate texts that insert the new value into a map or list.
 func (r *reviser) add(at region) {
 	n := at.value
 	switch {
@@ -44,7 +44,7 @@ func (r *reviser) add(at region) {
 	}
 }
 
-// addInline adds the candidates that insert the value into a flow map or list. It first tries to replace {} by a block.
+// addInline generates the candidates that insert the value into a flow map or list. It first tries a block for {}.
 func (r *reviser) addInline(at region) {
 	n, line := at.value, at.value.Line-1
 	rest := r.doc.from(n.Line, n.Column)

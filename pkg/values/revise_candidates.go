@@ -11,7 +11,7 @@ import (
 type reviser struct {
 	change
 	doc   *Document
-	lines []string // with their original line endings
+	lines []string // the text's lines, with their original line endings
 	out   []string
 }
 

@@ -11,9 +11,9 @@ import (
 )
 
 // Skim is a fast path for Parse that takes half the time, because it computes positions only when they are first
-// needed. It returns false for any text that Parse rejects or warns about, and for many others: anchors, tags,
-// multi-line quoted strings, CRLF. The document supports Values, Comments and positions, but cannot be split or
-// written. TestSkim compares the two.
+// needed. It returns false for any text that Parse rejects or warns about, and for text with anchors, tags, multi-line
+// quoted strings or CRLF. The document supports Values, Comments and positions, but cannot be split or written.
+// TestSkim checks that Skim and Parse agree.
 func Skim(name string, text []byte) (*Document, bool) {
 	all := string(text)
 	if len(all) > MaxSize || !plainCharacters(all) {
@@ -119,7 +119,7 @@ func (s *skimmer) comment(n, at int) {
 	s.comments[n] = commentFrom(s.lines[n], at)
 }
 
-// line scans line n from byte at, and returns the last line consumed, which is a later one after a block scalar.
+// line scans line n from byte at. It returns the last line consumed, which is beyond n if a block scalar starts here.
 func (s *skimmer) line(n, at int) (last int, ok bool) {
 	line := s.lines[n]
 	for {
@@ -244,7 +244,7 @@ func (s *skimmer) block(n, at int) (last int, ok bool) {
 		next := s.lines[last+1]
 		indent := leadingBlanks(next)
 		if indent == len(next) {
-			if margin < 0 && indent > 0 { // these spaces can determine the indentation
+			if margin < 0 && indent > 0 { // give up: these spaces could set the scalar's indentation
 				return n, false
 			}
 			continue

@@ -6,8 +6,8 @@ import (
 	yamlv3 "go.yaml.in/yaml/v3"
 )
 
-// cuttable reports whether n is a block mapping without merge keys, so that each entry has its own lines, and whether
-// its original and current values are both maps.
+// cuttable reports whether n's entries can be copied line by line: n is a block mapping without merge keys, and its
+// original and current values are both maps.
 func (w *writer) cuttable(n *yamlv3.Node, origin, now any) bool {
 	if n == nil || w.doc.lines == nil || n.Kind != yamlv3.MappingNode || n.Style&yamlv3.FlowStyle != 0 || len(n.Content) == 0 {
 		return false
@@ -17,11 +17,11 @@ func (w *writer) cuttable(n *yamlv3.Node, origin, now any) bool {
 	return originMap && nowMap && entries(n) != nil
 }
 
-// spans returns the entries of a block mapping with their line ranges within from and to, and the first entry's start.
+// spans returns the entries of a block mapping in lines[from:to], with their line ranges, and the first entry's start.
 func (w *writer) spans(n *yamlv3.Node, from, to int) (list []entry, first int) {
 	list = entries(n)
 	margin := n.Content[0].Column - 1
-	starts := make([]int, 0, len(n.Content)/2) // of all keys, including overridden duplicates
+	starts := make([]int, 0, len(n.Content)/2) // first line of each key, including overridden duplicates
 	for i := 0; i < len(n.Content); i += 2 {
 		starts = append(starts, w.aboveKey(n.Content[i].Line-1, margin, from))
 		from = w.afterQuotes(n.Content[i+1])
@@ -48,8 +48,8 @@ func (w *writer) aboveKey(line, margin, from int) int {
 	return line
 }
 
-// afterQuotes returns the first line, from 0, after the quoted string that ends n, whose lines can look like comments.
-// If n does not end in one, it returns the line of its last scalar.
+// afterQuotes returns the line, from 0, that follows n if n ends in a quoted string, whose lines can look like
+// comments. Otherwise it returns the line of n's last scalar.
 func (w *writer) afterQuotes(n *yamlv3.Node) int {
 	n = lastScalar(n)
 	line := n.Line - 1
@@ -68,7 +68,6 @@ func (w *writer) afterQuotes(n *yamlv3.Node) int {
 	return line + 1
 }
 
-// lastScalar returns the last leaf node of n.
 func lastScalar(n *yamlv3.Node) *yamlv3.Node {
 	for len(n.Content) > 0 {
 		n = n.Content[len(n.Content)-1]
@@ -80,7 +79,7 @@ func lastScalar(n *yamlv3.Node) *yamlv3.Node {
 func (w *writer) foot(e *entry) []string {
 	last := lastScalar(e.value)
 	if last.Style&(yamlv3.LiteralStyle|yamlv3.FoldedStyle) != 0 {
-		return nil // they could be part of the block scalar
+		return nil // lines that look like comments could be part of the block scalar
 	}
 	from := max(w.afterQuotes(e.value), e.keyNode.Line)
 	start := e.end

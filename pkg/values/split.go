@@ -22,11 +22,11 @@ type Diff struct {
 	custom *branch
 }
 
-// branch is one key of the custom values. It holds either a whole value, or the children that are custom.
+// branch is one key of the custom values. It holds either the whole value, or only the child keys that are custom.
 type branch struct {
 	key      string
 	value    any       // used if children is nil
-	children []*branch // sorted by key, then the pinned ones
+	children []*branch // sorted by key, followed by those that Pin added
 }
 
 // Split computes the smallest custom values for which Merge(managed, custom) equals live plus the keys that only
@@ -65,7 +65,7 @@ func (s *splitter) maps(live, managed map[string]any, path Path, a, b *yamlv3.No
 		liveMap, isMap := value.(map[string]any)
 		otherMap, otherIsMap := other.(map[string]any)
 		if isMap && otherIsMap {
-			at := append(path, Step{Key: key}) // may share memory with the next key's path; Key copies it below
+			at := append(path, Step{Key: key}) // siblings may reuse this memory; Path.Key copies before storing
 			if children := s.maps(liveMap, otherMap, at, inA[key], inB[key]); len(children) > 0 {
 				out = append(out, &branch{key: key, children: children})
 			}
@@ -86,7 +86,7 @@ func (s *splitter) maps(live, managed map[string]any, path Path, a, b *yamlv3.No
 // Leaves returns the leaves of v, sorted by key, with path as the prefix of their paths.
 func Leaves(v any, path Path) []Leaf { return appendLeaves(nil, v, slices.Clip(path)) }
 
-// appendLeaves reuses the memory of path for each key, so only a leaf costs a copy.
+// appendLeaves appends the leaves of v to out. It reuses the memory of path, and copies it only for a leaf.
 func appendLeaves(out []Leaf, v any, path Path) []Leaf {
 	m, ok := v.(map[string]any)
 	if !ok || len(m) == 0 {
@@ -114,8 +114,8 @@ func (b *branch) values() map[string]any {
 	return out
 }
 
-// Put stores a deep copy of v at a non-empty path of keys. It creates the maps on the way, and replaces other values
-// there.
+// Put stores a deep copy of v at a non-empty path of keys. It creates missing parent maps, and overwrites any parent
+// that is not a map.
 func Put(tree map[string]any, path Path, v any) {
 	for _, step := range path[:len(path)-1] {
 		below, ok := tree[step.Key].(map[string]any)

@@ -16,7 +16,7 @@ var errorLine = regexp.MustCompile(`^yaml: line (\d{1,9}): `)
 // Kubernetes silently ignore such content after a map in braces. text must be valid for their parser.
 func Trailing(text []byte) (line int, ok bool) {
 	decoder := yamlv3.NewDecoder(strings.NewReader(string(text)))
-	for range 2 { // yaml.v3 reads on, and fails in the first or the second document
+	for range 2 { // yaml.v3 rejects trailing content, in the first or the second Decode
 		var document yamlv3.Node
 		err := decoder.Decode(&document)
 		switch {
@@ -26,7 +26,7 @@ func Trailing(text []byte) (line int, ok bool) {
 			continue
 		}
 		if found := errorLine.FindStringSubmatch(err.Error()); found != nil {
-			line, _ = strconv.Atoi(found[1]) // at most nine digits
+			line, _ = strconv.Atoi(found[1]) // cannot fail: at most nine digits
 			if strings.Contains(err.Error(), "<document start>") {
 				line++ // the parser counts this error's line from 0
 			}
