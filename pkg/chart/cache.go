@@ -59,7 +59,7 @@ func (c cache) tempDir() (string, error) {
 	return dir, nil
 }
 
-// sweep removes stale entries from tmp/, ignoring errors. It uses the mtime of fresh as the current time.
+// sweep removes stale entries from tmp/, ignoring errors. The mtime of the new folder fresh serves as the current time.
 func (c cache) sweep(fresh string) {
 	now, err := os.Stat(fresh)
 	if err != nil {

@@ -54,8 +54,8 @@ type Folder struct {
 // NewFolder returns the Folder for dir.
 func NewFolder(dir string) Folder { return Folder{dir: dir} }
 
-// Find returns the directory of the chart at path. If the Folder is itself named like the first element of path, that
-// element may be skipped, so --charts .../charts finds charts/gitea. The error wraps ErrNotFound if there is no
+// Find returns the directory of the chart at path. If the Folder's base name equals the first element of path, Find
+// also tries path without it, so --charts .../charts finds charts/gitea. The error wraps ErrNotFound if there is no
 // Chart.yaml, or if path leads outside the Folder.
 func (f Folder) Find(path string) (string, error) {
 	local := filepath.FromSlash(strings.TrimPrefix(path, "./"))

@@ -44,7 +44,7 @@ func (e *RefusedError) Error() string {
 // typeMismatch matches the start of Helm's only coalescing error. The rest quotes the value, which can be a secret.
 var typeMismatch = regexp.MustCompile(`^type mismatch on ([^:]*): `)
 
-// redactCoalesceError replaces Helm's error, which names only the subchart, with a *RefusedError with the full path.
+// redactCoalesceError converts Helm's error to a *RefusedError, which quotes no value and has the subchart's full path.
 func redactCoalesceError(c *chart.Chart, err error, user map[string]any) error {
 	m := typeMismatch.FindStringSubmatch(err.Error())
 	if m == nil {

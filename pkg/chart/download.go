@@ -70,7 +70,7 @@ func (s *Store) get(ctx context.Context, entry *repo.Entry, address string, limi
 		}
 		return response, err
 	})
-	via := &http.Transport{Protocols: &http.Protocols{}} // the getter accepts only this type
+	via := &http.Transport{Protocols: &http.Protocols{}} // the getter needs an *http.Transport
 	via.Protocols.SetHTTP1(true)
 	via.RegisterProtocol("http", send)
 	via.RegisterProtocol("https", send)
@@ -82,7 +82,8 @@ func (s *Store) get(ctx context.Context, entry *repo.Entry, address string, limi
 	return data.Bytes(), nil
 }
 
-// downloadError wraps the matching sentinel error. It drops URLs and server messages, which can contain credentials.
+// downloadError wraps err in ErrNotFound, ErrUnfit or ErrUnreachable. It drops URLs and server messages, which can
+// contain credentials.
 func downloadError(err error, login string) error {
 	if errors.Is(err, ErrNotFound) || errors.Is(err, ErrUnfit) {
 		return err
@@ -110,7 +111,6 @@ func downloadError(err error, login string) error {
 	return fmt.Errorf("%w: %w", ErrUnreachable, err)
 }
 
-// isNotFound reports whether err is a 404, or a revision that is not a valid tag.
 func isNotFound(err error) bool {
 	response, answered := errors.AsType[*errcode.ErrorResponse](err)
 	return answered && response.StatusCode == http.StatusNotFound ||

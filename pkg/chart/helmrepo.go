@@ -13,8 +13,8 @@ import (
 // maxIndex is the size limit of a Helm repository's index in bytes. Large indexes have about 20 MB.
 const maxIndex = 64 << 20
 
-// fromHelm resolves and downloads a chart from a Helm repository. As under Argo CD, Helm picks the version: an exact
-// match if there is one ("1.2" can also be a range), or else the highest version in the range.
+// fromHelm resolves and downloads a chart from a Helm repository. It picks the version as Helm does under Argo CD: an
+// exact match if there is one, or else the highest version in the range. So "1.2" can be a version or a range.
 func (s *Store) fromHelm(ctx context.Context, source Source) (resolved, error) {
 	plain, login := withoutUser(source.RepoURL)
 	if !strings.HasPrefix(plain, "https://") && !strings.HasPrefix(plain, "http://") {

@@ -19,7 +19,7 @@ type Interface struct {
 	Schema       []byte         `json:"schema"`            // nil if the chart has no schema
 	Dependencies []Dependency   `json:"dependencies,omitempty"`
 	Subcharts    []Interface    `json:"subcharts,omitempty"`
-	Helm         helm.Major     `json:"helm,omitempty"` // see Chart.Helm; not set in subcharts
+	Helm         helm.Major     `json:"helm,omitempty"` // "4" for Helm 4, else ""; not set in subcharts
 }
 
 // Dependency is an entry of the dependencies in Chart.yaml.

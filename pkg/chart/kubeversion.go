@@ -28,7 +28,7 @@ func (c *Chart) takes(version string) bool {
 const (
 	lastMinor = 99
 	lastPatch = 40
-	suffix    = "-gke.1" // as on managed clusters; only a range with "-0" accepts it
+	suffix    = "-gke.1" // a version suffix of managed clusters; only a range with "-0" accepts it
 )
 
 // Refused describes the Kubernetes versions that c supports and other does not, such as "1.25 to 1.28", or returns "".

@@ -14,8 +14,8 @@ import (
 
 const packageSuffix = ".tgz"
 
-// inFolder looks for a source's chart in a local folder. A missing git path gives ErrNotFound. A missing chart of a
-// Helm repository or registry gives nil, nil, so that the caller downloads it.
+// inFolder looks for a source's chart in a local folder. If the chart is missing, it returns ErrNotFound for a git
+// source, and nil, nil for a Helm repository or registry, so that the caller downloads it.
 func (s *Store) inFolder(ctx context.Context, folder Folder, source Source) (*Located, error) {
 	if source.kind() == kindGit {
 		dir, err := folder.Find(source.Path)
@@ -42,8 +42,8 @@ func (s *Store) inFolder(ctx context.Context, folder Folder, source Source) (*Lo
 	return nil, nil //nolint:nilnil // not in the folder
 }
 
-// located returns the Located for dir, the result of Find(path). Its root is the checkout, which value files with a
-// leading slash are relative to. If f is the checkout's charts folder, the root is its parent.
+// located returns the Located for dir, the result of Find(path). Its root is the checkout: f itself, or f's parent if f
+// is the checkout's charts folder. Value files with a leading slash are relative to the root.
 func (f Folder) located(dir, path string) *Located {
 	local := filepath.FromSlash(strings.TrimPrefix(path, "./"))
 	out := &Located{root: f.dir, dir: filepath.ToSlash(local), origin: dir}
@@ -57,7 +57,7 @@ func (f Folder) located(dir, path string) *Located {
 	return out
 }
 
-// packedAt returns the package for a chart path: path.tgz, or path-VERSION.tgz if there is exactly one, or else "".
+// packedAt returns the packaged chart for path: path.tgz, or else the only path-VERSION.tgz. It returns "" otherwise.
 func (f Folder) packedAt(path string) string {
 	local := filepath.FromSlash(strings.TrimPrefix(path, "./"))
 	if !filepath.IsLocal(local) {
@@ -94,7 +94,7 @@ func (f Folder) packed(name, revision string) string {
 	return ""
 }
 
-// versions maps versions to NAME-VERSION.tgz files. VERSION must parse, so harbor does not match harbor-operator.
+// versions maps each VERSION to the file at+"-VERSION.tgz". VERSION must be semver, so harbor skips harbor-operator.
 func versions(at string) map[string]string {
 	entries, err := os.ReadDir(filepath.Dir(at))
 	if err != nil {

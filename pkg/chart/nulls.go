@@ -10,10 +10,10 @@ import (
 // no difference or the version is invalid. charts is true if nulls in a chart's defaults can trigger the difference,
 // and false if only nulls in user values can.
 //
-// The results come from running TestNulls on the versions that Argo CD bundles (3.10.3 to 3.19.4, 4.2.1 and 4.3.1) and
-// on 3.19.5; coalescing changed in helm/helm#31919 and helm/helm#32093. 3.20.0 has the same coalesce.go and
-// dependencies.go as 3.19.5, and 3.20.1, 3.20.2, 3.21.0 and 3.22.0 have the same as HelmVersion. Other 4.x and later
-// versions are untested and are reported as different.
+// The results come from running TestNulls on 3.19.5 and on the versions that Argo CD bundles (3.10.3 to 3.19.4, 4.2.1
+// and 4.3.1). Coalescing changed in helm/helm#31919 and helm/helm#32093. By its coalesce.go and dependencies.go, 3.20.0
+// equals 3.19.5, while 3.20.1, 3.20.2, 3.21.0 and 3.22.0 equal HelmVersion. Other 4.x and later versions are untested
+// and are reported as different.
 func NullsOf(version string) (differs string, charts bool) {
 	const (
 		kept     = "drops a null set over a null default instead of keeping it"
@@ -41,7 +41,6 @@ func NullsOf(version string) (differs string, charts bool) {
 	return unknown, true
 }
 
-// parseVersion parses a version such as v3.18.4. It returns nil if the version is invalid.
 func parseVersion(version string) []int {
 	var out []int
 	core, _, _ := strings.Cut(strings.TrimPrefix(version, "v"), "-")

@@ -78,7 +78,6 @@ func partOf(c *chart.Chart) Part {
 	return out
 }
 
-// library is the type of a library chart in Chart.yaml.
 const library = "library"
 
 func isLibrary(c *chart.Chart) bool { return c.Metadata.Type == library }

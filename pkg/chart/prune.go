@@ -32,7 +32,6 @@ type pruner struct {
 	subchartKeys map[string]bool
 }
 
-// pruner returns the chart's pruner, which is built on first use.
 func (c *Chart) pruner() *pruner {
 	c.once.Do(func() {
 		s := &pruner{chart: clone(c.chart), reserved: map[string]bool{"global": true, "tags": true}, subchartKeys: map[string]bool{}}
@@ -82,7 +81,7 @@ func (s *pruner) prune(user map[string]any, major helm.Major) (*chart.Chart, map
 	if s.disabled {
 		return own, user, h
 	}
-	if !major.Is4() { // Helm 4 drops nulls at any depth of the defaults, so it needs them all
+	if !major.Is4() { // Helm 4 drops nulls at any depth, so it must see all defaults
 		s.pruneChart(h, own, []map[string]any{user})
 	}
 	return own, s.pruneUser(h, s.chart, user, []map[string]any{s.chart.Values}), h
@@ -188,7 +187,7 @@ func (h stash) restore(tree map[string]any) {
 		case map[string]any:
 			h.restore(x)
 		case placeholder:
-			i, _ := strconv.Atoi(string(x)) // always a number; see add
+			i, _ := strconv.Atoi(string(x)) // cannot fail: add formats an integer
 			tree[key] = h[i]
 		}
 	}

@@ -17,8 +17,8 @@ func (s *Store) Repo(ctx context.Context, source Source) (*Located, error) {
 	return &Located{root: t.dir, dir: ".", origin: t.origin, note: t.note}, nil
 }
 
-// StandsIn reports whether l is a local package that was used in place of the source's folder in a git repo. The
-// package may lack files of that folder, and has none from the rest of the repo.
+// StandsIn reports whether l is a local .tgz that substitutes for the source's folder in a git repo. If so, files of
+// that folder may be missing, and the rest of the repo is unavailable.
 func (l *Located) StandsIn(source Source) bool {
 	return source.kind() == kindGit && l.dir == "." && path.Clean(source.Path) != "."
 }

@@ -9,8 +9,8 @@ func (c *Chart) Unjudged(user map[string]any) bool {
 	return !s.hasSchema && !s.disabled && s.mapsAt(user) && s.onlyMaps(s.chart, []map[string]any{user})
 }
 
-// mapsAt reports whether tree has only maps under the keys of subcharts of any depth. Nested subcharts count because
-// Helm merges a chart's values over those of a subchart to decide which nested subcharts are enabled.
+// mapsAt reports whether each key of tree that names a subchart holds a map. Nested subcharts count too, because Helm
+// merges a chart's values over those of a subchart to decide which nested subcharts are enabled.
 func (s *pruner) mapsAt(tree map[string]any) bool {
 	for key := range s.subchartKeys {
 		v, there := tree[key]

@@ -8,7 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 )
 
-// Errors of Locate, in addition to ErrNotFound. A chart with any of them must not count as checked.
+// Errors of Locate, in addition to ErrNotFound. After any of them, callers must not report the chart as checked.
 var (
 	// ErrOffline means that the Store is offline and the chart is not cached.
 	ErrOffline = errors.New("not cached for offline use")

@@ -39,7 +39,7 @@ type Store struct {
 	offline bool
 	helm    helmConfig
 
-	trees, indexes sync.Map // results memoized by once
+	trees, indexes sync.Map // lookups, memoized by the function once
 }
 
 // Option configures a Store.

@@ -18,7 +18,7 @@ type Leaf struct {
 	// Entries lists the keys in values files that set the leaf, the winning entry first. It is empty for an empty map that
 	// Helm adds itself.
 	Entries []Entry
-	// Gone is true if the key does not exist, because the first entry is a null.
+	// Gone is true if templates do not see the key, because the winning entry is a null that deletes it.
 	Gone bool
 }
 
@@ -126,7 +126,7 @@ func (t *tracer) leaf(v any, leaf Leaf, from []source) error {
 		m, _ := s.value.(map[string]any)
 		if item, has := m[key]; has {
 			if s.value = item; slices.Equal(s.path, leaf.Path[:len(leaf.Path)-1]) {
-				s.path = leaf.Path // a copy would cost as much as the leaf is deep
+				s.path = leaf.Path // share the path: copying it is slow for deep leaves
 			} else {
 				s.path = s.path.Key(key)
 			}

@@ -37,7 +37,7 @@ type tracer struct {
 	err     error // set if a chart's defaults are nested too deep
 }
 
-// maxNesting is the limit of values.Parse. Helm's loader reads the defaults of charts without it.
+// maxNesting is the depth limit of values.Parse. Helm's loader does not apply it to a chart's defaults.
 const maxNesting = 128
 
 func (t *tracer) add(s source, path values.Path, v any) mark {
@@ -63,7 +63,7 @@ func (t *tracer) mark(tree map[string]any, at values.Path, s source) map[string]
 		case map[string]any:
 			out[key] = t.mark(x, at.Key(key), s)
 		default:
-			out[key] = t.add(s, at, v) // the path of its map, which its neighbours share
+			out[key] = t.add(s, at, v) // store the parent's path, which siblings can share
 		}
 	}
 	return out
@@ -72,8 +72,8 @@ func (t *tracer) mark(tree map[string]any, at values.Path, s source) map[string]
 // processed returns the chart after Helm has applied conditions, tags and aliases, with marks in place of all defaults.
 func (t *tracer) processed(c *Chart, user map[string]any) (*chart.Chart, error) {
 	own := clone(c.chart)
-	known := map[*chart.Lock]*chartNode{} // Helm copies charts, but keeps the Lock pointer
-	imports := map[string][]any{}         // keyed by a number stored in Repository, which Helm also keeps
+	known := map[*chart.Lock]*chartNode{} // keyed by Lock, which survives Helm's copying of charts
+	imports := map[string][]any{}         // import-values, by an id that is stored in Repository
 	var note func(c *chart.Chart, file *Defaults)
 	note = func(c *chart.Chart, file *Defaults) {
 		c.Lock = &chart.Lock{}

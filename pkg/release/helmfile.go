@@ -78,7 +78,7 @@ func (h *Helmfile) Read(ctx context.Context) (registry *Registry, managed Manage
 	if binary == "" {
 		return nil, Managed{}, fmt.Errorf("%w; install helmfile and helm, or use --releases and --managed", ErrNoHelmfile)
 	}
-	temp, err := os.MkdirTemp("", "kubectl-apl-helmfile-") // 0700
+	temp, err := os.MkdirTemp("", "kubectl-apl-helmfile-") // created with mode 0700
 	if err != nil {
 		return nil, Managed{}, fmt.Errorf("create a temporary folder: %w", err)
 	}

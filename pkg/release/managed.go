@@ -48,7 +48,7 @@ func (m Managed) Read(id app.ID) (data []byte, name string, err error) {
 	case !info.Mode().IsRegular():
 		return nil, name, fmt.Errorf("read managed values of %s: %s is not a regular file", id, name)
 	}
-	// The file may have grown since Stat.
+	// Limit the read, because the file can grow after Stat.
 	data, err = io.ReadAll(io.LimitReader(file, MaxSize+1))
 	switch {
 	case err != nil:

@@ -16,12 +16,12 @@ type Release struct {
 	Chart string
 	// Version is the chart version in the helmfile. It is empty for a chart in a folder.
 	Version string
-	// Installed and Enabled are helmfile's two flags; see Present.
+	// Installed and Enabled are helmfile's flags. A release is deployed only if both are true.
 	Installed, Enabled bool
 	Labels             map[string]string
 }
 
-// artifactsChart renders the objects listed in its values.
+// A release that holds only extra objects uses this chart, and its name has this suffix.
 const (
 	artifactsChart  = "raw"
 	artifactsSuffix = "-artifacts"
@@ -64,7 +64,7 @@ func (e entry) release() (Release, error) {
 	case e.Namespace == "":
 		return Release{}, errors.New("release " + e.Name + " has no namespace")
 	case e.Installed == nil || e.Enabled == nil:
-		// Any default would silently include or drop a release.
+		// Require both fields: a default would silently include or drop a release.
 		return Release{}, errors.New("release " + e.Name + " is missing the installed or enabled field")
 	}
 	id := app.ID{Namespace: e.Namespace, Release: e.Name}

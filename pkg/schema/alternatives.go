@@ -113,7 +113,8 @@ func mismatch(list []Violation, at values.Path) int {
 	return badness
 }
 
-// keywordOf returns the last keyword of a schema pointer. A key and an index follow dependencies and dependentRequired.
+// keywordOf returns the last keyword of a schema pointer. It skips the key and index that follow dependencies and
+// dependentRequired.
 func keywordOf(pointer string) string {
 	list := tokens(pointer)
 	if len(list) == 0 {
@@ -126,7 +127,6 @@ func keywordOf(pointer string) string {
 	return last
 }
 
-// pointerOf returns the JSON pointer of the keyword that caused e.
 func pointerOf(e *jsonschema.ValidationError) string {
 	_, pointer, _ := strings.Cut(e.AbsoluteKeywordLocation, "#")
 	return pointer

@@ -15,7 +15,7 @@ const maxCached = 1_000
 // Cache holds compiled schemas and compile errors, keyed by the schema's text. The zero Cache is ready to use and safe
 // for concurrent use. A full Cache is emptied before the next schema is added.
 type Cache struct {
-	documents fs.FS // for references; never changes, so the text alone identifies a schema
+	documents fs.FS // referenced schemas; constant, so not part of the cache key
 
 	mu      sync.Mutex
 	entries map[string]*cached // by schema text

@@ -20,7 +20,7 @@ const (
 	MaxSize = 8 << 20
 
 	maxNesting = 1_000  // depth of the schema's JSON
-	maxLatest  = 15_000 // subschemas in draft 2020-12, which takes quadratic time to compile
+	maxLatest  = 15_000 // subschema limit for draft 2020-12, which compiles in quadratic time
 
 	// address is the URL that Helm gives the schema. References to it resolve to the schema itself.
 	address = "file:///values.schema.json"
@@ -39,7 +39,7 @@ type Schema struct {
 	read      int            // total bytes of the referenced documents
 	parts     int            // total subschemas, including referenced documents
 
-	lock     chan struct{} // held while compiled is in use, which shares budget
+	lock     chan struct{} // guards compiled and budget during a validation
 	compiled *jsonschema.Schema
 	budget   *budget
 }
@@ -93,7 +93,7 @@ func isLatest(doc any) bool {
 	return strings.Contains(draft, "/draft/2020-12/") || strings.Contains(draft, "json-schema.org/schema")
 }
 
-// olderDraft returns a hint if m compiles as draft 7 or 4, as it did up to Helm 3.18.4, and next otherwise.
+// olderDraft returns advice to set $schema if m compiles as draft 7 or 4, as up to Helm 3.18.4. Else it returns next.
 func (s *Schema) olderDraft(m map[string]any, next string) string {
 	for _, draft := range []string{"draft-07", "draft-04"} {
 		m["$schema"] = "http://json-schema.org/" + draft + "/schema#"
@@ -139,7 +139,6 @@ func nesting(v any, depth int) int {
 	return deepest
 }
 
-// compile compiles the rewritten schema with the jsonschema library.
 func (s *Schema) compile() (failure *Error) {
 	text, err := json.Marshal(s.doc)
 	if err != nil {
@@ -152,7 +151,7 @@ func (s *Schema) compile() (failure *Error) {
 	c.Decoders["base64"], c.MediaTypes["application/json"] = nil, nil
 	c.RegisterExtension("budget", nil, s.budget)
 	defer func() {
-		// The library panics on some schemas that pass its metaschema. Helm fails on them too, with "unable to".
+		// jsonschema panics on some schemas that pass its metaschema. Helm rejects those schemas too.
 		if r := recover(); r != nil {
 			failure = &Error{Name: s.name, Message: "the schema has a keyword of the wrong type", Next: reportToVendor, Err: ErrInvalid}
 		}
@@ -180,7 +179,6 @@ func (s *Schema) warn(urn string) {
 	s.warnings = append(s.warnings, fmt.Sprintf("part of the schema was not checked: cannot resolve %q (Helm skips it too)", shorten(urn)))
 }
 
-// compileError converts a compile error of the library to an *Error.
 func (s *Schema) compileError(err error) *Error {
 	e := &Error{Name: s.name, Message: "the schema does not compile", Next: reportToVendor, Err: ErrInvalid}
 	var (

@@ -7,11 +7,11 @@ import (
 	"slices"
 )
 
-// decimal matches the strings that Helm's library treats as numbers when it compares them with a number.
+// decimal matches the strings that Helm's version of jsonschema treats as numbers when it compares them with a number.
 var decimal = regexp.MustCompile(`\A[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d{1,6})?\z`)
 
-// constants rewrites const and enum to compare like Helm's library: the number 1 in the values equals "1" in the
-// schema, but "1" in the values does not equal 1 in the schema.
+// constants rewrites const and enum to compare as in Helm's version of jsonschema: the number 1 in the values equals
+// "1" in the schema, but "1" in the values does not equal 1 in the schema.
 func (r *rewriter) constants(m map[string]any) {
 	if v, ok := m["const"].(string); ok && r.draft != 4 {
 		if n, ok := numberOf(v); ok && addAllOf(m, map[string]any{"enum": []any{v, n}}) {
@@ -30,8 +30,8 @@ func (r *rewriter) constants(m map[string]any) {
 	}
 }
 
-// enum adds the number for each numeric string in list. It does so only if list has a number, because otherwise Helm's
-// library does not compare numbers with strings. Drafts up to 7 require items that are unique by the same comparison.
+// enum returns list plus the number for each numeric string in it, such as 1 for "1". Like Helm, it does so only if
+// list already has a number. Drafts up to 7 forbid duplicates, and count "1" and 1 as such.
 func (r *rewriter) enum(list []any) []any {
 	if !slices.ContainsFunc(list, isNumber) {
 		return list
@@ -45,7 +45,7 @@ func (r *rewriter) enum(list []any) []any {
 		}
 		has := func(v any) bool { return sameNumber(v, n) }
 		if r.draft != 0 && slices.ContainsFunc(list[i+1:], has) {
-			return []any{} // a duplicate: the metaschema rejects an empty enum too
+			return []any{} // duplicates are invalid; an empty enum fails compilation too
 		}
 		if !slices.ContainsFunc(out, has) {
 			out = append(out, n)
@@ -70,7 +70,6 @@ func isNumber(v any) bool {
 	return ok
 }
 
-// numberOf parses a numeric string.
 func numberOf(s string) (json.Number, bool) {
 	if !decimal.MatchString(s) {
 		return "", false

@@ -20,7 +20,7 @@ const (
 	// Narrowed means that the key allows fewer values, and Widened that it allows more.
 	Narrowed Kind = "narrowed"
 	Widened  Kind = "widened"
-	// Retyped means that some types were added and others removed. Changed means the same for values.
+	// Retyped means that the key gained some types and lost others. Changed means the same for its allowed values.
 	Retyped Kind = "retyped"
 	Changed Kind = "changed"
 )
@@ -56,7 +56,7 @@ type Change struct {
 type Comparison struct {
 	Changes []Change // sorted by path
 	// Cut is true if Changes is incomplete: there were too many (breaking changes are kept first), or the schemas are too
-	// large to compare fully. If a breaking change may have been missed, Changes has a breaking entry for that.
+	// large to compare fully. If a breaking change may have been missed, Changes has a breaking placeholder.
 	Cut bool
 }
 
@@ -65,9 +65,9 @@ func (c Comparison) Breaking() bool {
 	return slices.ContainsFunc(c.Changes, func(c Change) bool { return c.Breaking })
 }
 
-// Compare compares two schemas key by key. If no change is breaking, after accepts all values that before accepts,
-// except under added keys: those for which before had no name, pattern or constraint. A change inside anyOf, oneOf, if,
-// not and similar keywords is Unknown.
+// Compare compares two schemas key by key. If no change is breaking, the new schema accepts all values that the old one
+// accepts. The exception is added keys, for which the old schema had no name, pattern or constraint. A change inside
+// anyOf, oneOf, if, not and similar keywords is Unknown.
 //
 // defaults are the new chart's default values. A newly required key that they set is not breaking, because it is
 // missing only if a null deletes it.

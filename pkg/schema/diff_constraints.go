@@ -10,7 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// column identifies a constraint within the row of a key.
+// column identifies one kind of constraint on a key. Compare treats a schema as a table with one row for each key.
 type column struct {
 	keyword string
 	key     values.Step // the child key that it constrains, if hasKey is set
@@ -21,7 +21,7 @@ type column struct {
 type constraint struct {
 	column
 	on    types  // the types that it applies to
-	text  string // as in Change.Old and Change.New
+	text  string // the description for Change.Old and Change.New
 	value any    // a bound or a factor; anything else is only compared for equality
 	// opaque means that value holds subschemas, so the effect of a change is unknown.
 	opaque bool

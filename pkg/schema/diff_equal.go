@@ -44,7 +44,7 @@ func usesOnly(s *subschema, fields ...string) bool {
 	return true
 }
 
-// assertedFormat returns the format that is enforced on strings. It is "" if unknown, and from draft 2019-09 on.
+// assertedFormat returns the format that s enforces on strings. It is "" for an unknown format or draft 2019-09 and up.
 func assertedFormat(s *subschema) string {
 	if s.Format == "" || s.Draft == jsonschema.Draft2019 || s.Draft == jsonschema.Draft2020 {
 		return ""
@@ -74,14 +74,13 @@ func (e *equality) schemas(x, y *subschema) bool {
 	if e.left--; e.left >= 0 && e.equal(keywords(x), keywords(y)) {
 		return true
 	}
-	for _, later := range e.assumed[mark:] { // they may depend on this pair being equal
+	for _, later := range e.assumed[mark:] { // discard results that assumed this pair to be equal
 		delete(e.results, later)
 	}
 	e.results[pair], e.assumed = false, e.assumed[:mark]
 	return false
 }
 
-// equal compares the values of a keyword.
 func (e *equality) equal(x, y any) bool {
 	switch x := x.(type) {
 	case *subschema:

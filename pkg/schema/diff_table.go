@@ -6,7 +6,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Values of Change.Keyword that JSON Schema does not have.
+// Values of Change.Keyword that are not JSON Schema keywords.
 const (
 	keywordFalse = "false" // no value is allowed
 	keywordSize  = "size"  // the comparison was truncated
@@ -56,7 +56,7 @@ func (t *table) compare(a, b node, path values.Path) {
 		return
 	}
 	from, to := newRow(t.before, a, path), newRow(t.after, b, path)
-	if len(path) > 0 || (a.types()|b.types()) == typeObject { // otherwise the root's row omits non-object types
+	if len(path) > 0 || (a.types()|b.types()) == typeObject { // skip a root whose row dropped non-object types
 		t.open[pair] = true
 		defer delete(t.open, pair)
 	}
@@ -118,8 +118,8 @@ func (t *table) otherKeys(a, b node, path values.Path) {
 	additional := func(s *subschema) []*subschema { return asList(s.AdditionalProperties) }
 	t.compare(a.below(additional), b.below(additional), someKey(path))
 	for _, pattern := range patterns(slices.Concat(a.must, b.must)) {
-		// Such a key may match another pattern too, and so escape additionalProperties. To miss nothing, assume that it
-		// does in the old schema, and does not in the new one.
+		// A key that matches this pattern may match another too, so additionalProperties may not apply. To miss no breaking
+		// change, assume that it matches another pattern in the old schema, but not in the new one.
 		x := a.below(func(s *subschema) []*subschema {
 			if len(s.PatternProperties) > 0 {
 				return asList(byPattern(s)[pattern])

@@ -27,7 +27,6 @@ func (c Change) Text() string {
 	return text
 }
 
-// describe describes the change of c.Keyword.
 func (c Change) describe() string {
 	either := func(narrowed, widened string) string {
 		if c.Kind == Widened {

@@ -24,7 +24,7 @@ type Error struct {
 	Place   string // a JSON pointer into the schema; "" for the whole schema
 	Message string
 	Next    string // the suggested next step
-	Err     error  // one of the sentinels
+	Err     error  // one of the Err variables above
 }
 
 // Error returns "name#place: message".

@@ -19,7 +19,7 @@ var (
 		`(\+[0-9A-Za-z-]+(\.[0-9A-Za-z-]+)*)?\z`)
 )
 
-// formats returns Helm's checks for the formats that its library version treats differently from ours. The check is nil
+// formats returns Helm's checks for the formats on which its version of jsonschema differs from ours. The check is nil
 // for a format that Helm does not support. Values that are not strings always pass.
 func formats() map[string]func(any) bool {
 	return map[string]func(any) bool{
@@ -42,7 +42,7 @@ func text(is func(string) bool) func(any) bool {
 	}
 }
 
-// libraryFormat checks s with a built-in format that behaves the same in Helm.
+// libraryFormat checks s with a format that is built into jsonschema and behaves the same in Helm's version.
 func libraryFormat(format, s string) bool { return jsonschema.Formats[format](s) }
 
 func isDuration(s string) bool {
@@ -85,7 +85,7 @@ func isEmail(s string) bool {
 	}
 	local, domain := s[:at], s[at+1:]
 	if len(local) > 1 && local[0] == '"' {
-		// Helm's library checks only the opening quote.
+		// Helm's version of jsonschema checks only the opening quote.
 		if strings.ContainsAny(local[1:len(local)-1], `\"`) {
 			return false
 		}

@@ -5,10 +5,10 @@ import (
 	"strings"
 )
 
-// idSet collects the IDs and anchors in a schema. Helm's library rejects duplicates, and our version misses some.
+// idSet collects a schema's IDs and anchors. Helm rejects duplicates, but our version of jsonschema misses some.
 type idSet struct {
 	base      string          // the base URL of the current subschema
-	seen      map[string]bool // resolved against their base
+	seen      map[string]bool // IDs and anchors, as absolute URLs
 	duplicate string          // the alphabetically first duplicate, or ""
 }
 

@@ -25,7 +25,7 @@ func WithDocuments(documents fs.FS) Option { return func(s *Schema) { s.document
 // NewCache returns a Cache that compiles with WithDocuments(documents). With nil, it is the same as the zero Cache.
 func NewCache(documents fs.FS) *Cache { return &Cache{documents: documents} }
 
-// load returns a referenced document to the library. A URN resolves to a schema that allows anything, as in Helm.
+// load is jsonschema's loader for referenced documents. A URN resolves to a schema that allows anything, as in Helm.
 func (s *Schema) load(ref string) (io.ReadCloser, error) {
 	e := &Error{Name: s.name, Err: ErrReference, Next: "ask the chart's maintainers to inline the reference",
 		Message: fmt.Sprintf("the schema refers to %q, which is not fetched", shorten(ref))}

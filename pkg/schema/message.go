@@ -13,8 +13,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// violations converts one library error to violations. It writes its own messages, because the library's quote values,
-// which can be secrets. The messages quote only keys and the schema.
+// violations converts one jsonschema error to violations. It writes its own messages, because those of jsonschema quote
+// values, which can be secrets. Its messages quote only keys and the schema.
 func (r *reader) violations(e *jsonschema.ValidationError) []Violation {
 	pointer := pointerOf(e)
 	path, value := resolve(r.tree, tokens(e.InstanceLocation))
@@ -97,8 +97,8 @@ func missingKeys(v Violation, at, m map[string]any) []Violation {
 	return list
 }
 
-// dependent returns the paths of a missing key and of the key that depends on it. location ends in the dependent key
-// and an index into its list.
+// dependent returns the paths of a missing key and of the key that requires it. location ends in the requiring key and
+// the missing key's index in its list.
 func (s *Schema) dependent(path values.Path, location string) []values.Path {
 	list := tokens(location)
 	if len(list) < 2 {

@@ -14,8 +14,8 @@ type subschema = jsonschema.Schema
 
 // node holds the subschemas that apply to one key.
 type node struct {
-	must  []*subschema // apply to every value: $ref and allOf are flattened, and empty subschemas dropped
-	may   []*subschema // must, plus the branches of anyOf, oneOf and conditions
+	must  []*subschema // subschemas that always apply, with $ref and allOf flattened and empty ones dropped
+	may   []*subschema // those in must, plus the branches of anyOf, oneOf and conditions
 	never bool         // no value is allowed
 }
 

@@ -2,15 +2,15 @@ package schema
 
 import "maps"
 
-// refSiblings rewrites the siblings of a $ref in drafts 6 and 7. The drafts ignore all siblings, but Helm's library
-// enforces const, and compiles some of the subschemas, so their references must resolve.
+// refSiblings rewrites the siblings of a $ref in drafts 6 and 7 to behave as in Helm. The drafts ignore all siblings.
+// But Helm enforces const, and compiles some sibling subschemas, so their references must resolve.
 func (r *rewriter) refSiblings(m map[string]any) any {
-	never := map[string]any{} // its keys start with NUL, so no YAML value matches
+	never := map[string]any{} // properties that are compiled but never apply: no key starts with NUL
 	keys := []string{"contains", "propertyNames"}
 	if _, ok := m["if"]; ok && r.draft == 7 {
 		keys = append(keys, "if", "then", "else")
 	}
-	rest := maps.Clone(m) // kept so that the metaschema checks them
+	rest := maps.Clone(m) // ignored siblings, kept for the metaschema to check
 	for _, key := range keys {
 		if v, ok := m[key]; ok {
 			never["\x00"+key] = v

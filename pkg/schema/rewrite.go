@@ -13,7 +13,7 @@ const (
 	maxInteger  = 1 << 53 // the library's float64 is exact up to here
 )
 
-// rewriter modifies a schema in place, so that our version of the library interprets it as Helm's version does.
+// rewriter modifies a schema in place, so that our version of jsonschema interprets it as Helm's version does.
 type rewriter struct {
 	draft   int // 4, 6, 7, or 0 for later drafts
 	schemas int // subschemas seen
@@ -30,7 +30,7 @@ func (s *Schema) rewrite(doc any) (root any, err error) {
 			s.warn(draft)
 			delete(m, "$schema")
 		}
-		// Without $schema, our library asserts formats, but Helm's does not.
+		// Without $schema, our version of jsonschema enforces formats, but Helm's does not.
 		if _, ok := m["$schema"]; !ok {
 			m["$schema"] = latestDraft
 		}
@@ -50,7 +50,6 @@ func (s *Schema) rewrite(doc any) (root any, err error) {
 
 func isURN(ref string) bool { return len(ref) >= 4 && strings.EqualFold(ref[:4], "urn:") }
 
-// schema rewrites one subschema and its descendants.
 func (r *rewriter) schema(v any) any {
 	m, ok := v.(map[string]any)
 	if !ok {
@@ -60,7 +59,7 @@ func (r *rewriter) schema(v any) any {
 	leave := r.ids.enter(m, r.draft)
 	r.below(m)
 	leave()
-	delete(m, "regexProperties") // a non-standard keyword of our library
+	delete(m, "regexProperties") // non-standard; only our version of jsonschema supports it
 	if _, ok := m["contentSchema"]; ok {
 		delete(m, "contentMediaType") // Helm does not check content or resolve its references
 	}
@@ -70,7 +69,7 @@ func (r *rewriter) schema(v any) any {
 	}
 	if _, ref := m["$ref"].(string); ref && (r.draft == 6 || r.draft == 7) {
 		if list, ok := m["enum"].([]any); ok {
-			m["enum"] = r.enum(list) // for the metaschema
+			m["enum"] = r.enum(list) // ignored next to $ref, but still checked for duplicates
 		}
 		return r.refSiblings(m)
 	}

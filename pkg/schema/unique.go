@@ -2,11 +2,11 @@ package schema
 
 import "github.com/santhosh-tekuri/jsonschema/v5"
 
-// maxCompared is the longest list whose items Helm's library compares pairwise. In longer lists it compares only items
-// with equal hashes, as our version does, so a string never equals a number.
+// maxCompared is the longest list whose items Helm compares pairwise. In longer lists it compares only items with equal
+// hashes, as our version of jsonschema does, so a string never equals a number.
 const maxCompared = 20
 
-// unique enforces uniqueItems as Helm's library does: a number equals an earlier numeric string, as in ["1", 1].
+// unique enforces uniqueItems as Helm does: a number equals an earlier numeric string, as in ["1", 1].
 type unique struct{ *budget }
 
 // Validate counts one step and compares the items.

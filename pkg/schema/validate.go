@@ -27,8 +27,8 @@ type Violation struct {
 	// Near lists paths that locate the problem better than Path, best first: a missing key, which a null may have deleted,
 	// then the key that depends on it.
 	Near []values.Path
-	// Choice identifies the outermost oneOf or anyOf in which no branch matched, or is "". It stays the same when a change
-	// of the values makes another branch the closest and so changes Path.
+	// Choice identifies the outermost oneOf or anyOf in which no branch matched, or is "". Unlike Path, it does not depend
+	// on which branch is the closest match, so it can identify a violation across changes of the values.
 	Choice string
 }
 
@@ -70,7 +70,6 @@ func (s *Schema) timeoutError() *Error {
 	return &Error{Name: s.name, Err: ErrTime, Message: "schema validation timed out", Next: reportToVendor}
 }
 
-// validate runs the library on tree and converts its errors to a Report.
 func (s *Schema) validate(ctx context.Context, tree map[string]any, depth int) (Report, error) {
 	err := s.run(ctx, s.compiled, tree, stepsFor(depth))
 	if err == nil {
@@ -96,7 +95,7 @@ func (v Violation) compare(w Violation) int {
 	return cmp.Or(v.Path.Compare(w.Path), cmp.Compare(v.Message, w.Message), cmp.Compare(v.SchemaPath, w.SchemaPath))
 }
 
-// run calls the library with a step limit. It never shows a recovered panic, which could contain values.
+// run validates v against sub within a step limit. Its errors omit recovered panics, which could contain values.
 func (s *Schema) run(ctx context.Context, sub *subschema, v any, steps int) (err error) {
 	select {
 	case s.lock <- struct{}{}:

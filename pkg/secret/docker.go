@@ -34,7 +34,7 @@ func (w *walker) auths(v any) (ok bool) {
 	return ok
 }
 
-// dockerConfig scans a Docker config given as text, base64 or a map. It returns false if the general rules apply.
+// dockerConfig scans a Docker config given as text, base64 or a map. It returns false if the caller must scan v.
 func (w *walker) dockerConfig(v any) (ok bool) {
 	if hosts, isMap := v.(map[string]any); isMap {
 		return hosts["auths"] == nil && w.auths(hosts) // the old format has hosts at the top level
@@ -48,7 +48,7 @@ func (w *walker) dockerConfig(v any) (ok bool) {
 	}
 	trees, _, err := parseDocuments(s)
 	if err != nil || len(s) > maxDocument || len(trees) != 1 || !isContainer(trees[0]) {
-		w.report(RuleDockerConfig, literal) // Docker would still read credentials from it
+		w.report(RuleDockerConfig, literal) // unparsable, but may still hold credentials
 		return true
 	}
 	inner := w.embeddedWalker()

@@ -20,7 +20,7 @@ const (
 	genericRule = "generic-api-key"
 	// maxReach is the length assumed for an unbounded match, such as a JWT.
 	maxReach = 8192
-	// namePrefix starts most rules. It is slow and only extends the match, so it is removed and find emulates it.
+	// namePrefix starts most rules' regexps. It is slow and only widens the match, so leakRule.find emulates it.
 	namePrefix, maxPrefix = `[\w.-]{0,50}?`, 50
 )
 
@@ -71,7 +71,7 @@ func loadLeakRules() (*leakRules, error) {
 		r.Allowlists = append(r.Allowlists, &l.Allowlist)
 		r.compiled = lazy(strings.ReplaceAll(r.Regex, namePrefix, ""))
 		r.reach = sync.OnceValue(func() int {
-			const lookaround = 8                                        // for the end of a word or line
+			const lookaround = 8                                        // extra bytes to see the end of a word or line
 			tree, _ := syntax.Parse(r.compiled().String(), syntax.Perl) // cannot fail: it compiled
 			return longest(tree) + lookaround
 		})
@@ -132,7 +132,7 @@ func (r *leakRule) find(text string) (found []span) {
 	return found
 }
 
-// allows reports whether the list exempts a secret. AND lists never do, because they also need a file path.
+// allows reports whether the list exempts a secret. A list with the condition AND never does: it also needs a path.
 func (a *allowlist) allows(secret, target string) bool {
 	a.once.Do(func() {
 		a.stopWords = new(keywords).add(0, a.StopWords)

@@ -35,8 +35,8 @@ func (w *walker) findLeaks(r *results) {
 	}
 }
 
-// nearKeywords runs each rule on the text around its keywords. If the keyword is in the text's label, the rule runs on
-// "label: text", as it would in a file.
+// nearKeywords runs each rule on the text around its keywords. If a keyword is in the name that the text is stored
+// under, the rule runs on "name: text", as it would in a file.
 func (w *walker) nearKeywords(l *leakRules, text string) (leaks []leak) {
 	try := func(rule int, head string, part span) {
 		r, body := l.Rules[rule], text[part.from:part.to]
@@ -49,7 +49,7 @@ func (w *walker) nearKeywords(l *leakRules, text string) (leaks []leak) {
 			}
 		}
 	}
-	pending := map[int]span{} // by rule; nearby keywords extend the span
+	pending := map[int]span{} // by rule, the part of text still to scan; nearby keywords extend it
 	l.index.find(text, func(rule int, at span) {
 		if l.Rules[rule].loose {
 			w.loose[rule] = true
@@ -100,7 +100,8 @@ func (l *leakRules) distinct(leaks []leak) (out []leak) {
 	return out
 }
 
-// acceptLeak rejects references, placeholders, paths and digests. before is the match up to the secret.
+// acceptLeak reports whether a gitleaks match counts. References, placeholders, paths and digests do not. before is the
+// part of the match that precedes the secret.
 func acceptLeak(id, before, secret string) bool {
 	switch {
 	case isReference(secret), isPlaceholder(secret):
@@ -123,7 +124,7 @@ func acceptLeak(id, before, secret string) bool {
 	return !isMetadataKey(name) && isRandom(secret, minGeneric) && !uuidForm().MatchString(secret)
 }
 
-// mayBeGeneric is a quick test that skips genericRule, the slowest rule, unless text has a long word with a digit.
+// mayBeGeneric reports whether text has a long word with a digit. If not, genericRule, the slowest rule, is skipped.
 func mayBeGeneric(text string) bool {
 	run, hasDigit := 0, false
 	for i := 0; i < len(text) && (!hasDigit || run < minGeneric); i++ {

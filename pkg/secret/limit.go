@@ -2,8 +2,8 @@ package secret
 
 import "sync/atomic"
 
-// limit caps the bytes that gitleaks' rules read, and the number of hits. A nil limit is unlimited. The other rules
-// need no cap, because they read a text only a few times.
+// limit caps the bytes that gitleaks' rules read, and the number of hits. A nil limit is unlimited. This package's own
+// rules need no cap, because they read a text only a few times.
 type limit struct{ left, hits atomic.Int64 }
 
 // perTry is the fixed cost of running a rule, in bytes.

@@ -12,9 +12,9 @@ import (
 //nolint:gochecknoglobals // an expression, compiled on first use
 var longWordForm = lazy(`[\w+=~!$%^&*-]{8,}`)
 
-// Mask hides possible secrets in the output of another program. It replaces each line where ScanText finds a hit, the
-// rest of a PEM key, indented block or printed Go map that starts there, and every random-looking word, including
-// digests and timestamps. It cannot recognize a password that is a plain word with no name next to it.
+// Mask hides possible secrets in the output of another program. It masks each line where ScanText finds a hit, and the
+// rest of any PEM key, indented block or printed Go map that starts there. It also masks random-looking words,
+// including digests and timestamps. It cannot recognize a password that is a plain word with no name next to it.
 func (d *Detector) Mask(text string) string {
 	const none, pemEnd = math.MaxInt, "-----END "
 	hit := map[int]bool{}
@@ -23,7 +23,7 @@ func (d *Detector) Mask(text string) string {
 	}
 	lines := strings.Split(text, "\n")
 	inPEM := false
-	block := none // lines that are indented deeper continue a hidden line
+	block := none // lines indented deeper than this continue a masked line
 	key := none   // the indentation of the previous line, if that is a key with its value below it
 	for i, line := range lines {
 		body := strings.TrimSpace(uncomment(line))

@@ -14,8 +14,8 @@ const (
 	password                 // any literal is a secret, even a number
 	passwords                // like password, and also every entry of a map under the name
 	credential               // any literal text is a secret: tokens, API keys, client secrets
-	accessID                 // an access key; public if it reads as a user name or has a sibling secret key
-	userPassword             // the secret follows the colon
+	accessID                 // an access key; public if it looks like a user name or is next to a secret key
+	userPassword             // user:password; the secret follows the colon
 	secretOrPath             // a secret, or the namespace/name of a Secret
 	secretOrName             // a secret, or the name of a Secret
 	objectName               // usually the name of a Secret
@@ -78,11 +78,10 @@ func tiersByEnding() map[[2]string]tier {
 	return tiers
 }
 
-// hasNameStem reports whether s contains one of nameStems. Most strings do not, and skip the slower checks.
 func hasNameStem(s string) bool { return stemIndex().in(s) }
 
 // tierOf classifies a name by its last words, in any case style: adminPassword, DB_PASSWORD, client-secret, apikey. A
-// name with a further word is plain: passwordMinLength, secretName, PASSWORD_FILE.
+// name that continues after the secret-like word is plain: passwordMinLength, secretName, PASSWORD_FILE.
 func tierOf(name string) tier {
 	name = name[max(0, len(name)-maxName):]
 	if name == "secureJsonData" || name == "secureSettings" {
@@ -103,10 +102,10 @@ func tierOf(name string) tier {
 		words[1] == "checksum", // charts use checksum/secret to restart pods
 		t == objectName && before == "env" && !has("secret") && last != "secrets":
 		return plain
-	case t == secretOrPath && has("token"): // tokenReviewerJwtSecret
+	case t == secretOrPath && has("token"): // such as tokenReviewerJwtSecret
 		return objectName
-	case t == accessID && has("secret"), // AWS_SECRET_ACCESS_KEY
-		t == keyName && name == strings.ToUpper(name) && !isOneOf(before, "password", "token"): // SECRET_KEY
+	case t == accessID && has("secret"), // such as AWS_SECRET_ACCESS_KEY
+		t == keyName && name == strings.ToUpper(name) && !isOneOf(before, "password", "token"): // such as SECRET_KEY
 		return credential
 	}
 	return t

@@ -8,8 +8,8 @@ import (
 )
 
 // payloads reports the data of m if m is a Secret or SecretList, and returns the keys that need no further scan. Every
-// literal in a Secret counts, however short. A map with stringData and no kind is treated as a Secret, because no other
-// kind has that field, unless the map is the properties of a schema.
+// literal in a Secret counts, however short. A map with stringData and no kind counts as a Secret too, because no other
+// kind has that field. The "properties" map of a schema is exempt.
 func (w *walker) payloads(m map[string]any, depth int) (scanned []string) {
 	if isKind(m, "SecretList") {
 		// The items of a typed list have no kind field.
@@ -44,7 +44,7 @@ func (w *walker) payload(v any, key string, depth int) {
 	defer w.pop()
 	m, _ := v.(map[string]any)
 	if key == "data" && (m["metadata"] != nil || m["type"] != nil) && (m["data"] != nil || m["stringData"] != nil) {
-		// A policy that generates a Secret has the object under data.
+		// In a policy that generates a Secret, data holds the whole Secret.
 		v = map[string]any{"data": m["data"], "stringData": m["stringData"]}
 	}
 	w.contents(v, depth)
@@ -57,7 +57,7 @@ func (w *walker) contents(v any, depth int) {
 	}
 	switch v := v.(type) {
 	case string:
-		w.reportOrLeak(RuleObject, checkPayload(v), v) // a token may be next to an expression
+		w.reportOrLeak(RuleObject, checkPayload(v), v) // a template expression may be next to a real token
 	case json.Number, float64, int64, int, uint64:
 		w.report(RuleObject, literal)
 	case []any:

@@ -6,7 +6,8 @@ import (
 	"strings"
 )
 
-// namedPair returns the name and the value's key if m is a name/value entry, such as an env variable, and else "".
+// namedPair returns the name in a name/value entry, such as an env variable, and the key that holds its value. Both are
+// "" if m is no such entry.
 func namedPair(m map[string]any) (name, valueKey string) {
 	if _, ok := m["value"]; !ok {
 		name, _ = m["name"].(string)
@@ -28,7 +29,7 @@ func namedPair(m map[string]any) (name, valueKey string) {
 	return "", ""
 }
 
-// parameterPairs renames each Helm parameter such as env[0].value to the value of the matching env[0].name.
+// parameterPairs joins Helm parameters: given env[0].name=X, it renames the parameter env[0].value to X.
 func parameterPairs(items []any) []any {
 	names := map[string]any{}
 	for _, item := range items {

@@ -33,7 +33,7 @@ type parameter struct {
 func (w *walker) helmParameters(helm map[string]any, hits []Hit, depth int) {
 	items, _ := helm["parameters"].([]any)
 	nested := slices.DeleteFunc(slices.Clone(w.path), func(s values.Step) bool { return s.Key != "helm" })
-	if len(items) == 0 || w.inParameters || len(nested) > maxLevel { // each level rescans the inline values
+	if len(items) == 0 || w.inParameters || len(nested) > maxLevel { // limit nesting: each level rescans
 		return
 	}
 	inline := helm["valuesObject"]
@@ -41,7 +41,7 @@ func (w *walker) helmParameters(helm map[string]any, hits []Hit, depth int) {
 		inline = helm["values"]
 	}
 	if text, ok := inline.(string); ok && len(text) <= maxDocument {
-		if trees, _, _ := parseDocuments(text); len(trees) > 0 { // the walk already reported oversized text
+		if trees, _, _ := parseDocuments(text); len(trees) > 0 { // oversized text is reported elsewhere
 			inline = trees[0]
 		}
 	}
@@ -105,8 +105,8 @@ func readParameters(items []any) (list []parameter) {
 	return list
 }
 
-// assign returns a copy of value, located at path at, with the parameters applied. It records the indexes of the
-// parameters by path in owners. Unlike Helm, it leaves no gaps in a list, so a large index costs no memory.
+// assign returns a copy of value with the parameters applied; at is the path of value. owners records which parameters
+// set each path. Unlike Helm, assign leaves no gaps in a list, so a large index costs no memory.
 func (w *walker) assign(value any, list []parameter, at values.Path, owners map[string][]int) any {
 	below, ending := map[values.Step][]parameter{}, []int(nil)
 	for _, p := range list {

@@ -90,11 +90,11 @@ func (d *Detector) Limited(bytes int) *Detector {
 func (d *Detector) Scan(tree any) []Hit {
 	w, spent := d.newWalker(), d.limit.spent()
 	hits := w.root(tree)
-	if len(w.loose) > 0 { // loose rules must also scan the strings visited before their keyword
+	if len(w.loose) > 0 { // rescan: a rule that was activated midway has missed the earlier strings
 		hits = w.root(tree)
 	}
 	if !spent && d.limit.spent() {
-		// Where gitleaks' rules stopped depends on map order. Rescan without them for a deterministic result.
+		// The budget ran out at a point that depends on map order. Rescan without gitleaks' rules, to be deterministic.
 		hits = append(w.root(tree), Hit{Rule: RuleUnscanned, Severity: finding.Error})
 	}
 	return d.limit.truncate(sortAndDedupe(hits))

@@ -41,7 +41,7 @@ func ofValue(check func(string) verdict) func(match) verdict {
 // checkText checks a value in free text, where a shell or a program may expand references.
 func checkText(name, value string) verdict {
 	value = unquote(strings.TrimRight(templateLiteral(value), `;)]},`))
-	isUsage := value == "string" || value == "stringArray" || // --password string, --password PASSWORD
+	isUsage := value == "string" || value == "stringArray" || // as in usage text: --password string
 		strings.EqualFold(value, strings.TrimLeft(name, "-")) && value != strings.ToLower(value)
 	if isUsage || isTextReference(value) {
 		return clean
@@ -68,7 +68,7 @@ func checkOperand(m match) verdict {
 func checkAttached(m match) verdict {
 	isOther := longFlagForm().MatchString(m.value) || syntaxForm().MatchString(m.value) ||
 		strings.HasSuffix(m.before, " -h ") || strings.HasSuffix(m.before, "/var/lib/")
-	return checkText("password", m.value).when(!isOther && !startsWithAny(m.value, " \t")) // "-p" "x"
+	return checkText("password", m.value).when(!isOther && !startsWithAny(m.value, " \t")) // skip "-p" "x"
 }
 
 // checkFlag checks --name=value. If the flag is inside quotes or a list, the closing quote or a comma ends the value.
@@ -119,7 +119,7 @@ func checkSetting(m match) verdict { return byName(m).when(m.quoted || !isCode(m
 func checkClause(m match) verdict  { return checkSetting(m).when(m.value != m.name) }
 func checkInline(m match) verdict  { return byName(m).when(m.value != m.name && !isCode(m.value)) }
 
-// checkSQL checks a password in SQL. Upper case, the statement's start or the value distinguishes SQL from prose.
+// checkSQL checks a password in SQL. It recognizes SQL by upper case, by the statement's start, or by the value.
 func checkSQL(m match) verdict {
 	name := strings.ToUpper(m.name)
 	if name != "PASSWORD" && name != "IDENTIFIED" {
@@ -156,7 +156,7 @@ func checkSentence(m match) verdict {
 	for range 3 { // find the shortest secret-like name; "access key" may be the end of "secret access key"
 		rest = strings.TrimRight(strings.TrimRight(rest, " \t"), nameBytes)
 		if startsWithAny(left[len(rest):], "-") || rest != "" && !startsWithAny(rest[len(rest)-1:], " \t:,;(\"'`*#") {
-			break // a flag, a label matcher, an expansion, a path
+			break // the word is part of a flag, label matcher, expansion or path
 		}
 		if name = left[len(rest):]; !isOneOf(tierOf(name), plain, accessID) {
 			break
@@ -165,7 +165,6 @@ func checkSentence(m match) verdict {
 	return checkText(name, value).when(separator[1] == "" || looksSecret(value))
 }
 
-// word returns the value without surrounding punctuation.
 func (m match) word() string {
 	if m.quoted {
 		return m.value
@@ -173,7 +172,7 @@ func (m match) word() string {
 	return strings.Trim(strings.TrimRight(m.value, ".,;:)]}\"'"), "`*\"'")
 }
 
-// checkURLPassword allows an unescaped "/", "?" or "#" in a password, unless a port or a host precedes it.
+// checkURLPassword checks the password in a URL. It may contain "/", "?" or "#", unless a port or host precedes them.
 func checkURLPassword(m match) verdict {
 	s := m.value
 	isPath := strings.HasPrefix(m.lead, "://") && portForm().MatchString(s) ||
@@ -199,7 +198,7 @@ func checkPEM(m match) verdict {
 	body, footer, _ := strings.Cut(m.after, "-----")
 	body = strings.NewReplacer(`\r`, "\n", `\n`, "\n", "\r", "", `\`, "", `"`, "", "'", "").Replace(body)
 	for line := range strings.Lines(body) {
-		if line = strings.TrimSpace(line); line == "" || strings.Contains(line, ": ") { // Proc-Type, DEK-Info
+		if line = strings.TrimSpace(line); line == "" || strings.Contains(line, ": ") { // skip headers such as Proc-Type
 			continue
 		}
 		if v := classify(line); v != literal {

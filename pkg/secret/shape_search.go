@@ -14,12 +14,12 @@ type shape struct {
 	scope    scope
 	keywords string // separated by "|", in lower case; they match in any case
 	needs    string // a text without this substring is skipped
-	before   string // must match the line up to the name or command
+	before   string // regexp for the text that precedes the name or command on its line
 	// pattern captures the value in its last matching group. It may also capture a group called "name".
 	pattern  string
 	check    func(match) verdict // nil means checkPassword
-	argv     bool                // also matches across list items, as inCommand shapes always do
-	fallback bool                // skips lines that an earlier row has reported
+	argv     bool                // also match in lists of arguments, as inCommand shapes always do
+	fallback bool                // skip lines that an earlier shape has reported
 
 	find, leave string // a matching and a non-matching example, for TestShapes
 
@@ -32,7 +32,7 @@ type scope int8
 const (
 	inLine    scope = iota // each line with a keyword
 	inText                 // the whole text, if it has a keyword
-	inCommand              // the arguments of each command that a keyword names
+	inCommand              // the arguments of each command whose name is a keyword
 	afterName              // the text right after a secret-like name
 	afterFlag              // the text right after a secret-like flag
 	afterStem              // the text right after any word that contains one of nameStems
@@ -42,7 +42,7 @@ type match struct {
 	name, value   string
 	quoted        bool   // the value was in quotes, or is an item of a list
 	before, after string // the line up to the name or match, and the text after the value
-	lead          string // from the name or match up to the value
+	lead          string // the text between the start of the name or match and the value
 	walker        *walker
 }
 
@@ -54,7 +54,6 @@ type shapeTable struct {
 	index keywords
 }
 
-// lazy returns an expression that is compiled on first use.
 func lazy(expr string) func() *regexp.Regexp {
 	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(expr) })
 }
@@ -115,7 +114,7 @@ func (w *walker) findShapes(r *results, use func(*shape) bool) {
 			continue
 		}
 		for n, name := range names[s.scope] {
-			// A value may contain a few more names. Stopping after them limits how often a byte is read.
+			// A value may itself contain names, so read past a few. The limit keeps the search linear.
 			const overlap = 6
 			end := len(text)
 			if later := names[s.scope][n:]; len(later) > overlap {

@@ -1,9 +1,9 @@
 package secret
 
-// Pattern fragments. A failing match must not read past many later matches, or the search becomes quadratic.
+// Pattern fragments. Each must stop early when it fails to match, or the search takes quadratic time.
 const (
 	inQuotes  = `"[^"\n]*"|'[^'\n]*'`
-	gap       = `(?:[ \t]|\\\r?\n)+` // between the words of a command
+	gap       = `(?:[ \t]|\\\r?\n)+` // whitespace between the words of a command
 	shellWord = `(?:(?:[^\s"'=:]*[=:])?(?:` + inQuotes + `|<[^<>\n]*>)\S*|\S+)`
 	operand   = `(` + shellWord + `)`
 	lineEnd   = `[ \t\r]*(?: #|$)`

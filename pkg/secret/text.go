@@ -92,7 +92,7 @@ func decodeBase64(s string) (string, bool) {
 	return s, !strings.ContainsFunc(s, func(r rune) bool { return r < ' ' && !isOneOf(r, '\n', '\r', '\t') })
 }
 
-// foldings returns normalized versions of text, so that Unicode whitespace cannot hide an assignment. Whitespace
+// foldings returns two normalized versions of non-ASCII text, so that Unicode cannot hide an assignment. Whitespace
 // becomes spaces. Invisible characters become spaces in the first version and are removed in the second.
 func foldings(text string) []string {
 	if utf8.RuneCountInString(text) == len(text) {

@@ -43,7 +43,7 @@ var (
 		`http|h|id|ec|hmac)?\d*(s|id|encoded|bits?|bytes?|chars?|th|nd|st)?$`)
 )
 
-// classify checks a value where a secret is expected. URLs are clean here; textShapes finds credentials in them.
+// classify returns the verdict for a value where a secret is expected. URLs count as clean; other rules check them.
 func classify(s string) verdict {
 	s = strings.TrimSpace(s)
 	if isTrivial(s) || isFile(s) || urlForm().MatchString(s) {
@@ -83,7 +83,7 @@ func isFile(s string) bool {
 	return len(s) <= 512 && fileForm().MatchString(s) && (rootForm().MatchString(s) || isWordLike(s))
 }
 
-// isReference reports whether s is encrypted, or is or holds an expression that is resolved later.
+// isReference reports whether s is encrypted, or contains an expression that is resolved later.
 func isReference(s string) bool {
 	for _, pair := range [...][2]string{
 		{"{{", "}}"}, {"$(", ")"}, {"#{", "}"}, {"$__", "}"}, {"[[", "]]"}, {"%{", "}"}, {"${", "}"},
@@ -93,7 +93,7 @@ func isReference(s string) bool {
 			return true
 		}
 	}
-	// The output of kubeseal --raw starts with the length of its session key, 512.
+	// Recognize the output of kubeseal --raw, which starts with the length of its session key, 512.
 	const minRaw = (2+512+16)*4/3 + 1
 	isSealed := len(s) >= minRaw && strings.HasPrefix(s, "Ag") && s[2] <= 'D' && consistsOf(s, base64Bytes)
 	return isSealed || variableForm().MatchString(s) || storeForm().MatchString(s) || encryptedForm().MatchString(s)
@@ -130,7 +130,7 @@ func checkTemplate(value string) verdict {
 	for word := range strings.FieldsSeq(rest) {
 		hasSymbol := strings.ContainsAny(word, "!#^~$%&*+") && !strings.Contains(word, "=")
 		if isRandom(word, shortest) || len(word) >= shortest && hasSymbol {
-			// A URL has its own rule, and brackets are left over from nested expressions.
+			// Skip URLs, which have their own rule, and the remains of nested expressions.
 			return literal.when(!strings.Contains(rest, "://") && !strings.ContainsAny(rest, "{}()"))
 		}
 	}

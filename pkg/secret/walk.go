@@ -11,13 +11,13 @@ import (
 )
 
 const (
-	// maxDepth limits the recursion. Real charts stay below a tenth of it.
+	// maxDepth limits the recursion. Real charts are less than 50 levels deep.
 	maxDepth = 500
 	// maxLevel limits the nesting of documents embedded in strings. Each level rescans the text.
 	maxLevel = 3
 	// minToken is the length of the shortest random string, such as a map key, that is treated as a token.
 	minToken = 16
-	// minNumber is the number of digits from which gitleaks' rules check a number, which could be a vendor's ID.
+	// minNumber is the fewest digits for which gitleaks' rules check a number, which could be a vendor's ID.
 	minNumber = 15
 	// minSealed is the minimum length of base64 in encryptedData that counts as encrypted.
 	minSealed = 100
@@ -26,7 +26,7 @@ const (
 // walker holds the state of one scan. path is the current position; it is modified in place, so a Hit gets a copy.
 type walker struct {
 	*Detector
-	loose     map[int]bool // the loose gitleaks rules whose keyword was seen
+	loose     map[int]bool // gitleaks rules that must scan all text, because their keyword was seen
 	tiers     map[string]tier
 	cleanKeys map[string]bool
 	path      values.Path
@@ -87,7 +87,6 @@ func (w *walker) reportOrLeak(rule string, v verdict, s string) {
 	}
 }
 
-// tier caches tierOf, because the same few keys recur throughout a tree.
 func (w *walker) tier(name string) tier {
 	t, ok := w.tiers[name]
 	if !ok {
@@ -107,7 +106,7 @@ func (w *walker) mapping(m map[string]any, outer tier, depth int) {
 		w.key(k)
 		w.label = label{name: k}
 		if outer == credential && isRandom(k, minToken) {
-			w.path[len(w.path)-1].Key = redact.Mask // tokens: {<token>: user}
+			w.path[len(w.path)-1].Key = redact.Mask // the key is the secret: tokens: {<token>: user}
 			w.report(RuleNamedKey, literal)
 		}
 		s, isString := v.(string)
@@ -120,13 +119,13 @@ func (w *walker) mapping(m map[string]any, outer tier, depth int) {
 		case isDockerKey(k) && w.dockerConfig(v):
 		case k == valueKey:
 			t := w.tier(pair)
-			if t == plain && outer != secretOrName { // credentials: [{name: user, value: admin}]
+			if t == plain && outer != secretOrName { // skip credentials: [{name: user, ...}]
 				t = outer
 			}
 			w.label = label{name: pair}
 			w.entry(RuleNamedEnv, t, v, m, depth)
 		case outer == passwords, isOneOf(k, "value", "plaintext", "plainText", "literal", "raw", "content"),
-			// Charts make a Secret of the variables under secrets: or secretEnv:.
+			// Charts put the variables under secrets: or secretEnv: into a Secret.
 			isOneOf(outer, secretOrName, objectName) && envNameForm().MatchString(k):
 			w.label = above
 			w.entry(RuleNamedKey, outer, v, m, depth)
@@ -211,7 +210,7 @@ func (w *walker) namesKey(s string) bool {
 	if w.keyAbove(0) == "" || !isKeyName(s) || !keyMapForm().MatchString(above) {
 		return false
 	}
-	mentionsKeys := strings.Contains(strings.ToLower(above), "key") // a bare existingSecret could hold the password itself
+	mentionsKeys := strings.Contains(strings.ToLower(above), "key") // existingSecret alone may hold a password
 	return strings.ContainsAny(s, "-_.") && tierOf(s) != plain || s == w.keyAbove(0) || mentionsKeys && !looksSecret(s)
 }
 

@@ -27,7 +27,6 @@ func containsOneOf(s string, parts ...string) bool {
 	return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(s, part) })
 }
 
-// unquote trims spaces and quotes, including escaped quotes.
 func unquote(s string) string { return strings.Trim(s, " \t\"'\\") }
 
 func isSeparator(r rune) bool { return r >= utf8.RuneSelf || !isAlnum(byte(r)) }
@@ -58,7 +57,7 @@ func isWordLike(s string) bool {
 			}
 			humps, inHumps = humps+min(1, len(head)), inHumps+len(head)
 		}
-		// Random letters change case more often than camel case does. Zx81Qp is random; s3Key has only one digit.
+		// Random letters change case more often than camel case does. Zx81Qp is random; s3Key, with one digit, is not.
 		if inHumps < 3*humps && (humps > 2 || humps > 1 && len(segment)-inHumps > 1) {
 			return false
 		}
