@@ -56,7 +56,7 @@ func sortChanges(changes []Change) ([]Change, error) {
 	return list, nil
 }
 
-// isRuleFile reports whether git reads rules from p. Rules must not change in the same commit as the files they affect.
+// isRuleFile reports whether p configures git, like .gitignore. Such a file must not change with the files it affects.
 func isRuleFile(p string) bool {
 	return slices.Contains([]string{attributesFile, ignoreFile, ".gitmodules"}, canonicalName(path.Base(p)))
 }
@@ -82,8 +82,8 @@ func isDotGit(name string) bool {
 	return slices.Contains([]string{dotGit, "git~1"}, canonicalName(name))
 }
 
-// canonicalName returns the name that a file system may treat part as. HFS+ ignores some characters, NTFS ignores
-// trailing dots, spaces and streams, and both ignore case (git's verify_dotfile, is_hfs_dotgit and is_ntfs_dotgit).
+// canonicalName normalizes a file name as file systems may. HFS+ ignores some characters, NTFS ignores trailing dots,
+// spaces and streams, and both ignore case (git's verify_dotfile, is_hfs_dotgit and is_ntfs_dotgit).
 func canonicalName(part string) string {
 	part = strings.Map(func(r rune) rune {
 		switch {

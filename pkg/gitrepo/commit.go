@@ -68,7 +68,6 @@ func (r *Repo) Save(ctx context.Context, changes []Change, message string) (hash
 	return hash, err
 }
 
-// commit holds the state of one call to Save.
 type commit struct {
 	*review
 	message string
@@ -119,8 +118,8 @@ func (c *commit) unstage(ctx context.Context) error {
 	return c.setIndex(ctx, c.git, before)
 }
 
-// entries returns the index entries and the commit entries for the targets' blobs. Each keeps its current file mode, so
-// that a user's unstaged or uncommitted mode change is not committed.
+// entries returns the targets' new entries for the index (staged) and for the commit (planned). Each keeps the file
+// mode it has there now, so that a user's mode change is neither staged nor committed.
 func (c *commit) entries(blobs listing) (staged, planned listing) {
 	staged, planned = listing{}, listing{}
 	for _, t := range c.targets {

@@ -13,8 +13,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 )
 
-// withGit stages the written files and runs git commit on a copy of the index that omits the user's staged changes. git
-// add and git commit --only have the same effect, but take quadratic time for many paths.
+// withGit stages the written files and runs git commit on a copy of the index that omits the user's staged changes.
+// Using "git add" and "git commit --only" would have the same effect, but take quadratic time for many paths.
 func (c *commit) withGit(ctx context.Context, w *writer) error {
 	staged, planned, err := c.stage(ctx)
 	if err != nil {
@@ -41,7 +41,7 @@ func (c *commit) withGit(ctx context.Context, w *writer) error {
 
 // stage adds the targets to the index, and returns the whole index and the entries to commit.
 func (c *commit) stage(ctx context.Context) (all, planned listing, err error) {
-	git := c.git.WithConfig("core.safecrlf=false") // we write LF on every system
+	git := c.git.WithConfig("core.safecrlf=false") // allow LF files, even if git expects CRLF
 	required := map[string]bool{"": true}
 	for _, t := range c.targets {
 		if driver := c.converted[t.Path].driver; !required[driver] && !t.Delete {
@@ -114,7 +114,7 @@ func (c *commit) rejected(err error) error {
 }
 
 // verify checks that the new HEAD is the planned tree on top of the old HEAD, and clears c.id if our commit is not on
-// the branch. It undoes our commit if a hook changed its verified content, but never undoes another process's commit.
+// the branch. If a hook changed the content of our commit, verify undoes it. It never undoes another process's commit.
 func (c *commit) verify(ctx context.Context, tree string, planned listing, refused bool) error {
 	got, err := c.logFields(ctx, c.id, "%T", "%P", "%ct")
 	if err != nil || got[0] == tree && got[1] == c.head.Commit {
@@ -132,13 +132,13 @@ func (c *commit) verify(ctx context.Context, tree string, planned listing, refus
 	case ours && previous == c.head.Commit:
 		const format = "%w: a hook modified %s; stop it from changing the commit, or use --no-commit"
 		return c.undo(ctx, previous, fmt.Errorf(format, ErrRejected, listSome(wrong.paths())))
-	case ours && got[0] == tree && !maps.Equal(before.with(planned), files): // ours would revert a concurrent commit
+	case ours && got[0] == tree && !maps.Equal(before.with(planned), files): // we reverted a concurrent commit
 		return c.undo(ctx, previous, errHeadMoved)
 	case !ours && len(lost) == len(planned):
 		c.id = ""
 		return errHeadMoved
 	}
-	// A post-commit hook committed from the index copy, so update the real index to match.
+	// A post-commit hook or another process committed too, so update the real index to match HEAD.
 	maps.DeleteFunc(wrong, func(path string, _ entry) bool { return refused || c.index.files[path] != c.committed[path] })
 	if err := c.setIndex(ctx, c.git, wrong); err != nil {
 		return fmt.Errorf("%w (commit %s); run git reset: %w", ErrIndexStale, c.id, err)

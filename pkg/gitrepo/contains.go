@@ -38,6 +38,6 @@ func (r *Repo) fetchUpstream(ctx context.Context) error {
 	if err := r.fetch(ctx, remote, 0, "+"+branchPrefix+from.Branch+":"+fetchedRef); err != nil {
 		return fmt.Errorf("fetch %s: %w", from, r.masked(err))
 	}
-	_ = r.objects[0].RemoveReference(fetchedRef) // the next fetch overwrites it
+	_ = r.objects[0].RemoveReference(fetchedRef) // on failure, the next fetch overwrites the ref
 	return nil
 }

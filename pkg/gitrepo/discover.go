@@ -49,7 +49,7 @@ func (r *Repo) checkLocation() error {
 		return unsupported("a copy of the linked worktree "+filepath.Dir(original),
 			"use the original, or run git worktree add")
 	}
-	allowed := map[string][]string{ // git sets these for its hooks
+	allowed := map[string][]string{ // git sets these variables for its hooks, so accept matching values
 		"GIT_DIR": {r.gitDir}, "GIT_WORK_TREE": {r.root}, "GIT_COMMON_DIR": {r.commonDir},
 		"GIT_INDEX_FILE":       {r.indexPath(), r.scratchPath("index")},
 		"GIT_OBJECT_DIRECTORY": {resolve(r.commonDir, "objects")}, "GIT_ALTERNATE_OBJECT_DIRECTORIES": nil,

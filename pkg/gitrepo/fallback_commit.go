@@ -21,7 +21,7 @@ import (
 	"golang.org/x/sync/errgroup"
 )
 
-// withGoGit commits without a git binary. go-git's own commit would take the whole index and ignore git's locks.
+// withGoGit commits without a git binary. go-git's own Commit would include all staged changes and ignore git's locks.
 func (c *commit) withGoGit(ctx context.Context) error {
 	w := &objectWriter{repo: c.Repo}
 	w.syncs.SetLimit(16) // concurrent fsync calls share one journal flush
@@ -145,7 +145,7 @@ func (c *commit) appendReflogs(id string) error {
 }
 
 // replaceLocked replaces a file in .git using git's lock protocol: create file.lock, write it, rename it. If possible,
-// the lock is a hard link into the scratch folder, so that recover can recognize and remove it after a kill.
+// the lock is hard-linked to a scratch file, so that Repo.recover can identify it as ours after a kill.
 func (r *Repo) replaceLocked(ctx context.Context, file string, content func() ([]byte, error)) error {
 	lock, own := file+lockSuffix, r.scratchPath("lock-"+rand.Text())
 	if err := cmp.Or(os.MkdirAll(filepath.Dir(file), 0o777), os.WriteFile(own, nil, 0o666)); err != nil {

@@ -35,8 +35,8 @@ const (
 	flagExtended        = 0x4000
 	flagStage           = 0x3000
 	flagNameLength      = 0x0fff
-	flagSkipWorktree    = 0x4000 // in Extended
-	flagIntentToAdd     = 0x2000 // in Extended
+	flagSkipWorktree    = 0x4000 // a bit of indexEntry.Extended
+	flagIntentToAdd     = 0x2000 // a bit of indexEntry.Extended
 )
 
 var errIndexKind = errors.New("split index, sparse index or unknown index format")

@@ -107,7 +107,7 @@ func (f *Remotes) connect(ctx context.Context, address, gitDir string, do func(c
 	ctx, stop := context.WithTimeout(ctx, fetchTime)
 	defer stop()
 	r := newRepo(f.options...)
-	if r.git.Run(ctx, "version") != nil { // for example, the git stub on macOS
+	if r.git.Run(ctx, "version") != nil { // unusable git, such as the stub on macOS
 		r.git = gitcmd.Git{}
 	}
 	r.objects = openObjects(gitDir)
@@ -145,7 +145,7 @@ func hidePassword(git gitcmd.Git, address string) (gitcmd.Git, string) {
 	if strings.Count(login, "\n") > 1 || strings.Contains(u.Host, "=") {
 		return git, address // git rejects such a URL
 	}
-	if explicit { // without a password, the user's helpers run first; then the name is tried as a token
+	if explicit { // if the URL has no password, the user's credential helpers run before ours
 		git, u.User = git.WithConfig("credential.helper="), nil
 	}
 	helper := "credential." + u.Scheme + "://" + u.Host + `.helper=!f() { printf '%s\n' "$APL_GIT_LOGIN"; }; f`

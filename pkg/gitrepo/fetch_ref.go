@@ -17,7 +17,7 @@ import (
 // abbreviated matches the revisions that Argo CD treats as abbreviated commit IDs.
 var abbreviated = regexp.MustCompile(`^[0-9a-f]{7,39}$`)
 
-// fetchRevision fetches a revision and returns its commit. It passes git only a commit ID or a ref of the remote.
+// fetchRevision fetches a revision and returns its commit. Only a commit ID or a ref that the remote lists reaches git.
 func (r *Repo) fetchRevision(ctx context.Context, remote, revision string) (commit string, err error) {
 	wanted := revision
 	if objectID.MatchString(revision) {
@@ -43,7 +43,7 @@ func (r *Repo) fetchRevision(ctx context.Context, remote, revision string) (comm
 	return id.String(), nil
 }
 
-// resolveRemote picks a ref as Argo CD does, but fails if a branch and a tag share the name and differ.
+// resolveRemote picks a ref as Argo CD does, but fails if a branch and a tag of that name point to different commits.
 func (r *Repo) resolveRemote(ctx context.Context, remote, revision string) (ref, commit string, err error) {
 	ids, err := r.listRemote(ctx, remote)
 	if err != nil {

@@ -16,7 +16,7 @@ import (
 
 var errUnsafeTree = errors.New("the tree is not safe to check out")
 
-// checkout writes a commit's files unconverted. Unlike Argo CD, git checkout would apply the user's filters and CRLF.
+// checkout writes a commit's files unconverted, as Argo CD sees them. git checkout would apply the user's filters.
 func checkout(ctx context.Context, store objectStore, commit, dir string) error {
 	files, err := store.list(commit, maxListed)
 	if err != nil {

@@ -9,7 +9,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 )
 
-// index is the parsed git index.
 type index struct {
 	files listing
 	// The sets of paths that have conflicts, the skip-worktree flag and the assume-unchanged flag.

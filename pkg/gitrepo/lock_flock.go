@@ -52,7 +52,7 @@ func tryLock(path string) (held *heldLock, holder string, err error) {
 
 func flock(f *os.File, how int) error {
 	for {
-		if err := syscall.Flock(int(f.Fd()), how); !errors.Is(err, syscall.EINTR) { // retry only after a signal
+		if err := syscall.Flock(int(f.Fd()), how); !errors.Is(err, syscall.EINTR) { // retry if a signal interrupted
 			return err
 		}
 	}

@@ -81,14 +81,14 @@ func (l listing) with(changed listing) listing {
 
 func (l listing) paths() []string { return slices.Sorted(maps.Keys(l)) }
 
-// objectStore is a repository's object storage, followed by its alternates. go-git misreads relative alternates.
+// objectStore lists a repository's object storage and its alternates. go-git itself misreads relative alternates.
 type objectStore []*filesystem.Storage
 
 func openObjects(gitDir string) (store objectStore) {
 	for dirs := []string{gitDir}; len(store) < len(dirs); {
 		dir := dirs[len(store)]
 		store = append(store, filesystem.NewStorage(osfs.New(dir), cache.NewObjectLRUDefault()))
-		data, _ := os.ReadFile(dir + "/objects/info/alternates") // a missing object is reported when it is read
+		data, _ := os.ReadFile(dir + "/objects/info/alternates") // optional: most repositories have none
 		for line := range strings.Lines(string(data)) {
 			other := resolve(dir+"/objects", strings.TrimSpace(line))
 			if isDir(other) && !slices.Contains(dirs, filepath.Dir(other)) {
@@ -99,7 +99,6 @@ func openObjects(gitDir string) (store objectStore) {
 	return store
 }
 
-// decode reads an object into a commit, tree or blob.
 func (s objectStore) decode(id string, into object.Object) (err error) {
 	for _, storage := range s {
 		var obj plumbing.EncodedObject

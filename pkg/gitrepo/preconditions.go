@@ -46,13 +46,13 @@ func (r *Repo) Check(ctx context.Context, changes []Change, keep bool) error {
 	if err != nil {
 		return err
 	}
-	if keep { // still refuse ignored files: the user's commit would omit them, and Argo CD fails on a missing value file
+	if keep { // still refuse ignored files: the user's own commit would omit them, and Argo CD needs them
 		v.refusals = slices.DeleteFunc(v.refusals, func(f Refusal) bool { return !errors.Is(f.Err, ErrIgnored) })
 	}
 	return v.refusedOrDirty(ctx)
 }
 
-// review adds the results of the commit precondition checks to a state.
+// review is a state together with the results of checking whether the changes can be committed.
 type review struct {
 	*state
 	identity Identity
@@ -159,7 +159,7 @@ func (r *Repo) hooks(events ...string) (found []string) {
 // enabled returns a boolean setting that defaults to true.
 func (r *Repo) enabled(key string) bool { return r.config.Get(key).Key == "" || r.config.Bool(key) }
 
-// checkRuleFiles rejects a symlinked .gitattributes or .gitignore. git ignores such a file, including its filters.
+// checkRuleFiles rejects a symlinked .gitattributes or .gitignore. git ignores such a file, so no filter would apply.
 func (v *review) checkRuleFiles() error {
 	for dir := range foldersOf(v.paths(nil)) {
 		for _, name := range []string{attributesFile, ignoreFile} {
@@ -200,7 +200,7 @@ func (v *review) checkPaths(ctx context.Context) error {
 	return err
 }
 
-// collisions returns a function that describes the entry in HEAD or the index that collides with a path, or returns "".
+// collisions returns a function that explains why a path collides with HEAD or the index, or returns "" if it does not.
 func (v *review) collisions() func(path string) string {
 	tracked := slices.AppendSeq(slices.Collect(maps.Keys(v.committed)), maps.Keys(v.index.files))
 	dirs, spellings := foldersOf(tracked), map[string]string{}

@@ -27,10 +27,11 @@ type Pushed struct {
 	Already bool
 }
 
-// Push pushes a commit of the current branch to the upstream, fast-forward only. An empty commit means HEAD.
+// Push pushes a commit of the current branch to the upstream, fast-forward only. If commit is "", it pushes HEAD.
 //
-// If the remote has new commits that touch neither the commit's files nor inputs (files or folders), Push rebases the
-// commit once, pushes it, and updates the branch, the index and the work tree. Rebasing requires the git binary.
+// inputs lists the files and folders that the commit depends on. If the remote has new commits that touch neither those
+// nor the commit's files, Push rebases the commit once and pushes it. It then updates the branch, the index and the
+// work tree. Rebasing requires the git binary.
 //
 // It returns the errors of Upstream, or ErrNotPushed with the cause and the next step. Errors contain no credentials.
 func (r *Repo) Push(ctx context.Context, commit string, inputs []string) (pushed Pushed, err error) {
@@ -63,7 +64,6 @@ func (r *Repo) Push(ctx context.Context, commit string, inputs []string) (pushed
 	return p.Pushed, err
 }
 
-// push holds the state of one call to Push.
 type push struct {
 	Pushed
 	repo *Repo

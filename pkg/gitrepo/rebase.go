@@ -32,7 +32,7 @@ func (p *push) rebase(ctx context.Context, inputs []string) error {
 	if err != nil {
 		return err
 	}
-	_ = git.Run(ctx, "update-index", "-q", "--refresh") // fails if any file is modified
+	_ = git.Run(ctx, "update-index", "-q", "--refresh") // an error only means that a file is modified
 	if err := git.Run(ctx, "read-tree", "-m", "-u", "--dry-run", p.Commit, commit); err != nil {
 		p.next = "commit or stash your changes, then run git pull --rebase"
 		return fmt.Errorf("cannot check out the remote's new commits: %w", err)

@@ -34,12 +34,12 @@ func (r *Repo) recoverAtOpen(ctx context.Context) error {
 	if exists(r.scratchPath("")) {
 		noWait := *r
 		noWait.wait = 0
-		_ = noWait.withLock(ctx, func() error { return nil }) // leftover files do not affect reads
+		_ = noWait.withLock(ctx, func() error { return nil }) // best effort: leftovers do not affect reads
 	}
 	return nil
 }
 
-// recover removes the locks and scratch files of a killed run. It is safe to kill at any point.
+// recover removes the locks and scratch files of a killed run. It may itself be killed at any point.
 func (r *Repo) recover(ctx context.Context) error {
 	leftovers, err := os.ReadDir(r.scratchPath(""))
 	if err != nil {
@@ -52,7 +52,7 @@ func (r *Repo) recover(ctx context.Context) error {
 	head, err := r.Head()
 	for _, file := range []string{r.indexPath(), r.refPath("", ""), r.refPath("", cmp.Or(j.Branch, head.Branch))} {
 		for _, own := range leftovers {
-			if sameFile(r.scratchPath(own.Name()), file+lockSuffix) { // see replaceLocked
+			if sameFile(r.scratchPath(own.Name()), file+lockSuffix) { // our lock is a hard link to a scratch file
 				err = cmp.Or(err, os.Remove(file+lockSuffix))
 			}
 		}
@@ -83,8 +83,8 @@ func readJournal(path string) (j journal, err error) {
 	return j, err
 }
 
-// replay stages the journal's files that were committed, and restores the others, whose old content may exist only in
-// the journal. It skips files that were edited since.
+// replay completes or undoes a journal. It stages the files that were committed, and restores the other files, whose
+// old content may exist only in the journal. It skips files that were edited since.
 func (r *Repo) replay(ctx context.Context, w *writer, j journal, head Head) error {
 	committed, errTree := r.tree(ctx, head.Commit)
 	x, err := r.readIndex(ctx)

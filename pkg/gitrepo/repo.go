@@ -131,7 +131,7 @@ func (r *Repo) open(ctx context.Context, dir string) error {
 		return err
 	}
 	r.git.Dir, r.objects = r.root, openObjects(r.commonDir)
-	if err := r.git.Run(ctx, "rev-parse", "--git-dir"); err != nil { // treat a failing git as not installed
+	if err := r.git.Run(ctx, "rev-parse", "--git-dir"); err != nil { // if git fails here, use go-git instead
 		r.git, r.untrusted = gitcmd.Git{}, strings.Contains(err.Error(), "safe.directory")
 	}
 	configFiles, err := r.checkFormat()

@@ -144,7 +144,7 @@ type ruleReader struct {
 	gitmatch.Syntax
 	repo    *Repo
 	name    string
-	staged  listing // fallback for a rule file that is missing from the work tree
+	staged  listing // the index, used if a rule file is missing from the work tree
 	folders map[string][]gitmatch.Rule
 	err     error
 }

@@ -50,7 +50,6 @@ func (r *Repo) tree(ctx context.Context, commit string) (files listing, err erro
 	return files, nil
 }
 
-// splitRecord splits a line of git ls-tree or ls-files.
 func splitRecord(record string) (fields []string, path string) {
 	before, path, _ := strings.Cut(record, "\t")
 	return strings.Fields(before), path
@@ -98,7 +97,7 @@ func (r *Repo) FileAt(ctx context.Context, commit, path string) (data []byte, fo
 
 // followLinks resolves symbolic links in name. It returns "" if a link is absolute or the links nest too deeply.
 func (r *Repo) followLinks(ctx context.Context, files listing, name string) (string, error) {
-	const maxLinks = 10 // as in Argo CD
+	const maxLinks = 10 // Argo CD's limit
 	for range maxLinks + 1 {
 		link := name
 		for link != "." && files[link].kind() == "" {

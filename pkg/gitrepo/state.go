@@ -98,12 +98,12 @@ func (s *state) dirty(ctx context.Context) []string {
 		case s.index.unmerged[t.Path]:
 			return true
 		case staged.id != committed.id && !s.matches(ctx, staged, t.Change):
-			return !t.equal(t.old) || !s.matches(ctx, committed, t.Change) // clean only if the change is a no-op
+			return !t.equal(t.old) || !s.matches(ctx, committed, t.Change) // dirty, unless the change is a no-op
 		case t.old.Delete:
 			return !t.Delete && committed.id != ""
 		case !t.Delete && charset.SameText(t.old.Data, t.Data), committed.hasContent(charset.LF(t.old.Data)):
 			return false
-		case s.converted[t.Path].filtered && s.index.raw[t.Path].matchesStat(t.info): // no git to run the filter
+		case s.converted[t.Path].filtered && s.index.raw[t.Path].matchesStat(t.info): // no git to run the filter: trust stat
 			return false
 		}
 		return !s.matches(ctx, committed, t.old)

@@ -39,8 +39,8 @@ func (r *Repo) Upstream() (Upstream, error) {
 	return u, err
 }
 
-// pushOverride returns the remote setting, if any, that makes git push mirror the clone or not push branch to its
-// upstream. Refspecs are interpreted as in git-push(1).
+// pushOverride returns any remote.<name>.mirror or remote.<name>.push setting that makes git push do something other
+// than update the branch's upstream. Refspecs are interpreted as in git-push(1).
 func (r *Repo) pushOverride(u Upstream, branch string) (setting gitconfig.Entry, found bool) {
 	if mirror := r.config.Get("remote." + u.remote + ".mirror"); gitconfig.IsTrue(mirror.Value) {
 		return mirror, true
@@ -76,7 +76,7 @@ func matchBranch(pattern, branch string) (star string, ok bool) {
 	return star, begins && ends
 }
 
-// upstream is Upstream without the pushOverride check, for reads. Commits pushed for review still reach the upstream.
+// upstream is Upstream without the pushOverride check. Reads use it, because commits pushed for review end up there.
 func (r *Repo) upstream() (Upstream, error) {
 	head, err := r.Head()
 	if err != nil || head.Branch == "" {

@@ -12,7 +12,7 @@ import (
 )
 
 const (
-	maxFile   = 256 << 20 // files are held in memory
+	maxFile   = 256 << 20 // size limit, because files are held in memory
 	maxListed = 200_000
 )
 

@@ -44,8 +44,8 @@ type writer struct {
 	root    *os.Root
 	mutex   sync.Mutex
 	written []target
-	sync    bool // fsync before replacing a file, because its content will not be committed
-	hooked  bool // hooks have run, so changes to written files are not the user's edits
+	sync    bool // fsync before replacing a file, because no commit will hold a copy
+	hooked  bool // hooks have run: restore files even if they were modified since
 }
 
 // withWriter calls do with a writer, and restores the written files if do fails.
@@ -104,7 +104,7 @@ func (w *writer) write(ctx context.Context, targets []target) error {
 		return err
 	}
 	var group errgroup.Group
-	group.SetLimit(4) // creating files takes as long as git needs to store them
+	group.SetLimit(4) // in parallel, because creating files is as slow as committing them
 	for batch := range slices.Chunk(writes, 500) {
 		group.Go(func() error { return w.applyBatch(ctx, batch) })
 	}
@@ -119,7 +119,7 @@ func (w *writer) applyBatch(ctx context.Context, targets []target) error {
 		if err := cmp.Or(w.repo.step("place "+t.Path), ctx.Err()); err != nil {
 			return err
 		}
-		if now, _ := os.Lstat(filepath.Join(w.repo.root, t.Path)); !unchanged(t.info, now) { // nil on an error
+		if now, _ := os.Lstat(filepath.Join(w.repo.root, t.Path)); !unchanged(t.info, now) { // now is nil on error
 			return fmt.Errorf("%w: %q", ErrChanged, t.Path)
 		}
 		if err := w.put(t.Change, t.perm()); err != nil {
@@ -193,7 +193,7 @@ func (w *writer) removeTempFiles(done folders, dir string) {
 		return
 	}
 	done[dir] = true
-	entries, _ := os.ReadDir(filepath.Join(w.repo.root, dir)) // it may not exist yet
+	entries, _ := os.ReadDir(filepath.Join(w.repo.root, dir)) // dir may not exist yet
 	for _, e := range entries {
 		if e.Type().IsRegular() && tempName.MatchString(e.Name()) {
 			_ = w.root.Remove(path.Join(dir, e.Name())) // the next write to the folder reports any failure

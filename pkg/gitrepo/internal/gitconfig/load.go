@@ -81,7 +81,7 @@ func (l *loader) file(path string, depth int) error {
 }
 
 func (l *loader) add(entries Config, dir string, depth int) error {
-	const maxDepth = 10 // as in git
+	const maxDepth = 10 // git's limit for nested includes
 	for _, e := range entries {
 		l.all = append(l.all, e)
 		if key, ok := strings.CutSuffix(e.Key, ".path"); !ok || !l.includes(key, dir) {
@@ -107,7 +107,7 @@ func (l *loader) includes(section, dir string) bool {
 	switch kind {
 	case "includeif.gitdir", "includeif.gitdir/i":
 		if start, rest, _ := strings.Cut(pattern, "/"); start == "." || strings.HasPrefix(start, "~") {
-			base, _ := filepath.EvalSymlinks(l.env.Path(dir, start+"/.")) // a missing folder cannot contain the repository
+			base, _ := filepath.EvalSymlinks(l.env.Path(dir, start+"/.")) // a missing folder matches nothing
 			pattern = filepath.ToSlash(filepath.Join(base, rest))
 		} else if !filepath.IsAbs(pattern) {
 			pattern = "**/" + pattern
