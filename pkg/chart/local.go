@@ -15,7 +15,7 @@ import (
 const packageSuffix = ".tgz"
 
 // inFolder looks for a source's chart in a local folder. If the chart is missing, it returns ErrNotFound for a git
-// source, and nil, nil for a Helm repository or registry, so that the caller downloads it.
+// source. For a Helm repository or registry it returns no chart and no error, so that the caller downloads it.
 func (s *Store) inFolder(ctx context.Context, folder Folder, source Source) (*Located, error) {
 	if source.kind() == kindGit {
 		dir, err := folder.Find(source.Path)
