@@ -105,8 +105,8 @@ func (r *run) unknownApps(apps *settings.Apps) []finding.Finding {
 			r.unknownFlags(apps, name, add)
 			continue
 		}
-		if len(out) == maxUnknown {
-			out[maxUnknown-1].Message += "; further unknown entries are omitted"
+		if len(out) >= maxUnknown {
+			out[len(out)-1].Message += "; further unknown entries are omitted"
 			break
 		}
 		const message = "no platform release uses this app's settings"
