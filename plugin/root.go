@@ -84,10 +84,9 @@ func Main(ctx context.Context, args []string, streams Streams, env Env) int {
 // NewCmdRoot returns the command kubectl apl.
 func NewCmdRoot(streams Streams, env Env) *cobra.Command {
 	cmd := &cobra.Command{
-		Use:   "kubectl-apl",
-		Short: "Move an Akamai App Platform to a git layout in which every app is a file",
-		Long: `kubectl apl moves a live Akamai App Platform to git. Each app gets two value
-files: what the platform computes (managed), and your overrides (custom).`,
+		Use:           "kubectl-apl",
+		Short:         "Move an Akamai App Platform to a git layout in which every app is a file",
+		Long:          "kubectl apl moves a live Akamai App Platform to git without changing what runs.",
 		Annotations:   map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl apl"},
 		Version:       env.Version,
 		SilenceErrors: true,
@@ -110,7 +109,7 @@ files: what the platform computes (managed), and your overrides (custom).`,
 		NewCmdDiff(streams, env, connection), NewCmdSchema(streams, env, connection), newCmdExplain(streams, env))
 	addGroup(cmd, "After the move", newCmdReconcile(streams, env, connection), NewCmdRemove(streams, env, connection),
 		NewCmdSubmit(streams, env, connection), NewCmdCollect(streams, env, connection), NewCmdWebhook(streams),
-		newCmdChart(streams, env, connection), newCmdRun(streams, env, connection))
+		newCmdController(streams), newCmdChart(streams, env, connection), newCmdRun(streams, env, connection))
 	cmd.AddCommand(newCmdOptions(), NewCmdVersion(streams, env))
 	return cmd
 }

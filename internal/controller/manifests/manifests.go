@@ -1,0 +1,56 @@
+// Package manifests renders the objects that install apl-controller.
+package manifests
+
+import (
+	"bytes"
+	_ "embed" // for the template
+	"fmt"
+	"regexp"
+	"strings"
+	"text/template"
+
+	"k8s.io/apimachinery/pkg/util/validation"
+)
+
+// DefaultGitSecret is the Secret in which the platform keeps its git credentials.
+const DefaultGitSecret = "apl-secrets/apl-git-config"
+
+//go:embed manifests.yaml.tmpl
+var source string
+
+// image is a loose check of an image reference. The container runtime does the full validation.
+var image = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._/:@-]*$`)
+
+// Options are the flags of kubectl apl controller manifests.
+type Options struct {
+	Image     string
+	GitSecret string // NAMESPACE/NAME
+	MoveNew   bool
+	// Webhook adds Roles in the namespaces of apl-webhook, which must then exist.
+	Webhook bool
+}
+
+// Render returns a YAML stream in apply order. Its only Namespace is the controller's own, so deleting the stream
+// deletes no other.
+func Render(o Options) ([]byte, error) {
+	if !image.MatchString(o.Image) {
+		return nil, fmt.Errorf("--image %q is not a valid image name; pass one like registry.example.com/apl-webhook:v1", o.Image)
+	}
+	namespace, name, _ := strings.Cut(o.GitSecret, "/")
+	if len(validation.IsDNS1123Label(namespace))+len(validation.IsDNS1123Subdomain(name)) > 0 {
+		// The value is not quoted: it could be a URL with a password.
+		return nil, fmt.Errorf("--git-secret must name a Secret as NAMESPACE/NAME, like %s", DefaultGitSecret)
+	}
+	values := struct {
+		Options
+		SecretNamespace, SecretName string
+	}{o, namespace, name}
+	list := func(items ...string) []string { return items }
+	parsed, err := template.New("manifests").Funcs(template.FuncMap{"list": list}).Parse(source)
+	if err != nil {
+		return nil, err
+	}
+	var out bytes.Buffer
+	err = parsed.Execute(&out, values)
+	return out.Bytes(), err
+}
