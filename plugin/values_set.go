@@ -180,9 +180,12 @@ func (s *valuesSubject) lines(file, before, after string) []origin.Line {
 // validateEdit returns the warnings and errors that the edit adds to the custom file. refused is true if any is an
 // error.
 func (s *valuesSubject) validateEdit(ctx context.Context, file string, set *origin.Override) (out []finding.Finding, refused bool) {
-	old := s.findings(ctx, file, s.custom)
+	before := map[[3]string]bool{}
+	for _, f := range s.findings(ctx, file, s.custom) {
+		before[[3]string{f.Rule, f.Path, f.Message}] = true
+	}
 	for _, f := range s.findings(ctx, file, set.Text) {
-		known := slices.ContainsFunc(old, func(g finding.Finding) bool { return f.Rule == g.Rule && f.Path == g.Path && f.Message == g.Message })
+		known := before[[3]string{f.Rule, f.Path, f.Message}]
 		if known && !s.concerns(f, set.Paths) || f.Severity == finding.Info {
 			continue
 		}
