@@ -58,10 +58,10 @@ linters:
             - &edges "!${config-path}/{pkg/backup,pkg/chart,pkg/cluster,pkg/gitrepo,pkg/gitrepo/internal/gitconfig,pkg/gitrepo/internal/gitmatch,pkg/live,pkg/release,internal/argo/liveapps,internal/git/gitcmd,internal/git/procgroup,internal/helm/checkout,internal/helm/sdk,internal/platform/operator,internal/platform/repofiles,internal/platform/valuesrepo}/*.go"
             - &rules "!${config-path}/{pkg/admission,pkg/catalog,pkg/check,pkg/inventory,pkg/scan,internal/helm/helmdiff,internal/instances,internal/kube/apicheck,internal/platform/appgate,internal/platform/confignames,internal/platform/repotree}/*.go"
             - &views "!${config-path}/{pkg/compare,pkg/drift,pkg/origin,pkg/preflight,pkg/status,internal/helm/proof,internal/platform/applied}/*.go"
-            - &moves "!${config-path}/{pkg/bootstrap,pkg/collect,pkg/export,pkg/handoff,pkg/handover,pkg/migrate,pkg/publish,pkg/reconcile,pkg/remove,pkg/rollback,internal/argo/appset,internal/argo/rootapp,internal/environments,internal/git,internal/instances/controller,internal/instances/run,internal/kube/steps}/*.go"
+            - &moves "!${config-path}/{pkg/bootstrap,pkg/collect,pkg/export,pkg/handoff,pkg/handover,pkg/migrate,pkg/publish,pkg/reconcile,pkg/remove,pkg/rollback,internal/argo/appset,internal/argo/rootapp,internal/environments,internal/git,internal/git/clone,internal/instances/controller,internal/instances/run,internal/kube/steps}/*.go"
             - &workflows "!${config-path}/{internal/workflow,internal/workflow/recording}/*.go"
             - &commands "!${config-path}/{internal/report,internal/report/rules,internal/report/view,cmd/apl-webhook,cmd/kubectl-apl,cmd/kubectl-apl/internal/notranslations,config,plugin,plugin/printer,webhook}/*.go"
-            - &tests "!${config-path}/{pkg/gitrepo/internal/gittest,internal/test/e2e,internal/test/testcluster}/*.go"
+            - &tests "!${config-path}/{pkg/gitrepo/internal/gittest,internal/test/e2e,internal/test/gitserver,internal/test/testcluster}/*.go"
           allow:
             - give-this-package-a-layer-in-.golangci.yml
         edges:
@@ -128,6 +128,7 @@ linters:
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/argo/rootapp$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/environments$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/git$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/git/clone$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/instances/controller$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/instances/run$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/kube/steps$, desc: *upward}
@@ -211,9 +212,9 @@ linters:
             - {pkg: github.com/opencontainers/image-spec, desc: *oci}
         go-git:
           list-mode: lax
-          files: ["${config-path}/{cmd,config,internal,pkg,plugin,webhook}/**", "!${config-path}/pkg/gitrepo/**"]
+          files: ["${config-path}/{cmd,config,internal,pkg,plugin,webhook}/**", "!${config-path}/{internal/git/clone,pkg/gitrepo}/**"]
           deny:
-            - {pkg: github.com/go-git, desc: "go-git and go-billy only in pkg/gitrepo"}
+            - {pkg: github.com/go-git, desc: "go-git and go-billy only in pkg/gitrepo and internal/git/clone"}
         client-go:
           list-mode: lax
           files:

@@ -1,5 +1,4 @@
-// Package gitrepo reads a git work tree, commits exactly the given files, pushes, and fetches remote repositories. It
-// is the only package that imports go-git.
+// Package gitrepo reads a git work tree, commits exactly the given files, pushes, and fetches remote repositories.
 //
 // It uses the git binary to commit, fetch and push. Without one, it uses go-git and refuses repositories that go-git
 // cannot handle; see docs/design/git.md. Paths are relative to the root of the work tree, with forward slashes.

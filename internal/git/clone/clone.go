@@ -1,0 +1,209 @@
+// Package clone keeps the controller's clone of the values repo, without a git binary. The clone holds nothing of
+// value: Sync drops whatever the remote lacks, and clones again when in doubt.
+package clone
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"sync"
+	"time"
+
+	"github.com/go-git/go-billy/v5/osfs"
+	"github.com/go-git/go-git/v5/plumbing"
+	"github.com/go-git/go-git/v5/plumbing/cache"
+	"github.com/go-git/go-git/v5/plumbing/object"
+	"github.com/go-git/go-git/v5/plumbing/revlist"
+	"github.com/go-git/go-git/v5/storage/filesystem"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+)
+
+const (
+	depth = 1000 // how many commits are cloned, and searched
+	// maxTransfers is the number of fetches and pushes after which Sync clones again. That bounds packs and loose objects.
+	maxTransfers = 100
+)
+
+var errNotSynced = errors.New("the values repo is not cloned yet")
+
+// Clone is a clone of one branch. It is safe for concurrent use, but Sync invalidates the result of Open.
+type Clone struct {
+	dir string
+	now func() time.Time
+
+	mu        sync.Mutex
+	remote    *remote
+	base      plumbing.Hash // the remote's head at the last Sync or Push; zero if the folder is unusable
+	transfers int
+	store     *filesystem.Storage
+	reader    *gitrepo.Repo // for FileAt; it does not see packs that are newer than itself
+}
+
+// New returns a clone in dir. The first Sync deletes whatever dir holds. now provides commit timestamps.
+func New(dir string, now func() time.Time) *Clone { return &Clone{dir: filepath.Clean(dir), now: now} }
+
+// Tip returns the remote's head. It fetches nothing, and does not wait for other calls.
+func (c *Clone) Tip(ctx context.Context, a Access) (commit string, err error) {
+	r, err := c.newRemote(a)
+	if err != nil {
+		return "", err
+	}
+	s, err := r.connect(ctx, false)
+	if err != nil {
+		return "", err
+	}
+	defer s.close()
+	return s.head.String(), nil
+}
+
+// Sync makes the branch, the index and the work tree equal to the remote's head, and returns that. Later calls of Push
+// and Contains use a.
+func (c *Clone) Sync(ctx context.Context, a Access) (commit string, err error) {
+	r, err := c.newRemote(a)
+	if err != nil {
+		return "", err
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	fresh := c.base.IsZero() || c.transfers >= maxTransfers || r.url != c.remote.url || r.branch != c.remote.branch
+	if err = c.sync(ctx, r, fresh); err != nil && !fresh && c.base.IsZero() {
+		err = c.sync(ctx, r, true) // the folder may be damaged
+	}
+	if err != nil {
+		return "", err
+	}
+	return c.base.String(), nil
+}
+
+// sync leaves the clone as it is if the remote does not answer. After any other error, base is zero.
+func (c *Clone) sync(ctx context.Context, r *remote, fresh bool) error {
+	s, err := r.connect(ctx, false)
+	if err != nil {
+		return err
+	}
+	defer s.close()
+	have := c.base
+	c.remote, c.base, c.reader = r, plumbing.ZeroHash, nil
+	if fresh {
+		have, c.transfers = plumbing.ZeroHash, 0
+		if err := cmp.Or(os.RemoveAll(c.dir), os.MkdirAll(c.dir, 0o700)); err != nil {
+			return err
+		}
+	}
+	c.store = filesystem.NewStorage(osfs.New(filepath.Join(c.dir, ".git")), cache.NewObjectLRU(8*cache.MiByte))
+	if err := c.store.Init(); err != nil {
+		return err
+	}
+	if s.head != have {
+		if err := c.fetch(ctx, s, have); err != nil {
+			return err
+		}
+	}
+	if err := c.checkout(s.head); err != nil {
+		return fmt.Errorf("check out %.10s in %s: %w", s.head, c.dir, err)
+	}
+	c.base = s.head
+	return nil
+}
+
+func (c *Clone) fetch(ctx context.Context, s *session, have plumbing.Hash) error {
+	c.transfers++
+	if c.reader = nil; c.store.HasEncodedObject(s.head) == nil {
+		return nil
+	}
+	if err := s.fetch(ctx, c.store, have); err != nil {
+		return fmt.Errorf("fetch %w", c.remote.explain(err))
+	}
+	return nil
+}
+
+// Open returns the work tree. It commits as apl-controller, and ignores the machine's git config.
+func (c *Clone) Open() (*gitrepo.Repo, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.open()
+}
+
+func (c *Clone) open() (*gitrepo.Repo, error) {
+	if c.base.IsZero() {
+		return nil, errNotSynced
+	}
+	if _, err := os.Stat(filepath.Join(c.dir, ".git", "HEAD")); err != nil {
+		return nil, err // gitrepo would look for a repository in the parent folders
+	}
+	return gitrepo.Open(c.dir, c.now, gitrepo.WithoutGit(), gitrepo.WithEnviron([]string{
+		"GIT_CONFIG_NOSYSTEM=1", "GIT_ATTR_NOSYSTEM=1", "GIT_AUTHOR_NAME=apl-controller", "GIT_COMMITTER_NAME=apl-controller",
+		"GIT_AUTHOR_EMAIL=" + c.remote.email, "GIT_COMMITTER_EMAIL=" + c.remote.email,
+	}))
+}
+
+// Push pushes a commit, or HEAD for "". It fails if the remote's head has moved since the last Sync or Push, whatever
+// the inputs are. All errors wrap gitrepo.ErrNotPushed, although the remote may have the commit if its answer was lost.
+func (c *Clone) Push(ctx context.Context, commit string, _ []string) (pushed gitrepo.Pushed, err error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	id, err := c.head()
+	if commit != "" {
+		id = plumbing.NewHash(commit)
+	}
+	if err == nil {
+		pushed.Upstream = gitrepo.Upstream{Remote: "origin", Branch: c.remote.branch.Short(), URL: c.remote.url}
+		if pushed.Commit, pushed.Already = id.String(), id == c.base; !pushed.Already {
+			err = c.push(ctx, id)
+		}
+	}
+	if err != nil {
+		return pushed, fmt.Errorf("%w: %w", gitrepo.ErrNotPushed, err)
+	}
+	return pushed, nil
+}
+
+func (c *Clone) push(ctx context.Context, id plumbing.Hash) error {
+	c.transfers++
+	objects, err := c.newObjects(id)
+	if err != nil {
+		return fmt.Errorf("read the commits from %.10s to %.10s: %w", c.base, id, err)
+	}
+	s, err := c.remote.connect(ctx, true)
+	if err != nil {
+		return err
+	}
+	defer s.close()
+	if s.head != c.base {
+		return fmt.Errorf("%s has new commits", c.remote.url)
+	}
+	if err := s.push(ctx, c.store, c.remote.branch, id, objects); err != nil {
+		return c.remote.explain(err)
+	}
+	c.base = id
+	return nil
+}
+
+// newObjects returns the objects that a commit adds to base. It fails unless the commit descends from base.
+func (c *Clone) newObjects(id plumbing.Hash) ([]plumbing.Hash, error) {
+	var commits, trees []plumbing.Hash
+	commit, err := object.GetCommit(c.store, id)
+	for ; err == nil && commit.Hash != c.base; commit, err = commit.Parent(0) {
+		commits, trees = append(commits, commit.Hash), append(trees, commit.TreeHash)
+	}
+	if err != nil {
+		return nil, err
+	}
+	objects, err := revlist.Objects(c.store, trees, []plumbing.Hash{commit.TreeHash})
+	return append(commits, objects...), err
+}
+
+func (c *Clone) head() (plumbing.Hash, error) {
+	if c.base.IsZero() {
+		return c.base, errNotSynced
+	}
+	ref, err := c.store.Reference(c.remote.branch)
+	if err != nil {
+		return plumbing.ZeroHash, err
+	}
+	return ref.Hash(), nil
+}
