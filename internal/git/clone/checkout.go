@@ -21,7 +21,6 @@ import (
 const noConversion = "* -text -ident -working-tree-encoding\n"
 
 // checkout makes the work tree, the index and the branch equal to a commit. It writes only the files that differ.
-// go-git's Reset takes quadratic time in the number of files.
 func (c *Clone) checkout(id plumbing.Hash) error {
 	commit, err := object.GetCommit(c.store, id)
 	if err != nil {
@@ -51,6 +50,7 @@ func (c *Clone) checkout(id plumbing.Hash) error {
 		}
 	}
 	settings, branch := config.NewConfig(), c.remote.branch
+	settings.Raw.SetOption("core", "", "filemode", "false") // the index has the modes
 	settings.Remotes["origin"] = &config.RemoteConfig{Name: "origin", URLs: []string{c.remote.url}}
 	settings.Branches[branch.Short()] = &config.Branch{Name: branch.Short(), Remote: "origin", Merge: branch}
 	return cmp.Or(c.store.SetConfig(settings), c.store.SetIndex(staged),
@@ -119,5 +119,5 @@ func (c *Clone) write(root *os.Root, name string, e object.TreeEntry) error {
 	if e.Mode == filemode.Symlink {
 		return root.Symlink(data, name)
 	}
-	return root.WriteFile(name, []byte(data), fs.FileMode(e.Mode).Perm())
+	return root.WriteFile(name, []byte(data), 0o600)
 }

@@ -3,7 +3,6 @@
 package clone
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -24,8 +23,8 @@ import (
 
 const (
 	depth = 1000 // how many commits are cloned, and searched
-	// maxTransfers is the number of fetches and pushes after which Sync clones again. That bounds packs and loose objects.
-	maxTransfers = 100
+	// maxUpdates is the number of fetches and commits after which Sync clones again. That bounds packs and loose objects.
+	maxUpdates = 100
 )
 
 var errNotSynced = errors.New("the values repo is not cloned yet")
@@ -35,16 +34,19 @@ type Clone struct {
 	dir string
 	now func() time.Time
 
-	mu        sync.Mutex
-	remote    *remote
-	base      plumbing.Hash // the remote's head at the last Sync or Push; zero if the folder is unusable
-	transfers int
-	store     *filesystem.Storage
-	reader    *gitrepo.Repo // for FileAt; it does not see packs that are newer than itself
+	mu       sync.Mutex
+	remote   *remote
+	base     plumbing.Hash // the remote's head at the last Sync or Push; zero if the folder is unusable
+	updates  int
+	store    *filesystem.Storage
+	reader   *gitrepo.Repo // for FileAt; it does not see packs that are newer than itself
+	searches map[string]search
 }
 
-// New returns a clone in dir. The first Sync deletes whatever dir holds. now provides commit timestamps.
-func New(dir string, now func() time.Time) *Clone { return &Clone{dir: filepath.Clean(dir), now: now} }
+// New returns a clone in dir, which must be empty or left by another Clone. now provides commit timestamps.
+func New(dir string, now func() time.Time) *Clone {
+	return &Clone{dir: filepath.Clean(dir), now: now, searches: map[string]search{}}
+}
 
 // Tip returns the remote's head. It fetches nothing, and does not wait for other calls.
 func (c *Clone) Tip(ctx context.Context, a Access) (commit string, err error) {
@@ -69,7 +71,10 @@ func (c *Clone) Sync(ctx context.Context, a Access) (commit string, err error) {
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	fresh := c.base.IsZero() || c.transfers >= maxTransfers || r.url != c.remote.url || r.branch != c.remote.branch
+	if head, _ := c.head(); head != c.base {
+		c.updates++ // a commit that is dropped
+	}
+	fresh := c.base.IsZero() || c.updates >= maxUpdates || r.url != c.remote.url || r.branch != c.remote.branch
 	if err = c.sync(ctx, r, fresh); err != nil && !fresh && c.base.IsZero() {
 		err = c.sync(ctx, r, true) // the folder may be damaged
 	}
@@ -89,8 +94,8 @@ func (c *Clone) sync(ctx context.Context, r *remote, fresh bool) error {
 	have := c.base
 	c.remote, c.base, c.reader = r, plumbing.ZeroHash, nil
 	if fresh {
-		have, c.transfers = plumbing.ZeroHash, 0
-		if err := cmp.Or(os.RemoveAll(c.dir), os.MkdirAll(c.dir, 0o700)); err != nil {
+		have, c.updates = plumbing.ZeroHash, 0
+		if err := c.empty(); err != nil {
 			return err
 		}
 	}
@@ -110,8 +115,19 @@ func (c *Clone) sync(ctx context.Context, r *remote, fresh bool) error {
 	return nil
 }
 
+// empty deletes an earlier clone, but never a user's files. The mark is outside the folder, so that it survives a kill.
+func (c *Clone) empty() error {
+	mark := c.dir + ".clone"
+	if _, err := os.Stat(mark); err != nil {
+		if entries, _ := os.ReadDir(c.dir); len(entries) > 0 {
+			return fmt.Errorf("%s holds other files than the controller's clone; pass another --work-dir", c.dir)
+		}
+	}
+	return errors.Join(os.RemoveAll(c.dir), os.MkdirAll(c.dir, 0o700), os.WriteFile(mark, nil, 0o600))
+}
+
 func (c *Clone) fetch(ctx context.Context, s *session, have plumbing.Hash) error {
-	c.transfers++
+	c.updates++
 	if c.reader = nil; c.store.HasEncodedObject(s.head) == nil {
 		return nil
 	}
@@ -163,7 +179,7 @@ func (c *Clone) Push(ctx context.Context, commit string, _ []string) (pushed git
 }
 
 func (c *Clone) push(ctx context.Context, id plumbing.Hash) error {
-	c.transfers++
+	c.updates++
 	objects, err := c.newObjects(id)
 	if err != nil {
 		return fmt.Errorf("read the commits from %.10s to %.10s: %w", c.base, id, err)

@@ -2,6 +2,7 @@ package clone
 
 import (
 	"errors"
+	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -20,7 +21,7 @@ type files = map[string]string
 
 type fixture struct {
 	*Clone
-	t      *testing.T
+	t      testing.TB
 	server *gitserver.Server
 	access Access
 }
@@ -136,4 +137,157 @@ func TestRounds(t *testing.T) {
 		t.Errorf("an unchanged file was written again: %v", err)
 	}
 	f.git("fsck", "--strict")
+}
+
+func (f *fixture) wantError(err error, text string) {
+	f.t.Helper()
+	if err == nil || !strings.Contains(err.Error(), text) || strings.Contains(err.Error(), "otter") {
+		f.t.Errorf("got %v, want an error with %q and no password", err, text)
+	}
+}
+
+func TestSyncDropsLocalWork(t *testing.T) {
+	f := start(t, gitserver.Options{})
+	f.mustSync()
+	f.commit("apps/new/values.yaml", "not: pushed\n")
+	f.write("env/a.yaml", "a: 2\n")
+	f.write("apps/x", "a file for a folder")
+	f.write("untracked/file", "")
+	f.server.Requests()
+	f.mustSync()
+	f.wantRequests("refs")
+	if _, err := os.Stat(filepath.Join(f.dir, "apps/new")); err == nil {
+		t.Error("an empty folder is left")
+	}
+}
+
+func TestSyncRepairsDamage(t *testing.T) {
+	f := start(t, gitserver.Options{})
+	f.mustSync()
+	for _, path := range []string{".", ".git", ".git/objects", ".git/objects/pack/*.pack", ".git/objects/pack/*.idx",
+		".git/HEAD", ".git/index", ".git/config", ".git/refs/heads/main"} {
+		for _, garble := range []bool{false, true} {
+			matches, _ := filepath.Glob(filepath.Join(f.dir, path))
+			if f.check(os.RemoveAll(matches[0])); garble && path != "." {
+				f.check(os.WriteFile(matches[0], []byte("garbage"), 0o600))
+			}
+			f.mustSync()
+		}
+	}
+	f.write(".git/index.lock", "left by a killed process")
+	f.Clone = New(f.dir, time.Now)
+	f.roundTrip("count", "restarted")
+}
+
+func TestSyncKeepsOtherFiles(t *testing.T) {
+	f := start(t, gitserver.Options{})
+	f.write("notes.txt", "mine")
+	_, err := f.Sync(t.Context(), f.access)
+	f.wantError(err, "pass another --work-dir")
+	_, err = os.Stat(filepath.Join(f.dir, "notes.txt"))
+	f.check(err)
+}
+
+func TestSyncFollowsTheRemote(t *testing.T) {
+	f := start(t, gitserver.Options{})
+	first := f.server.Head(t)
+	f.roundTrip("a", "1")
+
+	f.server.Git(t, "update-ref", "refs/heads/main", first)
+	f.commit("a", "2")
+	_, err := f.Push(t.Context(), "", nil)
+	f.wantError(err, "has new commits") // the push would bring back the commit that someone has removed
+	f.roundTrip("b", "after a reset")
+
+	f.server.Git(t, "update-ref", "-d", "refs/heads/main")
+	_, err = f.Sync(t.Context(), f.access)
+	f.wantError(err, "branch main does not exist")
+	f.server.Commit(t, "Start again", files{"env": "now a file"})
+	f.server.Git(t, "prune")
+	f.roundTrip("c", "after a new history")
+
+	f.server.Branch, f.access.Branch = "next", "next"
+	_, err = f.Tip(t.Context(), f.access)
+	f.wantError(err, "branch next does not exist")
+	f.server.Commit(t, "Start next", files{"next": ""})
+	f.roundTrip("d", "on another branch")
+
+	f.server = gitserver.Start(t, gitserver.Options{Branch: "next"})
+	f.server.Commit(t, "Start elsewhere", files{"elsewhere": ""})
+	f.access.URL = f.server.URL
+	f.roundTrip("e", "on another server")
+}
+
+func TestPushFails(t *testing.T) {
+	f := start(t, gitserver.Options{})
+	other := func() { f.server.Commit(t, "Other", files{"other": f.server.Head(t)}) }
+	fails := func(text string, fault, undo func()) (commit string) {
+		t.Helper()
+		f.mustSync()
+		commit = f.commit("mine", text)
+		fault()
+		_, err := f.Push(t.Context(), commit, nil)
+		if f.wantError(err, text); !errors.Is(err, gitrepo.ErrNotPushed) {
+			t.Errorf("%v is not ErrNotPushed", err)
+		}
+		undo()
+		return commit
+	}
+	fails("has new commits", other, func() {})
+	fails("refs/heads/main", func() { f.server.BeforePush(other) }, func() { f.server.BeforePush(nil) })
+	fails("connection refused", f.server.Down, func() { f.server.Up(t) })
+	if log := f.server.Log(t); len(log) != 3 || log[0].Subject != "Other" {
+		t.Errorf("log: %v", log)
+	}
+	hangUp := func() { panic(http.ErrAbortHandler) }
+	unconfirmed := fails("EOF", func() { f.server.AfterPush(hangUp) }, func() { f.server.AfterPush(nil) })
+	if f.mustSync(); f.server.Head(t) != unconfirmed {
+		t.Error("the server lacks the commit whose answer was lost")
+	}
+	f.roundTrip("mine", "at last")
+}
+
+func TestOrdinaryRepo(t *testing.T) {
+	f := start(t, gitserver.Options{})
+	f.server.Commit(t, "Add what other tools leave", files{
+		".gitattributes": "* text=auto\n*.yaml eol=crlf ident\n*.enc filter=git-crypt\nsecrets.*.yaml diff=sopsdiffer\n",
+		".gitignore":     "*.dec\n", "crlf.yaml": "a: 1\r\n", "link.yaml": gitserver.Symlink + "env/a.yaml",
+		"dangling": gitserver.Symlink + "nowhere", "ünï cödé.md": "",
+	})
+	f.roundTrip("crlf.yaml", "a: 2\r\n")
+	f.roundTrip("apps/x/values.yaml", "x: $Id$\n")
+	if data, _, err := f.FileAt(t.Context(), f.server.Head(t), "link.yaml"); err != nil || string(data) != "a: 1\n" {
+		t.Errorf("through the link: %q, %v", data, err)
+	}
+
+	f.git("update-index", "--chmod=+x", "crlf.yaml")
+	f.git("update-index", "--add", "--cacheinfo", "160000,"+f.server.Head(t)+",module")
+	f.git("-c", "user.name=Ann", "-c", "user.email=ann@example.com", "commit", "--message=Add a submodule and a mode")
+	f.git("push", "origin", "main")
+	f.roundTrip("crlf.yaml", "a: 3\n")
+	if got := f.server.Git(t, "ls-tree", "--format=%(objectmode)", "main", "crlf.yaml", "link.yaml", "module"); got != "100755\n120000\n160000" {
+		t.Errorf("modes: %q", got)
+	}
+
+	repo, err := f.Open()
+	f.check(err)
+	for path, want := range map[string]error{"a.enc": gitrepo.ErrFilterMissing, "a.dec": gitrepo.ErrIgnored, "link.yaml": gitrepo.ErrUnsafePath} {
+		if _, err := repo.Save(t.Context(), []gitrepo.Change{{Path: path}}, "Write"); !errors.Is(err, want) {
+			t.Errorf("%s: got %v, want %v", path, err, want)
+		}
+	}
+}
+
+func TestObjectsAreBounded(t *testing.T) {
+	f := start(t, gitserver.Options{})
+	f.roundTrip("mine", "pushed")
+	f.server.Commit(t, "Other", files{"other": ""})
+	f.mustSync()
+	f.updates += maxUpdates - 4 // the clone, the push and the fetch are three
+	f.commit("mine", "dropped")
+	f.mustSync()
+	if got := f.git("count-objects", "-v"); !strings.HasPrefix(got, "count: 0\n") || !strings.Contains(got, "\npacks: 1\n") {
+		t.Errorf("after %d updates:\n%s", maxUpdates, got)
+	}
+	f.roundTrip("mine", "pushed again")
 }

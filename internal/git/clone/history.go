@@ -64,7 +64,7 @@ func (c *Clone) FileAt(ctx context.Context, commit, path string) (data []byte, f
 }
 
 // LastChange returns the newest commit of HEAD that changes a file at or below paths. It follows first parents, so a
-// merge stands for the commits that it brings. It returns the zero Commit if none of the last 1,000 commits does.
+// merged change is reported as its merge commit. It may miss a change that is more than 1,000 commits old.
 func (c *Clone) LastChange(ctx context.Context, paths ...string) (git.Commit, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -72,11 +72,31 @@ func (c *Clone) LastChange(ctx context.Context, paths ...string) (git.Commit, er
 	if err != nil {
 		return git.Commit{}, err
 	}
+	key := strings.Join(paths, "\x00")
+	found, err := c.search(ctx, id, paths, c.searches[key])
+	if err == nil {
+		c.searches[key] = search{id, found}
+	}
+	return found, err
+}
+
+// search is a result of LastChange. The next search for the same paths stops at its head.
+type search struct {
+	head  plumbing.Hash
+	found git.Commit
+}
+
+func (c *Clone) search(ctx context.Context, id plumbing.Hash, paths []string, earlier search) (git.Commit, error) {
 	commit, err := object.GetCommit(c.store, id)
-	for i := 1; i < depth && err == nil; i++ {
+	for i := 1; i < depth && err == nil && !commit.Hash.IsZero(); i++ {
+		if commit.Hash == earlier.head {
+			return earlier.found, nil
+		}
 		parent := &object.Commit{}
 		if commit.NumParents() > 0 {
-			if parent, err = commit.Parent(0); err != nil {
+			if parent, err = commit.Parent(0); errors.Is(err, plumbing.ErrObjectNotFound) {
+				return git.Commit{}, nil // the clone ends here
+			} else if err != nil {
 				break
 			}
 		}
@@ -89,9 +109,7 @@ func (c *Clone) LastChange(ctx context.Context, paths ...string) (git.Commit, er
 				return git.Commit{ID: commit.Hash.String(), Subject: subject, Author: commit.Author.Name, Time: commit.Committer.When}, nil
 			}
 		}
-		if commit, err = parent, ctx.Err(); commit.Hash.IsZero() {
-			break
-		}
+		commit, err = parent, ctx.Err()
 	}
 	return git.Commit{}, err
 }
