@@ -28,8 +28,8 @@ const (
 // if spec.source is set but ignored. Sources returns an error if a field has the wrong type.
 func (a *Application) Sources() (list []Source, dead bool, err error) { return a.sources() }
 
-// Renders reports whether Argo CD generates manifests from the source. Only a source with a ref and no chart, path or
-// OCI URL generates none.
+// Renders reports whether Argo CD generates manifests from the source. It is false only for a source that has a ref but
+// no chart, path or OCI URL.
 func (s Source) Renders() bool { return s.renders() }
 
 // OtherTool returns "kustomize", "directory" or "plugin" if the source is configured for that tool, or "" otherwise.
@@ -65,8 +65,8 @@ func (s Source) Inline() []string {
 	return out
 }
 
-// ResolveValueFile resolves an entry of a source's helm.valueFiles as Argo CD does. If Argo CD rejects the entry or the
-// result depends on its version, refused holds the reason.
+// ResolveValueFile resolves an entry of a source's helm.valueFiles as Argo CD does. If Argo CD rejects the entry, or
+// the result depends on the Argo CD version, refused holds the reason.
 func (a *Application) ResolveValueFile(s Source, entry string) (file ValueFile, refused string) {
 	r := resolver{liveBuilder: &liveBuilder{app: a}, chart: s, environment: a.environment(s), seen: map[string]string{}}
 	if s.At != "spec.source" {

@@ -145,7 +145,7 @@ func (a *Application) ID() (app.ID, error) {
 func (a *Application) metadata() map[string]any { return child(a.object, "metadata") }
 func (a *Application) spec() map[string]any     { return child(a.object, "spec") }
 
-// finding returns a finding for the app's ID, or for the Application's name if it has no valid ID.
+// finding returns a finding about the Application, labeled with its app ID or, if that is invalid, its name.
 func (a *Application) finding(severity finding.Severity, rule, path, message, next string) finding.Finding {
 	name := a.Name()
 	if id, err := a.ID(); err == nil {

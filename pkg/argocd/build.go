@@ -68,11 +68,11 @@ func (a *Application) checkForm(form Form) error {
 	return nil
 }
 
-// buildSources returns the sources of the migrated Application. It drops the ref sources that the old value files used,
-// since their values are now merged in, and replaces any source with the ref "values". Other ref sources are kept,
-// because their purpose is unknown.
+// buildSources returns the sources of the migrated Application. It drops the ref sources of the old value files, whose
+// values move into the managed and custom files, and replaces any source with the ref "values". Other ref sources are
+// kept, because their purpose is unknown.
 func (a *Application) buildSources(chart Source, form Form) []any {
-	sources, _, _ := a.sources() // ChartSource has checked the error
+	sources, _, _ := a.sources() // ChartSource has already returned any error
 	files, _, _ := field[[]any](chart.helm, "valueFiles")
 	folded := func(s Source) bool {
 		return slices.ContainsFunc(files, func(file any) bool {
@@ -101,11 +101,11 @@ func (a *Application) buildSources(chart Source, form Form) []any {
 func buildChartSource(chart Source, id app.ID) map[string]any {
 	out := cloneMap(chart.tree)
 	if chart.Ref == "" || chart.Ref == layout.ValuesRef {
-		delete(out, "ref") // ignored in spec.source, but not in spec.sources
+		delete(out, "ref") // an existing ref is ignored in spec.source, but would count in spec.sources
 	}
 	for _, tool := range []string{"kustomize", "directory"} {
 		if zero(out[tool]) {
-			delete(out, tool) // Argo CD removes it, and the root app would keep restoring it
+			delete(out, tool) // Argo CD removes the empty field, and the root app would keep restoring it
 		}
 	}
 	helm := cloneMap(chart.helm)
@@ -152,8 +152,8 @@ const (
 // Argo CD ignores edits to value files outside those paths.
 const RefreshPaths = "argocd.argoproj.io/manifest-generate-paths"
 
-// isTransient reports whether an annotation is a tool's bookkeeping or a one-time request, and so must not go to git.
-// From git it would be reapplied on every sync, for example approving a deletion again. Annotations that copy the whole
+// isTransient reports whether an annotation is a tool's bookkeeping or a one-time request. Such annotations must not be
+// committed: every sync would reapply them, for example approving a deletion again. Annotations that copy the whole
 // object can also hold old secrets, sometimes compressed so that no scan finds them.
 func isTransient(annotation string) bool {
 	_, name, _ := strings.Cut(annotation, "/")

@@ -30,7 +30,7 @@ func DeclaredForm(object map[string]any) map[string]any {
 	return out
 }
 
-// declaredMeta returns the metadata for DeclaredForm. It uses an allow-list to omit server-assigned fields.
+// declaredMeta returns the metadata for DeclaredForm. It copies only known fields, omitting server-assigned ones.
 func declaredMeta(live map[string]any) map[string]any {
 	metadata := map[string]any{}
 	for _, key := range []string{"name", "namespace", "labels", "finalizers"} {

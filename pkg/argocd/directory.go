@@ -10,7 +10,7 @@ import (
 
 // Directory is a folder of plain manifests in a git repo that an Application applies.
 type Directory struct {
-	// At is the path of the source, such as spec.source or spec.sources[1]. It is empty for a planned source.
+	// At is the field path of the source, such as spec.sources[1]. FolderApp.Directory leaves it empty.
 	At string
 	// RepoURL may contain credentials. Use RedactURL to display it.
 	RepoURL string
@@ -18,7 +18,7 @@ type Directory struct {
 	Revision string
 	// Path is relative to the repo root, and empty for the root itself.
 	Path string
-	// Recurse includes subfolders.
+	// Recurse is true if subfolders are applied too.
 	Recurse bool
 
 	include, exclude string

@@ -2,8 +2,8 @@ package argocd
 
 import "strings"
 
-// expand replaces $NAME and ${NAME} in text with value(NAME), exactly like os.Expand, which Argo CD uses. This package
-// does not import os, so a test compares the two. broken reports that an empty or unclosed "${" was removed.
+// expand replaces $NAME and ${NAME} in text with value(NAME). It reimplements os.Expand, which Argo CD uses, because
+// this package does not import os. broken is true if an empty or unclosed "${" was removed.
 func expand(text string, value func(name string) string) (expanded string, broken bool) {
 	var b strings.Builder
 	for i := 0; i < len(text); i++ {
@@ -62,7 +62,6 @@ func (a *Application) environment(s Source) map[string]string {
 	}
 }
 
-// substituted is the result of substitute.
 type substituted struct {
 	text  string
 	fixed []string // variables whose values come from the Application

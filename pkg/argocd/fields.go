@@ -63,8 +63,8 @@ func zero(v any) bool {
 	return false
 }
 
-// clone returns a deep copy of v without null-valued keys. A manager that applies a null owns that field, which makes
-// the next apply fail.
+// clone returns a deep copy of v without null-valued keys. In server-side apply, a field manager that applies a null
+// becomes the owner of that field, which makes the next apply fail.
 func clone(v any) any {
 	switch x := v.(type) {
 	case map[string]any:

@@ -30,8 +30,8 @@ func (a *Application) CascadeFinalizers() []string {
 }
 
 // HookFinalizer reports whether name is a finalizer that Argo CD adds and removes itself, depending on whether the
-// chart has pre-delete or post-delete hooks. It must not go to git, where it would be reapplied after the hooks are
-// gone.
+// chart has pre-delete or post-delete hooks. Such a finalizer must not be committed, because syncs would reapply it
+// after the hooks are gone.
 func HookFinalizer(name string) bool {
 	name, _, _ = strings.Cut(name, "/")
 	return name == "pre-delete-finalizer.argocd.argoproj.io" || name == "post-delete-finalizer.argocd.argoproj.io"

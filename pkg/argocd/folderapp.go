@@ -19,7 +19,7 @@ type FolderApp struct {
 	Automated bool
 }
 
-// The settings of a gitops app.
+// The settings that apl-operator gives a FolderApp.
 const (
 	serverSideApply = "ServerSideApply=true"
 	createNamespace = "CreateNamespace=true"
@@ -31,7 +31,7 @@ const (
 	inClusterAddress = "https://kubernetes.default.svc"
 )
 
-// Object returns a new Application object as apl-operator writes it, but without StallOption.
+// Object returns a new Application object like the one that apl-operator writes, except that it omits StallOption.
 func (f FolderApp) Object() map[string]any {
 	destination := map[string]any{"server": inClusterAddress}
 	options := []any{serverSideApply}
@@ -102,7 +102,7 @@ func (a *Application) Automation() map[string]any {
 	return Copy(automated)
 }
 
-// FieldManagers returns the distinct managers that own the field at the path keys, or any field below it, in the order
+// FieldManagers returns the distinct managers that own the field addressed by keys or any field below it, in the order
 // of managedFields.
 func (a *Application) FieldManagers(keys ...string) []Manager {
 	return FieldManagers(a.object, keys...)
@@ -132,7 +132,7 @@ func FieldManagers(object map[string]any, keys ...string) []Manager {
 
 // Overlaps reports whether d and other are the same folder of the same repo, or one is recursive and contains the
 // other. It ignores revisions, because two branches usually hold the same objects. It also ignores include and exclude
-// patterns; see Filtered.
+// patterns, which Filtered detects.
 func (d Directory) Overlaps(other Directory) bool {
 	if !sameRepo(d.RepoURL, other.RepoURL) {
 		return false

@@ -92,7 +92,7 @@ func IgnoredByAll(settings map[string]string) ([]Ignored, error) {
 	if err != nil {
 		return nil, err
 	}
-	if yes, _ := compare["ignoreAggregatedRoles"].(bool); yes { // the cluster fills in their rules
+	if yes, _ := compare["ignoreAggregatedRoles"].(bool); yes { // the cluster fills in the rules of aggregated roles
 		out = append(out, Ignored{Group: "rbac.authorization.k8s.io", Kind: "ClusterRole", Expressions: []string{"select(.aggregationRule).rules"}})
 	}
 	return out, nil

@@ -63,7 +63,7 @@ type Live struct {
 	Warnings, Blocking []finding.Finding
 }
 
-// NoInline reports whether the Application has no inline values, parameters or value files, so that the caller may look
+// NoInline reports whether the Application has no inline values, parameters or value files. The caller may then look
 // for values elsewhere. It is false for an empty helm.values or helm.valuesObject, which explicitly set no values.
 func (l Live) NoInline() bool {
 	return l.Origin == OriginNone && len(l.Parameters) == 0 && len(l.Files) == 0
@@ -72,7 +72,7 @@ func (l Live) NoInline() bool {
 // LiveValues returns the sources of the Application's values, following Argo CD's GetSources, ValuesYAML and
 // helmTemplate. It does not merge them; package values does that.
 //
-// Override files in the chart's repo are not visible in an Application; see OverrideFiles.
+// The result omits the files named by OverrideFiles, which are in the chart's repo and not in the Application.
 func (a *Application) LiveValues() Live {
 	l := liveBuilder{app: a}
 	if a.Deleting() {
@@ -96,7 +96,6 @@ func (a *Application) LiveValues() Live {
 	return l.Live
 }
 
-// liveBuilder builds a Live.
 type liveBuilder struct {
 	Live
 	app *Application

@@ -88,8 +88,8 @@ func (a *Application) ownsFile(f ValueFile) bool {
 	return err == nil && (f.Path == layout.ManagedFile(id) || f.Path == layout.CustomFile(id))
 }
 
-// OverrideFiles returns the names of the optional files in the chart's folder with which Argo CD overrides the
-// Application's source (mergeSourceParameters).
+// OverrideFiles returns the names of the optional files that override the Application's source settings. Argo CD looks
+// for them in the chart's folder (mergeSourceParameters).
 func (a *Application) OverrideFiles() []string {
 	return []string{".argocd-source.yaml", ".argocd-source-" + a.Name() + ".yaml"}
 }

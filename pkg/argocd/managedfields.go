@@ -11,7 +11,7 @@ type Write struct {
 	Status bool
 }
 
-// Writes returns the managedFields entries that own the field at the path keys, or any field below it, in order.
+// Writes returns, in order, the managedFields entries that own the field addressed by keys or any field below it.
 func (a *Application) Writes(keys ...string) []Write {
 	var out []Write
 	entries, _ := a.metadata()["managedFields"].([]any)
@@ -29,7 +29,7 @@ func (a *Application) Writes(keys ...string) []Write {
 		if !owned {
 			continue
 		}
-		at, _ := time.Parse(time.RFC3339, text(entry, "time")) // zero if invalid, which counts as oldest
+		at, _ := time.Parse(time.RFC3339, text(entry, "time")) // an invalid time is zero, and so counts as oldest
 		out = append(out, Write{Manager{Name: text(entry, "manager"), Operation: text(entry, "operation")}, at, status})
 	}
 	return out

@@ -102,7 +102,7 @@ func (s *pathTree) add(path values.Path, name string) (other string, overlap boo
 			if sibling.IsIndex != step.IsIndex {
 				return node.name, true
 			}
-			break // existing siblings all have the same type
+			break // one sibling is enough: they are all indexes or all keys
 		}
 		child, ok := at.next[step]
 		if !ok {

@@ -13,8 +13,8 @@ import (
 // parameters reads helm.parameters as Argo CD passes them to Helm. Variables are expanded, and --set comes before
 // --set-string. Within each of these groups, the last parameter with a given name wins.
 //
-// Argo CD stores each group in a Go map, so Helm receives it in random order. If the order affects the values, the
-// Application is blocked.
+// Argo CD stores each group in a Go map, so Helm receives a group's parameters in random order. If the order affects
+// the values, parameters adds a blocking finding.
 func (l *liveBuilder) parameters(s Source) {
 	at := s.At + ".helm.parameters"
 	list, _, err := field[[]any](s.helm, "parameters")

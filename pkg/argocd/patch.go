@@ -17,12 +17,12 @@ type operation struct {
 	Value any    `json:"value,omitempty"`
 }
 
-// dropSource returns a kubectl command that removes a spec.source that spec.sources overrides. The JSON patch first
-// tests that both fields are unchanged, so that it cannot remove a source that was restored in the meantime. The tests
-// include no values and no URL, which could contain a password.
+// dropSource returns a kubectl command that removes an unused spec.source from an Application with spec.sources. The
+// JSON patch first tests that both fields are unchanged, so that it cannot remove a source that was restored in the
+// meantime. The tests omit Helm values and URLs, which could contain a password.
 //
-// The patch also removes a last-applied annotation that holds the old source and its values. Setting spec.source to
-// null instead would make the next server-side apply fail.
+// The patch also removes a last-applied annotation that holds the old source and its values. spec.source is removed
+// rather than set to null, because a null would make the next server-side apply fail.
 func (a *Application) dropSource() string {
 	namespace := a.Namespace()
 	if namespace == "" {
@@ -49,7 +49,7 @@ func (a *Application) dropSource() string {
 	if err != nil || encodeErr != nil || !objectName.MatchString(a.Name()) || !objectName.MatchString(namespace) {
 		return "use a JSON patch that removes /spec/source"
 	}
-	quoted := strings.ReplaceAll(string(encoded), "'", `\u0027`) // same JSON, safe in single quotes
+	quoted := strings.ReplaceAll(string(encoded), "'", `\u0027`) // a JSON escape, so the shell's quotes stay intact
 	return patchCommand(namespace, a.Name(), quoted)
 }
 

@@ -70,7 +70,7 @@ func (in *reader) read(documents *stream.Reader) error {
 		if err != nil {
 			return documentError(err)
 		}
-		if object == nil { // null
+		if object == nil { // the document is null
 			continue
 		}
 		in.summary.Documents++

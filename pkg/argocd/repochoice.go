@@ -43,10 +43,10 @@ const RuleRepoDiffers = "values-repo-differs"
 // RepoChoice is the result of ChooseValuesRepo. Its URL contains no credentials.
 type RepoChoice struct {
 	URL, Revision string
-	// Source is the origin of the choice: FromFlags, FromGitOps, layout.SettingsFile, or flags combined with one of the
-	// other two.
+	// Source names where the choice came from: FromFlags, FromGitOps, layout.SettingsFile, or flags combined with one of
+	// the other two.
 	Source string
-	// Findings holds warnings about origins that name a different repo.
+	// Findings warns if the settings or the gitops Applications name a different repo.
 	Findings []finding.Finding
 }
 

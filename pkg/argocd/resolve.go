@@ -17,7 +17,7 @@ type resolver struct {
 	multiSource bool // the chart source is in spec.sources
 	sources     []Source
 	environment map[string]string
-	seen        map[string]string // repo and path of each file -> its entry
+	seen        map[string]string // maps a file's repo and path to the entry that names it
 	referred    []Source
 }
 
@@ -78,8 +78,8 @@ func (r *resolver) expand(at, name string) (out, reason string) {
 // refName matches the source refs that Argo CD accepts.
 var refName = regexp.MustCompile(`^[a-zA-Z0-9_-]+$`)
 
-// refer returns the source with the given ref. With spec.sources, Argo CD rejects an unknown ref. With spec.source, it
-// does not look up refs and expands $ref as a variable.
+// refer returns the source with the given ref, or the reason why Argo CD rejects the ref. It applies only to
+// spec.sources: with spec.source, Argo CD expands $ref as a variable.
 func (r *resolver) refer(ref string) (source Source, reason string) {
 	var found []Source
 	for _, s := range r.sources {

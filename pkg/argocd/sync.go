@@ -24,7 +24,7 @@ func (a *Application) TrackedBy() string {
 	return name
 }
 
-// LabelNames reports whether an instance label value is the name of an Application, possibly truncated.
+// LabelNames reports whether value, taken from an instance label, is the name application or its truncated form.
 func LabelNames(value, application string) bool {
 	return value != "" && (value == application || len(value) <= maxLabel && len(application) > maxLabel && strings.HasPrefix(application, value))
 }
@@ -95,9 +95,9 @@ func (a *Application) InNewForm() (form Form, moved bool) {
 	return form, a.Moved(form)
 }
 
-// Child is the state of an Application according to the parent Application that syncs it.
+// Child is the state of an Application as reported by its parent, the Application that syncs it.
 type Child struct {
-	// Listed is true if the child is in the parent's status.resources. Gone is true if it is no longer in git.
+	// Listed is true if the child is in the parent's status.resources, and Gone if the child is no longer in git.
 	Listed, Gone bool
 }
 

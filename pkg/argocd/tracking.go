@@ -77,7 +77,7 @@ func (t Tracking) Owns(application string, labels, annotations map[string]string
 	return owner == application
 }
 
-// String names the label or annotation that is used for tracking.
+// String returns the name of the label or annotation that is used for tracking.
 func (t Tracking) String() string {
 	if t.Method == ByLabel {
 		return "label " + t.LabelKey

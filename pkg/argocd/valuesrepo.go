@@ -91,8 +91,8 @@ func normalURL(url string) string {
 	return strings.TrimPrefix(url, "ssh://")
 }
 
-// Syncs reports whether the Application syncs a folder of a git repo: a source has that folder as its path, or has a
-// parent folder and directory.recurse.
+// Syncs reports whether the Application syncs a folder of a git repo. That is the case if a source's path is the
+// folder, or is a parent folder and the source sets directory.recurse.
 func (a *Application) Syncs(folder string) bool {
 	sources, _, err := a.sources()
 	if err != nil {

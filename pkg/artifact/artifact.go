@@ -33,7 +33,7 @@ type Object struct {
 
 	indent     int      // indentation of Text in the stream
 	rewritten  bool     // Text was re-encoded, so its lines do not match the stream's
-	splittable bool     // the result of splittable for Text
+	splittable bool     // Text can be split by lines into its top-level keys
 	words      []string // keys whose boolean-like values were quoted
 }
 
@@ -111,7 +111,7 @@ func (s *Stream) addDocument(d stream.Document) {
 
 func (s *Stream) addObject(d stream.Document, item stream.Item, items *cutter) (err error) {
 	o := Object{Line: item.Line}
-	var own []byte // nil for list items and JSON
+	var own []byte // the document's original text; nil for list items and JSON
 	if item.Whole && !d.JSON {
 		own, o.words = quoteWords(d.Own(), item.Object)
 	}

@@ -21,7 +21,7 @@ type change struct {
 func (o Object) edit(changes ...change) (Object, error) {
 	if o.splittable {
 		from, to := section(o.Text, "metadata")
-		anchored := bytes.IndexByte(o.Text[from:to], '&') >= 0 // aliases of an anchor would change too
+		anchored := bytes.IndexByte(o.Text[from:to], '&') >= 0 // editing an anchor would change its aliases too
 		if text, ok := edited(o.Text[from:to], changes); ok && !anchored {
 			o.Text = slices.Concat(o.Text[:from], text, o.Text[to:])
 			return o, nil
@@ -54,7 +54,7 @@ func edited(text []byte, changes []change) ([]byte, bool) {
 	for _, c := range changes {
 		c.apply(want)
 	}
-	for _, quoted := range []bool{false, true} { // unquoted, a string may parse as another type
+	for _, quoted := range []bool{false, true} { // retry with quotes if the value parses as another type
 		out := string(text)
 		for _, c := range changes {
 			var ok bool

@@ -18,7 +18,7 @@ type Source struct {
 
 // Scanner searches the text of an object for secrets. place has the format of Object.Place. In the findings, Line and
 // Column are 1-based positions in text, or 0 if unknown. File is empty unless a finding refers to something other than
-// the object. Findings must not contain values.
+// the object. Findings must not quote the object's values.
 type Scanner interface {
 	Scan(release app.ID, place string, text []byte) []finding.Finding
 }
@@ -30,7 +30,7 @@ type Rules struct {
 	Protect Protection
 	// Scanner scans each object for secrets; nil disables scanning. Secrets with data are rejected without a scan.
 	Scanner Scanner
-	// Live cleans objects that were read from a cluster. If it is nil, they are kept unchanged.
+	// Live converts objects read from a cluster to their declared form. If it is nil, they are kept unchanged.
 	Live Live
 }
 

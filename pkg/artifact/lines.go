@@ -45,8 +45,8 @@ func keyAt(lines []string, indent int, key string) int {
 	})
 }
 
-// block returns the range and the indentation of the nested block that starts at from: the lines before to that are
-// indented more than indent. deeper is -1 if there are no such lines.
+// block returns the range and the indentation of the nested block at the start of lines[from:to]. The block consists of
+// the lines that are indented more than indent. deeper is -1 if there are no such lines.
 func block(lines []string, from, to, indent int) (first, end, deeper int) {
 	deeper = -1
 	for first, end = from, from; end < to; end++ {

@@ -89,7 +89,7 @@ func (p *preparer) resolveNamespace(i *Item) (changes []change, ok bool) {
 			"pass its CRD with --crds FILE, or use a cluster that serves it")
 		return nil, false
 	case !namespaced && id.Namespace != "":
-		// kubectl and Argo CD drop it too, and so does the API server.
+		// kubectl, Argo CD and the API server also drop the namespace of a cluster-scoped object.
 		stray := id.Namespace
 		id.Namespace = ""
 		i.addFinding(finding.Warning, ruleNamespace, fmt.Sprintf("metadata.namespace %s is dropped: kind %s is cluster-scoped", stray, kind), "")
@@ -157,7 +157,7 @@ func isTest(annotations map[string]string) bool {
 // addWarnings warns about hooks, quoted names, generated names and oversized objects.
 func (i *Item) addWarnings(annotations map[string]string) {
 	for _, key := range []string{"helm.sh/hook", "argocd.argoproj.io/hook"} {
-		if annotations[key] != "" && annotations[key] != "crd-install" { // not a hook in Argo CD
+		if annotations[key] != "" && annotations[key] != "crd-install" { // Argo CD does not treat crd-install as a hook
 			i.addFinding(finding.Warning, ruleHook, fmt.Sprintf("hook (annotation %s): Argo CD recreates it on every sync of the folder", key),
 				"to make it permanent, remove the annotation at its source")
 		}

@@ -89,7 +89,7 @@ func (o Object) metadata() (map[string]any, error) {
 		if tree, err := values.DecodeObject("", o.Text[from:to]); err == nil {
 			metadata, _ := tree["metadata"].(map[string]any)
 			return metadata, nil
-		} // otherwise it has an alias of an anchor outside metadata
+		} // on error, metadata refers to a YAML anchor elsewhere in the object
 	}
 	tree, err := values.DecodeObject("", o.Text)
 	metadata, _ := tree["metadata"].(map[string]any)

@@ -20,7 +20,7 @@ import (
 // stream of Applications, which kubectl get, diff and apply can read.
 const Annotation = argocd.BackupAnnotation
 
-// ErrCutOff reports that a backup lacks its last line. A truncated block of values is often still valid YAML.
+// ErrCutOff reports that a backup lacks its end marker, the only sign of truncation if the rest is still valid YAML.
 var ErrCutOff = errors.New("the backup is truncated")
 
 // A backup whose header contains wholeLine must end with endLine.
@@ -135,7 +135,7 @@ func Decode(name string, r io.Reader) ([]Entry, error) {
 	return entries, err
 }
 
-// endDetector is an io.Writer that detects a stream whose last backup lacks its end line.
+// endDetector is an io.Writer that detects a truncated backup: wholeLine appears without a later endLine.
 type endDetector struct {
 	line []byte // start of the current line, enough to recognize the markers
 	open bool
@@ -173,7 +173,7 @@ func (e *endDetector) missing() bool {
 // parsed, the digest covers its raw bytes.
 func Digest(path string, data []byte) string {
 	if tree, err := values.DecodeObject(path, data); err == nil {
-		if bytes.Contains(data, []byte("\n---")) { // Helm 4 reads overrides in a later document too
+		if bytes.Contains(data, []byte("\n---")) { // Helm 4 also reads values from later documents
 			if all, err := values.ParseAll(path, data); err == nil && all.MoreDocuments {
 				tree = all.Values
 			}

@@ -50,8 +50,8 @@ func (p *Plan) planApplication(f *folderApp) Object {
 }
 
 // checkSource reports whether the live Application syncs exactly the desired folder. If not, it sets the action to
-// Left, because changing the source would prune the current resources. That is an error, except for a custom root app
-// that already syncs the Application files.
+// Left, because changing the source would prune the current resources. It then also adds an error, except for a custom
+// root app that already syncs the Application files.
 func (p *Plan) checkSource(o *Object, f *folderApp) bool {
 	directories, want := f.live.Directories(), f.Directory()
 	if len(directories) == 1 && len(f.live.RepoURLs()) == 1 {
@@ -86,8 +86,8 @@ func (p *Plan) checkSource(o *Object, f *folderApp) bool {
 	return false
 }
 
-// adapt returns the desired state of an existing Application: apl-operator's spec plus the user's choices. It keeps the
-// sources as written and any extra sync options. It also keeps the sync mode, unless Options.Sync is set.
+// adapt returns the desired state of an existing Application: apl-operator's spec, with the live sources and any extra
+// live sync options. It also keeps the live sync mode, unless Options.Sync is set.
 func (p *Plan) adapt(o *Object, f *folderApp) map[string]any {
 	want := f.Object()
 	spec := want["spec"].(map[string]any)
@@ -116,7 +116,7 @@ func (p *Plan) adapt(o *Object, f *folderApp) map[string]any {
 		}
 	default:
 		if o.Sync = SyncManual; automation != nil && !f.live.Automated() {
-			policy["automated"] = automation // keep the block, which has enabled: false
+			policy["automated"] = automation // keep the live automated block, which has enabled: false
 		}
 		if p.options.Sync == SyncKeep {
 			p.add(finding.Finding{Rule: RuleManual, Severity: finding.Info, App: f.Name,

@@ -143,7 +143,7 @@ type Object struct {
 
 	want     map[string]any
 	app      *folderApp // nil unless the object is an Application
-	takeOver bool       // force the apply, to take syncOptions from apl-operator
+	takeOver bool       // force the apply, so that Manager takes over syncOptions from apl-operator
 }
 
 // Declared returns copies of the desired objects in apply order. It includes unchanged objects and omits those whose

@@ -47,7 +47,6 @@ func (p *Plan) customCA(ctx context.Context) error {
 	return nil
 }
 
-// setting is the custom root CA and its location in the values repo.
 type setting struct {
 	file string
 	path values.Path
@@ -87,8 +86,8 @@ func (p *Plan) customRootCA() (setting, error) {
 }
 
 // checkCertificates returns "" if text holds only PEM certificates, and otherwise describes the problem without quoting
-// the text. It checks for text that pem.Decode would skip, before a block or in a malformed one, because that text
-// could be a private key.
+// the text. It also rejects anything that pem.Decode would skip, such as text before a block or a malformed block,
+// because it could be a private key.
 func checkCertificates(text string) string {
 	const begin = "-----BEGIN "
 	rest := strings.TrimSpace(text)

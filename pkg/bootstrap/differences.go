@@ -46,7 +46,7 @@ func differ(want, live any, at values.Path) []string {
 		}
 		return nil
 	}
-	if want == false && live == nil && at.String() == "spec.syncPolicy.automated.prune" { // Argo CD drops the default
+	if want == false && live == nil && at.String() == "spec.syncPolicy.automated.prune" { // Argo CD omits prune: false
 		return nil
 	}
 	if !values.Equal(want, live) {

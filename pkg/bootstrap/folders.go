@@ -20,7 +20,7 @@ type folderApp struct {
 	root       bool
 }
 
-// rootFolder returns the folder that the root app syncs. As with apl-operator, it is the whole argocd namespace folder.
+// rootFolder returns the folder that the root app syncs: the whole argocd namespace folder, as apl-operator does.
 func rootFolder() string { return path.Dir(layout.ApplicationsDir) }
 
 // folders returns the Applications for the folders in HEAD, in apply order.

@@ -59,7 +59,7 @@ func (p *Plan) overlaps(f *folderApp, files []string) {
 	}
 }
 
-// shareFile reports whether both directories select one of the files, given their include and exclude patterns.
+// shareFile reports whether any of the files passes the include and exclude patterns of both directories.
 func shareFile(d, folder argocd.Directory, files []string) bool {
 	return slices.ContainsFunc(files, func(file string) bool { return d.Takes(file) && folder.Takes(file) })
 }
@@ -113,7 +113,7 @@ func (p *Plan) project() {
 }
 
 // preflight adds the preflight findings that also apply to bootstrap: the Argo CD version, access to the values repo,
-// checks that could not run, and the stall warning if the plan does not change the root app.
+// and checks that could not run. If the plan leaves the root app unchanged, it adds preflight.RuleRootStalls too.
 func (p *Plan) preflight() {
 	rules := []string{preflight.RuleVersion, preflight.RuleRepo, preflight.RuleUnknown}
 	for i := range p.Objects {

@@ -69,7 +69,7 @@ func New(config *rest.Config, options ...Option) (*Client, error) {
 	own.UserAgent = userAgent
 	own.WarningHandler = rest.NoWarnings{} // warnings, such as those about finalizer names, are irrelevant here
 	c := &Client{config: own, host: argocd.RedactURL(own.Host), timeout: own.Timeout, chunk: defaultChunk}
-	own.Timeout = 0 // set on each request's context instead, to include rate limiter waits
+	own.Timeout = 0 // each request's context has the timeout, so rate limiter waits count too
 	if c.timeout == 0 {
 		c.timeout, c.mayLogIn = defaultTimeout, own.ExecProvider != nil
 	}
@@ -80,7 +80,7 @@ func New(config *rest.Config, options ...Option) (*Client, error) {
 		option(c)
 	}
 	if _, _, err := rest.DefaultServerUrlFor(own); err != nil {
-		return nil, fmt.Errorf("connect: invalid server URL %s; check server in the kubeconfig", c.host) // err may quote a password
+		return nil, fmt.Errorf("connect: invalid server URL %s; check server in the kubeconfig", c.host) // omit err: it may quote a password
 	}
 	client, err := rest.HTTPClientFor(own)
 	if err != nil {

@@ -15,7 +15,6 @@ import (
 // ErrUnserved reports that the API server does not serve a kind.
 var ErrUnserved = errors.New("the API server does not serve the kind")
 
-// discovered holds the API groups and resources that a server serves.
 type discovered struct {
 	groups []*metav1.APIGroup
 	lists  map[schema.GroupVersion]*metav1.APIResourceList
@@ -51,7 +50,7 @@ func (c *Client) resourceOf(ctx context.Context, group, name string) (mapping, e
 			}
 		}
 	}
-	for gv := range found.failed { // the loop above does not see failed versions
+	for gv := range found.failed { // the kind may be in a version whose discovery failed
 		if gv.Group == group {
 			return mapping{}, fmt.Errorf("find kind %s: its API group is unavailable; check kubectl get apiservices", kindName(group, name))
 		}

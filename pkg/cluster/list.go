@@ -51,7 +51,7 @@ func (c *Client) readOnce(ctx context.Context, l listing, size int64) error {
 		if err != nil {
 			return err
 		}
-		// This runs before take, because it also checks that the response is a list.
+		// Call continueToken before take, because it also checks that the response is a list.
 		next, err := continueToken(body)
 		switch {
 		case err != nil:

@@ -123,7 +123,7 @@ func statusBody(err error) []byte {
 		return nil
 	}
 	s := status.Status()
-	s.Kind = "Status" // client-go clears it
+	s.Kind = "Status" // client-go clears Kind when it decodes
 	answer, encodeErr := json.Marshal(s)
 	if encodeErr != nil {
 		return nil

@@ -31,7 +31,7 @@ type DenialError struct {
 	Judged bool
 }
 
-// Error names the webhook.
+// Error returns a message that names the webhook.
 func (e *DenialError) Error() string {
 	return fmt.Sprintf("%s: %v: admission webhook %q denied it", e.what, ErrRefused, e.Webhook)
 }

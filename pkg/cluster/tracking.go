@@ -15,7 +15,7 @@ import (
 var ErrTracking = errors.New("cannot determine Argo CD's resource tracking method")
 
 // InstanceLabel returns the key of Argo CD's instance label from argocd-cm, or the default if it is not set. Unlike
-// ArgoCD, it fails if argocd-cm cannot be read, because the label determines what Argo CD prunes.
+// Client.ArgoCD, it fails if argocd-cm cannot be read, because the label determines what Argo CD prunes.
 func (c *Client) InstanceLabel(ctx context.Context, namespace string) (string, error) {
 	settings, err := c.settings(ctx, namespace)
 	if err != nil {

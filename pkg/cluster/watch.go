@@ -32,8 +32,8 @@ type Watcher struct {
 	Change func(a *argocd.Application, gone bool) error
 }
 
-// Watch watches the Applications of a namespace, or of all namespaces if it is empty. It runs until ctx is done and
-// then returns the cause. It also stops if a callback fails, or with an error as for Applications.
+// Watch watches the Applications of a namespace, or of all namespaces if namespace is empty. It runs until ctx is done,
+// a callback fails or a request fails, and returns the cause. Request errors are as for Applications.
 func (c *Client) Watch(ctx context.Context, namespace string, w Watcher) error {
 	path := "/apis/" + argocd.APIVersion
 	if namespace != "" {
@@ -110,7 +110,7 @@ func (c *Client) watchOnce(ctx context.Context, path, version string, change fun
 		}
 		if err := decoder.Decode(&event); err != nil {
 			if ctx.Err() == nil && !errors.Is(err, io.EOF) && !errors.Is(err, io.ErrUnexpectedEOF) {
-				return version, errExpired // broken connection: a new list shows whether the server is up
+				return version, errExpired // the connection broke: list again to check that the server is up
 			}
 			return version, nil
 		}

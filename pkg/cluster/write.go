@@ -144,7 +144,7 @@ func (c *Client) explainWrite(ctx context.Context, what call, kind types.PatchTy
 		return c.explain(ctx, what, err)
 	}
 	switch {
-	case strings.Contains(s.Message, "admission webhook"), strings.Contains(s.Message, "ValidatingAdmissionPolicy"): // any status code
+	case strings.Contains(s.Message, "admission webhook"), strings.Contains(s.Message, "ValidatingAdmissionPolicy"): // a denial can have any status code
 		return fmt.Errorf("%s: %w: %s", what, ErrRefused, denial(s.Message))
 	case strings.Contains(s.Message, webhookCallFailed):
 		_, name, _ := strings.Cut(s.Message, webhookCallFailed)
@@ -160,7 +160,7 @@ func (c *Client) explainWrite(ctx context.Context, what call, kind types.PatchTy
 	return c.explain(ctx, what, err)
 }
 
-// testFailed reports whether a JSON patch failed to apply. That is the only 422 response that names no object.
+// testFailed reports whether a JSON patch failed to apply. The 422 response then names no object, unlike other 422s.
 func testFailed(kind types.PatchType, s metav1.Status) bool {
 	return kind == types.JSONPatchType && s.Code == http.StatusUnprocessableEntity && (s.Details == nil || s.Details.Kind == "")
 }

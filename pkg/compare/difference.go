@@ -12,8 +12,7 @@ const (
 	Changed Change = "changed"
 )
 
-// Difference is a path at which the repo and the cluster differ. Its values are scalars, whole lists, or maps that only
-// one side has. Secrets are masked.
+// Difference is a path at which the repo and the cluster differ. Lists are compared whole, and secrets are masked.
 type Difference struct {
 	At     values.Path `json:"-"`
 	Path   string      `json:"path"`

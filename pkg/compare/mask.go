@@ -26,7 +26,7 @@ func newMasker(detector *secret.Detector, trees ...map[string]any) *masker {
 	return &masker{detector, mask.Find(detector, trees...)}
 }
 
-// path returns path with its secret keys masked, which is the form that m.found uses.
+// path returns a copy of path with its secret keys masked. m.found stores paths in this form.
 func (m *masker) path(path values.Path) values.Path {
 	out := slices.Clone(m.detector.MaskPath(path))
 	for i := range out {
@@ -57,8 +57,8 @@ type counterpart struct {
 	secrets map[string]bool // all secrets of the other side, as JSON
 }
 
-// masked returns a copy of v with its secrets masked. A secret gets other.mark if it changed: the other side has a
-// different value at the same path, or lacks both the path and the secret.
+// masked returns a copy of v with its secrets masked. A changed secret is replaced by other.mark. It counts as changed
+// if the other side has a different value at path, or has no value there and does not contain the secret elsewhere.
 func (m *masker) masked(path values.Path, v any, other counterpart) any {
 	if m.isSecret(path, v) {
 		if other.mark == "" || other.present && values.Equal(v, other.value) || !other.present && other.secrets[phrase.JSON(v)] {

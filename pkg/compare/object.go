@@ -22,7 +22,7 @@ type Object struct {
 }
 
 // object compares two versions of an object, and returns nil if they are equal. A nil version means that the object is
-// absent. The result masks the secrets that it detects and every occurrence of the known ones.
+// absent. In the result, detected secrets and all occurrences of the known secrets are masked.
 func (c *Comparer) object(id manifest.ID, live, repo map[string]any, known secret.Texts) *Object {
 	if live != nil && repo != nil && values.Equal(live, repo) {
 		return nil

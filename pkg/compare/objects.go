@@ -42,7 +42,7 @@ type objectComparer struct {
 	texts secret.Texts
 }
 
-// outcome is the result of comparing one object. Only id is set if both sides are equal.
+// outcome is the result of comparing one object. If both sides are equal, only id is set.
 type outcome struct {
 	id      manifest.ID
 	differs *Object

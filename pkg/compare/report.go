@@ -102,7 +102,7 @@ func (c *Comparer) Run(ctx context.Context, in Input) (*Report, error) {
 		ids = in.Repo.Apps()
 		for id := range live {
 			if !slices.Contains(ids, id) && slices.Contains(in.Repo.Files, layout.ApplicationFile(id)) {
-				ids = append(ids, id) // the repo has its Application but no value files
+				ids = append(ids, id) // the repo has the app's Application file but no value files
 			}
 		}
 		slices.SortFunc(ids, app.Compare)

@@ -60,8 +60,7 @@ func (r *Report) Texts() ([]Text, error) {
 	return out, nil
 }
 
-// More reports whether there are differences that Texts omits: objects that exist only in the cluster, or that are
-// Relabelled.
+// More reports whether there are differences that Texts omits: Relabelled objects, or objects only in the cluster.
 func (r *Report) More() bool {
 	return slices.ContainsFunc(r.Apps, func(a App) bool {
 		return len(a.OnlyLive) > 0 || slices.ContainsFunc(a.Objects, func(o Object) bool { return o.Relabelled() })

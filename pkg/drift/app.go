@@ -19,7 +19,7 @@ type appCheck struct {
 	*comparison
 	app             App
 	managed, custom *values.Document
-	was, is         validation // the merged files, validated by the old and the new chart
+	was, is         validation // results for the merged files with the old and the new chart
 	findings        []finding.Finding
 	refused         []values.Path // paths already reported as custom-breaks
 }
@@ -33,7 +33,7 @@ func (c *comparison) app(ctx context.Context, a App) AppReport {
 	} else {
 		c.usage.incomplete = true
 	}
-	if a.Managed.Data == nil && a.Custom.Data == nil { // not migrated, so its values are not in the repo
+	if a.Managed.Data == nil && a.Custom.Data == nil { // not migrated: the app's values are not in the repo
 		c.usage.incomplete = true
 	}
 	sortFindings(u.findings)
@@ -111,7 +111,7 @@ func (u *appCheck) checkSchemas(ctx context.Context) {
 		if hasViolation(before.report.Violations, v) {
 			continue
 		}
-		switch missing := v.Keyword == "required"; { // the custom file can supply a missing key
+		switch missing := v.Keyword == "required"; { // a missing required key is reported in the custom file
 		case !missing && hasViolation(alone.report.Violations, v):
 			// The chart's own defaults are invalid, which checkOwnDefaults reports.
 		case !missing && hasViolation(managed.report.Violations, v):

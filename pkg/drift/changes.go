@@ -35,7 +35,7 @@ func (c *comparison) checkOwnDefaults(ctx context.Context) {
 	if len(c.in.Apps) == 0 {
 		c.usage.add(nil, before, after)
 	}
-	if len(c.in.Apps) == 0 && before.err == nil && after.err == nil { // otherwise reported for each app
+	if len(c.in.Apps) == 0 && before.err == nil && after.err == nil { // with apps, checkSchemas reports these
 		for _, path := range disabledSubcharts(before.part, after.part, nil) {
 			f := subchartOff()
 			f.File, f.Path = c.in.New.Origin, c.after.maskedPath(path)
@@ -51,7 +51,7 @@ func (c *comparison) checkOwnDefaults(ctx context.Context) {
 	}
 }
 
-// parts compares two versions of the chart or subchart whose values are at the path at.
+// parts compares two versions of a chart or subchart. at is the path of its values.
 func (c *comparison) parts(before, after chart.Part, at values.Path) {
 	first := len(c.report.Changes)
 	c.schemas(before, after, at)
@@ -145,7 +145,7 @@ type defaults struct {
 	listed map[string]Kind // keys added to or removed from the schema
 }
 
-// maxDefaults is the number of changes after which no more changed defaults are listed.
+// maxDefaults limits the report: once it has more changes than this, changed defaults are no longer listed.
 const maxDefaults = 5_000
 
 func (d *defaults) maps(before, after map[string]any, at values.Path) {
@@ -199,8 +199,7 @@ func (d *defaults) added(path values.Path, now any) {
 	d.change(c)
 }
 
-// inSchema reports whether both parts have a schema and the one in f defines path. The schema comparison then covers
-// it.
+// inSchema reports whether the schema comparison covers path: both versions have a schema, and f's defines path.
 func (d *defaults) inSchema(f *chartInterface, path values.Path) bool {
 	if d.before.schemas[d.part.String()] == nil || d.after.schemas[d.part.String()] == nil {
 		return false

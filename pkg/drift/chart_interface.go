@@ -73,7 +73,7 @@ func (f *chartInterface) side() Side {
 	f.count(&out, f.part, f.part.Name, nil)
 	for _, leaf := range values.Leaves(f.defaults, nil) {
 		m, isMap := leaf.Value.(map[string]any)
-		none := isMap && len(m) == 0 && (f.isPart(leaf.Path) || isGlobal(leaf.Path[len(leaf.Path)-1])) // added by Helm
+		none := isMap && len(m) == 0 && (f.isPart(leaf.Path) || isGlobal(leaf.Path[len(leaf.Path)-1])) // empty maps that Helm adds
 		if !none {
 			out.Defaults++
 		}
@@ -120,8 +120,8 @@ func partAt(part chart.Part, path values.Path) (chart.Part, bool) {
 	return part, true
 }
 
-// accepts reports whether the chart may use the value at path: it enables a subchart, a schema or the defaults have the
-// key, or it is inside a free-form map.
+// accepts reports whether the chart may use the value at path. It may if the value enables a subchart, if a schema or
+// the defaults define the key, or if the key is inside a free-form map.
 func (f *chartInterface) accepts(path values.Path) bool {
 	for _, s := range f.switches {
 		if path.HasPrefix(s) || s.HasPrefix(path) {

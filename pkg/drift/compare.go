@@ -40,7 +40,6 @@ func Compare(ctx context.Context, in Input) (*Report, error) {
 	return c.report, nil
 }
 
-// comparison holds the state of one call of Compare.
 type comparison struct {
 	in            Input
 	before, after *chartInterface
@@ -84,7 +83,7 @@ func (s Side) empty() bool { return s.Keys == 0 && s.Defaults == 0 && s.CRDs == 
 
 func sortFindings(list []finding.Finding) { slices.SortFunc(list, finding.Compare) }
 
-// checkKubeVersion checks the new chart's kubeVersion against the cluster's version, or else against the old chart's.
+// checkKubeVersion checks the new chart's kubeVersion against the cluster's version or, if unknown, the old chart's.
 func (c *comparison) checkKubeVersion() error {
 	const rule = "chart-kube-version"
 	old, new := c.in.Old.Chart, c.in.New.Chart

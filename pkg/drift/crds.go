@@ -56,7 +56,7 @@ func (c *comparison) disabled(file manifest.Text) bool {
 	parent := c.before.part
 	for rest := strings.Split(file.Source, "/")[1:]; len(rest) > 2 && rest[0] == "charts"; rest = rest[2:] {
 		sub, ok := partAt(parent, values.Path{}.Key(rest[1]))
-		// The file is named after the subchart, not its alias. Any sibling of the same version may be an alias.
+		// File paths use the subchart's name, not its alias. Any sibling with the same version may be an alias of it.
 		alias := func(p chart.Part) bool {
 			return p.Name != sub.Name && p.Version == sub.Version && c.usage.installs(at.Key(p.Name))
 		}
@@ -71,7 +71,7 @@ func (c *comparison) disabled(file manifest.Text) bool {
 // safeError returns err if it is safe to print, and a generic error otherwise.
 func safeError(err error) error {
 	if errors.Is(err, manifest.ErrObject) {
-		return err // it names the file, and quotes nothing
+		return err // this error names the file but does not quote it
 	}
 	return errors.New("not a Kubernetes object")
 }

@@ -52,8 +52,8 @@ type Verdict string
 
 // The possible verdicts.
 const (
-	// Breaking means that the new chart rejects an app's values, may reject values that were not checked, or that some
-	// input could not be read.
+	// Breaking means that the new chart rejects an app's values or may reject unchecked values. It is also the verdict if
+	// some input could not be read.
 	Breaking Verdict = "breaking"
 	// Compatible means that the charts differ, but nothing breaks.
 	Compatible Verdict = "compatible"
@@ -69,7 +69,7 @@ type Report struct {
 	Verdict  Verdict           `json:"verdict"`
 	Old      Side              `json:"old"`
 	New      Side              `json:"new"`
-	Changes  []Change          `json:"changes"`  // changes of the interface, sorted by path
+	Changes  []Change          `json:"changes"`  // changes to schemas, defaults and subcharts, sorted by path
 	Cut      bool              `json:"cut"`      // Changes was truncated; non-breaking changes are dropped first
 	Findings []finding.Finding `json:"findings"` // about the charts and about unreadable files
 	Repo     bool              `json:"repo"`     // a values repo was read
@@ -95,7 +95,7 @@ type Change struct {
 	Old      string `json:"old,omitempty"`
 	New      string `json:"new,omitempty"`
 	Breaking bool   `json:"breaking"`
-	// Unknown means that the change may or may not break values. It counts as breaking.
+	// Unknown is true if the change's effect on values cannot be determined. Such a change counts as breaking.
 	Unknown bool   `json:"unknown,omitempty"`
 	Text    string `json:"text"`
 }

@@ -12,7 +12,7 @@ import (
 
 // effects reports the custom values whose effect changes with the new chart.
 func (u *appCheck) effects() {
-	// The effective values without the custom file. If they cannot be computed, no key is reported as droppable.
+	// Compute the effective values without the custom file. On error, no key is reported as droppable.
 	oldBase, _, _ := u.in.Old.Chart.Judged(u.managed.Values)
 	newBase, _, _ := u.in.New.Chart.Judged(u.managed.Values)
 	reported := map[string]bool{}
@@ -42,8 +42,8 @@ func (u *appCheck) effect(rule string, severity finding.Severity, path values.Pa
 	u.add(f)
 }
 
-// reportNull warns if a null removed a default of the old chart, but reaches the templates of the new chart, which has
-// no such default. It reports whether it warned.
+// reportNull warns about a null that removed a default of the old chart. If the new chart has no such default, the null
+// reaches its templates instead. reportNull reports whether it warned.
 func (u *appCheck) reportNull(path values.Path) bool {
 	if u.was.err != nil || u.is.err != nil {
 		return false
@@ -85,8 +85,8 @@ func (u *appCheck) reportRetyped(path values.Path, reported map[string]bool) boo
 	return false
 }
 
-// reportUnknown adds a finding for a key that one or both charts do not use. It adds one finding, for the topmost key,
-// and reports whether path is affected.
+// reportUnknown adds a finding if the old or the new chart does not use path, and reports whether that is so. Nested
+// keys share one finding, at the topmost affected key.
 func (u *appCheck) reportUnknown(path values.Path, reported map[string]bool) bool {
 	inOld, inNew := u.before.accepts(path), u.after.accepts(path)
 	if inOld && inNew {

@@ -9,12 +9,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// usage records which subcharts and values the apps use. Without apps, it records those of the chart's defaults.
+// usage records which subcharts and values the apps use. If there are no apps, it records the chart's defaults.
 type usage struct {
 	enabled  []chart.Part     // each app's old and new chart, with only the enabled subcharts
 	supplied []map[string]any // each app's managed and custom values, merged
 	rejected [][]values.Path  // the paths of each violation that only the new chart reports
-	// incomplete means that some values could not be validated, so nothing is known to be unused.
+	// incomplete is true if some values could not be validated. Any subchart or key may then be in use.
 	incomplete bool
 }
 
@@ -61,8 +61,8 @@ func (c *Change) clear(reason string) {
 
 const unaffected = "no app is affected"
 
-// matchViolations keeps a schema change breaking only if it causes a new violation. If some violation matches no
-// change, any change could be its cause, so none is cleared.
+// matchViolations matches schema changes to new violations, and clears Breaking on changes that cause none. If some
+// violation matches no change, any change could be its cause, so all stay breaking.
 func (c *comparison) matchViolations() {
 	matched := map[int]bool{}
 	var harmless []*Change

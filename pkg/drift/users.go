@@ -80,7 +80,7 @@ func readApplication(repo inventory.Repo, file string) ([]*argocd.Application, *
 func uses(a *argocd.Application, names []string) bool {
 	source, err := a.ChartSource()
 	if err != nil {
-		return false // it renders no chart
+		return false // the Application has no single chart source
 	}
 	name := source.Chart
 	if name == "" {
@@ -89,7 +89,7 @@ func uses(a *argocd.Application, names []string) bool {
 	return slices.Contains(names, path.Base(path.Clean(name)))
 }
 
-// valueFiles reads an app's value files. A missing file counts as empty, and is a finding if it looks renamed.
+// valueFiles reads an app's value files. A missing file counts as empty, with a finding if it seems to be renamed.
 func valueFiles(repo inventory.Repo, id app.ID) (App, []finding.Finding) {
 	out := App{ID: id, Managed: File{Path: layout.ManagedFile(id)}, Custom: File{Path: layout.CustomFile(id)}}
 	var unread []finding.Finding

@@ -9,13 +9,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
-// withoutAssigned removes from out the fields of built-in kinds that the API server or a controller assigned to object.
-// Another cluster would reject them or bind the object to something that does not exist, and in git they would cause
-// drift. Fields that a user set are kept, where the object shows this.
+// withoutAssigned removes from out the fields that the API server or a controller assigned to object, for built-in
+// kinds. In git such fields cause drift, and another cluster would reject them or bind the object to something that
+// does not exist. A field is kept if the object's metadata shows that a user set it.
 func withoutAssigned(out, object map[string]any) {
 	metadata, spec := at(out, "metadata"), at(out, "spec")
 	if managedBy(object, func(m map[string]any) bool {
-		return m["manager"] == "kube-controller-manager" && m["subresource"] == "scale" // an autoscaler
+		return m["manager"] == "kube-controller-manager" && m["subresource"] == "scale" // an autoscaler set the replicas
 	}) {
 		drop(spec, "replicas")
 	}
@@ -87,8 +87,8 @@ func managedBy(object map[string]any, matches func(entry map[string]any) bool) b
 	})
 }
 
-// withoutInjectedCA drops a caBundle that a controller writes. From git, each sync would put the old CA back after a
-// renewal, and the API server could no longer call the service.
+// withoutInjectedCA drops a caBundle that a controller writes. If the caBundle were committed, each sync after a
+// renewal would restore the old CA, and the API server could no longer call the service.
 func withoutInjectedCA(out, object map[string]any) {
 	annotated := kube.InjectsCA(at(object, "metadata"))
 	if annotated {

@@ -37,7 +37,7 @@ func Declared(object map[string]any, tracking Tracking) map[string]any {
 	return out
 }
 
-// served reports whether the object was read from an API server. In other objects, every field counts as declared.
+// served reports whether the object was read from an API server. If not, all its fields count as set by the user.
 func served(object map[string]any) bool { return kube.FromCluster(at(object, "metadata")) }
 
 // declaredFinalizers returns the finalizers in list that were applied, according to the last-applied annotation or

@@ -35,7 +35,7 @@ func (p *planner) warnDeleted(objects []object) error {
 		}
 		tree, err := values.DecodeObject(path, text)
 		if err != nil {
-			continue // export did not write this file, despite its headline
+			continue // invalid YAML, so export did not write this file
 		}
 		for _, kind := range p.wanted.Kinds {
 			o, err := newObject(kind, tree)
@@ -51,7 +51,7 @@ func (p *planner) warnDeleted(objects []object) error {
 	return nil
 }
 
-// storedAt reports whether path is a location for files of this kind.
+// storedAt reports whether path is in a folder that holds objects of this kind.
 func (k Kind) storedAt(path string) bool {
 	place, _ := layout.Parse(path)
 	switch p := place.(type) {

@@ -72,7 +72,7 @@ type Input struct {
 // Selection selects the objects to export.
 type Selection struct {
 	Kinds []Kind
-	// Named is true if the user listed the kinds. A kind that the cluster does not serve is then an error.
+	// Named is true if the user listed the kinds. In that case, a kind that the cluster does not serve is an error.
 	Named bool
 	// Apps selects Applications by namespace/releaseName or by Application name. Empty selects all.
 	Apps []string
@@ -129,7 +129,7 @@ type Plan struct {
 
 // Summary counts the objects by action.
 type Summary struct {
-	Exported  int `json:"exported"` // written, add, change and unchanged
+	Exported  int `json:"exported"` // sum of the actions written, add, change and unchanged
 	Add       int `json:"add"`
 	Change    int `json:"change"`
 	Unchanged int `json:"unchanged"`

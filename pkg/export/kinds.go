@@ -47,7 +47,7 @@ func Kinds() []Kind {
 		{argoGroup, "AppProject", Platform, nil, skipProject},
 		{argoGroup, argocd.Kind, Platform, named, skipApplication},
 		{argoGroup, "ApplicationSet", Platform, nil, skipApplicationSet},
-		{"apps.vworkspace.io", "ApplicationInstance", Platform, nil, skipTeamInstance}, // never an Operation: it would run again
+		{"apps.vworkspace.io", "ApplicationInstance", Platform, nil, skipTeamInstance}, // not Operation: applying one would run it again
 		{ichorGroup, kindTalosCluster, Ichor, isTalosCluster, nil},
 		{ichorGroup, "TalosMachine", Ichor, ofTalosCluster, skipTalosMachine},
 		{ichorGroup, "TalosConfigPatch", Ichor, ofTalosCluster, nil},
@@ -59,7 +59,7 @@ func Kinds() []Kind {
 // String formats the kind as kubectl does: Kind.group.
 func (k Kind) String() string { return k.Kind + "." + k.Group }
 
-// matches reports whether name refers to the kind. As in kubectl, case, plural and group suffix are optional.
+// matches reports whether name refers to the kind. As in kubectl, it ignores case and accepts a plural or a group.
 func (k Kind) matches(name string) bool {
 	name, group, grouped := strings.Cut(strings.ToLower(name), ".")
 	kind := strings.ToLower(k.Kind)
@@ -136,7 +136,7 @@ func ofTalosCluster(o object, s Selection) bool {
 	return text(at(o.tree, "spec", "clusterRef"), "name") == s.TalosCluster && o.id.Namespace == s.Namespace
 }
 
-// skipTalosMachine skips unapproved machines, which were only discovered and not declared by a user. See
+// skipTalosMachine skips unapproved machines: Ichor discovered them, but no user declared them. See
 // TalosMachineSpec.IsApproved in Ichor.
 func skipTalosMachine(o object) string {
 	if text(at(o.tree, "spec"), "approvalState") != "approved" {

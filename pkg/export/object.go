@@ -40,7 +40,7 @@ func newObject(kind Kind, tree map[string]any) (object, error) {
 // place returns the object's name as used in findings and .apl.yaml.
 func (o object) place() string { return artifact.PlaceOf(o.id) }
 
-// name returns an Application's app as named in findings and .apl.yaml, or "" for other kinds.
+// name returns the app name that findings and .apl.yaml use for an Application, or "" for other kinds.
 func (o object) name() string {
 	if o.app == nil {
 		return ""
@@ -74,14 +74,14 @@ func Undeclared(object map[string]any) string {
 			return fmt.Sprintf("created by %s %s", text(reference, "kind"), text(reference, "name"))
 		}
 	}
-	if text(at(metadata, "labels"), apps.OwnerLabel) != "" { // an owner reference cannot cross namespaces
+	if text(at(metadata, "labels"), apps.OwnerLabel) != "" { // owner references cannot cross namespaces
 		return "created by apl-webhook"
 	}
 	return createdByCluster(object)
 }
 
-// createdByCluster returns a reason if the object is one that controllers create without an owner reference. In git it
-// would conflict with the controller, and in another cluster it would be wrong: with a copied kube-root-ca.crt, for
+// createdByCluster returns a reason to skip an object that a controller creates without an owner reference, or "". A
+// copy in git would conflict with the controller and be wrong in other clusters. With a copied kube-root-ca.crt, for
 // example, pods would not trust the API server.
 func createdByCluster(object map[string]any) string {
 	metadata := at(object, "metadata")

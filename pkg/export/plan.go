@@ -92,7 +92,7 @@ func (p *planner) checkAppNames(objects []object) error {
 	return nil
 }
 
-// paths returns the file path of each object. Applications of apps go in the Applications folder.
+// paths returns the file path of each object. An Application named after its app goes in the Applications folder.
 func paths(objects []object) []string {
 	ids := make([]layout.ObjectID, len(objects))
 	for i, o := range objects {
@@ -173,13 +173,13 @@ func (o *Object) refuse(found ...finding.Finding) {
 }
 
 // scanSecrets refuses an object that contains secrets. It runs for every target, even standard output, because the
-// output may be stored anywhere. The exceptions in .apl.yaml apply only to its own repo.
+// output may be stored anywhere. Exceptions in .apl.yaml apply only when exporting to the repo that holds the file.
 func (p *planner) scanSecrets(o object, out *Object, tree map[string]any, body []byte) {
 	var found []finding.Finding
 	if o.app != nil {
 		id, err := o.app.ID()
 		if err != nil {
-			id = app.ID{} // matches no exception
+			id = app.ID{} // the zero ID matches no exception in .apl.yaml
 		}
 		found = p.scanner.Object(id, out.File, tree)
 	} else {
@@ -205,8 +205,8 @@ func (p *planner) scanSecrets(o object, out *Object, tree map[string]any, body [
 	}
 }
 
-// warnTracked warns about each object that Argo CD or Flux already manages. Applying an exported object would conflict
-// with that manager, and an object that is not exported can be found in the manager's source.
+// warnTracked warns about each object that Argo CD or Flux already manages. If the object is exported, applying it
+// would conflict with that tool. If it is not, the warning points the user to the tool's source.
 func (p *planner) warnTracked(objects []object) {
 	for i, o := range objects {
 		out := p.plan.Objects[i]

@@ -21,9 +21,9 @@ func (p *planner) read(ctx context.Context) ([]object, error) {
 	for _, kind := range p.wanted.Kinds {
 		list, err := p.list(ctx, kind)
 		switch optional := kind.Kind == apps.Kind && !p.wanted.Named; {
-		case optional && errors.Is(err, cluster.ErrUnserved): // most clusters have no instances
+		case optional && errors.Is(err, cluster.ErrUnserved): // most clusters lack this CRD
 			continue
-		case optional && errors.Is(err, cluster.ErrForbidden): // older roles do not cover instances
+		case optional && errors.Is(err, cluster.ErrForbidden): // older RBAC roles lack this kind
 			p.plan.Findings = append(p.plan.Findings, finding.Finding{Rule: "export-incomplete", Severity: finding.Warning, Message: err.Error()})
 			p.forbiddenKind = kind.Kind
 			continue
@@ -37,7 +37,7 @@ func (p *planner) read(ctx context.Context) ([]object, error) {
 		}
 		out, served = append(out, list...), true
 	}
-	if !served { // probably the wrong cluster
+	if !served { // no selected kind is served: probably the wrong cluster
 		return nil, fmt.Errorf("export %s: %w; check --context", strings.Join(p.plan.NotServed, ", "), cluster.ErrUnserved)
 	}
 	return out, nil
@@ -91,7 +91,7 @@ func (p *planner) selectTalosCluster(ctx context.Context) error {
 	kind := Kinds()[slices.IndexFunc(Kinds(), func(k Kind) bool { return k.Kind == kindTalosCluster })]
 	clusters, err := p.list(ctx, kind)
 	if errors.Is(err, cluster.ErrUnserved) && !p.wanted.Named && p.wanted.TalosCluster == "" {
-		return nil // read reports each unserved kind
+		return nil // planner.read reports each unserved kind
 	}
 	if errors.Is(err, cluster.ErrForbidden) && p.wanted.Namespace == "" {
 		return fmt.Errorf("%w; or pass --talos-cluster NAMESPACE/NAME", err)

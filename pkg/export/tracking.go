@@ -64,7 +64,7 @@ func trackingSuffix(object map[string]any) string {
 }
 
 // label returns the key of the instance label and reports whether Argo CD set it on object. With annotation tracking,
-// Argo CD writes no label, so the default key belongs to the chart.
+// Argo CD writes no label, so a label with the default key must come from the chart.
 func (t Tracking) label(object map[string]any) (key string, names bool) {
 	if t.ArgoCD == nil || t.ArgoCD.Method == argocd.ByAnnotation && t.ArgoCD.LabelKey == argocd.DefaultInstanceLabel {
 		return "", false
@@ -91,7 +91,7 @@ func appliedByFlux(object map[string]any) bool {
 }
 
 // By returns a description of the Application or tool that manages object, or "" if unmanaged. file is the object's
-// path in the values repo; the Application that syncs that folder does not count.
+// path in the values repo. By ignores the Application that syncs the folder of file.
 func (t Tracking) By(object map[string]any, file string) string {
 	folder, _ := argocd.FolderAppOf(file)
 	for _, owner := range t.owners(object) {

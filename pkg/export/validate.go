@@ -11,7 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// committing is implemented by Files whose changes will be committed. The released Files cannot gain a method.
+// committing is an optional interface of Files whose changes will be committed. Extending Files would break callers.
 type committing interface{ Uncommitted(path string) bool }
 
 // compareFile sets the action by comparing the object with its existing file. Only an unedited export may be
@@ -26,7 +26,7 @@ func (p *planner) compareFile(o object, out *Object) error {
 	case decodesTo(existing, out.tree):
 		out.Action = Unchanged
 		if repo, ok := p.in.Files.(committing); ok && untouched(existing) && repo.Uncommitted(out.File) {
-			out.Action = Change // left by a killed run, or by --no-commit
+			out.Action = Change // commit the file that a killed run or --no-commit left
 		}
 	case untouched(existing):
 		out.Action = Change
@@ -93,7 +93,7 @@ func (p *planner) validate(ctx context.Context) error {
 			continue
 		}
 		for path, o := range written {
-			if f.File == path || f.File != "" && strings.Contains(f.Message, path) { // a duplicate is reported on the other file
+			if f.File == path || f.File != "" && strings.Contains(f.Message, path) { // a duplicate's finding is on the other file, and names path
 				errorsOf[o] = append(errorsOf[o], f)
 			}
 		}

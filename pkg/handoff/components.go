@@ -12,7 +12,7 @@ type component struct {
 	name, description string
 	// object finds the object to patch. rest is the part of the argument after the first slash.
 	object func(ctx context.Context, p *Plan, rest string) (Object, error)
-	// change returns the change for the live object. If no change is needed, done gives the reason.
+	// change returns the change for the live object. If no change is needed, done is the reason.
 	change func(p *Plan) (c change, done string)
 	// check adds findings for anything that blocks the handoff.
 	check func(ctx context.Context, p *Plan) error

@@ -15,7 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 )
 
-// Manager is the field manager for handoffs. It has its own name, so that its managedFields entry lists only one field.
+// Manager is the field manager for handoffs. It is separate so that its managedFields entry lists only the one field.
 const Manager = "kubectl-apl-handoff"
 
 // Cluster is the cluster access that a handoff needs. *cluster.Client implements it.
@@ -122,9 +122,9 @@ type Object struct {
 // Inverse describes the patch that restores the old value.
 type Inverse struct {
 	// Command is a kubectl command that applies the patch. If the patch contains secrets or is too long to paste, Command
-	// is empty until Plan.Kept names a patch file.
+	// is empty until the caller saves the patch to a file and calls Plan.Kept.
 	Command string `json:"command,omitempty"`
-	// File is the location of the patch file, if there is one. See Plan.Kept.
+	// File is the location of the patch file, as passed to Plan.Kept.
 	File string `json:"file,omitempty"`
 	// Secret is true if the old value contains secrets.
 	Secret bool `json:"secret"`

@@ -22,7 +22,7 @@ func (p *Plan) invert(patch []cluster.Operation) (i Inverse, err error) {
 	}
 	for _, o := range patch {
 		for _, hit := range secret.New().Scan(map[string]any{p.change.keys[len(p.change.keys)-1]: o.Value}) {
-			i.Secret = i.Secret || hit.Severity != finding.Info // an Info hit is only a placeholder
+			i.Secret = i.Secret || hit.Severity != finding.Info // Info means a placeholder, not a secret
 		}
 	}
 	if !i.Secret && len(i.patch) < maxCommand {
@@ -45,8 +45,8 @@ func (p *Plan) Hidden() []byte {
 	return append(slices.Clone(p.Inverse.patch), '\n')
 }
 
-// Kept records that the inverse patch is saved in file, and sets Inverse.Command to use it. quoted is the file name
-// quoted for a shell. If quoted is empty, file is the folder that would hold the patch, and no command is set.
+// Kept records that the inverse patch is saved in file, and sets Inverse.Command to use it. quoted is file quoted for a
+// shell. If nothing was saved, pass the folder that would hold the patch and an empty quoted; no command is then set.
 func (p *Plan) Kept(file, quoted string) {
 	p.Inverse.File = file
 	if quoted == "" {

@@ -12,8 +12,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// checkAdopters checks that each adopting Application exists, syncs the objects' files and has read them. Files that it
-// has not read yet only cause a warning, because the handover waits for them.
+// checkAdopters checks that each adopting Application exists, syncs the objects' files and has read them. Unread files
+// only cause a warning, because the handover waits until Argo CD has read them.
 func (p *Plan) checkAdopters(ctx context.Context, a *App) error {
 	for _, name := range adopters(a.objectsIn(Waiting, Adopted)) {
 		live, err := p.in.Cluster.Application(ctx, p.in.Namespace, name)

@@ -18,8 +18,8 @@ var ErrNotDone = errors.New("the Application keeps changing")
 // ErrLost means that an object was deleted or recreated after its old Application was removed.
 var ErrLost = errors.New("a resource was deleted or recreated")
 
-// Carry applies the plan. It marks and holds all Applications, waits until all objects are adopted, and only then
-// deletes the Applications one by one. onStep is called after each completed step, and must not be nil.
+// Carry applies the plan. It runs Mark and Hold for all Applications, waits until all objects are adopted, and only
+// then deletes the Applications one by one. onStep is called after each completed step, and must not be nil.
 //
 // Carry returns ErrRefused if the plan is refused, or if a precondition fails during the run. It returns ErrNotAdopted
 // if the wait fails; the findings then name the objects. After any error, the plan shows the completed steps, and the
@@ -72,7 +72,7 @@ func (p *Plan) eachPending(do func(a *App) error) error {
 	return nil
 }
 
-// serverDryRun sends each pending write as a server-side dry run. No step tests the result of an earlier one.
+// serverDryRun sends each pending write as a server-side dry run, each against the cluster's current state.
 func (p *Plan) serverDryRun(ctx context.Context, a *App) error {
 	for i, s := range a.pending {
 		if s.Write == nil {
@@ -86,7 +86,7 @@ func (p *Plan) serverDryRun(ctx context.Context, a *App) error {
 	return nil
 }
 
-// advance runs an app's pending steps, and stops after the step named last.
+// advance runs an app's pending steps, up to and including the step last.
 func (p *Plan) advance(ctx context.Context, a *App, last StepName, onStep func(a *App, s Step)) error {
 	next := func(ctx context.Context) (*step, error) {
 		switch err := p.planApp(ctx, a); {
@@ -120,7 +120,7 @@ func rank(name StepName) int {
 	return slices.Index([]StepName{Mark, Hold, Adopt, Release, Delete}, name)
 }
 
-// checkDeletable rereads an app after the wait, before any Application is deleted, and checks that it is ready.
+// checkDeletable rereads an app after the wait, and returns an error unless only Release and Delete remain.
 func (p *Plan) checkDeletable(ctx context.Context, a *App) error {
 	if err := p.planApp(ctx, a); err != nil {
 		return err
@@ -134,7 +134,7 @@ func (p *Plan) checkDeletable(ctx context.Context, a *App) error {
 	return nil
 }
 
-// notAdopted adds the findings of addNotAdopted and returns a wrapped ErrNotAdopted.
+// notAdopted reports the app's waiting objects and running sync as findings, and returns a wrapped ErrNotAdopted.
 func (p *Plan) notAdopted(a *App) error {
 	p.addNotAdopted(a)
 	if waiting := a.objectsIn(Waiting); len(waiting) > 0 {

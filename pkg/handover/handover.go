@@ -145,8 +145,8 @@ type App struct {
 	live    *argocd.Application // as last read
 	done    []Step
 	pending []step
-	// adoptBlockers are errors that block the Adopt step but not the steps before it: unpushed files or a missing adopter.
-	// Hold must be able to run before the push, or both Applications would fight over the objects.
+	// adoptBlockers are errors that block the Adopt step but not earlier steps: unpushed files or a missing adopter. Hold
+	// must be able to run before the push, or the old and the new Application would both sync the objects.
 	adoptBlockers []finding.Finding
 }
 
@@ -203,7 +203,7 @@ type Step struct {
 	Done bool `json:"done"`
 }
 
-// StepName names a step.
+// StepName identifies a step of a handover.
 type StepName string
 
 // The steps, in the order in which they run.

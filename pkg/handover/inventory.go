@@ -25,7 +25,6 @@ type inventory struct {
 	upstream gitrepo.Upstream
 }
 
-// file is the manifest file that defines an object.
 type file struct {
 	path string
 	// adopter is the Application that syncs the folder.
@@ -89,7 +88,7 @@ func (v *inventory) read(repo Repo, p string) error {
 	}
 	for _, o := range stream.Objects {
 		if o.Generated {
-			continue // its name in the cluster is generated
+			continue // the object's name in the cluster is unknown
 		}
 		v.add(o.ID, file{p, adopter})
 		if o.ID.Namespace == "" && namespace != "" { // Argo CD defaults to the destination namespace for namespaced kinds

@@ -9,8 +9,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// checkOperator adds a finding and returns ErrRefused if apl-operator may be running, judging by its Deployment. Every
-// round of the operator restores auto-sync on the old Applications, which then fight the new ones over the objects.
+// checkOperator adds a finding and returns ErrRefused if apl-operator may be running, judging by its Deployment. The
+// operator periodically restores auto-sync on the old Applications, which then reclaim the objects from the new ones.
 func (p *Plan) checkOperator(ctx context.Context) error {
 	o, err := operator.Read(ctx, p.in.Cluster, p.in.Namespace)
 	if err != nil {

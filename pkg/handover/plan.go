@@ -91,7 +91,7 @@ func (p *Plan) reportAdoptBlockers() {
 	}
 }
 
-// refuseBlocked runs after the Hold steps. It refuses the apps that need the user to push or to create an adopter.
+// refuseBlocked runs after the Hold steps. It refuses the apps whose files are not pushed or whose adopter is missing.
 func (p *Plan) refuseBlocked() error {
 	var stopped []string
 	for i := range p.Apps {
@@ -181,7 +181,7 @@ func (p *Plan) scanTracked(ctx context.Context) error {
 		}
 		for _, m := range list {
 			for i := range p.Apps {
-				// Argo CD does not count an object with an owner reference: its owner creates and deletes it.
+				// Argo CD ignores an object with an owner reference, because the owner creates and deletes it.
 				if a := &p.Apps[i]; !m.Owned && a.Action == HandOver && p.Tracking.Owns(a.Application, m.Labels, m.Annotations) {
 					p.tracked[a.Application] = append(p.tracked[a.Application], m.ObjectRef)
 				}

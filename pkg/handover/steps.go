@@ -47,7 +47,7 @@ func (p *Plan) pendingSteps(a *App) (list []step) {
 	return list
 }
 
-// waitCondition describes what the Adopt step waits for. It returns "" if there is nothing to wait for.
+// waitCondition returns a description of what the Adopt step waits for, or "" if it need not wait.
 func (a *App) waitCondition() string {
 	var parts []string
 	waiting := a.objectsIn(Waiting)
@@ -79,7 +79,8 @@ func (p *Plan) dropFinalizers(live *argocd.Application, policy map[string]any) s
 	return steps.Patch(p.in.Cluster, live, operations...)
 }
 
-// mark sets Prune=false,Delete=false. The patch tests the whole annotations map, because the key may be absent.
+// mark returns a write that sets Prune=false,Delete=false. It tests the whole annotations map, as the key may be
+// absent.
 func (p *Plan) mark(objects []*Object) steps.Write {
 	return func(ctx context.Context, options cluster.WriteOptions) error {
 		for _, o := range objects {

@@ -12,8 +12,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
-// syncer makes the adopters sync the objects. With ServerSideDiff=true, Argo CD ignores another Application's tracking
-// ID in its diff. The adopter then counts as Synced, and adopts nothing until a sync is requested.
+// syncer makes the adopters sync the objects. This is needed because, with ServerSideDiff=true, Argo CD's diff ignores
+// the old Application's tracking ID. The adopter then counts as Synced, and adopts nothing without a requested sync.
 type syncer struct {
 	in                Input
 	refreshed, synced map[string]bool // by Application name; each is requested once per run
@@ -24,7 +24,7 @@ type syncer struct {
 func (s *syncer) request(ctx context.Context, old []*App) (stage string, err error) {
 	waiting := map[string][]*Object{}
 	for _, a := range old {
-		if a.live.Syncing() { // its sync could reclaim the adopted objects
+		if a.live.Syncing() { // the old Application's sync could reclaim adopted objects
 			return "waiting for the sync of " + a.Application + " to end", nil
 		}
 		for _, o := range a.objectsIn(Waiting) {
@@ -63,15 +63,15 @@ func (s *syncer) once(ctx context.Context, done map[string]bool, live *argocd.Ap
 	return err
 }
 
-// syncOperation syncs only the given objects, and prunes nothing.
+// syncOperation returns a patch operation that starts a sync of only the given objects, without pruning.
 func syncOperation(live *argocd.Application, objects []*Object) cluster.Operation {
 	var resources []map[string]string
 	for _, o := range objects {
 		r := o.listed
 		resources = append(resources, map[string]string{"group": r.Group, "kind": r.Kind, "namespace": r.Namespace, "name": r.Name})
 	}
-	// An operation does not inherit the sync policy's options, so copy them, with four exceptions.
-	// RespectIgnoreDifferences would keep the old tracking ID. The others would skip or recreate the objects.
+	// An operation does not inherit the sync policy's options, so copy them. Omit RespectIgnoreDifferences, which would
+	// keep the old tracking ID, and the three options that would skip or recreate the objects.
 	options := slices.DeleteFunc(append([]string{}, live.PolicyOptions()...), func(option string) bool {
 		return slices.Contains([]string{"RespectIgnoreDifferences=true", "ApplyOutOfSyncOnly=true", "Replace=true", "Force=true"}, option)
 	})

@@ -105,8 +105,8 @@ type Places struct {
 	Application *argocd.Application
 	// Charts is nil if no charts are available.
 	Charts Charts
-	// Beside and Other are optional callbacks that run before a file is read. They receive the repo or archive of the
-	// app's chart and any other repo, respectively.
+	// Beside and Other are optional callbacks that run before a file is read. Beside receives the repo or archive that
+	// holds the app's chart. Other receives any other repo.
 	Beside, Other func(*chart.Located)
 }
 

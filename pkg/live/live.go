@@ -23,8 +23,8 @@ import (
 // RuleNone reports an app whose live values cannot be determined.
 const RuleNone = "no-live-values"
 
-// ErrInRepo is returned for an Application that reads only the managed and custom files, so its values are in a values
-// repo.
+// ErrInRepo is returned for an Application that reads only the managed and custom files. Its values must be read from
+// the values repo.
 var ErrInRepo = errors.New("the Application already reads the managed and custom files")
 
 // UnreadableError reports values that Helm cannot parse, or that Helm versions parse differently.
@@ -105,7 +105,6 @@ func (r Reader) inline(from argocd.Live) (*values.Document, error) {
 	return r.Helm.Parse(name, []byte(from.Text))
 }
 
-// contextError returns ctx's error, wrapped, or nil.
 func contextError(ctx context.Context) error {
 	if err := ctx.Err(); err != nil {
 		return fmt.Errorf("read live values: %w", err)

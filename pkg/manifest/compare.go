@@ -36,7 +36,7 @@ type Difference struct {
 	Secret bool
 	// Breaking describes a CustomResourceDefinition change that breaks existing objects. Otherwise it is empty.
 	Breaking string
-	// Immutable reports whether the API server rejects the change. See the function Immutable.
+	// Immutable is true if the API server rejects updates of the field, so that a sync would fail.
 	Immutable bool
 
 	lines []int  // indexes of the differing lines of a string; nil means the whole value
@@ -123,7 +123,7 @@ func withoutEqual(a, b []Text) (restA, restB []Text) {
 	return restA, restB
 }
 
-// inferNamespaces gives an object without a namespace its default namespace, if the other side has the object there.
+// inferNamespaces sets the default namespace on each object in list that has none, if other has it in that namespace.
 func inferNamespaces(list, other []object) {
 	named := map[ID]bool{}
 	for _, o := range other {

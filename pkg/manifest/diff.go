@@ -15,7 +15,6 @@ import (
 // maxPaths limits the number of differing fields reported for one object.
 const maxPaths = 100
 
-// objectPair holds two versions of one object.
 type objectPair struct {
 	id            ID
 	before, after object
@@ -77,8 +76,8 @@ func (c objectPair) compare(noise []Difference) ([]Difference, error) {
 	return out, nil
 }
 
-// secret reports whether path is in a Secret, or in the data of a Secret template that another object embeds, as
-// policies and compositions do.
+// secret reports whether path is in a Secret, or in the data of a Secret template embedded in another object, such as a
+// policy or a composition.
 func (c objectPair) secret(path values.Path) bool {
 	if isSecret(c.id) {
 		return true
@@ -97,7 +96,7 @@ func (c objectPair) secret(path values.Path) bool {
 
 func isSecret(id ID) bool { return id.Group == "" && id.Kind == "Secret" }
 
-// missedByEngine returns the differing paths that gitops-engine considers equal: it pairs some list items by a key that
+// missedByEngine returns the differing paths that gitops-engine misses. The engine pairs some list items by a key that
 // need not be unique, and reads long numbers as float64. A field that only one side has is skipped, because it is a
 // default or a null.
 func missedByEngine(before, after map[string]any) []values.Path {
@@ -170,8 +169,8 @@ func normalised(config, live *unstructured.Unstructured) (out normalForm, err er
 // errNotComparable replaces the engine's errors, which can quote secrets.
 var errNotComparable = fmt.Errorf("%w: invalid field types", ErrObject)
 
-// blank removes the random field or line d from tree, if it exists. A list item is set to its zero value instead, so
-// the other items keep their indexes.
+// blank removes from tree the field or lines that d identifies, if present. A list item is set to its zero value
+// instead, so the other items keep their indexes.
 func (d Difference) blank(tree map[string]any) {
 	parent, ok := any(tree), true
 	if len(d.Path) > 1 {
@@ -212,7 +211,6 @@ func zero(v any) any {
 	return float64(0)
 }
 
-// sortedUnique sorts list and removes duplicates.
 func sortedUnique(list []Difference) []Difference {
 	sortDifferences(list)
 	return slices.CompactFunc(list, func(a, b Difference) bool {

@@ -7,8 +7,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// split divides a random difference into single lines or list items, so that the others are still compared. It only
-// splits values that have the same number of lines or items on both sides.
+// split divides a noise entry into one entry per differing line or list item, so that the stable ones are still
+// compared. It only splits values that have the same number of lines or items on both sides.
 func (d Difference) split() []Difference {
 	before, isList := d.Before.([]any)
 	after, alike := d.After.([]any)

@@ -40,7 +40,7 @@ func Objects(texts []Text) ([]Object, error) {
 	return out, nil
 }
 
-// Left lists the fields to leave out when the object ID is compared with its live version.
+// Left lists the fields to leave out when an object, identified by ID, is compared with its live version.
 type Left struct {
 	ID ID
 	// Noise holds the random fields of the rendering. Entries for other objects are skipped.
@@ -68,9 +68,9 @@ func (l Left) Served(applied, live map[string]any) (before, after map[string]any
 	return before, after
 }
 
-// Applied returns a live object before and after the rendered object is applied. It predicts the result as Argo CD does
-// for a client-side apply, from the last applied configuration and the defaults of the kind. Both results omit status,
-// server-assigned metadata and tracking annotations, so they are equal if nothing would change.
+// Applied returns the live object as it is now and as it would be after applying rendered. It predicts the result as
+// Argo CD does for a client-side apply, from the last applied configuration and the defaults of the kind. Both results
+// omit status, server-assigned metadata and tracking annotations, so they are equal if nothing would change.
 //
 // The error wraps ErrObject if the object cannot be compared.
 func (l Left) Applied(rendered, live map[string]any) (before, after map[string]any, err error) {
@@ -93,7 +93,7 @@ func (l Left) Applied(rendered, live map[string]any) (before, after map[string]a
 	}
 	l.dropManagedFields(live, current.Object, config.Object)
 	if claims, ok, _ := unstructured.NestedFieldCopy(config.Object, "spec", "volumeClaimTemplates"); ok && last != nil && last.GetKind() == "StatefulSet" {
-		// The engine would treat live claim fields that are missing from last as defaults.
+		// Copy the claim templates to last. gitops-engine treats their live fields as defaults if last lacks them.
 		_ = unstructured.SetNestedField(last.Object, claims, "spec", "volumeClaimTemplates")
 	}
 	result, err := predict(last, config, current)
@@ -135,7 +135,7 @@ func lastApplied(live map[string]any) (*unstructured.Unstructured, error) {
 	last, err := diff.GetLastAppliedConfigAnnotation(&unstructured.Unstructured{Object: live})
 	switch {
 	case err != nil:
-		return nil, errors.New("cannot parse the last-applied-configuration annotation") // err can quote a secret
+		return nil, errors.New("cannot parse the last-applied-configuration annotation") // omit err: it can quote a secret
 	case last == nil:
 		return nil, nil //nolint:nilnil // the annotation is optional
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// dropManagedFields removes the differing fields that an ignored manager owns from before and after, as Argo CD's
+// dropManagedFields removes fields from before and after if they differ and an ignored manager owns them, as Argo CD's
 // managed_fields.go does. live must still have its metadata.managedFields.
 func (l Left) dropManagedFields(live, before, after map[string]any) {
 	var trusted []string

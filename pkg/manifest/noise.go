@@ -29,9 +29,9 @@ func Noise(renderings ...[]Text) ([]Difference, error) {
 // Shared returns the noise to exclude when before[0] is compared with after[0]. before and after each hold several
 // renderings of one input.
 //
-// A field that varies with only one input counts as noise only if one of its values equals the other input's value, as
-// when a clock ticks between renders. Otherwise a random value has replaced a fixed or absent one, or the reverse,
-// which is a real difference.
+// A field that varies on both sides is noise. A field that varies on only one side is noise only if one of its values
+// equals the other side's value, as when a clock ticks between renders. Otherwise the field is random on one side and
+// fixed or absent on the other, which is a real difference.
 //
 // Shared returns the same errors as Noise.
 func Shared(before, after [][]Text) ([]Difference, error) {
@@ -45,7 +45,7 @@ func Shared(before, after [][]Text) ([]Difference, error) {
 	}
 	all := sortedUnique(slices.Concat(a, b))
 	renamed := slices.DeleteFunc(slices.Clone(all), func(n Difference) bool { return n.Change != Renamed })
-	var across [2][][]Difference // each rendering of one input against the other's first; computed lazily
+	var across [2][][]Difference // per side: each rendering compared with the other side's first
 	coincides := func(n Difference, side int, x, y [][]Text) (bool, error) {
 		if across[side] == nil {
 			for _, first := range x {

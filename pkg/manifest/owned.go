@@ -43,9 +43,9 @@ func appliedServerSide(live map[string]any) *unstructured.Unstructured {
 	return object
 }
 
-// owned returns the part of v that is in the set fields and in none of the others, or nil. The sets use the FieldsV1
-// format: "f:name" is a map key, "k:{…}" selects a list item by its keys, and "v:…" selects it by value. An entry
-// without children covers the whole value.
+// owned returns the part of v that the field set fields covers and no set in others does, or nil. The sets use the
+// FieldsV1 format: "f:name" is a map key, "k:{…}" selects a list item by its keys, and "v:…" selects it by value.
+// An entry without children covers the whole value.
 func owned(v any, fields map[string]any, others []map[string]any) any {
 	part := func(v any, key string) any {
 		set, _ := fields[key].(map[string]any)
@@ -110,7 +110,7 @@ func matchElement(element string, item any) (keys map[string]any, is bool) {
 	kind, text, _ := strings.Cut(element, ":")
 	var want any
 	if jsonnum.Decode([]byte(text), &want) != nil {
-		return nil, false // ".", which is the list itself
+		return nil, false // the element "." means the list itself
 	}
 	if kind != "k" {
 		return nil, fmt.Sprint(want) == fmt.Sprint(item)

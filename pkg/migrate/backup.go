@@ -10,7 +10,7 @@ import (
 // prepareBackup records the data that a rollback of this Application needs.
 func (d *decision) prepareBackup(managed, custom []byte) {
 	source, id, root := d.source, d.id, d.options.RootApp
-	d.backup = sync.OnceValue(func() backup.Entry { // the digests are expensive, and a dry run needs none
+	d.backup = sync.OnceValue(func() backup.Entry { // digests are costly, and a dry run needs none
 		files := map[string]string{}
 		for path, data := range map[string][]byte{layout.ManagedFile(id): managed, layout.CustomFile(id): custom} {
 			files[path] = backup.Digest(path, data)

@@ -8,8 +8,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 )
 
-// Rule IDs for an app's chart. A needed chart that cannot be loaded is always an error, because a check that did not
-// run proves nothing.
+// Rule IDs for an app's chart. If a check needs a chart that cannot be loaded, the finding is always an error, so that
+// a skipped check never counts as passed.
 const (
 	ruleNoChart          = "chart-missing"
 	ruleChartUnreadable  = "chart-unreadable"
@@ -100,7 +100,7 @@ func (d *decision) chart(ctx context.Context) *chart.Chart {
 	switch {
 	case found.err == nil:
 	case d.blockedBy(ruleNoChart), d.blockedBy(ruleChartUnreachable), d.blockedBy(ruleChartUnreadable):
-		return nil // findChart has reported it
+		return nil // findChart has already reported the error
 	default:
 		d.blockOnChart(found.err, d.in.Charts.Local(live.ChartSource(source)))
 		return nil

@@ -54,18 +54,18 @@ func (p *planner) planApp(ctx context.Context, a *argocd.Application) (*decision
 	return d, err
 }
 
-// decision holds the state of an App while it is planned. Any stage can block the app. An early stage then ends the
-// planning, while the later stages continue and collect more findings.
+// decision holds the state of an App while it is planned. Any stage can block the app. If an early stage does, planning
+// of the app ends. If a later stage does, planning continues in order to collect more findings.
 type decision struct {
 	App
 	*planner
 	source *argocd.Application
 
 	live, managed *values.Document
-	computed      *values.Document // managed without the user's _rawValues
+	computed      *values.Document // the managed values without the user's _rawValues
 	diff          *values.Diff
 	custom        map[string]any   // the values of the custom file; nil until the files are composed
-	kept          *values.Document // an existing custom file with other values, which is not overwritten
+	kept          *values.Document // the existing custom file, if it conflicts with the planned one
 
 	loaded           *chart.Chart    // the app's chart; nil until it is needed
 	overridesChecked bool            // checkOverrides has run
@@ -98,7 +98,7 @@ func (d *decision) run(ctx context.Context) error {
 	form.ID = d.id
 	if d.source.Moved(form) {
 		d.Action, d.Reason = Unchanged, "already reads its values from git"
-		// While apl-operator runs, its spec.source is not a leftover: reconcile and rollback read it.
+		// A running apl-operator keeps spec.source current, and reconcile and rollback read it. Do not warn about it.
 		current := applied.OperatorOwns(d.source) && (d.applied != nil || d.source.HasManagedFields()) &&
 			(d.in.Cluster == nil || operator.Check(d.in.Cluster.Operator).Active)
 		for _, f := range d.source.LiveValues().Warnings {
@@ -165,7 +165,7 @@ func (d *decision) checkPreconditions() {
 	}
 	r, known := d.in.Registry.Get(d.id)
 	switch {
-	case d.applied != nil: // the releases were derived from the Applications
+	case d.applied != nil: // no check: the registry was derived from the Applications
 	case !known:
 		d.block("application-without-release", "release not found in the registry",
 			"check that --releases matches this platform; apl-operator removes such Applications")
@@ -199,7 +199,7 @@ func (d *decision) checkMigratedFiles() error {
 		}
 		var managed map[string]any
 		if d.options.ListOverrides {
-			text, _, _ := d.in.Repo.ReadFile(layout.ManagedFile(d.id)) // an error was handled above
+			text, _, _ := d.in.Repo.ReadFile(layout.ManagedFile(d.id)) // read errors were handled above
 			managed, _ = values.DecodeObject("", text)                 // validate reports a broken file
 		}
 		d.listCustom(managed, doc)
@@ -226,7 +226,7 @@ func (d *decision) readManaged() {
 
 func (d *decision) unreadable(err error, next string) { d.blockAt(valuesinput.Unreadable(err, next)) }
 
-// blockAt adds a finding. If it becomes the app's Reason, the Reason includes its file and position.
+// blockAt adds a finding. If its message becomes the app's Reason, blockAt prefixes the file and position.
 func (d *decision) blockAt(f finding.Finding) {
 	d.add(f)
 	if d.Reason == f.Message && f.File != "" {

@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// warnOfDefinitions warns about committed files outside the layout that also define a migrated Application, as in an
-// app-of-apps repo. It does not block the app, because such a file can be an unused dump.
+// warnOfDefinitions warns if a committed file outside the Applications folder also defines a migrated Application, as
+// in an app-of-apps repo. It does not block the app, because such a file can be an unused dump.
 func (p *planner) warnOfDefinitions(ctx context.Context, decisions []*decision) error {
 	repo, ok := p.in.Repo.(interface {
 		HeadFiles(ctx context.Context, dir string) ([]string, error)

@@ -52,7 +52,7 @@ func (d *decision) compose(form argocd.Form) error {
 	if doc == nil {
 		return nil
 	}
-	d.custom = cmp.Or(d.kept, doc).Values // verify the file that will be in the repo
+	d.custom = cmp.Or(d.kept, doc).Values // the proof must use the file that stays in the repo
 	d.checkRepoURLs(object)
 	d.scanned = true
 	d.addSecrets(d.scanner.Values(d.id, layout.ManagedFile(d.id), d.managed, aboveManaged))
@@ -72,7 +72,7 @@ func (d *decision) inputs() valuefile.Inputs {
 }
 
 // platformVersion returns the chart revision of the live Application, or else the version in the settings. It returns
-// "" for an invalid git revision, because a line break in it would end the header comment.
+// "" for an invalid git revision, which could contain a line break and so corrupt the managed file's header comment.
 func (d *decision) platformVersion() string {
 	version := d.platform
 	if source, err := d.source.ChartSource(); err == nil && source.Path != "" && source.TargetRevision != "" {
@@ -177,8 +177,8 @@ func (d *decision) planFiles(managed, custom, application []byte, customValues m
 	return nil
 }
 
-// differsOnlyInDefaults reports whether two generated Application files differ only in default values, which come and
-// go in the cluster. It is false for a manually edited file, whose comments were not scanned for secrets.
+// differsOnlyInDefaults reports whether two generated Application files differ only in default values, which the live
+// Application may include or omit. It is false for a hand-edited file, whose comments were not scanned for secrets.
 func differsOnlyInDefaults(existing, want []byte) bool {
 	was, _ := values.DecodeObject("", existing) // nil if invalid
 	is, _ := values.DecodeObject("", want)      // nil if invalid
@@ -186,8 +186,8 @@ func differsOnlyInDefaults(existing, want []byte) bool {
 	return err == nil && charset.SameText(remarshaled, existing) && values.Equal(argo.NormalizeSpec(was), argo.NormalizeSpec(is))
 }
 
-// warnOfEdits lists where the existing Application file differs from the live Application that overwrites it. An edit
-// that was never synced cannot be distinguished from an outdated file.
+// warnOfEdits warns that the existing Application file will be overwritten, and lists the paths that differ. The
+// differences may be unsynced edits or merely outdated content; the two cannot be distinguished.
 func (d *decision) warnOfEdits(path string, existing, want []byte) {
 	f := finding.Finding{Rule: "application-differs", Severity: finding.Warning, File: path,
 		Message: "the file is overwritten from the live Application",
@@ -219,7 +219,7 @@ func (d *decision) keepCustom(custom []byte, want map[string]any) ([]byte, error
 		return custom, nil
 	}
 	if _, encrypted := valuesinput.Encrypted(path, existing); encrypted {
-		return custom, nil // planFiles blocks the app
+		return custom, nil // planFiles blocks the app for an encrypted file
 	}
 	doc, err := d.helm.Parse(path, existing)
 	if err != nil {

@@ -50,7 +50,7 @@ type Plan struct {
 	// Apps is sorted by namespace, release name and Application name.
 	Apps    []App   `json:"apps"`
 	Summary Summary `json:"summary"`
-	// Parts go into the same commit (--all).
+	// Parts holds the plans for artifacts and settings, which share the commit (--all).
 	Parts
 	// GitOps lists the Applications that sync the changed folders. It is set only with Input.Parts.
 	GitOps []GitOpsApp `json:"gitops,omitempty"`
@@ -74,8 +74,8 @@ type Plan struct {
 	keepGoing bool
 }
 
-// Held reports whether the plan must not be written: a preflight check failed, or the plan is Blocked and
-// Options.KeepGoing is not set.
+// Held reports whether the plan must not be written. That is the case if a preflight check failed, or if Plan.Blocked
+// is true and Options.KeepGoing is not set.
 func (p *Plan) Held() bool { return p.Refused() || p.Blocked() && !p.keepGoing }
 
 // Blocked reports whether an app is blocked or a part is refused.
@@ -131,10 +131,10 @@ type App struct {
 // unset value as "".
 type Override struct{ Path, Managed, Custom string }
 
-// Effect is how a plan handles an introduced key.
+// Effect is how a plan handles an introduced key: a key that is in the managed values but not in the live values.
 type Effect string
 
-// The effects of an introduced key.
+// The values of Effect.
 const (
 	// Blocks means that the key is not accepted, so the app is blocked.
 	Blocks Effect = "blocks"
@@ -181,7 +181,7 @@ type Summary struct {
 	Unchanged    int `json:"unchanged"`
 	Skipped      int `json:"skipped"`
 	Blocked      int `json:"blocked"`
-	// WithCustom counts the migrated and unchanged apps that have custom values.
+	// WithCustom counts the apps that have custom values, among those counted by Migrate and Unchanged.
 	WithCustom int `json:"withCustom"`
 	// Files counts the files to write.
 	Files int `json:"files"`

@@ -12,7 +12,7 @@ import (
 
 // checkNumbers warns about integer parameters whose type changes. Helm parses a number from --set as int64 but from a
 // file as float64, and a template that compares it with an integer then fails. A key with a numeric default is safe,
-// because templates already get a float64 for it. The check needs a local chart; --verify=manifests covers the rest.
+// because templates already get a float64 for it. Without a local chart, only --verify=manifests detects the problem.
 func (d *decision) checkNumbers(ctx context.Context) {
 	parameters := d.source.LiveValues().Parameters
 	if len(parameters) == 0 {
@@ -24,7 +24,7 @@ func (d *decision) checkNumbers(ctx context.Context) {
 	}
 	defaults, err := c.Effective(map[string]any{})
 	if err != nil {
-		return // split reports it
+		return // split reports the error
 	}
 	for _, p := range parameters {
 		set, err := new(values.Document).Set([]values.Assignment{p})

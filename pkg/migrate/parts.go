@@ -46,7 +46,6 @@ func (p Parts) RefusedParts() (names []string) {
 	return names
 }
 
-// changes returns the file changes of the parts that are not refused.
 func (p Parts) changes() (out []gitrepo.Change) {
 	if p.Settings != nil && !p.Settings.Refused() {
 		for _, c := range p.Settings.Changes() {
@@ -59,7 +58,7 @@ func (p Parts) changes() (out []gitrepo.Change) {
 	return out
 }
 
-// subject names the parts that have changes, for the commit's subject.
+// subject returns a phrase for each part that has changes, for the commit's subject.
 func (p Parts) subject() (out []string) {
 	if p.Artifacts != nil && len(p.Artifacts.Changes()) > 0 {
 		out = append(out, finding.Count(len(p.Artifacts.Changes()), "artifact"))
@@ -70,7 +69,7 @@ func (p Parts) subject() (out []string) {
 	return out
 }
 
-// message describes the parts for the commit's body.
+// message returns the parts' section of the commit body.
 func (p Parts) message() string {
 	var b strings.Builder
 	if p.Artifacts != nil && len(p.Artifacts.Changes()) > 0 {

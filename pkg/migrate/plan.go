@@ -69,7 +69,7 @@ type Options struct {
 	Apps []string
 	// Selected, if not nil, selects Applications by their labels.
 	Selected func(labels map[string]string) bool
-	// Exact pins the live values in the custom file, so that introduced keys have no effect. It skips accepted apps.
+	// Exact adds custom values that cancel the effect of introduced keys, except in apps that accept those keys.
 	Exact bool
 	// AcceptAll accepts the introduced keys of all apps, and Accept those of the listed apps.
 	AcceptAll bool
@@ -168,13 +168,12 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	return plan, nil
 }
 
-// planner holds the state that all decisions share.
 type planner struct {
 	in       Input
 	options  Options
 	applied  *applied.Platform // nil when the managed values come from helmfile
 	helm     helm.Major
-	form     argocd.Form // without an ID
+	form     argocd.Form // the values repo and revision; ID is not set
 	platform string      // the version in env/settings/otomi.yaml
 	settings string      // the digest of the settings
 	detector *secret.Detector
@@ -186,7 +185,7 @@ type planner struct {
 	shared  map[app.ID][]string          // the names of the Applications that deploy each app
 	remote  map[app.ID]bool              // an Application of the app deploys to another cluster
 	clashes map[app.ID]app.ID
-	renamed map[string]string // Application name to file, for Applications in an unexpected file
+	renamed map[string]string // maps an Application's name to its file, if that has another name
 }
 
 func (p *planner) progress(stage string, done, total int) {

@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
 )
 
-// preflight checks the cluster and the plan as a whole. It runs only if an app is migrated or blocked, or if an
-// unchanged app is pushed, which may publish an earlier commit.
+// preflight checks the cluster and the plan as a whole. It runs only if an app is migrated or blocked. With
+// Options.Push, an unchanged app also counts, because the push may publish an earlier commit.
 func (p *planner) preflight(ctx context.Context, plan *Plan, decisions []*decision) {
 	var moving []*argocd.Application
 	for _, d := range decisions {
@@ -43,8 +43,8 @@ func (p *planner) preflight(ctx context.Context, plan *Plan, decisions []*decisi
 	}
 }
 
-// movesArtifacts reports whether a push would publish resources that a live -artifacts Application still deploys. They
-// may come from this plan or from an earlier commit.
+// movesArtifacts reports whether a push would publish resources that a live -artifacts Application still deploys. The
+// resources may come from this plan or from an earlier commit.
 func (p *planner) movesArtifacts(plan *Plan) bool {
 	files, ok := p.in.Repo.(publish.Files)
 	if plan.Artifacts != nil || !ok {
@@ -57,7 +57,7 @@ func (p *planner) movesArtifacts(plan *Plan) bool {
 	})
 }
 
-// noteOperator corrects the note of a missing root app if apl-operator, which would create it, is absent or stopped.
+// noteOperator rewrites RootApp.Note if the root app is missing and no running apl-operator will create it.
 func (p *planner) noteOperator(plan *Plan) {
 	facts := p.in.Cluster
 	if facts == nil || plan.RootApp.Live || plan.RootApp.Name != DefaultRootApp || facts.Operator.Unknown != "" {

@@ -44,7 +44,6 @@ const (
 // Proof is the result of comparing an app before and after the migration.
 type Proof struct {
 	Result Result `json:"result"`
-	// Reason explains the result.
 	Reason string `json:"reason"`
 	// Objects counts the objects rendered from the live values, and is 0 if nothing was rendered. Hooks counts those that
 	// Argo CD applies as hooks.
@@ -191,7 +190,7 @@ func (p *planner) prove(ctx context.Context, decisions []*decision) error {
 	return nil
 }
 
-// proofByValues derives the proof from the split of the values, without rendering.
+// proofByValues derives the proof from the introduced keys that split found, without rendering.
 func (d *decision) proofByValues() *Proof {
 	switch {
 	case d.options.Verify == VerifyNone:
@@ -208,7 +207,7 @@ func (d *decision) proofByValues() *Proof {
 	return proof
 }
 
-// allPinned reports whether --exact has undone every introduced key.
+// allPinned reports whether --exact has cancelled the effect of every introduced key.
 func (d *decision) allPinned() bool {
 	return d.options.Exact && !slices.ContainsFunc(d.Introduced, func(i Introduced) bool { return i.Effect != Pinned })
 }

@@ -17,7 +17,7 @@ func (d *decision) proofByManifests(ctx context.Context) *Proof {
 	if d.loaded == nil {
 		return &Proof{Result: Unproven, Reason: "no chart to render"}
 	}
-	written := values.Merge(d.managed.Values, d.custom) // readBack has checked both against the files
+	written := values.Merge(d.managed.Values, d.custom) // readBack checked that the files hold these values
 	r, err := proof.Comparison{
 		Before:   proof.Side{Name: "the live values", Chart: d.loaded, Rendering: d.rendering(d.live.Values)},
 		After:    proof.Side{Name: "managed and custom", Chart: d.loaded, Rendering: d.rendering(written)},

@@ -43,8 +43,8 @@ func (d *decision) addSecrets(found []finding.Finding) {
 	}
 }
 
-// secretTest returns a function that reports whether a value is, contains or repeats a secret of the trees. The
-// function takes the masked path, and searches the trees on first use.
+// secretTest returns a predicate that reports whether a value is, contains or repeats a secret found in trees. The
+// predicate takes the value's masked path. The trees are searched on its first call.
 func (d *decision) secretTest(trees ...map[string]any) func(values.Path, any) bool {
 	search := sync.OnceValue(func() mask.Secrets { return mask.Find(d.detector, trees...) })
 	return func(path values.Path, value any) bool { return search().Hides(path, value) }

@@ -79,7 +79,7 @@ func (p *planner) findConflicts() {
 	for _, names := range p.shared {
 		slices.Sort(names)
 	}
-	// helmfile also names the managed values after the app name, so a release without an Application can clash too.
+	// helmfile names its output files by app name too, so a release without an Application can also clash.
 	for r := range p.in.Registry.All() {
 		if r.Present() {
 			all = append(all, r.ID)

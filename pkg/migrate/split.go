@@ -46,7 +46,8 @@ func (d *decision) split(ctx context.Context, raw []values.Leaf) {
 	}
 }
 
-// acceptRaw moves accepted keys that are _rawValues to custom. They are overrides that apl-operator has yet to apply.
+// acceptRaw moves accepted keys to the custom values if they come from the user's _rawValues. Such keys are overrides
+// that apl-operator has not applied yet.
 func (d *decision) acceptRaw(raw []values.Leaf) {
 	introduced, pending := d.diff.Introduced, map[string]any{}
 	for _, leaf := range introduced {
@@ -68,7 +69,7 @@ func (d *decision) acceptedBefore() bool {
 	var written map[string]any
 	for _, path := range paths(d.id) {
 		text, found, err := d.in.Repo.ReadFile(path)
-		if !found || err != nil { // compose reports the error
+		if !found || err != nil { // compose reports read errors
 			return false
 		}
 		if path == layout.ApplicationFile(d.id) {
@@ -83,7 +84,7 @@ func (d *decision) acceptedBefore() bool {
 	return !slices.ContainsFunc(d.diff.Introduced, func(l values.Leaf) bool { return !rawvalues.Has(written, l) })
 }
 
-// mayPin is false if a local chart shows that --exact cannot undo the introduced keys. It never downloads a chart.
+// mayPin reports whether --exact might undo the introduced keys. Without a local chart it returns true.
 func (d *decision) mayPin(ctx context.Context) bool {
 	c := d.localChart(ctx)
 	if c == nil {
@@ -129,7 +130,7 @@ func (d *decision) pin(ctx context.Context) {
 	inexpressible := d.diff.Pin(d.managed.Values, before)
 	d.listIntroduced(Pinned, inexpressible)
 	if d.options.Verify == VerifyManifests {
-		d.diff.Null(inexpressible) // the rendered manifests will show whether that is enough
+		d.diff.Null(inexpressible) // try nulls; comparing the manifests shows whether they suffice
 		return
 	}
 	if len(inexpressible) > 0 {

@@ -34,7 +34,7 @@ func (p *planner) unusedConfig(plan *Plan) []finding.Finding {
 		}
 	}
 	for _, e := range p.in.Config.Secrets {
-		if e.File == "" && !read[e.App] { // an entry with a file is used by other commands
+		if e.File == "" && !read[e.App] { // entries with a file belong to other commands
 			unknown(scan.RuleUnused, e.App, e.Line, e.Column)
 		}
 	}

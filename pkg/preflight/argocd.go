@@ -13,7 +13,7 @@ import (
 // firstMinor is the first minor version of Argo CD 2 that supports spec.sources with $ref value files.
 const firstMinor = 6
 
-// version checks that Argo CD supports spec.sources. Older versions drop the unknown field, and the values with it.
+// version checks that Argo CD supports spec.sources. Older versions drop that field, so the app would lose its values.
 func (c *checker) version() {
 	if c.Cluster == nil || c.Cluster.ArgoCD.Version == "" {
 		return // reportUnchecked gives the reason
@@ -41,9 +41,9 @@ func parseVersion(text string) (major, minor int, ok bool) {
 	return major, minor, err == nil
 }
 
-// rootApp warns if the root app combines RespectIgnoreDifferences with ServerSideDiff. The first option makes it write
-// back the stale status of its child Applications, and the server-side diff then fails. In tests it stalled in six of
-// six runs with both options, and never without the first or when argocd-cm made Argo CD compare status.
+// rootApp warns if the root app combines RespectIgnoreDifferences with ServerSideDiff. RespectIgnoreDifferences makes
+// it write back the stale status of its child Applications, and the server-side diff then fails. With both options, six
+// of six test runs stalled. None did without RespectIgnoreDifferences, or if argocd-cm made Argo CD compare status.
 func (c *checker) rootApp() {
 	root, live := argocd.Find(c.Applications, c.RootApp)
 	will := "has"
@@ -70,7 +70,7 @@ func (c *checker) rootApp() {
 
 const compareOptions = "argocd.argoproj.io/compare-options"
 
-// sibling returns a gitops-ns-* Application, or nil. apl-operator will create the root app with the same options.
+// sibling returns any gitops-ns-* Application, or nil. Its options show which ones apl-operator will give the root app.
 func (c *checker) sibling() *argocd.Application {
 	i := slices.IndexFunc(c.Applications, func(a *argocd.Application) bool {
 		return a.Namespace() == argocd.Namespace && strings.HasPrefix(a.Name(), "gitops-ns-")
@@ -87,8 +87,8 @@ func hasOption(list, option string) bool {
 }
 
 // keepsStatus reports whether resource.compareoptions in argocd-cm makes Argo CD compare the status of Applications
-// (see GetResourceOverrides in Argo CD). "none" and its synonyms do, and so does "crd", which ignores only the status
-// of CRDs. Invalid options count as unset, and by default Argo CD ignores all status fields.
+// (see GetResourceOverrides in Argo CD). That holds if ignoreResourceStatusField is "none", a synonym of it, or "crd".
+// Invalid options count as unset, and by default Argo CD ignores all status fields.
 func keepsStatus(options string) bool {
 	tree, err := values.DecodeObject("resource.compareoptions", []byte(options))
 	if err != nil {

@@ -14,9 +14,9 @@ import (
 // from the platform's values and force-applies it server-side (apl-core, src/cmd/apply-as-apps.ts).
 const operatorEffect = "overwrites the Applications about every five minutes"
 
-// operator checks apl-operator. Apps can migrate while it runs, because it writes spec.source and git sets
-// spec.sources. Artifacts cannot, because it would keep their old Applications syncing the same resources. Pushing
-// artifacts therefore requires a paused operator or --accept-operator.
+// operator checks whether apl-operator interferes. Apps can migrate while it runs, because it writes spec.source and
+// git sets spec.sources. Artifacts cannot, because the operator would keep their old Applications syncing the same
+// resources. Pushing artifacts therefore requires a paused operator or --accept-operator.
 func (c *checker) operator() {
 	if c.AppsOnly && (c.Cluster == nil || c.Cluster.Operator.Running()) {
 		return
@@ -46,7 +46,7 @@ func (c *checker) operator() {
 			"%s", o.Message(""))
 	case o.Unknown != "":
 		if severity == finding.Info {
-			severity = finding.Warning // a check that could not run has not passed
+			severity = finding.Warning // warn that the check could not run
 		}
 		c.add(severity, RuleOperatorBlind, "ask an admin to check, and pause it before you push: "+o.Pause+accept,
 			"%s", o.Message(""))
@@ -72,8 +72,8 @@ func (c *checker) rootIsLive() bool {
 	return live
 }
 
-// newApp reports that apl-operator will create an Application after the push. The operator creates one, with recurse,
-// prune and self-heal, for each folder in env/manifests/namespaces, and the plan writes the argocd folder.
+// newApp reports that apl-operator will create gitops-ns-argocd after the push, because the plan writes to the argocd
+// folder. The operator gives each folder in env/manifests/namespaces an Application with recurse, prune and self-heal.
 func (c *checker) newApp() {
 	const made = "gitops-ns-argocd"
 	if _, live := argocd.Find(c.Applications, made); live || c.Cluster != nil && !c.Cluster.Operator.Found && c.Cluster.Operator.Unknown == "" {

@@ -29,7 +29,7 @@ func (c *checker) owners() {
 				"%s own spec.source of some apps", finding.Count(len(managers)-i, "more field manager"))
 			return
 		}
-		if m.Name != OperatorManager || !c.AppsOnly { // the operator's spec.source is the input of reconcile
+		if m.Name != OperatorManager || !c.AppsOnly { // reconcile needs the operator's spec.source
 			c.owner(m, apps[m])
 		}
 	}
@@ -110,9 +110,9 @@ func WriterOf(m argocd.Manager) Writer {
 // oneTimeChange is the description of a manager that does not write the field again.
 const oneTimeChange = "a one-time change"
 
-// behaviorOf looks up a field manager by name. Restoring spec.source is harmless as long as spec.sources is untouched.
-// The suffix keep explains this in the message, and is empty for other fields. It is not appended for managers that
-// replace the whole object.
+// behaviorOf looks up a field manager by name. keep is a suffix for the message: for spec.source it explains that
+// restoring the field is harmless while spec.sources is set, and for other fields it is empty. It is omitted for
+// managers that replace the whole object.
 func behaviorOf(m argocd.Manager, keep string) behavior {
 	image := keep
 	if keep != "" {

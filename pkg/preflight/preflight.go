@@ -88,7 +88,6 @@ func weight(s finding.Severity) int {
 	return slices.Index([]finding.Severity{finding.Error, finding.Warning, finding.Info}, s)
 }
 
-// checker collects findings.
 type checker struct {
 	Input
 	findings []finding.Finding

@@ -15,7 +15,7 @@ import (
 )
 
 // stallRemedy returns a command that sets ignoreResourceStatusField in argocd-cm and keeps the other compare options.
-// If the platform's argocd app manages that key, it would revert a patch, so the command sets a custom value instead.
+// If the platform's argocd app manages that key, a sync would revert a patch, so the command sets a custom Helm value.
 func (c *checker) stallRemedy() string {
 	const key = "resource.compareoptions"
 	current, ownedByApp := "", false

@@ -8,7 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// valuesRepo warns if Argo CD may lack credentials for the values repo. It passes if an Application already uses the
+// valuesRepo warns if Argo CD may lack credentials for the values repo. It is silent if an Application already uses the
 // repo, or if a registered repository or credential template is a prefix of the URL (as in Argo CD's
 // getRepositoryCredentialIndex).
 func (c *checker) valuesRepo() {
@@ -61,7 +61,7 @@ func (c *checker) projects() {
 	}
 }
 
-// windows reports sync windows, which can block auto-sync. A push in that time is not always synced afterwards.
+// windows reports sync windows, which can block auto-sync. A push during a blocked period may not be synced later.
 func (c *checker) windows(project argocd.Project, members []string) {
 	severity := finding.Info
 	if c.Push {

@@ -14,8 +14,8 @@ import (
 // Repo is a writable values repo. gitrepo.Repo implements it.
 type Repo interface {
 	Files
-	// Check returns the error with which Land would refuse the changes. Land writes all changes or none, commits exactly
-	// those, and returns the commit hash. If keep is set, Land leaves them uncommitted in the work tree.
+	// Check returns the error that Land would return for refused changes. Land writes all changes or none, commits only
+	// those changes, and returns the commit hash. If keep is set, Land leaves them uncommitted in the work tree.
 	Check(ctx context.Context, changes []gitrepo.Change, keep bool) error
 	Land(ctx context.Context, changes []gitrepo.Change, message string, keep bool) (hash string, err error)
 	// Delegates returns the reasons why Land would commit with the git binary, if there are any.

@@ -16,8 +16,8 @@ import (
 
 const ruleDuplicate = "artifact-file-twice"
 
-// findDuplicates reports other files that contain a planned object, in a folder that the same Argo CD Application
-// syncs. It skips the files that the plan writes or removes.
+// findDuplicates reports planned objects that also appear in another file synced by the same Argo CD Application. It
+// skips the files that the plan writes or removes.
 func (p *planner) findDuplicates(ctx context.Context) error {
 	folders := map[string]bool{}
 	for id := range p.written {
@@ -62,7 +62,7 @@ func (p *planner) reportDuplicates(file, namespace string, objects []artifact.Ob
 			continue
 		}
 		r, severity := p.releases[w.From], finding.Warning
-		if repofiles.InPlatformFolder(file, o.ID) { // that file is the proper one, so ours would be the duplicate
+		if repofiles.InPlatformFolder(file, o.ID) { // the platform's file takes precedence over the planned one
 			severity = finding.Error
 		}
 		r.addFinding(severity, ruleDuplicate, file, o.Place(),
@@ -72,7 +72,6 @@ func (p *planner) reportDuplicates(file, namespace string, objects []artifact.Ob
 	}
 }
 
-// plannedFile is an object and the path of its file.
 type plannedFile struct {
 	*artifact.Item
 	path string

@@ -181,8 +181,8 @@ func claimChange(old, updated artifact.Object) string {
 	if id.Kind != "PersistentVolumeClaim" {
 		return ""
 	}
-	before, _ := values.DecodeObject("", old.Text)    // parsed without error before
-	after, _ := values.DecodeObject("", updated.Text) // likewise
+	before, _ := values.DecodeObject("", old.Text) // both texts have already parsed without error
+	after, _ := values.DecodeObject("", updated.Text)
 	for _, path := range values.Differences(before, after, math.MaxInt) {
 		if manifest.Immutable(id, before, after, path) {
 			return path[:min(len(path), 2)].String()
@@ -191,8 +191,8 @@ func claimChange(old, updated artifact.Object) string {
 	return ""
 }
 
-// committed reports whether the file has the wanted text in the work tree and, unless Options.WorkTree is set, in HEAD.
-// inHead is false only if the work tree has the text and HEAD lacks the file.
+// committed compares the file with text. same is true if they match in the work tree and, unless Options.WorkTree is
+// set, in HEAD. inHead is false only if the work tree has the text and HEAD lacks the file.
 func (p *planner) committed(file *repoFile, path string, text []byte) (same, inHead bool, err error) {
 	if file == nil || !file.same {
 		return false, true, nil

@@ -30,10 +30,10 @@ type Source struct {
 	// Findings are the problems that occurred while reading or rendering the objects.
 	Findings []finding.Finding
 
-	inputs string // see volatileInputs
+	inputs string // digest of chart and values; empty if rendering is deterministic
 }
 
-// Input holds the releases and the repo that New plans for.
+// Input holds the releases and the values repo for New.
 type Input struct {
 	Sources []Source
 	// Skipped are the releases that the plan lists but does not process.
@@ -62,7 +62,7 @@ type Options struct {
 	Protect artifact.Protection
 	// Prune removes the files of objects that their release no longer renders.
 	Prune bool
-	// WorkTree plans a write without a commit, so files are compared with the work tree only, not with HEAD.
+	// WorkTree is true if the files will not be committed. They are then compared only with the work tree, not HEAD.
 	WorkTree bool
 	// Progress, if not nil, is called for each scanned object.
 	Progress func(what string, done, all int)

@@ -8,15 +8,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// belongsTo reports whether the file holds the object of i, with the same owner. i may be nil.
+// belongsTo reports whether the file holds i's object and is labeled with i's release. It is false if i is nil.
 func (h *repoFile) belongsTo(i *artifact.Item) bool {
 	return i != nil && h.contains(i.Object.ID) && h.owner == i.Owner
 }
 
 // choosePath chooses between an object's plain path and its group-qualified path. The choice must not depend on which
-// releases are written together. An object therefore keeps its existing file, unless the layout now requires the
-// qualified path: then it moves, and the old path is returned too. If an object of another group occupies the plain
-// path, the qualified path is used.
+// releases are written together, so an object keeps its existing file. If the layout now requires the qualified path,
+// the object moves and choosePath also returns the old path. The qualified path is also used if an object of another
+// group occupies the plain path.
 func (p *planner) choosePath(i *artifact.Item, at layout.Object, file *repoFile) (layout.Object, *repoFile, string, error) {
 	id := i.Object.ID
 	places := id.Files()

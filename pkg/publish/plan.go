@@ -68,7 +68,7 @@ type planner struct {
 	options    Options
 	scanner    *scan.Scanner
 	plan       *Plan
-	releases   []*Release // by source index, like the next three slices
+	releases   []*Release // indexed like Input.Sources, as are the next three slices
 	owners     []string   // the release name that the objects' labels should have
 	excluded   []bool
 	unlabelled []int // the number of objects without their release's labels

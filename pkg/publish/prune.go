@@ -18,9 +18,9 @@ const (
 	ruleUnlabelled = "artifact-unlabelled"
 )
 
-// prune removes the files of objects that a planned release no longer renders. It only removes a file that contains
-// exactly one object, has the release's labels, and is at that object's own path, so copies are kept. It skips team
-// namespaces.
+// prune removes the files of objects that a planned release no longer renders. A file is removed only if it contains
+// exactly one object, has the release's labels, and is at that object's standard path. Copies elsewhere and files in
+// team namespaces are kept.
 func (p *planner) prune(ctx context.Context) error {
 	owned, err := p.prunable()
 	if err != nil {
@@ -90,7 +90,7 @@ func (p *planner) prunable() (map[string]*Release, error) {
 				fmt.Sprintf("%s without release labels cannot be pruned later", finding.Count(n, "object")), "")
 		}
 		switch {
-		case p.excluded[at], len(s.Findings) > 0, s.Stream != nil && len(s.Stream.Problems) > 0: // its objects are unknown
+		case p.excluded[at], len(s.Findings) > 0, s.Stream != nil && len(s.Stream.Problems) > 0: // the release's objects are unknown
 		case name == "":
 			return nil, fmt.Errorf("cannot prune %s: its release is unknown; name the release", s.Name)
 		case !known: // the files could belong to another release with the same name

@@ -188,8 +188,8 @@ func chartFolder(name string) string {
 	return path.Clean(name)
 }
 
-// trimmed drops the blank lines that Helm 4 leaves after an object, unless they belong to a block scalar. Otherwise
-// every file would change with the Helm version.
+// trimmed returns text without the blank lines that Helm 4 leaves after an object, so that files do not change with the
+// Helm version. Blank lines that belong to a block scalar are kept.
 func (r Renderer) trimmed(text string) string {
 	if !r.Helm.Is4() {
 		return text

@@ -15,12 +15,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 )
 
-// volatileCall matches a template action whose result can change between renders. Rendering twice would miss some,
-// because a date stays the same until midnight.
+// volatileCall matches a template action whose result can change between renders. Comparing two renderings would miss
+// some of these, such as a date, which stays the same until midnight.
 var volatileCall = regexp.MustCompile(`\{\{(?:[^}]*[-\s(|])?(?:now|ago|rand[A-Z]\w+|uuidv4|shuffle|htpasswd|bcrypt|encryptAES|` +
 	`gen(?:CA|PrivateKey|SelfSignedCert|SignedCert)\w*)\b`)
 
-// volatileInputs returns a digest of a release's chart and values, or "" if its templates call nothing volatile.
+// volatileInputs returns a digest of a release's chart and values, or "" if no template matches volatileCall.
 func (r Renderer) volatileInputs(folder string, user map[string]any) (string, error) {
 	dir, err := r.Charts.Find(folder)
 	if err != nil {
@@ -47,8 +47,8 @@ func (r Renderer) volatileInputs(folder string, user map[string]any) (string, er
 	return valuefile.Digest(sources, encoded), err
 }
 
-// keepRendered reuses the existing file of an object from a volatile release, if the inputs are unchanged and the file
-// was not edited. A digest in the file's first line covers both.
+// keepRendered keeps an object's existing file if its release renders differently every time, but the inputs are
+// unchanged and the file was not edited. The file's first line holds a digest of the inputs and the content.
 func (p *planner) keepRendered(i *artifact.Item) {
 	inputs := p.in.Sources[i.From].inputs
 	if inputs == "" {
@@ -60,7 +60,7 @@ func (p *planner) keepRendered(i *artifact.Item) {
 	}
 	i.Object.Text = stamped(i.Object.Text)
 	for _, at := range repofiles.Places(i.Object.ID) {
-		text, _, _ := p.in.Repo.ReadFile(at.Path()) // compare reports a file that cannot be read
+		text, _, _ := p.in.Repo.ReadFile(at.Path()) // planner.compare reports read errors
 		text = charset.LF(text)
 		if _, body, _ := bytes.Cut(text, []byte("\n")); bytes.Equal(text, stamped(body)) {
 			i.Object.Text = text

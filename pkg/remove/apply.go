@@ -37,8 +37,8 @@ func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, timeout time.Du
 		if err := p.recheck(ctx); err != nil {
 			return err
 		}
-		// Check that we may delete the Application before we remove its protection. Otherwise the root app would prune an
-		// Application that the user has no permission to delete.
+		// Dry-run the deletion before removing the protection. Otherwise a user without permission to delete the Application
+		// could still cause the root app to prune it.
 		if err := p.delete(ctx, true, func(StepName) {}); err != nil {
 			return err
 		}
@@ -103,7 +103,7 @@ func (p *Plan) delete(ctx context.Context, dryRun bool, done func(StepName)) err
 		case Prepare: // delete the patched version at once, before Argo CD restores its hook finalizers
 			last = ""
 			return p.deleteStep(p.live), nil
-		case Delete: // wait verifies the deletion
+		case Delete: // done; Plan.wait verifies the deletion
 			return nil, nil
 		}
 		live, err := liveapps.Get(ctx, p.in.Cluster, p.in.Namespace, p.name)
@@ -133,7 +133,7 @@ func (p *Plan) deleteStep(live *argocd.Application) *step {
 	}}
 }
 
-// patch fails if the Application changed since it was read. On success, the patched Application becomes p.live.
+// patch returns a write that fails if the Application changed since it was read. On success it updates p.live.
 func (p *Plan) patch(live *argocd.Application, operations []cluster.Operation) steps.Write {
 	operations = slices.Insert(operations, 0, cluster.Test(live.UID(), "metadata", "uid"),
 		cluster.Test(live.ResourceVersion(), "metadata", "resourceVersion"))

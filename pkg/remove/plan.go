@@ -38,7 +38,7 @@ const (
 // ErrApp means that Options.App is neither namespace/releaseName nor a valid Application name.
 var ErrApp = errors.New("invalid app name")
 
-// ErrNamespace means that Input.Namespace is not argocd.Namespace. In another namespace, every app would look deleted.
+// ErrNamespace means that Input.Namespace is not argocd.Namespace. Elsewhere, every app would seem already deleted.
 var ErrNamespace = errors.New("the platform's Applications are in namespace " + argocd.Namespace)
 
 // New plans the removal of an app and writes nothing. Failed preconditions are findings of the plan. New returns an
@@ -82,7 +82,7 @@ func (p *Plan) parseApp() error {
 	return nil
 }
 
-// warnUnknown warns that the name may be mistyped, unless the app has value files: those remain after a removal.
+// warnUnknown warns that the app name may be mistyped. It is silent if the app has value files, which a removal keeps.
 func (p *Plan) warnUnknown(ctx context.Context) error {
 	checkRepo := p.id != (app.ID{}) && p.in.Repo != nil
 	if checkRepo {
@@ -160,8 +160,8 @@ func (p *Plan) countResources() {
 
 func kindName(ref argocd.ObjectRef) string { return strings.TrimSuffix(ref.Kind+"."+ref.Group, ".") }
 
-// losesData reports whether deleting an object loses data or deletes other objects. StatefulSets do not count, because
-// their claims stay. Nor do CRDs: Argo CD never deletes them with an Application (see its shouldBeDeleted).
+// losesData reports whether deleting an object loses data or deletes other objects. It is false for StatefulSets, whose
+// claims stay, and for CRDs, which Argo CD never deletes with an Application (shouldBeDeleted in Argo CD).
 func losesData(ref argocd.ObjectRef) bool {
 	kind := artifact.GroupKind{Group: ref.Group, Kind: ref.Kind}
 	return kind.HoldsData() && kind != artifact.CRDKind() || kind == artifact.GroupKind{Group: "argoproj.io", Kind: "Application"}

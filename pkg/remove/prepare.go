@@ -22,7 +22,7 @@ func (p *Plan) prepare(live *argocd.Application) (operations []cluster.Operation
 		operations = append(operations, cluster.Test(finalizers, "metadata", "finalizers"), cluster.Add(left, "metadata", "finalizers"))
 		return operations, "remove the resource finalizers"
 	case live.Deleting():
-		return nil, "" // the API server accepts no new finalizers now
+		return nil, "" // finalizers cannot be added during deletion
 	}
 	if value := live.Annotation(argocd.SyncOptionsAnnotation); live.Protected() {
 		texts = append(texts, "remove the protection")

@@ -142,7 +142,7 @@ type Step struct {
 	Done bool     `json:"done"`
 }
 
-// StepName names a step.
+// StepName identifies a step of a removal.
 type StepName string
 
 // The steps, in the order in which they run.

@@ -49,7 +49,7 @@ func (p *Plan) wait(ctx context.Context, timeout time.Duration, onStep func(Step
 	return cmp.Or(p.explainTimeout(ctx, p.live), fmt.Errorf("remove %s: %w after %s; rerun to keep waiting", p.App, ErrStuck, timeout))
 }
 
-// recreatedError names the field managers of the recreated Application.
+// recreatedError returns an error that wraps ErrAnew and names the new Application's field managers.
 func (p *Plan) recreatedError(live *argocd.Application) error {
 	var by []string
 	for _, m := range live.FieldManagers("spec") {
@@ -138,7 +138,7 @@ func objectStub(r argocd.Resource) map[string]any {
 	return map[string]any{"apiVersion": version, "kind": r.Kind, "metadata": metadata}
 }
 
-// remainingReason explains from an object's metadata why the object still exists.
+// remainingReason returns why an object still exists, judging by its metadata.
 func remainingReason(object map[string]any) string {
 	metadata, _ := object["metadata"].(map[string]any)
 	annotations, _ := metadata["annotations"].(map[string]any)

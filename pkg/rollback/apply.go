@@ -63,7 +63,7 @@ func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, onStep func(a *
 	return git.Failure(err)
 }
 
-// serverDryRun sends each pending step as a server-side dry run. No step tests the result of an earlier one.
+// serverDryRun sends each pending step as a server-side dry run, each against the Application's current state.
 func (p *Plan) serverDryRun(ctx context.Context, a *App) error {
 	live, err := p.in.Cluster.Application(ctx, p.in.Namespace, a.Application)
 	if err != nil {
@@ -117,8 +117,8 @@ func (p *Plan) restore(ctx context.Context, a *App, onStep func(a *App, s Step))
 		Object: steps.Application(p.in.Namespace, a.Application), Unfinished: ErrNotDone}.Run(ctx)
 }
 
-// setNext lists the user's remaining steps. A push alone is not enough, because Argo CD caches the commit that it last
-// resolved. If auto-sync is turned on too early, the root app applies the removed files again.
+// setNext sets p.Next to the user's remaining steps. A push alone is not enough, because Argo CD caches the commit that
+// it last resolved. If auto-sync is turned on too early, the root app applies the removed files again.
 func (p *Plan) setNext() {
 	const byPush = "and wait until the root app has read it: run the same command with --push"
 	switch {

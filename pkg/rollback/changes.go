@@ -65,7 +65,7 @@ func parseVersion(revision string) *semver.Version {
 	return v
 }
 
-// checkValues names the keys whose values the rollback changes. It never quotes a value: values can be secrets.
+// checkValues reports the keys whose values the rollback changes. It never quotes a value, which could be a secret.
 func (p *Plan) checkValues(ctx context.Context, a *App) error {
 	warn := func(message, next string) {
 		a.add(finding.Finding{Rule: ruleValues, Severity: finding.Warning, Message: message, Next: next})

@@ -13,7 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// paths returns the app's files. The Application file comes first, because the value files are unused without it.
+// paths returns the app's Application file, managed file and custom file, in the order in which to remove them.
 func (a *App) paths() []string {
 	return []string{layout.ApplicationFile(a.id), layout.ManagedFile(a.id), layout.CustomFile(a.id)}
 }

@@ -204,7 +204,7 @@ func (p *Plan) decide(a *App, live *argocd.Application) (err error) {
 	case !p.withoutBackup():
 		p.refuseLoss(a, t.changed(live), RuleChanged, "the live Application changed since the migration: ",
 			"copy the changes to the backup, or discard them with --force")
-	case !otherRevision: // another revision may keep its chart in another folder
+	case !otherRevision: // at another revision, the chart's path may differ legitimately
 		p.refuseLoss(a, t.otherChart(live), RuleChanged, "spec.sources renders another chart than spec.source: ",
 			"undo that in the Application's file, or discard it with --force")
 	}
@@ -221,7 +221,7 @@ func (p *Plan) decide(a *App, live *argocd.Application) (err error) {
 }
 
 // refuseOtherUID refuses an Application whose uid differs from the backup, unless Force is set. The backup may come
-// from another cluster, where the same app has the same name and migrated form but usually other values.
+// from another cluster, where the app has the same name but usually different values.
 func (p *Plan) refuseOtherUID(a *App) {
 	const message = "the live Application's uid differs from the backup"
 	if p.options.Force {

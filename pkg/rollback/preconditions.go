@@ -12,11 +12,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// checkPreconditions refuses a rollback that would be reverted at once: the root app auto-syncs the app's files, is
-// syncing now, or apl-operator would turn its auto-sync back on.
+// checkPreconditions refuses a rollback that would be reverted at once. That happens if the root app auto-syncs the
+// app's files or is syncing now, or if apl-operator would turn the root app's auto-sync back on.
 //
-// In every round, apl-operator applies the root app with auto-sync enabled. That matters only while the files are in
-// git. Otherwise the operator may keep running, because it applies the same inline form that the rollback restores.
+// In every reconcile round, apl-operator applies the root app with auto-sync enabled. This matters only while the app's
+// files are in git. After that the operator may keep running: it applies the inline form that the rollback restores.
 func (p *Plan) checkPreconditions(ctx context.Context, a *App) error {
 	if a.Action == Refused || a.Action == Restored && !p.pushes() {
 		return nil

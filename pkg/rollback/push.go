@@ -15,8 +15,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// keepFile keeps the folder of the Application files in git. If the folder disappears, the root app cannot read the
-// commit, and apl-operator deletes the root app.
+// keepFile is a placeholder that keeps the folder of Application files in git. Without the folder, the root app cannot
+// read the commit, and apl-operator deletes the root app.
 const keepFile = layout.ApplicationsDir + "/.gitkeep"
 
 // pushes reports whether the file removal is pushed before the cluster is changed.
@@ -39,7 +39,7 @@ func (p *Plan) applyGitFirst(ctx context.Context, onStep func(a *App, s Step)) e
 		return err
 	}
 	p.rootHasRead = true
-	for i := range p.Apps { // including apps that were inline: the root app may have applied their files since
+	for i := range p.Apps { // restored apps too: the root app may have applied their files since planning
 		if err := p.restore(ctx, &p.Apps[i], onStep); err != nil {
 			return fmt.Errorf("roll back %s: %w", p.Apps[i].App, err)
 		}
@@ -53,7 +53,7 @@ func (p *Plan) applyGitFirst(ctx context.Context, onStep func(a *App, s Step)) e
 // push commits the changes, pushes the branch even if there are none, and waits for the root app.
 func (p *Plan) push(ctx context.Context, changes []gitrepo.Change, format string) error {
 	plan := git.Plan{Changes: changes, Message: p.commitMessage(format, changes), Push: true}
-	for i := range p.Apps { // the plan's findings depend on these files
+	for i := range p.Apps { // the push must fail if the remote changed these files
 		plan.Inputs = append(plan.Inputs, p.Apps[i].paths()...)
 	}
 	r, err := git.Apply(ctx, p.in.Repo, plan)
@@ -66,7 +66,7 @@ func (p *Plan) push(ctx context.Context, changes []gitrepo.Change, format string
 	return p.in.Await(ctx, p.RootApp, *r.Pushed)
 }
 
-// keepFolder plans keepFile if no other file would be left in the root app's folder.
+// keepFolder adds keepFile to the plan if the root app's folder would otherwise be empty.
 func (p *Plan) keepFolder(ctx context.Context) error {
 	root, err := liveapps.Get(ctx, p.in.Cluster, p.in.Namespace, p.RootApp)
 	if err != nil {

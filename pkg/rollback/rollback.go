@@ -75,7 +75,7 @@ type Options struct {
 	Manager string
 	// Force also rolls back apps that changed since the migration, and discards those changes.
 	Force bool
-	// Downgrade names the apps that may go back to an older chart than the one that runs. Force does not allow that.
+	// Downgrade names the apps whose chart may be downgraded. Force alone does not allow a downgrade.
 	Downgrade []string
 	// AcceptOperator allows the rollback even though it is unknown whether apl-operator is running.
 	AcceptOperator bool
@@ -159,7 +159,7 @@ type Step struct {
 	Done bool `json:"done"`
 }
 
-// StepName names a step.
+// StepName identifies a step of a rollback.
 type StepName string
 
 // The steps, in the order in which they run.

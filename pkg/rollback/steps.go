@@ -63,8 +63,8 @@ func (t target) protect(live *argocd.Application) (operations []cluster.Operatio
 	return append(operations, steps.Annotate(live, argocd.SyncOptionsAnnotation, live.Protection()))
 }
 
-// release removes the tracking annotations and label. The patch first tests that the protection is still set, so that
-// Argo CD cannot delete the Application at this moment.
+// release returns a patch that removes the tracking annotations and label. The patch first tests that Prune=false and
+// Delete=false are still set, so that Argo CD cannot delete the Application meanwhile.
 func (t target) release(live *argocd.Application, annotations []string, label, labelKey string) []cluster.Operation {
 	var operations []cluster.Operation
 	if len(annotations) > 0 || label != "" {
@@ -201,8 +201,8 @@ func (t target) additions(live *argocd.Application, tree map[string]any) []clust
 	return operations
 }
 
-// switchOver removes the spec fields that the backup lacks, above all spec.sources, and the managedFields entries left
-// by the migration. It uses a single patch, so that Argo CD never sees a mix of both forms.
+// switchOver returns a patch that removes spec.sources, any other spec field that the backup lacks, and the
+// managedFields entries left by the migration. A single patch ensures that Argo CD never sees a mix of both forms.
 func (t target) switchOver(live *argocd.Application) (operations []cluster.Operation, text string) {
 	is, was := spec(live), spec(t.app)
 	liveSpec, backupSpec := normalizedSpec(live), normalizedSpec(t.app)
@@ -236,8 +236,8 @@ func (t target) switchOver(live *argocd.Application) (operations []cluster.Opera
 	return append(operations, records...), text
 }
 
-// dropMigrationManagers removes the managedFields entries left by the migration. Otherwise a field that they share with
-// the original manager would remain after that manager stops applying it.
+// dropMigrationManagers returns a patch that removes the managedFields entries left by the migration. Otherwise those
+// entries would co-own fields, which would then remain after the original manager stops applying them.
 func (t target) dropMigrationManagers(live *argocd.Application) (operations []cluster.Operation) {
 	all := managedFields(live)
 	if !slices.ContainsFunc(all, func(e map[string]any) bool { return !t.fromMigration(e) }) {

@@ -27,8 +27,8 @@ type target struct {
 	plain, protected map[string]any
 	app              *argocd.Application // plain as an Application
 	owner            argocd.Manager
-	// tracker is the Application that synced this one before the migration, and may keep doing so. It is empty if that was
-	// the root app, because the rollback removes the Application file.
+	// tracker is the Application that synced this one before the migration. The rollback leaves its tracking in place.
+	// tracker is empty if it was the root app, because the rollback removes the Application file.
 	tracker string
 	cluster Cluster
 }
@@ -135,8 +135,8 @@ func onlyAllowInline(entry map[string]any) bool {
 // maxPaths limits how many differences a finding lists.
 const maxPaths = 5
 
-// changed returns the paths that were edited since the migration: the live Application matches neither the migrated
-// form, nor the backup, nor a state between two rollback steps. It never returns values.
+// changed returns the paths at which the live Application was edited since the migration. A field counts as edited if
+// it matches neither the migrated form, nor the backup, nor a state between two rollback steps.
 func (t target) changed(live *argocd.Application) []string {
 	var paths []string
 	add := func(prefix string, is, was map[string]any) {
@@ -156,7 +156,7 @@ func (t target) changed(live *argocd.Application) []string {
 			return []string{"spec"}
 		}
 		want := maps.Clone(kube.NestedMap(built, "spec"))
-		if now["source"] != nil { // left over from before the migration, or written by the inline step
+		if now["source"] != nil { // spec.source predates the migration, or the inline step wrote it
 			want["source"] = was["source"]
 		}
 		add("spec", now, want)
@@ -186,7 +186,7 @@ func (t target) otherChart(live *argocd.Application) (paths []string) {
 
 // migrated reports whether an annotation has the value that the migration gave it.
 func (t target) migrated(key string, value any) bool {
-	if key == argocd.RefreshPaths { // an earlier migration may have stored it empty
+	if key == argocd.RefreshPaths { // an earlier migration may have stored an empty value
 		id, _ := t.app.ID() // every Application in a plan has a valid ID
 		return value == "" || value == argo.WatchValueFiles(t.app.Annotation(key), id)
 	}
@@ -200,8 +200,8 @@ func sameSet(a, b []string) bool {
 	return slices.Equal(a, b)
 }
 
-// tracked returns the tracking annotations and the instance label that a parent Application added since the backup, and
-// that parent's name.
+// tracked returns the tracking annotations and the instance label that a parent Application has added since the backup.
+// by is the name of that parent.
 func (t target) tracked(live *argocd.Application, labelKey string) (annotations []string, label, by string) {
 	if by := live.TrackedBy(); by != "" && by == t.tracker {
 		return nil, "", ""

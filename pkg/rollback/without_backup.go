@@ -11,7 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
 )
 
-// inlineReason is the value of the allow-inline annotation. It also marks a rollback whose last step is pending.
+// inlineReason is the value of the allow-inline annotation. While it is set, the rollback's last step is pending.
 const inlineReason = "kubectl apl rollback"
 
 var errNotLive = errors.New("no such platform app in the cluster")
@@ -28,7 +28,7 @@ func (p *Plan) candidates() ([]backup.Entry, error) {
 	var entries []backup.Entry
 	for _, live := range p.in.Live {
 		id, err := live.ID()
-		if err != nil || id.Name() != live.Name() { // the files of this app ID belong to another Application
+		if err != nil || id.Name() != live.Name() { // the app's files would belong to another Application
 			continue
 		}
 		_, moved := live.InNewForm()
