@@ -110,8 +110,8 @@ func (s *Submission) mark(ctx context.Context, c Cluster, commit string) error {
 // maxAttempts limits the updates of a submission that keeps changing.
 const maxAttempts = 5
 
-// rebase handles a submission that changed during collection, and leaves it for the next run. It sets the submission's
-// base to the text that was just committed, because the next run would otherwise report a conflict.
+// rebase handles a submission that was updated during collection, and leaves it for the next run. It sets the base
+// digest to that of the text just committed, because the next run would otherwise report a conflict.
 func (s *Submission) rebase(ctx context.Context, c Cluster) error {
 	f := finding.Finding{Rule: RuleChanged, Severity: finding.Warning, App: s.App,
 		Message: "the submission changed during collection", Next: "run kubectl apl collect again"}

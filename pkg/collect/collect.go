@@ -1,6 +1,6 @@
 // Package collect moves custom values from users to git by way of the cluster. Submit stores the values in a ConfigMap,
-// and New plans the commit that copies such submissions into the values repo. Package submission defines the
-// ConfigMap's format, and package admission validates the values.
+// called a submission. New plans the commit that copies submissions into the values repo. Package submission defines
+// the ConfigMap's format, and package admission validates the values.
 package collect
 
 import (
@@ -64,7 +64,7 @@ type Submission struct {
 	App string `json:"app"`
 	// ConfigMap is the name of the submission's ConfigMap in submission.Namespace.
 	ConfigMap string `json:"configMap"`
-	// By is the submitter that the submission names, or empty.
+	// By is the user that the submission names as its author, or empty.
 	By     string `json:"by,omitempty"`
 	Action Action `json:"action"`
 	Reason string `json:"reason"`

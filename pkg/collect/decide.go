@@ -24,7 +24,7 @@ func (s *Submission) decide(ctx context.Context, in Input) error {
 			"remove the exclusion, or withdraw the submission: "+s.withdrawCommand()))
 		return nil
 	}
-	existing, _, err := in.Repo.ReadFile(s.File) // the repo later refuses to write if the file has changed
+	existing, _, err := in.Repo.ReadFile(s.File) // reading it lets the repo detect later changes
 	if err != nil {
 		return fmt.Errorf("read %s: %w", s.File, err)
 	}

@@ -22,7 +22,7 @@ const (
 // changed even if only its masked part differs.
 func maskedDiff(before, after string, detector *secret.Detector) (lines []string) {
 	if !strings.HasSuffix(before, "\n") || !strings.HasSuffix(after, "\n") {
-		before, after = before+"\n", after+"\n" // so that a missing final newline is not shown as a change
+		before, after = before+"\n", after+"\n" // hide a missing final newline from the diff
 	}
 	unified, err := udiff.ToUnifiedDiff("", "", before, udiff.Lines(before, after), contextLines)
 	if err != nil {

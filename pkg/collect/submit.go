@@ -138,11 +138,11 @@ func readPrevious(ctx context.Context, inbox Inbox, id app.ID) (*submission.Subm
 	return read, live, nil
 }
 
-// baseOf returns the base digest for a submitter without a clone. That is the digest of the last collected text, which
-// anyone can read, or else the base of the same user's uncollected submission.
+// baseOf returns the base digest for a submitter without a clone. If the previous submission was collected, it is the
+// digest of that text. If not, it is that submission's base, provided that the same user submitted it.
 func baseOf(before *submission.Submission, id app.ID, by string) string {
 	switch {
-	case before == nil, before.App != id: // anyone can create another app's submission under this name
+	case before == nil, before.App != id: // the ConfigMap's name does not prove which app it is for
 		return ""
 	case before.Collected != "":
 		return submission.Digest(before.Text)
@@ -180,8 +180,8 @@ func withDenialMessage(err error) error {
 	return fmt.Errorf("%w: %s", err, finding.OneLine(denial.Message))
 }
 
-// probe sets r.Judged with a dry run of a submission that the webhook always objects to. Unlike reading the webhook's
-// configuration, this needs no permission beyond submitting.
+// probe sets r.Judged by dry-running a submission that is always invalid. Unlike reading the webhook's configuration,
+// this needs no permission beyond submitting.
 func (r *Receipt) probe(ctx context.Context, inbox Inbox) error {
 	object := r.sent.DeepCopy()
 	object.Data[submission.ProbeKey] = ""
@@ -192,7 +192,7 @@ func (r *Receipt) probe(ctx context.Context, inbox Inbox) error {
 		r.Judged = Enforced
 	case slices.ContainsFunc(warnings, func(w string) bool { return strings.Contains(w, submission.ProbeKey) }):
 		r.Judged = Warned
-	case err == nil, errors.Is(err, cluster.ErrRefused): // refused by something other than our webhook
+	case err == nil, errors.Is(err, cluster.ErrRefused): // accepted, or refused by another webhook
 		r.Judged = Nobody
 	default:
 		return err

@@ -40,7 +40,7 @@ func parseViolation(line string, severity finding.Severity) finding.Finding {
 	if m := placePrefix.FindStringSubmatch(line); m != nil {
 		f.File, line = m[1], line[len(m[0]):]
 		f.Line, _ = strconv.Atoi(m[2])   // 0 if absent
-		f.Column, _ = strconv.Atoi(m[3]) // as above
+		f.Column, _ = strconv.Atoi(m[3]) // 0 if absent
 	}
 	if m := ruleSuffix.FindStringSubmatch(line); m != nil {
 		f.Rule, line = m[1], strings.TrimSuffix(line, m[0])

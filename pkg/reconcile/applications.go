@@ -91,8 +91,8 @@ func readApplication(path string, text []byte) (*applicationFile, app.ID, error)
 	return &applicationFile{path: path, text: text, application: a}, id, nil
 }
 
-// readRepos determines the values repo and the charts repo for new Application files from the existing ones. If they
-// use several charts repos, it takes the most common one as the platform's.
+// readRepos determines the values repo and the charts repo for new Application files. Unless the options set them, they
+// come from the existing files. If those use several charts repos, the most common one wins.
 func (p *planner) readRepos() error {
 	charts, repos := map[string]int{}, map[[2]string]int{}
 	for _, file := range p.files {

@@ -22,7 +22,7 @@ type Repo interface {
 	Delegates(ctx context.Context, changes []gitrepo.Change) ([]string, error)
 }
 
-// ErrHeld means that the plan must not be written. See Plan.Held.
+// ErrHeld means that the plan must not be written, because Plan.Held is true.
 var ErrHeld = errors.New("apps are blocked")
 
 // Carry writes and commits the plan's files. With keep, it leaves them uncommitted in the work tree. It does nothing if
@@ -38,8 +38,8 @@ func (p *Plan) Carry(ctx context.Context, repo Repo, keep bool) error {
 	return err
 }
 
-// Message returns the commit message, which lists the changed inputs and files. Its [ci skip] marker keeps apl-operator
-// from starting a round for the commit.
+// Message returns the commit message, which lists the changed inputs and files. Its [ci skip] marker keeps the commit
+// from triggering a run of apl-operator.
 func (p *Plan) Message() string {
 	var b strings.Builder
 	var what []string
@@ -71,7 +71,6 @@ func (p *Plan) Message() string {
 	return b.String()
 }
 
-// changedArtifacts counts the artifact files that change.
 func (p *Plan) changedArtifacts() int {
 	if p.Artifacts == nil || finding.HasError(p.Findings) {
 		return 0

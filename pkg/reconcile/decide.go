@@ -65,7 +65,7 @@ func (d *decision) decide() error {
 }
 
 // planAdd plans the files of an enabled app that has no Application file. An existing custom file shows that the app
-// was migrated before. Without one, the app must be confirmed as new, or its live overrides could be lost.
+// was migrated before. Without a custom file, the app must be confirmed as new, or its live overrides could be lost.
 func (d *decision) planAdd() error {
 	_, known, err := repofiles.ReadOrFollow(d.in.Repo, layout.CustomFile(d.id))
 	if err != nil {
@@ -117,7 +117,7 @@ func (d *decision) planAdd() error {
 func (d *decision) template() (*argocd.Application, argocd.Form) {
 	if d.applied != nil {
 		written, _ := d.applied.Get(d.id)
-		form, _ := written.Live.InNewForm() // Build refuses an empty form
+		form, _ := written.Live.InNewForm() // if not migrated, Build rejects the empty form
 		return written.Inline, form
 	}
 	form := d.form
@@ -134,7 +134,7 @@ func (d *decision) skipNotMigrated() {
 		Next: "kubectl apl migrate " + d.id.String()})
 }
 
-// chartsPrefix starts the path of a local chart in the registry, which is relative to the helmfile.
+// chartsPrefix is the prefix of local chart paths in the registry, which are relative to the helmfile.
 const chartsPrefix = "../"
 
 // chartPath returns the chart's folder in its repo, or "" for a chart from a Helm repository.
@@ -170,7 +170,7 @@ func (d *decision) planChart() error {
 		return nil
 	}
 	ownChart := source.Path == "" || source.RepoURL != d.charts || !strings.HasPrefix(d.release.Chart, chartsPrefix)
-	if d.version == "" || ownChart && d.applied == nil { // followOperator has compared the repositories
+	if d.version == "" || ownChart && d.applied == nil { // with d.applied, followOperator checked the repo
 		return d.planApplicationFile(d.file.text)
 	}
 	text, rewritten, err := argocd.WithChart(d.file.text, d.chartPath(), d.version)

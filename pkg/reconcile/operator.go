@@ -24,8 +24,8 @@ func (p *planner) releases() []release.Release {
 	return all
 }
 
-// withoutRelease returns the apps in git for which the operator has applied nothing. Unlike helmfile's list, the
-// cluster does not show disabled releases.
+// withoutRelease returns the apps in git for which the operator has applied nothing. Such apps may be disabled: unlike
+// helmfile's list, the cluster does not show disabled releases.
 func (p *planner) withoutRelease() []app.ID {
 	if p.applied == nil {
 		return nil
@@ -66,8 +66,8 @@ func (p *planner) checkOperator() {
 	p.plan.Findings = append(p.plan.Findings, f)
 }
 
-// followOperator plans an app from the spec.source that the operator applied. Only the settings can disable an app,
-// because a missing Application or spec.source may have been deleted by mistake.
+// followOperator plans an app from the spec.source that the operator applied. The app counts as disabled only if the
+// settings disable it: a missing Application or spec.source may have been deleted by mistake.
 func (d *decision) followOperator() error {
 	if d.in.Gate != nil {
 		if on, known, _ := d.in.Gate(d.id); known && !on {
@@ -97,8 +97,8 @@ func (d *decision) followOperator() error {
 	return nil
 }
 
-// skipOtherRepository skips an app whose spec.source has another chart repository than git. Permission to patch an
-// Application must not be enough to change its repository in git, and the values may not fit the chart in git.
+// skipOtherRepository skips an app whose spec.source and git name different chart repositories. Otherwise anyone who
+// can patch the Application could change its repository in git. The values may also not fit the chart in git.
 func (d *decision) skipOtherRepository(written applied.Release) bool {
 	moved := written.Live
 	if d.file != nil && d.file.application != nil {
@@ -106,7 +106,7 @@ func (d *decision) skipOtherRepository(written applied.Release) bool {
 	}
 	inGit, err := moved.ChartSource()
 	if err != nil || argocd.SameRepo(inGit.RepoURL, written.Source.RepoURL) && inGit.Chart == written.Source.Chart {
-		return false // planUpdate reports the error
+		return false // planUpdate reports any error
 	}
 	d.Action, d.Reason = Skipped, "spec.source names another chart repository"
 	d.add(finding.Finding{Rule: "chart-repo-differs", Severity: finding.Warning, File: layout.ApplicationFile(d.id),

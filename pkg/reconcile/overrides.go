@@ -14,8 +14,8 @@ import (
 
 const ruleHidden = "custom-hides-update"
 
-// reportHidden warns about platform values that the custom file overrides: a raw value that differs from the override,
-// or a changed or removed value of which the custom file keeps a copy. old is the body of the managed file in the repo.
+// reportHidden warns if the custom file hides a change by the platform. It does so if it overrides one of the user's
+// _rawValues, or repeats a managed value that has changed or been removed. old is the body of the current managed file.
 func (d *decision) reportHidden(old []byte, updated *values.Document) error {
 	file := layout.CustomFile(d.id)
 	text, _, err := repofiles.ReadOrFollow(d.in.Repo, file)
@@ -26,8 +26,8 @@ func (d *decision) reportHidden(old []byte, updated *values.Document) error {
 	if custom == nil || len(custom.Values) == 0 {
 		return nil
 	}
-	before, _ := values.DecodeObject("", old)          // an invalid file has no values to copy
-	raw, _ := rawvalues.Read(d.id, d.in.Repo.ReadFile) // copies are found even without raw values
+	before, _ := values.DecodeObject("", old)          // nil if invalid; no repeats are found then
+	raw, _ := rawvalues.Read(d.id, d.in.Repo.ReadFile) // on error, check only for repeats
 	effective := values.Merge(updated.Values, custom.Values)
 	raw = slices.DeleteFunc(raw, func(r values.Leaf) bool { return !rawvalues.Has(updated.Values, r) || rawvalues.Has(effective, r) })
 	for _, leaf := range values.Leaves(custom.Values, nil) {

@@ -147,7 +147,6 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	return p.plan, nil
 }
 
-// planner holds the state that all decisions share.
 type planner struct {
 	in      Input
 	options Options
@@ -159,10 +158,10 @@ type planner struct {
 
 	settings string // the digest of the settings
 	files    map[app.ID]*applicationFile
-	// renamed maps an Application name to its file, for Applications in an unexpected file.
+	// renamed maps an Application's name to its file, if the file has an unexpected name.
 	renamed map[string]string
 	clashes map[app.ID]app.ID
-	form    argocd.Form // without an ID
+	form    argocd.Form // the values repo and revision; ID is not set
 	charts  string      // the URL of the platform's charts repo
 }
 

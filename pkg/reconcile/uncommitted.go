@@ -9,8 +9,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 )
 
-// planUncommittedChart commits a chart update that an earlier run left in the work tree. It recognises one by applying
-// the same update to the file in HEAD and comparing the results.
+// planUncommittedChart commits a chart update that an earlier run left in the work tree. To detect that case, it
+// applies the update to the file in HEAD and compares the result with the work tree.
 func (d *decision) planUncommittedChart() error {
 	if d.options.WorkTree || len(d.changes) > 0 && d.changes[len(d.changes)-1].Path == d.file.path {
 		return nil

@@ -58,8 +58,8 @@ func (d *decision) planCustom() error {
 	return err
 }
 
-// newCustom writes an empty custom file, unless the old one may have been renamed. Argo CD syncs nothing while the file
-// is missing; with an empty one it would sync the app without its overrides.
+// newCustom writes an empty custom file, but blocks the app if the old file seems to have been renamed. A missing file
+// only stops the sync, whereas an empty file would make Argo CD sync the app without its overrides.
 func (d *decision) newCustom(file string) error {
 	siblings, err := d.in.Repo.List(path.Dir(file))
 	if other := repofiles.RenamedValueFile(file, siblings); other != "" {
@@ -149,8 +149,8 @@ func (d *decision) keepRawValues(old []byte, updated *values.Document) error {
 	if err != nil {
 		return fmt.Errorf("read %s: %w", path, err)
 	}
-	managed, _ := values.DecodeObject("", old) // an invalid file holds no override
-	custom, _ := values.DecodeObject("", text) // as above
+	managed, _ := values.DecodeObject("", old) // nil if invalid, so it holds no override
+	custom, _ := values.DecodeObject("", text) // nil if invalid
 	before, after := values.Merge(managed, custom), values.Merge(updated.Values, custom)
 	for _, leaf := range raw {
 		if rawvalues.Has(before, leaf) && !rawvalues.Has(after, leaf) {

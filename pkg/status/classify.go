@@ -28,8 +28,8 @@ func (r *reporter) update(ctx context.Context, id app.ID, found repoApp) error {
 	return nil
 }
 
-// classify sets the stage of an app and its next step. Failures take precedence over the migration, and the migration
-// over drift.
+// classify sets an app's stage and next step. If several reasons apply, it prefers failures, then an unfinished
+// migration, then drift.
 func (r *reporter) classify(id app.ID, result entry) entry {
 	a, live := &result.App, r.live[id]
 	if live != nil {
@@ -80,7 +80,7 @@ func (r *reporter) report(ids []app.ID) *Report {
 		}
 	}
 	for _, f := range out.Findings {
-		// The operator gives every root app the options that can stall it. That needs action only once it has stalled.
+		// The operator always sets the options that can stall a root app, so count the finding only after a stall.
 		risk := f.Rule == preflight.RuleRootStalls && (r.root == nil || r.root.Reported().Sync != "Unknown")
 		if f.Severity != finding.Info && !risk && r.wanted == nil { // platform findings do not count if apps were named
 			out.Waiting++

@@ -27,8 +27,8 @@ func (r *reporter) reconcileCommand() string {
 	return "kubectl apl reconcile --push --wait" + r.in.RepoFlags + r.rootFlag() + r.in.ClusterFlags
 }
 
-// behind explains how git lags behind the spec.source that apl-operator wrote, which Argo CD ignores for a migrated
-// app. It also reports an annotation that hides edits of the value files from Argo CD.
+// behind returns a reason if git lags behind the spec.source that apl-operator wrote, which Argo CD ignores for a
+// migrated app. It also returns one if an annotation hides edits of the value files from Argo CD.
 func (r *reporter) behind(inGit inventory.App, live *argocd.Application) reason {
 	if live == nil {
 		return reason{}
@@ -74,8 +74,8 @@ func valuesDiffer(written applied.Release, inGit inventory.App) bool {
 	return err == nil && inGit.Managed != nil && !valuesinput.SameMeaning(text, []byte(inGit.Managed.Text()))
 }
 
-// newer reports whether revision a is a later version than b. Branches and commits have no order, so a different a
-// counts as newer if current is true.
+// newer reports whether revision a is a later version than b. Branches and commits have no order, so they count as
+// newer if they differ and current is true, meaning that a running operator wrote a.
 func newer(a, b string, current bool) bool {
 	x, errX := semver.NewVersion(argo.ShortRevision(a))
 	y, errY := semver.NewVersion(argo.ShortRevision(b))
@@ -85,7 +85,6 @@ func newer(a, b string, current bool) bool {
 	return x.GreaterThan(y)
 }
 
-// readGates reads which apps the settings enable.
 func (r *reporter) readGates() {
 	if r.in.Repo == nil {
 		return

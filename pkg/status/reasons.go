@@ -15,7 +15,7 @@ type reason struct {
 	waits bool
 }
 
-// reasonOf explains a stage.
+// reasonOf returns the explanation and next command for the app's stage.
 func (r *reporter) reasonOf(a *App, e evidence) reason {
 	switch a.Stage {
 	case Inline:
@@ -51,7 +51,7 @@ func (r *reporter) reasonOf(a *App, e evidence) reason {
 	return reason{}
 }
 
-// dropSource suggests the command that removes a spec.source which no running operator maintains.
+// dropSource returns a reason whose next command removes a leftover spec.source.
 func (r *reporter) dropSource(a *App, why string) reason {
 	return reason{why, "kubectl apl handoff app/" + a.App + r.in.ClusterFlags, true}
 }

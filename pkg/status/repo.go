@@ -83,7 +83,7 @@ func (r *reporter) drift(ctx context.Context, found repoApp, live *argocd.Applic
 	return &count, nil, nil
 }
 
-// deployed reports whether the synced commit has the same value files as the work tree, so that they need no parsing.
+// deployed reports whether the synced commit and the work tree have the same value files, which rules out drift.
 func (r *reporter) deployed(ctx context.Context, id app.ID, live *argocd.Application) (bool, error) {
 	applied, ok := live.Deployed()
 	if !ok || applied.Commit == "" || r.in.Comparer.Commits == nil {

@@ -18,7 +18,6 @@ import (
 // ErrNoApp is wrapped by the error for a name that matches no app in the cluster or the repo.
 var ErrNoApp = errors.New("app not found in the cluster or the values repo")
 
-// reporter holds the state from which reports are built.
 type reporter struct {
 	in   Input
 	root *argocd.Application // nil if there is no root app
@@ -37,7 +36,7 @@ type reporter struct {
 	platform []finding.Finding
 }
 
-// entry is the status of an app, plus the results that stay valid when the root app changes.
+// entry is the status of an app, plus the results that Watch reuses when only the root app changes.
 type entry struct {
 	App
 	// problem explains why the app's files cannot be read.

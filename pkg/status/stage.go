@@ -30,7 +30,7 @@ type evidence struct {
 //
 // A spec.source that a running apl-operator writes is neither a leftover nor a revert: it is the input of reconcile.
 //
-// The time of a manager that also writes the status is meaningless. Writes in the same second count as a leftover.
+// Managers that also write status are ignored, as status updates move their time. Equal times count as a leftover.
 //
 // An inline Application with the root app's tracking ID was once applied from git, and then overwritten as a whole.
 func stageOf(e evidence) (stage Stage, by string) {
@@ -67,8 +67,8 @@ func hasSource(a *argocd.Application) bool {
 	return spec["source"] != nil
 }
 
-// reverter returns the last manager to write spec.source, if it wrote after the Application was applied from git. That
-// time comes from the managers of spec.sources or, if that field is gone, from Argo CD's entry.
+// reverter returns the last manager to write spec.source, or "" if none wrote after the Application was applied from
+// git. That apply is dated by the managers of spec.sources or, if the field is gone, by Argo CD's managedFields entry.
 func reverter(a *argocd.Application) string {
 	git := a.Writes("spec", "sources")
 	if len(git) == 0 {

@@ -26,7 +26,7 @@ const (
 	Written Stage = "files written"
 	// Adopted means that the app reads its values from git, but the root app does not sync its Application file.
 	Adopted Stage = "adopted"
-	// Leftover is like HandedOff or Adopted, but the Application still has its old spec.source next to spec.sources.
+	// Leftover means that the app reads its values from git, but its Application still has the old spec.source.
 	Leftover Stage = "leftover source"
 	// HandedOff means that git alone defines the app. A running apl-operator still writes spec.source, which Argo CD
 	// ignores.
@@ -60,7 +60,7 @@ type App struct {
 	Stage       Stage  `json:"stage"`
 	// RevertedBy is the field manager that restored spec.source, or "" if it is unknown.
 	RevertedBy string `json:"revertedBy,omitempty"`
-	// Managed and Custom count the leaf values in the two value files. They are nil without the file or a repo.
+	// Managed and Custom count the leaf values in the two value files. Each is nil if its file or the repo is missing.
 	Managed *int `json:"managedKeys"`
 	Custom  *int `json:"customKeys"`
 	// Drift is the number of paths at which the repo's values differ from the live values, or nil if it is unknown.
@@ -103,8 +103,8 @@ type Input struct {
 	RootApp, Namespace string
 	// Names selects apps by namespace/releaseName or by app name. An empty list selects all.
 	Names []string
-	// ClusterFlags and RepoFlags are appended to the suggested commands that use the cluster or the repo, for example "
-	// --context=x" and " --repo=y". RepoDir is the shell-quoted path of the repo.
+	// ClusterFlags and RepoFlags are appended to suggested commands that use the cluster or the repo. Each starts with a
+	// space, as in " --context=x". RepoDir is the shell-quoted path of the repo.
 	ClusterFlags, RepoFlags, RepoDir string
 	// Progress, if not nil, is called before each app is checked.
 	Progress func(done, total int)
