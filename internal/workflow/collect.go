@@ -2,6 +2,7 @@ package workflow
 
 import (
 	"context"
+	"strings"
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
@@ -27,12 +28,16 @@ type CollectRequest struct {
 	Accept []app.ID
 	// CatalogNamespace is the namespace with the published schemas.
 	CatalogNamespace string
+	// SkipCI adds [ci skip] to the commit's subject, so that apl-operator starts no round for it.
+	SkipCI bool
 }
 
 // CollectResult is the output of Collect.
 type CollectResult struct {
 	Written
 	Plan *collect.Plan
+	// Message is the commit message, also in a dry run. It is empty if no file changes.
+	Message string
 }
 
 // Collect validates and commits the pending submissions. It marks them in the cluster only after the commit and the
@@ -54,14 +59,25 @@ func Collect(ctx context.Context, deps Deps, request CollectRequest) (result Col
 	if err != nil {
 		return result, err
 	}
-	written, err := r.commit(ctx, git.Plan{Changes: plan.Changes(), Message: plan.Message()})
+	message := collectMessage(plan, request.SkipCI)
+	written, err := r.commit(ctx, git.Plan{Changes: plan.Changes(), Message: message})
 	if plan.Commit = written.Commit; written.Pushed != nil {
 		plan.Pushed = migrate.NewPushed(*written.Pushed)
 	}
 	if err == nil && !request.DryRun {
 		err = plan.Mark(ctx, client, request.NoCommit)
 	}
-	return CollectResult{written, plan}, err
+	return CollectResult{written, plan, message}, err
+}
+
+func collectMessage(plan *collect.Plan, skipCI bool) string {
+	switch {
+	case plan.Summary.Take == 0:
+		return ""
+	case skipCI:
+		return strings.Replace(plan.Message(), "\n", " [ci skip]\n", 1)
+	}
+	return plan.Message()
 }
 
 // readSubmissions reads the submissions, and the published charts that they are validated against.
