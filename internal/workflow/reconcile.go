@@ -27,12 +27,17 @@ type ReconcileRequest struct {
 	// Objects updates the -artifacts releases that are in git. AddArtifacts adds the others; SkipArtifacts ignores all.
 	Objects                     Objects
 	AddArtifacts, SkipArtifacts bool
+	// History is the history of Deps.Repo. If it is set, the run is unattended: it applies changed raw values, checks
+	// custom values against the new chart, and writes a commit message that names the apps, the keys and the cause.
+	History git.History
 }
 
 // ReconcileResult is the output of Reconcile.
 type ReconcileResult struct {
 	Written
 	Plan *reconcile.Plan
+	// Message is the commit message, also in a dry run. It is empty if the plan is held or changes no file.
+	Message string
 	// OperatorStopped is set if apl-operator is paused or gone. Its spec.source may then be older than git, so the
 	// apps were not compared.
 	OperatorStopped bool
@@ -59,7 +64,10 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 		result.Status = Held
 		return result, nil
 	}
-	files := git.Plan{Changes: plan.Changes(), Message: plan.Message(), Explain: !request.DryRun}
+	if plan.Summary.Files > 0 {
+		result.Message = plan.Message()
+	}
+	files := git.Plan{Changes: plan.Changes(), Message: result.Message, Explain: !request.DryRun}
 	if plan.Summary.Remove > 0 || deps.Helmfile != nil { // newer settings on the remote could give another plan
 		files.Inputs = []string{path.Dir(layout.SettingsFile), layout.AppsDir}
 	}

@@ -44,6 +44,9 @@ type Deps struct {
 	// Helmfile returns the releases and managed values that helmfile computes. If it is nil, they are read from the
 	// spec.source that apl-operator has applied.
 	Helmfile func(ctx context.Context) (*release.Registry, migrate.Managed, error)
+	// Observed returns an Application as a watch last saw it right after a write by apl-operator, or nil. The root app
+	// can revert such a write before Reconcile lists the Applications. Observed itself can be nil.
+	Observed func(name string) *argocd.Application
 
 	Now      func() time.Time
 	Warn     func(format string, args ...any)
