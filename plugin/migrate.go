@@ -160,6 +160,9 @@ func (o *migrateOptions) run(ctx context.Context, apps []string) error {
 	if err := cmp.Or(o.complete(apps), o.checkAcceptIntroduced(typed, apps)); err != nil {
 		return err
 	}
+	if o.backupPlace() == "" {
+		o.warn("--backup=none: without a backup, kubectl apl rollback cannot restore the Applications")
+	}
 	deps := o.platformDeps(ctx, o.filenames, &o.platform)
 	deps.Charts = o.charts.store
 	result, err := workflow.Migrate(ctx, deps, workflow.MigrateRequest{

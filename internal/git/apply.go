@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -26,6 +27,17 @@ type pusher interface {
 	Push(ctx context.Context, commit string, inputs []string) (gitrepo.Pushed, error)
 }
 
+// PushFunc has the signature of gitrepo.Repo.Push.
+type PushFunc func(ctx context.Context, commit string, inputs []string) (gitrepo.Pushed, error)
+
+// Push calls f.
+func (f PushFunc) Push(ctx context.Context, commit string, inputs []string) (gitrepo.Pushed, error) {
+	return f(ctx, commit, inputs)
+}
+
+// SkipCI marks a commit message so that apl-operator starts no round for the commit.
+func SkipCI(message string) string { return strings.Replace(message, "\n", " [ci skip]\n", 1) }
+
 // Plan holds the changes to write, and selects whether to commit and push them.
 type Plan struct {
 	Changes []gitrepo.Change
@@ -40,6 +52,8 @@ type Plan struct {
 	Explain bool     // fill in Result.Git; needs an explainer
 	Push    bool     // push even without changes, to complete an earlier run; needs a pusher
 	Inputs  []string // files that the plan was computed from; a remote change to them fails the push
+	// PushWith replaces the repo's Push. It can be nil.
+	PushWith PushFunc
 }
 
 // Result describes the completed steps. It is valid even after an error.
@@ -70,7 +84,10 @@ func Apply(ctx context.Context, repo Repo, p Plan) (r Result, err error) {
 		r.Commit, err = repo.Land(ctx, p.Changes, p.Message, p.NoCommit)
 	}
 	if p.Push && !p.DryRun && Failure(err) == nil {
-		err = cmp.Or(r.Push(ctx, repo.(pusher), p.Inputs...), err)
+		if p.PushWith == nil {
+			p.PushWith = repo.(pusher).Push
+		}
+		err = cmp.Or(r.Push(ctx, p.PushWith, p.Inputs...), err)
 	}
 	return r, err
 }

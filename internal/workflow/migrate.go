@@ -22,6 +22,7 @@ type MigrateRequest struct {
 	// All adds artifacts and settings to the commit.
 	All     bool
 	Objects Objects
+	SkipCI  bool // see git.SkipCI
 }
 
 // MigrateResult is the output of Migrate.
@@ -70,6 +71,9 @@ type migration struct {
 func (m *migration) apply(ctx context.Context, plan *migrate.Plan) (Written, error) {
 	backup := m.request.Backup
 	files := git.Plan{Changes: plan.Changes(), Message: plan.Message(), Explain: true}
+	if m.request.SkipCI {
+		files.Message = git.SkipCI(files.Message)
+	}
 	files.Inputs, files.Refusal = []string{layout.SettingsFile}, backup.checkUnused(plan)
 	if files.Refusal == nil && !m.write.DryRun {
 		files.Refusal = backup.write(plan, m.run)

@@ -25,7 +25,6 @@ func (b Backup) none() bool { return b.File+b.Folder == "" }
 // check refuses a place from which the backup could be committed to the values repo.
 func (b Backup) check(r *run) error {
 	if b.none() {
-		r.Warn("--backup=none: without a backup, kubectl apl rollback cannot restore the Applications")
 		return nil
 	}
 	at := cmp.Or(b.File, filepath.Join(b.Folder, "any"))

@@ -18,6 +18,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
+// ErrNoWebhook is wrapped by PublishSchemas if the namespace does not exist.
+var ErrNoWebhook = errors.New("install apl-webhook, or pass its namespace as -n")
+
 // SchemasRequest is the input of PublishSchemas.
 type SchemasRequest struct {
 	// Namespace is the namespace of apl-webhook, where the ConfigMaps go.
@@ -139,7 +142,7 @@ func (p *publication) apply(ctx context.Context) error {
 		tree, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(object) // a built-in type always converts
 		switch _, err := p.client.ServerSideApply(ctx, tree, options, true); {
 		case errors.Is(err, cluster.ErrNotFound):
-			return fmt.Errorf("namespace %s not found; install apl-webhook, or pass its namespace as -n", object.Namespace)
+			return fmt.Errorf("namespace %s not found; %w", object.Namespace, ErrNoWebhook)
 		case err != nil:
 			return err
 		}

@@ -12,6 +12,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/confignames"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow/recording"
@@ -32,6 +33,8 @@ var ErrNoCluster = errors.New("no cluster is configured; pass --kubeconfig or se
 type Deps struct {
 	// Repo opens the clone of the values repo. Each call should open it again: a gitrepo.Repo caches what it reads.
 	Repo func() (*gitrepo.Repo, error)
+	// Push pushes in place of the repo, which uses the user's git settings. It can be nil.
+	Push git.PushFunc
 	// Charts returns the source of charts. Each call should return a new store: a store resolves a branch only once.
 	Charts func() (*chart.Store, error)
 	// Cluster connects to the cluster.

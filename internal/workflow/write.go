@@ -74,6 +74,7 @@ func ReadBranch(ctx context.Context, repo *gitrepo.Repo) (b Branch, err error) {
 // Commit writes, commits and pushes a plan's files, as far as write allows.
 func (d Deps) Commit(ctx context.Context, repo *gitrepo.Repo, plan git.Plan, write Write) (Written, error) {
 	plan.DryRun, plan.NoCommit, plan.Push = write.DryRun, write.NoCommit, write.Push
+	plan.PushWith = d.Push
 	if len(plan.Changes) > 0 && !write.DryRun {
 		d.Progress("writing files", 0, 0)
 	}
