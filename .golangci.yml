@@ -55,12 +55,12 @@ linters:
             - "${config-path}/{cmd,config,internal,pkg,plugin,webhook}/**"
             - "!$test"
             - &nouns "!${config-path}/{pkg/app,pkg/argocd,pkg/artifact,pkg/config,pkg/finding,pkg/layout,pkg/manifest,pkg/schema,pkg/secret,pkg/settings,pkg/stream,pkg/submission,pkg/valuefile,pkg/values,internal/argo,internal/controller/manifests,internal/helm,internal/helm/valuesinput,internal/instances/api/apps,internal/instances/api/ops,internal/kube,internal/platform,internal/platform/rawvalues,internal/redact,internal/redact/mask,internal/text/charset,internal/text/jsonnum,internal/text/phrase,internal/text/suggest}/*.go"
-            - &edges "!${config-path}/{pkg/backup,pkg/chart,pkg/cluster,pkg/gitrepo,pkg/gitrepo/internal/gitconfig,pkg/gitrepo/internal/gitmatch,pkg/live,pkg/release,internal/argo/liveapps,internal/git/gitcmd,internal/git/procgroup,internal/helm/checkout,internal/helm/sdk,internal/platform/operator,internal/platform/repofiles,internal/platform/valuesrepo}/*.go"
+            - &edges "!${config-path}/{pkg/backup,pkg/chart,pkg/cluster,pkg/gitrepo,pkg/gitrepo/internal/gitconfig,pkg/gitrepo/internal/gitmatch,pkg/live,pkg/release,internal/argo/liveapps,internal/controller/state,internal/git/gitcmd,internal/git/procgroup,internal/helm/checkout,internal/helm/sdk,internal/platform/operator,internal/platform/repofiles,internal/platform/valuesrepo}/*.go"
             - &rules "!${config-path}/{pkg/admission,pkg/catalog,pkg/check,pkg/inventory,pkg/scan,internal/helm/helmdiff,internal/instances,internal/kube/apicheck,internal/platform/appgate,internal/platform/confignames,internal/platform/repotree}/*.go"
             - &views "!${config-path}/{pkg/compare,pkg/drift,pkg/origin,pkg/preflight,pkg/status,internal/helm/proof,internal/platform/applied}/*.go"
             - &moves "!${config-path}/{pkg/bootstrap,pkg/collect,pkg/export,pkg/handoff,pkg/handover,pkg/migrate,pkg/publish,pkg/reconcile,pkg/remove,pkg/rollback,internal/argo/appset,internal/argo/rootapp,internal/environments,internal/git,internal/git/clone,internal/instances/controller,internal/instances/run,internal/kube/steps}/*.go"
             - &workflows "!${config-path}/{internal/workflow,internal/workflow/recording}/*.go"
-            - &commands "!${config-path}/{internal/report,internal/report/rules,internal/report/view,cmd/apl-webhook,cmd/kubectl-apl,cmd/kubectl-apl/internal/notranslations,config,plugin,plugin/printer,webhook}/*.go"
+            - &commands "!${config-path}/{cmd/apl-controller,cmd/apl-webhook,cmd/kubectl-apl,cmd/kubectl-apl/internal/notranslations,config,internal/controller,internal/report,internal/report/rules,internal/report/view,plugin,plugin/printer,webhook}/*.go"
             - &tests "!${config-path}/{pkg/gitrepo/internal/gittest,internal/test/e2e,internal/test/gitserver,internal/test/testcluster}/*.go"
           allow:
             - give-this-package-a-layer-in-.golangci.yml
@@ -84,6 +84,7 @@ linters:
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/platform/operator$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/platform/valuesrepo$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/controller/state$, desc: *upward}
         rules:
           list-mode: lax
           files: [*all, "!$test", *rules, *views, *moves, *workflows, *commands, *tests]
@@ -149,6 +150,7 @@ linters:
             - {pkg: github.com/kubectl-apl/kubectl-apl/plugin$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/plugin/printer$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/webhook$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/controller$, desc: *upward}
 
         # --- Doors ----------------------------------------------------------------------------------------------
         testcluster:
@@ -219,7 +221,7 @@ linters:
           list-mode: lax
           files:
             - "${config-path}/{cmd/kubectl-apl,config,internal,pkg,plugin/printer}/**"
-            - "!${config-path}/{internal/kube/apicheck,internal/instances/controller,internal/instances/run,pkg/cluster}/**" # apicheck takes the API's types from it
+            - "!${config-path}/{internal/controller,internal/kube/apicheck,internal/instances/controller,internal/instances/run,pkg/cluster}/**" # apicheck takes the API's types from it
             - "!${config-path}/cmd/kubectl-apl/internal/notranslations/**"
           deny:
             - {pkg: k8s.io/cli-runtime, desc: &client "client-go only in pkg/cluster, and in plugin's and webhook's wiring"}
@@ -227,9 +229,9 @@ linters:
             - {pkg: k8s.io/kubectl, desc: *client}
         controller-runtime:
           list-mode: lax
-          files: ["${config-path}/{cmd/kubectl-apl,config,internal,pkg,plugin}/**", "!${config-path}/internal/instances/controller/**", "!$test"]
+          files: ["${config-path}/{cmd/kubectl-apl,config,internal,pkg,plugin}/**", "!${config-path}/internal/{controller,instances/controller}/**", "!$test"]
           deny:
-            - {pkg: sigs.k8s.io/controller-runtime, desc: "controller-runtime only in webhook and internal/instances/controller"}
+            - {pkg: sigs.k8s.io/controller-runtime, desc: "controller-runtime only in webhook and the two controllers"}
         cobra:
           list-mode: lax
           files: ["${config-path}/{config,internal,pkg,plugin/printer,webhook}/**"]

@@ -1,0 +1,165 @@
+// Package controller keeps git up to date with apl-operator. It runs the workflows reconcile, migrate, schema publish
+// and collect in a loop, in a clone of its own. Git and the cluster are its only state, so it can be killed at any time.
+package controller
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net/http"
+	"path/filepath"
+	"sync/atomic"
+	"time"
+
+	"github.com/go-logr/logr"
+	"github.com/prometheus/client_golang/prometheus"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/util/workqueue"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	runtimecontroller "sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/healthz"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
+	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	"sigs.k8s.io/controller-runtime/pkg/source"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/clone"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+)
+
+const (
+	// resync is the time between rounds without a change. It matches apl-operator's.
+	resync = 5 * time.Minute
+	// maxBackoff is the longest pause after failed rounds.
+	maxBackoff = time.Minute
+	// requestTime limits the requests that do not go through package cluster.
+	requestTime = 30 * time.Second
+)
+
+// Options configure Run.
+type Options struct {
+	Config  *rest.Config
+	Log     *slog.Logger
+	Metrics prometheus.Registerer // controller-runtime's registry, which MetricsAddress serves
+	Now     func() time.Time
+	Version string
+
+	Namespace        string // for the Lease and the state
+	WebhookNamespace string
+	RootApp          string
+	GitSecret        types.NamespacedName
+	GitURL           string // replaces the Secret's repoUrl
+	WorkDir          string // for the clone and the chart cache
+
+	MoveNew bool
+	DryRun  bool // only log what would be committed; write nothing, not even the Lease
+
+	Poll          time.Duration
+	QuietPeriod   time.Duration
+	LeaderElect   bool
+	LeaseDuration time.Duration
+
+	HealthAddress, MetricsAddress string
+}
+
+func (o Options) cloneDir() string   { return filepath.Join(o.WorkDir, "values") }
+func (o Options) chartCache() string { return filepath.Join(o.WorkDir, "charts") }
+
+// controller is the state of one call of Run. Its fields without a lock belong to the one worker that makes rounds.
+type controller struct {
+	Options
+	api     client.Client // never cached
+	cluster *cluster.Client
+	clone   *clone.Clone
+	watch   *watch
+	metrics *metrics
+
+	head      atomic.Value // string: the remote's head, as of the last fetch or push
+	published publication
+	refresher refresher
+	reporter  reporter
+}
+
+// Run runs the controller until ctx ends. It returns an error if it cannot start, or loses the Lease.
+func Run(ctx context.Context, o Options) error {
+	config := rest.CopyConfig(o.Config)
+	config.UserAgent = state.Name + "/" + o.Version
+	renew, retry := o.LeaseDuration*2/3, o.LeaseDuration/7
+	m, err := manager.New(config, manager.Options{
+		MapperProvider: mapper, Logger: logr.FromSlogHandler(o.Log.Handler()),
+		Cache:   cache.Options{DefaultNamespaces: map[string]cache.Config{argocd.Namespace: {}}, DefaultTransform: trim},
+		Metrics: metricsserver.Options{BindAddress: o.MetricsAddress}, HealthProbeBindAddress: o.HealthAddress,
+		LeaderElection: o.LeaderElect && !o.DryRun, LeaderElectionID: state.Name, LeaderElectionNamespace: o.Namespace,
+		LeaseDuration: &o.LeaseDuration, RenewDeadline: &renew, RetryPeriod: &retry, LeaderElectionReleaseOnCancel: true,
+	})
+	if err != nil {
+		return fmt.Errorf("create the manager: %w", err)
+	}
+	c := &controller{
+		Options: o, clone: clone.New(o.cloneDir(), o.Now),
+		watch: newWatch(o.Now), metrics: newMetrics(o.Metrics),
+	}
+	if c.cluster, err = cluster.New(config); err != nil {
+		return err
+	}
+	config = rest.CopyConfig(config)
+	config.Timeout = requestTime
+	if c.api, err = client.New(config, client.Options{Mapper: m.GetRESTMapper()}); err != nil {
+		return fmt.Errorf("connect: %w", err)
+	}
+	err = builder.ControllerManagedBy(m).Named("apl").
+		WithOptions(runtimecontroller.Options{
+			RateLimiter: workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](time.Second/2, maxBackoff),
+		}).
+		Watches(newApplication(), c.watch.handler()).
+		WatchesRawSource(source.Func(func(ctx context.Context, q queue) error { go c.poll(ctx, q); return nil })).
+		Complete(c)
+	if err = errors.Join(err, m.AddHealthzCheck("ping", healthz.Ping), m.AddReadyzCheck("ping", healthz.Ping)); err != nil {
+		return fmt.Errorf("set up the controller: %w", err)
+	}
+	o.Log.InfoContext(ctx, "starting", "version", o.Version, "moveNew", o.MoveNew, "dryRun", o.DryRun)
+	return m.Start(ctx)
+}
+
+// mapper returns a static RESTMapper, so that the controller waits for Argo CD's CRDs instead of exiting.
+func mapper(*rest.Config, *http.Client) (meta.RESTMapper, error) {
+	m := meta.NewDefaultRESTMapper(nil)
+	m.Add(corev1.SchemeGroupVersion.WithKind("Secret"), meta.RESTScopeNamespace)
+	m.Add(corev1.SchemeGroupVersion.WithKind("Event"), meta.RESTScopeNamespace)
+	m.Add(newApplication().GroupVersionKind(), meta.RESTScopeNamespace)
+	return m, nil
+}
+
+// Reconcile makes a round for all apps. Every trigger adds the same empty request, so that triggers are merged.
+func (c *controller) Reconcile(ctx context.Context, _ reconcile.Request) (reconcile.Result, error) {
+	if wait := c.watch.settleTime(c.QuietPeriod, func() bool { return c.operatorDeploying(ctx) }); wait > 0 {
+		return reconcile.Result{RequeueAfter: wait}, nil
+	}
+	r, start := &round{controller: c}, c.Now()
+	var done func()
+	r.interruptible, r.operatorWrote, done = c.watch.beginRound(ctx)
+	defer done()
+	err := r.run(ctx)
+	if errors.Is(err, errOperatorWrote) || ctx.Err() != nil {
+		return reconcile.Result{RequeueAfter: c.QuietPeriod}, nil
+	}
+	c.watch.settled(start)
+	if err = r.report(ctx, err); err != nil {
+		return reconcile.Result{}, err
+	}
+	return reconcile.Result{RequeueAfter: resync}, nil
+}
+
+// operatorDeploying reports whether apl-operator says that it is in a round. An error counts as no.
+func (c *controller) operatorDeploying(ctx context.Context) bool {
+	status, err := c.cluster.ConfigMap(ctx, "otomi", "otomi-status")
+	return err == nil && status.Data["status"] == "deploying"
+}

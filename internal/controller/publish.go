@@ -1,0 +1,79 @@
+package controller
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"os"
+	"time"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+)
+
+const (
+	// publishTime limits one attempt to fetch the charts and publish them.
+	publishTime = 2 * time.Minute
+	// cacheAge is the age at which the chart cache is emptied, so that old versions do not fill the disk.
+	cacheAge = 24 * time.Hour
+)
+
+// publication is the input of the last publication of schemas, and when to repeat it although nothing has changed.
+type publication struct {
+	commit  string
+	changes int
+	again   time.Time
+	emptied time.Time
+}
+
+// publish publishes the schemas if charts, values or .apl.yaml may have changed. Fetching charts can be slow, so newer
+// work interrupts it, and the round for that work publishes again.
+func (r *round) publish(ctx context.Context) error {
+	last, err := r.clone.LastChange(ctx, layout.ValuesDir, layout.ConfigFile)
+	p, changes := &r.published, r.watch.changeCount()
+	if err != nil || p.commit == last.ID && p.changes == changes && r.Now().Before(p.again) {
+		return err
+	}
+	if r.Now().Sub(p.emptied) > cacheAge {
+		if p.emptied = r.Now(); os.RemoveAll(r.chartCache()) != nil {
+			r.logOnce(slog.LevelWarn, "cannot empty the chart cache "+r.chartCache())
+		}
+	}
+	const effect = "schemas are not published"
+	if _, err := r.cluster.ConfigMap(ctx, r.WebhookNamespace, state.Name); !errors.Is(err, cluster.ErrNotFound) && err != nil {
+		return r.unlessNoWebhook(effect, err) // found out before any chart is fetched
+	}
+	request := workflow.SchemasRequest{
+		Namespace: r.WebhookNamespace, Helm: r.helm, Prune: true,
+		Tree: func() (*repotree.Tree, error) { return repotree.Open(r.cloneDir()) },
+	}
+	if r.DryRun {
+		request.DryRun = cluster.DryRunClient
+	}
+	limited, cancel := context.WithTimeout(r.interruptible, publishTime)
+	defer cancel()
+	result, err := workflow.PublishSchemas(limited, r.deps(), request)
+	switch {
+	case err != nil && r.interruptible.Err() != nil:
+		return nil
+	case err != nil && limited.Err() != nil:
+		r.logOnce(slog.LevelWarn, effect+": fetching the charts takes more than "+publishTime.String())
+	case err != nil:
+		if err := r.unlessNoWebhook(effect, err); err != nil {
+			return fmt.Errorf("publish the schemas: %w", err)
+		}
+	default:
+		for _, f := range result.Findings {
+			r.logOnce(slog.LevelWarn, "not published: "+describe(f))
+		}
+		if c := result.Changes; c != nil && len(c.Apply)+len(c.Delete) > 0 {
+			r.Log.InfoContext(ctx, "published schemas", "applied", len(c.Apply), "deleted", len(c.Delete), "dryRun", r.DryRun)
+		}
+	}
+	p.commit, p.changes, p.again = last.ID, changes, r.Now().Add(resync)
+	return nil
+}

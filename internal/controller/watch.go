@@ -1,0 +1,209 @@
+package controller
+
+import (
+	"context"
+	"maps"
+	"reflect"
+	"slices"
+	"sync"
+	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/client-go/util/workqueue"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
+)
+
+const (
+	// deployingQuiet is the quiet period while apl-operator says that its round goes on. The round's end cannot be
+	// awaited: its post-upgrade hooks wait for the apps, and a crashed operator never ends it.
+	deployingQuiet = 15 * time.Second
+	// maxSettle is how long writes that never pause can postpone a round.
+	maxSettle = time.Minute
+)
+
+type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
+
+// watch follows the Applications, to learn when apl-operator writes. It is safe for concurrent use.
+type watch struct {
+	now func() time.Time
+
+	mu sync.Mutex
+	// written has each Application as it was right after apl-operator's last write. The root app can revert a field
+	// within seconds, before a round lists the Applications.
+	written     map[string]*unstructured.Unstructured
+	changes     int       // of any Application's spec
+	writes      int       // by apl-operator
+	first, last time.Time // of the writes that no round has covered yet; first is zero without any
+	cancel      func()    // interrupts the round's optional work
+}
+
+func newWatch(now func() time.Time) *watch {
+	return &watch{now: now, written: map[string]*unstructured.Unstructured{}, cancel: func() {}}
+}
+
+func newApplication() *unstructured.Unstructured {
+	a := &unstructured.Unstructured{}
+	a.SetAPIVersion("argoproj.io/v1alpha1")
+	a.SetKind("Application")
+	return a
+}
+
+// trim keeps what shows a change. Values are replaced by their digest, and only the operator's managedFields stay.
+func trim(object any) (any, error) {
+	a, ok := object.(*unstructured.Unstructured)
+	if !ok {
+		return object, nil // a tombstone
+	}
+	delete(a.Object, "status")
+	delete(a.Object, "operation")
+	metadata := kube.NestedMap(a.Object, "metadata")
+	delete(metadata, "annotations")
+	metadata["managedFields"] = slices.DeleteFunc(kube.Nested[[]any](metadata, "managedFields"), func(entry any) bool {
+		return kube.NestedString(entry, "manager") != operator.Manager
+	})
+	if helm := kube.NestedMap(a.Object, "spec", "source", "helm"); helm["values"] != nil {
+		helm["values"] = valuefile.Digest([]byte(kube.NestedString(helm, "values")))
+	}
+	return a, nil
+}
+
+func (w *watch) handler() handler.Funcs {
+	return handler.Funcs{
+		CreateFunc: func(_ context.Context, e event.CreateEvent, q queue) { w.changed(e.Object, q) },
+		UpdateFunc: func(_ context.Context, e event.UpdateEvent, q queue) {
+			old, now := e.ObjectOld.(*unstructured.Unstructured), e.ObjectNew.(*unstructured.Unstructured)
+			// The generation is no guide: Argo CD's status is not a subresource.
+			if !reflect.DeepEqual(old.Object["spec"], now.Object["spec"]) || old.GetUID() != now.GetUID() ||
+				!reflect.DeepEqual(old.GetManagedFields(), now.GetManagedFields()) {
+				w.changed(now, q)
+			}
+		},
+		DeleteFunc: func(_ context.Context, e event.DeleteEvent, q queue) {
+			w.mu.Lock()
+			defer w.mu.Unlock()
+			delete(w.written, e.Object.GetName())
+			w.changes++
+			q.Add(reconcile.Request{})
+		},
+	}
+}
+
+func (w *watch) changed(object client.Object, q queue) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	defer q.Add(reconcile.Request{})
+	a := object.(*unstructured.Unstructured)
+	if w.changes++; !byOperator(w.written[a.GetName()], a) {
+		return
+	}
+	w.written[a.GetName()], w.last = a, w.now()
+	if w.writes++; w.first.IsZero() {
+		w.first = w.last
+	}
+	w.cancel()
+}
+
+// byOperator reports whether apl-operator has written an Application since before, which can be nil. The time in
+// managedFields has whole seconds only, so the fields count too: anyone else who changes one takes it from the operator.
+func byOperator(before, now *unstructured.Unstructured) bool {
+	if before == nil || before.GetUID() != now.GetUID() {
+		return true
+	}
+	wasAt, wasFields := operatorEntries(before)
+	at, fields := operatorEntries(now)
+	if at.After(wasAt) || fields != wasFields {
+		return at.After(wasAt) || fields > wasFields
+	}
+	spec := func(a *unstructured.Unstructured) map[string]any {
+		spec := maps.Clone(kube.NestedMap(a.Object, "spec"))
+		delete(spec, "sources") // the root app's
+		return spec
+	}
+	return fields > 0 && !reflect.DeepEqual(spec(before), spec(now))
+}
+
+// operatorEntries returns the latest time in a trimmed Application's managedFields, and the size of their field sets.
+func operatorEntries(a *unstructured.Unstructured) (at time.Time, size int) {
+	for _, entry := range a.GetManagedFields() {
+		if entry.Time != nil && entry.Time.After(at) {
+			at = entry.Time.Time
+		}
+		size += entry.FieldsV1.Size()
+	}
+	return at, size
+}
+
+// observed implements workflow.Deps.Observed.
+func (w *watch) observed(name string) *argocd.Application {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.written[name] == nil {
+		return nil
+	}
+	var tree map[string]any
+	text, _ := w.written[name].MarshalJSON() // it came from JSON
+	_ = jsonnum.Decode(text, &tree)          // argocd.Application takes numbers as json.Number
+	a, _ := argocd.New(tree)                 // nil if it is invalid
+	return a
+}
+
+// changeCount returns a number that grows whenever the spec of an Application changes.
+func (w *watch) changeCount() int {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.changes
+}
+
+// settleTime returns how long to wait before checking again whether the operator has finished writing, or 0 if it has.
+func (w *watch) settleTime(quiet time.Duration, deploying func() bool) time.Duration {
+	w.mu.Lock()
+	first, since := w.first, w.now().Sub(w.last)
+	w.mu.Unlock()
+	switch {
+	case first.IsZero() || w.now().Sub(first) > maxSettle:
+		return 0
+	case since < quiet:
+		return quiet - since
+	case since < deployingQuiet && deploying():
+		return time.Second / 2
+	}
+	return 0
+}
+
+// beginRound returns a context that ends when there is newer work, and a function that reports whether the operator
+// has written since. The caller must call done.
+func (w *watch) beginRound(ctx context.Context) (interruptible context.Context, operatorWrote func() bool, done func()) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	interruptible, w.cancel = context.WithCancel(ctx)
+	writes, overdue := w.writes, !w.first.IsZero() && w.now().Sub(w.first) > maxSettle
+	return interruptible, func() bool {
+		w.mu.Lock()
+		defer w.mu.Unlock()
+		return w.writes != writes && !overdue
+	}, w.cancel
+}
+
+// settled notes that a round has covered the writes up to its start.
+func (w *watch) settled(start time.Time) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.first = (time.Time{}); !w.last.Before(start) {
+		w.first = w.last
+	}
+}
+
+func (w *watch) interrupt() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.cancel()
+}
