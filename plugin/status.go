@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow/recording"
@@ -31,8 +32,8 @@ func NewCmdStatus(streams Streams, env Env, connection *connection) *cobra.Comma
 	f := o.define(o.run, &cobra.Command{
 		Use:   "status [APP...] [--repo DIR] [--watch | -f FILE]",
 		Short: "Show each app's stage in the move, and the next step",
-		Long: `Shows each app's stage, its managed/custom keys, its drift from the repo, and
-its sync and health in Argo CD. Exits 1 if something needs your action.`,
+		Long: `Shows each app's stage, its managed/custom keys, its drift from the repo, its
+sync and health, and the state of apl-controller. Exits 1 if action is needed.`,
 		Example: `  # All apps
   kubectl apl status --repo values
 
@@ -120,6 +121,7 @@ func (o *statusOptions) readCluster(ctx context.Context) error {
 	if o.in.Operator, err = client.Operator(ctx); err != nil {
 		return err
 	}
+	o.in.Controller = state.Summarize(ctx, client, o.env.Now())
 	if o.watch {
 		return o.follow(ctx, client)
 	}

@@ -48,7 +48,9 @@ func (r *reporter) classify(id app.ID, result entry) entry {
 	if r.in.Config != nil {
 		exclusion, isExcluded = r.in.Config.Excluded(id)
 	}
-	switch disabled := r.disabled(id, e); {
+	switch held, disabled := r.held(id), r.disabled(id, e); {
+	case held.waits:
+		stage = held
 	case disabled.why != "" && !isExcluded:
 		stage = disabled
 	case trouble != "":
@@ -71,6 +73,7 @@ func (r *reporter) classify(id app.ID, result entry) entry {
 // report returns a report of the given apps, sorted, with the findings about the platform.
 func (r *reporter) report(ids []app.ID) *Report {
 	out := &Report{APIVersion: APIVersion, Kind: Kind, Apps: make([]App, 0, len(ids)), Findings: r.platform}
+	out.Controller = r.in.Controller
 	slices.SortFunc(ids, app.Compare)
 	for _, id := range ids {
 		a := r.apps[id].App

@@ -50,12 +50,12 @@ func (r *reporter) behind(inGit inventory.App, live *argocd.Application) reason 
 		}
 	case argocd.CheckRevision(wanted) != nil || !newer(wanted, chart.TargetRevision, current):
 		if current && live.Name() != argocd.OperatorApp && valuesDiffer(written, inGit) {
-			return reason{"git is behind apl-operator: it has computed other managed values", r.reconcileCommand(), true}
+			return r.cloneBehind("git is behind apl-operator: it has computed other managed values")
 		}
 	case live.Name() == argocd.OperatorApp: // reconcile skips this app
 		return reason{otherChart + "; set its targetRevision", edit, true}
 	case current:
-		return reason{otherChart, r.reconcileCommand(), true}
+		return r.chartBehind(otherChart)
 	default:
 		return reason{otherChart + "; check out apl-core at the new version, reconcile, and push",
 			"kubectl apl reconcile --helmfile apl-core --revision " + phrase.ShellQuote(wanted) + r.in.RepoFlags, true}
@@ -115,10 +115,10 @@ func (r *reporter) disabled(id app.ID, e evidence) reason {
 	case on || !known:
 		return reason{}
 	case e.file && e.operator:
-		return reason{why + ", but its Application file is still in git: apl-operator deletes the app with its data, " +
-			"and the root app creates it again", r.reconcileCommand(), true}
+		return r.cloneBehind(why + ", but its Application file is still in git: apl-operator deletes the app with its data, " +
+			"and the root app creates it again")
 	case e.file:
-		return reason{why + ", but its Application file is still in git", r.reconcileCommand(), true}
+		return r.cloneBehind(why + ", but its Application file is still in git")
 	case e.live == nil:
 		return reason{why + "; its value files stay in git", "", false}
 	case e.live.Deleting():

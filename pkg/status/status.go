@@ -6,6 +6,7 @@ package status
 import (
 	"context"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
@@ -51,6 +52,8 @@ type Report struct {
 	Findings []finding.Finding `json:"findings"`
 	// Waiting counts the apps and findings that need manual action.
 	Waiting int `json:"waiting"`
+	// Controller is the state of apl-controller, or nil if no cluster was read.
+	Controller *state.Summary `json:"controller,omitempty"`
 }
 
 // App is the status of one app.
@@ -99,6 +102,8 @@ type Input struct {
 	Detector *secret.Detector
 	ArgoCD   cluster.ArgoCD
 	Operator cluster.Operator
+	// Controller is the state of apl-controller, or nil if no cluster was read.
+	Controller *state.Summary
 	// RootApp is the name of the root app, and Namespace is Argo CD's namespace.
 	RootApp, Namespace string
 	// Names selects apps by namespace/releaseName or by app name. An empty list selects all.

@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
-// Watch updates a report as Applications change. It does not refresh the repo's file list or the operator's state. A
-// Watch is not safe for concurrent use.
+// Watch updates a report as Applications change. It does not refresh the repo's file list, or the state of the
+// operator and the controller. A Watch is not safe for concurrent use.
 type Watch struct {
 	in Input
 	r  *reporter

@@ -22,18 +22,23 @@ func (v View) Status(s *status.Report) *report.Report {
 		}
 		verdict += ". "
 	}
+	held, waiting := heldBack(s, waiting)
 	reasons := report.Group{}
 	for _, same := range report.GroupBy(waiting, func(a status.App) string { return a.Why }) {
 		reasons.Line("%s: %s", v.list(report.Distinct(same, func(a status.App) string { return a.App })), same[0].Why)
 	}
 	verdict += tally(s.Apps, "app", func(a status.App) string { return string(a.Stage) })
-	r := newReport(verdict, s.Findings, reasons, v.Stages(s.Apps))
+	r := newReport(verdict, s.Findings, held, reasons, v.Stages(s.Apps))
+	r.Outcome = controllerLine(s.Controller)
 	r.Failed, r.Next = s.Waiting > 0, report.Distinct(waiting, func(a status.App) string { return a.Next })
 	if more := len(r.Next) - maxRows; more > 0 && !v.Wide {
 		r.Next = append(r.Next[:maxRows], fmt.Sprintf("and %d more (-o wide lists them)", more))
 	}
 	if !slices.ContainsFunc(s.Apps, func(a status.App) bool { return a.Stage != status.Inline }) {
 		r.Next = append(r.Next, "plan the move: kubectl apl migrate --help")
+	}
+	if needsController(s) {
+		r.Next = append(r.Next, "kubectl apl controller manifests --image IMAGE | kubectl apply -f -")
 	}
 	return r
 }

@@ -85,3 +85,21 @@ rules:
   fix: Ask someone with access to check.
   example: |-
     kubectl get deployment apl-operator -n apl-operator
+
+- id: controller-stopped
+  severity: warning
+  meaning: apl-controller has stopped
+  cause: >-
+    A controller has run in this cluster, but none has renewed its Lease in the last minute. Nothing commits what
+    apl-operator computes.
+  fix: Find out why its pod is not running. If you no longer want the controller, uninstall it.
+  example: |-
+    kubectl describe pods -n apl-controller
+
+- id: controller-failing
+  severity: warning
+  meaning: the last round of apl-controller failed
+  cause: It could not read its Secret, reach git, push, or write to the cluster. The message has the error.
+  fix: Fix the cause. The controller tries again at least once a minute, and reads its Secret each time.
+  example: |-
+    kubectl logs deployment/apl-controller -n apl-controller

@@ -1,0 +1,51 @@
+package view
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/status"
+)
+
+// controllerLine says whether apl-controller runs, and names its last commit. It is "" if no cluster was read.
+func controllerLine(c *state.Summary) string {
+	line := "apl-controller is running."
+	switch {
+	case c == nil:
+		return ""
+	case c.Is(state.Unknown):
+		return "Cannot tell whether apl-controller is running: " + c.Unknown
+	case c.Is(state.Absent):
+		return "No apl-controller is running."
+	case c.Is(state.Stopped):
+		line = "apl-controller has stopped."
+	}
+	if c.Commit == "" {
+		return line + " It has made no commit yet."
+	}
+	return fmt.Sprintf("%s Last commit %.7s, %s: %s", line, c.Commit, c.CommitTime.UTC().Format(time.RFC3339), c.Subject)
+}
+
+// heldBack returns the controller's findings about the apps in waiting, and the apps that wait for another reason.
+func heldBack(s *status.Report, waiting []status.App) (held report.Group, others []status.App) {
+	held.Title = "HELD BACK BY THE CONTROLLER"
+	for _, a := range waiting {
+		if f, ok := s.Controller.Holds(a.App); ok {
+			held.Findings = append(held.Findings, f)
+		} else {
+			others = append(others, a)
+		}
+	}
+	return held, others
+}
+
+// needsController reports whether apps read git, and no controller is known to keep their files up to date.
+func needsController(s *status.Report) bool {
+	moved := slices.ContainsFunc(s.Apps, func(a status.App) bool {
+		return a.Stage == status.Adopted || a.Stage == status.Leftover || a.Stage == status.HandedOff
+	})
+	return moved && (s.Controller.Is(state.Absent) || s.Controller.Is(state.Stopped))
+}
