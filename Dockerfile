@@ -1,10 +1,10 @@
-# The image of apl-webhook: one static binary, no shell, no base image, nobody's user. It writes to no file. Built from what `make image-binary` makes,
-# so that the image holds the very binary of that Go toolchain, and building it needs no network:
+# The image of apl-webhook and apl-controller: two static binaries, no shell, no base image, an unprivileged user. The controller's
+# Deployment replaces the entrypoint. The binaries come from `make image-binary`, so building the image needs no network:
 #   make image-binary && docker build -t apl-webhook -f Dockerfile bin/image
 FROM scratch
 ARG TARGETOS=linux
 ARG TARGETARCH=amd64
-COPY ${TARGETOS}/${TARGETARCH}/apl-webhook /apl-webhook
+COPY ${TARGETOS}/${TARGETARCH}/apl-webhook ${TARGETOS}/${TARGETARCH}/apl-controller /
 USER 65532:65532
 EXPOSE 9443 8081 8080
 ENTRYPOINT ["/apl-webhook"]

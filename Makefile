@@ -71,16 +71,16 @@ help: ## List the targets
 ## Product
 
 .PHONY: build
-build: ## Build bin/kubectl-apl and bin/apl-webhook
-	$(GO) build -trimpath -ldflags '-X main.version=$(VERSION)' -o $(dir $(BIN)) ./cmd/kubectl-apl ./cmd/apl-webhook
+build: ## Build bin/kubectl-apl, bin/apl-webhook and bin/apl-controller
+	$(GO) build -trimpath -ldflags '-X main.version=$(VERSION)' -o $(dir $(BIN)) ./cmd/kubectl-apl ./cmd/apl-webhook ./cmd/apl-controller
 
 # Static, since the image holds nothing else; one folder for each platform, as docker names them.
 .PHONY: image-binary
-image-binary: ## Build what Dockerfile puts into the image of apl-webhook (IMAGE_ARCH="amd64 arm64")
+image-binary: ## Build apl-webhook and apl-controller for the Dockerfile (IMAGE_ARCH="amd64 arm64")
 	@for arch in $(IMAGE_ARCH); do \
-		echo "building bin/image/linux/$$arch/apl-webhook"; \
+		echo "building bin/image/linux/$$arch"; \
 		CGO_ENABLED=0 GOOS=linux GOARCH=$$arch $(GO) build -trimpath -ldflags '-s -w -X main.version=$(VERSION)' \
-			-o "bin/image/linux/$$arch/apl-webhook" ./cmd/apl-webhook || exit 1; \
+			-o "bin/image/linux/$$arch/" ./cmd/apl-webhook ./cmd/apl-controller || exit 1; \
 	done
 
 # The binaries say themselves which commit they are of, so that their version is that of the tag, as with go install.
@@ -169,6 +169,18 @@ test-helm: ## Compare 100,000 random triples of defaults, managed and live value
 test-e2e: build controlplane $(ARGOCD)/argocd ## Move the test platform on a real Argo CD, which is built on first use
 	@command -v redis-server >/dev/null || { echo 'redis-server not found; install it, Argo CD needs it'; exit 1; }
 	$(ASSETS) ARGOCD_ASSETS='$(CURDIR)/$(ARGOCD)' PATH='$(CURDIR)/bin':"$$PATH" $(GO) test -tags e2e -count 1 -timeout 20m ./internal/test/e2e
+
+# PODS_LOAD is a command that loads an image archive into the cluster. PODS_RUN is a command that starts a cluster and runs
+# its arguments, perhaps without a network, so everything is built before.
+PODS_IMAGE := localhost/apl-webhook:test-$(shell date +%s)
+
+.PHONY: test-pods
+test-pods: build image-binary $(KUBECTL) ## Build the image, and run webhook and controller on the empty cluster of KUBECONFIG
+	@mkdir -p bin/pods && ln -sf '$(CURDIR)/$(KUBECTL)' bin/pods/kubectl
+	hack/pods/image.sh $(PODS_IMAGE) $(firstword $(IMAGE_ARCH)) bin/pods/image.tar
+	$(GO) test -tags e2e -c -o bin/pods/pods.test ./hack/pods
+	$(if $(PODS_LOAD),$(PODS_LOAD) bin/pods/image.tar)
+	IMAGE=$(PODS_IMAGE) PATH='$(CURDIR)/bin:$(CURDIR)/bin/pods':"$$PATH" $(PODS_RUN) sh -c 'cd hack/pods && exec pods.test -test.v -test.timeout 15m'
 
 .PHONY: bench
 bench: build controlplane $(KUBECONFORM) $(KUBECTL) $(ARGOCD)/argocd ## Run all benchmarks, one package after the other (BENCH=regexp)
