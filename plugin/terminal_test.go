@@ -41,7 +41,7 @@ func TestErrorsFitTheTerminal(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer tty.Close() //nolint:errcheck // the test is over
+	defer tty.Close()         //nolint:errcheck // the test is over
 	out, _ := io.ReadAll(tty) // Linux ends it with EIO
 	if err := cmd.Wait(); err == nil || !strings.HasPrefix(string(out), "error:") || !strings.Contains(string(out), folder) {
 		t.Fatalf("%v: %s", err, out)
