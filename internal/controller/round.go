@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -181,7 +182,7 @@ func (r *round) moveNew(ctx context.Context) error {
 		}
 		r.notes = slices.DeleteFunc(r.notes, func(f finding.Finding) bool { return f.App == a.App })
 	}
-	r.logCommit(result.Written, result.Plan.Message())
+	r.logCommit(result.Written, git.SkipCI(result.Plan.Message()))
 	return err
 }
 
