@@ -1,0 +1,209 @@
+package main
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"log"
+	"net/http"
+	"net/http/httptest"
+	"net/http/httputil"
+	"net/url"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"syscall"
+	"testing"
+	"time"
+
+	"k8s.io/client-go/rest"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
+)
+
+const asController = "TEST_AS_APL_CONTROLLER"
+
+func TestMain(m *testing.M) {
+	if os.Getenv(asController) != "" {
+		main()
+	}
+	os.Exit(m.Run())
+}
+
+func check(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// A hook runs before and after each write of a process, other than to its Lease.
+type hook func(p *process, write string, done bool)
+
+// process is a running apl-controller. It finds no git or helm, and reaches the API server through a proxy.
+type process struct {
+	t       *testing.T
+	cmd     *exec.Cmd
+	exited  chan struct{}
+	logFile string
+	metrics string
+	hook    hook
+
+	mu     sync.Mutex
+	writes []string
+	bodies bytes.Buffer
+}
+
+func startProcess(t *testing.T, config *rest.Config, h hook, args ...string) *process {
+	t.Helper()
+	dir := t.TempDir()
+	p := &process{t: t, exited: make(chan struct{}), logFile: filepath.Join(dir, "log"), hook: h}
+	p.metrics = fmt.Sprint("127.0.0.1:", testcluster.FreePort(t))
+	proxy := httptest.NewServer(p.proxy(config))
+	kubeconfig := filepath.Join(dir, "kubeconfig")
+	const format = "{clusters: [{name: c, cluster: {server: %q}}], contexts: [{name: c, context: {cluster: c}}], current-context: c}"
+	check(t, os.WriteFile(kubeconfig, fmt.Appendf(nil, format, proxy.URL), 0o600))
+	self, err := os.Executable()
+	check(t, err)
+	output, err := os.Create(p.logFile)
+	check(t, err)
+	p.cmd = exec.CommandContext(t.Context(), self, append([]string{"--kubeconfig", kubeconfig, "--poll=200ms", "--quiet-period=100ms",
+		"--health-address=0", "--metrics-address", p.metrics}, args...)...)
+	p.cmd.Env = []string{asController + "=1", "PATH=", "HOME=" + dir, "TMPDIR=" + dir}
+	p.cmd.Stdout, p.cmd.Stderr = output, output
+	check(t, p.cmd.Start())
+	go func() { _ = p.cmd.Wait(); close(p.exited) }()
+	t.Cleanup(func() {
+		p.kill()
+		proxy.Close()
+		check(t, output.Close())
+		wantNoSecret(t, "the log", p.log())
+		wantNoSecret(t, "a write to the cluster", p.bodies.String())
+		if t.Failed() {
+			t.Logf("apl-controller wrote %q, and logged:\n%s", p.writes, p.log())
+		}
+	})
+	return p
+}
+
+var eventReason = regexp.MustCompile(`Held|NotMoved|Committed`)
+
+func (p *process) proxy(config *rest.Config) http.HandlerFunc {
+	target, err := url.Parse(config.Host)
+	check(p.t, err)
+	forward := httputil.NewSingleHostReverseProxy(target)
+	forward.FlushInterval, forward.ErrorLog = -1, log.New(io.Discard, "", 0)
+	forward.Transport, err = rest.TransportFor(config)
+	check(p.t, err)
+	return func(w http.ResponseWriter, r *http.Request) {
+		if r.Method == http.MethodGet {
+			forward.ServeHTTP(w, r)
+			return
+		}
+		body, _ := io.ReadAll(r.Body)
+		r.Body = io.NopCloser(bytes.NewReader(body))
+		_, write, _ := strings.Cut(r.URL.Path, "/namespaces/")
+		if strings.HasSuffix(write, "/events") {
+			write += "/" + string(eventReason.Find(body))
+		}
+		answer := httptest.NewRecorder()
+		if p.before(write, body) {
+			forward.ServeHTTP(answer, r)
+			p.after(write)
+		}
+		w.Header().Set("Content-Type", answer.Header().Get("Content-Type"))
+		w.WriteHeader(answer.Code)
+		_, _ = answer.Body.WriteTo(w)
+	}
+}
+
+func isLease(write string) bool { return strings.Contains(write, "/leases") }
+
+// before records a write, and reports whether the process has survived the hook.
+func (p *process) before(write string, body []byte) bool {
+	p.mu.Lock()
+	p.writes = append(p.writes, write)
+	p.bodies.Write(body)
+	p.mu.Unlock()
+	if p.hook != nil && !isLease(write) && !p.dead() {
+		p.hook(p, write, false)
+	}
+	return !p.dead()
+}
+
+func (p *process) after(write string) {
+	if p.hook != nil && !isLease(write) && !p.dead() {
+		p.hook(p, write, true)
+	}
+}
+
+// written returns the writes so far, in order.
+func (p *process) written() []string {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return slices.Clone(p.writes)
+}
+
+func (p *process) log() string {
+	data, _ := os.ReadFile(p.logFile)
+	return string(data)
+}
+
+func (p *process) dead() bool { return isClosed(p.exited) }
+
+func isClosed(c chan struct{}) bool {
+	select {
+	case <-c:
+		return true
+	default:
+		return false
+	}
+}
+
+func (p *process) kill() {
+	_ = p.cmd.Process.Kill() // it may have exited
+	<-p.exited
+}
+
+// stop ends the process as the kubelet does.
+func (p *process) stop() {
+	p.t.Helper()
+	check(p.t, p.cmd.Process.Signal(syscall.SIGTERM))
+	eventually(p.t, "the exit after SIGTERM", p.dead)
+	if code := p.cmd.ProcessState.ExitCode(); code != 0 {
+		p.t.Errorf("exit code %d after SIGTERM", code)
+	}
+}
+
+// metric returns a metric of the controller, or 0 if the process does not answer.
+func (p *process) metric(name string) float64 {
+	request, err := http.NewRequestWithContext(p.t.Context(), http.MethodGet, "http://"+p.metrics+"/metrics", nil)
+	check(p.t, err)
+	response, err := http.DefaultClient.Do(request)
+	if err != nil {
+		return 0
+	}
+	defer response.Body.Close()
+	text, _ := io.ReadAll(response.Body)
+	wantNoSecret(p.t, "the metrics", string(text))
+	_, rest, _ := strings.Cut(string(text), "\napl_controller_"+name+" ")
+	line, _, _ := strings.Cut(rest, "\n")
+	value, _ := strconv.ParseFloat(line, 64)
+	return value
+}
+
+func (p *process) lastSuccess() float64 { return p.metric("last_success_timestamp_seconds") }
+
+func eventually(t *testing.T, what string, done func() bool) {
+	t.Helper()
+	for deadline := time.Now().Add(time.Minute); !done(); time.Sleep(50 * time.Millisecond) {
+		if time.Now().After(deadline) {
+			t.Fatalf("gave up waiting for %s", what)
+		}
+	}
+}
