@@ -27,7 +27,7 @@ type Options struct {
 	Helm  string // the webhook's --helm flag: auto (or ""), 3 or 4
 	Mode  string // one of Modes; "" means enforce
 	Image string // the webhook image with registry and tag; "" keeps the default
-	// CertManager lets cert-manager issue the serving certificate (config/cert-manager) instead of the webhook.
+	// CertManager makes cert-manager, not the webhook itself, issue the serving certificate (config/cert-manager).
 	CertManager bool
 	// Policy renders only the ValidatingAdmissionPolicy (config/policy), which needs no webhook. It cannot be combined
 	// with Image, CertManager or Instances.

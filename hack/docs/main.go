@@ -1,5 +1,5 @@
-// Command docs writes DIR/commands from the commands themselves, and DIR/rules from internal/report/rules.
-// Usage: go run ./hack/docs DIR
+// Command docs generates DIR/commands from the cobra commands, and DIR/rules from internal/report/rules. To run it: go
+// run ./hack/docs DIR
 package main
 
 //go:generate go run . ../../docs

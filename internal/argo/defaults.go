@@ -21,7 +21,7 @@ func NormalizeSpec(spec map[string]any) map[string]any {
 func normalize(key string, value any) any {
 	switch v := value.(type) {
 	case map[string]any:
-		if key != "valuesObject" && key != "labels" && key != "annotations" { // these hold data, not fields
+		if key != "valuesObject" && key != "labels" && key != "annotations" { // these maps hold user data
 			return NormalizeSpec(v)
 		}
 	case []any:
@@ -41,7 +41,7 @@ func normalize(key string, value any) any {
 func isDefault(key string, value any) bool {
 	switch key {
 	case "automated", "enabled", "factor", "managedNamespaceMetadata", "plugin", "retry", "revisionHistoryLimit", "valuesObject":
-		return value == nil // pointers in Argo CD's types: empty is not the same as absent
+		return value == nil // these fields are pointers in Argo CD's types, so an empty value is not a default
 	}
 	switch v := value.(type) {
 	case map[string]any:

@@ -9,8 +9,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// WatchValueFiles adds an app's value files to paths, the value of a manifest-generate-paths annotation, unless an
-// absolute entry covers them. Relative entries start at the chart's folder. An empty annotation covers everything.
+// WatchValueFiles returns the value of a manifest-generate-paths annotation, extended to cover an app's value files.
+// Only absolute entries can already cover a file, because relative ones start at the chart's folder. An empty
+// annotation covers everything, and stays empty.
 func WatchValueFiles(paths string, id app.ID) string {
 	if paths == "" {
 		return ""

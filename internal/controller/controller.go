@@ -36,7 +36,7 @@ import (
 )
 
 const (
-	// resync is the time between rounds without a change. It matches apl-operator's.
+	// resync is the time between rounds while nothing changes. apl-operator uses the same interval.
 	resync = 5 * time.Minute
 	// maxBackoff is the longest pause after failed rounds.
 	maxBackoff = time.Minute
@@ -52,7 +52,7 @@ type Options struct {
 	Now     func() time.Time
 	Version string
 
-	Namespace        string // for the Lease and the state
+	Namespace        string // holds the Lease and the state ConfigMap
 	WebhookNamespace string
 	RootApp          string
 	GitSecret        types.NamespacedName
@@ -73,7 +73,7 @@ type Options struct {
 func (o Options) cloneDir() string   { return filepath.Join(o.WorkDir, "values") }
 func (o Options) chartCache() string { return filepath.Join(o.WorkDir, "charts") }
 
-// controller is the state of one call of Run. Its fields without a lock belong to the one worker that makes rounds.
+// controller is the state of one call of Run. Only the worker goroutine may use the fields that have no lock.
 type controller struct {
 	Options
 	api     client.Client // never cached
@@ -158,7 +158,7 @@ func (c *controller) Reconcile(ctx context.Context, _ reconcile.Request) (reconc
 	return reconcile.Result{RequeueAfter: resync}, nil
 }
 
-// operatorDeploying reports whether apl-operator says that it is in a round. An error counts as no.
+// operatorDeploying reports whether apl-operator's status is "deploying". It returns false on an error.
 func (c *controller) operatorDeploying(ctx context.Context) bool {
 	status, err := c.cluster.ConfigMap(ctx, "otomi", "otomi-status")
 	return err == nil && status.Data["status"] == "deploying"

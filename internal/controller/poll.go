@@ -28,8 +28,8 @@ func (c *controller) access(ctx context.Context) (access clone.Access, err error
 	return access, nil
 }
 
-// poll starts a round when the branch has a new commit, a submission has changed, or either has become readable or
-// unreadable. The round reports any error.
+// poll starts a round when the branch has a new commit or a submission has changed. It also starts one when reading the
+// branch begins or ceases to fail, and leaves it to the round to report errors.
 func (c *controller) poll(ctx context.Context, q queue) {
 	var lastTip, lastSubmissions string
 	for {

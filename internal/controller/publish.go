@@ -22,7 +22,7 @@ const (
 	cacheAge = 24 * time.Hour
 )
 
-// publication is the input of the last publication of schemas, and when to repeat it although nothing has changed.
+// publication records the inputs from which the schemas were last published, and when they are next due anyway.
 type publication struct {
 	commit  string
 	changes int
@@ -30,8 +30,8 @@ type publication struct {
 	emptied time.Time
 }
 
-// publish publishes the schemas if charts, values or .apl.yaml may have changed. Fetching charts can be slow, so newer
-// work interrupts it, and the round for that work publishes again.
+// publish updates the published schemas if charts, values or .apl.yaml may have changed. Fetching charts can be slow,
+// so a newer change interrupts the call. The next round then publishes again.
 func (r *round) publish(ctx context.Context) error {
 	last, err := r.clone.LastChange(ctx, layout.ValuesDir, layout.ConfigFile)
 	p, changes := &r.published, r.watch.changeCount()
@@ -45,7 +45,7 @@ func (r *round) publish(ctx context.Context) error {
 	}
 	const effect = "schemas are not published"
 	if _, err := r.cluster.ConfigMap(ctx, r.WebhookNamespace, state.Name); !errors.Is(err, cluster.ErrNotFound) && err != nil {
-		return r.unlessNoWebhook(effect, err) // found out before any chart is fetched
+		return r.unlessNoWebhook(effect, err) // fail early, before any chart is fetched
 	}
 	request := workflow.SchemasRequest{
 		Namespace: r.WebhookNamespace, Helm: r.helm, Prune: true,

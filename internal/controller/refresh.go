@@ -12,7 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// refreshTime is how long Argo CD is followed after a push. It polls git by itself every three minutes.
+// refreshTime is how long to wait for Argo CD after a push. Argo CD also polls git itself, every three minutes.
 const refreshTime = 5 * time.Minute
 
 // refresher makes Argo CD read the controller's commits, in the background, so that a slow sync delays no round.
@@ -23,8 +23,8 @@ type refresher struct {
 	stop    func() (finished bool)
 }
 
-// refresh has the root app, and then the changed apps, read the newest commit that changed any app. After a start or a
-// failed push it is not known which apps have changed, so it takes all. Those that have read the commit are left alone.
+// refresh makes Argo CD read the newest commit that changed any app: first the root app, then the changed apps. After a
+// restart or a failed push, every app counts as changed. Apps that already have the commit are not refreshed.
 func (r *round) refresh(ctx context.Context) error {
 	f, names := &r.refresher, r.changed
 	if r.planned && (!f.started || f.stale) {

@@ -71,7 +71,7 @@ func describe(f finding.Finding) string {
 	return finding.OneLine(phrase.Join("; ", phrase.Cut(cause, maxText), phrase.Cut(f.Next, maxText))) + " (" + f.Rule + ")"
 }
 
-// report publishes the result of a round as metrics, Events and state. It returns the round's error, and its own.
+// report publishes a round's result as metrics, Events and state. It returns the round's error joined with its own.
 func (r *round) report(ctx context.Context, failed error) error {
 	if r.planned {
 		r.metrics.behind.Set(float64(r.behind))
@@ -103,7 +103,7 @@ func (r *round) reportApps(ctx context.Context) {
 		case f.Severity == finding.Info:
 			continue
 		}
-		id, _ := app.Parse(f.App) // the Application of an invalid id is not found
+		id, _ := app.Parse(f.App) // an invalid ID matches no Application, so it gets no Event
 		if current[message] = true; !r.reporter.events[message] {
 			r.Log.WarnContext(ctx, message, "reason", reason)
 			r.event(ctx, id.Name(), corev1.EventTypeWarning, reason, message)
@@ -149,7 +149,7 @@ func (r *round) saveState(ctx context.Context, failed error) error {
 			f.Path, f.Message, f.Next = phrase.Cut(f.Path, maxText), phrase.Cut(f.Message, maxText), phrase.Cut(f.Next, maxText)
 		}
 	}
-	// The commit is read from git, because the run that pushed it may have been killed before it got here.
+	// Read the commit from git: the process that pushed it may have been killed before saving the state.
 	last, _ := r.clone.LastChange(ctx, layout.ValuesDir, layout.ApplicationsDir) // zero without a clone
 	if last.Author == state.Name && last.ID != next.Commit && (failed == nil || last.ID == r.head.Load()) {
 		next.Commit, next.Subject, next.CommitTime = last.ID, last.Subject, last.Time.UTC()

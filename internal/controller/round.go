@@ -24,7 +24,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/reconcile"
 )
 
-// errOperatorWrote drops a commit that may hold only half of the operator's round.
+// errOperatorWrote aborts a commit that may hold only part of the changes that apl-operator is making.
 var errOperatorWrote = errors.New("apl-operator is still writing")
 
 // round is one pass over all apps, planned from the remote's head.
@@ -39,7 +39,7 @@ type round struct {
 	held    []finding.Finding // one for each app that is held back
 	notes   []finding.Finding // other warnings about apps
 	inGit   []string          // the names of the Applications that have a file
-	changed []string          // those whose files this round has changed
+	changed []string          // the Applications whose files this round has changed
 	inline  []app.ID
 }
 
@@ -68,7 +68,8 @@ func (r *round) push(ctx context.Context, commit string, inputs []string) (gitre
 	return pushed, err
 }
 
-// run stops at a commit that is not pushed, so that no later push takes it along. Other errors stop only their step.
+// run performs the steps of a round. It stops if a commit could not be pushed, so that a later push does not include
+// that commit. Any other error ends only the step that failed.
 func (r *round) run(ctx context.Context) (failed error) {
 	if err := r.sync(ctx); err != nil {
 		if r.head.Load() != nil {
@@ -82,14 +83,14 @@ func (r *round) run(ctx context.Context) (failed error) {
 	} {
 		err := step(ctx)
 		if failed = errors.Join(failed, err); errors.Is(err, gitrepo.ErrNotPushed) || ctx.Err() != nil {
-			r.refresher.stale = true // the remote may have the commit all the same
+			r.refresher.stale = true // the commit may have reached the remote despite the error
 			break
 		}
 	}
 	return failed
 }
 
-// sync resets the clone to the remote's head, and reads which Helm .apl.yaml asks for.
+// sync resets the clone to the remote's head, and reads the Helm version from .apl.yaml.
 func (r *round) sync(ctx context.Context) error {
 	r.helm = workflow.AutoHelm
 	access, err := r.access(ctx)
@@ -146,7 +147,7 @@ func (r *round) reconcile(ctx context.Context, write workflow.Write) error {
 	return err
 }
 
-// moveNew migrates the apps that are still inline. It leaves those whose file a person has removed, as rollback does.
+// moveNew migrates the apps that are still inline. It skips an app if a user removed its file, as a rollback does.
 func (r *round) moveNew(ctx context.Context) error {
 	if !r.MoveNew {
 		return nil
@@ -186,7 +187,7 @@ func (r *round) moveNew(ctx context.Context) error {
 	return err
 }
 
-// collect does nothing where the webhook, which brings the namespace for submissions, is not installed.
+// collect commits the submissions. It does nothing unless the webhook is installed, which creates their namespace.
 func (r *round) collect(ctx context.Context) error {
 	request := workflow.CollectRequest{Write: r.write(), CatalogNamespace: r.WebhookNamespace, SkipCI: true}
 	result, err := workflow.Collect(ctx, r.deps(), request)
@@ -202,7 +203,7 @@ func (r *round) collect(ctx context.Context) error {
 	return err
 }
 
-// unlessNoWebhook logs an error that only shows that the webhook is not installed, and returns any other.
+// unlessNoWebhook returns err, unless it means that the webhook is not installed. In that case it logs the effect once.
 func (r *round) unlessNoWebhook(effect string, err error) error {
 	if errors.Is(err, cluster.ErrForbidden) || errors.Is(err, workflow.ErrNoWebhook) {
 		r.logOnce(slog.LevelInfo, effect+": apl-webhook is not installed, or the controller has no rights in its namespaces")
@@ -211,7 +212,7 @@ func (r *round) unlessNoWebhook(effect string, err error) error {
 	return err
 }
 
-// hold records the first error among findings, or else the first finding, as the reason why an app is held back.
+// hold records why an app is held back. It uses the first error finding or, if there is none, the first finding.
 func (r *round) hold(app string, findings []finding.Finding) {
 	f := findings[max(0, slices.IndexFunc(findings, func(f finding.Finding) bool { return f.Severity == finding.Error }))]
 	f.App = app

@@ -23,10 +23,10 @@ import (
 )
 
 const (
-	// deployingQuiet is the quiet period while apl-operator says that its round goes on. The round's end cannot be
-	// awaited: its post-upgrade hooks wait for the apps, and a crashed operator never ends it.
+	// deployingQuiet is how long writes must pause while apl-operator's status is "deploying". Waiting for that status to
+	// end is not an option: the operator's post-upgrade hooks wait for the apps, and a crash leaves the status set.
 	deployingQuiet = 15 * time.Second
-	// maxSettle is how long writes that never pause can postpone a round.
+	// maxSettle limits how long continuous writes can postpone a round.
 	maxSettle = time.Minute
 )
 
@@ -40,9 +40,9 @@ type watch struct {
 	// written has each Application as it was right after apl-operator's last write. The root app can revert a field
 	// within seconds, before a round lists the Applications.
 	written     map[string]*unstructured.Unstructured
-	changes     int       // of any Application's spec
-	writes      int       // by apl-operator
-	first, last time.Time // of the writes that no round has covered yet; first is zero without any
+	changes     int       // counts changes to the spec of any Application
+	writes      int       // counts apl-operator's writes
+	first, last time.Time // times of the writes that no round has handled; first is zero if there are none
 	cancel      func()    // interrupts the round's optional work
 }
 
@@ -57,7 +57,7 @@ func newApplication() *unstructured.Unstructured {
 	return a
 }
 
-// trim keeps what shows a change. Values are replaced by their digest, and only the operator's managedFields stay.
+// trim shrinks an Application for caching. It hashes the Helm values, and keeps only the operator's managedFields.
 func trim(object any) (any, error) {
 	a, ok := object.(*unstructured.Unstructured)
 	if !ok {
@@ -81,7 +81,7 @@ func (w *watch) handler() handler.Funcs {
 		CreateFunc: func(_ context.Context, e event.CreateEvent, q queue) { w.changed(e.Object, q) },
 		UpdateFunc: func(_ context.Context, e event.UpdateEvent, q queue) {
 			old, now := e.ObjectOld.(*unstructured.Unstructured), e.ObjectNew.(*unstructured.Unstructured)
-			// The generation is no guide: Argo CD's status is not a subresource.
+			// Do not compare generations: Argo CD's status updates raise them too, as status is not a subresource.
 			if !reflect.DeepEqual(old.Object["spec"], now.Object["spec"]) || old.GetUID() != now.GetUID() ||
 				!reflect.DeepEqual(old.GetManagedFields(), now.GetManagedFields()) {
 				w.changed(now, q)
@@ -112,8 +112,9 @@ func (w *watch) changed(object client.Object, q queue) {
 	w.cancel()
 }
 
-// byOperator reports whether apl-operator has written an Application since before, which can be nil. The time in
-// managedFields has whole seconds only, so the fields count too: anyone else who changes one takes it from the operator.
+// byOperator reports whether apl-operator wrote between two versions of an Application. The earlier version may be nil.
+// Times in managedFields have whole seconds only, so it also compares the fields that the operator owns: the operator
+// loses a field when another writer changes it.
 func byOperator(before, now *unstructured.Unstructured) bool {
 	if before == nil || before.GetUID() != now.GetUID() {
 		return true
@@ -125,7 +126,7 @@ func byOperator(before, now *unstructured.Unstructured) bool {
 	}
 	spec := func(a *unstructured.Unstructured) map[string]any {
 		spec := maps.Clone(kube.NestedMap(a.Object, "spec"))
-		delete(spec, "sources") // the root app's
+		delete(spec, "sources") // the root app writes this field
 		return spec
 	}
 	return fields > 0 && !reflect.DeepEqual(spec(before), spec(now))
@@ -179,8 +180,8 @@ func (w *watch) settleTime(quiet time.Duration, deploying func() bool) time.Dura
 	return 0
 }
 
-// beginRound returns a context that ends when there is newer work, and a function that reports whether the operator
-// has written since. The caller must call done.
+// beginRound returns a context that is canceled when newer work arrives, and a function that reports whether the
+// operator has written since the round began. The caller must call done.
 func (w *watch) beginRound(ctx context.Context) (interruptible context.Context, operatorWrote func() bool, done func()) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -193,7 +194,7 @@ func (w *watch) beginRound(ctx context.Context) (interruptible context.Context, 
 	}, w.cancel
 }
 
-// settled notes that a round has covered the writes up to its start.
+// settled records that a round has handled all writes made before it started.
 func (w *watch) settled(start time.Time) {
 	w.mu.Lock()
 	defer w.mu.Unlock()

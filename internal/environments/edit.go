@@ -70,8 +70,8 @@ func (p *Plan) Message(files []string) string {
 	return strings.Join(lines, "\n") + "\n"
 }
 
-// plan calls edit to fill a plan, unless the files have errors. It then reads the edited files, and adds their
-// findings.
+// plan builds a Plan with the edit function, unless the input files have errors. It then reads the edited files, and
+// adds their findings.
 func (f *Fleet) plan(subject string, edit func(*Plan) error) (*Plan, error) {
 	p := &Plan{APIVersion: migrate.APIVersion, Kind: "ChartPlan", Subject: subject, Edits: []Edit{}, fleet: f, texts: map[string][]byte{}}
 	if p.Findings = append([]finding.Finding{}, f.Findings...); p.Refused() {
@@ -94,13 +94,13 @@ func (f *Fleet) plan(subject string, edit func(*Plan) error) (*Plan, error) {
 	return p, nil
 }
 
-// setBlock replaces the content of a chart block with want. It removes the block if want is empty.
+// setBlock replaces the fields of a chart block with the given ones. If none are given, it removes the block.
 func (p *Plan) setBlock(of string, b *block, want Reference) {
 	if maps.Equal(want, b.own) {
 		return
 	}
 	p.Edits = append(p.Edits, Edit{Of: of, File: b.file.doc.Name, Before: b.own.minus(want).String(), After: want.minus(b.own).String()})
-	if item := (node{b.file, b.path[:len(b.path)-1]}); len(item.path) == 3 && item.value() == nil { // dev is only implied
+	if item := (node{b.file, b.path[:len(b.path)-1]}); len(item.path) == 3 && item.value() == nil { // dev is not listed
 		p.set(node{b.file, item.path[:2]}, []any{map[string]any{"name": "dev", "tier": ground}})
 	}
 	for _, field := range Fields() {
@@ -136,7 +136,7 @@ func (p *Plan) set(n node, value any) {
 	}
 }
 
-// replaced returns a copy of tree with a value at path. nil removes the key.
+// replaced returns a copy of the tree with the value set at the given path. A nil value removes the key.
 func replaced(tree any, path values.Path, value any) any {
 	if len(path) == 0 {
 		return value

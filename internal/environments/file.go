@@ -39,7 +39,7 @@ func readFile(dir, name string) ([]byte, error) {
 	return root.ReadFile(name)
 }
 
-// misnamed returns a file in dir that matches name if case and ".yml" for ".yaml" are ignored. Argo CD is stricter.
+// misnamed looks in dir for the named file, ignoring case and accepting ".yml". Argo CD needs the exact name.
 func misnamed(dir, name string) string {
 	folder, want := filepath.Split(filepath.Join(dir, name))
 	entries, _ := os.ReadDir(cmp.Or(folder, ".")) // the folder is optional
@@ -130,7 +130,7 @@ func (n node) chart() node {
 
 func (n node) child(key string) node { return node{n.file, n.path.Key(key)} }
 
-// key is like child, but also reports sibling keys that look like misspellings of key.
+// key is like the child method, but also reports sibling keys that look like misspellings of the requested key.
 func (n node) key(key string) node {
 	optional := slices.Contains([]string{"deploy", "target", "chart", "environments"}, key) // no later check finds typos
 	for other := range n.mapping("write it as a map, with the key " + key) {
@@ -183,7 +183,8 @@ func (n node) finding(f finding.Finding) finding.Finding {
 	return f
 }
 
-// isTypo reports whether typed is a near misspelling of right. A longer word that contains right does not count.
+// isTypo reports whether the typed word is a slight misspelling of the right one. A longer word that merely contains
+// the right one does not count.
 func isTypo(typed, right string) bool {
 	return max(len(typed)-len(right), len(right)-len(typed)) <= 1 && suggest.Word(typed, []string{right}) != ""
 }

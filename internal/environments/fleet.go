@@ -42,7 +42,7 @@ type Environment struct {
 	// Live is the chart of the environment's Application, if a cluster was read.
 	Live Reference `json:"live,omitempty"`
 
-	declared, request, identity *block // in cicd.yaml, the request and identity.yaml; each may be nil
+	declared, request, identity *block // chart blocks of cicd.yaml, the request and identity.yaml; may be nil
 }
 
 // ID returns app/environment.
@@ -81,7 +81,7 @@ type Fleet struct {
 // Read reads the inputs. Mistakes in files become findings; a missing input is an error.
 func Read(in Inputs) (*Fleet, error) { return read(in, nil) }
 
-// With reads the inputs again, but takes the content of the files in texts from there instead of from disk.
+// With reads the inputs again. For each file in the texts map, it uses the given content instead of the file on disk.
 func (f *Fleet) With(texts map[string][]byte) (*Fleet, error) { return read(f.Inputs, texts) }
 
 func read(in Inputs, edited map[string][]byte) (*Fleet, error) {

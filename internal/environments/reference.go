@@ -53,15 +53,15 @@ func (r Reference) with(field, value string) Reference {
 	return out
 }
 
-// minus returns the fields that other lacks, or has with another value.
+// minus returns the fields of r that are missing or different in the other reference.
 func (r Reference) minus(other Reference) Reference {
 	out := maps.Clone(r)
 	maps.DeleteFunc(out, func(field, value string) bool { return other[field] == value })
 	return out
 }
 
-// over merges r into a copy of base. Setting path or chart replaces both. If r has a different repoURL, nothing is
-// inherited from base. The templates in config/charts have the same rule.
+// over merges r into a copy of base. If r sets path or chart, it inherits neither of those two fields. If r has a
+// different repoURL, it inherits nothing. The templates in config/charts follow the same rule.
 func (r Reference) over(base Reference) Reference {
 	out := Reference{}
 	if r[RepoURL] == "" || r[RepoURL] == base[RepoURL] {
@@ -95,7 +95,8 @@ func (r Resolved) Overrides() Reference {
 	return out
 }
 
-// place returns the line at which to report a failing chart: the most specific override. On a tie, the revision wins.
+// place returns the line at which to report a failing chart: that of the most specific override. Among overrides at the
+// same level, it prefers the revision.
 func (r Resolved) place() Origin {
 	rank := func(o Origin) int { return slices.Index([]string{levelDefault, levelApp, levelEnvironment}, o.Level) }
 	origins := []Origin{r.From[Revision], r.From[Path], r.From[Chart]}

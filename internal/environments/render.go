@@ -116,7 +116,7 @@ func (f *Fleet) rendering(r Renderer, e *Environment, layers []*values.Document)
 	return out
 }
 
-// each calls do for each environment in parallel, and returns the findings in the order of list.
+// each calls a function for all listed environments in parallel, and returns the findings in list order.
 func each(ctx context.Context, list []*Environment, do func(i int, e *Environment) []finding.Finding) ([]finding.Finding, error) {
 	found := make([][]finding.Finding, len(list))
 	var group errgroup.Group

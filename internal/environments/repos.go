@@ -67,7 +67,7 @@ func (f *Fleet) readApp(root node) {
 		}
 	}
 	for _, key := range []string{"defaultChart", "clusterName", "identityValues", "applications", "deployRBAC"} {
-		if root.has(key) { // cicd.yaml is a values file of the same chart
+		if root.has(key) { // cicd.yaml and the cluster's defaults are values files of the same chart
 			root.child(key).fail("this key belongs to the cluster's defaults", "remove it; deploy.chart sets an app's chart")
 		}
 	}

@@ -124,7 +124,7 @@ func (p *Plan) moveDefault(u Upgrade) {
 	}
 	for _, e := range f.all {
 		if b := e.editable(); u.Finish && b != nil && b.own[Revision] == u.To && b.own[RepoURL] == "" {
-			// Remove a canary's pin only if it then inherits the default revision, and not a pin of its app.
+			// Remove a canary's pin only if the canary would then inherit the default revision, not its app's pin.
 			if e.Tier == ground && f.apps[e.App].own[Revision] == "" || e.Tier == flight && e.wanted(nil, false)[Revision] == "" {
 				p.setBlock(e.ID(), b, b.own.with(Revision, ""))
 			}
@@ -170,7 +170,7 @@ func (f *Fleet) prove(ctx context.Context, r Renderer, e *Environment, next Refe
 		return proof.Result{}, err
 	}
 	c := proof.Comparison{Detector: r.Detector, Ignore: func(d manifest.Difference) bool {
-		return d.Path.String() == `metadata.labels["helm.sh/chart"]` // in a pod template, it would restart pods
+		return d.Path.String() == `metadata.labels["helm.sh/chart"]` // not in pod templates: that restarts pods
 	}}
 	var layers []*values.Document
 	for _, file := range files {

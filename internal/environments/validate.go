@@ -54,7 +54,7 @@ type gate struct {
 	*Fleet
 	Renderer
 	rules  *check.Custom
-	strict bool // an unknown key of the default chart is an error
+	strict bool // report keys that the default chart does not know as errors
 }
 
 func (g gate) environment(ctx context.Context, e *Environment, checked *[]finding.Unit) (found []finding.Finding) {
@@ -114,7 +114,7 @@ func failure(rule string, e *Environment, ref Resolved, err error, next string) 
 	}
 }
 
-// load returns a chart, or a finding if it cannot be loaded. Both are nil if charts are skipped.
+// load returns a chart, or a finding if the chart cannot be loaded. It returns neither if g.Charts is nil.
 func (g gate) load(ctx context.Context, e *Environment, ref Resolved) (loaded *chart.Chart, _ []finding.Finding) {
 	if g.Charts == nil {
 		return nil, nil
@@ -171,15 +171,15 @@ func (g gate) checkChart(ctx context.Context, e *Environment, ref Resolved, laye
 	return found
 }
 
-// locate sets the position of a finding about merged values: the layer that matches most of its path, or the last such
-// layer on a tie. Other findings point at the chart reference.
+// locate sets the position of a finding. A finding about a value points at the layer that matches the longest part of
+// the value's path; on a tie, the last layer wins. Other findings point at the chart reference.
 func locate(f *finding.Finding, reference Origin, layers []*values.Document) {
 	f.File, f.Line, f.Column = reference.File, reference.Line, 0
 	if f.Rule != check.RuleSchema && f.Rule != check.RuleUnknownKey {
 		f.Path = ""
 		return
 	}
-	path, _ := values.ParsePath(f.Path) // a cut or masked path points at the top of the last file
+	path, _ := values.ParsePath(f.Path) // if the path is cut or masked, point at the top of the last file
 	best := 0
 	for _, doc := range layers {
 		if line, column, depth := doc.Locate(path); depth >= best && line > 0 {

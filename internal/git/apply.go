@@ -12,8 +12,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// Repo is the part of gitrepo.Repo that every plan needs. The released Repo interfaces cannot gain methods, so some
-// fields of Plan require a further interface.
+// Repo is the part of gitrepo.Repo that every plan needs. Some fields of Plan need more methods, which Apply gets by
+// type assertion, because adding methods would break the public Repo interfaces.
 type Repo interface {
 	Check(ctx context.Context, changes []gitrepo.Change, keep bool) error
 	Land(ctx context.Context, changes []gitrepo.Change, message string, keep bool) (hash string, err error)
@@ -49,8 +49,8 @@ type Plan struct {
 	// Edit means that the changes are based on the work tree's files, so with NoCommit they may overwrite modified files.
 	// It requires a *gitrepo.Repo.
 	Edit    bool
-	Explain bool     // fill in Result.Git; needs an explainer
-	Push    bool     // push even without changes, to complete an earlier run; needs a pusher
+	Explain bool     // fill in Result.Git; the repo must implement explainer
+	Push    bool     // push even without changes, to finish an earlier run; requires the pusher interface
 	Inputs  []string // files that the plan was computed from; a remote change to them fails the push
 	// PushWith replaces the repo's Push. It can be nil.
 	PushWith PushFunc
@@ -100,8 +100,8 @@ func Failure(err error) error {
 	return err
 }
 
-// Push pushes r.Commit, or HEAD if that is empty. If the remote has new commits, Push rebases. It fails if those
-// commits change .apl.yaml or one of inputs, because the plan could be out of date.
+// Push pushes r.Commit, or HEAD if r.Commit is empty. If the remote has new commits, Push rebases. It fails if those
+// commits change .apl.yaml or one of the input files, because the plan could be out of date.
 func (r *Result) Push(ctx context.Context, repo pusher, inputs ...string) error {
 	pushed, err := repo.Push(ctx, r.Commit, append([]string{layout.ConfigFile}, inputs...))
 	if err == nil || pushed.Onto != "" {

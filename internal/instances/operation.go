@@ -23,8 +23,8 @@ import (
 // DefaultServiceAccount runs Jobs and Workflows that do not name a service account.
 const DefaultServiceAccount = "vworkspace-operation-runner"
 
-// Parameters holds the parameters of all Operation types. CheckOperation sets only those of the Operation's type, and
-// copies aliases into WorkflowTemplate, Retention and SnapshotClassName.
+// Parameters holds the parameters of all Operation types. CheckOperation sets only the fields that apply to the
+// Operation's type. It also fills in WorkflowTemplate, Retention and SnapshotClassName from their aliases.
 type Parameters struct {
 	Image                   string            `json:"image"`
 	Command                 []string          `json:"command"`
@@ -80,7 +80,7 @@ func Exclusive(o *ops.Operation) bool {
 
 const inParameters = "spec.parameters."
 
-// CheckOperation checks an Operation without its target, and returns its parameters with their defaults.
+// CheckOperation checks an Operation but not its target. It returns the parameters, with defaults filled in.
 func CheckOperation(o *ops.Operation) (params Parameters, p Problems) {
 	ref := o.Spec.TargetRef
 	p.Refuse(ref.APIVersion != apps.APIVersion || ref.Kind != apps.Kind || len(validation.IsDNS1123Subdomain(ref.Name)) > 0, "spec.targetRef",
@@ -176,7 +176,7 @@ func SameParameters(a, b *ops.Operation) bool {
 	return values.Equal(Tree(a.Spec.Parameters), Tree(b.Spec.Parameters))
 }
 
-// CheckOperationUpdate refuses changes to immutable fields, and to parameters after an approval or the start.
+// CheckOperationUpdate refuses changes to immutable fields. Approving or starting an Operation freezes its parameters.
 func CheckOperationUpdate(old, updated *ops.Operation) (p Problems) {
 	const fixed, again = "cannot be changed", "create a new Operation"
 	was, is := old.Spec, updated.Spec

@@ -1,5 +1,5 @@
-// Package instances validates ApplicationInstances and Operations. Admission, the reconcilers and validate all use it,
-// so they agree. It reads no cluster, and its messages quote no values.
+// Package instances validates ApplicationInstances and Operations. The admission webhook, the reconcilers and the
+// validate command all use it, so they agree. It reads no cluster, and its messages quote no values.
 package instances
 
 import (
@@ -55,7 +55,7 @@ var (
 	unknownField = regexp.MustCompile(`unknown field "(.*)"`)
 )
 
-// decode reads JSON as the API server does, and returns the paths of unknown fields. prefix is the path of data.
+// decode reads JSON as the API server does, and returns the paths of unknown fields. It prepends prefix to each path.
 func (p *Problems) decode(data []byte, prefix string, into any) (unknown []string) {
 	strict, err := kjson.UnmarshalStrict(data, into, kjson.DisallowUnknownFields)
 	if m := wrongType.FindStringSubmatch(fmt.Sprint(err)); m != nil {

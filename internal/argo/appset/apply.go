@@ -67,7 +67,7 @@ func (s *Step) verify(ctx context.Context, timeout time.Duration) (err error) {
 	return fmt.Errorf("timed out after %s: %s", timeout, waitingFor)
 }
 
-// checkSets reads both sets again, and fails if the new one is gone or either was recreated.
+// checkSets rereads the old and the new set. It fails if the new set is gone, or if a set was recreated.
 func (p *Plan) checkSets(ctx context.Context) error {
 	now := &Plan{Old: p.Old, New: p.New, in: p.in}
 	_, err := now.readSets(ctx)
@@ -85,7 +85,7 @@ func (p *Plan) orphan(ctx context.Context, options cluster.WriteOptions) error {
 	return nil
 }
 
-// orphaned checks that the old set is gone. The garbage collector releases its Applications before deleting it.
+// orphaned checks that the old set is gone. By then, the garbage collector has released the set's Applications.
 func (p *Plan) orphaned(ctx context.Context) (string, error) {
 	if _, err := p.in.Client.Live(ctx, p.old); !errors.Is(err, cluster.ErrNotFound) {
 		return "ApplicationSet " + p.Old + " is still there", err

@@ -30,7 +30,7 @@ type Compared struct {
 	Random      []string           `json:"random,omitempty"`
 }
 
-// MayChangeObjects reports whether the objects of an Application differ, or could not be compared.
+// MayChangeObjects reports whether any Application has objects that differ, or that could not be compared.
 func (p *Plan) MayChangeObjects() bool {
 	return slices.ContainsFunc(p.Compared, func(c Compared) bool { return c.Result == Differs || c.Result == Unproven })
 }

@@ -124,7 +124,7 @@ func expand(text string, params, spec object) (string, error) {
 			return cmp.Or(kube.NestedString(params, strings.Split(strings.Trim(match, "{} "), ".")...), match)
 		}), nil
 	}
-	t := template.New("").Funcs(sprig.HermeticTxtFuncMap()) // no environment, no DNS
+	t := template.New("").Funcs(sprig.HermeticTxtFuncMap()) // templates cannot read the environment or use DNS
 	if slices.Contains(kube.Nested[[]any](spec, "goTemplateOptions"), "missingkey=error") {
 		t.Option("missingkey=error")
 	}

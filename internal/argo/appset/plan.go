@@ -175,7 +175,7 @@ func (p *Plan) checkChanges(live, next *argocd.Application) {
 	}
 }
 
-// checkParents reports owners and Applications that would delete the old set with cascading, or recreate it.
+// checkParents reports any owner or Application that would cascade-delete the old set, or recreate it.
 func (p *Plan) checkParents(live []*argocd.Application) {
 	old := &unstructured.Unstructured{Object: p.old}
 	if old.GetDeletionTimestamp() != nil && slices.Contains(old.GetFinalizers(), "foregroundDeletion") {

@@ -26,12 +26,12 @@ func Get(ctx context.Context, c Getter, namespace, name string) (*argocd.Applica
 	return live, err
 }
 
-// Named reports whether one of names is an app's identity, or the name of its Application.
+// Named reports whether any of the given names refers to the app, either by its ID or by its Application's name.
 func Named(id app.ID, names ...string) bool {
 	return slices.Contains(names, id.String()) || slices.Contains(names, id.Name())
 }
 
-// lister is optional: the released Cluster interfaces of handoff and remove cannot gain a method.
+// lister is separate because a new method would break the public Cluster interfaces of packages handoff and remove.
 type lister interface {
 	Applications(ctx context.Context, options cluster.ListOptions) ([]*argocd.Application, error)
 }

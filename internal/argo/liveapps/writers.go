@@ -21,7 +21,7 @@ const (
 	updaterGroup = "argocd-image-updater.argoproj.io"
 )
 
-// imageUpdater is the resource by which Argo CD Image Updater 1.x selects Applications. 0.x reads their annotations.
+// imageUpdater is the resource by which Argo CD Image Updater 1.x selects Applications. Version 0.x uses annotations.
 type imageUpdater struct {
 	Metadata struct{ Name, Namespace string }
 	Spec     struct {

@@ -55,7 +55,7 @@ func (w *waiter) checkApps(ctx context.Context, names []string) (string, error) 
 	return strings.Join(states, "; "), nil
 }
 
-// checkApp returns the state of an Application, or "" if it is ready. a is nil if it does not exist.
+// checkApp returns the state of an Application, or "" if it is ready. Pass nil for an Application that does not exist.
 func (w *waiter) checkApp(ctx context.Context, tip, name string, a *argocd.Application) (string, error) {
 	path := layout.ApplicationsDir + "/" + name + ".yaml"
 	text, found, err := w.Repo.FileAt(ctx, tip, path)

@@ -43,7 +43,7 @@ type Push struct {
 	RootOptional bool
 }
 
-// Progress receives the current stage of a wait. total is 0 for the root app. nil disables progress reports.
+// Progress receives the current stage of a wait. While the root app is awaited, total is 0. A nil Progress is allowed.
 type Progress func(stage string, done, total int)
 
 // AwaitRoot refreshes the root app, and waits until it has read the commit and is not syncing an older one. After that,
@@ -79,8 +79,8 @@ type waiter struct {
 
 	root      *argocd.Application // as last read
 	round     int
-	refreshAt map[string]int  // by Application, the first round in which it may be refreshed again
-	contains  map[string]bool // by revision, whether it contains the commit
+	refreshAt map[string]int  // for each Application, the round from which it may be refreshed again
+	contains  map[string]bool // caches whether a revision contains the commit
 }
 
 func newWaiter(push Push, progress Progress) *waiter {

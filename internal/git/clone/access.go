@@ -21,8 +21,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 )
 
-// Access says where the branch is and how to log in. Without a Username, Password is a token and is sent as the user.
-// Without a Password, the credentials in URL are used.
+// Access holds a branch's location and the credentials for it. If Username is empty, Password is a token and is sent as
+// the user name. If Password is empty, the credentials in URL are used.
 type Access struct {
 	URL, Branch, Email, Username, Password string
 	CA, SSHKey, KnownHosts                 []byte
@@ -53,7 +53,7 @@ type remote struct {
 	secrets  []string
 }
 
-// newRemote never quotes a.URL: if it is malformed, a password can be anywhere in it.
+// newRemote validates an Access. Its errors never quote the URL, because a malformed URL can have a password anywhere.
 func (c *Clone) newRemote(a Access) (*remote, error) {
 	e, err := transport.NewEndpoint(a.URL)
 	if err != nil || e.Protocol != "https" && e.Protocol != "http" && e.Protocol != "ssh" {

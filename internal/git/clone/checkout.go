@@ -50,7 +50,7 @@ func (c *Clone) checkout(id plumbing.Hash) error {
 		}
 	}
 	settings, branch := config.NewConfig(), c.remote.branch
-	settings.Raw.SetOption("core", "", "filemode", "false") // the index has the modes
+	settings.Raw.SetOption("core", "", "filemode", "false") // file modes come from the index, not from disk
 	settings.Remotes["origin"] = &config.RemoteConfig{Name: "origin", URLs: []string{c.remote.url}}
 	settings.Branches[branch.Short()] = &config.Branch{Name: branch.Short(), Remote: "origin", Merge: branch}
 	return cmp.Or(c.store.SetConfig(settings), c.store.SetIndex(staged),
@@ -79,7 +79,7 @@ func (c *Clone) list(id plumbing.Hash, prefix string, entries map[string]object.
 	return nil
 }
 
-// sweep deletes from the work tree what differs from entries, and from entries what the work tree has.
+// sweep deletes the work tree's files that do not match the entries map, and drops the matching ones from the map.
 func (c *Clone) sweep(entries map[string]object.TreeEntry) error {
 	files := os.DirFS(c.dir)
 	return fs.WalkDir(files, ".", func(name string, found fs.DirEntry, err error) error {

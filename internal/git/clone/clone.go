@@ -39,11 +39,11 @@ type Clone struct {
 	base     plumbing.Hash // the remote's head at the last Sync or Push; zero if the folder is unusable
 	updates  int
 	store    *filesystem.Storage
-	reader   *gitrepo.Repo // for FileAt; it does not see packs that are newer than itself
+	reader   *gitrepo.Repo // used by FileAt; does not see packs that arrive after it is opened
 	searches map[string]search
 }
 
-// New returns a clone in dir, which must be empty or left by another Clone. now provides commit timestamps.
+// New returns a clone in dir, which must be empty or hold an earlier Clone. The now function provides commit times.
 func New(dir string, now func() time.Time) *Clone {
 	return &Clone{dir: filepath.Clean(dir), now: now, searches: map[string]search{}}
 }
@@ -62,8 +62,8 @@ func (c *Clone) Tip(ctx context.Context, a Access) (commit string, err error) {
 	return s.head.String(), nil
 }
 
-// Sync makes the branch, the index and the work tree equal to the remote's head, and returns that. Later calls of Push
-// and Contains use a.
+// Sync resets the branch, the index and the work tree to the remote's head, and returns that commit. Later calls of
+// Push and Contains reuse the given Access.
 func (c *Clone) Sync(ctx context.Context, a Access) (commit string, err error) {
 	r, err := c.newRemote(a)
 	if err != nil {
@@ -72,7 +72,7 @@ func (c *Clone) Sync(ctx context.Context, a Access) (commit string, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if head, _ := c.head(); head != c.base {
-		c.updates++ // a commit that is dropped
+		c.updates++ // count the unpushed commit that Sync is about to drop
 	}
 	fresh := c.base.IsZero() || c.updates >= maxUpdates || r.url != c.remote.url || r.branch != c.remote.branch
 	if err = c.sync(ctx, r, fresh); err != nil && !fresh && c.base.IsZero() {
@@ -115,7 +115,8 @@ func (c *Clone) sync(ctx context.Context, r *remote, fresh bool) error {
 	return nil
 }
 
-// empty deletes an earlier clone, but never a user's files. The mark is outside the folder, so that it survives a kill.
+// empty deletes an earlier clone, but never a user's files. A marker file identifies a clone. The marker is outside the
+// folder, so that it remains if the process is killed while deleting.
 func (c *Clone) empty() error {
 	mark := c.dir + ".clone"
 	if _, err := os.Stat(mark); err != nil {
@@ -149,7 +150,7 @@ func (c *Clone) open() (*gitrepo.Repo, error) {
 		return nil, errNotSynced
 	}
 	if _, err := os.Stat(filepath.Join(c.dir, ".git", "HEAD")); err != nil {
-		return nil, err // gitrepo would look for a repository in the parent folders
+		return nil, err // without this check, gitrepo would search the parent folders for a repository
 	}
 	return gitrepo.Open(c.dir, c.now, gitrepo.WithoutGit(), gitrepo.WithEnviron([]string{
 		"GIT_CONFIG_NOSYSTEM=1", "GIT_ATTR_NOSYSTEM=1", "GIT_AUTHOR_NAME=apl-controller", "GIT_COMMITTER_NAME=apl-controller",
@@ -157,8 +158,9 @@ func (c *Clone) open() (*gitrepo.Repo, error) {
 	}))
 }
 
-// Push pushes a commit, or HEAD for "". It fails if the remote's head has moved since the last Sync or Push, whatever
-// the inputs are. All errors wrap gitrepo.ErrNotPushed, although the remote may have the commit if its answer was lost.
+// Push pushes a commit, or HEAD if commit is "". It ignores the list of input files, and fails whenever the remote's
+// head has moved since the last Sync or Push. All errors wrap gitrepo.ErrNotPushed, even if the push succeeded and only
+// the reply was lost.
 func (c *Clone) Push(ctx context.Context, commit string, _ []string) (pushed gitrepo.Pushed, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -80,7 +80,7 @@ func (c *Clone) LastChange(ctx context.Context, paths ...string) (git.Commit, er
 	return found, err
 }
 
-// search is a result of LastChange. The next search for the same paths stops at its head.
+// search caches a result of LastChange. The next search for the same paths stops when it reaches the cached head.
 type search struct {
 	head  plumbing.Hash
 	found git.Commit

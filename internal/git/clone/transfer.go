@@ -60,7 +60,7 @@ func (r *remote) connect(ctx context.Context, push bool) (*session, error) {
 
 func (s *session) open(ctx context.Context, r *remote, push bool) (err error) {
 	var opened transport.Session
-	if endpoint := r.endpoint; push { // a redirect changes the endpoint
+	if endpoint := r.endpoint; push { // copied, because go-git changes the endpoint on a redirect
 		opened, err = r.client.NewReceivePackSession(&endpoint, r.auth)
 	} else {
 		opened, err = r.client.NewUploadPackSession(&endpoint, r.auth)
@@ -87,7 +87,7 @@ func (s *session) close() {
 	}
 }
 
-// fetch stores the session's head as a pack. have is a commit that store holds; if it is zero, fetch makes a shallow clone.
+// fetch stores the session's head as a pack. Pass a stored commit as have, or the zero hash for a shallow clone.
 func (s *session) fetch(ctx context.Context, store *filesystem.Storage, have plumbing.Hash) (err error) {
 	ctx, stop := context.WithTimeout(ctx, transferTime)
 	defer stop()

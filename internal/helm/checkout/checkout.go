@@ -86,8 +86,8 @@ func (c *Checkout) read(ctx context.Context, revision string, store *chart.Store
 	return c.dir
 }
 
-// Compare describes how the checkout differs from a revision, or returns "". commit is the revision's commit if the
-// clone contains it and HEAD is a different one.
+// Compare describes how the checkout differs from a revision, or returns "". If the revision is in the clone but is not
+// checked out, Compare also returns its commit.
 func (c *Checkout) Compare(ctx context.Context, revision string) (problem, commit string) {
 	name, subject := argo.ShortRevision(revision), "the checkout "+c.dir
 	if c.root == "" {
@@ -111,7 +111,7 @@ func (c *Checkout) Compare(ctx context.Context, revision string) (problem, commi
 	return fmt.Sprintf("%s is at %s, not at %s", subject, at, name), commit
 }
 
-// resolve returns the commit of a revision, or "". A remote branch wins over a local one, because Argo CD reads that.
+// resolve returns the commit of a revision, or "". It prefers a remote branch to a local one, to match Argo CD.
 func (c *Checkout) resolve(ctx context.Context, revision string) (commit string, isBranch bool) {
 	name := argo.ShortRevision(revision)
 	refs := []string{"refs/tags/" + name, "refs/remotes/origin/" + name, "refs/heads/" + name}
@@ -147,7 +147,7 @@ func (c *Checkout) changes(ctx context.Context) string {
 // comparePackage is Compare for an archive of apl-core. Its package.json has the version, or 0.0.0 if unreleased.
 func (c *Checkout) comparePackage(revision string) string {
 	var manifest struct{ Version string }
-	data, _ := os.ReadFile(filepath.Join(c.top(), "package.json")) // a plain folder of charts has none
+	data, _ := os.ReadFile(filepath.Join(c.top(), "package.json")) // a plain folder of charts has no package.json
 	_ = json.Unmarshal(data, &manifest)                            // on an error, the version is empty
 	switch manifest.Version {
 	case "", strings.TrimPrefix(revision, "v"):

@@ -23,9 +23,9 @@ type File struct {
 	Text []byte
 }
 
-// Keys merges files over the defaults of c with both versions of Helm, and returns a finding for each key that differs.
-// Each finding is a copy of at, positioned in the last file that sets the key. c may be nil. Keys returns nil if either
-// version rejects the input; other rules report that.
+// Keys merges the files over a chart's defaults with both versions of Helm, and returns a finding for each key that
+// differs. The chart may be nil. Each finding is a copy of the given finding, positioned in the last file that sets the
+// key. Keys returns nil if either version rejects the input; other rules report that.
 func Keys(at finding.Finding, c *chart.Chart, files []File, detector *secret.Detector) (out []finding.Finding) {
 	with3, _, err3 := effective(helm.V3, c, files)
 	with4, docs, err4 := effective(helm.V4, c, files)

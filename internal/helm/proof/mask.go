@@ -32,7 +32,7 @@ func (c Comparison) maskedDifferences(differences []manifest.Difference, secrets
 			before, after := trimCommonPrefix(x.Before, x.After)
 			shown.Before, shown.After = c.mask(x, x.Before, before, secrets), c.mask(x, x.After, after, secrets)
 			if shown.Before == redact.Mask || shown.After == redact.Mask {
-				shown.Before, shown.After = redact.Mask, redact.Mask // one side can reveal the other
+				shown.Before, shown.After = redact.Mask, redact.Mask // mask both: one value can reveal the other
 			}
 		}
 		out = append(out, shown)
@@ -63,7 +63,7 @@ func trimCommonPrefix(before, after any) (string, string) {
 	return "..." + string(x[same-around:]), "..." + string(y[same-around:])
 }
 
-// mask returns "***" if the field's value v may contain a secret. Otherwise it returns the text shown, shortened.
+// mask returns "***" if the field's value v may contain a secret. Otherwise it shortens and returns the display text.
 func (c Comparison) mask(x manifest.Difference, v any, shown string, secrets secret.Texts) string {
 	if x.Secret {
 		return redact.Mask
@@ -91,7 +91,7 @@ func (c Comparison) mask(x manifest.Difference, v any, shown string, secrets sec
 	return phrase.Short(shown)
 }
 
-// random lists the fields that differ between renders of the same values. noise must be sorted by object and path.
+// random lists the fields that differ between renders of the same values. Its input must be sorted by object and path.
 func (c Comparison) random(noise []manifest.Difference, secrets secret.Texts) []string {
 	var out []string
 	for _, n := range noise {

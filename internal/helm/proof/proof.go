@@ -44,11 +44,11 @@ type Comparison struct {
 // Result describes how two sides differ. They are equal if Differences is empty.
 type Result struct {
 	Objects, ObjectsAfter int
-	Hooks, Tests, Ignored int // the object counts include hooks, but not tests
+	Hooks, Tests, Ignored int // Objects and ObjectsAfter include the hooks, but not the tests
 	Count                 int // all differences, listed or not
 	Differences           []Difference
 	Random                []string // ignored fields that change with each render
-	Breaking, Immutable   []string // CRD changes that break stored objects; fields that cannot be updated
+	Breaking, Immutable   []string // CRD changes that break stored objects, and changes to immutable fields
 }
 
 // Difference is one place at which objects differ. Before and After are JSON, shortened or masked.
@@ -140,7 +140,7 @@ func (c Comparison) compare(ctx context.Context, before, after []manifest.Text, 
 	}
 }
 
-// sameInput reports whether the same templates see the same values, so that every difference is random.
+// sameInput reports whether both sides have the same chart and effective values. If so, every difference is random.
 func (c Comparison) sameInput() bool {
 	if c.Before.Chart != c.After.Chart || len(c.Before.More)+len(c.After.More) > 0 {
 		return false

@@ -58,7 +58,7 @@ func (helm4) Render(c *chart.Chart, coalesced map[string]any, r Release) (map[st
 // chart for an alias.
 type originals map[*chart4.Lock]*chart.Chart
 
-// convert returns c with Helm 4's types. The two share values and file contents.
+// convert returns a copy of c with Helm 4's types. The copy shares its values and file contents with c.
 func (o originals) convert(c *chart.Chart) *chart4.Chart {
 	m := c.Metadata
 	out := &chart4.Chart{
@@ -77,7 +77,8 @@ func (o originals) convert(c *chart.Chart) *chart4.Chart {
 	return out
 }
 
-// restore sets c to the original of a converted chart, and applies the changes that ProcessDependencies made.
+// restore converts a chart back to Helm 3's types, into c. It copies the original chart, and then applies the changes
+// that ProcessDependencies made.
 func (o originals) restore(c *chart.Chart, from *chart4.Chart) *chart.Chart {
 	*c = *o[from.Lock]
 	c.Values, c.Metadata = from.Values, new(*c.Metadata)

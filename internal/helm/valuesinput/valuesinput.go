@@ -26,7 +26,7 @@ func Managed(data []byte, name string, err error) (*values.Document, finding.Fin
 	return For(helm.V3).Managed(data, name, err)
 }
 
-// For reads files as a version of Helm does.
+// For selects the version of Helm that files are read with, as in For(helm.V4).Parse.
 type For helm.Major
 
 // Parse is like the function Parse, for this version of Helm.

@@ -63,7 +63,7 @@ func (k *apiClient) checkInstance(i *apps.ApplicationInstance) instances.Problem
 	return append(instances.CheckInstance(i), k.secrets("spec.values.inline", instances.Inline(i.Spec.Values))...)
 }
 
-// secrets scans values up to a size limit, and refuses larger ones: anyone who may write an instance can start a scan.
+// secrets scans values for secrets. It refuses oversized values, since any author of an instance can trigger a scan.
 func (k *apiClient) secrets(path string, values tree) instances.Problems {
 	if len(values) == 0 {
 		return nil
@@ -125,7 +125,7 @@ func (a *Admission) operation(ctx context.Context, request admission.Request, ol
 		failed = cmp.Or(failed, a.apiClient.Create(ctx, review))
 		return review.Status.Allowed
 	}
-	// Changing the command that runs under a custom service account needs the same permission.
+	// The permission to create Jobs is needed both to choose a service account and to change what runs under it.
 	if params.ServiceAccountName != instances.DefaultServiceAccount && (old == nil || !instances.SameParameters(old, o)) {
 		p.Refuse(!may("create", "batch", "jobs", ""), "spec.parameters.serviceAccountName",
 			"only someone who may create Jobs in namespace "+o.Namespace+" can choose a service account", "remove it")

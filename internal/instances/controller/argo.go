@@ -20,8 +20,9 @@ import (
 
 type argo struct{ *apiClient }
 
-// objects derives the names from the release, so that two instances cannot share one. The objects lack the platform's
-// label, so the rules for the values repo ignore them.
+// objects returns the Application and the AppProject of a release. They are named after the release, so that two
+// instances cannot claim the same release. They lack the platform's label, so the rules for the values repo ignore
+// them.
 func (argo) objects(r apps.Release) []*object {
 	name := uniqueName("instance-"+r.Namespace+"-"+r.Name, r.Namespace+"/"+r.Name)
 	return []*object{

@@ -26,7 +26,7 @@ func (flux) objects(r apps.Release) []*object {
 }
 
 func (f flux) ensure(ctx context.Context, i *apps.ApplicationInstance) (release, source *object, err error) {
-	const interval = "10m0s" // the form that Flux normalizes it to
+	const interval = "10m0s" // written as Flux normalizes it
 	c, v, all := i.Spec.Chart, i.Spec.Values, f.objects(*i.Spec.Release)
 	action := tree{"remediation": tree{"retries": 3}, "disableTakeOwnership": true}
 	spec := tree{"interval": interval, "releaseName": i.Spec.Release.Name, "values": v.Inline, "install": action, "upgrade": action}
@@ -42,7 +42,7 @@ func (f flux) ensure(ctx context.Context, i *apps.ApplicationInstance) (release,
 	if c.SourceType == "oci" {
 		source, unused = withSpec(all[2], tree{
 			"interval": interval, "url": strings.TrimSuffix(c.URL, "/") + "/" + c.Name,
-			"ref":           tree{"tag": strings.ReplaceAll(c.Version, "+", "_")}, // as helm push tags it
+			"ref":           tree{"tag": strings.ReplaceAll(c.Version, "+", "_")}, // helm push replaces + with _ in tags
 			"layerSelector": tree{"mediaType": "application/vnd.cncf.helm.chart.content.v1.tar+gzip", "operation": "copy"},
 		}), all[1]
 		spec["chartRef"] = tree{"kind": source.GetKind(), "name": source.GetName()}

@@ -35,7 +35,7 @@ type engine interface {
 	objects(release apps.Release) []*object
 	// ensure writes the objects, and returns the release and the object that it depends on.
 	ensure(ctx context.Context, i *apps.ApplicationInstance) (release, base *object, err error)
-	// observe returns the reason of Ready for the current spec, or "" if there is no result yet.
+	// observe returns the reason for the Ready condition under the current spec, or "" if there is no result yet.
 	observe(i *apps.ApplicationInstance, release, base *object) (reason, message string)
 }
 

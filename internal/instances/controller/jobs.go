@@ -102,7 +102,7 @@ func (r operationReconciler) setSnapshotClass(ctx context.Context, backup *objec
 	return nil
 }
 
-// checkBackup returns the same error for a missing Backup and for another tenant's, so that names do not leak.
+// checkBackup returns the same error for a missing Backup as for another tenant's Backup, so that names do not leak.
 func (r operationReconciler) checkBackup(ctx context.Context, namespace, name string) error {
 	backup, err := r.find(ctx, named("velero.io/v1", ops.Backup, veleroNamespace, name))
 	if backup == nil || !values.Equal(field[[]any](backup, "spec", "includedNamespaces"), []any{namespace}) {
@@ -111,7 +111,7 @@ func (r operationReconciler) checkBackup(ctx context.Context, namespace, name st
 	return nil
 }
 
-// observeJob reads a Job by its conditions, and a Workflow, Backup or Restore by its phase.
+// observeJob derives progress from the conditions of a Job, or from the phase of a Workflow, Backup or Restore.
 func observeJob(job *object) progress {
 	phase := field[string](job, "status", "phase")
 	message := cmp.Or(field[string](job, "status", "message"), field[string](job, "status", "failureReason"))

@@ -67,7 +67,7 @@ func withSpec(o *object, spec any) *object {
 
 func digest(text string) string { return fmt.Sprintf("%.8x", sha256.Sum256([]byte(text))) }
 
-// uniqueName returns a readable name that fits a label. A hash of identity keeps a-b/c and a/b-c from colliding.
+// uniqueName returns a readable name that fits in a label. A hash suffix keeps a-b/c and a/b-c from colliding.
 func uniqueName(readable, identity string) string {
 	readable = strings.ReplaceAll(readable, ".", "-")
 	return readable[:min(len(readable), 40)] + "-" + digest(identity)

@@ -17,9 +17,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/ops"
 )
 
-// operationReconciler runs each Operation at most once, even across restarts. It writes in this order: the Operation's
-// finalizer, which claims the target; the Job, named after the Operation's uid; the status. The Job has a finalizer
-// too, so it cannot disappear before its result is in the status.
+// operationReconciler runs each Operation at most once, even across restarts. First it adds a finalizer to the
+// Operation, which claims the target. Then it creates the Job, named after the Operation's UID, and writes the status.
+// The Job has a finalizer too, so it cannot disappear before its result is in the status.
 type operationReconciler struct{ *apiClient }
 
 type progress struct{ phase, reason, message string }

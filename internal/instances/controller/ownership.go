@@ -70,7 +70,7 @@ func applied(application *object) string {
 func unchecked(application *object) []resource {
 	known := strings.Split(application.GetAnnotations()[appliedAnnotation], "\n")
 	return slices.DeleteFunc(resources(application, "status", "resources"), func(r resource) bool {
-		sameCRD := r["kind"] == "CustomResourceDefinition" && r["status"] == "Synced" // never tracked or deleted
+		sameCRD := r["kind"] == "CustomResourceDefinition" && r["status"] == "Synced" // Argo CD never tracks or deletes CRDs
 		return r["hook"] == true || sameCRD || slices.Contains(known, r.String())
 	})
 }
@@ -142,7 +142,7 @@ func (a argo) checkOwnership(ctx context.Context, application *object) error {
 	return a.Update(ctx, application)
 }
 
-// requestDryRun adds a dry-run sync of some objects to the Application. Without objects, it enables auto-sync.
+// requestDryRun adds a dry-run sync of the given objects to the Application. If there are none, it enables auto-sync.
 func requestDryRun(application *object, question string, objects []resource) {
 	if len(objects) == 0 {
 		field[tree](application, "spec", "syncPolicy")["automated"] = autoSync()

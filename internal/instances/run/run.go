@@ -39,7 +39,7 @@ type Runner struct {
 
 	operation *ops.Operation
 	followed  map[string]bool // pods whose log was copied
-	printed   map[string]bool // reasons for waiting that were printed
+	printed   map[string]bool // the reasons for waiting that have already been printed
 	exitCode  int
 	waiting   string
 }

@@ -63,8 +63,8 @@ func Object(object map[string]any) []Problem {
 
 var errUnknownField = errors.New("unknown field")
 
-// locate narrows a value that does not decode down to the field at fault. The decoder's errors lack list indexes and
-// map keys, and can quote values.
+// locate finds the field that keeps a value from decoding. The decoder's own errors are unsuitable: they lack list
+// indexes and map keys, and can quote values.
 func locate(value any, at values.Path, decode func(any) error) Problem {
 	if m, ok := value.(map[string]any); ok && decode(map[string]any{}) == nil {
 		for _, key := range slices.Sorted(maps.Keys(m)) {
@@ -106,7 +106,7 @@ func unknownKind(gvk schema.GroupVersionKind) []Problem {
 	return []Problem{problem}
 }
 
-// names checks the name, the labels, and the keys of a ConfigMap.
+// names validates an object's name and labels and, for a ConfigMap, its keys.
 func names(u *unstructured.Unstructured) (out []Problem) {
 	check := func(what string, at values.Path, faults []string) {
 		if len(faults) > 0 {

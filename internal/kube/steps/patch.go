@@ -34,8 +34,8 @@ func Annotate(live *argocd.Application, key, value string) cluster.Operation {
 	return cluster.Add(value, "metadata", "annotations", key)
 }
 
-// Replace returns the operations that change a key of field ("labels" or "annotations") if it still has its old value.
-// An empty value removes the key.
+// Replace returns patch operations that change a label or an annotation, provided that it still has its old value. The
+// field argument is "labels" or "annotations". An empty new value removes the key.
 func Replace(field, key, old, value string) []cluster.Operation {
 	change := cluster.Add(value, "metadata", field, key)
 	if value == "" {

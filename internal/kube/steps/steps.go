@@ -47,7 +47,8 @@ type Runner[N ~string] struct {
 	// Done is called after each successful write.
 	Done   func(Step[N])
 	DryRun bool
-	// Object holds the kubectl get arguments that errors suggest. Unfinished is the error if Next never returns nil.
+	// Object holds the arguments for the kubectl get command that errors suggest. Run wraps the Unfinished error if the
+	// steps never come to an end.
 	Object     string
 	Unfinished error
 }
