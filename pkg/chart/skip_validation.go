@@ -9,8 +9,8 @@ func (c *Chart) Unjudged(user map[string]any) bool {
 	return !s.hasSchema && !s.disabled && s.mapsAt(user) && s.onlyMaps(s.chart, []map[string]any{user})
 }
 
-// mapsAt reports whether each key of tree that names a subchart holds a map. Nested subcharts count too, because Helm
-// merges a chart's values over those of a subchart to decide which nested subcharts are enabled.
+// mapsAt reports whether tree holds a map at every key that names a subchart, including a nested one. Helm reads those
+// keys too: to decide which nested subcharts are enabled, it merges a chart's values over its subchart's values.
 func (s *pruner) mapsAt(tree map[string]any) bool {
 	for key := range s.subchartKeys {
 		v, there := tree[key]
@@ -21,7 +21,7 @@ func (s *pruner) mapsAt(tree map[string]any) bool {
 	return true
 }
 
-// onlyMaps reports whether the values of every subchart of c are maps, in the defaults and in over.
+// onlyMaps reports whether each subchart's values are a map, both in c's defaults and in the overriding values.
 func (s *pruner) onlyMaps(c *chart.Chart, over []map[string]any) bool {
 	if !s.mapsAt(c.Values) {
 		return false

@@ -48,7 +48,7 @@ const (
 	kindGit      kind = iota
 	kindHelm          // a Helm repository: an index over HTTP
 	kindOCI           // a chart in an OCI registry
-	kindArtifact      // a folder in an OCI artifact, Argo CD's oci:// without a chart
+	kindArtifact      // a folder in an OCI artifact: in Argo CD, an oci:// URL with no chart field
 )
 
 const ociScheme = "oci://"

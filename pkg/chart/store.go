@@ -39,14 +39,15 @@ type Store struct {
 	offline bool
 	helm    helmConfig
 
-	trees, indexes sync.Map // lookups, memoized by the function once
+	trees, indexes sync.Map // caches for the once function
 }
 
 // Option configures a Store.
 type Option func(*Store)
 
-// WithFolder reads git sources from a local checkout, whatever their repo; source.path is relative to dir. A chart of a
-// Helm repository is also read from dir if it has a matching version, as a folder or a .tgz.
+// WithFolder makes the Store read every git source from dir, a local checkout, regardless of the source's repo. The
+// source's path is relative to dir. A chart from a Helm repository is also read from dir, if dir has a matching version
+// as a folder or a .tgz.
 func WithFolder(dir string) Option {
 	return func(s *Store) {
 		folder := NewFolder(dir)
@@ -129,7 +130,7 @@ func (s *Store) fetch(ctx context.Context, source Source) (*Located, error) {
 	return out, nil
 }
 
-// hasChart returns ErrNotFound if the folder inside, relative to root, has no Chart.yaml.
+// hasChart returns ErrNotFound if the given subfolder of root has no Chart.yaml.
 func hasChart(root, inside string) error {
 	within, err := os.OpenRoot(root)
 	if err != nil {

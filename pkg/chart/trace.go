@@ -74,7 +74,7 @@ func (c *Chart) Trace(layers ...map[string]any) ([]Leaf, error) {
 	return t.leaves, nil
 }
 
-// walk collects the leaves of a marked map. It returns an error with the path if marked does not match effective.
+// walk collects the leaves of a marked map. If that map differs from the effective values, the error names the path.
 func (t *tracer) walk(marked, effective map[string]any, at values.Path) error {
 	var from []source // the maps that were merged into this one
 	keys := map[string]bool{}
@@ -118,7 +118,8 @@ func (t *tracer) walk(marked, effective map[string]any, at values.Path) error {
 	return nil
 }
 
-// leaf adds a leaf that is not a map. v is its mark, or nil for a null. from lists the maps merged into its parent.
+// leaf records a leaf that is not a map. v is the leaf's mark, or nil for a null. The from argument lists the maps that
+// were merged into the leaf's parent.
 func (t *tracer) leaf(v any, leaf Leaf, from []source) error {
 	key := leaf.Path[len(leaf.Path)-1].Key
 	var sources []source

@@ -73,7 +73,7 @@ func (t *tracer) mark(tree map[string]any, at values.Path, s source) map[string]
 func (t *tracer) processed(c *Chart, user map[string]any) (*chart.Chart, error) {
 	own := clone(c.chart)
 	known := map[*chart.Lock]*chartNode{} // keyed by Lock, which survives Helm's copying of charts
-	imports := map[string][]any{}         // import-values, by an id that is stored in Repository
+	imports := map[string][]any{}         // import-values, keyed by an id that is kept in d.Repository
 	var note func(c *chart.Chart, file *Defaults)
 	note = func(c *chart.Chart, file *Defaults) {
 		c.Lock = &chart.Lock{}
@@ -114,8 +114,8 @@ func (t *tracer) processed(c *Chart, user map[string]any) (*chart.Chart, error) 
 	return own, nil
 }
 
-// subchartMaps returns values with a map for each subchart, both under its parent and under every ancestor. Helm reads
-// both places to decide which nested subcharts are enabled.
+// subchartMaps returns values that hold a map for each subchart, under its parent and under every other ancestor. Helm
+// reads all of these places to decide which nested subcharts are enabled.
 func subchartMaps(c *chart.Chart) map[string]any {
 	own, out := map[string]any{}, map[string]any{}
 	for _, sub := range c.Dependencies() {

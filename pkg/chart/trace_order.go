@@ -7,8 +7,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// entries sorts the sources of the leaf at a path by Helm's precedence: the highest layer, then the chart, then its
-// subcharts. Globals of an outer chart win over those of an inner chart. Imported values come last.
+// entries returns a leaf's sources in Helm's order of precedence: the user's layers (highest first), the chart, its
+// subcharts, and imported values. Globals of an outer chart win over globals of an inner chart.
 func (t *tracer) entries(sources []source, at values.Path) []Entry {
 	type ranked struct {
 		Entry
@@ -51,8 +51,8 @@ func (t *tracer) rank(s source, at values.Path) []int {
 	return best
 }
 
-// visibleAt reports whether a value at the path "from" applies at the path "at", directly or as the global of an outer
-// chart. depth is the nesting depth of the chart whose global it is.
+// visibleAt reports whether a value set at the first path applies at the second path, directly or as a global of an
+// outer chart. For a global, depth is the nesting depth of the chart that sets it.
 func visibleAt(from, at values.Path) (depth int, ok bool) {
 	const global = "global"
 	isGlobal := func(s values.Step) bool { return s.Key == global }

@@ -95,7 +95,7 @@ func newSubject(a *argocd.Application) *subject {
 	s.id, s.known = intendedApp(a)
 	sources, dead, err := a.Sources()
 	if s.sources, s.unusedSource, s.broken = sources, dead, err != nil; s.broken {
-		return s // wrongTypes reports the cause
+		return s // wrongTypes reports the malformed source
 	}
 	s.inline = len(sources) == 1 && sources[0].At == inlineSource().String()
 	s.chart, s.refs = chartAndRefs(sources)

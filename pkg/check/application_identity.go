@@ -25,7 +25,7 @@ func Binds(a *argocd.Application) bool {
 	case class != argocd.Other, app.IsTeam(a.DestinationNamespace()):
 		return false
 	}
-	// The namespace or the label is wrong. The label or the value files can still identify a platform app.
+	// The namespace or the label is wrong. A correct label, or the value files, can still identify a platform app.
 	return a.Label(argocd.OwnerLabel) == argocd.LabelManaged || len(files) > 0 || readsCustom(a)
 }
 

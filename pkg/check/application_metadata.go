@@ -106,7 +106,7 @@ func (s *subject) text(at values.Path) string {
 	return text
 }
 
-// texts calls each for every string in the list at a path.
+// texts calls the given function for every string in the list at a path.
 func (s *subject) texts(at values.Path, each func(at values.Path, text string)) {
 	value, _ := values.Lookup(s.Object(), at)
 	list, _ := value.([]any)

@@ -20,7 +20,8 @@ import (
 type applicationFile struct {
 	path string
 	text []byte
-	// doc is the YAML document of the Application, or nil if positions are unknown. above counts the lines before it.
+	// doc is the Application's YAML document, or nil if positions are unknown. The above field counts the lines before
+	// doc.
 	doc   *values.Document
 	above int
 	// object is the object that resembles an Application. If it is invalid or unreadable, app is nil and err is set.
@@ -30,7 +31,7 @@ type applicationFile struct {
 	// bound is true if Binds or bindByName accepted the Application. id is the app it should deploy, or zero.
 	bound bool
 	id    app.ID
-	// first is the line of the first non-empty document, and more holds the lines of the following ones.
+	// first is the line where the first non-empty document starts. The more field holds the later documents' lines.
 	first int
 	more  []int
 	// other is true if no document resembles an Application.
@@ -100,7 +101,7 @@ func (a *applicationFile) document(d stream.Document, object map[string]any, doc
 	}
 	a.object, a.app, a.err, a.bound = object, application, err, bound
 	if bound {
-		a.id, _ = intendedApp(application) // subject.identity reports an unknown app
+		a.id, _ = intendedApp(application) // if the app is unknown, subject.identity reports that
 	}
 	a.doc, a.above = doc, d.Line-1
 	return true
@@ -148,8 +149,8 @@ func (r *run) splitManifests() {
 	slices.Sort(r.manifests)
 }
 
-// bindByName assigns an unrecognized Application to an app that has none, if the Application's name or file name
-// matches the app. Otherwise no rule would check an Application that lost its label and its value files.
+// bindByName finds an Application for each app that has none: an unrecognized one whose name or file name matches the
+// app. Without this step, no rule would check an Application that lost its label and its value files.
 func (r *run) bindByName(units map[app.ID]*unit) {
 	for _, a := range r.applications {
 		if a.app == nil || a.bound {

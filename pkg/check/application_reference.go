@@ -46,7 +46,8 @@ func (s *subject) valuesRepo(source argocd.Source, at values.Path) []placed {
 	return nil
 }
 
-// noReference reports that no source has "ref: values", at the source that probably needs it or else at spec.sources.
+// noReference reports that no source has "ref: values". The finding points at the source that probably needs the ref,
+// or else at spec.sources.
 func (s *subject) noReference() []placed {
 	const message = "no source has ref: values, so value files cannot be read"
 	if other := 1 - s.chart; len(s.sources) == 2 && (s.lacksRef(other) || !s.sources[other].Renders()) {

@@ -72,8 +72,8 @@ func credentials(s *subject, secrets []finding.Finding) []placed {
 	return out
 }
 
-// commonValuesRepo returns the values repo that most Applications refer to, or the zero ValuesRepo if none does. On a
-// tie, the first in file order wins.
+// commonValuesRepo returns the values repo that the most Applications refer to. On a tie, the first in file order wins.
+// It returns the zero ValuesRepo if no Application refers to a values repo.
 func (r *run) commonValuesRepo() argocd.ValuesRepo {
 	var repos []argocd.ValuesRepo
 	var counts []int
@@ -98,8 +98,8 @@ func (r *run) commonValuesRepo() argocd.ValuesRepo {
 	return repos[slices.Index(counts, slices.Max(counts))]
 }
 
-// readsFrom returns the repo of the value files and the path of its source. ok is false unless there is exactly one
-// such source.
+// readsFrom returns the repo that holds the value files, and the path of the Application source that names this repo.
+// ok is false unless there is exactly one such source.
 func (s *subject) readsFrom() (repo argocd.ValuesRepo, at values.Path, ok bool) {
 	if len(s.refs) != 1 || s.refs[0] == s.chart || s.sources[s.refs[0]].RepoURL == "" {
 		return repo, nil, false

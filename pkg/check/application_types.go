@@ -16,7 +16,8 @@ const (
 	aBoolean = "a boolean"
 )
 
-// fields maps each key to its expected type: a type name, a fields or a listOf. The key "*" matches any key.
+// fields maps each key to its expected type: a type name, a nested fields map, or a listOf. The key "*" matches any
+// key.
 type fields map[string]any
 
 type listOf struct{ item any }

@@ -38,7 +38,7 @@ func (s *subject) order(list []any, at values.Path) (out []placed) {
 	}
 	managed, custom := slices.Index(slots, 0), slices.Index(slots, 1)
 	if behind := slices.Index(slots[managed+1:], 1); behind >= 0 {
-		custom = managed + 1 + behind // among duplicates, keep the one in the right order
+		custom = managed + 1 + behind // if the custom file is listed twice, keep the entry after the managed file
 	}
 	kept := []int{managed, custom}
 	for i, slot := range slots {

@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Notes returns findings that Chart omits, for the custom values at paths: type mismatches (values-type), and a
-// schema-missing finding for each path that no schema checks. The latter always has severity info.
+// Notes returns the findings that the Chart method omits, for the custom values at the given paths. It reports type
+// mismatches as values-type. It reports each path that no schema checks as schema-missing, always with severity info.
 func (c *Custom) Notes(source argocd.Source, loaded *chart.Chart, id app.ID, custom *values.Document, paths []values.Path) []finding.Finding {
 	unchecked, types := c.newCheck(id, nil), c.newCheck(id, nil)
 	list := keyFindings{check: unchecked, doc: custom, rule: RuleSchemaMissing, severity: finding.Info}

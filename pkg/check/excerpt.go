@@ -31,7 +31,7 @@ func NewExcerpts(read func(path string) ([]byte, error), detector *secret.Detect
 const maxExcerpt = 1 << 20
 
 // Line returns the source line of a finding, or false if there is no such line or the file is larger than 1 MiB. Masked
-// text becomes "***"; the columns before it match the file.
+// text becomes "***". Text before the mask keeps its columns.
 func (e *Excerpts) Line(f finding.Finding) (string, bool) {
 	if f.File == "" || f.Line < 1 {
 		return "", false
@@ -120,7 +120,7 @@ func (s *redactions) repeats(doc *values.Document, secrets map[string]bool, v an
 var (
 	// indented matches a line's indentation and any list dashes.
 	indented = regexp.MustCompile(`^[ \t]*(?:- +)*`)
-	// keyed matches the same as indented, followed by a key.
+	// keyed matches a line's indentation and any list dashes, followed by a key.
 	keyed = regexp.MustCompile(`^[ \t]*(?:- +)*(?:[A-Za-z0-9_./-]+|"[A-Za-z0-9_./ -]+"|'[A-Za-z0-9_./ -]+'):(?:[ \t]+|$)`)
 )
 

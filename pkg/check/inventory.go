@@ -22,7 +22,8 @@ type inventory struct {
 	manifests []string
 	// parsed holds the parsed manifests, followed by the parsed Application files.
 	parsed []*manifest
-	// strays are unrecognized files in the values and manifests folders, plus links in those or the settings folders.
+	// strays are the unrecognized files in the values and manifests folders. They also include any link in the values,
+	// manifests or settings folders.
 	strays []File
 	// settings are the files below env/settings and env/apps.
 	settings []string
@@ -124,7 +125,7 @@ func (r *run) readInventory(ctx context.Context) error {
 			continue
 		}
 		if u := of(a.id); u.application == nil || a.path == layout.ApplicationFile(a.id) {
-			u.application = a // of two files for one app, prefer the correctly named one; the other is reported
+			u.application = a // if an app has two files, prefer the correctly named one; the other is reported
 		}
 	}
 	r.bindByName(units)

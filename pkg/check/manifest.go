@@ -22,7 +22,7 @@ type manifest struct {
 	path string
 	// folder is the namespace whose folder contains the file, or "".
 	folder string
-	// applied is true if Argo CD applies the file. silent suppresses all findings except those about secrets.
+	// applied is true if Argo CD applies the file. If silent is set, only findings about secrets are reported.
 	applied bool
 	silent  bool
 	// incomplete is true if part of the file could not be read, so some of its objects may be unknown.
@@ -41,7 +41,7 @@ type object struct {
 	searched bool
 	// platformApp is true for the Application of a platform app.
 	platformApp bool
-	// defines and namespaced are the kind and scope that a CRD defines. They are zero for other objects.
+	// For a CRD, these two fields hold the kind that it defines and that kind's scope. They are zero for other objects.
 	defines    artifact.GroupKind
 	namespaced bool
 
@@ -88,9 +88,8 @@ func (m *manifestReader) jsonnet() {
 	}
 }
 
-// parameters reports an .argocd-source*.yaml file, which overrides the source of the Application that applies the
-// folder (see mergeSourceParameters in Argo CD's reposerver/repository). Argo CD reads it only at the root of the
-// folder.
+// parameters reports an .argocd-source*.yaml file. Such a file overrides the source of the folder's Application (see
+// mergeSourceParameters in Argo CD's reposerver/repository). Argo CD reads the file only at the root of the folder.
 func (m *manifestReader) parameters() bool {
 	dir, name := path.Split(m.path)
 	root := dir == layout.GlobalDir+"/" || path.Dir(path.Clean(dir)) == layout.NamespacesDir

@@ -10,8 +10,8 @@ import (
 )
 
 // duplicates reports objects that are defined more than once, and returns the copies to remove. It keeps the copy at
-// the correct path, or else the first. Objects that differ only in API version or in the case of their kind are the
-// same object. checkOwners reports duplicate Applications.
+// the correct path, or else the first. It ignores the API version and the case of the kind when it compares objects.
+// Duplicate Applications are left to checkOwners.
 func (p *placer) duplicates(files []*manifest) (again map[*object]bool) {
 	again = map[*object]bool{}
 	groups := map[layout.ObjectID][]*object{}

@@ -26,8 +26,9 @@ func oddLine(text []byte) int {
 	return -1
 }
 
-// checkSplitting parses the file again as Argo CD does, and reports an error if that yields other documents. This
-// requires a line that oddLine finds, or a document after a JSON document. unparted is the latter's line, or 0.
+// checkSplitting parses the file again as Argo CD does, and reports an error if that yields different documents. That
+// can happen only at a line that oddLine finds, or at a document that follows a JSON document. unparted is the line of
+// such a document, or 0.
 func (m *manifestReader) checkSplitting(unparted int) {
 	text := bytes.TrimPrefix(m.text, []byte("\ufeff"))
 	odd := oddLine(text)

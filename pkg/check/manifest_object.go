@@ -130,7 +130,7 @@ func (o *object) groupKind() artifact.GroupKind {
 	return artifact.GroupKind{Group: o.ID.Group, Kind: o.ID.Kind}
 }
 
-// home returns the namespace that Argo CD applies the object to: its own, or else its folder's.
+// home returns the namespace in which Argo CD applies the object: the object's own namespace, or else its folder's.
 func (o *object) home() string { return cmp.Or(o.ID.Namespace, o.folder) }
 
 // place returns the object's "kind/namespace/name" identifier, as used by kubectl apl artifacts and .apl.yaml.

@@ -20,9 +20,9 @@ type placer struct {
 	scopes *artifact.Scopes
 }
 
-// place reports the misplaced objects of a file. The severity is error if the layout reserves the file's path for
-// another object. Any other wrong path, or several objects in one file, gives only a warning: Argo CD applies the file.
-// Objects already reported as duplicates (those in again, and duplicate Applications) are skipped.
+// place reports the misplaced objects of a file. The finding is an error if the layout reserves the file's path for
+// another object. Any other wrong path, or several objects in one file, is only a warning, because Argo CD still
+// applies the file. It skips reported duplicates: the objects in the again argument, and duplicate Applications.
 func (p *placer) place(m *manifest, again map[*object]bool) []finding.Finding {
 	if !slices.ContainsFunc(m.objects, func(o *object) bool {
 		id := o.ID

@@ -10,7 +10,7 @@ import (
 
 // checkOrphans reports Applications of apps that the platform does not install, and values without an Application.
 func (r *run) checkOrphans(context.Context) error {
-	switches, unreadable := settings.Read(func(path string) ([]byte, bool, error) { // other rules report the error
+	switches, unreadable := settings.Read(func(path string) ([]byte, bool, error) { // other rules report bad files
 		if !r.has(path) {
 			return nil, false, nil
 		}

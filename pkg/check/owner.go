@@ -61,8 +61,8 @@ func (r *run) checkOwners(context.Context) error {
 	return nil
 }
 
-// deploys reports whether the Application deploys a chart as release id. It is false in a team's namespace, and for an
-// Application that is meant for another app.
+// deploys reports whether the Application deploys a chart as the given release. It returns false if the release is in a
+// team's namespace, or if the Application is meant for another app.
 func (d *declared) deploys(id app.ID) bool {
 	return newSubject(d.Application).chart >= 0 && (!d.bound || d.id == id) && !app.IsTeam(id.Namespace)
 }
@@ -80,7 +80,7 @@ func (r *run) reportDuplicates(group []*declared, message func(first, d *declare
 	}
 }
 
-// ownedTwice adds a path-owned-twice error for d if its file or any of the other files is selected.
+// ownedTwice adds a path-owned-twice error for d, if d's file or a file in the others argument is selected.
 func (r *run) ownedTwice(d *declared, at values.Path, message, next string, others ...string) {
 	if _, excluded := r.in.Config.Excluded(d.id); excluded || !r.selected.touches(append(others, d.file)...) {
 		return

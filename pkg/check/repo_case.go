@@ -30,7 +30,7 @@ func (r *run) caseCollisions() []finding.Finding {
 				continue
 			}
 			seen[prefix] = true
-			key := folder + fold(name) // folder is not folded, so files in colliding folders are not reported again
+			key := folder + fold(name) // the folder keeps its case, so files in colliding folders are not reported too
 			other, met := first[key]
 			if !met {
 				first[key] = spelled{prefix, file}

@@ -11,9 +11,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// secretFindings converts the findings of package scan to findings of rule. It prefixes each message with the
-// detector's rule, which exceptions must name. above is the number of lines before the document in file. scope is the
-// "app:" or "file:" field of the suggested exception.
+// secretFindings assigns findings of package scan to the given rule. It prefixes each message with the detector's rule,
+// because an exception must name that rule. The above argument counts the file's lines before the document. scope is
+// the "app:" or "file:" field of the suggested exception.
 func secretFindings(rule, file, scope string, above int, list []finding.Finding) []finding.Finding {
 	for i := range list {
 		f := &list[i]

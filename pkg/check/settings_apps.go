@@ -54,7 +54,7 @@ func (r *run) appsFindings(list []finding.Finding) []finding.Finding {
 	}
 	out := slices.Clone(list)
 	for i := range out {
-		out[i].Rule, out[i].App = RuleApps, "" // App must be an app.ID; the settings' app name is already in Path
+		out[i].Rule, out[i].App = RuleApps, "" // App is for an app.ID; Path already has the name from the settings
 	}
 	return out
 }
@@ -64,7 +64,7 @@ func (r *run) flagConflicts(apps *settings.Apps) (out []finding.Finding) {
 	if !r.has(platform.ClusterFile) {
 		return nil
 	}
-	cluster, _ := r.settingsDocument(platform.ClusterFile) // settingsFile reports its errors
+	cluster, _ := r.settingsDocument(platform.ClusterFile) // settingsFile reports this file's errors
 	for _, name := range apps.Names() {
 		for _, flag := range settings.Flags(name) {
 			at := slices.Concat(keys(name), flag)

@@ -11,9 +11,9 @@ import (
 // maxLeftover bounds how many differences are counted.
 const maxLeftover = 100
 
-// leftover reports that env/apps exists in addition to apps.yaml. A platform reads only one of the two, and the repo
-// does not show which. The severity is info if their contents match or apps.yaml is newer, and otherwise warning. Other
-// rules report unreadable files.
+// leftover reports that env/apps exists in addition to apps.yaml. A platform reads only one of them, and the repo does
+// not show which one. The finding is a warning, or only info if their contents match or apps.yaml is newer. Unreadable
+// files are left to other rules.
 func (r *run) leftover(apps *settings.Apps, text []byte, files []string) []finding.Finding {
 	var left []settings.File
 	for _, file := range files {

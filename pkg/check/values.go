@@ -100,7 +100,7 @@ func (c *valueCheck) text(file string, text []byte) *values.Document {
 			break
 		}
 		f := finding.Finding{File: file, Line: w.Line, Column: w.Column, Message: w.Message, Next: "keep only one of them"}
-		if w.Line == 0 { // values.Parse words this warning for editing, so reword it
+		if w.Line == 0 { // values.Parse's message is about editing the file, so replace it
 			f.Message = "nonstandard YAML: Helm reads it, but findings have no line numbers"
 			f.Next = "rewrite it as standard YAML"
 		}

@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// chart validates the app's values against its chart. It does nothing if Input.Charts is nil, or if the Application
-// does not name exactly one chart, which the Application rules report.
+// chart validates the app's values against its chart. It does nothing if Input.Charts is nil. It also skips an
+// Application that does not name exactly one chart; the Application rules report that.
 func (c *valueCheck) chart(ctx context.Context, managed, custom *values.Document) {
 	if c.run.in.Charts == nil || c.unit.application == nil || c.unit.application.app == nil {
 		return
@@ -100,7 +100,7 @@ func (c *valueCheck) schemas(source argocd.Source, report schema.ChartReport) {
 	}
 	if report.Schemas == 0 && len(report.Errors) == 0 {
 		f := c.atChart(source)
-		f.Path, f.Message = "", "the chart has no schema, so values are not validated" // no path, so apps are grouped
+		f.Path, f.Message = "", "the chart has no schema, so values are not validated" // no path: findings get grouped
 		c.add(RuleSchemaMissing, finding.Info, f)
 	}
 }

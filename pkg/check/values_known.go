@@ -41,7 +41,8 @@ func (r *run) knownOf(loaded *chart.Chart) known {
 	return kept.(func() known)() //nolint:forcetypeassert // nothing else is stored
 }
 
-// addSwitch adds the condition or tag key of a subchart to defaults if it is missing, so that it counts as known.
+// addSwitch adds a subchart's condition or tag key to the defaults, so that it counts as known. An existing key is
+// kept.
 func addSwitch(defaults map[string]any, path values.Path) {
 	for i, step := range path {
 		next, there := defaults[step.Key]
@@ -96,7 +97,7 @@ func (k known) key(key string) (below known, ok bool) {
 	return below, ok
 }
 
-// globals adds the defaults and schemas that subcharts define for "global", because they inherit their parent's
+// globals adds the defaults and schemas that subcharts define for "global", because a subchart inherits its parent's
 // globals.
 func (k known) globals(c knownChart, defaults []any) known {
 	for _, sub := range c.subcharts {

@@ -14,8 +14,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// schemaCheck validates an app's values against its chart's schemas as helm install does, by layering managed and
-// custom over the chart's defaults. It attributes each violation to the lowest layer at which it appears.
+// schemaCheck validates an app's values against its chart's schemas as helm install does: it layers the managed and
+// custom values over the chart's defaults. It attributes each violation to the lowest layer that shows it.
 type schemaCheck struct {
 	check  *valueCheck
 	source argocd.Source
@@ -101,8 +101,8 @@ func hasSchema(p chart.Part) bool {
 	return p.Schema != nil || slices.ContainsFunc(p.Parts, hasSchema)
 }
 
-// refuses reports whether violation v already occurs in b. If b is truncated or failed, v is assumed to occur there
-// unless the highest layer, top, sets v's path.
+// refuses reports whether violation v already occurs in the result b. If b is truncated or has an error, it may omit v.
+// refuses then returns true unless the top layer sets v's path.
 func (b layerResult) refuses(v schema.Violation, top *values.Document) bool {
 	same := func(w schema.Violation) bool {
 		if v.Choice != "" || w.Choice != "" {
@@ -120,8 +120,8 @@ func (b layerResult) refuses(v schema.Violation, top *values.Document) bool {
 	return depth < len(v.Path)
 }
 
-// violation reports v. lowest is the layer at which v first appears: 0 for the chart's defaults, 1 for the managed
-// values, and -1 for the top layer.
+// violation reports v. The lowest argument is the layer at which v first appears: 0 for the chart's defaults, 1 for the
+// managed values, and -1 for the top layer.
 func (j *schemaCheck) violation(v schema.Violation, top chart.Part, lowest int) {
 	f := j.place(lowest, top, append(slices.Clone(v.Near), v.Path))
 	f.Path, f.Message, f.Next = j.check.run.safePath(v.Path), v.Message, v.Next

@@ -49,8 +49,8 @@ func (c *Client) Applications(ctx context.Context, options ListOptions) ([]*argo
 	return apps, nil
 }
 
-// Everywhere lists the Applications of all namespaces. If that is forbidden, it lists only those in namespace, usually
-// Argo CD's, and returns the first list's error as denied. err is as for Applications.
+// Everywhere lists the Applications of all namespaces. If that is forbidden, it lists only the given namespace, usually
+// Argo CD's, and the denied result holds the error of the first attempt. err is as for the Applications method.
 func (c *Client) Everywhere(ctx context.Context, namespace string, progress func(done int)) (apps []*argocd.Application, denied, err error) {
 	apps, err = c.Applications(ctx, ListOptions{Progress: progress})
 	if !errors.Is(err, ErrForbidden) {

@@ -69,7 +69,7 @@ func New(config *rest.Config, options ...Option) (*Client, error) {
 	own.UserAgent = userAgent
 	own.WarningHandler = rest.NoWarnings{} // warnings, such as those about finalizer names, are irrelevant here
 	c := &Client{config: own, host: argocd.RedactURL(own.Host), timeout: own.Timeout, chunk: defaultChunk}
-	own.Timeout = 0 // each request's context has the timeout, so rate limiter waits count too
+	own.Timeout = 0 // the timeout is on each request's context instead, so it includes rate limiter waits
 	if c.timeout == 0 {
 		c.timeout, c.mayLogIn = defaultTimeout, own.ExecProvider != nil
 	}

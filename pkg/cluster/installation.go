@@ -14,7 +14,7 @@ import (
 
 // ArgoCD describes an Argo CD installation. Fields that could not be read are empty, and Unknown gives the reasons.
 type ArgoCD struct {
-	// Version is the version of the repo server, which renders charts, or else of argocd-server, such as v3.2.11.
+	// Version is a version such as v3.2.11. It comes from the repo server, which renders charts, or else argocd-server.
 	Version string
 	// TrackingMethod is application.resourceTrackingMethod in argocd-cm: annotation, label or annotation+label. Empty
 	// means the version's default.

@@ -28,8 +28,8 @@ type listing struct {
 	take func(body []byte) error
 }
 
-// readList reads a consistent list, restarting if the continue token expires. It returns errors from client-go or take
-// unchanged. After an error the list is incomplete.
+// readList reads a consistent list, restarting if the continue token expires. Errors from client-go and from l.take are
+// returned unchanged. After an error the list is incomplete.
 func (c *Client) readList(ctx context.Context, l listing) error {
 	for range maxRestarts {
 		l.begin()
@@ -51,7 +51,7 @@ func (c *Client) readOnce(ctx context.Context, l listing, size int64) error {
 		if err != nil {
 			return err
 		}
-		// Call continueToken before take, because it also checks that the response is a list.
+		// Call continueToken before l.take, because continueToken also checks that the response is a list.
 		next, err := continueToken(body)
 		switch {
 		case err != nil:
@@ -81,7 +81,7 @@ func (c *Client) chunkOf(ctx context.Context, path string, size int64, token str
 }
 
 // continueToken returns the token for the next chunk, or "" after the last chunk. It returns an error if the response
-// has no items key, such as a Status with a success code or a proxy's {}.
+// has no "items" key. Examples are a Status with a success code, and a {} from a proxy.
 func continueToken(body []byte) (string, error) {
 	var list struct {
 		Metadata struct {

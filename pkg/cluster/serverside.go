@@ -121,7 +121,7 @@ func (c *Client) ServerSideApply(ctx context.Context, object map[string]any, opt
 	return nil, err
 }
 
-// conflicts extracts managers and fields from causes of the form: conflict with "NAME" using VERSION.
+// conflicts extracts the managers and fields from a Status. Each message reads: conflict with "NAME" using VERSION.
 func conflicts(s metav1.Status) []Conflict {
 	var out []Conflict
 	for _, cause := range s.Details.Causes {

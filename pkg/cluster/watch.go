@@ -89,7 +89,8 @@ func (c *Client) applicationsAt(ctx context.Context, path string) (apps []*argoc
 	return apps, version, err
 }
 
-// watchOnce calls change for each event after version until the watch ends, and returns the last version seen.
+// watchOnce calls the change function for each event after the given resource version, until the watch ends. It returns
+// the last version seen.
 func (c *Client) watchOnce(ctx context.Context, path, version string, change func(*argocd.Application, bool) error) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, watchTime+c.timeout) // in case the server ignores timeoutSeconds
 	defer cancel()

@@ -90,10 +90,9 @@ func (c *Client) Patch(ctx context.Context, namespace, name string, patch []Oper
 }
 
 // Apply updates an Application with forced server-side apply. options.Manager then owns the fields in object. Fields
-// that it applied earlier and now omits are removed, unless another manager owns them too.
-//
-// object must have the UID of the live Application, so Apply never creates one. The error wraps ErrChanged if the UID
-// differs. Other errors are as for Patch.
+// that this manager applied earlier and now omits are removed, unless another manager owns them too. The object must
+// have the UID of the live Application, so Apply never creates one. The error wraps ErrChanged if the UID differs.
+// Other errors are as for Patch.
 func (c *Client) Apply(ctx context.Context, object map[string]any, options WriteOptions) (*argocd.Application, error) {
 	a, err := argocd.New(object)
 	if err != nil {
@@ -136,8 +135,8 @@ func readApplication(what call, body []byte) (*argocd.Application, error) {
 	return apps[0], nil
 }
 
-// explainWrite is like explain for a failed write. It reads the cause from the response body, because client-go's error
-// has only the status code. It omits the parts of the server's message that may quote values.
+// explainWrite is the explain method for a failed write. It reads the cause from the response body, because client-go's
+// error has only the status code. It omits the parts of the server's message that may quote values.
 func (c *Client) explainWrite(ctx context.Context, what call, kind types.PatchType, answer []byte, err error) error {
 	var s metav1.Status
 	if ctx.Err() != nil || json.Unmarshal(answer, &s) != nil || s.Kind != "Status" {
@@ -160,7 +159,7 @@ func (c *Client) explainWrite(ctx context.Context, what call, kind types.PatchTy
 	return c.explain(ctx, what, err)
 }
 
-// testFailed reports whether a JSON patch failed to apply. The 422 response then names no object, unlike other 422s.
+// testFailed reports whether a JSON patch failed to apply. That failure is the only 422 response that names no object.
 func testFailed(kind types.PatchType, s metav1.Status) bool {
 	return kind == types.JSONPatchType && s.Code == http.StatusUnprocessableEntity && (s.Details == nil || s.Details.Kind == "")
 }

@@ -17,7 +17,7 @@ type Difference struct {
 	At     values.Path `json:"-"`
 	Path   string      `json:"path"`
 	Change Change      `json:"change"`
-	// Live is nil if Change is Added, and Repo is nil if it is Removed. Otherwise nil means null.
+	// Live is nil if Change is Added, and Repo is nil if Change is Removed. Otherwise nil means null.
 	Live any `json:"live"`
 	Repo any `json:"repo"`
 }

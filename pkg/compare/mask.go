@@ -49,7 +49,8 @@ func (m *masker) pair(path values.Path, change Change, live, repo any) (shownLiv
 	return m.masked(path, live, counterpart{maskedBefore, repo, true, inRepo}), m.masked(path, repo, counterpart{maskedAfter, live, true, inLive})
 }
 
-// counterpart is the other side of the value being masked. The zero value means that there is no other side.
+// counterpart is what a value being masked is compared with: the repo's value for a live one, and vice versa. The zero
+// value means that there is nothing to compare with.
 type counterpart struct {
 	mark    string
 	value   any
@@ -57,8 +58,8 @@ type counterpart struct {
 	secrets map[string]bool // all secrets of the other side, as JSON
 }
 
-// masked returns a copy of v with its secrets masked. A changed secret is replaced by other.mark. It counts as changed
-// if the other side has a different value at path, or has no value there and does not contain the secret elsewhere.
+// masked returns a copy of v with its secrets masked. A changed secret is replaced by other.mark. A secret is unchanged
+// if the other side has the same value at path. If that side lacks the path, a match anywhere on that side counts.
 func (m *masker) masked(path values.Path, v any, other counterpart) any {
 	if m.isSecret(path, v) {
 		if other.mark == "" || other.present && values.Equal(v, other.value) || !other.present && other.secrets[phrase.JSON(v)] {

@@ -61,8 +61,8 @@ func (o *objectComparer) compare(ctx context.Context, rendered []manifest.Object
 	})
 }
 
-// each calls do for every item concurrently, and stops if the cluster is unreachable or ctx ends. It discards other
-// errors, so do must record them.
+// each calls the do function for every item concurrently. It stops if the cluster is unreachable or ctx ends. It
+// discards other errors, so the function must record them itself.
 func each[T any](ctx context.Context, items []T, do func(ctx context.Context, i int, item T) error) error {
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(parallel)
@@ -144,8 +144,8 @@ func (o *objectComparer) compareObject(ctx context.Context, r manifest.Object) (
 	return o.object(r.ID, before, after, o.texts), nil
 }
 
-// withInstanceLabel returns the rendered object with Argo CD's tracking label, if the live object has the label for
-// this Application. Argo CD adds that label during a sync.
+// withInstanceLabel copies Argo CD's tracking label from the live object to a copy of the rendered one, if the label
+// names this Application. Argo CD adds that label during a sync.
 func (o *objectComparer) withInstanceLabel(rendered, live map[string]any) map[string]any {
 	metadata, _ := live["metadata"].(map[string]any)
 	labels, _ := metadata["labels"].(map[string]any)
