@@ -25,9 +25,9 @@ const maxSet = 1000
 // ErrNotAbove means that the custom file cannot replace a managed map, because Helm merges the two.
 var ErrNotAbove = errors.New("the custom file cannot replace the managed value")
 
-// Set applies assignments to the app's values as Helm's --set does, and writes the changes into text, the content of
-// the custom file. All other text is kept. Changing an item of a managed list copies the whole list, because lists do
-// not merge. Set returns ErrNotAbove, wrapped, and the errors of values.Document.Set and values.Revise.
+// Set applies assignments to the app's values as Helm's --set does. It edits the given text of the custom file, and
+// keeps everything else in the file. Changing an item of a managed list copies the whole list, because lists do not
+// merge. Its errors wrap ErrNotAbove, or come from values.Document.Set and values.Revise.
 func Set(a inventory.App, file string, text []byte, assignments []values.Assignment) (*Override, error) {
 	custom, err := valuesinput.Parse(file, text)
 	if err != nil {

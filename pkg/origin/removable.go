@@ -12,10 +12,10 @@ import (
 // Testing whether a key is removable coalesces all values, so limit the keys tested and the total values coalesced.
 const maxTried, maxLeaves = 300, 1_000_000
 
-// removable returns the topmost custom keys that have no effect. It verifies that the effective values stay the same
-// without all of them, and without each one. The test of a single key is skipped if the key only repeats the value that
-// it overrides, because chart.Trace guarantees the result. That matters if the custom file is a copy of the chart's
-// values.yaml, with hundreds of such keys.
+// removable returns the topmost custom keys that have no effect. It tests that the effective values stay the same when
+// each key is removed alone, and when all are removed together. A key that only repeats the value it overrides needs no
+// test of its own, because chart.Trace guarantees the result. This saves hundreds of tests if the custom file is a copy
+// of the chart's values.yaml.
 func (r *reader) removable(traced []chart.Leaf) []Key {
 	managed, custom := r.layers[0].Values, r.layers[1]
 	if len(custom.Values) == 0 || !custom.OwnLines() {
@@ -120,7 +120,8 @@ func describeLayer(e chart.Entry) string {
 	return "the chart's default"
 }
 
-// cut returns a copy of tree without paths, and without the maps that become empty. No path may be below another.
+// cut returns a copy of tree with the given paths removed, along with any maps that become empty. No path may be a
+// prefix of another.
 func cut(tree map[string]any, paths ...values.Path) map[string]any {
 	out, below := maps.Clone(tree), map[string][]values.Path{}
 	for _, path := range paths {
@@ -141,13 +142,13 @@ func cut(tree map[string]any, paths ...values.Path) map[string]any {
 // candidate is a key of the custom file whose leaves all seem to have no effect.
 type candidate struct {
 	at values.Path
-	// reasons are the distinct reasons of its leaves; sure reports whether all of them are sure.
+	// reasons explain why the leaves have no effect, without duplicates. sure is true if no leaf needs a test.
 	reasons []string
 	sure    bool
 }
 
-// appendCandidates appends the candidates in v to out, and reports whether all of v is removable. If so, v itself
-// becomes the candidate, because removing only its keys would leave a null. The root is never a candidate.
+// appendCandidates appends the candidates found in v, and reports whether all of v is removable. In that case v
+// replaces its keys as the candidate, because removing only the keys would leave a null. The root is never a candidate.
 func appendCandidates(out []candidate, v any, at values.Path, reasons map[string]reason) (_ []candidate, whole bool) {
 	tree, _ := v.(map[string]any)
 	if len(tree) == 0 {

@@ -49,7 +49,7 @@ type Report struct {
 // Leaf is a scalar, a list or an empty map, with its origin.
 type Leaf struct {
 	At values.Path `json:"-"`
-	// Shown is At with secret keys masked, and may share its memory. Path is Shown as text.
+	// Shown is the path in the At field with secret keys masked; the slices may share memory. Path is Shown as text.
 	Shown values.Path `json:"-"`
 	Path  string      `json:"path"`
 	// Value is the effective value, or nil for a removed key.
@@ -68,7 +68,8 @@ type Origin struct {
 	Chart string `json:"chart,omitempty"`
 	File  string `json:"file,omitempty"`
 	Line  int    `json:"line,omitempty"`
-	// Path is the path in the file if it differs from the leaf's, as for subchart defaults, globals and imports.
+	// Path is the value's path within the file. It is set only if it differs from the leaf's path, as for subchart
+	// defaults, globals and imports.
 	Path string `json:"path,omitempty"`
 }
 

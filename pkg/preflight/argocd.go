@@ -41,9 +41,10 @@ func parseVersion(text string) (major, minor int, ok bool) {
 	return major, minor, err == nil
 }
 
-// rootApp warns if the root app combines RespectIgnoreDifferences with ServerSideDiff. RespectIgnoreDifferences makes
-// it write back the stale status of its child Applications, and the server-side diff then fails. With both options, six
-// of six test runs stalled. None did without RespectIgnoreDifferences, or if argocd-cm made Argo CD compare status.
+// rootApp warns if the root app combines RespectIgnoreDifferences with ServerSideDiff. The first option makes the root
+// app write back the stale status of its child Applications, and the server-side diff then fails. With both options,
+// all six test runs stalled. No run stalled without RespectIgnoreDifferences, or when argocd-cm enabled comparing
+// status.
 func (c *checker) rootApp() {
 	root, live := argocd.Find(c.Applications, c.RootApp)
 	will := "has"
@@ -70,7 +71,7 @@ func (c *checker) rootApp() {
 
 const compareOptions = "argocd.argoproj.io/compare-options"
 
-// sibling returns any gitops-ns-* Application, or nil. Its options show which ones apl-operator will give the root app.
+// sibling returns any gitops-ns-* Application, or nil. apl-operator will give the root app the same options.
 func (c *checker) sibling() *argocd.Application {
 	i := slices.IndexFunc(c.Applications, func(a *argocd.Application) bool {
 		return a.Namespace() == argocd.Namespace && strings.HasPrefix(a.Name(), "gitops-ns-")

@@ -10,8 +10,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// owners adds one finding for each field manager that owns spec.source of a migrating app and so may write it again.
-// Without managedFields, the only evidence is the last-applied annotation of kubectl apply.
+// owners reports each field manager that owns spec.source of a migrating app, because it may write that field again. If
+// an app has no managedFields, the only evidence is the last-applied annotation of kubectl apply.
 func (c *checker) owners() {
 	apps := map[argocd.Manager][]*argocd.Application{}
 	for _, a := range c.Moving {
@@ -57,7 +57,7 @@ func (c *checker) owner(m argocd.Manager, apps []*argocd.Application) {
 	c.add(severity, RuleSourceOwner, next, "%s%s owns spec.source of %s: %s", m.Name, operation, nameList(names), k.means)
 }
 
-// parents lists the Applications that sync apps, according to the tracking IDs. It omits the root app.
+// parents lists the parent Applications that the tracking IDs of the given apps name. It omits the root app.
 func (c *checker) parents(apps []*argocd.Application) string {
 	var names []string
 	for _, a := range apps {
@@ -110,9 +110,9 @@ func WriterOf(m argocd.Manager) Writer {
 // oneTimeChange is the description of a manager that does not write the field again.
 const oneTimeChange = "a one-time change"
 
-// behaviorOf looks up a field manager by name. keep is a suffix for the message: for spec.source it explains that
-// restoring the field is harmless while spec.sources is set, and for other fields it is empty. It is omitted for
-// managers that replace the whole object.
+// behaviorOf looks up a field manager by name. The keep argument is appended to the message, unless the manager
+// replaces the whole object. For spec.source, this suffix says that restoring the field is harmless while spec.sources
+// is set. For other fields it is empty.
 func behaviorOf(m argocd.Manager, keep string) behavior {
 	image := keep
 	if keep != "" {

@@ -61,7 +61,7 @@ func (c *checker) projects() {
 	}
 }
 
-// windows reports sync windows, which can block auto-sync. A push during a blocked period may not be synced later.
+// windows adds a finding about a project's sync windows. A push made while a window blocks auto-sync may never sync.
 func (c *checker) windows(project argocd.Project, members []string) {
 	severity := finding.Info
 	if c.Push {

@@ -14,9 +14,10 @@ import (
 // Repo is a writable values repo. gitrepo.Repo implements it.
 type Repo interface {
 	Files
-	// Check returns the error that Land would return for refused changes. Land writes all changes or none, commits only
-	// those changes, and returns the commit hash. If keep is set, Land leaves them uncommitted in the work tree.
+	// Check returns the error that Land would return for refused changes.
 	Check(ctx context.Context, changes []gitrepo.Change, keep bool) error
+	// Land writes all changes or none, commits only those changes, and returns the commit hash. If the keep argument is
+	// true, it leaves them uncommitted in the work tree.
 	Land(ctx context.Context, changes []gitrepo.Change, message string, keep bool) (hash string, err error)
 	// Delegates returns the reasons why Land would commit with the git binary, if there are any.
 	Delegates(ctx context.Context, changes []gitrepo.Change) ([]string, error)

@@ -37,7 +37,7 @@ func (p *planner) findDuplicates(ctx context.Context) error {
 		}
 		data, _, err := p.in.Repo.ReadFile(file)
 		if errors.Is(err, gitrepo.ErrUnsafePath) {
-			continue // a symbolic link, which Argo CD does not read either
+			continue // symbolic links are not checked here
 		}
 		if err != nil {
 			return errRead(file, err)

@@ -30,7 +30,7 @@ type repoFile struct {
 	owner  string
 }
 
-// readFile reads a manifest file and compares it with want, which may be nil. It returns nil if there is no such file.
+// readFile reads a manifest file and compares it with the wanted text, if any. It returns nil if the file is missing.
 func (p *planner) readFile(at layout.Object, want []byte) (*repoFile, error) {
 	data, found, err := p.in.Repo.ReadFile(at.Path())
 	if err != nil {
@@ -174,8 +174,8 @@ func (p *planner) compare(i *artifact.Item, at layout.Object) error {
 	return nil
 }
 
-// claimChange returns an immutable field that differs between two versions of a PersistentVolumeClaim, or "". The usual
-// cause is an override that is missing from the platform's settings.
+// claimChange returns an immutable field that differs between two versions of a PersistentVolumeClaim, or "". Such a
+// difference usually means that an override is missing from the platform's settings.
 func claimChange(old, updated artifact.Object) string {
 	id := manifest.ID{Group: old.ID.Group, Kind: old.ID.Kind}
 	if id.Kind != "PersistentVolumeClaim" {
@@ -191,8 +191,8 @@ func claimChange(old, updated artifact.Object) string {
 	return ""
 }
 
-// committed compares the file with text. same is true if they match in the work tree and, unless Options.WorkTree is
-// set, in HEAD. inHead is false only if the work tree has the text and HEAD lacks the file.
+// committed reports whether the file has the given text both in the work tree and in HEAD. With Options.WorkTree, it
+// ignores HEAD. The inHead result is false only if the work tree has the text and HEAD lacks the file.
 func (p *planner) committed(file *repoFile, path string, text []byte) (same, inHead bool, err error) {
 	if file == nil || !file.same {
 		return false, true, nil

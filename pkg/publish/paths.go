@@ -8,7 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// belongsTo reports whether the file holds i's object and is labeled with i's release. It is false if i is nil.
+// belongsTo reports whether the file holds the item's object, labeled with the item's release. It is false for nil.
 func (h *repoFile) belongsTo(i *artifact.Item) bool {
 	return i != nil && h.contains(i.Object.ID) && h.owner == i.Owner
 }
@@ -45,7 +45,7 @@ func (p *planner) choosePath(i *artifact.Item, at layout.Object, file *repoFile)
 	return at, file, "", nil
 }
 
-// holdsOwnObject reports whether at is a valid path for the object that the file holds.
+// holdsOwnObject reports whether the file holds an object that belongs at the given path.
 func (h *repoFile) holdsOwnObject(at layout.Object) bool {
 	return h != nil && h.object != nil && slices.Contains(h.object.ID.Files(), at)
 }

@@ -56,8 +56,8 @@ func (p *planner) prune(ctx context.Context) error {
 	return nil
 }
 
-// list returns the manifest files of the work tree and, if the plan will be committed, of HEAD. An earlier run may have
-// removed files without committing.
+// list returns the manifest files in the work tree. If the plan will be committed, it adds the files in HEAD, because
+// an earlier run may have removed files without committing.
 func (p *planner) list(ctx context.Context) ([]string, error) {
 	paths, err := p.in.Repo.List(layout.ManifestsDir)
 	if err != nil || p.options.WorkTree {

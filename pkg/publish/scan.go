@@ -34,8 +34,8 @@ func (s *progress) Scan(release app.ID, place string, text []byte) []finding.Fin
 	return s.scanner.Artifact(release, place, text)
 }
 
-// leaveOut marks a Secret as left out of git if .apl.yaml has an exception for it. Its finding then no longer blocks
-// the plan.
+// leaveOut marks a Secret as left out of git if .apl.yaml has an exception for it. The Secret's finding then no longer
+// blocks the plan.
 func (p *planner) leaveOut(i *artifact.Item) {
 	for n := range i.Findings {
 		if i.Findings[n].Rule != artifact.RuleSecret {
@@ -58,7 +58,7 @@ func (p *planner) markUnwritten(i *artifact.Item) {
 	}
 }
 
-// warnExistingSecret warns if a Secret that is left out of git already has a file there.
+// warnExistingSecret warns if a Secret that is left out of git already has a file in the repo.
 func (p *planner) warnExistingSecret(i *artifact.Item) error {
 	if i.Object.Kind() != (artifact.GroupKind{Kind: "Secret"}) {
 		return nil
@@ -80,7 +80,7 @@ func (p *planner) warnExistingSecret(i *artifact.Item) error {
 	return nil
 }
 
-// unusedExceptions warns about the exceptions for the given apps that matched nothing.
+// unusedExceptions warns about each exception that belongs to one of the given apps and matched nothing.
 func (p *planner) unusedExceptions(apps map[string]bool) []finding.Finding {
 	return p.scanner.Unused(func(e config.Exception) bool { return apps[e.App.String()] })
 }

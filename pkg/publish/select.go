@@ -10,10 +10,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 )
 
-// Select returns the named -artifacts releases of a registry, sorted, or all of them if names is empty. Team releases
-// are returned as skipped. Releases that are not installed are selected too, because they may have files to remove.
-// Select returns an error if a name is not an -artifacts release of the platform, or if a selected release has the same
-// app name as another release, since both would read the same input file.
+// Select returns the -artifacts releases with the given names, sorted. Without names, it returns all of them. Team
+// releases are returned as skipped. Releases that are not installed are selected too, because they may have files to
+// remove. Select returns an error if a name is not an -artifacts release of the platform. It also fails if a selected
+// release shares its app name with another release, since both would read the same input file.
 func Select(registry *release.Registry, names []string) (selected []release.Release, skipped []Skipped, err error) {
 	var known []app.ID
 	for r := range registry.All() {

@@ -47,8 +47,8 @@ func (r Renderer) volatileInputs(folder string, user map[string]any) (string, er
 	return valuefile.Digest(sources, encoded), err
 }
 
-// keepRendered keeps an object's existing file if its release renders differently every time, but the inputs are
-// unchanged and the file was not edited. The file's first line holds a digest of the inputs and the content.
+// keepRendered handles releases that render differently every time. It keeps an object's existing file if the inputs
+// are unchanged and the file was not edited. The file's first line holds a digest of the inputs and the content.
 func (p *planner) keepRendered(i *artifact.Item) {
 	inputs := p.in.Sources[i.From].inputs
 	if inputs == "" {

@@ -52,7 +52,7 @@ func WithTimeout(timeout time.Duration) HelmfileOption {
 // values. Without a mask, errors omit stderr.
 func WithMask(mask func(string) string) HelmfileOption { return func(h *Helmfile) { h.mask = mask } }
 
-// WithStage sets a hook that is called before each helmfile command. The function it returns is called afterwards.
+// WithStage sets a hook that runs before each helmfile command. The hook returns a function to call after the command.
 func WithStage(stage func(ctx context.Context, name string) (over func())) HelmfileOption {
 	return func(h *Helmfile) { h.stage = stage }
 }
@@ -69,10 +69,9 @@ func NewHelmfile(dir string, options ...HelmfileOption) *Helmfile {
 	return h
 }
 
-// Read runs `helmfile list` and `helmfile write-values` and returns their output. The values contain secrets, so they
-// and helmfile's temporary files go to a private folder that is removed before Read returns.
-//
-// The error wraps ErrNoHelmfile, ErrHelmfile, ErrRegistry or ctx.Err().
+// Read runs `helmfile list` and `helmfile write-values` and returns their output. The values contain secrets, so
+// helmfile writes them and its temporary files to a private folder. Read removes that folder before it returns. The
+// error wraps ErrNoHelmfile, ErrHelmfile, ErrRegistry or ctx.Err().
 func (h *Helmfile) Read(ctx context.Context) (registry *Registry, managed Managed, err error) {
 	binary := h.find()
 	if binary == "" {

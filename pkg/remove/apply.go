@@ -94,8 +94,8 @@ func (p *Plan) serverDryRun(ctx context.Context) error {
 	return p.delete(ctx, true, func(name StepName) { p.markDone(name, nil) })
 }
 
-// delete prepares and deletes the Application, unless it changed since it was planned. A dry run skips the preparation
-// and only has the server check the deletion.
+// delete prepares the Application and deletes it. It fails if the Application changed after planning. A dry run skips
+// the preparation and only asks the server to check the deletion.
 func (p *Plan) delete(ctx context.Context, dryRun bool, done func(StepName)) error {
 	var last StepName
 	next := func(ctx context.Context) (*step, error) {

@@ -6,7 +6,7 @@ import (
 )
 
 // FromRegistry returns a Gate that reports an app as enabled if the registry would install its release. An unlisted app
-// is disabled. If the registry is empty, every app is unknown. name identifies the registry in messages.
+// is disabled. If the registry is empty, every app is unknown. Messages refer to the registry by the given name.
 func FromRegistry(registry *release.Registry, name string) Gate {
 	return func(id app.ID) (on, known bool, why string) {
 		r, listed := registry.Get(id)
@@ -22,8 +22,8 @@ func FromRegistry(registry *release.Registry, name string) Gate {
 	}
 }
 
-// Committed returns a Gate that reports an app as enabled if it is enabled in HEAD but not in the work tree, because
-// the platform does not see uncommitted changes. It reports every other app as unknown.
+// Committed returns a Gate for apps that are disabled in the work tree but still enabled in HEAD. It reports them as
+// enabled, because the platform does not see uncommitted changes. It reports every other app as unknown.
 func Committed(work, head Gate) Gate {
 	return func(id app.ID) (on, known bool, why string) {
 		if on, known, _ := work(id); on && known {

@@ -38,7 +38,8 @@ const (
 // ErrApp means that Options.App is neither namespace/releaseName nor a valid Application name.
 var ErrApp = errors.New("invalid app name")
 
-// ErrNamespace means that Input.Namespace is not argocd.Namespace. Elsewhere, every app would seem already deleted.
+// ErrNamespace means that Input.Namespace is not argocd.Namespace. In any other namespace, every app would seem to be
+// deleted already.
 var ErrNamespace = errors.New("the platform's Applications are in namespace " + argocd.Namespace)
 
 // New plans the removal of an app and writes nothing. Failed preconditions are findings of the plan. New returns an
@@ -160,8 +161,8 @@ func (p *Plan) countResources() {
 
 func kindName(ref argocd.ObjectRef) string { return strings.TrimSuffix(ref.Kind+"."+ref.Group, ".") }
 
-// losesData reports whether deleting an object loses data or deletes other objects. It is false for StatefulSets, whose
-// claims stay, and for CRDs, which Argo CD never deletes with an Application (shouldBeDeleted in Argo CD).
+// losesData reports whether deleting an object loses data or deletes other objects. It is false for StatefulSets,
+// because their claims stay. It is false for CRDs, because Argo CD never deletes them (see its shouldBeDeleted).
 func losesData(ref argocd.ObjectRef) bool {
 	kind := artifact.GroupKind{Group: ref.Group, Kind: ref.Kind}
 	return kind.HoldsData() && kind != artifact.CRDKind() || kind == artifact.GroupKind{Group: "argoproj.io", Kind: "Application"}

@@ -109,7 +109,7 @@ func (p *Plan) checkGit(ctx context.Context, severity finding.Severity) error {
 	return nil
 }
 
-// checkGates adds a finding for each gate that has the app enabled. It reports whether any gate covers the app.
+// checkGates adds a finding for each Gate that reports the app as enabled. It returns true if any Gate knows the app.
 func (p *Plan) checkGates(severity finding.Severity) (known bool) {
 	for _, gate := range p.in.Gates {
 		on, ok, why := gate(p.id)

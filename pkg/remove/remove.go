@@ -10,7 +10,7 @@
 //  3. delete: delete the Application, with its uid and resourceVersion as preconditions.
 //  4. wait: poll until the Application is gone. On a timeout, report what blocks the deletion.
 //
-// Running it again completes an interrupted removal.
+// To complete an interrupted removal, run it again.
 package remove
 
 import (
@@ -41,8 +41,8 @@ type Repo interface {
 	TrackedFiles(ctx context.Context, folder string) (files []string, known bool, err error)
 }
 
-// Gate reports whether an app is enabled in the platform. why describes the source of the answer, for messages. known
-// is false if the gate has no information about the app.
+// Gate reports whether an app is enabled in the platform. The why result names the source of the answer, for messages.
+// The known result is false if the gate has no information about the app.
 type Gate func(id app.ID) (on, known bool, why string)
 
 // Input holds the dependencies of a plan.

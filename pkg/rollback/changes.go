@@ -55,8 +55,8 @@ func (p *Plan) checkChart(a *App, running *argocd.Application) bool {
 	return true
 }
 
-// parseVersion returns nil for a branch, a range or a commit. It requires a "v" or a dot, because a short commit ID can
-// be all digits.
+// parseVersion parses a revision as a semantic version. It returns nil for a branch, a range or a commit. A version
+// must have a "v" or a dot, because a short commit ID can be all digits.
 func parseVersion(revision string) *semver.Version {
 	if !strings.HasPrefix(revision, "v") && !strings.Contains(revision, ".") {
 		return nil

@@ -231,12 +231,12 @@ func (p *Plan) refuseOtherUID(a *App) {
 	a.refuse(RuleAnew, message, "check --context; if the Application was recreated, pass --force")
 }
 
-// trackedByRoot reports whether by, an Application name or the value of an instance label, identifies the root app.
+// trackedByRoot reports whether the by argument, an Application name or an instance label's value, names the root app.
 func trackedByRoot(live *argocd.Application, by, root string) bool {
 	return by == root || live.TrackedBy() == "" && argocd.LabelNames(by, root)
 }
 
-// refuseLoss refuses an app if places lists any changes that the rollback would discard. With Force, it only warns.
+// refuseLoss refuses an app if the rollback would discard changes at the given places. With Force, it only warns.
 func (p *Plan) refuseLoss(a *App, places []string, rule, message, next string) {
 	if len(places) == 0 {
 		return

@@ -13,10 +13,11 @@ import (
 )
 
 // checkPreconditions refuses a rollback that would be reverted at once. That happens if the root app auto-syncs the
-// app's files or is syncing now, or if apl-operator would turn the root app's auto-sync back on.
+// app's files or is syncing now. It also happens if apl-operator would turn the root app's auto-sync back on.
 //
 // In every reconcile round, apl-operator applies the root app with auto-sync enabled. This matters only while the app's
-// files are in git. After that the operator may keep running: it applies the inline form that the rollback restores.
+// files are in git. Once they are gone, the operator may keep running: it applies the inline form that the rollback
+// restores.
 func (p *Plan) checkPreconditions(ctx context.Context, a *App) error {
 	if a.Action == Refused || a.Action == Restored && !p.pushes() {
 		return nil

@@ -39,7 +39,7 @@ func (p *Plan) applyGitFirst(ctx context.Context, onStep func(a *App, s Step)) e
 		return err
 	}
 	p.rootHasRead = true
-	for i := range p.Apps { // restored apps too: the root app may have applied their files since planning
+	for i := range p.Apps { // include restored apps: the root app may have reapplied their files after planning
 		if err := p.restore(ctx, &p.Apps[i], onStep); err != nil {
 			return fmt.Errorf("roll back %s: %w", p.Apps[i].App, err)
 		}
@@ -50,7 +50,7 @@ func (p *Plan) applyGitFirst(ctx context.Context, onStep func(a *App, s Step)) e
 	return p.push(ctx, valueFiles, restoredSubject+" [ci skip]"+restoredBody)
 }
 
-// push commits the changes, pushes the branch even if there are none, and waits for the root app.
+// push commits the changes, pushes the branch, and waits for the root app. It pushes even if nothing changed.
 func (p *Plan) push(ctx context.Context, changes []gitrepo.Change, format string) error {
 	plan := git.Plan{Changes: changes, Message: p.commitMessage(format, changes), Push: true}
 	for i := range p.Apps { // the push must fail if the remote changed these files

@@ -17,7 +17,7 @@
 //     same patch sets the allow-inline annotation, so that apl-webhook admits it.
 //  5. unprotect: restore the sync options of the backup, and remove the allow-inline annotation.
 //
-// The pending steps are derived from the live Application, so running it again completes an interrupted rollback.
+// The pending steps are derived from the live Application, so an interrupted rollback can simply be run again.
 package rollback
 
 import (
@@ -60,8 +60,8 @@ type Input struct {
 	Namespace string
 	// Live lists the Applications in Namespace. If Entries is empty, each Application goes back to its spec.source.
 	Live []*argocd.Application
-	// Await, if set, makes Carry push, and requires Repo to be a *gitrepo.Repo. It is called after each push. It must
-	// block until the root app has read the commit and is not syncing an older one.
+	// Await is optional. If it is set, Carry pushes and calls it after each push, and Repo must be a *gitrepo.Repo. Await
+	// must block until the root app has read the commit and is not syncing an older one.
 	Await func(ctx context.Context, rootApp string, pushed gitrepo.Pushed) error
 }
 

@@ -39,7 +39,8 @@ func (t target) pending(live *argocd.Application, labelKey string) (list []step)
 	operations, text := t.switchOver(live)
 	toInline := live.HasSources() && !t.app.HasSources()
 	if toInline {
-		// The webhook needs this annotation in the same patch. The last step removes it, so it permits only this switch.
+		// apl-webhook admits the switch only if the same patch sets this annotation. The last step removes it again, so that
+		// it permits no later change.
 		operations = append(operations, steps.Annotate(live, argocd.AllowInlineAnnotation, inlineReason))
 	}
 	if len(operations) > 0 {
@@ -82,8 +83,8 @@ func (t target) release(live *argocd.Application, annotations []string, label, l
 	return append(operations, steps.Replace("labels", labelKey, label, t.app.Label(labelKey))...)
 }
 
-// disown removes status and operation from the original manager's managedFields entry. Otherwise applying the backup
-// would delete both fields, and with them Argo CD's history.
+// disown removes the status and operation fields from the original manager's managedFields entry. Otherwise applying
+// the backup would delete both fields, and with them Argo CD's history.
 func (t target) disown(live *argocd.Application) (operations []cluster.Operation) {
 	for i, entry := range managedFields(live) {
 		if kube.NestedString(entry, "manager") != t.owner.Name || kube.NestedString(entry, "operation") != operationApply || kube.NestedString(entry, "subresource") != "" {
@@ -149,7 +150,7 @@ func covers(got, want any) bool {
 	return true
 }
 
-// inline writes tree as the original field manager, using that manager's original operation: apply or patch.
+// inline writes the tree under the name of the original field manager. It applies or patches, as that manager did.
 func (t target) inline(live *argocd.Application, tree map[string]any) steps.Write {
 	return func(ctx context.Context, options cluster.WriteOptions) error {
 		options.Manager = t.owner.Name
@@ -173,8 +174,8 @@ func (t target) apply(ctx context.Context, live *argocd.Application, tree map[st
 	return t.cluster.Apply(ctx, object, cluster.WriteOptions{Manager: t.owner.Name, DryRun: dryRun})
 }
 
-// additions returns a patch that sets each field of tree that is missing or different in the live Application. It
-// removes no top-level field of the spec, but replaces a differing one, such as spec.source, as a whole.
+// additions returns a patch that sets each field of the tree that is missing or different in the live Application. The
+// patch removes no top-level field of the spec. A field that differs, such as spec.source, is replaced as a whole.
 func (t target) additions(live *argocd.Application, tree map[string]any) []cluster.Operation {
 	var operations []cluster.Operation
 	set := func(is, want map[string]any, path ...string) {

@@ -23,12 +23,12 @@ const (
 
 // target is the state to which an Application is restored.
 type target struct {
-	// plain is the declared form of the backup. protected is the same with Prune=false,Delete=false.
+	// plain is the declared form of the backup. protected is a copy of that form with Prune=false,Delete=false added.
 	plain, protected map[string]any
-	app              *argocd.Application // plain as an Application
+	app              *argocd.Application // the plain field, parsed as an Application
 	owner            argocd.Manager
-	// tracker is the Application that synced this one before the migration. The rollback leaves its tracking in place.
-	// tracker is empty if it was the root app, because the rollback removes the Application file.
+	// tracker names the parent Application from before the migration. The rollback leaves that parent's tracking in place.
+	// If the parent was the root app, tracker is empty, because the rollback removes the Application file.
 	tracker string
 	cluster Cluster
 }
@@ -62,9 +62,9 @@ func annotationsOf(tree map[string]any) map[string]any {
 	return kube.NestedMap(tree, "metadata", "annotations")
 }
 
-// chooseOwner returns the field manager that restores spec.source, or false if it is unknown. It tries the owners of
-// spec.source in the backup, then those of the live spec.source, then those of the rest of the live spec. It prefers
-// managers whose operation is Apply.
+// chooseOwner returns the field manager that restores spec.source, or false if it is unknown. It looks for an owner of
+// the backup's spec.source, then of the live spec.source, then of any other part of the live spec. It prefers managers
+// that use the Apply operation.
 func chooseOwner(e backup.Entry, live *argocd.Application, override string) (argocd.Manager, bool) {
 	if override != "" {
 		return argocd.Manager{Name: override, Operation: operationApply}, true
@@ -201,7 +201,7 @@ func sameSet(a, b []string) bool {
 }
 
 // tracked returns the tracking annotations and the instance label that a parent Application has added since the backup.
-// by is the name of that parent.
+// It also returns the name of that parent.
 func (t target) tracked(live *argocd.Application, labelKey string) (annotations []string, label, by string) {
 	if by := live.TrackedBy(); by != "" && by == t.tracker {
 		return nil, "", ""

@@ -19,8 +19,8 @@ var errNotLive = errors.New("no such platform app in the cluster")
 // withoutBackup reports whether the apps are rolled back to the spec.source that apl-operator keeps writing.
 func (p *Plan) withoutBackup() bool { return len(p.in.Entries) == 0 && p.in.Live != nil }
 
-// candidates returns the entries of the backup. Without a backup, it returns live Applications: all of them if
-// Options.Apps is set, otherwise those that are migrated, are partly rolled back, or still have files in HEAD.
+// candidates returns the entries of the backup. Without a backup, it returns the live Applications that are migrated,
+// are partly rolled back, or still have files in HEAD. If Options.Apps is set, it skips this filter.
 func (p *Plan) candidates() ([]backup.Entry, error) {
 	if !p.withoutBackup() {
 		return p.in.Entries, nil

@@ -10,12 +10,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// RuleLeftOut is the rule that package artifact reports for a Secret with data. Unlike an exception for a rule of
-// package secret, an exception for this rule keeps the object out of git.
+// RuleLeftOut is the rule that package artifact reports for a Secret with data. An exception for this rule keeps the
+// object out of git. In contrast, an exception for a rule of package secret allows the secret to be committed.
 const RuleLeftOut = "artifact-secret"
 
-// LeftOut reports whether an exception in .apl.yaml keeps a Secret of release id out of git. If so, it marks the
-// exception as used and returns an info finding and the reason. place is the Secret's "kind/namespace/name".
+// LeftOut reports whether an exception in .apl.yaml keeps a Secret of the given release out of git. If so, it marks the
+// exception as used and returns an info finding and the reason. The place argument is "kind/namespace/name".
 func (s *Scanner) LeftOut(id app.ID, place string) (f finding.Finding, reason string, ok bool) {
 	for i, e := range s.config.Secrets {
 		if e.App == id && e.Path == place && e.Rule == RuleLeftOut {
@@ -27,9 +27,9 @@ func (s *Scanner) LeftOut(id app.ID, place string) (f finding.Finding, reason st
 	return f, "", false
 }
 
-// Artifact scans an object of a release for secrets, including its comments and text that the parser skips. place is
-// the object's "kind/namespace/name"; paths in findings and exceptions have the form "place:path". Line numbers refer
-// to text. File is empty, except in findings for accepted exceptions.
+// Artifact scans an object of a release for secrets, including its comments and text that the parser skips. The place
+// argument is the object's "kind/namespace/name". Paths in findings and exceptions have the form "place:path". Line
+// numbers count from the start of the text. A finding's File is empty, unless it reports an accepted exception.
 func (s *Scanner) Artifact(id app.ID, place string, text []byte) []finding.Finding {
 	doc, err := values.Parse("", text)
 	if err != nil {
@@ -41,11 +41,11 @@ func (s *Scanner) Artifact(id app.ID, place string, text []byte) []finding.Findi
 	return s.Part(id, place, Part{Document: doc, Object: doc.Values, Comments: Comments(doc)})
 }
 
-// forObject returns a Scanner with only the exceptions for one object, with their paths made relative to it. It shares
-// the record of used exceptions with s.
+// forObject returns a Scanner that has only the exceptions for one object. Their paths are relative to that object.
+// Both Scanners share the record of used exceptions.
 func (s *Scanner) forObject(place string) *Scanner {
 	out := *s
-	out.exceptions = make([]secret.Exception, len(s.exceptions)) // same length, to keep the indexes
+	out.exceptions = make([]secret.Exception, len(s.exceptions)) // keep the indexes valid for s.used
 	for i, e := range s.exceptions {
 		if inside, ok := strings.CutPrefix(e.Path, place+":"); ok {
 			e.Path = inside

@@ -50,11 +50,11 @@ func (s *Scanner) Part(id app.ID, place string, p Part) []finding.Finding {
 	return prefixPaths(r.findings, place)
 }
 
-// File scans a settings file for secrets. The file belongs to no app, so exceptions match it by file name. tree is the
-// part of doc to scan.
+// File scans a settings file for secrets. The file belongs to no app, so exceptions match it by file name. The tree
+// argument is the part of the document to scan.
 func (s *Scanner) File(file string, doc *values.Document, tree map[string]any) []finding.Finding {
 	own := *s
-	own.exceptions = make([]secret.Exception, len(s.exceptions)) // same length, to keep the indexes
+	own.exceptions = make([]secret.Exception, len(s.exceptions)) // keep the indexes valid for s.used
 	for i, e := range s.config.Secrets {
 		if e.File == file {
 			own.exceptions[i] = s.exceptions[i]
@@ -93,7 +93,7 @@ func (r *report) part(p Part) {
 	}
 }
 
-// Left reports whether an exception in .apl.yaml, for any release, keeps the object at place out of git.
+// Left reports whether an exception in .apl.yaml keeps the given object out of git. Exceptions of all releases count.
 func (s *Scanner) Left(place string) bool {
 	left := false
 	for _, e := range s.config.Secrets {
@@ -106,8 +106,8 @@ func (s *Scanner) Left(place string) bool {
 	return left
 }
 
-// ReleaseOf returns the release named by the first exception in .apl.yaml for the object at place, which has the form
-// "kind/namespace/name". That is unique in the cluster, so any matching exception will do.
+// ReleaseOf returns the release named by the first exception in .apl.yaml for an object. The place argument is the
+// object's "kind/namespace/name". It identifies one object in the cluster, so any matching exception will do.
 func (s *Scanner) ReleaseOf(place string) (app.ID, bool) {
 	for _, e := range s.config.Secrets {
 		if e.File == "" && (e.Path == place || strings.HasPrefix(e.Path, place+":")) {

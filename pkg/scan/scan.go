@@ -58,13 +58,13 @@ func (s *Scanner) With(detector *secret.Detector) *Scanner {
 	return &out
 }
 
-// Values scans an app's value file for secrets, including its comments and text that Helm ignores. doc is the file's
-// body, and above is the number of lines before the body. Each exception that matches produces an info finding.
+// Values scans an app's value file for secrets, including its comments and text that Helm ignores. It takes the file's
+// parsed body and the number of lines above that body. Each exception that matches produces an info finding.
 func (s *Scanner) Values(id app.ID, file string, doc *values.Document, above int) []finding.Finding {
 	r := report{Scanner: s, id: id, file: file}
 	hits := s.detector.Scan(doc.Values)
 	r.add(hits, func(h secret.Hit, f *finding.Finding) {
-		if f.Severity == finding.Error && file == layout.ManagedFile(id) { // users cannot fix it in this file
+		if f.Severity == finding.Error && file == layout.ManagedFile(id) { // users cannot edit a managed file
 			f.Next = "in the platform's values, " + f.Next
 		}
 		if line, column := doc.Position(h.Path); line > 0 {
@@ -95,8 +95,8 @@ func (s *Scanner) Object(id app.ID, file string, object map[string]any) []findin
 // Used reports whether the exception at index i of Config.Secrets has matched a finding.
 func (s *Scanner) Used(i int) bool { return s.used[i].Load() }
 
-// Unused returns a warning for each app exception that has not matched so far. It skips exceptions for which searched
-// returns false, which means that the files they refer to were not scanned.
+// Unused returns a warning for each app exception that has not matched so far. The searched function reports whether an
+// exception's files were scanned. If they were not, the exception is skipped.
 func (s *Scanner) Unused(searched func(config.Exception) bool) []finding.Finding {
 	var out []finding.Finding
 	for i, e := range s.config.Secrets {

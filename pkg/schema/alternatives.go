@@ -62,7 +62,7 @@ func (r *reader) closest(e *jsonschema.ValidationError) []Violation {
 	for _, cause := range e.Causes {
 		list := r.leaves(cause)
 		if len(list) == 0 {
-			continue // dropped because of maxLeaves
+			continue // this branch's errors were dropped because of maxLeaves
 		}
 		if i := slices.IndexFunc(list, func(v Violation) bool { return v.Keyword == "type" && v.Path.Compare(path) == 0 }); i >= 0 {
 			wrongType++
@@ -95,8 +95,8 @@ func (r *reader) closest(e *jsonschema.ValidationError) []Violation {
 	return best
 }
 
-// mismatch scores a branch by its violations; lower is closer. A wrong type weighs most, then a const or enum mismatch,
-// which usually selects the branch, then the number of violations.
+// mismatch scores how badly a branch matches; lower is closer. A wrong type weighs most. A const or enum mismatch comes
+// next, because those keywords usually select the branch. The number of violations weighs least.
 func mismatch(list []Violation, at values.Path) int {
 	badness := len(list)
 	for _, v := range list {

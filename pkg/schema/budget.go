@@ -3,8 +3,8 @@ package schema
 import "github.com/santhosh-tekuri/jsonschema/v5"
 
 const (
-	// maxSteps limits one validation. A step applies one subschema to one value. A release's values are under 1 MB and a
-	// normal schema visits each a few times, but branching at every level of a deep tree takes exponential time.
+	// maxSteps limits one validation. A step applies one subschema to one value. A release has under 1 MB of values, and a
+	// normal schema visits each value a few times. A schema that branches at every level takes exponential time.
 	maxSteps = 500_000
 
 	// maxWork lowers the limit for deep trees. The library formats a location for each error, so the cost of a step is

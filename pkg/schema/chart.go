@@ -28,9 +28,9 @@ type ChartReport struct {
 	Schemas  int      // the number of schemas applied
 }
 
-// ForChart validates coalesced values as Helm does: against the chart's schema, and the values under each subchart's
-// key against that subchart's schema. Subcharts without values are skipped. Violation paths start at the root. Helm
-// accepts the values if the report has neither violations nor errors.
+// ForChart validates coalesced values as Helm does. It checks the whole tree against the chart's schema, and each
+// subchart's values against that subchart's schema. Subcharts without values are skipped. Violation paths start at the
+// root. Helm accepts the values if the report has neither violations nor errors.
 func (c *Cache) ForChart(ctx context.Context, chart Chart, tree map[string]any) ChartReport {
 	var report ChartReport
 	c.validateChart(ctx, &report, chart, chart.Name, tree, nil)

@@ -47,8 +47,8 @@ type Schema struct {
 // Warnings returns sorted messages about unchecked parts of the schema: references to URNs, which Helm skips too.
 func (s *Schema) Warnings() []string { return slices.Clone(s.warnings) }
 
-// Compile compiles a schema of draft 4 to 2020-12, which is the default. name identifies the schema in errors. It
-// returns an *Error if the schema is unusable. Unlike Helm, it does not follow references to files or URLs, except to
+// Compile compiles a schema of any draft from 4 to 2020-12. The default draft is 2020-12. If the schema is unusable,
+// Compile returns an *Error with the given name. Unlike Helm, it does not follow references to files or URLs, except to
 // local copies; see WithDocuments.
 func Compile(name string, data []byte, options ...Option) (*Schema, error) {
 	fail := func(kind error, format string, args ...any) (*Schema, error) {
@@ -93,7 +93,8 @@ func isLatest(doc any) bool {
 	return strings.Contains(draft, "/draft/2020-12/") || strings.Contains(draft, "json-schema.org/schema")
 }
 
-// olderDraft returns advice to set $schema if m compiles as draft 7 or 4, as up to Helm 3.18.4. Else it returns next.
+// olderDraft advises setting $schema if the schema compiles as draft 7 or 4, which Helm accepted up to 3.18.4.
+// Otherwise it returns the advice that was passed in.
 func (s *Schema) olderDraft(m map[string]any, next string) string {
 	for _, draft := range []string{"draft-07", "draft-04"} {
 		m["$schema"] = "http://json-schema.org/" + draft + "/schema#"

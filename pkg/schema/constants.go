@@ -30,8 +30,8 @@ func (r *rewriter) constants(m map[string]any) {
 	}
 }
 
-// enum returns list plus the number for each numeric string in it, such as 1 for "1". Like Helm, it does so only if
-// list already has a number. Drafts up to 7 forbid duplicates, and count "1" and 1 as such.
+// enum extends an enum with the number for each numeric string in it, such as 1 for "1". Like Helm, it does so only if
+// the enum already has a number. Drafts up to 7 forbid duplicates, and treat "1" and 1 as duplicates.
 func (r *rewriter) enum(list []any) []any {
 	if !slices.ContainsFunc(list, isNumber) {
 		return list

@@ -20,7 +20,7 @@ const (
 	// Narrowed means that the key allows fewer values, and Widened that it allows more.
 	Narrowed Kind = "narrowed"
 	Widened  Kind = "widened"
-	// Retyped means that the key gained some types and lost others. Changed means the same for its allowed values.
+	// Retyped means that the key gained some types and lost others. Changed means that it gained and lost allowed values.
 	Retyped Kind = "retyped"
 	Changed Kind = "changed"
 )
@@ -55,8 +55,8 @@ type Change struct {
 // Comparison is the result of Compare. It is empty if both schemas accept the same values.
 type Comparison struct {
 	Changes []Change // sorted by path
-	// Cut is true if Changes is incomplete: there were too many (breaking changes are kept first), or the schemas are too
-	// large to compare fully. If a breaking change may have been missed, Changes has a breaking placeholder.
+	// Cut is true if Changes is incomplete, because there were too many changes or the schemas are too large. Breaking
+	// changes are dropped last. If one may have been missed, Changes includes a placeholder that is marked as breaking.
 	Cut bool
 }
 
@@ -66,11 +66,11 @@ func (c Comparison) Breaking() bool {
 }
 
 // Compare compares two schemas key by key. If no change is breaking, the new schema accepts all values that the old one
-// accepts. The exception is added keys, for which the old schema had no name, pattern or constraint. A change inside
-// anyOf, oneOf, if, not and similar keywords is Unknown.
+// accepts. This guarantee excludes added keys, which the old schema did not name, match or constrain. A change inside
+// the keywords "anyOf", "oneOf", "if", "not" and the like is marked as Unknown.
 //
-// defaults are the new chart's default values. A newly required key that they set is not breaking, because it is
-// missing only if a null deletes it.
+// The defaults argument holds the new chart's default values. A newly required key is not breaking if it has a default,
+// because it is then missing only if a null deletes it.
 func Compare(before, after *Schema, defaults map[string]any) Comparison {
 	return compare(before, after, defaults, false)
 }

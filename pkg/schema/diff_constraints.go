@@ -36,7 +36,8 @@ type bound struct {
 // factor is the value of multipleOf.
 type factor struct{ *big.Rat }
 
-// implies reports whether every value that satisfies have also satisfies want. Both must be in the same column.
+// implies reports whether every value that satisfies the first constraint also satisfies the second. Both constraints
+// must be in the same column.
 func (e *equality) implies(have, want constraint) bool {
 	switch h := have.value.(type) {
 	case bound:

@@ -55,7 +55,7 @@ func (r row) text(c column) string {
 	return cmp.Or(shorten(strings.Join(sortedSet(words), " and ")), absent[c.keyword])
 }
 
-// stricter returns a change for each column in which the row "to" can reject a value that the row "from" allows.
+// stricter returns a change for each column in which the second row can reject a value that the first row allows.
 func (e *equality) stricter(from, to row, path values.Path) (out []Change) {
 	if from.types&^to.types != 0 {
 		out = append(out, Change{path: path, Keyword: "type", Old: from.types.String(), New: to.types.String()})
@@ -88,7 +88,7 @@ func (e *equality) stricter(from, to row, path values.Path) (out []Change) {
 	return out
 }
 
-// lostValues returns the values of from.enum, of the given types, that "from" accepts and "to" rejects.
+// lostValues returns the enum values that the first row accepts and the second rejects. It checks only the given types.
 func lostValues(from, to row, of types) (lost []any, unknown bool) {
 	if len(from.enum) > maxEnum {
 		return nil, true

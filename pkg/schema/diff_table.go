@@ -23,7 +23,7 @@ type table struct {
 	cut           bool
 }
 
-// add records a change. If a key and keyword have several, the first breaking change wins.
+// add records a change. If there are several changes for one key and keyword, the first breaking one wins.
 func (t *table) add(c Change) {
 	c.Path = pathText(c.path)
 	cell := [2]string{c.Path, c.Keyword}
@@ -56,7 +56,7 @@ func (t *table) compare(a, b node, path values.Path) {
 		return
 	}
 	from, to := newRow(t.before, a, path), newRow(t.after, b, path)
-	if len(path) > 0 || (a.types()|b.types()) == typeObject { // skip a root whose row dropped non-object types
+	if len(path) > 0 || (a.types()|b.types()) == typeObject { // unless this is a root that lost its non-object types
 		t.open[pair] = true
 		defer delete(t.open, pair)
 	}
@@ -118,8 +118,8 @@ func (t *table) otherKeys(a, b node, path values.Path) {
 	additional := func(s *subschema) []*subschema { return asList(s.AdditionalProperties) }
 	t.compare(a.below(additional), b.below(additional), someKey(path))
 	for _, pattern := range patterns(slices.Concat(a.must, b.must)) {
-		// A key that matches this pattern may match another too, so additionalProperties may not apply. To miss no breaking
-		// change, assume that it matches another pattern in the old schema, but not in the new one.
+		// A key that matches this pattern may also match another pattern, and then additionalProperties does not apply. To
+		// find every breaking change, assume that this happens in the old schema but not in the new one.
 		x := a.below(func(s *subschema) []*subschema {
 			if len(s.PatternProperties) > 0 {
 				return asList(byPattern(s)[pattern])

@@ -19,7 +19,8 @@ func (n *idSet) add(name string) {
 	n.seen[name] = true
 }
 
-// enter records the ID and anchors of a subschema, and makes its ID the base. leave restores the previous base.
+// enter records the ID and anchors of a subschema, and makes the ID the base URL. It returns a function that restores
+// the previous base URL.
 func (n *idSet) enter(m map[string]any, draft int) (leave func()) {
 	before := n.base
 	leave = func() { n.base = before }

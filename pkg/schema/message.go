@@ -97,8 +97,8 @@ func missingKeys(v Violation, at, m map[string]any) []Violation {
 	return list
 }
 
-// dependent returns the paths of a missing key and of the key that requires it. location ends in the requiring key and
-// the missing key's index in its list.
+// dependent returns two paths: a missing key, and the key that requires it. The location argument ends with the
+// requiring key, followed by an index into that key's list of dependencies.
 func (s *Schema) dependent(path values.Path, location string) []values.Path {
 	list := tokens(location)
 	if len(list) < 2 {
