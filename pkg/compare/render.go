@@ -51,8 +51,8 @@ func (c *Manifests) render(ctx context.Context, loaded *chart.Chart, in chart.Re
 	return out, random, nil
 }
 
-// withNamespace sets an object's namespace as Argo CD does: it defaults to the app's namespace, and is removed for
-// cluster-scoped kinds.
+// withNamespace sets an object's namespace as Argo CD does. A missing namespace becomes the app's namespace, and a
+// cluster-scoped object gets none.
 func (o *objectComparer) withNamespace(object manifest.Object, namespace string) manifest.Object {
 	i := slices.IndexFunc(o.Kinds, func(k cluster.Kind) bool { return k.Group == object.ID.Group && k.Kind == object.ID.Kind })
 	switch {

@@ -60,8 +60,8 @@ type App struct {
 	Result Result `json:"result"`
 	// Values lists the differences in the app's values.
 	Values []Difference `json:"values,omitempty"`
-	// Objects lists the objects that differ. When only values are compared, it holds at most the Application, reduced to
-	// its chart source. OnlyLive lists the app's objects that exist only in the cluster.
+	// Objects lists the objects that differ. A comparison of values lists at most the Application, reduced to its chart
+	// source. The OnlyLive field lists the app's objects that exist only in the cluster.
 	Objects  []Object `json:"objects,omitempty"`
 	OnlyLive []string `json:"onlyLive,omitempty"`
 	// Hooks counts the objects that were skipped because Argo CD creates them only during a sync.

@@ -19,8 +19,8 @@ type Text struct {
 	Live, Repo string
 }
 
-// Texts returns a Text for each app whose values differ, and for each differing object that is not Relabelled. Values
-// are reduced to the differing paths, with whole lists. Objects are complete.
+// Texts returns a Text for each app whose values differ, and for each object that differs in more than version labels
+// (see Object.Relabelled). Values are reduced to the differing paths, but lists stay whole. Objects are complete.
 func (r *Report) Texts() ([]Text, error) {
 	var out []Text
 	add := func(name, file string, live, repo map[string]any) error {

@@ -85,7 +85,7 @@ func (c *Comparer) Values(ctx context.Context, repo inventory.App, application *
 	return out, nil
 }
 
-// checkRepo adds an error if a value file is missing, or if the repo's Application does not read exactly these two.
+// checkRepo adds an error if a value file is missing, or if the Application does not read exactly the app's two files.
 func (r *appReader) checkRepo(repo inventory.App) {
 	if repo.Application != nil {
 		if _, reads := repo.Application.InNewForm(); !reads {
@@ -118,7 +118,7 @@ func (r *appReader) add(f finding.Finding) {
 	r.findings = append(r.findings, f)
 }
 
-// addLive adds f if it is an error, or a warning that the live values come from an old Helm release. Other warnings
+// addLive adds f if it is an error, or if it warns that the live values come from an old Helm release. Other warnings
 // matter only to a migration.
 func (r *appReader) addLive(f finding.Finding) {
 	if f.Severity == finding.Error || f.Rule == live.RuleRelease {
@@ -130,8 +130,8 @@ func (r *appReader) fail(rule, message, next string) {
 	r.add(finding.Finding{Rule: rule, Severity: finding.Error, Message: message, Next: next})
 }
 
-// live returns the live values. If they are unknown, it adds a finding and returns nil. If the Application reads its
-// values from git, live uses the source that Argo CD last synced, which may be an older one with inline values.
+// live returns the live values. If they are unknown, it adds a finding and returns nil. For an Application that reads
+// its values from git, it uses the source that Argo CD last synced. That source may be older and have inline values.
 func (r *appReader) live(ctx context.Context, application *argocd.Application) (*values.Document, error) {
 	r.applied = application
 	doc, err := r.inline(ctx, application)

@@ -23,7 +23,7 @@ type Config struct {
 	Helm helm.Major
 }
 
-// Input is the default for a flag. Line and Column, from 1, locate its value.
+// Input is the default for a flag. Line and Column locate its value and start at 1.
 type Input struct {
 	Value        string
 	Line, Column int
@@ -32,7 +32,7 @@ type Input struct {
 // Off is the severity of a rule whose findings are not reported.
 const Off finding.Severity = "off"
 
-// Rule overrides the severity of a rule of validate. Line and Column, from 1, locate its entry.
+// Rule overrides the severity of a validation rule. Line and Column locate its entry and start at 1.
 type Rule struct {
 	Rule     string
 	Severity finding.Severity
@@ -41,7 +41,7 @@ type Rule struct {
 	Column   int
 }
 
-// Exclusion excludes an app from every run. Line and Column, from 1, locate its entry.
+// Exclusion excludes an app from every run. Line and Column locate its entry and start at 1.
 type Exclusion struct {
 	App    app.ID
 	Reason string
@@ -49,9 +49,9 @@ type Exclusion struct {
 	Column int
 }
 
-// Exception accepts the findings of one rule at one path of an app's values, or of a settings file. Path and Rule are
-// both required, so that accepting a default password hides neither a private key that replaces it nor the same
-// password elsewhere. They are spelled as in the finding. Line and Column, from 1, locate the entry.
+// Exception accepts the findings of one rule at one path in an app's values or in a settings file. Path and Rule are
+// both required, spelled as in the finding. Accepting a default password therefore hides neither a private key that
+// replaces it nor the same password elsewhere. Line and Column locate the entry and start at 1.
 type Exception struct {
 	App    app.ID // zero if File is set
 	File   string // relative to the repo root; "" if App is set

@@ -13,7 +13,7 @@ import (
 // maxShown is how many bytes of the file a message may quote.
 const maxShown = 64
 
-// mapping returns the values of a map by key, or nil if n is not a map. keys lists the allowed keys.
+// mapping returns the values of a map by key, or nil if n is not a map. The keys argument lists the allowed keys.
 func (r *reader) mapping(n *yaml.Node, what, keys string) map[string]*yaml.Node {
 	if n.Kind != yaml.MappingNode {
 		r.problem(n, fmt.Sprintf("%s is %s, not a map", what, kindOf(n)), "write it as a map with the keys "+keys)
@@ -79,7 +79,7 @@ func (r *reader) text(entry *yaml.Node, fields map[string]*yaml.Node, key, next 
 	return ""
 }
 
-// app returns the ID under the key app, or the zero ID if it is missing or invalid.
+// app returns the ID under the "app" key, or the zero ID if it is missing or invalid.
 func (r *reader) app(entry *yaml.Node, fields map[string]*yaml.Node) app.ID {
 	const next = "write it as namespace/releaseName, such as gitea/gitea-valkey"
 	text := r.text(entry, fields, "app", next)

@@ -35,7 +35,7 @@ func (c *comparison) checkOwnDefaults(ctx context.Context) {
 	if len(c.in.Apps) == 0 {
 		c.usage.add(nil, before, after)
 	}
-	if len(c.in.Apps) == 0 && before.err == nil && after.err == nil { // with apps, checkSchemas reports these
+	if len(c.in.Apps) == 0 && before.err == nil && after.err == nil { // otherwise checkSchemas reports disabled subcharts
 		for _, path := range disabledSubcharts(before.part, after.part, nil) {
 			f := subchartOff()
 			f.File, f.Path = c.in.New.Origin, c.after.maskedPath(path)
@@ -106,7 +106,7 @@ func mapAt(tree map[string]any, at values.Path) map[string]any {
 
 func (c *comparison) change(change Change) { c.report.Changes = append(c.report.Changes, change) }
 
-// schemas records the changes between the schemas of two parts, including an added or removed schema.
+// schemas records how the schema of a chart or subchart changed, including an added or removed schema.
 func (c *comparison) schemas(before, after chart.Part, at values.Path) {
 	old, now := c.before.schemas[at.String()], c.after.schemas[at.String()]
 	switch {
@@ -124,7 +124,7 @@ func (c *comparison) schemas(before, after chart.Part, at values.Path) {
 	}
 }
 
-// under prefixes a formatted path with the values path of a part.
+// under prefixes a formatted path with the values path of a chart or subchart.
 func under(at values.Path, path string) string {
 	switch {
 	case len(at) == 0:
@@ -137,7 +137,8 @@ func under(at values.Path, path string) string {
 	return at.String() + "." + path
 }
 
-// defaults compares the default values of two parts. It skips the keys that the schema comparison has reported.
+// defaults compares the old and new default values of a chart or subchart. It skips the keys that the schema comparison
+// has reported.
 type defaults struct {
 	*comparison
 	part   values.Path
@@ -199,7 +200,7 @@ func (d *defaults) added(path values.Path, now any) {
 	d.change(c)
 }
 
-// inSchema reports whether the schema comparison covers path: both versions have a schema, and f's defines path.
+// inSchema reports whether the schema comparison covers path: both versions have a schema, and version f defines path.
 func (d *defaults) inSchema(f *chartInterface, path values.Path) bool {
 	if d.before.schemas[d.part.String()] == nil || d.after.schemas[d.part.String()] == nil {
 		return false

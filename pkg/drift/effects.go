@@ -61,8 +61,8 @@ func (u *appCheck) reportNull(path values.Path) bool {
 	return true
 }
 
-// reportRetyped warns if a value has the type of the old default, the new default has another type, and no schema
-// covers it. It warns once, for the topmost key, and reports whether path is affected.
+// reportRetyped warns about a value that has the old default's type, if the new default has another type. It skips
+// values that a schema covers. It warns once, for the topmost key, and reports whether path is affected.
 func (u *appCheck) reportRetyped(path values.Path, reported map[string]bool) bool {
 	for n := range path {
 		at := path[:n+1]
@@ -85,8 +85,8 @@ func (u *appCheck) reportRetyped(path values.Path, reported map[string]bool) boo
 	return false
 }
 
-// reportUnknown adds a finding if the old or the new chart does not use path, and reports whether that is so. Nested
-// keys share one finding, at the topmost affected key.
+// reportUnknown adds a finding and returns true unless both charts use path. Nested keys share one finding, at the
+// topmost affected key.
 func (u *appCheck) reportUnknown(path values.Path, reported map[string]bool) bool {
 	inOld, inNew := u.before.accepts(path), u.after.accepts(path)
 	if inOld && inNew {

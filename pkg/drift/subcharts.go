@@ -8,7 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// disabledSubcharts returns the values paths of the topmost subcharts that are enabled in before but not in after.
+// disabledSubcharts returns the values paths of the topmost subcharts that the old chart enables but the new does not.
 func disabledSubcharts(before, after chart.Part, at values.Path) []values.Path {
 	var out []values.Path
 	for _, sub := range before.Parts {

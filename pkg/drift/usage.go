@@ -91,7 +91,7 @@ func (c *comparison) matchViolations() {
 	}
 }
 
-// atOrBelow returns a function that matches the paths at or below a change's path, which can contain [] and *.
+// atOrBelow returns a function that matches the paths at or below a change's path. That path can contain [] and *.
 func atOrBelow(path string) func(values.Path) bool {
 	wildcards := strings.NewReplacer(`\[\]`, `\[\d+\]`, `\.\*`, `[.\[].+`, `\*`, `.+`)
 	pattern, err := regexp.Compile(`^` + wildcards.Replace(regexp.QuoteMeta(path)) + `($|[.\[])`)

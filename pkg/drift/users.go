@@ -26,9 +26,10 @@ func Names(old, new *chart.Chart, folders ...string) []string {
 	return slices.DeleteFunc(slices.Compact(list), func(name string) bool { return name == "" || name == "." })
 }
 
-// Users returns the apps whose Application file refers to a chart with one of the names, with their value files. If
-// wanted is not empty, it returns those apps instead, regardless of their chart. Team apps are skipped, and unreadable
-// files are returned as findings. The error wraps inventory.ErrNoApp if a wanted app does not exist.
+// Users returns the apps that use a chart with one of the given names, according to their Application files. Each App
+// includes its value files. If the wanted argument lists apps, Users returns those instead, regardless of their chart.
+// Team apps are skipped, and unreadable files become findings. The error wraps inventory.ErrNoApp if a listed app does
+// not exist.
 func Users(repo inventory.Repo, names []string, wanted []app.ID) ([]App, []finding.Finding, error) {
 	var out []App
 	var unread []finding.Finding

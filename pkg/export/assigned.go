@@ -9,9 +9,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
-// withoutAssigned removes from out the fields that the API server or a controller assigned to object, for built-in
-// kinds. In git such fields cause drift, and another cluster would reject them or bind the object to something that
-// does not exist. A field is kept if the object's metadata shows that a user set it.
+// withoutAssigned removes the fields that the API server or a controller assigned to an object of a built-in kind. It
+// edits the out argument. In git such fields cause drift, and another cluster would reject them or bind the object to
+// something that does not exist. A field is kept if the object's metadata shows that a user set it.
 func withoutAssigned(out, object map[string]any) {
 	metadata, spec := at(out, "metadata"), at(out, "spec")
 	if managedBy(object, func(m map[string]any) bool {

@@ -109,7 +109,7 @@ type Object struct {
 	Findings []finding.Finding `json:"findings"`
 
 	tree map[string]any // the declared form; nil if not exported
-	body []byte         // tree as YAML
+	body []byte         // the tree field as YAML
 }
 
 // Plan lists the action for each object. It contains no secret values, except publicly known ones (see pkg/secret).
@@ -129,7 +129,7 @@ type Plan struct {
 
 // Summary counts the objects by action.
 type Summary struct {
-	Exported  int `json:"exported"` // sum of the actions written, add, change and unchanged
+	Exported  int `json:"exported"` // counts Written, Add, Change and Unchanged
 	Add       int `json:"add"`
 	Change    int `json:"change"`
 	Unchanged int `json:"unchanged"`

@@ -122,7 +122,7 @@ func skipApplicationSet(o object) string {
 	return ""
 }
 
-// named reports whether s.Apps is empty or lists the Application, by app ID or by name.
+// named reports whether s.Apps selects the Application, by app ID or by name. An empty list selects all.
 func named(o object, s Selection) bool {
 	return len(s.Apps) == 0 || slices.Contains(s.Apps, o.id.Name) || slices.Contains(s.Apps, o.name())
 }

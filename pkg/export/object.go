@@ -74,7 +74,7 @@ func Undeclared(object map[string]any) string {
 			return fmt.Sprintf("created by %s %s", text(reference, "kind"), text(reference, "name"))
 		}
 	}
-	if text(at(metadata, "labels"), apps.OwnerLabel) != "" { // owner references cannot cross namespaces
+	if text(at(metadata, "labels"), apps.OwnerLabel) != "" { // a label, because owner references cannot cross namespaces
 		return "created by apl-webhook"
 	}
 	return createdByCluster(object)

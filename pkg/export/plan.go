@@ -173,7 +173,7 @@ func (o *Object) refuse(found ...finding.Finding) {
 }
 
 // scanSecrets refuses an object that contains secrets. It runs for every target, even standard output, because the
-// output may be stored anywhere. Exceptions in .apl.yaml apply only when exporting to the repo that holds the file.
+// output may be stored anywhere. The exceptions in a repo's .apl.yaml apply only when exporting to that repo.
 func (p *planner) scanSecrets(o object, out *Object, tree map[string]any, body []byte) {
 	var found []finding.Finding
 	if o.app != nil {
@@ -205,8 +205,8 @@ func (p *planner) scanSecrets(o object, out *Object, tree map[string]any, body [
 	}
 }
 
-// warnTracked warns about each object that Argo CD or Flux already manages. If the object is exported, applying it
-// would conflict with that tool. If it is not, the warning points the user to the tool's source.
+// warnTracked warns about each object that Argo CD or Flux already manages. Applying an export of the object would
+// conflict with that tool. For an object that is not exported, the warning points the user to the tool's source.
 func (p *planner) warnTracked(objects []object) {
 	for i, o := range objects {
 		out := p.plan.Objects[i]

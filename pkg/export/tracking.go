@@ -90,8 +90,8 @@ func appliedByFlux(object map[string]any) bool {
 	})
 }
 
-// By returns a description of the Application or tool that manages object, or "" if unmanaged. file is the object's
-// path in the values repo. By ignores the Application that syncs the folder of file.
+// By describes the Application or tool that manages object, or returns "" if there is none. The file argument is the
+// object's path in the values repo. The Application that syncs this file's folder does not count.
 func (t Tracking) By(object map[string]any, file string) string {
 	folder, _ := argocd.FolderAppOf(file)
 	for _, owner := range t.owners(object) {

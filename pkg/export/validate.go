@@ -11,7 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// committing is an optional interface of Files whose changes will be committed. Extending Files would break callers.
+// committing is implemented by a Files target whose changes will be committed. It is a separate interface, because
+// adding a method to Files would break callers.
 type committing interface{ Uncommitted(path string) bool }
 
 // compareFile sets the action by comparing the object with its existing file. Only an unedited export may be
@@ -93,7 +94,7 @@ func (p *planner) validate(ctx context.Context) error {
 			continue
 		}
 		for path, o := range written {
-			if f.File == path || f.File != "" && strings.Contains(f.Message, path) { // a duplicate's finding is on the other file, and names path
+			if f.File == path || f.File != "" && strings.Contains(f.Message, path) { // a duplicate is reported on the other file
 				errorsOf[o] = append(errorsOf[o], f)
 			}
 		}

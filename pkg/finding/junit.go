@@ -11,9 +11,10 @@ import (
 // noApp names the suite for files that belong to no app.
 const noApp = "files of no app"
 
-// JUnit writes a report as JUnit XML, following junit-10.xsd of the Jenkins xUnit plugin, which other CI systems also
-// read. Each app is a suite and each checked Unit a test case. Findings that fail the run are combined into one failure
-// per case, because Jenkins and GitLab show only the first. Other findings go to the case's output.
+// JUnit writes a report as JUnit XML. It follows junit-10.xsd of the Jenkins xUnit plugin, a format that other CI
+// systems also read. Each app is a suite and each checked Unit a test case. Findings that fail the run become one
+// failure per case, because Jenkins and GitLab show only a case's first failure. Other findings go to the case's
+// output.
 func JUnit(out io.Writer, r *Report) error {
 	text, err := xml.MarshalIndent(newJUnit(r), "", "  ")
 	if err != nil {

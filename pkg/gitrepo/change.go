@@ -56,7 +56,8 @@ func sortChanges(changes []Change) ([]Change, error) {
 	return list, nil
 }
 
-// isRuleFile reports whether p configures git, like .gitignore. Such a file must not change with the files it affects.
+// isRuleFile reports whether p configures git, like .gitignore. Such a file must not change together with the files
+// that it affects.
 func isRuleFile(p string) bool {
 	return slices.Contains([]string{attributesFile, ignoreFile, ".gitmodules"}, canonicalName(path.Base(p)))
 }

@@ -97,7 +97,7 @@ func (r *Repo) mergeBaseWithGoGit(revision, head string) (commit, base string, e
 	if err = cmp.Or(errTheirs, err); err != nil {
 		return "", "", err
 	}
-	if bases, _ := ours.MergeBase(theirs); len(bases) > 0 { // in a shallow clone, failure means no base
+	if bases, _ := ours.MergeBase(theirs); len(bases) > 0 { // an error means that a shallow clone lacks the base
 		base = bases[0].Hash.String()
 	}
 	return id.String(), base, nil

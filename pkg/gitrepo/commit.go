@@ -118,8 +118,8 @@ func (c *commit) unstage(ctx context.Context) error {
 	return c.setIndex(ctx, c.git, before)
 }
 
-// entries returns the targets' new entries for the index (staged) and for the commit (planned). Each keeps the file
-// mode it has there now, so that a user's mode change is neither staged nor committed.
+// entries returns the targets' new entries for the index (staged) and for the commit (planned). Each entry keeps its
+// current file mode, from the index or HEAD respectively, so that a user's mode change is neither staged nor committed.
 func (c *commit) entries(blobs listing) (staged, planned listing) {
 	staged, planned = listing{}, listing{}
 	for _, t := range c.targets {

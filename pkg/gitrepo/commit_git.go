@@ -85,7 +85,7 @@ func (c *commit) packBlobs(ctx context.Context) error {
 	return c.git.WithInput(stream.String()).Run(ctx, "fast-import", "--quiet", "--depth=0")
 }
 
-// writeTree applies changed to a copy of the index. It returns a Git that uses the copy, and the ID of the copy's tree.
+// writeTree applies the changed entries to a copy of the index. It returns a Git that uses the copy, and its tree's ID.
 func (r *Repo) writeTree(ctx context.Context, changed listing) (git gitcmd.Git, tree string, err error) {
 	scratch := r.scratchPath("index")
 	git = r.git.WithEnv("GIT_INDEX_FILE=" + scratch)
@@ -132,7 +132,7 @@ func (c *commit) verify(ctx context.Context, tree string, planned listing, refus
 	case ours && previous == c.head.Commit:
 		const format = "%w: a hook modified %s; stop it from changing the commit, or use --no-commit"
 		return c.undo(ctx, previous, fmt.Errorf(format, ErrRejected, listSome(wrong.paths())))
-	case ours && got[0] == tree && !maps.Equal(before.with(planned), files): // we reverted a concurrent commit
+	case ours && got[0] == tree && !maps.Equal(before.with(planned), files): // ours undid a concurrent commit
 		return c.undo(ctx, previous, errHeadMoved)
 	case !ours && len(lost) == len(planned):
 		c.id = ""

@@ -44,7 +44,7 @@ func (r *Repo) discover(dir string) error {
 
 // checkLocation returns an error if git would use a different repository or index than discover found.
 func (r *Repo) checkLocation() error {
-	// A copied linked worktree shares HEAD and the index with the original, whose next commit would delete our files.
+	// A copy of a linked worktree shares HEAD and the index with the original. A commit there would delete our files.
 	if original := readPointer(r.gitDir, "gitdir"); exists(original) && !sameFile(filepath.Dir(original), r.root) {
 		return unsupported("a copy of the linked worktree "+filepath.Dir(original),
 			"use the original, or run git worktree add")

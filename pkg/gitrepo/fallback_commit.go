@@ -165,7 +165,7 @@ func (r *Repo) replaceLocked(ctx context.Context, file string, content func() ([
 		return err
 	}
 	if isDir(file) {
-		_ = os.Remove(file) // an empty folder left by deleted branches; a non-empty one fails the rename
+		_ = os.Remove(file) // deleted branches can leave an empty folder; if it is not empty, the rename fails
 	}
 	data, err := content()
 	if err = cmp.Or(err, os.WriteFile(lock, data, 0o666), syncFile(lock), r.step("replace")); err == nil {

@@ -109,7 +109,7 @@ func readIndexFile(file string) (map[string]indexEntry, error) {
 	return entries, nil
 }
 
-// editIndex returns the content of the index file with changed applied, as version 3 without extensions.
+// editIndex applies the changed entries to the index file's content, and returns it as version 3 without extensions.
 func editIndex(file string, changed listing) ([]byte, error) {
 	entries, err := readIndexFile(file)
 	if err != nil {

@@ -99,7 +99,7 @@ func (f *Remotes) Fetch(ctx context.Context, url, revision, dir string) (commit 
 var remoteURL = regexp.MustCompile(
 	`^((https?|ssh|git)://[^/\pC-]|file:///|[\w.][\w.-]*@[A-Za-z0-9.][A-Za-z0-9.-]*:[^\pC-])\PC*$`)
 
-// connect calls do with a Repo in gitDir that has the user's git settings, and with the remote URL to use.
+// connect sets up a Repo in gitDir with the user's git settings. It passes that Repo and the URL to the do function.
 func (f *Remotes) connect(ctx context.Context, address, gitDir string, do func(context.Context, *Repo, string) error) error {
 	if !remoteURL.MatchString(address) {
 		return errors.New("unsupported URL; use https, http, ssh, git, file or user@host:path")
@@ -133,8 +133,8 @@ func (f *Remotes) connect(ctx context.Context, address, gitDir string, do func(c
 	return nil
 }
 
-// hidePassword moves the password of an HTTP URL into git's environment. In the URL, it would show in the process list,
-// and git would overwrite the user's stored credentials with it.
+// hidePassword moves the password of an HTTP URL into git's environment. A password in the URL would show in the
+// process list, and git would overwrite the user's stored credentials with it.
 func hidePassword(git gitcmd.Git, address string) (gitcmd.Git, string) {
 	u, err := url.Parse(address)
 	if err != nil || !strings.HasPrefix(u.Scheme, "http") || u.User == nil {

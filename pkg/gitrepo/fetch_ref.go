@@ -17,7 +17,8 @@ import (
 // abbreviated matches the revisions that Argo CD treats as abbreviated commit IDs.
 var abbreviated = regexp.MustCompile(`^[0-9a-f]{7,39}$`)
 
-// fetchRevision fetches a revision and returns its commit. Only a commit ID or a ref that the remote lists reaches git.
+// fetchRevision fetches a revision and returns its commit. It passes git only a commit ID or a ref listed by the
+// remote.
 func (r *Repo) fetchRevision(ctx context.Context, remote, revision string) (commit string, err error) {
 	wanted := revision
 	if objectID.MatchString(revision) {

@@ -18,7 +18,7 @@ var harmlessExtension = regexp.MustCompile(
 func (r *Repo) checkFormat() (files []string, err error) {
 	files = []string{filepath.Join(r.commonDir, "config")}
 	own, err := gitconfig.ReadFile(files[0])
-	if r.gitDir != r.commonDir { // a linked worktree ignores the two settings, so clear them
+	if r.gitDir != r.commonDir { // a linked worktree ignores core.bare and core.worktree, so clear them
 		own = append(own, gitconfig.Entry{Key: "core.bare"}, gitconfig.Entry{Key: "core.worktree"})
 	}
 	if own.Bool("extensions.worktreeconfig") {

@@ -68,7 +68,8 @@ func (r *Repo) person(role string, now time.Time) (p Person, err error) {
 
 var unixDate = regexp.MustCompile(`^(?:@(\d{1,12})|(\d{9,12}))(?: +([+-]\d{4}))?$`)
 
-// parseDate parses the "Date formats" of git-commit(1). Empty text returns now, and the zone defaults to now's zone.
+// parseDate parses the "Date formats" of git-commit(1). The now argument is the result for empty text, and supplies the
+// default time zone.
 func parseDate(text string, now time.Time) (time.Time, bool) {
 	if m := unixDate.FindStringSubmatch(text); m != nil {
 		seconds, _ := strconv.ParseInt(m[1]+m[2], 10, 64) // the pattern matches only digits

@@ -55,7 +55,7 @@ type heldLock struct {
 	release func() error
 }
 
-// withLock calls do while holding the lock. It takes the lock unless this Repo already holds it.
+// withLock calls the do function while holding the lock. It takes the lock unless this Repo already holds it.
 func (r *Repo) withLock(ctx context.Context, do func() error) error {
 	if r.locked {
 		return do()
@@ -67,7 +67,7 @@ func (r *Repo) withLock(ctx context.Context, do func() error) error {
 	return errors.Join(do(), release())
 }
 
-// retryLocked repeats try while it returns ErrLocked, until the lock timeout expires.
+// retryLocked repeats the try function while it returns ErrLocked, until the lock timeout expires.
 func (r *Repo) retryLocked(ctx context.Context, try func() error) error {
 	for timeout := time.After(r.wait); ctx.Err() == nil; {
 		err := try()

@@ -58,7 +58,7 @@ func (e entry) hasContent(data []byte) bool {
 // listing maps paths to entries. It contains no folders.
 type listing map[string]entry
 
-// diff returns the entries that turn l into other. A zero entry removes its path.
+// diff returns the entries that turn l into the other listing. A zero entry removes its path.
 func (l listing) diff(other listing) listing {
 	changed := listing{}
 	for _, side := range []listing{l, other} {

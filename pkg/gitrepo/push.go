@@ -29,9 +29,9 @@ type Pushed struct {
 
 // Push pushes a commit of the current branch to the upstream, fast-forward only. If commit is "", it pushes HEAD.
 //
-// inputs lists the files and folders that the commit depends on. If the remote has new commits that touch neither those
-// nor the commit's files, Push rebases the commit once and pushes it. It then updates the branch, the index and the
-// work tree. Rebasing requires the git binary.
+// The inputs argument lists the files and folders that the commit depends on. If the remote has new commits that touch
+// neither the inputs nor the commit's files, Push rebases the commit once and pushes it. It then updates the branch,
+// the index and the work tree. Rebasing requires the git binary.
 //
 // It returns the errors of Upstream, or ErrNotPushed with the cause and the next step. Errors contain no credentials.
 func (r *Repo) Push(ctx context.Context, commit string, inputs []string) (pushed Pushed, err error) {

@@ -49,7 +49,8 @@ func (p *push) rebase(ctx context.Context, inputs []string) error {
 	return nil
 }
 
-// recreate returns our commit rebased onto theirs, or theirs if it already has our changes. Hooks are not run again.
+// recreate rebases our commit onto the remote's commit, without running hooks again, and returns the new commit. If the
+// remote's commit already has our changes, it returns that commit instead.
 func (p *push) recreate(ctx context.Context, base, theirs string, inputs []string) (string, error) {
 	r := p.repo
 	original, err := r.logFields(ctx, p.Commit, "%P", "GIT_AUTHOR_NAME=%an", "GIT_AUTHOR_EMAIL=%ae",
@@ -87,7 +88,7 @@ func (p *push) recreate(ctx context.Context, base, theirs string, inputs []strin
 	return git.WithEnv(people...).WithInput(message).Line(ctx, args...)
 }
 
-// conflicts returns the paths changed in theirs that collide with ours, or that are inputs or git rule files.
+// conflicts returns the remote's changed paths that collide with our changes, are inputs, or configure git.
 func conflicts(ours, theirs listing, inputs []string) []string {
 	ourFolders := foldersOf(ours.paths())
 	return slices.DeleteFunc(theirs.paths(), func(path string) bool {

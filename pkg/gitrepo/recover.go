@@ -20,7 +20,7 @@ type journal struct {
 		Path        string
 		New         string // SHA-256 of the planned content
 		Gone        bool   // the run intended to delete the file
-		Same, There bool   // Same: it already had the planned content; There: it existed
+		Same, There bool   // Same: the file already had the planned content; There: the file existed
 		Old         []byte
 		Mode        fs.FileMode
 	}
@@ -83,8 +83,8 @@ func readJournal(path string) (j journal, err error) {
 	return j, err
 }
 
-// replay completes or undoes a journal. It stages the files that were committed, and restores the other files, whose
-// old content may exist only in the journal. It skips files that were edited since.
+// replay completes or undoes a journal. It stages the files that were committed. It restores the other files, because
+// their old content may exist only in the journal. It skips files that were edited after the killed run.
 func (r *Repo) replay(ctx context.Context, w *writer, j journal, head Head) error {
 	committed, errTree := r.tree(ctx, head.Commit)
 	x, err := r.readIndex(ctx)

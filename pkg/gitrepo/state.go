@@ -103,7 +103,7 @@ func (s *state) dirty(ctx context.Context) []string {
 			return !t.Delete && committed.id != ""
 		case !t.Delete && charset.SameText(t.old.Data, t.Data), committed.hasContent(charset.LF(t.old.Data)):
 			return false
-		case s.converted[t.Path].filtered && s.index.raw[t.Path].matchesStat(t.info): // no git to run the filter: trust stat
+		case s.converted[t.Path].filtered && s.index.raw[t.Path].matchesStat(t.info): // no git binary: trust size and mtime
 			return false
 		}
 		return !s.matches(ctx, committed, t.old)

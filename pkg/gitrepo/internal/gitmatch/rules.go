@@ -28,7 +28,7 @@ var (
 // Syntax configures Parse. Attributes selects .gitattributes syntax instead of .gitignore syntax.
 type Syntax struct{ Attributes, IgnoreCase bool }
 
-// Parse returns the rules of a file that applies below dir, which is empty or ends in a slash.
+// Parse returns the rules of a file that applies below dir. dir must be empty or end in a slash.
 func (s Syntax) Parse(name, dir string, data []byte) (rules []Rule) {
 	grammar := ignoreLine
 	if s.Attributes {
