@@ -11,8 +11,9 @@ import (
 // ClusterFile is the platform's file of cluster settings.
 const ClusterFile = "env/settings/cluster.yaml"
 
-// FlagConflict returns the value and position of a flag in the cluster file if it contradicts value, which comes from
-// apps.yaml. Otherwise it returns "". flag begins with the app's name, and cluster may be nil.
+// FlagConflict compares a flag in the cluster file with the given value from apps.yaml. If they conflict, it returns
+// the cluster file's value and position, and otherwise "". The flag's path begins with the app's name. The document may
+// be nil.
 func FlagConflict(cluster *values.Document, flag values.Path, value any) string {
 	if cluster == nil || value == nil {
 		return ""

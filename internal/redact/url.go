@@ -42,7 +42,7 @@ const minKnown = 4
 func Text(text string, known ...string) string {
 	// Such messages are rare, so the expressions are compiled here and not at startup.
 	if strings.Contains(text, "://") {
-		// After a ":" the user info reaches to the last "@", since the password can hold a "/".
+		// If the user info has a ":", it extends to the last "@", because the password can contain a "/".
 		text = regexp.MustCompile(`://(?:[^\s/'"<>]*:[^\s'"<>]*|[^\s/'"<>]*)@`).ReplaceAllString(text, "://"+Mask+"@")
 		text = regexp.MustCompile(`(://[^\s'"<>?#]*[?#])[^\s'"<>]*`).ReplaceAllString(text, "${1}"+Mask)
 	}
@@ -88,8 +88,8 @@ func urlCredentials(address string) []string {
 	return list
 }
 
-// userInfo returns the password before the last "@", and the user if it is long enough to be a token. It returns three
-// forms: raw, URL-decoded and Basic-encoded.
+// userInfo returns the password from the text before the last "@", and also the user name if it is long enough to be a
+// token. It returns each in three forms: raw, URL-decoded and Basic-encoded.
 func userInfo(text string) []string {
 	const minToken = 16
 	at := strings.LastIndexByte(text, '@')

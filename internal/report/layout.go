@@ -16,7 +16,7 @@ func width(text string) int { return measure().StringWidth(text) }
 
 func spaces(n int) string { return strings.Repeat(" ", max(n, 0)) }
 
-// cut shortens text to room columns. It cuts after a word if it can, or else after a ".", "/" or "-".
+// cut shortens text to the given width. It cuts after a word if it can, or else after a ".", "/" or "-".
 func cut(text string, room int) string {
 	if width(text) <= room {
 		return text
@@ -33,7 +33,7 @@ func cut(text string, room int) string {
 // word matches a word, or a quoted argument or name with spaces in it.
 var word = regexp.MustCompile(`(?:\S*=)?'(?:'\\''|[^'])*'\S*|"[^"]{1,60}"\S*|\S+`)
 
-// Wrap breaks prose between words into lines of at most room columns. A longer word gets a line of its own.
+// Wrap breaks prose between words into lines of at most the given width. A longer word gets a line of its own.
 func Wrap(text string, room int) []string { return wrap(text, room, false) }
 
 // wrap is like Wrap. If commands is set, a line break inside a command gets a backslash, so the command can be pasted.

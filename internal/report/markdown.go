@@ -57,7 +57,7 @@ func (m *markdown) groups(r *Report, groups []Group) {
 	for _, g := range groups {
 		folded := false
 		switch {
-		case g.Folded: // a summary is HTML, in which Markdown's escapes do not work
+		case g.Folded: // <summary> holds HTML, in which Markdown's escapes do not work
 			title := html.EscapeString(phrase.Cut(oneLine(phrase.Join(": ", g.Title, g.Badge)), maxCode))
 			folded = m.write("\n<details>\n<summary><code>" + title + "</code></summary>\n")
 		case g.Title != "":

@@ -34,12 +34,12 @@ type Group struct {
 	Diff     []string // lines that keep their spacing, and are never cut
 	Header   []string
 	Rows     [][]string     // a cell that is too wide for the terminal breaks at its first "\n"
-	Columns  map[int]Column // by index; at most one is a Key or a File
+	Columns  map[int]Column // keyed by column index; at most one column may be a Key or a File
 	Findings []finding.Finding
 	Groups   []Group
 
 	Folded bool // Markdown and HTML show only the title until it is clicked
-	Brief  bool // omit fixes without a command from notes; on a terminal, shorten warnings like notes
+	Brief  bool // in notes, show only fixes with a command; on a terminal, shorten warnings too
 }
 
 // Add appends the groups that are not empty.
@@ -55,7 +55,7 @@ func NonEmpty(groups ...Group) []Group {
 // Table returns a group with a header and no rows yet.
 func Table(title string, header ...string) Group { return Group{Title: title, Header: header} }
 
-// With returns the table with the kinds of its columns set, from the left.
+// With returns a copy of the table whose columns, from left to right, have the given kinds.
 func (g Group) With(columns ...Column) Group {
 	g.Columns = maps.Collect(slices.All(columns))
 	return g

@@ -35,7 +35,7 @@ var (
 
 type grid struct {
 	kinds          map[int]Column
-	wider          map[[2]int]int // by column and width: how many cells are wider
+	wider          map[[2]int]int // for each column and width, the number of cells wider than that
 	widest, widths []int
 	gap            int
 }
@@ -68,10 +68,11 @@ func (t *Text) table(indent string, g Group) {
 	}
 }
 
-// byPrefix groups rows by the longest prefix of a column that fits room. The prefix becomes a row of one cell.
+// byPrefix groups rows by the longest prefix of one column that fits the given width. Each prefix becomes a heading.
 func byPrefix(rows [][]string, column int, prefix *regexp.Regexp, room int) (grouped [][]string) {
 	of := func(row []string) string {
-		return prefix.FindString(measure().Truncate(row[min(column, len(row)-1)], room, "")) // "+3 more" has fewer cells
+		// A row such as "+3 more" has fewer cells than the others.
+		return prefix.FindString(measure().Truncate(row[min(column, len(row)-1)], room, ""))
 	}
 	for _, same := range GroupBy(rows, of) {
 		if heading := of(same[0]); heading != "" {
@@ -110,8 +111,8 @@ func (t *Text) measureRows(kinds map[int]Column, rows [][]string) {
 	}
 }
 
-// shrink narrows the columns to fit room, and reports whether narrowing the Prose columns was enough. If not, it also
-// narrows the gaps, and then repeatedly narrows the column in which the fewest cells would overflow.
+// shrink narrows the columns to fit the given width, and reports whether narrowing the Prose columns was enough. If
+// not, it also narrows the gaps, and then repeatedly narrows the column in which the fewest cells would overflow.
 func (g *grid) shrink(room int) (enough bool) {
 	g.widths, g.gap = slices.Clone(g.widest), columnGap
 	excess, slack := -columnGap-room, 0

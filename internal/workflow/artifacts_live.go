@@ -23,8 +23,9 @@ import (
 const ruleLiveDiffers = "artifact-live-differs"
 
 // checkLiveArtifacts compares each source with the objects of its live Application, and adds a finding per difference.
-// The files are rendered from managed values only, so they lack the user's overrides. Argo CD applies old and new
-// objects as the same field manager, so it would remove those fields. renderer is nil for pre-rendered sources.
+// The files are rendered from managed values only, so they lack the user's overrides. Argo CD would then remove the
+// overridden fields, because it applies old and new objects as one field manager. Pass no renderer for rendered
+// sources.
 func checkLiveArtifacts(ctx context.Context, in *publish.Input, applications []*argocd.Application, renderer *publish.Renderer) {
 	deployed := map[app.ID]*argocd.Application{}
 	for _, a := range applications {
@@ -47,7 +48,7 @@ func checkLiveArtifacts(ctx context.Context, in *publish.Input, applications []*
 				Next:    "correct that, or exclude the release in .apl.yaml"})
 		}
 		for _, d := range differences {
-			if d.Object.Kind != "Secret" && !app.IsTeam(d.Object.Namespace) { // neither is written to git
+			if d.Object.Kind != "Secret" && !app.IsTeam(d.Object.Namespace) { // Secrets and team objects stay out of git
 				s.Findings = append(s.Findings, describe(s.Release, d, detector))
 			}
 		}

@@ -39,7 +39,7 @@ type objectPlanner struct {
 	live   []*argocd.Application // compared with the planned files; nil skips the comparison
 }
 
-// plan plans files for in.Sources. If that is nil, it plans the named releases, or all releases if names is empty.
+// plan plans the files for in.Sources. If in.Sources is nil, it reads the named releases, or all if none is named.
 func (p *objectPlanner) plan(ctx context.Context, in publish.Input, names []string, managed publish.Managed) (_ *publish.Plan, err error) {
 	in.Repo, in.Config = p.repo, p.config
 	if in.Scopes, err = p.scopes(ctx); err == nil && in.Sources == nil {

@@ -28,7 +28,8 @@ func helmOf(major helm.Major, argoCD string) helm.Major {
 	return helm.V3
 }
 
-// ResolveHelm resolves AutoHelm from the Argo CD version of a recording, or else of the cluster. Both can be nil.
+// ResolveHelm resolves AutoHelm from the Argo CD version in the recording, or else in the cluster. The recording and
+// the client can be nil.
 func (d Deps) ResolveHelm(ctx context.Context, major helm.Major, recorded *recording.Cluster, client *cluster.Client) (_ helm.Major, err error) {
 	version := ""
 	if recorded != nil {
@@ -91,8 +92,8 @@ func AnyIn(namespace string, apps []*argocd.Application) bool {
 	return slices.ContainsFunc(apps, func(a *argocd.Application) bool { return a.Namespace() == namespace })
 }
 
-// CheckNamespace checks the value of -n. Platform apps are recognised only in argocd.Namespace. Another namespace is
-// accepted only if apps shows that the platform's Applications are in argocd.Namespace, and none is in the other one.
+// CheckNamespace checks the value of -n. Platform apps are recognised only in argocd.Namespace. Any other namespace is
+// accepted only if it holds none of the platform's Applications, and argocd.Namespace holds at least one.
 func CheckNamespace(namespace string, apps []*argocd.Application) error {
 	labelled := func(namespace string) bool {
 		return slices.ContainsFunc(apps, func(a *argocd.Application) bool {

@@ -13,7 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
 )
 
-// MigrateRequest is the input of Migrate. Options.WorkTree, Push and Progress are set from Write and Deps.
+// MigrateRequest is the input of Migrate. Migrate itself sets the fields WorkTree, Push and Progress of Options.
 type MigrateRequest struct {
 	Write
 	Options migrate.Options

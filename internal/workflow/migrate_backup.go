@@ -71,7 +71,7 @@ func (b Backup) write(plan *migrate.Plan, r *run) error {
 	return nil
 }
 
-// create writes the file. In Folder, it appends a number if another run has used the name in the same second.
+// create writes the file. In b.Folder, it adds a number to the name if another run took that name in the same second.
 func (b Backup) create(path string, data []byte) (string, error) {
 	const most = 100
 	stem, extension := strings.TrimSuffix(path, filepath.Ext(path)), filepath.Ext(path)

@@ -38,7 +38,7 @@ type SchemasRequest struct {
 // SchemasResult is the output of PublishSchemas.
 type SchemasResult struct {
 	Objects  []*corev1.ConfigMap
-	Rows     []catalog.Row     // one for each chart; without any, nothing is written
+	Rows     []catalog.Row     // one per chart; if there are none, nothing is written
 	Findings []finding.Finding // why a chart or values were left out
 	// Changes compares Objects with the cluster. It is nil if the run did not get that far.
 	Changes *catalog.Changes
@@ -66,7 +66,7 @@ type publication struct {
 	request SchemasRequest
 	client  *cluster.Client // nil if the run needs no cluster
 	kept    []string        // keys of charts that could not be read; their ConfigMaps are not pruned
-	managed bool            // Objects has managed values, which replace the published ones
+	managed bool            // Objects includes managed values, so the published ones are replaced
 }
 
 func (p *publication) add(severity finding.Severity, rule, app, message, next string) {

@@ -91,7 +91,7 @@ func (p *publication) readCharts(ctx context.Context, charts *ChartCache, wanted
 	return nil
 }
 
-// compile warns of invalid schemas. catalog.Encode has limited the depth of subcharts.
+// compile warns of invalid schemas. The recursion is bounded, because catalog.Encode limits the depth of subcharts.
 func (p *publication) compile(ctx context.Context, schemas *schema.Cache, app, name string, i chart.Interface) {
 	if i.Schema != nil {
 		if _, err := schemas.Compile(ctx, name, i.Schema); err != nil {

@@ -33,7 +33,7 @@ var ErrNoCluster = errors.New("no cluster is configured; pass --kubeconfig or se
 type Deps struct {
 	// Repo opens the clone of the values repo. Each call should open it again: a gitrepo.Repo caches what it reads.
 	Repo func() (*gitrepo.Repo, error)
-	// Push pushes in place of the repo, which uses the user's git settings. It can be nil.
+	// Push replaces the repo's own Push method, which uses the user's git settings. It can be nil.
 	Push git.PushFunc
 	// Charts returns the source of charts. Each call should return a new store: a store resolves a branch only once.
 	Charts func() (*chart.Store, error)
@@ -103,7 +103,7 @@ func (r *run) readHelmfile(ctx context.Context) (*release.Registry, migrate.Mana
 	return r.Helmfile(ctx)
 }
 
-// fromApplications returns the releases and managed values in spec.source. operator is nil if its state is unknown.
+// fromApplications returns the releases and managed values in spec.source. Pass nil if the operator's state is unknown.
 func fromApplications(apps []*argocd.Application, operator *cluster.Operator) (*release.Registry, migrate.Managed, error) {
 	platform, err := applied.Read(apps, operator)
 	return platform.Registry, platform, err

@@ -43,9 +43,9 @@ type Written struct {
 	Status Status
 	Files  int    // the number of files that the plan changes
 	Branch Branch // set with Write.Push
-	// Obstacle is, in a dry run, the reason why git would refuse a real run.
+	// Obstacle is the reason why git would refuse a real run. It is set only in a dry run.
 	Obstacle error
-	// Synced is the number of apps that Argo CD has synced, with Write.Wait.
+	// Synced is the number of apps that Argo CD has synced. It is set only with Write.Wait.
 	Synced int
 }
 
@@ -71,7 +71,7 @@ func ReadBranch(ctx context.Context, repo *gitrepo.Repo) (b Branch, err error) {
 	return b, nil
 }
 
-// Commit writes, commits and pushes a plan's files, as far as write allows.
+// Commit writes, commits and pushes a plan's files. The Write options select which of these steps run.
 func (d Deps) Commit(ctx context.Context, repo *gitrepo.Repo, plan git.Plan, write Write) (Written, error) {
 	plan.DryRun, plan.NoCommit, plan.Push = write.DryRun, write.NoCommit, write.Push
 	plan.PushWith = d.Push
@@ -115,7 +115,7 @@ type WaitError struct{ error }
 // Unwrap returns the cause, such as rootapp.ErrTimeout.
 func (e WaitError) Unwrap() error { return e.error }
 
-// await waits for the named Applications if the run has pushed and is to wait, and counts them in written.
+// await waits for the named Applications if the run has pushed and Write.Wait is set. It sets written.Synced.
 func (r *run) await(ctx context.Context, written *Written, rootApp string, names []string) error {
 	if !r.write.Wait || written.Pushed == nil || len(names) == 0 {
 		return nil
@@ -135,7 +135,7 @@ func (r *run) await(ctx context.Context, written *Written, rootApp string, names
 // WorkTree compares a repo's files with HEAD.
 type WorkTree struct{ *gitrepo.Repo }
 
-// Uncommitted reports whether a file differs from HEAD. The caller has read the file before, and handled any error.
+// Uncommitted reports whether a file differs from HEAD. It ignores read errors, which the caller has already handled.
 func (w WorkTree) Uncommitted(path string) bool {
 	now, _, _ := w.ReadFile(path)
 	head, _, err := w.HeadFile(path)

@@ -67,8 +67,8 @@ func sameCheckedSpec(a, b *argocd.Application) bool {
 	return true
 }
 
-// denies reports whether an error from check.Application denies the request. Errors in the spec do, and so does a wrong
-// name on creation.
+// denies reports whether an error from check.Application leads to a denial. That is true for any error in the spec, and
+// for a wrong name on creation.
 func denies(f finding.Finding, created bool) bool {
 	if !slices.Contains([]string{check.RuleShape, check.RuleOrder, check.RuleInline}, f.Rule) {
 		return false

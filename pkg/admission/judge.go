@@ -23,7 +23,7 @@ type Judge struct {
 	Detector *secret.Detector
 	Schemas  *schema.Cache
 	// UnknownChart applies when no schema is published for the chart. Unevaluable applies when the schema cannot be
-	// evaluated, or exceeds Budget.
+	// evaluated, or takes longer than Budget.
 	UnknownChart, Unevaluable Policy
 	// Budget is the time limit for schema validation; 0 means DefaultBudget. Callers other than the webhook can allow
 	// more.

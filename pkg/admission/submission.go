@@ -82,8 +82,8 @@ func sameSubmission(a, b *corev1.ConfigMap) bool {
 	return maps.Equal(a.Data, b.Data) && maps.EqualFunc(a.BinaryData, b.BinaryData, bytes.Equal)
 }
 
-// wrongApplication explains why values for id cannot be submitted to Application a, which may be nil. It returns empty
-// strings if they can.
+// wrongApplication explains why an app's values cannot be submitted to the given Application, which may be nil. It
+// returns empty strings if the submission is possible.
 func wrongApplication(a *argocd.Application, id app.ID) (message, next string) {
 	if a == nil {
 		return fmt.Sprintf("Application %s not found in namespace %s", id.Name(), argocd.Namespace), "check the app name, or create the app first"

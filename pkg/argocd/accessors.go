@@ -24,8 +24,8 @@ const (
 	InClusterName = "in-cluster"
 )
 
-// Sources returns the sources that Argo CD uses: spec.sources if it is non-empty, otherwise spec.source. dead is true
-// if spec.source is set but ignored. Sources returns an error if a field has the wrong type.
+// Sources returns the sources that Argo CD uses: spec.sources if it is non-empty, otherwise spec.source. The boolean is
+// true if spec.source is set but ignored. Sources returns an error if a field has the wrong type.
 func (a *Application) Sources() (list []Source, dead bool, err error) { return a.sources() }
 
 // Renders reports whether Argo CD generates manifests from the source. It is false only for a source that has a ref but
@@ -66,7 +66,7 @@ func (s Source) Inline() []string {
 }
 
 // ResolveValueFile resolves an entry of a source's helm.valueFiles as Argo CD does. If Argo CD rejects the entry, or
-// the result depends on the Argo CD version, refused holds the reason.
+// the outcome depends on the Argo CD version, the second result gives the reason.
 func (a *Application) ResolveValueFile(s Source, entry string) (file ValueFile, refused string) {
 	r := resolver{liveBuilder: &liveBuilder{app: a}, chart: s, environment: a.environment(s), seen: map[string]string{}}
 	if s.At != "spec.source" {

@@ -21,13 +21,13 @@ type Form struct {
 	ValuesRepoURL, ValuesRevision string
 }
 
-// Build returns the migrated Application for storing in git. The result is the declared form, with the chart source
-// reading the app's managed and custom files, in that order, from a source with the ref "values". spec.source becomes
-// spec.sources, and the chart source keeps its position. The rest of the spec is unchanged. The result is deterministic
-// and shares no memory with a.
+// Build returns the migrated Application for storing in git. It starts from the result of Declared, and makes the chart
+// source read the app's managed and custom files, in that order, from a source with the ref "values". spec.source
+// becomes spec.sources, and the chart source keeps its position. The rest of the spec is unchanged. The result is
+// deterministic and shares no memory with the receiver.
 //
 // Build adds the sync options Prune=false and Delete=false, and returns a warning for each option that it drops. It
-// returns an error if the Application has no single chart source, or if form is incomplete or names another app:
+// returns an error if the Application has no single chart source, or if the Form is incomplete or names another app:
 // changing the release name would recreate every object. Build does not check whether LiveValues is blocked.
 func (a *Application) Build(form Form) (object map[string]any, warnings []finding.Finding, err error) {
 	if err := a.checkForm(form); err != nil {
@@ -68,9 +68,9 @@ func (a *Application) checkForm(form Form) error {
 	return nil
 }
 
-// buildSources returns the sources of the migrated Application. It drops the ref sources of the old value files, whose
-// values move into the managed and custom files, and replaces any source with the ref "values". Other ref sources are
-// kept, because their purpose is unknown.
+// buildSources returns the sources of the migrated Application. It drops the ref sources of the old value files, since
+// their values move into the managed and custom files. It replaces any source with the ref "values". Other ref sources
+// are kept, because their purpose is unknown.
 func (a *Application) buildSources(chart Source, form Form) []any {
 	sources, _, _ := a.sources() // ChartSource has already returned any error
 	files, _, _ := field[[]any](chart.helm, "valueFiles")

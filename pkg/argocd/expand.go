@@ -2,8 +2,8 @@ package argocd
 
 import "strings"
 
-// expand replaces $NAME and ${NAME} in text with value(NAME). It reimplements os.Expand, which Argo CD uses, because
-// this package does not import os. broken is true if an empty or unclosed "${" was removed.
+// expand replaces $NAME and ${NAME} in text with value(NAME), and reports whether it removed an empty or unclosed "${".
+// It reimplements os.Expand, which Argo CD uses, because this package does not import os.
 func expand(text string, value func(name string) string) (expanded string, broken bool) {
 	var b strings.Builder
 	for i := 0; i < len(text); i++ {
@@ -25,7 +25,7 @@ func expand(text string, value func(name string) string) (expanded string, broke
 	return b.String(), broken
 }
 
-// variable returns the variable name at the start of rest and the number of bytes used. rest must not be empty.
+// variable returns the variable name at the start of a non-empty text, and the number of bytes that it takes up.
 func variable(rest string) (name string, width int) {
 	if rest[0] == '{' {
 		end := strings.IndexByte(rest, '}')

@@ -21,7 +21,7 @@ func field[T any](m map[string]any, key string) (value T, present bool, err erro
 	return value, true, nil
 }
 
-// text returns the string at key, or "" if it is absent or has another type. Use field if a wrong type matters.
+// text returns the string at key, or "" if it is absent or has another type. To detect a wrong type, call field.
 func text(m map[string]any, key string) string {
 	s, _ := m[key].(string)
 	return s

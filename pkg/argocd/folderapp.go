@@ -130,8 +130,8 @@ func FieldManagers(object map[string]any, keys ...string) []Manager {
 	return out
 }
 
-// Overlaps reports whether d and other are the same folder of the same repo, or one is recursive and contains the
-// other. It ignores revisions, because two branches usually hold the same objects. It also ignores include and exclude
+// Overlaps reports whether two Directories are the same folder of a repo, or one is recursive and contains the other.
+// It ignores revisions, because two branches usually hold the same objects. It also ignores include and exclude
 // patterns, which Filtered detects.
 func (d Directory) Overlaps(other Directory) bool {
 	if !sameRepo(d.RepoURL, other.RepoURL) {

@@ -15,7 +15,7 @@ const namespaceApps = "gitops-ns-"
 func NamespaceApp(folder string) string { return namespaceApps + folder }
 
 // FolderAppOf returns the name of the Application that applies a file of the values repo, and the file's namespace
-// folder. folder is empty for cluster-scoped objects. Both are empty if no Application applies the file.
+// folder. Cluster-scoped objects have no such folder. Both results are empty if no Application applies the file.
 func FolderAppOf(path string) (name, folder string) {
 	if strings.HasPrefix(path, layout.GlobalDir+"/") {
 		return GlobalApp, ""

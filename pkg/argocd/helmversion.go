@@ -26,8 +26,8 @@ func BundledHelm(version string) string {
 	return bundledHelm()[parts[0]+"."+parts[1]]
 }
 
-// AtLeast reports whether a version such as v3.2.11 or 2.14.3-rc1 is major.minor or later. known is false if version
-// cannot be parsed.
+// AtLeast reports whether a version such as v3.2.11 or 2.14.3-rc1 is major.minor or later. The second result is false
+// if the version cannot be parsed.
 func AtLeast(version string, major, minor int) (is, known bool) {
 	parts := strings.SplitN(strings.TrimPrefix(version, "v"), ".", 3)
 	if len(parts) < 2 {

@@ -113,8 +113,8 @@ func (l *liveBuilder) block(rule, path, message, next string) {
 func (l Live) Blocked() bool { return len(l.Blocking) > 0 }
 
 // Moved reports whether the Application has the form that Build produces. Its single chart source must read exactly the
-// managed and custom files of form.ID and have no inline values, and $values must refer to form's repo and revision. An
-// ignored spec.source does not affect the result; LiveValues warns about it.
+// managed and custom files of form.ID, and have no inline values. $values must refer to the repo and revision of the
+// given Form. An ignored spec.source does not affect the result; LiveValues warns about it.
 func (a *Application) Moved(form Form) bool {
 	if id, err := a.ID(); err != nil || id != form.ID {
 		return false

@@ -25,8 +25,8 @@ func Read(read func(path string) (data []byte, found bool, err error)) (Gates, e
 	return Gates{s, read}, err
 }
 
-// Gate reports whether a release is enabled. known is false if the settings do not decide it, and why lists the
-// deciding flags. For a release that pkg/settings does not list, the flag is apps.RELEASE.enabled.
+// Gate reports whether a release is enabled, whether the settings decide that at all, and which flags decide it. For a
+// release that pkg/settings does not list, the flag is apps.RELEASE.enabled.
 func (g Gates) Gate(id app.ID) (on, known bool, why string) {
 	gate, listed := settings.GateOf(id)
 	verdict, _ := g.settings.Evaluate(id)
@@ -51,8 +51,8 @@ func (g Gates) Gate(id app.ID) (on, known bool, why string) {
 	return false, true, strings.Join(texts[settings.Off], ", ")
 }
 
-// readAppFlag reads a flag from env/apps, and returns other if it is not set there. An unreadable file makes the flag
-// unknown, so that it cannot cause a removal.
+// readAppFlag reads a flag from env/apps. If the flag is not set there, it returns the given reading unchanged. An
+// unreadable file makes the flag unknown, so that it cannot cause a removal.
 func (g Gates) readAppFlag(flag settings.Flag, other settings.Reading) settings.Reading {
 	if flag.Root != "apps" || other.State == settings.On && other.File == platform.ClusterFile {
 		return other

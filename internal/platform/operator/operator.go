@@ -50,7 +50,8 @@ func Read(ctx context.Context, c reader, namespace string) (State, error) {
 		return s, err
 	}
 	own, err := liveapps.Get(ctx, c, namespace, argocd.OperatorApp)
-	if s.Pause = argocd.PauseOperator(own); errors.Is(err, cluster.ErrForbidden) { // own only refines Pause
+	// The operator's own Application only refines the pause commands, so a missing permission is not an error.
+	if s.Pause = argocd.PauseOperator(own); errors.Is(err, cluster.ErrForbidden) {
 		return s, nil
 	}
 	return s, err

@@ -17,7 +17,7 @@ import (
 // Rule is the rule of findings about _rawValues.
 const Rule = "settings-raw"
 
-// ManagedOnly is the state that a settings plan gives a raw value that is in the managed file but not the custom file.
+// ManagedOnly is the state, in a settings plan, of a raw value that the managed file has and the custom file lacks.
 const ManagedOnly = "managed only"
 
 // Target is the release and path into which the platform merges an app's _rawValues. A zero Release means none.
@@ -51,7 +51,7 @@ func TargetOf(name string, releases []app.ID) (Target, bool) {
 	return Target{}, false
 }
 
-// Read returns the _rawValues that go to a release, at their paths in its values. read reads the values repo.
+// Read returns a release's _rawValues, with their paths in its values. It loads the repo's files with the callback.
 func Read(id app.ID, read func(path string) ([]byte, bool, error)) ([]values.Leaf, error) {
 	targets := exceptions()
 	targets[id.Release], _ = TargetOf(id.Release, []app.ID{id})
@@ -83,7 +83,7 @@ func Has(tree map[string]any, leaf values.Leaf) bool {
 	return found && values.Equal(value, leaf.Value)
 }
 
-// Without returns managed minus the raw values that live also has, so that values.Split treats those as custom.
+// Without returns the managed values minus the raw values that are also live, so values.Split treats those as custom.
 func Without(managed *values.Document, raw []values.Leaf, live map[string]any) *values.Document {
 	if len(raw) == 0 {
 		return managed

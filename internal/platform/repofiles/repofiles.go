@@ -71,7 +71,7 @@ func RenamedApplications(repo Repo) (map[string]string, error) {
 	return found, err
 }
 
-// RenamedValueFile returns the entry of files that is likely a missing value file under another name, or "".
+// RenamedValueFile guesses which of the files is the missing value file under another name. It returns "" if none is.
 func RenamedValueFile(missing string, files []string) (found string) {
 	layer := strings.Split(path.Base(missing), ".")[1] // values.LAYER.yaml
 	for _, file := range files {

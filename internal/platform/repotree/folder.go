@@ -6,7 +6,7 @@ import (
 	"os"
 )
 
-// CheckFolder returns an error that names the flag unless dir is a folder.
+// CheckFolder returns an error if dir is not a folder. The error names the given command-line flag.
 func CheckFolder(flag, dir string) error {
 	info, err := os.Stat(dir)
 	switch {

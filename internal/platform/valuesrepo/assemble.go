@@ -28,8 +28,8 @@ const (
 	listed              // a list of specs, each with its name
 )
 
-// fileMap maps the files that match a pattern under env/ to a key. In key, TEAM and FILE are replaced by the names of
-// the team's folder and of the file.
+// fileMap maps the files that match a pattern under env/ to a key. The key may contain the placeholders TEAM, for the
+// name of the team's folder, and FILE, for the name of the file.
 type fileMap struct {
 	pattern, key string
 	shape        shape

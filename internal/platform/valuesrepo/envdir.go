@@ -21,8 +21,8 @@ const (
 	builtInRef = "main"
 )
 
-// Write prepares an empty folder as helmfile's ENV_DIR. It writes File and a copy of env/, which helmfile also reads. A
-// non-empty url or branch overrides that field of otomi.git.
+// Write prepares an empty folder as helmfile's ENV_DIR. It writes values-repo.yaml and a copy of env/, which helmfile
+// also reads. A non-empty url or branch overrides that field of otomi.git.
 func Write(dir string, repo fs.FS, url, branch string, warn func(string, ...any)) error {
 	tree, err := Assemble(repo)
 	if err != nil {
@@ -47,7 +47,7 @@ func Write(dir string, repo fs.FS, url, branch string, warn func(string, ...any)
 	return errors.Join(os.WriteFile(filepath.Join(dir, File), data, 0o600), os.CopyFS(filepath.Join(dir, "env"), env))
 }
 
-// CheckCurrent returns an error unless File in dir has the values of the repo. otomi.git is not compared.
+// CheckCurrent returns an error if the values-repo.yaml in dir differs from the repo's values. It ignores otomi.git.
 func CheckCurrent(dir string, repo fs.FS) error {
 	have, errHave := Read(os.DirFS(dir), File)
 	want, err := Assemble(repo)

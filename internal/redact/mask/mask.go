@@ -14,8 +14,8 @@ const Text = "masked-by-kubectl-apl-record"
 // In reports whether the placeholder Text appears anywhere in a tree.
 func In(tree any) bool { return secret.Texts{Text}.In(tree) }
 
-// Application returns a copy of an Application with Text in place of each value that holds a secret. Inline values
-// without a secret keep every byte; those with one lose their comments.
+// Application returns a copy of an Application in which each value that holds a secret is replaced by the placeholder.
+// Inline values stay byte for byte unless they contain a secret, in which case they lose their comments.
 func Application(object map[string]any, detector *secret.Detector) map[string]any {
 	out := argocd.Copy(object)
 	spec, _ := out["spec"].(map[string]any)
@@ -71,7 +71,7 @@ func unfold(helm map[string]any, detector *secret.Detector) (fold func(known Sec
 	}
 }
 
-// replace masks the value at path. If a key of path is not found, because it is a secret, its whole map is masked.
+// replace masks the value at path. If a key in the path is itself masked and so not found, it masks the enclosing map.
 func replace(value any, path values.Path) any {
 	switch v := value.(type) {
 	case map[string]any:

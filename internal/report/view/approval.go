@@ -31,7 +31,7 @@ func Approval(plan *migrate.Plan) *report.Report {
 	return r
 }
 
-// approvalSteps lists the steps of docs/guide/runbook.md or, with artifacts, of docs/guide/artifacts-handover.md.
+// approvalSteps lists the steps of docs/guide/runbook.md, or of artifacts-handover.md if the plan includes artifacts.
 func approvalSteps(plan *migrate.Plan) report.Group {
 	g := report.Table("STEPS", "STEP", "WHAT HAPPENS", "THE WAY BACK")
 	step := func(name, effect, back string) { g.Row(fmt.Sprintf("%d. %s", len(g.Rows)+1, name), effect, back) }

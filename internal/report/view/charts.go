@@ -17,7 +17,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 )
 
-// ChartList reports the chart of each environment. live adds a column for the chart in the cluster.
+// ChartList reports the chart of each environment. If live is true, it adds a column for the chart in the cluster.
 func (v View) ChartList(l *environments.List, live bool) *report.Report {
 	table, pending := report.Table("", "ENVIRONMENT", "TIER", "CHART", "VERSION", "FROM"), report.Table("PENDING")
 	if live {

@@ -11,7 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// Validate reports the findings of validate. failed is whether they reach the --fail-on level. excerpt may be nil.
+// Validate reports the findings of the validate command. Set failed if they reach the --fail-on level. The excerpt
+// function may be nil.
 func Validate(run *finding.Report, failed bool, excerpt func(finding.Finding) (string, bool)) *report.Report {
 	word := "PASSED  "
 	if failed {

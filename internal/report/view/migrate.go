@@ -126,7 +126,7 @@ func planVerdict(plan *migrate.Plan) string {
 	return text + ". What runs may change " + proven
 }
 
-// apps lists the apps with overrides, and counts the others once there are more than a few.
+// apps builds the table of apps. It lists each app with overrides. Other apps are only counted if there are many.
 func (v View) apps(plan *migrate.Plan) report.Group {
 	table := report.Table("", "APP", "ACTION", "DETAILS").With(report.Name, report.Name, report.Prose)
 	var fine, skipped []migrate.App

@@ -16,7 +16,8 @@ func (v View) Settings(plan *settings.Plan) *report.Report {
 }
 
 func settingsVerdict(plan *settings.Plan) string {
-	file := strings.TrimSuffix(plan.File+" for "+finding.Count(len(plan.Apps), "app"), " for 0 apps") // env/apps is gone
+	// Leave out the count if it is zero, which means that env/apps is gone.
+	file := strings.TrimSuffix(plan.File+" for "+finding.Count(len(plan.Apps), "app"), " for 0 apps")
 	text := file + ": " + string(plan.Effect) + " (" + plan.Reason + ")"
 	if n := len(plan.Removed); n > 0 {
 		text += ", " + finding.Count(n, "file") + " to remove from env/apps"

@@ -38,7 +38,7 @@ func (v View) limit(g report.Group) report.Group {
 	return g
 }
 
-// tally counts the items of list, grouped by word: "3 apps: 2 to update, 1 blocked."
+// tally counts items by the word that the function returns for each, as in "3 apps: 2 to update, 1 blocked."
 func tally[T any](list []T, noun string, word func(T) string) string {
 	return phrase.Join(": ", finding.Count(len(list), noun), counts(list, word)) + "."
 }

@@ -128,8 +128,8 @@ func (s *Server) SetPassword(password string) {
 	s.options.Password = password
 }
 
-// BeforePush sets a function that runs when a push has arrived, before git sees it. If the client is gone by the time
-// it returns, git still takes the push, unless the function panics with http.ErrAbortHandler. nil removes it.
+// BeforePush sets a hook that runs before git sees a push; nil removes the hook. git takes the push even if the client
+// has disconnected in the meantime. To drop the push, the hook can panic with http.ErrAbortHandler.
 func (s *Server) BeforePush(hook func()) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

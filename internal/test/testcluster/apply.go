@@ -9,8 +9,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// Apply force-applies the Applications in YAML or JSON files server-side, as manager. It first drops the metadata that
-// a server assigns, and then calls edit, which may be nil.
+// Apply force-applies the Applications in YAML or JSON files server-side, with the given field manager. It first drops
+// the metadata that a server assigns, and then calls edit, which may be nil.
 func (c *Cluster) Apply(t testing.TB, manager string, edit func(*unstructured.Unstructured), files ...string) {
 	t.Helper()
 	for _, file := range files {

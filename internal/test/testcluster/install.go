@@ -33,7 +33,7 @@ func (c *Cluster) Uninstall(t testing.TB, manifests []byte) {
 	})
 }
 
-// each calls do with every object in manifests and the client for its resource.
+// each calls a function for every object in the manifests, and passes it the client for the object's resource.
 func (c *Cluster) each(t testing.TB, manifests []byte, do func(dynamic.ResourceInterface, *unstructured.Unstructured) error) {
 	t.Helper()
 	objects, err := decode(manifests)

@@ -16,8 +16,8 @@ import (
 )
 
 // Webhooks applies only the ValidatingWebhookConfigurations in manifests, and waits until the API server calls them.
-// Services do not work here, so each is replaced by url (https://127.0.0.1:PORT) plus its path. caBundle is the PEM
-// that verifies the server; if it is empty, the field is not set. A second call updates the configurations.
+// Services do not work here, so each Service reference becomes the given URL (https://127.0.0.1:PORT) plus its path.
+// The PEM in caBundle verifies the server, and may be empty. A second call updates the configurations.
 func (c *Cluster) Webhooks(t testing.TB, manifests []byte, url string, caBundle []byte) {
 	t.Helper()
 	objects, err := decode(manifests)

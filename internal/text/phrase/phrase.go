@@ -11,7 +11,7 @@ import (
 	"unicode/utf8"
 )
 
-// List joins the first names and counts the rest.
+// List joins the names up to the given limit, and adds a count of the rest.
 func List(names []string, most int) string {
 	if more := len(names) - most; more > 0 {
 		return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), more)
