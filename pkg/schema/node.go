@@ -15,7 +15,7 @@ type subschema = jsonschema.Schema
 // node holds the subschemas that apply to one key.
 type node struct {
 	must  []*subschema // subschemas that always apply, with $ref and allOf flattened and empty ones dropped
-	may   []*subschema // those in must, plus the branches of anyOf, oneOf and conditions
+	may   []*subschema // the subschemas in the must field, plus the branches of anyOf, oneOf and conditions
 	never bool         // no value is allowed
 }
 
@@ -41,7 +41,7 @@ func newNode(list ...*subschema) node {
 	return n
 }
 
-// id returns a string that is equal for nodes of one schema that have the same constraints.
+// id returns a fingerprint of the node's constraints. It is comparable only between nodes of one schema.
 func (n node) id() string {
 	locations := collect(n.must, func(s *subschema) []string { return []string{s.Location} })
 	return strings.Join(sortedSet(locations), " ")
@@ -56,7 +56,7 @@ func collect[T any](list []*subschema, pick func(*subschema) []T) (out []T) {
 	return out
 }
 
-// below returns the node of a child value. pick selects the child's subschemas.
+// below returns the node of a child value. The pick function selects the child's subschemas.
 func (n node) below(pick func(*subschema) []*subschema) node {
 	out := newNode(collect(n.must, pick)...)
 	out.may = applicable(collect(n.may, pick)...).schemas
@@ -82,8 +82,8 @@ func (n node) item(i int) node {
 	})
 }
 
-// declares reports whether any branch has a name, a pattern or a constraint for key. additionalProperties of true or {}
-// does not count, because it is the same as omitting the keyword.
+// declares reports whether any branch has a name, a pattern or a constraint for the key. Setting additionalProperties
+// to true or {} does not count, because it is the same as omitting the keyword.
 func (n node) declares(key string) bool {
 	return slices.ContainsFunc(n.may, func(s *subschema) bool {
 		return len(matching(s, key)) > 0 || len(newNode(asList(s.AdditionalProperties)...).must) > 0
@@ -115,7 +115,7 @@ func items(s *subschema) (first, rest []*subschema) {
 	return s.PrefixItems, append(asList(s.Items), asList(s.Items2020)...)
 }
 
-// asList converts a keyword that the library stores as nil, a boolean or a subschema to a list.
+// asList returns a keyword's value as a list. The library stores the value as nil, a boolean or a subschema.
 func asList(keyword any) []*subschema {
 	if always, ok := keyword.(bool); ok {
 		return []*subschema{{Always: &always}}

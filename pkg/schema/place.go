@@ -44,7 +44,7 @@ func (p Place) Names() []string {
 	return sortedSet(collect(p.schemas, func(s *subschema) []string { return slices.Collect(maps.Keys(s.Properties)) }))
 }
 
-// Free reports whether p has a subschema, but none that declares or restricts the keys of a map.
+// Free reports whether p has at least one subschema, and none of them declares or restricts the keys of a map.
 func (p Place) Free() bool {
 	for _, s := range p.schemas {
 		open := s.AdditionalProperties == nil || s.AdditionalProperties == true
@@ -55,7 +55,7 @@ func (p Place) Free() bool {
 	return len(p.schemas) > 0
 }
 
-// applicable returns the given subschemas and all that can apply to the same value, through references or branches.
+// applicable returns the given subschemas, plus those that can apply to the same value via a reference or a branch.
 func applicable(list ...*subschema) Place {
 	seen := map[*subschema]bool{}
 	var out []*subschema

@@ -7,8 +7,8 @@ const (
 	maxKnown     = 2_000
 )
 
-// Nearest returns the entry of known that key is most likely a misspelling of: one that differs only in case or by a
-// few edits. It returns the first of equally close entries, or "" if none is close.
+// Nearest returns the known name that was most likely meant by a misspelled key. A name is close if it differs only in
+// case or by a few edits. Nearest returns the first of equally close names, or "" if none is close.
 func Nearest(key string, known []string) string {
 	if len(key) > maxKeyLength || len(known) > maxKnown {
 		return ""
@@ -28,7 +28,7 @@ func Nearest(key string, known []string) string {
 	return best
 }
 
-// distance returns the number of insertions, deletions, substitutions and adjacent swaps that turn a into b.
+// distance returns the edit distance of two strings, counting insertions, deletions, substitutions and adjacent swaps.
 func distance(a, b string) int {
 	rows := make([]int, 3*(len(b)+1))
 	older, last, row := rows[:len(b)+1], rows[len(b)+1:2*len(b)+2], rows[2*len(b)+2:]

@@ -24,11 +24,11 @@ type Violation struct {
 	Message    string
 	Next       string // the suggested next step, or ""
 
-	// Near lists paths that locate the problem better than Path, best first: a missing key, which a null may have deleted,
-	// then the key that depends on it.
+	// Near lists paths that locate the problem better than Path does. The first is a missing key, which a null may have
+	// deleted. It is followed by the key that depends on the missing one, if any.
 	Near []values.Path
-	// Choice identifies the outermost oneOf or anyOf in which no branch matched, or is "". Unlike Path, it does not depend
-	// on which branch is the closest match, so it can identify a violation across changes of the values.
+	// Choice identifies the outermost oneOf or anyOf in which no branch matched, or is "". Unlike Path, Choice does not
+	// depend on which branch is closest, so it still identifies the violation after the values change.
 	Choice string
 }
 
@@ -38,11 +38,11 @@ type Report struct {
 	More       int         // a lower bound on the number of omitted violations
 }
 
-// Validate validates a chart's values, which must be coalesced as Helm does before rendering and have json.Number for
-// numbers. It returns an *Error if validation cannot be completed.
+// Validate validates a chart's values. They must be coalesced as Helm does before rendering, and numbers must be
+// json.Number. Validate returns an *Error if it cannot finish.
 //
-// If ctx is done first, the error wraps ErrTime. The abandoned validation stops soon afterwards. Other calls on s wait
-// until it does, so each Schema runs at most one validation.
+// If ctx is done first, the error wraps ErrTime, and the abandoned validation stops soon afterwards. Other calls wait
+// for it to stop, so each Schema runs at most one validation.
 func (s *Schema) Validate(ctx context.Context, tree map[string]any) (Report, error) {
 	depth := nesting(tree, 0)
 	if depth > maxNesting {

@@ -34,7 +34,7 @@ func (w *walker) auths(v any) (ok bool) {
 	return ok
 }
 
-// dockerConfig scans a Docker config given as text, base64 or a map. It returns false if the caller must scan v.
+// dockerConfig scans a Docker config given as text, base64 or a map. If it returns false, the caller must scan v.
 func (w *walker) dockerConfig(v any) (ok bool) {
 	if hosts, isMap := v.(map[string]any); isMap {
 		return hosts["auths"] == nil && w.auths(hosts) // the old format has hosts at the top level

@@ -101,8 +101,8 @@ func commentLines(text string) string {
 	return uncomment(b.String())
 }
 
-// embeddedWalker returns a walker for the document in the string at w.path. In nested documents, Hit.Path remains the
-// outermost string, which has a line in a file, and Hit.Inside continues through the inner documents.
+// embeddedWalker returns a walker for the document in the string at w.path. If documents are nested, Hit.Path points to
+// the outermost string, because that has a line in a file. Hit.Inside holds the rest of the path.
 func (w *walker) embeddedWalker() *walker {
 	inner := *w
 	inner.hits, inner.label, inner.embedded, inner.level = nil, label{}, true, w.level+1
@@ -118,7 +118,7 @@ func isContainer(v any) bool {
 	return isMap || isList
 }
 
-// looksLikeDocument is a quick test that avoids parsing text that is not structured or has no sign of a secret.
+// looksLikeDocument is a quick test of whether s is worth parsing: it must look structured and show signs of a secret.
 func looksLikeDocument(s string) bool {
 	start := strings.TrimSpace(s)
 	isMap := (startsWithAny(start, "{") || strings.Contains(s, "\n")) && strings.Contains(s, ":")
@@ -158,8 +158,8 @@ func parseYAML(text string) ([]any, string, error) {
 	}
 }
 
-// converter converts YAML nodes to a plain tree. Text without aliases has fewer nodes than bytes, so only aliases that
-// multiply or recurse can exhaust the budget.
+// converter converts YAML nodes to a plain tree, within a budget of nodes. Text without aliases has fewer nodes than
+// bytes, so only aliases that multiply or recurse can exhaust the budget.
 type converter struct {
 	budget   int // negative once the document is too large or too deep
 	comments strings.Builder

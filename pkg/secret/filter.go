@@ -1,8 +1,8 @@
 package secret
 
-// Exception suppresses the hits of Rule at Path in App. Path has the format of Hit.Place, and App is
-// "namespace/releaseName". All three must match, so an exception for a placeholder does not hide a private key that is
-// later put at the same path. Reason explains why the hits are acceptable.
+// Exception suppresses the hits of one rule at one path in one app. Path has the format of Hit.Place, and App is
+// "namespace/releaseName". Rule, Path and App must all match, so an exception for a placeholder does not hide a private
+// key that is later put at the same path. Reason explains why the hits are acceptable.
 type Exception struct {
 	App    string
 	Path   string
@@ -10,8 +10,8 @@ type Exception struct {
 	Reason string
 }
 
-// Filter returns the hits of app that match no exception; it does not modify hits. used[i] reports whether
-// exceptions[i] matched a hit. To find stale exceptions, combine used across all apps.
+// Filter returns an app's hits that match no exception, without modifying its input. used[i] reports whether
+// exceptions[i] matched a hit. An exception is stale if it is unused for every app.
 func Filter(app string, hits []Hit, exceptions []Exception) (open []Hit, used []bool) {
 	type place struct{ path, rule string }
 	accepted := map[place][]int{}

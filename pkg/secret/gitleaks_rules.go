@@ -20,7 +20,7 @@ const (
 	genericRule = "generic-api-key"
 	// maxReach is the length assumed for an unbounded match, such as a JWT.
 	maxReach = 8192
-	// namePrefix starts most rules' regexps. It is slow and only widens the match, so leakRule.find emulates it.
+	// namePrefix is how most rules' regexps begin. It is slow and only widens the match, so leakRule.find emulates it.
 	namePrefix, maxPrefix = `[\w.-]{0,50}?`, 50
 )
 
@@ -132,7 +132,7 @@ func (r *leakRule) find(text string) (found []span) {
 	return found
 }
 
-// allows reports whether the list exempts a secret. A list with the condition AND never does: it also needs a path.
+// allows reports whether the list exempts a secret. An AND list never does, because it also requires a file path.
 func (a *allowlist) allows(secret, target string) bool {
 	a.once.Do(func() {
 		a.stopWords = new(keywords).add(0, a.StopWords)

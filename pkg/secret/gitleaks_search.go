@@ -35,8 +35,8 @@ func (w *walker) findLeaks(r *results) {
 	}
 }
 
-// nearKeywords runs each rule on the text around its keywords. If a keyword is in the name that the text is stored
-// under, the rule runs on "name: text", as it would in a file.
+// nearKeywords runs each rule on the text around its keywords. If the text is stored under a name that contains a
+// keyword, the rule runs on "name: text", as it would in a file.
 func (w *walker) nearKeywords(l *leakRules, text string) (leaks []leak) {
 	try := func(rule int, head string, part span) {
 		r, body := l.Rules[rule], text[part.from:part.to]
@@ -100,8 +100,8 @@ func (l *leakRules) distinct(leaks []leak) (out []leak) {
 	return out
 }
 
-// acceptLeak reports whether a gitleaks match counts. References, placeholders, paths and digests do not. before is the
-// part of the match that precedes the secret.
+// acceptLeak reports whether a gitleaks match counts as a secret. References, placeholders, paths and digests do not.
+// The before argument is the part of the match that precedes the secret.
 func acceptLeak(id, before, secret string) bool {
 	switch {
 	case isReference(secret), isPlaceholder(secret):

@@ -13,7 +13,7 @@ import (
 var longWordForm = lazy(`[\w+=~!$%^&*-]{8,}`)
 
 // Mask hides possible secrets in the output of another program. It masks each line where ScanText finds a hit, and the
-// rest of any PEM key, indented block or printed Go map that starts there. It also masks random-looking words,
+// rest of any PEM key, indented block or printed Go map that starts on such a line. It also masks random-looking words,
 // including digests and timestamps. It cannot recognize a password that is a plain word with no name next to it.
 func (d *Detector) Mask(text string) string {
 	const none, pemEnd = math.MaxInt, "-----END "
@@ -24,7 +24,7 @@ func (d *Detector) Mask(text string) string {
 	lines := strings.Split(text, "\n")
 	inPEM := false
 	block := none // lines indented deeper than this continue a masked line
-	key := none   // the indentation of the previous line, if that is a key with its value below it
+	key := none   // the previous line's indentation, if that line is a key whose value follows below
 	for i, line := range lines {
 		body := strings.TrimSpace(uncomment(line))
 		lines[i] = redact.Mask

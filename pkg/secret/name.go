@@ -12,7 +12,7 @@ type tier int8
 const (
 	plain        tier = iota // not a secret-like name
 	password                 // any literal is a secret, even a number
-	passwords                // like password, and also every entry of a map under the name
+	passwords                // like the password tier, but also covers every entry of a map under the name
 	credential               // any literal text is a secret: tokens, API keys, client secrets
 	accessID                 // an access key; public if it looks like a user name or is next to a secret key
 	userPassword             // user:password; the secret follows the colon
@@ -39,7 +39,7 @@ var (
 	namedForm     = lazy(`^(([\w.-]+@)?([a-z0-9-]+\.)+[a-z]{2,}(:\d+)?|[a-z0-9]+([-_/.][a-z0-9]+)+|[0-9TZ:.+-]+)$`)
 	shortWordForm = lazy(`(^|[-./])(s3|k8s|v\d)($|[-./])`)
 	envNameForm   = lazy(`^[A-Z][A-Z0-9_]+$`)
-	// keyMapForm matches the end of the path of a map whose values are key names in a Secret.
+	// keyMapForm recognizes, by the end of its path, a map that holds the names of a Secret's keys.
 	keyMapForm = lazy(`(?i)(secret[_-]?` + keyMap + `|(existing\w*secret|secret_?ref)(\.?` + keyMap + `)?)$`)
 )
 
@@ -111,8 +111,8 @@ func tierOf(name string) tier {
 	return t
 }
 
-// nameWords returns the lower-case words of a name, preceded by "", and the last word. It drops trailing words that
-// only describe the format, such as VALUE, _B64 or a number.
+// nameWords splits a name into lower-case words, and also returns the last word. The list starts with an empty string.
+// Trailing words that only describe the format are dropped, such as VALUE, _B64 or a number.
 func nameWords(name string) (words []string, last string) {
 	words = []string{""}
 	for _, w := range splitWords(name) {
@@ -145,7 +145,7 @@ func appendParts(words []string, w string) []string {
 	return append(words, w)
 }
 
-// isMetadataKey reports whether a key's last word denotes a name, location or version, or is listed in further.
+// isMetadataKey reports whether a key's last word denotes a name, location or version. The caller can add more words.
 func isMetadataKey(name string, further ...string) bool {
 	words, last := nameWords(name)
 	return isOneOf(last, "", "name", "names", "ref", "file", "path", "dir", "url", "uri", "class", "image", "tag",

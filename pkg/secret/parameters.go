@@ -27,9 +27,9 @@ type parameter struct {
 	value any
 }
 
-// helmParameters reports the parameters of an Argo CD Helm source that are recognizable as secrets only after they are
-// merged into the values: args[1] after args[0]=--password, or the data of a Secret. hits are the source's hits so far.
-// A parameter that already has a hit is skipped, because its exception would not cover a second hit.
+// helmParameters merges the parameters of an Argo CD Helm source into its values, and reports the secrets that this
+// reveals. Examples are args[1] after args[0]=--password, and the data of a Secret. It skips parameters that already
+// have one of the given hits, because an exception for that hit would not cover a second one.
 func (w *walker) helmParameters(helm map[string]any, hits []Hit, depth int) {
 	items, _ := helm["parameters"].([]any)
 	nested := slices.DeleteFunc(slices.Clone(w.path), func(s values.Step) bool { return s.Key != "helm" })
@@ -105,8 +105,8 @@ func readParameters(items []any) (list []parameter) {
 	return list
 }
 
-// assign returns a copy of value with the parameters applied; at is the path of value. owners records which parameters
-// set each path. Unlike Helm, assign leaves no gaps in a list, so a large index costs no memory.
+// assign applies the parameters to a copy of the value at the given path. The owners map records which parameters set
+// each path. Unlike Helm, assign leaves no gaps in a list, so a large index costs no memory.
 func (w *walker) assign(value any, list []parameter, at values.Path, owners map[string][]int) any {
 	below, ending := map[values.Step][]parameter{}, []int(nil)
 	for _, p := range list {

@@ -73,8 +73,8 @@ var (
 // New returns a Detector with all the rules listed by Rules. Each rule is compiled on first use, once per process.
 func New() *Detector { return &Detector{shapes: defaultShapes(), leaks: defaultLeaks} }
 
-// Limited returns a copy of d for one untrusted request. Across all its scans, gitleaks' rules read at most the given
-// number of bytes, counted separately for each rule that reads them. The scan that exhausts this budget returns a
+// Limited returns a copy of d for one untrusted request. The copy has a budget of bytes that gitleaks' rules may read
+// across all its scans. A byte counts once for each rule that reads it. The scan that exhausts the budget returns a
 // RuleUnscanned hit at its root, which no exception can suppress. After 1,000 hits, the next is reported as
 // RuleUnscanned and the rest are dropped.
 func (d *Detector) Limited(bytes int) *Detector {

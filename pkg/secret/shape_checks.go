@@ -49,7 +49,7 @@ func checkText(name, value string) verdict {
 	return tierOf(name).check(value, nil)
 }
 
-// checkPassword checks a word that is a password because of its position.
+// checkPassword checks a word whose position in the text marks it as a password.
 func checkPassword(m match) verdict {
 	m.name = "password"
 	return checkOperand(m)
@@ -119,7 +119,8 @@ func checkSetting(m match) verdict { return byName(m).when(m.quoted || !isCode(m
 func checkClause(m match) verdict  { return checkSetting(m).when(m.value != m.name) }
 func checkInline(m match) verdict  { return byName(m).when(m.value != m.name && !isCode(m.value)) }
 
-// checkSQL checks a password in SQL. It recognizes SQL by upper case, by the statement's start, or by the value.
+// checkSQL checks a password in SQL. Signs of SQL are an upper-case keyword, a statement such as CREATE USER earlier in
+// the line, or IDENTIFIED with a quoted value that looks like a secret.
 func checkSQL(m match) verdict {
 	name := strings.ToUpper(m.name)
 	if name != "PASSWORD" && name != "IDENTIFIED" {
@@ -172,7 +173,7 @@ func (m match) word() string {
 	return strings.Trim(strings.TrimRight(m.value, ".,;:)]}\"'"), "`*\"'")
 }
 
-// checkURLPassword checks the password in a URL. It may contain "/", "?" or "#", unless a port or host precedes them.
+// checkURLPassword checks the password in a URL. A password may contain "/", "?" or "#", but not after a port or host.
 func checkURLPassword(m match) verdict {
 	s := m.value
 	isPath := strings.HasPrefix(m.lead, "://") && portForm().MatchString(s) ||

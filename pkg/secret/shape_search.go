@@ -42,7 +42,7 @@ type match struct {
 	name, value   string
 	quoted        bool   // the value was in quotes, or is an item of a list
 	before, after string // the line up to the name or match, and the text after the value
-	lead          string // the text between the start of the name or match and the value
+	lead          string // the text from the start of the name or match up to the value
 	walker        *walker
 }
 
@@ -76,8 +76,8 @@ func newShapeTable(rows []shape) *shapeTable {
 	return t
 }
 
-// findShapes runs the shapes for which use returns true, or all shapes if use is nil. It first finds keywords and names
-// in one pass. Most texts have neither, so no regular expression runs on them.
+// findShapes runs the shapes that the use function selects, or all shapes if that function is nil. It first finds
+// keywords and names in one pass. Most texts contain none, so no regular expression runs on them.
 func (w *walker) findShapes(r *results, use func(*shape) bool) {
 	text, rows := r.text, w.shapes.rows
 	var parts map[int][]span
@@ -152,7 +152,7 @@ func (s scope) around(text string, keyword span) span {
 	return span{keyword.from, keyword.from}
 }
 
-// try checks each match of s in part of the text. name is the name or command before that part, if any.
+// try checks each match of a shape in a part of the text. It also takes the name or command before that part, if any.
 func (w *walker) try(s *shape, r *results, name string, part span) {
 	if s.fallback && r.worst[r.line(part.from)] >= wellKnown {
 		return
@@ -190,7 +190,7 @@ const (
 )
 
 // arguments scans a list as a command line. It returns verdicts, by index, for items that are secrets because of an
-// earlier item, such as a flag. command is the command that takes the items as arguments, or nil.
+// earlier item, such as a flag. The command parameter holds the words that precede the items, and may be nil.
 func (w *walker) arguments(command, items []any) map[int]verdict {
 	if !slices.ContainsFunc(items, func(item any) bool { s, _ := item.(string); return startsWithAny(s, "-") }) {
 		return nil

@@ -16,7 +16,7 @@ type results struct {
 	text         string
 	found        []result
 	worst        map[int]verdict // by line
-	at, newlines int             // the offset of the last call to line, and the newlines before it
+	at, newlines int             // the offset last passed to the line method, and the newlines before it
 }
 
 type result struct {
@@ -36,7 +36,7 @@ func (r *results) add(rule string, at int, v verdict) {
 	r.found, r.worst[line] = append(r.found, result{rule, at, line, v}), max(r.worst[line], v)
 }
 
-// line returns the 1-based line of offset at. It counts from the offset of the previous call.
+// line returns the 1-based line number of an offset. It resumes counting from the offset of the previous call.
 func (r *results) line(at int) int {
 	r.newlines += strings.Count(r.text[min(r.at, at):at], "\n") - strings.Count(r.text[at:max(r.at, at)], "\n")
 	r.at = at

@@ -109,7 +109,7 @@ func isTextReference(s string) bool {
 		startsWithAny(s, "$") && (len(s) == 2 || startsWithAny(s[1:], letters+"_("))
 }
 
-// hasLiteralDefault reports whether ${inner} has a literal default, as in ${PASSWORD:-hunter2}.
+// hasLiteralDefault reports whether the text inside ${...} has a literal default, as in ${PASSWORD:-hunter2}.
 func hasLiteralDefault(inner string) bool {
 	name := fallbackForm().FindString(inner)
 	return name != "" && !startsWithAny(inner[len(name):], "$?") && classify(inner[len(name):]) == literal

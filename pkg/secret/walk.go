@@ -17,7 +17,7 @@ const (
 	maxLevel = 3
 	// minToken is the length of the shortest random string, such as a map key, that is treated as a token.
 	minToken = 16
-	// minNumber is the fewest digits for which gitleaks' rules check a number, which could be a vendor's ID.
+	// minNumber is how many digits a number needs before gitleaks' rules check it. A long number could be a vendor's ID.
 	minNumber = 15
 	// minSealed is the minimum length of base64 in encryptedData that counts as encrypted.
 	minSealed = 100
@@ -31,7 +31,7 @@ type walker struct {
 	cleanKeys map[string]bool
 	path      values.Path
 	label     label       // the name of the string at path, if any
-	document  values.Path // the path of the string that holds the document, if embedded is set
+	document  values.Path // if the embedded field is true, the path of the string that holds the document
 	embedded  bool
 	level     int
 	inComment bool
@@ -96,7 +96,7 @@ func (w *walker) tier(name string) tier {
 	return t
 }
 
-// mapping scans a map. outer is the tier of its parent key, which is needed to find password: {value: x}.
+// mapping scans a map. It takes the tier of the parent key, so that it can find secrets such as password: {value: x}.
 func (w *walker) mapping(m map[string]any, outer tier, depth int) {
 	above := w.label
 	scanned := w.payloads(m, depth)
@@ -125,7 +125,7 @@ func (w *walker) mapping(m map[string]any, outer tier, depth int) {
 			w.label = label{name: pair}
 			w.entry(RuleNamedEnv, t, v, m, depth)
 		case outer == passwords, isOneOf(k, "value", "plaintext", "plainText", "literal", "raw", "content"),
-			// Charts put the variables under secrets: or secretEnv: into a Secret.
+			// Charts create a Secret from the variables listed under "secrets" or "secretEnv".
 			isOneOf(outer, secretOrName, objectName) && envNameForm().MatchString(k):
 			w.label = above
 			w.entry(RuleNamedKey, outer, v, m, depth)

@@ -66,7 +66,7 @@ func isWordLike(s string) bool {
 	return letterCount > 0 && letterCount >= 2*max(digitCount, wordCount)
 }
 
-// isRandom reports whether s has at least length bytes, mixes digits with other characters, and is not word-like.
+// isRandom reports whether s has at least the given length, mixes digits with other characters, and is not word-like.
 func isRandom(s string, length int) bool {
 	return len(s) >= length && strings.ContainsAny(s, digits) && !consistsOf(s, digits) && !isWordLike(s)
 }

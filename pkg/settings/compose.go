@@ -23,7 +23,7 @@ func (e *envelope) kept(flagsOnly bool) map[string]any {
 	return out
 }
 
-// flagsIn returns an app's flags: the settings that gates read, and every boolean named "enabled" in nested maps.
+// flagsIn returns an app's flags: the settings used in install conditions, and every nested boolean named "enabled".
 func flagsIn(name string, spec map[string]any) map[string]any {
 	out := enabledIn(spec)
 	for _, path := range flagsOf(name) {
@@ -54,7 +54,7 @@ func enabledIn(tree map[string]any) map[string]any {
 	return out
 }
 
-// without returns tree minus the keys of kept, recursively. kept must be a subset of tree.
+// without returns a tree minus the keys of a second tree, recursively. The second must be a subset of the first.
 func without(tree, kept map[string]any) map[string]any {
 	out := map[string]any{}
 	for key, value := range tree {
@@ -145,7 +145,7 @@ func (e *envelope) entry(kept map[string]any, indent string) (string, []lostComm
 	return b.String() + text, lost, nil
 }
 
-// cut extracts the kept settings from the envelope's text. It returns false if the result does not parse back to kept.
+// cut extracts the kept settings from the envelope's text. It returns false if the result parses to other values.
 func (e *envelope) cut(kept map[string]any, indent string) (string, bool) {
 	reads := func(text string) bool {
 		doc, err := values.Parse(e.file, []byte(text))

@@ -150,7 +150,7 @@ func (r *reader) checkEnvelopeKeys() {
 	}
 }
 
-// name returns metadata.name, or "" if it is invalid. It must match the file name, because the platform uses both.
+// name returns metadata.name, or "" if it is invalid. The platform also uses the file name, so the names must match.
 func (r *reader) name(file string) string {
 	at := values.Path{}.Key("metadata").Key("name")
 	value, _ := values.Lookup(r.doc.Values, at)

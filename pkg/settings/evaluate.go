@@ -61,8 +61,8 @@ func (s *Settings) Evaluate(id app.ID) (Verdict, bool) {
 	return s.verdict(gate), true
 }
 
-// Gate returns the result of Evaluate in the form of reconcile.Gate: whether the release is on, whether its state is
-// known, and the reason. known is also false if id is not a platform release.
+// Gate adapts Evaluate to reconcile.Gate. It returns whether the release is on, whether its state is known, and the
+// reason. The state also counts as unknown if id is not a platform release.
 func (s *Settings) Gate(id app.ID) (on, known bool, why string) {
 	v, ok := s.Evaluate(id)
 	if !ok {

@@ -154,8 +154,8 @@ func gateTable() []gateRow {
 	}
 }
 
-// flagsOf returns the sorted paths of an app's boolean flags, relative to the app. They are "enabled", the flags that
-// gates read, and two more that the platform's templates read.
+// flagsOf returns the sorted paths of an app's boolean flags, relative to the app. They are "enabled", the flags used
+// in install conditions, and two flags that only the platform's templates read.
 func flagsOf(name string) []values.Path {
 	out := []values.Path{values.Path{}.Key(enabledKey)}
 	add := func(path values.Path) {

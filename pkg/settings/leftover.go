@@ -7,8 +7,8 @@ import (
 
 // Leftover is the result of comparing apps.yaml with an env/apps folder that still exists after the migration.
 type Leftover struct {
-	// Differences lists the paths at which apps.yaml and env/apps differ, relative to the root of apps.yaml. It is empty
-	// if they match, or if apps.yaml holds only flags and those match.
+	// Differences lists the paths at which apps.yaml and env/apps differ, relative to the root of apps.yaml. If apps.yaml
+	// holds only flags, the other settings in env/apps do not count.
 	Differences []values.Path
 	// Edited is true if apps.yaml was edited since it was generated. Changed is true if env/apps changed since then. Both
 	// are true if the header of apps.yaml has no digest.
@@ -16,8 +16,8 @@ type Leftover struct {
 	envelopes       []*envelope
 }
 
-// CompareLeftover compares apps.yaml, given both parsed and as text, with the files of env/apps. It lists at most limit
-// differences. ok is false if one of the files is invalid.
+// CompareLeftover compares apps.yaml with the files of env/apps. It takes apps.yaml both parsed and as text, and lists
+// differences up to the given limit. It returns false if one of the files is invalid.
 func CompareLeftover(apps *Apps, text []byte, files []File, limit int) (l *Leftover, ok bool) {
 	list, findings := readEnvelopes(files)
 	if finding.HasError(findings) {
@@ -39,7 +39,7 @@ func CompareLeftover(apps *Apps, text []byte, files []File, limit int) (l *Lefto
 	return l, true
 }
 
-// Position returns the position in env/apps for a path in apps.yaml. file is empty if the app has no file there.
+// Position returns the position in env/apps for a path in apps.yaml. If env/apps lacks the app, the file name is empty.
 func (l *Leftover) Position(at values.Path) (file string, line, column int) {
 	for _, e := range l.envelopes {
 		if len(at) > 1 && at[1].Key == e.name {

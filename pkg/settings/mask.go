@@ -46,7 +46,7 @@ func (s *masker) path(path values.Path) values.Path {
 	return out
 }
 
-// leaf returns the masked path and value of a leaf. The leaf's path is relative to the top-level key root.
+// leaf returns the masked path and value of a leaf. The leaf's path is relative to the given top-level key.
 func (s *masker) leaf(root string, leaf values.Leaf) (path, value string) {
 	at := s.path(leaf.Path)
 	full := append(values.Path{}.Key(root), at...)

@@ -35,7 +35,7 @@ func releasesOf(name string, releases []app.ID) []app.ID {
 			}
 		}
 	}
-	switch name { // apps with a differently named release that their flags do not gate
+	switch name { // these apps configure a release that has another name and does not depend on their flags
 	case "istio":
 		add(app.ID{Namespace: "istio-system", Release: "istiod"})
 	case "cnpg":

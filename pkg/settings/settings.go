@@ -13,14 +13,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Settings holds the inputs of the release gates: the apps' settings, and the other settings files that gates read.
+// Settings holds everything that decides which releases are installed: the apps' settings and some other files.
 type Settings struct {
 	Apps  *Apps
 	files map[string]*values.Document
-	gates func() []Gate // Gates, computed once
+	gates func() []Gate // the result of the Gates function, computed once
 }
 
-// New returns Settings that hold only apps, which may be nil. Flags in other files are Unknown until Add loads them.
+// New returns Settings with the given apps, which may be nil. Flags in other files are Unknown until Add loads them.
 func New(apps *Apps) *Settings {
 	if apps == nil {
 		apps = &Apps{}

@@ -27,7 +27,7 @@ func digest(body []byte) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// withHeader returns body below a default header that records the digest sum.
+// withHeader prepends the default header to the body. The header records the given digest.
 func withHeader(body []byte, sum string) []byte {
 	return append([]byte(headerIntro+digestIntro+sum+"\n"), body...)
 }
@@ -40,7 +40,7 @@ type header struct {
 	edited bool
 }
 
-// prepend returns body below this header, with the digest replaced by sum.
+// prepend puts this header before the body, and replaces the header's digest with the given one.
 func (h header) prepend(body []byte, sum string) []byte {
 	if h.sum == "" {
 		return withHeader(body, sum)
@@ -67,8 +67,8 @@ func splitHeader(data []byte) (body []byte, h header) {
 }
 
 // planFile sets the plan's effect on apps.yaml and returns the file's new content. If only one of apps.yaml and
-// env/apps was edited since the last run, that side wins. If both were, or the digest is missing, each difference is an
-// error unless Options.Prefer selects a side.
+// env/apps was edited since the last run, that side wins. If both were edited, or the digest is missing, each
+// difference is an error. Options.Prefer avoids these errors by selecting a side.
 func (p *planner) planFile(c *composed, current []byte, found bool) ([]byte, error) {
 	plan := p.plan
 	fresh := withHeader(c.body, digest(c.body))
@@ -141,9 +141,9 @@ func (p *planner) planUncommitted(current []byte) (Effect, error) {
 	return p.plan.Effect, nil
 }
 
-// checkMissingEnvelopes reports whether apps.yaml has apps without a file in env/apps, and adds an error for them
-// unless apps.yaml is preferred. This happens if env/apps was removed and one file came back. Regenerating apps.yaml
-// would then drop all other apps, and the platform would disable them.
+// checkMissingEnvelopes reports whether apps.yaml has apps without a file in env/apps. It adds an error unless
+// Options.Prefer selects apps.yaml. Files are missing if env/apps was removed and one file came back. Regenerating
+// apps.yaml would then drop all other apps, and the platform would disable them.
 func (p *planner) checkMissingEnvelopes(current []byte) bool {
 	apps, err := Parse(layout.AppsFile, current)
 	if err != nil {

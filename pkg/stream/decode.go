@@ -87,15 +87,15 @@ func (d Document) Decode() (map[string]any, error) {
 	return object, nil
 }
 
-// Parse is like Decode, but also returns doc for looking up positions, relative to the document's first line. doc is
-// nil if values.Parse rejects the text.
+// Parse is like Decode, but also returns a values.Document for looking up positions. Positions are relative to the
+// document's first line. The values.Document is nil if values.Parse rejects the text.
 func (d Document) Parse() (object map[string]any, doc *values.Document, err error) {
 	doc, err = values.Parse(d.name, d.Text)
 	switch {
 	case err != nil: // Kubernetes accepts more, such as the keys 80 and "80" in one map
 		object, err = d.Decode()
 		return object, nil, err
-	case d.JSON, len(doc.Values) == 0, isList(text(doc.Values["kind"]), doc.Values): // Objects modifies items: don't share
+	case d.JSON, len(doc.Values) == 0, isList(text(doc.Values["kind"]), doc.Values): // decode a copy: Objects modifies it
 		object, err = d.Decode()
 		return object, doc, err
 	}

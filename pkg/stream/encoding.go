@@ -7,8 +7,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 )
 
-// checkEncoding rejects text that parsers misread or silently drop: invalid UTF-8, control characters, and a document
-// marker after a YAML 1.1 line break other than LF, where Helm's parser would stop reading.
+// checkEncoding rejects text that parsers misread or silently drop, such as invalid UTF-8 and control characters. It
+// also rejects a document marker after a line break other than LF, because Helm's parser would stop reading there.
 func (d Document) checkEncoding() error {
 	if charset.IsUTF16(d.Text) {
 		return d.errorAt(d.Line, 1, charset.UTF16Message)

@@ -16,7 +16,7 @@ const (
 	scanYAML
 )
 
-// find resumes scanning at from, the start of a line. If the JSON object ends in buf, it returns the offset after it.
+// find resumes scanning at an offset that starts a line. If the JSON object ends in buf, it returns the end offset.
 func (j *jsonScan) find(buf []byte, from int) (end int, ok bool) {
 	if j.state == scanStart {
 		from = j.first(buf, from)

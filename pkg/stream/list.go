@@ -21,9 +21,9 @@ type Item struct {
 	Whole bool
 }
 
-// Objects calls the function each for object or, if object is a list, for its items. Like kubectl, it flattens nested
-// lists of any kind, and fills in a missing kind and apiVersion from the list. It calls bad for an invalid list or
-// item. If either function returns an error, Objects stops and returns it.
+// Objects passes the object to the each function. If the object is a list, it passes the items instead. Like kubectl,
+// it flattens nested lists of any kind, and fills in a missing kind and apiVersion from the list. It reports an invalid
+// list or item to the bad function. If either function returns an error, Objects stops and returns that error.
 func (d Document) Objects(object map[string]any, each func(Item) error, bad func(*values.Error) error) error {
 	w := walk{d, each, bad}
 	return w.visit(Item{Object: object, Line: d.First(), Whole: true}, 0)
@@ -75,8 +75,8 @@ func (w walk) visit(at Item, depth int) error {
 	return nil
 }
 
-// isList reports whether an object is a list. kubectl and Argo CD treat any object with an items array as one. Without
-// that array, an unnamed object whose kind ends in List counts too.
+// isList reports whether an object is a list. As in kubectl and Argo CD, any object with an items array is a list. So
+// is an unnamed object whose kind ends in "List", even without that array.
 func isList(kind string, object map[string]any) bool {
 	items, has := object["items"]
 	if _, ok := items.([]any); ok {

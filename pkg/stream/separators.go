@@ -32,7 +32,7 @@ func (d Document) checkSeparators(object map[string]any) error {
 	return nil
 }
 
-// lineWith returns the number of the first line that begins with start, or else First.
+// lineWith returns the number of the first line with the given prefix. If there is none, it returns d.First().
 func (d Document) lineWith(start string) int {
 	line := d.Line
 	for text := range bytes.Lines(d.Text) {

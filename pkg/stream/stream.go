@@ -51,8 +51,8 @@ func New(name string, r io.Reader, limit int) *Reader {
 	return &Reader{name: name, lines: bufio.NewReaderSize(r, 64<<10), limit: limit}
 }
 
-// Next returns the next document, which can be blank, or io.EOF. A document that exceeds the limit, or has a directive
-// other than %YAML, gives an error that wraps ErrDocument and a *values.Error. Reading can then continue. Any other
+// Next returns the next document, which can be blank, or io.EOF. It skips a document that exceeds the limit or has a
+// directive other than %YAML. The error then wraps ErrDocument and a *values.Error, and reading can continue. Any other
 // error comes from the underlying reader.
 func (s *Reader) Next() (Document, error) {
 	s.buf, s.scan, s.bad = s.buf[:0], jsonScan{}, nil
@@ -93,7 +93,7 @@ func (s *Reader) read() (Document, error) {
 			return Document{}, io.EOF
 		case len(line) == 0:
 			if s.buf[from-1] != '\n' {
-				s.buf = append(s.buf, '\n') // kubectl and Argo CD add it too; it affects block scalars
+				s.buf = append(s.buf, '\n') // as in kubectl and Argo CD; a final newline affects block scalars
 			}
 			return Document{Text: s.buf, Line: s.start}, nil
 		}
@@ -141,7 +141,7 @@ func (s *Reader) skip() error {
 }
 
 // clean removes byte order marks and directives from the line at buf[from:], and returns the line. Directives can only
-// precede the content. %YAML is ignored; any other would change the meaning, so it invalidates the document.
+// precede the content. %YAML is ignored. Any other directive is an error, because it would change the meaning.
 func (s *Reader) clean(from int) []byte {
 	line := s.buf[from:]
 	if rest := bytes.TrimLeft(line, byteOrderMark); len(rest) < len(line) && (s.scan.state == scanStart || indicator(rest)) {
@@ -167,7 +167,7 @@ func (s *Reader) clean(from int) []byte {
 	return s.buf[from:]
 }
 
-// readLine appends one line to buf, with its line ending. If that would exceed the limit, it sets over instead.
+// readLine appends one line to s.buf, with its line ending. If that would exceed the limit, it sets s.over instead.
 func (s *Reader) readLine() error {
 	for {
 		part, err := s.lines.ReadSlice('\n')

@@ -42,8 +42,8 @@ func Digest(texts ...[]byte) string {
 	return hex.EncodeToString(sum.Sum(nil))[:16]
 }
 
-// Managed returns the content of values.managed.yaml and the number of its header lines. The header records the inputs
-// and a digest of body, which reveals manual edits without rendering. body follows unchanged.
+// Managed returns the content of values.managed.yaml and the number of its header lines. The body follows the header
+// unchanged. The header records the inputs and a digest of the body, which reveals manual edits without rendering.
 func Managed(body []byte, in Inputs) (file []byte, above int) {
 	var b bytes.Buffer
 	b.WriteString(managedIntro)
@@ -66,8 +66,9 @@ func Managed(body []byte, in Inputs) (file []byte, above int) {
 	return b.Bytes(), above
 }
 
-// ReadManaged returns the body and the inputs of a values.managed.yaml. intact is false if the digest is missing or
-// does not match. Without a digest, body is the whole file. A conversion to CRLF is not an edit, and is undone in body.
+// ReadManaged returns the body and the inputs of a values.managed.yaml, and reports whether its digest matches. A file
+// without a digest is not intact, and all of it counts as the body. A conversion to CRLF is not an edit, and is undone
+// in the returned body.
 func ReadManaged(file []byte) (body []byte, in Inputs, intact bool) {
 	rest := string(file)
 	for line := range strings.Lines(rest) {
@@ -104,8 +105,8 @@ func (in *Inputs) read(text string) {
 	}
 }
 
-// Custom returns the content of values.custom.yaml: a header comment, then text. The file is needed even if text is
-// empty, because Argo CD fails on a missing value file.
+// Custom returns the content of values.custom.yaml: a header comment, followed by the given text. The file is needed
+// even if the text is empty, because Argo CD fails on a missing value file.
 func Custom(text []byte) []byte {
 	return append([]byte(customIntro), text...)
 }
@@ -115,7 +116,7 @@ func digest(body []byte) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// Changed returns a description of each input that differs between in and later. Unknown inputs are ignored.
+// Changed describes each input that differs in the given later Inputs. Unknown inputs are ignored.
 func (in Inputs) Changed(later Inputs) []string {
 	var out []string
 	differs := func(a, b string) bool { return a != "" && b != "" && a != b }

@@ -7,8 +7,8 @@ import (
 	yamlv3 "go.yaml.in/yaml/v3"
 )
 
-// checkAliases returns an error if aliases add more than limit bytes to text. Helm's parser limits only the number of
-// added nodes, so thousands of aliases of one long string could exhaust the memory.
+// checkAliases returns an error if expanding the aliases adds more bytes than the limit. Helm's parser limits only the
+// number of added nodes, so thousands of aliases of one long string could exhaust the memory.
 func checkAliases(name, text string, limit int) error {
 	if !mayHold(text, '&') || !mayHold(text, '*') {
 		return nil
@@ -25,8 +25,8 @@ func checkAliases(name, text string, limit int) error {
 	return nil
 }
 
-// mayHold reports whether text may contain an anchor (mark is '&') or an alias ('*'), that is, mark at the start of a
-// word and followed by a name. This avoids a second parse for cron schedules, && and query strings.
+// mayHold reports whether the text may contain an anchor ('&') or an alias ('*'). The given mark must start a word and
+// be followed by a name. This avoids a second parse for cron schedules, && and query strings.
 func mayHold(text string, mark byte) bool {
 	for i := 0; i+1 < len(text); i++ {
 		next := strings.IndexByte(text[i:], mark)

@@ -30,7 +30,7 @@ func marksOf(lines []string) map[int][]int {
 	return out
 }
 
-// from returns the rest of a line from a column on, or "" if either is out of range. Both count from 1.
+// from returns the rest of a line, starting at a column. Both count from 1. It returns "" if they are out of range.
 func (d *Document) from(line, column int) string {
 	if line < 1 || line > len(d.lines) || column < 1 {
 		return ""

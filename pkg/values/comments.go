@@ -79,8 +79,8 @@ func yamlLines(text string) []string {
 	return strings.Split(strings.TrimSuffix(text, "\n"), "\n")
 }
 
-// commentFrom returns the comment that starts at byte at, or "" if at is -1. A comment on its own line keeps its
-// indentation.
+// commentFrom returns the comment that starts at the given byte offset, or "" if the offset is -1. A comment on its own
+// line keeps its indentation.
 func commentFrom(line string, at int) string {
 	switch {
 	case at < 0:
@@ -98,7 +98,7 @@ func commentFrom(line string, at int) string {
 type commentReader struct {
 	lines    []string
 	comments []string
-	line, at int // current position; at counts bytes
+	line, at int // the current line, and the byte offset in it
 	broken   bool
 
 	seen struct{ line, at, column int } // the last result of byteAt, to resume on long lines
@@ -155,7 +155,7 @@ func (r *commentReader) advance(line, at int) bool {
 	return true
 }
 
-// take reports whether a comment starts on the current line before byte end. If so, it records and skips the comment.
+// take reports whether a comment starts on the current line before the end offset. If so, it records and skips it.
 func (r *commentReader) take(end int) bool {
 	line := r.lines[r.line]
 	for i := r.at; i < end; i++ {
@@ -202,8 +202,8 @@ func (r *commentReader) quoted() {
 	r.broken = true
 }
 
-// block moves past a block scalar. The scalar's indentation is that of its first non-blank line, minus the leading
-// spaces that belong to value.
+// block moves past a block scalar. The scalar's indentation is that of its first non-blank line, minus any leading
+// spaces in the scalar's value.
 func (r *commentReader) block(value string) {
 	r.take(len(r.lines[r.line]))
 	r.line, r.at = r.line+1, 0

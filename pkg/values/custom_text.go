@@ -51,7 +51,7 @@ func (d *Diff) Text() (*Text, error) {
 	return nil, fmt.Errorf("write the custom values of %s: the YAML does not round-trip", d.live.Name)
 }
 
-// readBack reports whether Helm's parser reads text as want. It needs no alias limit: aliases are never written.
+// readBack reports whether Helm's parser reads the text as the wanted values. The text has no aliases to limit.
 func readBack(text string, want map[string]any) (*Text, bool) {
 	var values map[string]any
 	if err := decode([]byte(text), &values); err != nil || !Equal(values, want) {
@@ -90,7 +90,7 @@ func (w *writer) preamble(end int) {
 	}
 }
 
-// branches writes the branches of one block mapping: first those in the text, in their order, then the others.
+// branches writes the keys of one block mapping. Keys that appear in the text come first, in their original order.
 func (w *writer) branches(list []*branch, spans []entry, n *yamlv3.Node, origin map[string]any) {
 	margin := n.Content[0].Column - 1
 	byKey := make(map[string]*branch, len(list))
@@ -165,7 +165,7 @@ func (w *writer) copyLines(e *entry) {
 	}
 }
 
-// linesAndGap writes lines without trailing empty lines. If those follow a comment, it saves them in w.gap, to separate
+// linesAndGap writes lines, except for trailing empty ones. Empty lines after a comment are saved in w.gap, to separate
 // the comment from the next key. Lines of spaces are kept, because they can belong to a block scalar.
 func (w *writer) linesAndGap(lines []string) {
 	end := len(lines)

@@ -10,8 +10,8 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// decode decodes the first YAML or JSON document into out with Helm's parser. Untyped numbers become json.Number, which
-// keeps their digits. The error can quote values, so it must not be shown.
+// decode unmarshals the first YAML or JSON document with Helm's parser. Untyped numbers become json.Number, which keeps
+// their digits. The error can quote values, so it must not be shown.
 func decode(text []byte, out any) error {
 	if tree, ok := out.(*map[string]any); ok {
 		if quick, ok := decodeMap(text); ok {
@@ -27,7 +27,7 @@ func decode(text []byte, out any) error {
 
 // decodeMap is a fast path for sigs.k8s.io/yaml: it uses the same parser, but skips the round trip through JSON. It
 // returns false for errors, non-string keys, invalid UTF-8, infinity and NaN. TestDecodeMap and FuzzDecode check that
-// both give the same result.
+// its results match the library's.
 func decodeMap(text []byte) (map[string]any, bool) {
 	var root any
 	if err := yamlv2.Unmarshal(text, &root); err != nil {

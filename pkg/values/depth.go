@@ -16,7 +16,7 @@ func tooDeep(limit int) string {
 	return fmt.Sprintf("nested more than %d levels deep; flatten it, or store the deep part as a string", limit)
 }
 
-// checkDepth returns an *Error if tree has more than limit levels. text is the tree's source, or "" if it has none.
+// checkDepth returns an *Error if the tree is nested deeper than the limit. The text is the tree's source, or "".
 func checkDepth(name, text string, tree map[string]any, limit int) error {
 	path, found := pathBeyond(tree, limit)
 	if !found {
@@ -30,7 +30,7 @@ func checkDepth(name, text string, tree map[string]any, limit int) error {
 	return &Error{Name: name, Line: line, Column: column, Message: tooDeep(limit)}
 }
 
-// pathBeyond returns the first path, in sorted order, to a map or list nested more than levels deep in v.
+// pathBeyond returns the first path, in sorted order, to a map or list that is nested deeper than the given levels.
 func pathBeyond(v any, levels int) (path Path, found bool) {
 	visit := func(step Step, item any) {
 		if rest, ok := pathBeyond(item, levels-1); ok && (!found || step.Key < path[0].Key) {

@@ -35,8 +35,8 @@ type Document struct {
 	MoreDocuments bool
 
 	text   string         // UTF-8, LF, no BOM; "" if built from a tree
-	lines  []string       // lines of the first document; nil if text has otherBreaks
-	origin map[string]any // the values of text; differs from Values after Set
+	lines  []string       // lines of the first document; nil if the text has line breaks other than LF
+	origin map[string]any // the values as parsed from the text; Set changes only Values
 	last   int            // line count of the first document; 0 if yaml.v3 parsed none
 	root   *yamlv3.Node   // the top-level mapping, or nil
 	lossy  bool           // text may have numbers that Values has rounded
@@ -59,7 +59,7 @@ type Document struct {
 // nesting.
 func Parse(name string, text []byte) (*Document, error) { return parse(name, text, 0, MaxSize) }
 
-// parse parses a document that starts after line above of its file. Its aliases may add up to limit bytes.
+// parse parses a document that has the given number of lines above it. The limit caps the bytes that aliases may add.
 func parse(name string, text []byte, above, limit int) (*Document, error) {
 	clean, err := normalise(name, text)
 	if err != nil {
@@ -88,8 +88,8 @@ func parse(name string, text []byte, above, limit int) (*Document, error) {
 }
 
 // firstDocument parses the first document into nodes, and returns io.EOF if there is none. After an error, only
-// positions and formatting are lost, because Helm's parser decides whether the text is valid. unread is the line of any
-// content that follows the document without a separator, or 0.
+// positions and formatting are lost, because Helm's parser decides whether the text is valid. If content follows the
+// document without a separator, the unread result is its line number. Otherwise it is 0.
 func firstDocument(text string) (document *yamlv3.Node, unread int, err error) {
 	decoder := yamlv3.NewDecoder(strings.NewReader(text))
 	document = &yamlv3.Node{}
@@ -158,7 +158,7 @@ func DecodeObject(name string, text []byte) (map[string]any, error) {
 	return decodeWithin(name, string(text), MaxSize, maxObjectDepth)
 }
 
-// decodeWithin decodes a map whose aliases add at most size bytes, and which has at most depth levels.
+// decodeWithin decodes a map, with limits on the bytes that its aliases add and on its depth.
 func decodeWithin(name, text string, size, depth int) (tree map[string]any, err error) {
 	if err := checkAliases(name, text, size); err != nil {
 		return nil, err

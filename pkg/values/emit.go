@@ -33,7 +33,7 @@ func Marshal(v any) ([]byte, error) {
 	return []byte(text), nil
 }
 
-// emitter writes trees as YAML. Scalars that have a node in source keep their spelling.
+// emitter writes trees as YAML. Scalars that come from the source document keep their spelling.
 type emitter struct {
 	out     strings.Builder
 	source  *Document

@@ -135,14 +135,14 @@ func quoteLine(text string) (line int) {
 	return line - 1
 }
 
-// placeOf returns the line and column of the first occurrence of part in text.
+// placeOf returns the line and column at which a substring first occurs in the text.
 func placeOf(text, part string) (line, column int) {
 	before, _, _ := strings.Cut(text, part)
 	return strings.Count(before, "\n") + 1, utf8.RuneCountInString(before[strings.LastIndexByte(before, '\n')+1:]) + 1
 }
 
-// suspectPlace guesses the position of a parser error that has no line. Helm's parser omits it for the first line, and
-// for errors of the conversion to JSON.
+// suspectPlace guesses the position of a parser error that has no line number. Helm's parser omits the number for
+// errors on the first line, and for errors in the conversion to JSON.
 func suspectPlace(text, message string) (line, column int) {
 	var document yamlv3.Node
 	if yamlv3.Unmarshal([]byte(text), &document) != nil || len(document.Content) == 0 {

@@ -6,7 +6,7 @@ import (
 	"strconv"
 )
 
-// Merge merges over into base as `helm -f base -f over` does (the unexported mergeMaps in
+// Merge merges the second map into the first, as `helm -f base -f over` does (the unexported mergeMaps in
 // helm.sh/helm/v3/pkg/cli/values). Maps merge by key; all other values, including lists and null, are replaced whole.
 // The inputs are not modified, but the result shares their subtrees.
 func Merge(base, over map[string]any) map[string]any {

@@ -26,8 +26,8 @@ type entry struct {
 	start, end int // half-open range of lines, from 0, including the comments above the key
 }
 
-// entries returns the keys of a mapping in text order; of duplicates, only the last. It returns nil if n is not a
-// mapping, or has a merge key (<<) or an invalid key.
+// entries returns the keys of a mapping in text order. If a key is repeated, only the last one counts. It returns nil
+// if n is not a mapping, or has a merge key (<<) or an invalid key.
 func entries(n *yamlv3.Node) []entry {
 	if n == nil || n.Kind != yamlv3.MappingNode {
 		return nil
@@ -65,8 +65,8 @@ func isMerge(key *yamlv3.Node) bool {
 	return key.Kind == yamlv3.ScalarNode && key.Value == "<<" && (key.Style == 0 || key.Tag == "!!merge")
 }
 
-// readKey returns the string that Helm makes of a key. identity distinguishes keys of different types that become the
-// same string. Only ambiguous keys are passed to Helm's parser.
+// readKey returns a key as the string that Helm converts it to. The identity result distinguishes keys of different
+// types that become the same string. Only ambiguous keys are passed to Helm's parser.
 func readKey(n *yamlv3.Node) (text, identity string, err error) {
 	n = resolveAlias(n)
 	if n == nil || n.Kind != yamlv3.ScalarNode {
@@ -96,8 +96,8 @@ func readKey(n *yamlv3.Node) (text, identity string, err error) {
 	}
 }
 
-// coreTag returns a scalar's explicit tag and a space if Helm's parser interprets that tag, and otherwise "". The
-// parser reads a scalar with any other tag as a string.
+// coreTag returns a scalar's explicit tag, followed by a space. It returns "" unless Helm's parser interprets that tag.
+// The parser reads a scalar with any other tag as a string.
 func coreTag(n *yamlv3.Node) string {
 	if n.Style&yamlv3.TaggedStyle == 0 {
 		return ""
