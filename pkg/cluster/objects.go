@@ -11,7 +11,9 @@ import (
 
 // Objects lists the objects of any kind in the server's preferred version, and otherwise works like the Applications
 // method. Every object has its apiVersion and kind set, and numbers are json.Number. options.Namespace is ignored for
-// cluster-scoped kinds. The list is never partial. The error can wrap ErrUnserved, ErrForbidden or ErrUnreachable.
+// cluster-scoped kinds.
+//
+// The list is never partial. The error can wrap ErrUnserved, ErrForbidden or ErrUnreachable.
 func (c *Client) Objects(ctx context.Context, group, kindName string, options ListOptions) ([]map[string]any, error) {
 	k, err := c.resourceOf(ctx, group, kindName)
 	if err != nil {

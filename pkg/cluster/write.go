@@ -90,9 +90,10 @@ func (c *Client) Patch(ctx context.Context, namespace, name string, patch []Oper
 }
 
 // Apply updates an Application with forced server-side apply. options.Manager then owns the fields in object. Fields
-// that this manager applied earlier and now omits are removed, unless another manager owns them too. The object must
-// have the UID of the live Application, so Apply never creates one. The error wraps ErrChanged if the UID differs.
-// Other errors are as for Patch.
+// that this manager applied earlier and now omits are removed, unless another manager owns them too.
+//
+// The object must have the UID of the live Application, so Apply never creates one. The error wraps ErrChanged if the
+// UID differs. Other errors are as for Patch.
 func (c *Client) Apply(ctx context.Context, object map[string]any, options WriteOptions) (*argocd.Application, error) {
 	a, err := argocd.New(object)
 	if err != nil {

@@ -45,8 +45,8 @@ func (r *Repo) TrackedFiles(ctx context.Context, dir string) (files []string, kn
 	return found.paths(), commit != "" && err == nil, cmp.Or(errRef, err)
 }
 
-// Tracked returns the commit of the remote-tracking branch, and whether HEAD contains it. commit is empty if there is
-// no such branch, or if it differs from HEAD and there is no git binary.
+// Tracked returns the commit of the remote-tracking branch, and whether HEAD contains it. The commit is empty if there
+// is no such branch. Without a git binary, it is also empty if the branch differs from HEAD.
 func (r *Repo) Tracked(ctx context.Context) (commit string, merged bool, err error) {
 	head, errHead := r.Head()
 	commit, err = r.tracked()

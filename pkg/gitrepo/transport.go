@@ -82,7 +82,7 @@ func (r *Repo) masked(err error) error {
 	return &remoteError{text, err}
 }
 
-// remoteError supports errors.Is for an underlying error but does not unwrap it, because it may contain credentials.
+// remoteError supports errors.Is for its cause. It has no Unwrap method, because the cause may contain credentials.
 type remoteError struct {
 	text string
 	err  error

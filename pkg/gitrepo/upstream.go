@@ -76,7 +76,8 @@ func matchBranch(pattern, branch string) (star string, ok bool) {
 	return star, begins && ends
 }
 
-// upstream is Upstream without the pushOverride check. Reads use it, because commits pushed for review end up there.
+// upstream is like Upstream, but skips the pushOverride check. Reads use it, because even commits that are pushed
+// elsewhere for review end up on the upstream branch.
 func (r *Repo) upstream() (Upstream, error) {
 	head, err := r.Head()
 	if err != nil || head.Branch == "" {
@@ -125,7 +126,7 @@ func (r *Repo) pushURLs(remote string) []string {
 	return urls
 }
 
-// rewriteURL applies url.<base>.<setting> to address. It uses the longest match of the first setting that matches.
+// rewriteURL applies git's url.<base>.<setting> to address. It tries the settings in order; the longest prefix wins.
 func (r *Repo) rewriteURL(address string, settings ...string) string {
 	for _, setting := range settings {
 		longest, rewritten := 0, ""

@@ -20,7 +20,7 @@ const (
 type target struct {
 	Change
 	old  Change
-	info fs.FileInfo // describes old; nil if the file does not exist
+	info fs.FileInfo // describes the old file; nil if it does not exist
 }
 
 // folders is a set of folder paths. As a cache, it maps a folder to false if the folder does not exist.

@@ -48,7 +48,7 @@ type writer struct {
 	hooked  bool // hooks have run: restore files even if they were modified since
 }
 
-// withWriter calls do with a writer, and restores the written files if do fails.
+// withWriter passes a writer to the do function, and restores the written files if that function fails.
 func (r *Repo) withWriter(do func(*writer) error) error {
 	root, err := os.OpenRoot(r.root)
 	if err != nil {

@@ -10,9 +10,9 @@ import (
 type component struct {
 	// name is the command argument, with placeholders in angle brackets. description is shown to the user.
 	name, description string
-	// object finds the object to patch. rest is the part of the argument after the first slash.
+	// object finds the object to patch. Its rest parameter is the part of the command's argument after the first slash.
 	object func(ctx context.Context, p *Plan, rest string) (Object, error)
-	// change returns the change for the live object. If no change is needed, done is the reason.
+	// change returns the change for the live object. If no change is needed, the done result gives the reason.
 	change func(p *Plan) (c change, done string)
 	// check adds findings for anything that blocks the handoff.
 	check func(ctx context.Context, p *Plan) error

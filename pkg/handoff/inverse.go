@@ -45,8 +45,8 @@ func (p *Plan) Hidden() []byte {
 	return append(slices.Clone(p.Inverse.patch), '\n')
 }
 
-// Kept records that the inverse patch is saved in file, and sets Inverse.Command to use it. quoted is file quoted for a
-// shell. If nothing was saved, pass the folder that would hold the patch and an empty quoted; no command is then set.
+// Kept records that the inverse patch is saved in file, and sets Inverse.Command to use it. The second argument is the
+// same path, quoted for a shell. If nothing was saved, pass the patch's intended folder and ""; no command is then set.
 func (p *Plan) Kept(file, quoted string) {
 	p.Inverse.File = file
 	if quoted == "" {

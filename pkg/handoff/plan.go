@@ -85,7 +85,7 @@ func (p *Plan) plan() (err error) {
 	return nil
 }
 
-// managers records the field's managers and warns about those that would revert the change, except apl-operator.
+// managers records the field's managers. It warns about each one, other than apl-operator, that would undo the change.
 func (p *Plan) managers() {
 	owners := argocd.FieldManagers(p.live, p.change.keys...)
 	if a, err := argocd.New(p.live); err == nil && p.Field == sourceField {

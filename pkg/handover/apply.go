@@ -58,7 +58,7 @@ func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, onStep func(a *
 	return err
 }
 
-// eachPending calls do for every app whose action is HandOver, and stops at the first error.
+// eachPending calls the do function for every app whose action is HandOver, and stops at the first error.
 func (p *Plan) eachPending(do func(a *App) error) error {
 	for i := range p.Apps {
 		a := &p.Apps[i]
@@ -86,7 +86,7 @@ func (p *Plan) serverDryRun(ctx context.Context, a *App) error {
 	return nil
 }
 
-// advance runs an app's pending steps, up to and including the step last.
+// advance runs an app's pending steps, up to and including the given step.
 func (p *Plan) advance(ctx context.Context, a *App, last StepName, onStep func(a *App, s Step)) error {
 	next := func(ctx context.Context) (*step, error) {
 		switch err := p.planApp(ctx, a); {
@@ -120,7 +120,7 @@ func rank(name StepName) int {
 	return slices.Index([]StepName{Mark, Hold, Adopt, Release, Delete}, name)
 }
 
-// checkDeletable rereads an app after the wait, and returns an error unless only Release and Delete remain.
+// checkDeletable rereads an app after the wait, and returns an error unless only the Release and Delete steps remain.
 func (p *Plan) checkDeletable(ctx context.Context, a *App) error {
 	if err := p.planApp(ctx, a); err != nil {
 		return err

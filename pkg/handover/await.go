@@ -42,8 +42,8 @@ func (p *Plan) await(ctx context.Context, onStep func(a *App, s Step)) error {
 	}
 }
 
-// pollAdoption rereads each Application that is at the Adopt step. total counts the objects that have a file, left
-// counts the objects that are not adopted yet, and late lists the Applications that are still waiting.
+// pollAdoption rereads each Application that is at the Adopt step. It returns the number of objects that have a file,
+// how many of them are not adopted yet, and the Applications that are still waiting.
 func (p *Plan) pollAdoption(ctx context.Context, onStep func(a *App, s Step)) (total, left int, late []*App, err error) {
 	err = p.eachPending(func(a *App) error {
 		if waited := a.pending[0]; waited.Name == Adopt {

@@ -154,8 +154,8 @@ func (p *Plan) add(id app.ID, application string, action Action, reason string) 
 		Objects: []Object{}, Steps: []Step{}, Findings: []finding.Finding{}, id: id})
 }
 
-// scanTracked finds the objects that the plan's Applications track, because their status may be out of date. It lists
-// every kind that appears in such a status or in the values repo.
+// scanTracked searches the cluster for the objects that the plan's Applications track, because an Application's status
+// may be out of date. It lists every kind that appears in such a status or in the values repo.
 func (p *Plan) scanTracked(ctx context.Context) error {
 	type kind struct{ group, name string }
 	kinds := map[kind]bool{}

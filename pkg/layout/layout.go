@@ -24,8 +24,8 @@ const (
 	// AppsDir holds one settings file per app, in the format that AppsFile replaces. It is read and removed, never
 	// written.
 	AppsDir = "env/apps"
-	// AlertsFile, DNSFile and VersionsFile are read but never written. The first two decide whether some releases are
-	// installed. VersionsFile holds the version of the settings format.
+	// These three files are read but never written. AlertsFile and DNSFile decide whether some releases are installed.
+	// VersionsFile holds the version of the settings format.
 	AlertsFile   = "env/settings/alerts.yaml"
 	DNSFile      = "env/settings/dns.yaml"
 	VersionsFile = "env/settings/versions.yaml"

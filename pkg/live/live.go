@@ -46,8 +46,8 @@ type Reader struct {
 	// Add receives the findings: notes and warnings about the source of the values, and errors if the values cannot be
 	// determined.
 	Add func(finding.Finding)
-	// File reads a value file and describes its location in from. The error must wrap fs.ErrNotExist only if the file is
-	// certainly missing.
+	// File returns a value file's content and a description of its location. The error must wrap fs.ErrNotExist only if
+	// the file is certainly missing.
 	File func(ctx context.Context, f argocd.ValueFile) (data []byte, from string, err error)
 	// Helm is the major version of Helm whose parser is used. Empty means Helm 3.
 	Helm helm.Major

@@ -19,9 +19,9 @@ import (
 // RuleRelease marks warnings about values that were read from a Helm release because the Application has none.
 const RuleRelease = "helm-release"
 
-// release reads the values from the app's Helm release, for an Application without inline values. Argo CD runs helm
-// template and creates no release, so any release predates Argo CD and causes a warning. If there is no release, a
-// Synced Application counts as having empty values, because Argo CD drops values: "" at its first sync.
+// release reads the values from the app's Helm release, for an Application without inline values. It warns if there is
+// a release: Argo CD only runs helm template, so the release must predate Argo CD. If there is no release, a Synced
+// Application counts as having empty values, because Argo CD drops values: "" at its first sync.
 func (r Reader) release(ctx context.Context) (*values.Document, error) {
 	const next = `set inline values (use helm.values: "{}" for none; Argo CD may drop an empty string)`
 	synced := r.Application.Reported().Sync == "Synced"

@@ -123,7 +123,8 @@ func withoutEqual(a, b []Text) (restA, restB []Text) {
 	return restA, restB
 }
 
-// inferNamespaces sets the default namespace on each object in list that has none, if other has it in that namespace.
+// inferNamespaces fills in missing namespaces in the first list. An object gets its default namespace if the second
+// list has the same object in that namespace.
 func inferNamespaces(list, other []object) {
 	named := map[ID]bool{}
 	for _, o := range other {
@@ -151,7 +152,7 @@ func parseAll(texts []Text) ([]object, error) {
 	return out, nil
 }
 
-// pair pairs objects by ID, duplicates in order, and also returns the unpaired objects.
+// pair matches objects by ID, and also returns the unmatched objects. Objects with the same ID are matched in order.
 func pair(a, b []object) (pairs []objectPair, restA, restB []object) {
 	byID := map[ID][]int{}
 	for i, o := range b {

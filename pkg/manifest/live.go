@@ -40,7 +40,7 @@ func Objects(texts []Text) ([]Object, error) {
 	return out, nil
 }
 
-// Left lists the fields to leave out when an object, identified by ID, is compared with its live version.
+// Left lists the fields to leave out when an object is compared with its live version. ID identifies the object.
 type Left struct {
 	ID ID
 	// Noise holds the random fields of the rendering. Entries for other objects are skipped.
@@ -61,16 +61,17 @@ func (l Left) strip(object map[string]any) map[string]any {
 	return without(l.Ignored, l.ID, object)
 }
 
-// Served is like Applied, but takes the result of a server-side dry run instead of predicting it.
+// Served is like Applied, but uses the result of a server-side dry run instead of a prediction.
 func (l Left) Served(applied, live map[string]any) (before, after map[string]any) {
 	before, after = l.strip(Plain(live)), l.strip(Plain(applied))
 	l.dropManagedFields(live, before, after)
 	return before, after
 }
 
-// Applied returns the live object as it is now and as it would be after applying rendered. It predicts the result as
-// Argo CD does for a client-side apply, from the last applied configuration and the defaults of the kind. Both results
-// omit status, server-assigned metadata and tracking annotations, so they are equal if nothing would change.
+// Applied returns the live object as it is now and as it would be after applying the rendered one. It predicts the
+// result as Argo CD does for a client-side apply, from the last applied configuration and the defaults of the kind.
+// Both results omit status, server-assigned metadata and tracking annotations, so they are equal if nothing would
+// change.
 //
 // The error wraps ErrObject if the object cannot be compared.
 func (l Left) Applied(rendered, live map[string]any) (before, after map[string]any, err error) {
@@ -93,7 +94,7 @@ func (l Left) Applied(rendered, live map[string]any) (before, after map[string]a
 	}
 	l.dropManagedFields(live, current.Object, config.Object)
 	if claims, ok, _ := unstructured.NestedFieldCopy(config.Object, "spec", "volumeClaimTemplates"); ok && last != nil && last.GetKind() == "StatefulSet" {
-		// Copy the claim templates to last. gitops-engine treats their live fields as defaults if last lacks them.
+		// Copy the claim templates into the last applied object, or gitops-engine treats their live fields as defaults.
 		_ = unstructured.SetNestedField(last.Object, claims, "spec", "volumeClaimTemplates")
 	}
 	result, err := predict(last, config, current)

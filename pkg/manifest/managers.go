@@ -8,8 +8,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// dropManagedFields removes fields from before and after if they differ and an ignored manager owns them, as Argo CD's
-// managed_fields.go does. live must still have its metadata.managedFields.
+// dropManagedFields removes a field from both versions of an object if it differs and an ignored manager owns it, as
+// Argo CD's managed_fields.go does. The live object must still have its metadata.managedFields.
 func (l Left) dropManagedFields(live, before, after map[string]any) {
 	var trusted []string
 	for _, rule := range l.Ignored {
@@ -31,8 +31,8 @@ func (l Left) dropManagedFields(live, before, after map[string]any) {
 	}
 }
 
-// dropChangedFields removes the fields of a FieldsV1 set that differ between before and after. A field that only one
-// side has is kept.
+// dropChangedFields removes the fields of a FieldsV1 set that differ between the two versions. A field that only one
+// version has is kept.
 func dropChangedFields(fields map[string]any, before, after any) {
 	for step, below := range fields {
 		children, _ := below.(map[string]any)

@@ -116,7 +116,7 @@ func (d Difference) samePlace(other Difference) bool {
 	return d.Object == other.Object && d.Path.Compare(other.Path) == 0 && slices.Equal(d.lines, other.lines)
 }
 
-// overlaps reports whether the noise d contains other, or is contained in it.
+// overlaps reports whether two differences overlap, that is, whether one's place contains the other's.
 func (d Difference) overlaps(other Difference) bool {
 	if d.Object != other.Object || !d.Path.HasPrefix(other.Path) && !other.Path.HasPrefix(d.Path) {
 		return false

@@ -43,7 +43,7 @@ func appliedServerSide(live map[string]any) *unstructured.Unstructured {
 	return object
 }
 
-// owned returns the part of v that the field set fields covers and no set in others does, or nil. The sets use the
+// owned returns the part of v that the first field set covers and none of the other sets does, or nil. The sets use the
 // FieldsV1 format: "f:name" is a map key, "k:{…}" selects a list item by its keys, and "v:…" selects it by value.
 // An entry without children covers the whole value.
 func owned(v any, fields map[string]any, others []map[string]any) any {

@@ -18,8 +18,8 @@ import (
 // Repo is a values repo that can be written to. *gitrepo.Repo implements it.
 type Repo interface {
 	Files
-	// Check returns the error that Land would return for refused changes. Land writes all changes or none, commits only
-	// those changes, and returns the commit hash. If keep is set, Land leaves them uncommitted in the work tree.
+	// Check reports, as an error, whether Land would refuse the changes. Land writes all changes or none, commits only
+	// those changes, and returns the commit hash. If keep is true, Land leaves them uncommitted in the work tree.
 	Check(ctx context.Context, changes []gitrepo.Change, keep bool) error
 	Land(ctx context.Context, changes []gitrepo.Change, message string, keep bool) (hash string, err error)
 	// Delegates returns the reasons why Land would commit with the git binary, or none if it would not.

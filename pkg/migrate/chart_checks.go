@@ -10,7 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// warnChartNote adds l's note, if any, as a warning. Each note is reported once per app.
+// warnChartNote adds the located chart's note, if any, as a warning. Each note is reported once per app.
 func (d *decision) warnChartNote(l *chart.Located) {
 	if note := l.Note(); note != "" && !d.noted[note] {
 		d.noted[note] = true
@@ -33,9 +33,9 @@ func (d *decision) checkOverrides(l *chart.Located) {
 	}
 }
 
-// checkRevisions blocks an app whose chart is in the values repo at another revision, because Argo CD allows one
-// revision per repo in an Application. If the revision is the same, it only warns: Argo CD resolves the branch once for
-// each source, and a commit can arrive in between (argo-cd issue 29716).
+// checkRevisions blocks an app whose chart is in the values repo but at another revision than its value files. Argo CD
+// allows an Application only one revision per repo. If the revision is the same, checkRevisions only warns: Argo CD
+// resolves the branch once for each source, and a commit can arrive in between (argo-cd issue 29716).
 func (d *decision) checkRevisions() {
 	const rule = "values-repo-revision"
 	source, err := d.source.ChartSource()

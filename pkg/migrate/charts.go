@@ -50,7 +50,7 @@ func (d *decision) findChart(ctx context.Context) {
 	d.checkOverrides(found.located)
 }
 
-// blockOnChart blocks the app because of a chart error. local means that the chart was expected in the charts folder.
+// blockOnChart blocks the app because of a chart error. local is true if the chart was expected in the charts folder.
 func (d *decision) blockOnChart(err error, local bool) {
 	switch {
 	case errors.Is(err, chart.ErrOffline):

@@ -54,8 +54,8 @@ func (p *planner) planApp(ctx context.Context, a *argocd.Application) (*decision
 	return d, err
 }
 
-// decision holds the state of an App while it is planned. Any stage can block the app. If an early stage does, planning
-// of the app ends. If a later stage does, planning continues in order to collect more findings.
+// decision holds the state of an App while it is planned. Any stage can block the app. A block in an early stage ends
+// the app's planning. After a block in a later stage, planning continues in order to collect more findings.
 type decision struct {
 	App
 	*planner
@@ -98,7 +98,7 @@ func (d *decision) run(ctx context.Context) error {
 	form.ID = d.id
 	if d.source.Moved(form) {
 		d.Action, d.Reason = Unchanged, "already reads its values from git"
-		// A running apl-operator keeps spec.source current, and reconcile and rollback read it. Do not warn about it.
+		// Do not warn about spec.source while a running apl-operator keeps it current. reconcile and rollback read it.
 		current := applied.OperatorOwns(d.source) && (d.applied != nil || d.source.HasManagedFields()) &&
 			(d.in.Cluster == nil || operator.Check(d.in.Cluster.Operator).Active)
 		for _, f := range d.source.LiveValues().Warnings {
@@ -200,7 +200,7 @@ func (d *decision) checkMigratedFiles() error {
 		var managed map[string]any
 		if d.options.ListOverrides {
 			text, _, _ := d.in.Repo.ReadFile(layout.ManagedFile(d.id)) // read errors were handled above
-			managed, _ = values.DecodeObject("", text)                 // validate reports a broken file
+			managed, _ = values.DecodeObject("", text)                 // kubectl apl validate reports a bad file
 		}
 		d.listCustom(managed, doc)
 	}

@@ -237,7 +237,7 @@ func (d *decision) keepCustom(custom []byte, want map[string]any) ([]byte, error
 	return custom, nil
 }
 
-// committedIsEquivalent reports whether the custom file in HEAD is equivalent to want.
+// committedIsEquivalent reports whether the custom file in HEAD is equivalent to the given values.
 func (d *decision) committedIsEquivalent(path string, want map[string]any) (bool, error) {
 	data, found, err := d.in.Repo.HeadFile(path)
 	if err != nil {

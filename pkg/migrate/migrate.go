@@ -50,7 +50,7 @@ type Plan struct {
 	// Apps is sorted by namespace, release name and Application name.
 	Apps    []App   `json:"apps"`
 	Summary Summary `json:"summary"`
-	// Parts holds the plans for artifacts and settings, which share the commit (--all).
+	// Parts holds the plans for artifacts and settings, which go into the same commit as the apps (--all).
 	Parts
 	// GitOps lists the Applications that sync the changed folders. It is set only with Input.Parts.
 	GitOps []GitOpsApp `json:"gitops,omitempty"`
@@ -66,7 +66,7 @@ type Plan struct {
 	// Pushed describes the push. It is nil without --push.
 	Pushed *Pushed `json:"pushed,omitempty"`
 
-	// Back explains how to undo the migration. It is empty if no app is migrated.
+	// Back lists the steps that undo the migration. It is empty if no app is migrated.
 	Back []string `json:"back"`
 	// Backup is the path of the backup of the live Applications. It is empty if no backup was written.
 	Backup string `json:"backup,omitempty"`
@@ -78,7 +78,7 @@ type Plan struct {
 // is true and Options.KeepGoing is not set.
 func (p *Plan) Held() bool { return p.Refused() || p.Blocked() && !p.keepGoing }
 
-// Blocked reports whether an app is blocked or a part is refused.
+// Blocked reports whether an app is blocked, or one of the plans in Parts is refused.
 func (p *Plan) Blocked() bool { return p.Summary.Blocked > 0 || p.PartRefused() }
 
 // ValuesRepo is the git repo that Argo CD reads value files from.
@@ -174,7 +174,7 @@ const (
 
 // Summary holds the totals of a plan.
 type Summary struct {
-	// Applications counts all Applications, and Releases counts the platform's chart releases among them.
+	// Applications counts all Applications. Releases counts only those that are chart releases of the platform.
 	Applications int `json:"applications"`
 	Releases     int `json:"releases"`
 	Migrate      int `json:"migrate"`

@@ -56,7 +56,7 @@ type Input struct {
 	Cluster *preflight.Facts
 	Repo    Files
 	Config  *config.Config
-	// Parts, if not nil, plans further changes for the same commit. written holds the apps' planned files by path.
+	// Parts, if not nil, plans further changes for the same commit. It receives the apps' planned files by path.
 	Parts func(ctx context.Context, written map[string][]byte) (Parts, error)
 }
 
@@ -71,7 +71,7 @@ type Options struct {
 	Selected func(labels map[string]string) bool
 	// Exact adds custom values that cancel the effect of introduced keys, except in apps that accept those keys.
 	Exact bool
-	// AcceptAll accepts the introduced keys of all apps, and Accept those of the listed apps.
+	// AcceptAll accepts the introduced keys of all apps. The Accept field does so only for the apps that it lists.
 	AcceptAll bool
 	Accept    []app.ID
 	// KeepGoing commits the apps that are not blocked, even if others are.
@@ -185,7 +185,7 @@ type planner struct {
 	shared  map[app.ID][]string          // the names of the Applications that deploy each app
 	remote  map[app.ID]bool              // an Application of the app deploys to another cluster
 	clashes map[app.ID]app.ID
-	renamed map[string]string // maps an Application's name to its file, if that has another name
+	renamed map[string]string // by Application name: its file, if the file is named differently
 }
 
 func (p *planner) progress(stage string, done, total int) {

@@ -53,7 +53,7 @@ type Proof struct {
 	Differences []ProofDifference `json:"differences,omitempty"`
 	// Random lists the fields that differ between two renderings of the same values. They are not compared.
 	Random []string `json:"random,omitempty"`
-	// Left describes anything else that was not compared.
+	// Left describes anything else that was left out of the comparison.
 	Left string `json:"left,omitempty"`
 
 	breaking  []string // CRD changes that break existing objects
@@ -84,8 +84,8 @@ type Capabilities struct {
 // ProofInfo holds the settings and the totals of all proofs in a plan.
 type ProofInfo struct {
 	Mode Verify `json:"mode"`
-	// Helm is the Helm version that the proofs used. ArgoCD and ArgoCDHelm are the versions of the cluster's Argo CD and
-	// of its bundled Helm, or empty if unknown.
+	// Helm is the Helm version that the proofs used. ArgoCD is the cluster's Argo CD version, and ArgoCDHelm is the
+	// version of its bundled Helm. These two are empty if unknown.
 	Helm       string `json:"helm"`
 	ArgoCD     string `json:"argoCD,omitempty"`
 	ArgoCDHelm string `json:"argoCDHelm,omitempty"`
@@ -190,7 +190,7 @@ func (p *planner) prove(ctx context.Context, decisions []*decision) error {
 	return nil
 }
 
-// proofByValues derives the proof from the introduced keys that split found, without rendering.
+// proofByValues derives the proof, without rendering, from the introduced keys that the split method found.
 func (d *decision) proofByValues() *Proof {
 	switch {
 	case d.options.Verify == VerifyNone:

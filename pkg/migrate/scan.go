@@ -43,8 +43,8 @@ func (d *decision) addSecrets(found []finding.Finding) {
 	}
 }
 
-// secretTest returns a predicate that reports whether a value is, contains or repeats a secret found in trees. The
-// predicate takes the value's masked path. The trees are searched on its first call.
+// secretTest returns a predicate that reports whether a value is, contains or repeats a secret of the given trees. The
+// predicate takes the value's masked path. It searches the trees when it is first called.
 func (d *decision) secretTest(trees ...map[string]any) func(values.Path, any) bool {
 	search := sync.OnceValue(func() mask.Secrets { return mask.Find(d.detector, trees...) })
 	return func(path values.Path, value any) bool { return search().Hides(path, value) }

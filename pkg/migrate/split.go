@@ -94,7 +94,8 @@ func (d *decision) mayPin(ctx context.Context) bool {
 	return err == nil && len(values.Split(d.live, d.computed).Pin(d.managed.Values, before)) == 0
 }
 
-// listIntroduced fills d.Introduced with the given effect, except that it marks the listed paths as Inexpressible.
+// listIntroduced fills d.Introduced. The keys at the listed paths get the effect Inexpressible, and all other keys get
+// the given effect.
 func (d *decision) listIntroduced(effect Effect, inexpressible []values.Path) {
 	isSecret := d.secretTest(d.live.Values, d.managed.Values)
 	for _, leaf := range d.diff.Introduced {

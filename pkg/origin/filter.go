@@ -10,8 +10,8 @@ import (
 // Layers returns the names of the layers that users can select.
 func Layers() []string { return []string{string(Default), string(Managed), string(Custom)} }
 
-// Below reduces the report to the values at or below paths. Removed, Removable and Unknown also keep the parents of
-// those paths. A path into a list selects that item.
+// Below reduces the report to the values at or below the given paths. The Removed, Removable and Unknown fields also
+// keep the parents of those paths. A path into a list selects that item.
 func (r *Report) Below(paths ...values.Path) {
 	outside := func(at values.Path) bool { return !slices.ContainsFunc(paths, at.HasPrefix) }
 	apart := func(at values.Path) bool {

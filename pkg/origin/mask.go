@@ -104,7 +104,7 @@ func (m *masker) value(leaf, n int) any {
 	return v
 }
 
-// maskAt masks the value at a path in v, in place. If the path does not exist, it masks the last value that does.
+// maskAt masks the value at a path in v, in place. If the path does not exist, it masks the deepest existing parent.
 func maskAt(v any, at values.Path) any {
 	if len(at) == 0 {
 		return redact.Mask
