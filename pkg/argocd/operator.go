@@ -56,7 +56,7 @@ func ignored(id app.ID) []any {
 }
 
 // WithChart returns an Application file with the chart's path and revision replaced. It edits only those lines if
-// possible. Otherwise it re-encodes the file, which loses comments, and sets rewritten.
+// possible. Otherwise it re-encodes the file, which loses comments, and returns true.
 func WithChart(text []byte, path, revision string) (out []byte, rewritten bool, err error) {
 	a, err := parse(text)
 	if err != nil {

@@ -25,7 +25,7 @@ const maxIndex = 1000
 func parseName(name string) (values.Path, error) {
 	var path values.Path
 	var part strings.Builder
-	inIndex, closed := false, false // closed: the previous character ended an index
+	inIndex, closed := false, false // closed is true directly after the end of an index
 	key := func() error {
 		if part.Len() == 0 {
 			return errors.New("its name has an empty part")

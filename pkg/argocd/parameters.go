@@ -14,7 +14,7 @@ import (
 // --set-string. Within each of these groups, the last parameter with a given name wins.
 //
 // Argo CD stores each group in a Go map, so Helm receives a group's parameters in random order. If the order affects
-// the values, parameters adds a blocking finding.
+// the values, this method adds a blocking finding.
 func (l *liveBuilder) parameters(s Source) {
 	at := s.At + ".helm.parameters"
 	list, _, err := field[[]any](s.helm, "parameters")
@@ -155,7 +155,7 @@ func (l *liveBuilder) substitute(p parameter, environment map[string]string) (st
 	return done.text, true
 }
 
-// escapeCommas escapes each unescaped comma, unless value is a list in braces, like Argo CD's cleanSetParameters.
+// escapeCommas escapes each unescaped comma, as Argo CD's cleanSetParameters does. A list in braces is left alone.
 func escapeCommas(value string) string {
 	if strings.HasPrefix(value, "{") && strings.HasSuffix(value, "}") {
 		return value

@@ -17,9 +17,9 @@ func PauseOperator(own *Application) string {
 	return strings.Join(PauseCommands(own), " (or Argo CD scales it up again), then ")
 }
 
-// PauseCommands returns the commands that pause apl-operator, in order. own is the Application that deploys the
-// operator, or nil. If own self-heals, the first command disables its automated sync, because Argo CD would scale the
-// Deployment up again within seconds. The operator re-enables automated sync when it resumes.
+// PauseCommands returns the commands that pause apl-operator, in order. Pass the Application that deploys the operator,
+// or nil. If that Application self-heals, the first command disables its automated sync, because Argo CD would scale
+// the Deployment up again within seconds. The operator re-enables automated sync when it resumes.
 func PauseCommands(own *Application) []string {
 	if own == nil || !own.Automated() || !own.Heals() {
 		return []string{scaleDown}

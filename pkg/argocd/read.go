@@ -28,13 +28,13 @@ type OtherKind struct {
 // maxDocument is the size limit of one document, in bytes. A list of 4,200 Applications takes about 60 MB.
 const maxDocument = 128 << 20
 
-// Read calls each for every Application in a stream of YAML or JSON documents, in order, keeping one document in memory
-// at a time. A document is an object or a list, such as the output of `kubectl get applications.argoproj.io -A -o
-// yaml`. Read skips empty documents and counts objects of other kinds. name identifies the stream in errors.
+// Read calls a function for every Application in a stream of YAML or JSON documents, in order, keeping one document in
+// memory at a time. A document is an object or a list, such as the output of `kubectl get applications.argoproj.io -A
+// -o yaml`. Read skips empty documents and counts objects of other kinds. The name identifies the stream in errors.
 //
-// Read stops at the first error and returns the summary so far. An error from each is returned unchanged. A document
-// that is malformed, is not a Kubernetes object, or is an Application without a name or spec yields a *values.Error
-// with its position in the stream.
+// Read stops at the first error and returns the summary so far. An error from the callback is returned unchanged. A
+// document that is malformed, is not a Kubernetes object, or is an Application without a name or spec yields a
+// *values.Error with its position in the stream.
 func Read(name string, r io.Reader, each func(*Application) error) (Summary, error) {
 	in := &reader{name: name, each: each, others: map[OtherKind]*OtherKind{}}
 	err := in.read(stream.New(name, r, maxDocument))

@@ -43,8 +43,8 @@ const RuleRepoDiffers = "values-repo-differs"
 // RepoChoice is the result of ChooseValuesRepo. Its URL contains no credentials.
 type RepoChoice struct {
 	URL, Revision string
-	// Source names where the choice came from: FromFlags, FromGitOps, layout.SettingsFile, or flags combined with one of
-	// the other two.
+	// Source names where the choice came from: FromFlags, FromGitOps or layout.SettingsFile. If the flags gave only part
+	// of the choice, it names both origins.
 	Source string
 	// Findings warns if the settings or the gitops Applications name a different repo.
 	Findings []finding.Finding
@@ -53,11 +53,11 @@ type RepoChoice struct {
 // FromSettings reports whether the URL or the revision came from the settings file alone.
 func (c RepoChoice) FromSettings() bool { return strings.HasSuffix(c.Source, layout.SettingsFile) }
 
-// ChooseValuesRepo chooses the URL and revision from which Argo CD reads the values repo. It prefers flags, then the
-// live gitops Applications in apps, then settings. Empty fields of flags and settings count as unset.
+// ChooseValuesRepo chooses the URL and revision from which Argo CD reads the values repo. It prefers the flags, then
+// the live gitops Applications, then the settings. Empty fields count as unset.
 //
-// It returns an error if the gitops Applications disagree and flags do not settle the choice, if the URL or revision is
-// missing or invalid, or if the URL contains credentials, which would be committed.
+// It fails if the gitops Applications disagree and the flags do not settle the choice. It also fails if the URL or
+// revision is missing or invalid, or if the URL contains credentials, which would be committed.
 func ChooseValuesRepo(apps []*Application, flags, settings ValuesRepo) (RepoChoice, error) {
 	choice := RepoChoice{URL: flags.URL, Revision: flags.Revision, Source: FromFlags}
 	live, err := choice.live(apps)
@@ -111,7 +111,7 @@ func (c *RepoChoice) live(apps []*Application) (ValuesRepo, error) {
 	return ValuesRepo{}, nil
 }
 
-// warnOfOther adds f as a warning if other differs from the chosen repo.
+// warnOfOther adds the finding as a warning if the given repo differs from the chosen one.
 func (c *RepoChoice) warnOfOther(other ValuesRepo, f finding.Finding) {
 	if other.URL == "" || other.URL == c.URL && argo.SameRevision(other.Revision, c.Revision) {
 		return

@@ -28,8 +28,8 @@ type Source struct {
 	tree, helm map[string]any
 }
 
-// ChartSource returns the source of the Application's chart. The error wraps ErrSource if the Application uses a
-// sourceHydrator, or does not have exactly one rendering source, or that source does not use Helm.
+// ChartSource returns the source of the Application's chart. Exactly one source must render objects, and it must use
+// Helm. Otherwise, or if the Application uses a sourceHydrator, the error wraps ErrSource.
 func (a *Application) ChartSource() (Source, error) {
 	source, reason := a.chartSource()
 	if reason != nil {

@@ -24,7 +24,7 @@ func (a *Application) TrackedBy() string {
 	return name
 }
 
-// LabelNames reports whether value, taken from an instance label, is the name application or its truncated form.
+// LabelNames reports whether the value of an instance label is the given Application name, in full or truncated.
 func LabelNames(value, application string) bool {
 	return value != "" && (value == application || len(value) <= maxLabel && len(application) > maxLabel && strings.HasPrefix(application, value))
 }
@@ -101,7 +101,7 @@ type Child struct {
 	Listed, Gone bool
 }
 
-// Child returns the state of the named child Application as of a's last comparison with git.
+// Child returns the state of the named child Application, as of the parent's last comparison with git.
 func (a *Application) Child(namespace, name string) Child {
 	resources, _ := child(a.object, "status")["resources"].([]any)
 	for _, r := range resources {

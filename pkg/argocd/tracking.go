@@ -34,7 +34,7 @@ func ParseMethod(text string) (Method, error) {
 }
 
 // DefaultMethod returns the default tracking method of an Argo CD version: ByLabel before 3.0, and ByAnnotation from
-// 3.0 on. known is false if version cannot be parsed.
+// 3.0 on. The second result is false if the version cannot be parsed.
 func DefaultMethod(version string) (m Method, known bool) {
 	later, known := AtLeast(version, 3, 0)
 	if later {
@@ -86,7 +86,8 @@ func (t Tracking) String() string {
 }
 
 // ProtectObject returns a SyncOptionsAnnotation value with its Prune and Delete options replaced by Prune=false and
-// Delete=false. Unlike Application.Protection, it keeps all other options. done is true if value already has both.
+// Delete=false. Unlike Application.Protection, it keeps all other options. The boolean is true if the value already had
+// both options.
 func ProtectObject(value string) (protected string, done bool) {
 	var kept []string
 	have := map[string]bool{}

@@ -22,8 +22,8 @@ type ValuesRepo struct {
 // String returns "URL at revision", without credentials.
 func (r ValuesRepo) String() string { return RedactURL(r.URL) + " at " + r.Revision }
 
-// ValuesRepos returns the sorted, distinct repos and revisions from which the gitops Applications in apps sync
-// env/manifests. More than one result means that they disagree. URLs are compared as by SameRepo.
+// ValuesRepos returns the repos and revisions from which the gitops Applications sync env/manifests, sorted and without
+// duplicates. More than one result means that the Applications disagree. URLs are compared as by SameRepo.
 func ValuesRepos(apps []*Application) []ValuesRepo {
 	type key struct{ repo, revision string }
 	found := map[key]*ValuesRepo{}
@@ -62,7 +62,7 @@ func ValuesRepos(apps []*Application) []ValuesRepo {
 	return out
 }
 
-// Find returns the Application in Namespace that has the given name, and reports whether it exists.
+// Find returns the named Application in Argo CD's namespace, and reports whether it exists.
 func Find(apps []*Application, name string) (*Application, bool) {
 	i := slices.IndexFunc(apps, func(a *Application) bool { return a.Name() == name && a.Namespace() == Namespace })
 	if i < 0 {

@@ -16,9 +16,9 @@ type Source struct {
 	Stream *Stream
 }
 
-// Scanner searches the text of an object for secrets. place has the format of Object.Place. In the findings, Line and
-// Column are 1-based positions in text, or 0 if unknown. File is empty unless a finding refers to something other than
-// the object. Findings must not quote the object's values.
+// Scanner searches the text of an object for secrets. The place argument has the format of Object.Place. In the
+// findings, Line and Column are 1-based positions in the text, or 0 if unknown. File is empty unless a finding refers
+// to something other than the object. Findings must not quote the object's values.
 type Scanner interface {
 	Scan(release app.ID, place string, text []byte) []finding.Finding
 }
@@ -56,7 +56,7 @@ type Item struct {
 
 // Items prepares the objects of all sources for git, in order. For each object it determines the namespace, decides
 // whether the object may be committed, and collects findings. A CustomResourceDefinition in any source applies to the
-// objects of all sources. others holds the findings for documents that are not valid objects.
+// objects of all sources. The second result holds the findings for documents that are not valid objects.
 //
 // Items clears Stream.Objects in each source, so that no text is held twice.
 func Items(sources []Source, rules Rules) (items []Item, others []finding.Finding) {

@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// insert adds the nested keys of path to the block lines[from:to]. It puts them after namespace or name, where readers
-// expect them.
+// insert adds a path's nested keys to the block lines[from:to]. It puts them after the key "namespace" or "name", where
+// readers expect them.
 func insert(lines []string, from, to, indent int, path []string, scalar string) string {
 	for _, key := range []string{"namespace", "name"} {
 		if at := keyAt(lines[from:to], indent, key); at >= 0 && (from+at+1 == to || indentOf(lines[from+at+1]) <= indent) {
@@ -46,7 +46,7 @@ func keyAt(lines []string, indent int, key string) int {
 }
 
 // block returns the range and the indentation of the nested block at the start of lines[from:to]. The block consists of
-// the lines that are indented more than indent. deeper is -1 if there are no such lines.
+// the lines that are indented more than the given level. If there are none, the returned indentation is -1.
 func block(lines []string, from, to, indent int) (first, end, deeper int) {
 	deeper = -1
 	for first, end = from, from; end < to; end++ {

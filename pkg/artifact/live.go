@@ -9,7 +9,7 @@ import (
 )
 
 // Live returns the declared form of an object read from a cluster. If the object should be left out of git, for example
-// because a controller created it, Live returns the reason in left.
+// because a controller created it, the second result gives the reason.
 type Live func(object map[string]any) (declared map[string]any, left string)
 
 // declare replaces an object read from a cluster with its declared form and returns the new metadata, or sets i.Left.

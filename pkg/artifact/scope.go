@@ -20,8 +20,8 @@ type Scopes struct {
 	served, defined, builtIn map[GroupKind]bool
 }
 
-// NewScopes returns Scopes that contain the built-in kinds and the platform's kinds. served maps each kind that a
-// cluster serves to whether it is namespaced; it may be nil.
+// NewScopes returns Scopes that contain the built-in kinds and the platform's kinds. The argument maps each kind that a
+// cluster serves to true if it is namespaced. The map may be nil.
 func NewScopes(served map[GroupKind]bool) *Scopes {
 	s := &Scopes{served: served, defined: map[GroupKind]bool{}, builtIn: map[GroupKind]bool{}}
 	for kind, namespaced := range platformKinds() {

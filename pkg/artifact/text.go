@@ -11,7 +11,7 @@ import (
 // edited alone. This holds if every unindented line is a comment, a list item or a key of tree, and each key occurs
 // exactly once. A line inside a quoted string that looks like a key fails this test.
 func splittable(text []byte, tree map[string]any) bool {
-	for _, other := range []string{"\r", "\u0085", "\u2028", "\u2029"} { // also line breaks in YAML
+	for _, other := range []string{"\r", "\u0085", "\u2028", "\u2029"} { // YAML treats these as line breaks too
 		if bytes.Contains(text, []byte(other)) {
 			return false
 		}

@@ -18,11 +18,11 @@ const (
 	folderMode = 0o700
 )
 
-// ErrInRepo reports that a backup path is inside the values repo. Outside returns errors that wrap it.
+// ErrInRepo reports that a backup path is inside the values repo. The function Outside returns errors that wrap it.
 var ErrInRepo = errors.New("backups contain secrets and must be outside the values repo")
 
-// Folder returns the default backup folder, inside the user's XDG state directory. lookup reads environment variables.
-// Folder returns an error if they specify neither a state directory nor a home directory.
+// Folder returns the default backup folder, inside the user's XDG state directory. It reads environment variables with
+// the lookup function, and fails if they specify neither a state directory nor a home directory.
 func Folder(lookup func(string) (string, bool)) (string, error) {
 	if dir, _ := lookup("XDG_STATE_HOME"); filepath.IsAbs(dir) { // the XDG spec ignores relative paths
 		return filepath.Join(dir, "kubectl-apl", "backups"), nil
@@ -140,8 +140,8 @@ func writeFile(path string, data []byte) error {
 	return errors.Join(err, f.Close())
 }
 
-// linkExclusive makes temp available as path, and fails if path exists. It uses a hard link, because a rename would
-// overwrite. On file systems without links, it reserves path with O_EXCL and then renames.
+// linkExclusive gives a temporary file its final path, and fails if that path exists. It uses a hard link, because a
+// rename would overwrite. On file systems without links, it reserves the path with O_EXCL and then renames.
 func linkExclusive(temp, path string) error {
 	err := os.Link(temp, path)
 	if err == nil || errors.Is(err, fs.ErrExist) {

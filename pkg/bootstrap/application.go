@@ -50,8 +50,8 @@ func (p *Plan) planApplication(f *folderApp) Object {
 }
 
 // checkSource reports whether the live Application syncs exactly the desired folder. If not, it sets the action to
-// Left, because changing the source would prune the current resources. It then also adds an error, except for a custom
-// root app that already syncs the Application files.
+// Left, because changing the source would prune the current resources. A mismatch is also an error, unless the
+// Application is a custom root app that already syncs the Application files.
 func (p *Plan) checkSource(o *Object, f *folderApp) bool {
 	directories, want := f.live.Directories(), f.Directory()
 	if len(directories) == 1 && len(f.live.RepoURLs()) == 1 {
@@ -137,14 +137,14 @@ func (p *Plan) automationManagers(live *argocd.Application) (names []string) {
 	return names
 }
 
-// disablesAutoSync reports whether applying want removes spec.syncPolicy.automated from the live Application.
+// disablesAutoSync reports whether applying the desired state would remove the live spec.syncPolicy.automated.
 func (p *Plan) disablesAutoSync(f *folderApp, want map[string]any) bool {
 	policy := want["spec"].(map[string]any)["syncPolicy"].(map[string]any)
 	return policy["automated"] == nil && f.live.Automation() != nil && len(p.automationManagers(f.live)) == 0
 }
 
-// mergeSyncOptions adds the wanted sync options to the live ones. It drops argocd.StallOption only if stalls is true,
-// because the option is otherwise harmless.
+// mergeSyncOptions adds the wanted sync options to the live ones. It drops argocd.StallOption only if the stalls
+// argument is true, because the option is otherwise harmless.
 func mergeSyncOptions(wanted []any, live []string, stalls bool) []any {
 	out := []any{}
 	for _, option := range live {

@@ -13,8 +13,8 @@ import (
 // ErrNotKept is wrapped in the error for an object that the API server stored differently than it was applied.
 var ErrNotKept = errors.New("the result differs from what was applied")
 
-// Carry applies the pending objects in order and calls applied after each one. It returns ErrRefused if the plan has
-// errors, and does nothing for a dry run. It stops at the first error; Object.Done then shows which objects were
+// Carry applies the pending objects in order, and runs the callback after each one. It returns ErrRefused if the plan
+// has errors, and does nothing for a dry run. It stops at the first error; Object.Done then shows which objects were
 // applied, and a new run continues with the rest.
 func (p *Plan) Carry(ctx context.Context, applied func(o *Object)) error {
 	if p.Refused() {

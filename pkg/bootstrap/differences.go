@@ -7,7 +7,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// differences returns the paths at which live differs from want. Fields that want does not set are ignored.
+// differences returns the paths at which the live object differs from the desired one, ignoring extra live fields.
 func differences(want, live map[string]any) []string {
 	var out []string
 	for _, key := range slices.Sorted(maps.Keys(want)) {

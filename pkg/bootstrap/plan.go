@@ -163,7 +163,7 @@ func (p *Plan) conflict(o *Object, conflict *cluster.ConflictError) {
 		case p.options.Force:
 			f.Severity, f.Next = finding.Warning, ""
 			f.Message += "; taken over (--force-conflicts)"
-		case syncOptions && c.Manager == preflight.OperatorManager: // no user set these options
+		case syncOptions && c.Manager == preflight.OperatorManager: // set by apl-operator, not by a user
 			o.takeOver = true
 			f.Severity, f.Next = finding.Warning, "keep apl-operator paused, or it restores its options"
 			f.Message += "; bootstrap takes it over"

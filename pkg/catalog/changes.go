@@ -21,9 +21,9 @@ type Changes struct {
 // Key returns the key of a chart's bundle. Sources with the same key refer to the same chart.
 func Key(source chart.Source) string { return keyOf(source).String() }
 
-// Compare returns the changes that turn the ConfigMaps in live into those in wanted. It deletes unwanted ConfigMaps
-// that have Label, unless their key is in kept, which lists the charts that could not be fetched this time. If managed
-// is false, the ConfigMaps of managed values are not deleted either.
+// Compare returns the changes that turn the live ConfigMaps into the wanted ones. It deletes unwanted ConfigMaps that
+// have Label, with two exceptions. The kept argument lists the keys of charts that could not be fetched this time, and
+// their ConfigMaps stay. The ConfigMaps of managed values stay if the managed argument is false.
 func Compare(live []corev1.ConfigMap, wanted []*corev1.ConfigMap, kept []string, managed bool) Changes {
 	var c Changes
 	there := make(map[string]*corev1.ConfigMap, len(live))
@@ -52,7 +52,7 @@ func Compare(live []corev1.ConfigMap, wanted []*corev1.ConfigMap, kept []string,
 	return c
 }
 
-// upToDate reports whether o has the labels and annotations of wanted, and exactly its data.
+// upToDate reports whether o has all the wanted labels and annotations, and exactly the wanted data.
 func upToDate(o, wanted *corev1.ConfigMap) bool {
 	has := func(all, some map[string]string) bool {
 		for k, v := range some {

@@ -78,15 +78,15 @@ func (k key) sameRepo(other key) bool {
 	return k.repo == "" || other.repo == "" || k.repo == other.repo
 }
 
-// matches reports whether a chart published under other is an exact match for k.
+// matches reports whether a chart published under the other key is an exact match for k.
 func (k key) matches(other key) bool {
 	return k.place == other.place && k.sameRepo(other) && argo.SameRevision(k.revision, other.revision)
 }
 
-// nearer reports whether a is a closer match for k than b; all three have the same place. It prefers k's repo, then k's
-// revision, then versions over other revisions. If k is a version, the smallest difference in major, minor and patch
-// wins. If k is a range, versions within it win. Ties go to the higher version, then to text order, so that the order
-// is total and all replicas agree.
+// nearer reports whether key a is a closer match for k than key b. All three keys have the same chart path or name. It
+// prefers k's repo, then k's revision, then versions over other revisions. If k is a version, the smallest difference
+// in major, minor and patch wins. If k is a range, versions within it win. Ties go to the higher version, then to text
+// order, so that the order is total and all replicas agree.
 func (k key) nearer(a, b key) bool {
 	x, y := k.rank(a), k.rank(b)
 	for i := range x {

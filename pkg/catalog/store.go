@@ -144,7 +144,7 @@ func (s *Store) partsOf(key string) (parts map[int]part, any bool) {
 	return parts, any
 }
 
-// join concatenates the parts. whole is false if a part is missing or belongs to a different version than part 1.
+// join concatenates the parts. It returns false if a part is missing or belongs to a different version than part 1.
 func join(parts map[int]part) (data []byte, sum string, whole bool) {
 	first, ok := parts[1]
 	if !ok {

@@ -59,7 +59,7 @@ func (c cache) tempDir() (string, error) {
 	return dir, nil
 }
 
-// sweep removes stale entries from tmp/, ignoring errors. The mtime of the new folder fresh serves as the current time.
+// sweep removes stale entries from tmp/, ignoring errors. It takes the current time from the given new folder's mtime.
 func (c cache) sweep(fresh string) {
 	now, err := os.Stat(fresh)
 	if err != nil {
@@ -76,14 +76,14 @@ func (c cache) sweep(fresh string) {
 	}
 }
 
-// fill calls write to populate an empty folder, then renames the folder to the tree name that write returns.
+// fill has the write function populate an empty folder. It then renames the folder to the name that was returned.
 func (c cache) fill(write func(dir string) (tree string, err error)) error {
 	dir, err := c.tempDir()
 	if err != nil {
 		return err
 	}
 	defer os.RemoveAll(dir)              //nolint:errcheck // sweep does it later
-	target := filepath.Join(dir, "tree") // write may put temporary files in the parent folder
+	target := filepath.Join(dir, "tree") // the write function may put temporary files in the parent folder
 	if err := os.Mkdir(target, 0o700); err != nil {
 		return fmt.Errorf("create a folder in the chart cache: %w", err)
 	}
@@ -97,7 +97,7 @@ func (c cache) fill(write func(dir string) (tree string, err error)) error {
 	return nil
 }
 
-// withFile calls use with a temporary file that holds data.
+// withFile writes data to a temporary file, and passes the file's path to the callback.
 func (c cache) withFile(data []byte, use func(file string) error) error {
 	dir, err := c.tempDir()
 	if err != nil {

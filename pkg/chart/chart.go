@@ -35,7 +35,7 @@ type Chart struct {
 		err   error
 	}
 
-	once    sync.Once // guards pruning
+	once    sync.Once // initializes the pruning field
 	pruning *pruner
 }
 
@@ -54,9 +54,9 @@ type Folder struct {
 // NewFolder returns the Folder for dir.
 func NewFolder(dir string) Folder { return Folder{dir: dir} }
 
-// Find returns the directory of the chart at path. If the Folder's base name equals the first element of path, Find
-// also tries path without it, so --charts .../charts finds charts/gitea. The error wraps ErrNotFound if there is no
-// Chart.yaml, or if path leads outside the Folder.
+// Find returns the directory of the chart at path. If the path begins with the Folder's base name, Find also tries the
+// path without that name, so --charts .../charts finds charts/gitea. The error wraps ErrNotFound if there is no
+// Chart.yaml, or if the path leads outside the Folder.
 func (f Folder) Find(path string) (string, error) {
 	local := filepath.FromSlash(strings.TrimPrefix(path, "./"))
 	if f.dir == "" || !filepath.IsLocal(local) {

@@ -15,7 +15,8 @@ func (c *Chart) Effective(user map[string]any) (map[string]any, error) {
 	return c.coalesce(clone(c.chart), values.Plain(user))
 }
 
-// coalesce processes dependencies and merges supplied with the defaults. It modifies only own, a clone of c.chart.
+// coalesce processes dependencies and merges the supplied values with the defaults. It modifies only the given chart,
+// which is a clone of c.chart.
 func (c *Chart) coalesce(own *chart.Chart, supplied map[string]any) (map[string]any, error) {
 	if err := c.library().Process(own, supplied); err != nil {
 		return nil, fmt.Errorf("process dependencies of chart %s: %w", own.Name(), redactCoalesceError(c.chart, err, supplied))
@@ -56,7 +57,7 @@ func redactCoalesceError(c *chart.Chart, err error, user map[string]any) error {
 	return &RefusedError{Path: values.Path{}.Key(m[1])} // the bad value is in the chart's defaults
 }
 
-// findNonMap returns the path at which user gives the named subchart a value that is not a map, or nil.
+// findNonMap returns the path at which the user's values for the named subchart are not a map, or nil.
 func findNonMap(c *chart.Chart, name string, user map[string]any, at values.Path) values.Path {
 	for _, sub := range c.Dependencies() {
 		for _, key := range keysOf(c, sub) {

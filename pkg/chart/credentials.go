@@ -88,7 +88,7 @@ func withTLS(client *http.Client, e *repo.Entry) (*http.Client, error) {
 	return &out, nil
 }
 
-// registryLogin returns user's credentials or, if user is nil, those saved by helm registry login or docker login.
+// registryLogin returns the given credentials or, if they are nil, those saved by helm registry login or docker login.
 func (h helmConfig) registryLogin(host string, user *url.Userinfo) (auth.CredentialFunc, error) {
 	if password, _ := user.Password(); user != nil {
 		return auth.StaticCredential(host, auth.Credential{Username: user.Username(), Password: password}), nil

@@ -35,7 +35,7 @@ func raw(c *chart.Chart, name string) []byte {
 	return nil
 }
 
-// subchart returns the Defaults of sub. d must be the Defaults of parent.
+// subchart returns the Defaults of a subchart. The receiver must be the Defaults of the parent chart.
 func (d *Defaults) subchart(parent, sub *chart.Chart) *Defaults {
 	return defaultsIn(sub, path.Join(path.Dir(d.File), chartutil.ChartsDir, folderOf(parent, sub)))
 }

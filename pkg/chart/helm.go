@@ -33,7 +33,7 @@ func (c *Chart) For(major helm.Major) (*Chart, error) {
 
 func (c *Chart) library() sdk.Helm { return sdk.For(c.major) }
 
-// reload parses values.yaml again if Helm 3 and 4 can disagree: it has several documents, or no final newline.
+// reload parses values.yaml again if Helm 3 and 4 can disagree on it: with several documents, or no final newline.
 func (c *Chart) reload(part *chart.Chart) (err error) {
 	text := raw(part, chartutil.ValuesfileName)
 	separated := bytes.HasPrefix(text, []byte("---")) || bytes.Contains(text, []byte("\n---"))

@@ -31,7 +31,8 @@ const (
 	suffix    = "-gke.1" // a version suffix of managed clusters; only a range with "-0" accepts it
 )
 
-// Refused describes the Kubernetes versions that c supports and other does not, such as "1.25 to 1.28", or returns "".
+// Refused describes the Kubernetes versions that c supports and the other chart does not, such as "1.25 to 1.28". It
+// returns "" if there are none.
 func (c *Chart) Refused(other *Chart) string {
 	var lost []int
 	suffixes := false

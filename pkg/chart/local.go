@@ -94,7 +94,8 @@ func (f Folder) packed(name, revision string) string {
 	return ""
 }
 
-// versions maps each VERSION to the file at+"-VERSION.tgz". VERSION must be semver, so harbor skips harbor-operator.
+// versions finds the packages named PREFIX-VERSION.tgz for a path prefix, and returns their paths by version. VERSION
+// must be semver, so the prefix harbor does not match harbor-operator.
 func versions(at string) map[string]string {
 	entries, err := os.ReadDir(filepath.Dir(at))
 	if err != nil {

@@ -89,8 +89,8 @@ func pull(reference string, options []registry.ClientOption) (data []byte, isCha
 	return data, isChart, err
 }
 
-// findTag resolves a revision like Argo CD's ResolveRevision. For a chart, it is a version or a range. For an artifact,
-// it is tried as a tag or digest first, then as a range. Tags use "_" in place of "+".
+// findTag resolves a revision like Argo CD's ResolveRevision. A chart's revision is a version or a range. An artifact's
+// revision is tried as a tag or digest first, then as a range. Tags use "_" in place of "+".
 func findTag(ctx context.Context, repository *remote.Repository, source Source) (oci.Descriptor, error) {
 	resolve := func(revision string) (oci.Descriptor, error) {
 		return repository.Resolve(ctx, strings.ReplaceAll(revision, "+", "_"))

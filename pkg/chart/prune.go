@@ -87,7 +87,8 @@ func (s *pruner) prune(user map[string]any, major helm.Major) (*chart.Chart, map
 	return own, s.pruneUser(h, s.chart, user, []map[string]any{s.chart.Values}), h
 }
 
-// pruneUser prunes the user values for chart c, or a nested map if c is nil. under holds the defaults at that path.
+// pruneUser prunes the user values for chart c, or a nested map if c is nil. The last argument holds the defaults at
+// the same path.
 func (s *pruner) pruneUser(h *stash, c *chart.Chart, user map[string]any, under []map[string]any) map[string]any {
 	out := make(map[string]any, len(user))
 	for key, v := range user {
@@ -123,7 +124,7 @@ func subchart(c *chart.Chart, name string) *chart.Chart {
 // coalesceKeys returns a subchart's aliases and its own name, which Helm uses before it applies the aliases.
 func coalesceKeys(c, sub *chart.Chart) []string { return append(keysOf(c, sub), sub.Name()) }
 
-// pruneChart prunes the defaults of c and its subcharts. over holds the values that override the defaults of c.
+// pruneChart prunes the defaults of c and its subcharts. The last argument holds the values that override c's defaults.
 func (s *pruner) pruneChart(h *stash, c *chart.Chart, over []map[string]any) {
 	above := append(over[:len(over):len(over)], c.Values)
 	for _, sub := range c.Dependencies() {
