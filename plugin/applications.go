@@ -15,8 +15,8 @@ import (
 // maxOtherKinds limits the warnings, for each input, about objects that are not Applications.
 const maxOtherKinds = 10
 
-// readApplications reads the Applications of -f. Finding none is an error: the command that wrote the input has
-// probably failed, or has listed the Applications of another API group.
+// readApplications reads the Applications in the files of -f. It is an error if there are none: the command that wrote
+// the input has probably failed, or has listed the Applications of another API group.
 func (c *command) readApplications(ctx context.Context, filenames []string) (apps []*argocd.Application, err error) {
 	documents, others, empty := 0, 0, ""
 	err = eachInput(ctx, "-f", filenames, c.streams.In, func(name string, r io.Reader) error {

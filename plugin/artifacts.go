@@ -107,8 +107,8 @@ func (o *artifactsOptions) run(ctx context.Context, releases []string) error {
 	return o.finish(o.view().Artifacts(result.Plan), result.Plan, result.Status == workflow.Refused, did)
 }
 
-// readStreams reads the objects of -f. Finding none is an error, except with --prune. Even then, an input of zero bytes
-// is an error, because the command that wrote it has probably failed.
+// readStreams reads the objects in the files of -f. An input without objects is an error, except with --prune. An input
+// of zero bytes is always an error, because the command that wrote it has probably failed.
 func (o *artifactsOptions) readStreams(ctx context.Context) (out []publish.Source, err error) {
 	prune, some := o.objects.Options.Prune, false
 	err = eachStream(ctx, "-f", o.filenames, o.streams.In, func(name string, read *artifact.Stream) error {

@@ -59,8 +59,8 @@ func readFleet(in environments.Inputs) (*environments.Fleet, error) {
 	return environments.Read(in)
 }
 
-// withCluster calls read if there is a cluster, and reports whether it succeeded. The cluster is optional, so a failure
-// is only a warning.
+// withCluster calls the read function if there is a cluster, and reports whether the call succeeded. The cluster is
+// optional, so a failure is only a warning.
 func (o *chartOptions) withCluster(read func(*cluster.Client) error) bool {
 	if o.charts.offline {
 		return false
@@ -85,7 +85,7 @@ func (o *chartOptions) readCluster(ctx context.Context) (live environments.Clust
 	return live, ok
 }
 
-// renderer returns a Renderer that matches the cluster's Argo CD or, without a cluster, the flags.
+// renderer returns a Renderer configured like the cluster's Argo CD. Without a cluster, it uses the flags.
 func (o *chartOptions) renderer(ctx context.Context, target *objectFlags, store *chart.Store) environments.Renderer {
 	served, _ := target.Capabilities(ctx, nil) // cannot fail without a cluster
 	o.withCluster(func(client *cluster.Client) (err error) {

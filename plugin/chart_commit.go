@@ -79,7 +79,8 @@ func (o *chartOptions) commitPlan(ctx context.Context, plan *environments.Plan, 
 		if o.branch != "" {
 			push, undo = "push origin "+phrase.ShellQuote(o.branch), "branch -D "+phrase.ShellQuote(o.branch)
 		}
-		if o.branch == "" && strings.Contains(part.changes[0].Path, "xr-requests/") { // Flight needs a pull request
+		// Changes to Flight environments, which live in the tenants repo, need a pull request.
+		if o.branch == "" && strings.Contains(part.changes[0].Path, "xr-requests/") {
 			push = fmt.Sprintf("push origin HEAD:refs/heads/chart-%.10s", id)
 			review = " Open a pull request for the tenants repo."
 		}
@@ -93,7 +94,7 @@ func (o *chartOptions) commitPlan(ctx context.Context, plan *environments.Plan, 
 	if len(made) > 0 {
 		did.text = "Committed " + strings.Join(made, ", ") + "." + review
 	}
-	if len(made) > 0 && o.has("finish") { // even if a resumed run only unpins a canary
+	if len(made) > 0 && o.has("finish") { // warn even if a resumed run only unpins a canary
 		did.text += " Push the default first, and let it sync: a canary without its pin would go back to the old chart."
 	}
 	return did

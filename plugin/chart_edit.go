@@ -20,7 +20,7 @@ import (
 
 type chartPlanner func(*environments.Fleet) (*environments.Plan, error)
 
-// edit reads the environments, makes a plan, and commits it. If check is set, it writes nothing and exits 1 on changes.
+// edit reads the environments, makes a plan, and commits it. With --check, it writes nothing and exits 1 on changes.
 func (o *chartOptions) edit(ctx context.Context, check bool, makePlan chartPlanner) error {
 	fleet, err := readFleet(o.inputs)
 	if err != nil {

@@ -9,8 +9,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
-// resume lets a plan commit the files that a killed run has already written. If a file's only uncommitted change is the
-// planned edit, the returned fleet has its text from HEAD. Errors are ignored here, and reported by later steps.
+// resume lets a plan commit the files that a killed run has already written. It finds the files that differ from HEAD
+// only by the planned edit, and returns a fleet that has their text from HEAD. Later steps report any errors.
 func (o *chartOptions) resume(fleet *environments.Fleet, makePlan chartPlanner) *environments.Fleet {
 	heads, texts := o.uncommitted(fleet.Files)
 	if len(heads) == 0 {

@@ -27,21 +27,22 @@ func (c *command) checkout(dir string) *checkout.Checkout {
 	return c.checkouts[dir]
 }
 
-// checkoutAt returns a function that returns a folder with the given revision of the checkout in dir.
+// checkoutAt returns a function that provides any revision of the checkout in dir, as a folder.
 func (c *command) checkoutAt(dir string) func(ctx context.Context, revision string) string {
 	own := c.checkout(dir)
-	// This store fetches only from the checkout, so --offline does not apply. Without a dir, store cannot fail.
+	// This store fetches only from the checkout, so --offline does not apply. Only a charts folder could cause an error,
+	// and none is set.
 	store, _ := (&chartFlags{cache: c.flagValue("charts-cache"), fetch: true}).store()
 	return func(ctx context.Context, revision string) string { return own.At(ctx, revision, store) }
 }
 
 // platformVersion returns --revision, or the version in the settings, or "".
 func (c *command) platformVersion() string {
-	settings, _ := valuesrepo.Read(os.DirFS(c.configDir()), layout.SettingsFile) // other readers report its errors
+	settings, _ := valuesrepo.Read(os.DirFS(c.configDir()), layout.SettingsFile) // errors are reported elsewhere
 	return cmp.Or(c.flagValue("revision"), kube.NestedString(settings, "spec", "version"))
 }
 
-// platformCheckout returns a folder with the apl-core checkout at the platform's version, or dir if that is unknown.
+// platformCheckout returns a folder with apl-core at the platform's version. If the version is unknown, it returns dir.
 func (c *command) platformCheckout(ctx context.Context, dir string) string {
 	if version := c.platformVersion(); version != "" {
 		return c.checkoutAt(dir)(ctx, version)

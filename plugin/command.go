@@ -40,7 +40,7 @@ func newCommand(streams Streams, env Env, connection *connection) command {
 	return command{streams: streams, env: env, connection: connection, dryRun: cluster.DryRunNone, checkouts: map[string]*checkout.Checkout{}}
 }
 
-// define sets up cmd to fill in unset flags from .apl.yaml and then call run. It returns the flags of cmd.
+// define sets up cmd to fill in unset flags from .apl.yaml and then call the run function. It returns cmd's flags.
 func (c *command) define(run func(ctx context.Context, args []string) error, cmd *cobra.Command) flags {
 	c.cmd, cmd.DisableFlagsInUseLine = cmd, true
 	if cmd.ValidArgsFunction == nil {
@@ -50,7 +50,7 @@ func (c *command) define(run func(ctx context.Context, args []string) error, cmd
 		if err := c.applyInputs(); err != nil {
 			return err
 		}
-		// These commands get Applications by name or watch them. The others check -n when they list Applications.
+		// Check -n here for commands that get Applications by name or watch them. Other commands check it when they list.
 		if cmd.Name() == "rollback" || cmd.Name() == "collect" || c.has("watch") {
 			if err := workflow.CheckNamespace(c.connection.namespace(), nil); err != nil {
 				return err

@@ -62,7 +62,7 @@ func (c *completion) list(cmd *cobra.Command, _ []string, word string) ([]string
 	return c.offer(cmd, strings.Split(word[:last], ","), word[:last], word[last:]), cobra.ShellCompDirectiveNoFileComp
 }
 
-// offer returns the apps that start with word and are not in before. It prepends prefix to each.
+// offer returns the apps that start with the typed word, except those already given. It prepends the prefix to each.
 func (c *completion) offer(cmd *cobra.Command, before []string, prefix, word string) []string {
 	ctx, cancel := context.WithTimeout(cmd.Context(), completionTime)
 	defer cancel()

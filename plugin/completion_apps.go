@@ -96,8 +96,8 @@ func withoutFile(dir *string, from appSource) appSource {
 	}
 }
 
-// registryApps offers the platform's releases in the file of --releases. artifacts selects the -artifacts releases;
-// otherwise it offers all the others.
+// registryApps offers the platform's releases in the file of --releases. If the artifacts argument is true, it offers
+// only the -artifacts releases. Otherwise it offers all the others.
 func registryApps(file *string, artifacts bool) appSource {
 	return func(context.Context) ([]app.ID, bool) {
 		if *file == "" {

@@ -18,8 +18,8 @@ func fileFlags() []string {
 	return []string{"backup", "certificate-authority", "client-certificate", "client-key", "crds", "defaults", "filename", "kubeconfig", "releases"}
 }
 
-// completeFlags registers a completion for each flag of cmd and its subcommands that has none. Otherwise shells would
-// offer file names for every flag, even for a timeout.
+// completeFlags registers a completion for every flag that lacks one, in cmd and its subcommands. Otherwise shells
+// would offer file names for every flag, even for a timeout.
 func completeFlags(cmd *cobra.Command, connection *connection) {
 	each := func(f *pflag.Flag) {
 		_, known := cmd.GetFlagCompletionFunc(f.Name)
@@ -57,7 +57,7 @@ func (c *connection) completeNamespace(cmd *cobra.Command, _ []string, word stri
 	return c.completeFromCluster(cmd, word, func(ctx context.Context, client *cluster.Client) ([]string, error) { return client.Namespaces(ctx) })
 }
 
-// completeFromCluster offers the results of names. It offers nothing after an error or a timeout.
+// completeFromCluster offers the results of the names function. It offers nothing after an error or a timeout.
 func (c *connection) completeFromCluster(cmd *cobra.Command, word string, names func(context.Context, *cluster.Client) ([]string, error)) ([]string, cobra.ShellCompDirective) {
 	ctx, cancel := context.WithTimeout(cmd.Context(), completionTime)
 	defer cancel()

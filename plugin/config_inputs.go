@@ -18,7 +18,7 @@ import (
 )
 
 // fromInputs marks a flag that takes its default from the inputs section of .apl.yaml. A pull request can edit that
-// file, so validate must not mark a flag that starts a program or uses the network.
+// file. So in the validate command, no flag that starts a program or uses the network may have this mark.
 const fromInputs = "kubectl-apl/input"
 
 // applyInputs fills in unset flags from .apl.yaml.
@@ -70,8 +70,8 @@ func (c *command) applyInputs() error {
 	return nil
 }
 
-// readInputs reads .apl.yaml. It returns an error only if the file is invalid and seems to have the key inputs or helm.
-// Other errors, and a missing repo, are reported later by the command.
+// readInputs reads .apl.yaml. It returns an error only if the file is invalid and seems to set "inputs" or "helm". The
+// command reports other errors, and a missing repo, later.
 func (c *command) readInputs() (config.Config, error) {
 	t, _ := repotree.Open(cmp.Or(c.stagedDir, c.configDir()))
 	if t == nil {
@@ -107,7 +107,7 @@ func (c *command) inputPath(path string) (string, error) {
 	return path, nil
 }
 
-// configDir returns the folder of .apl.yaml: --repo, or the nearest folder upwards that has that file or env/, or ".".
+// configDir returns the folder of .apl.yaml. Without --repo, it searches upwards for that file or env/, else uses ".".
 func (c *command) configDir() string {
 	here, _ := os.Getwd() // on an error, the loop is skipped
 	for dir := "."; c.repo.dir == "" && here != filepath.Dir(here); dir, here = filepath.Join(dir, ".."), filepath.Dir(here) {

@@ -24,7 +24,7 @@ func (s Streams) interactive() bool {
 	return ok && term.IsTerminal(int(file.Fd()))
 }
 
-// confirm prompts on the terminal, and returns nil if the answer is one of yes.
+// confirm prompts on the terminal, and returns nil if the user types one of the accepted answers.
 func (s Streams) confirm(ctx context.Context, question string, yes ...string) error {
 	if !s.interactive() {
 		return errNoTerminal

@@ -118,7 +118,7 @@ func (o *exportOptions) run(ctx context.Context, apps []string) error {
 	}
 	r := o.view().Export(plan)
 	if len(r.Groups) > 0 {
-		defer o.printStderr(r) // print it after the objects, or it would scroll away
+		defer o.printStderr(r) // print the report after the objects, or it would scroll away
 	}
 	return o.finish(r, printFunc(func(w io.Writer) error { return printer.Objects(w, o.format, plan) }), plan.Refused(), outcome{})
 }

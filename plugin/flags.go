@@ -134,7 +134,7 @@ func (c *command) has(name string) bool {
 	return f != nil && f.Value.String() != f.DefValue
 }
 
-// excludes returns an error if the flag is set together with any of the others.
+// excludes returns an error if the named flag is set together with any of the other flags.
 func (c *command) excludes(name string, others ...string) error {
 	if i := slices.IndexFunc(others, c.has); i >= 0 && c.has(name) {
 		return fmt.Errorf("--%s cannot be used with --%s; leave one out", name, others[i])
@@ -142,7 +142,7 @@ func (c *command) excludes(name string, others ...string) error {
 	return nil
 }
 
-// onlyWith returns an error if any of the others is set without the flag.
+// onlyWith returns an error if any of the other flags is set without the named flag.
 func (c *command) onlyWith(name string, others ...string) error {
 	if i := slices.IndexFunc(others, c.has); i >= 0 && !c.has(name) {
 		return fmt.Errorf("--%s needs --%s", others[i], name)

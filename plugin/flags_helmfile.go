@@ -31,7 +31,7 @@ func (p *platformFlags) add(f flags) {
 // given reports whether --helmfile, --releases or --managed is set, directly or by .apl.yaml.
 func (p *platformFlags) given() bool { return p.helmfile+p.releases+p.managed != "" }
 
-// checkHelmfileFlags is like requirePlatform, but also accepts that no helmfile flag is set. The command then reads the
+// checkHelmfileFlags is like requirePlatform, but also succeeds if no helmfile flag is set. The command then reads the
 // Applications instead.
 func (c *command) checkHelmfileFlags(names ...string) error {
 	if !slices.ContainsFunc([]string{"helmfile", "releases", "managed"}, c.has) {
@@ -57,7 +57,8 @@ func (c *command) requirePlatform(names ...string) error {
 	return c.excludes("helmfile", "releases", "managed")
 }
 
-// read returns the releases and their managed values. Without --helmfile, each is nil unless its own flag is set.
+// read returns the releases and their managed values. Without --helmfile, they come from --releases and --managed, and
+// a result is nil if its flag is not set.
 func (p *platformFlags) read(ctx context.Context) (*release.Registry, migrate.Managed, error) {
 	if p.helmfile != "" {
 		return p.command.runHelmfile(ctx, p.helmfile)

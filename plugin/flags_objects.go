@@ -51,7 +51,7 @@ func (o *objectFlags) validate() error {
 	return nil
 }
 
-// eachStream calls use with the objects of each input that a flag names.
+// eachStream passes the objects of each input that a flag names to the use function.
 func eachStream(ctx context.Context, flag string, names []string, stdin io.Reader, use func(string, *artifact.Stream) error) error {
 	return eachInput(ctx, flag, names, stdin, func(name string, r io.Reader) error {
 		read, err := artifact.Read(r)

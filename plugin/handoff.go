@@ -101,7 +101,7 @@ func (o *handoffOptions) saveUndo(plan *handoff.Plan) error {
 		return nil
 	}
 	folder, err := backup.Folder(o.env.Lookup)
-	if err != nil { // err's hint names a flag that handoff lacks
+	if err != nil { // replace the error: it suggests a flag that this command lacks
 		return errors.New("no folder to save the undo patch in; set XDG_STATE_HOME or HOME")
 	}
 	if o.dry() {

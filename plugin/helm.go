@@ -22,7 +22,7 @@ func (f flags) addHelm() {
 	choice(f, &f.helm, "helm", workflow.AutoHelm, "Helm version; auto is Argo CD's, or 3 offline", allowed...)
 }
 
-// resolveHelm resolves --helm=auto from a recording, if files has one, or else from the cluster. client can be nil.
+// resolveHelm resolves --helm=auto from a recording among the files, or else from the cluster. The client can be nil.
 func (c *command) resolveHelm(ctx context.Context, client *cluster.Client, files ...string) error {
 	recorded, err := recording.Read(files...)
 	if err == nil {
@@ -31,7 +31,7 @@ func (c *command) resolveHelm(ctx context.Context, client *cluster.Client, files
 	return err
 }
 
-// withEachHelm runs validate once, or twice for --helm=both. Findings that only one Helm version produces are marked.
+// withEachHelm validates once, or twice for --helm=both. It marks the findings that only one Helm version produces.
 func withEachHelm(major helm.Major, validate func(helm.Major) (*check.Result, error)) (*check.Result, error) {
 	result, err := validate(major)
 	if err != nil || major != helm.Both {

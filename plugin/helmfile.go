@@ -13,7 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
-// runHelmfile runs helmfile in the checkout dir on the values repo, and returns the releases and their managed values.
+// runHelmfile runs helmfile in the given checkout against the values repo. It returns the releases and managed values.
 func (c *command) runHelmfile(ctx context.Context, dir string) (_ *release.Registry, _ release.Managed, err error) {
 	if err := repotree.CheckFolder("helmfile", dir); err != nil {
 		return nil, release.Managed{}, err
@@ -34,7 +34,7 @@ func (c *command) runHelmfile(ctx context.Context, dir string) (_ *release.Regis
 		release.WithMask(secret.New().Mask), release.WithStage(c.streams.During)).Read(ctx)
 }
 
-// envDir returns the user's ENV_DIR if it has values-repo.yaml. Otherwise it assembles one in temp, and returns temp.
+// envDir returns the user's ENV_DIR if it has values-repo.yaml. Otherwise it fills the temp folder and returns that.
 func (c *command) envDir(temp string) (string, error) {
 	dir, err := findRepo(c.repo.dir)
 	if err != nil {

@@ -26,7 +26,7 @@ func marked(f *pflag.Flag, key string) bool {
 // flagSections matches the flag lists and the last line of cobra's usage template.
 var flagSections = regexp.MustCompile(`(?s)\{\{if \.HasAvailable\w+Flags\}\}.*?\{\{end\}\}|\n\nUse ".*command\.`)
 
-// flagList formats flags for a terminal of minWidth columns. It includes rare flags only if all is true.
+// flagList formats flags for a terminal of minWidth columns. It omits rare flags unless the all argument is true.
 func flagList(set *pflag.FlagSet, all bool) string {
 	const column = 28
 	var b strings.Builder

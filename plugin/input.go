@@ -110,7 +110,7 @@ func isValuesRepo(dir string) bool {
 
 var errEmptyInput = errors.New("the input of -f holds no object; did the command that wrote it fail?")
 
-// eachInput calls read with each stream that a flag names.
+// eachInput passes each stream that a flag names to the read function.
 func eachInput(ctx context.Context, flag string, names []string, stdin io.Reader, read func(string, io.Reader) error) error {
 	list, err := flagInputs(flag, names, stdin)
 	if err != nil {

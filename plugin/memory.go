@@ -17,7 +17,7 @@ func tuneGC(env Env, percent int, megabytes int64) {
 	}
 }
 
-// limitMemory sets the default soft limit. Without it, a run on 4,200 Applications uses twice as much as its live heap.
+// limitMemory sets the default soft memory limit. Without it, a run on 4,200 Applications uses twice its live heap.
 func limitMemory(ctx context.Context, env Env) {
 	tuneGC(env, 100, 360)
 	if _, set := env.Lookup("GOMEMLIMIT"); !set {

@@ -32,8 +32,8 @@ type outcome struct {
 // printFunc prints a machine-readable result that is not simply the JSON or YAML of a value.
 type printFunc func(io.Writer) error
 
-// finish prints r or, for a machine-readable format, data. It returns the error that determines the exit code:
-// errFindings (code 1) if findings is true and nothing failed.
+// finish prints the report, or the data if the format is machine-readable. The returned error determines the exit code.
+// It is errFindings (code 1) if there are findings and nothing failed.
 func (c *command) finish(r *report.Report, data any, findings bool, did outcome) error {
 	c.streams.Quiet()
 	r.Failed, r.Outcome = r.Failed || findings || did.err != nil, phrase.Join(" ", r.Outcome, did.text)
@@ -109,8 +109,8 @@ func nothingToDo() outcome { return outcome{text: "Nothing to do.", idle: true} 
 
 func refused() outcome { return outcome{text: "Nothing was written.", next: runAgain} }
 
-// clusterOutcome returns the outcome of changes to the cluster. begun is true if some changes may have been made before
-// err. text is the message for success.
+// clusterOutcome returns the outcome of changes to the cluster. The begun argument is true if some changes may have
+// been made before the error. The text is the message for success.
 func (c *command) clusterOutcome(ctx context.Context, err error, begun bool, text string) outcome {
 	const resume = "run the same command again to continue"
 	switch {

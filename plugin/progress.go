@@ -35,8 +35,8 @@ func newProgressWriter(out io.Writer, env Env) *progressWriter {
 	return s
 }
 
-// mayDraw reports whether the environment allows redrawing a line. It returns false for TERM=dumb, which cannot redraw,
-// in CI, where the log would keep every update, and for NO_COLOR, which requests plain text.
+// mayDraw reports whether the environment allows redrawing a line. TERM=dumb cannot redraw, a CI log would keep every
+// update, and NO_COLOR requests plain text.
 func mayDraw(lookup func(string) (string, bool)) bool {
 	for _, name := range []string{"CI", "NO_COLOR"} {
 		if value, set := lookup(name); set && value != "" && value != "false" {
@@ -55,8 +55,8 @@ func (s *progressWriter) Write(p []byte) (int, error) {
 	return s.out.Write(p)
 }
 
-// progress draws the stage with "done/total", or only with done if total is 0. Updates are rate-limited, so it can be
-// called for every item.
+// progress draws the stage with "done/total", or only the first number if the total is 0. Updates are rate-limited, so
+// it can be called for every item.
 func (s *progressWriter) progress(stage string, done, total int) {
 	text := stage
 	switch {
@@ -79,7 +79,7 @@ func (s *progressWriter) draw(text string) {
 		return
 	}
 	s.last = now
-	if room := s.width() - 1; len(text) > room { // a wrapped line could not be cleared
+	if room := s.width() - 1; len(text) > room { // truncate, because a wrapped line cannot be cleared
 		text = text[:max(room, 0)]
 	}
 	// A carriage return and spaces work on every terminal, unlike escape sequences. Write errors are ignored.

@@ -17,7 +17,7 @@ import (
 
 const ociScheme = "oci://"
 
-// readCharts loads both charts into in, and returns the folder or chart name of each argument.
+// readCharts loads the old and the new chart into the input, and returns the folder or chart name of each.
 func (o *schemaDiffOptions) readCharts(ctx context.Context, in *drift.Input, old, new string) (names []string, err error) {
 	store, err := o.charts.store()
 	if err != nil {

@@ -56,7 +56,7 @@ func fitMessage(out io.Writer, text string) string {
 	return t.Message(text)
 }
 
-// page shows text in git's pager if it does not fit on the screen. It reports whether it did.
+// page shows the text in git's pager if it does not fit on the screen. It reports whether it used the pager.
 func (c *command) page(text string) bool {
 	_, height := terminalSize(c.streams.Out)
 	unattended := c.getenv("TERM") == "dumb" || c.getenv("CI") != "" // some CI systems give jobs a terminal

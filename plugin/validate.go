@@ -77,7 +77,7 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 		return err
 	}
 	tuneGCForSmallHeap(o.env)
-	// The checks also pass Helm values that are never installed, such as the defaults alone, so discard its warnings.
+	// Discard Helm's warnings: the checks also try values that are never installed, such as the defaults alone.
 	log.SetOutput(io.Discard)
 	dir, platform := o.findRepos(paths)
 	open := repotree.Open

@@ -136,7 +136,7 @@ func (o *valuesOptions) chart(ctx context.Context, s *valuesSubject) (err error)
 	return nil
 }
 
-// report traces the values of a, which is s.app or a pruned copy of it.
+// report traces the values of the given app, which is s.app or a pruned copy of it.
 func (s *valuesSubject) report(a inventory.App) (*origin.Report, error) {
 	in := origin.Input{App: a, Chart: s.chart, Detector: s.detector, Hidden: s.hidden}
 	if s.chart != nil {

@@ -8,9 +8,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// keepDigits handles large numbers in --set, which a template prints as 3.108617e+06 once they are in a file. It turns
-// the number into a string if it is an image tag or replaces a string. Other numbers only get a warning, because toYaml
-// and schemas may need a number.
+// keepDigits handles large numbers in --set. Once such a number is in a file, templates print it like 3.108617e+06. So
+// the number becomes a string if it is an image tag or replaces a string. Other numbers only get a warning, because
+// toYaml and schemas may need a number.
 func (o *valuesOptions) keepDigits(s *valuesSubject) {
 	for i, a := range o.assigned {
 		if a.String || !argo.PrintsOtherwise(a.Value) {

@@ -106,7 +106,7 @@ func (o *valuesOptions) override(ctx context.Context, s *valuesSubject) error {
 		return err
 	}
 	notes := s.rules.Notes(s.source, s.chart, s.app.ID, s.app.Custom, paths)
-	s.app.Custom = nil // free it before validateEdit parses both texts
+	s.app.Custom = nil // free the memory before validateEdit parses the old and new text
 	report.Change = &origin.Change{File: file, Lines: s.lines(file, string(s.custom), string(set.Text))}
 	report.Change.Findings, report.Change.Refused = s.validateEdit(ctx, file, set)
 	if !report.Change.Refused {
@@ -128,7 +128,7 @@ func (o *valuesOptions) override(ctx context.Context, s *valuesSubject) error {
 	return o.finish(o.view().Values(report), report, report.Change.Refused, did)
 }
 
-// resume resets s to the custom file in HEAD if the only uncommitted change is this edit, left by a killed run.
+// resume restarts from the custom file in HEAD if a killed run has left exactly this edit uncommitted.
 func (o *valuesOptions) resume(s *valuesSubject, file string) {
 	repo, err := o.openRepo()
 	if err != nil || !(workflow.WorkTree{Repo: repo}).Uncommitted(file) {
@@ -177,8 +177,7 @@ func (s *valuesSubject) lines(file, before, after string) []origin.Line {
 	return out
 }
 
-// validateEdit returns the warnings and errors that the edit adds to the custom file. refused is true if any is an
-// error.
+// validateEdit returns the warnings and errors that the edit adds to the custom file, and whether any is an error.
 func (s *valuesSubject) validateEdit(ctx context.Context, file string, set *origin.Override) (out []finding.Finding, refused bool) {
 	before := map[[3]string]bool{}
 	for _, f := range s.findings(ctx, file, s.custom) {
@@ -194,8 +193,8 @@ func (s *valuesSubject) validateEdit(ctx context.Context, file string, set *orig
 	return out, refused
 }
 
-// concerns reports whether a finding applies to the edit at paths, even though the old file had it too. That holds for
-// an incomplete check, which has not validated the new values, and for a secret that replaces another secret.
+// concerns reports whether a finding that the old file also had still counts against the edit. An incomplete check
+// counts, because it has not validated the new values. So does a secret at an edited path that replaces another secret.
 func (s *valuesSubject) concerns(f finding.Finding, paths []values.Path) bool {
 	if f.Rule != check.RuleSecret {
 		return f.Rule == check.RuleSchemaUnusable

@@ -25,7 +25,7 @@ func (o *valuesOptions) removeOverrides(ctx context.Context, s *valuesSubject) e
 	if err != nil {
 		return err
 	}
-	s.app.Custom = nil // free it before validateEdit parses both texts
+	s.app.Custom = nil // free the memory before validateEdit parses the old and new text
 	report.Change = &origin.Change{File: file, Lines: s.lines(file, string(s.custom), string(edit.Text))}
 	if s.chart != nil {
 		report.Change.Findings, report.Change.Refused = s.validateEdit(ctx, file, edit)

@@ -40,7 +40,8 @@ func (c *command) checkWait() error {
 	return cmp.Or(c.onlyWith("push", "wait"), err)
 }
 
-// waitTimeout returns --timeout if it was given, or else waitTime. migrate's default for the flag is for --artifacts.
+// waitTimeout returns --timeout if it was given, or else waitTime. It ignores the flag's default, which in the migrate
+// command is meant for --artifacts.
 func (c *command) waitTimeout() time.Duration {
 	if timeout, err := c.cmd.Flags().GetDuration("timeout"); err == nil && c.cmd.Flags().Changed("timeout") {
 		return timeout

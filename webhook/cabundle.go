@@ -11,9 +11,9 @@ import (
 // maxAuthorities limits the CAs in a caBundle, in case the CA is renewed as often as daily.
 const maxAuthorities = 8
 
-// joinBundle returns the caBundle to publish: the unexpired CAs of published, plus the wanted ones. Keeping old CAs
-// lets replicas serve an old certificate until all have the new one. If nothing changes, the result is identical to
-// published, so replicas do not keep overwriting each other.
+// joinBundle returns the caBundle to publish: the published CAs that have not expired, plus the wanted CAs. Keeping old
+// CAs lets replicas serve an old certificate until all have the new one. If nothing changes, the result is identical to
+// the published bundle, so replicas do not keep overwriting each other.
 func joinBundle(published []byte, now time.Time, wanted ...[]byte) []byte {
 	var list [][]byte // DER
 	add := func(bundle []byte, all bool) {

@@ -15,8 +15,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 )
 
-// settle is the delay between a catalog change and the report of its problems. schema publish writes ConfigMaps one by
-// one, and a half-written chart is not a problem yet.
+// settle is the delay between a catalog change and the report of its problems. The "schema publish" command writes
+// ConfigMaps one by one, and a half-written chart is not a problem yet.
 const settle = time.Second
 
 // firstPreparation limits how long schema compilation can delay readiness. A platform's schemas take less than a
@@ -119,7 +119,8 @@ func (p *catalogWatcher) Start(ctx context.Context) error {
 	}
 }
 
-// prepareAsync compiles the schemas of c in the background, which can take minutes. stop cancels that and waits.
+// prepareAsync compiles the catalog's schemas in the background, which can take minutes. The returned function cancels
+// the compilation and waits for it to stop.
 func (p *catalogWatcher) prepareAsync(ctx context.Context, c *catalog.Catalog) (stop func()) {
 	ctx, cancel := context.WithCancel(ctx)
 	var preparing sync.WaitGroup

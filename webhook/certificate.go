@@ -44,7 +44,7 @@ func (c *certificate) put(chain, key, authorities []byte, now time.Time) error {
 	return nil
 }
 
-// ready returns an error unless there is a certificate that is valid at now.
+// ready returns an error unless there is a certificate that is valid at the given time.
 func (c *certificate) ready(now time.Time) error {
 	pair := c.current.Load()
 	switch {

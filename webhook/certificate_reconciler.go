@@ -36,7 +36,7 @@ type certReconciler struct {
 
 	// Only reconcile uses the following fields, and it never runs concurrently.
 	chain   []byte    // the certificate being served
-	served  []byte    // the CA of chain
+	served  []byte    // the CA that signed the served certificate
 	trusted []byte    // the latest CA added to the caBundles
 	since   time.Time // when the API servers can be assumed to trust that CA
 }

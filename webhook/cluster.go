@@ -64,8 +64,8 @@ func cacheOptions(o Options) (cache.Options, error) {
 	}, nil
 }
 
-// trim strips a cached Application of what is not needed to identify its app and chart. Values, including those in the
-// last-applied annotation, must not stay in memory, and status can be most of the object.
+// trim reduces a cached Application to the fields that identify its app and chart. Helm values, including those in the
+// last-applied annotation, must not stay in memory. The status is dropped because it can be most of the object.
 func trim(object any) (any, error) {
 	application, ok := object.(*unstructured.Unstructured)
 	if !ok {

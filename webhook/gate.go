@@ -43,7 +43,7 @@ var (
 	errBusy  = errors.New("the webhook is too busy")
 )
 
-// wrap admits requests to next through the gate. It reads the whole body first, so that a slow client holds no slot.
+// wrap returns a handler that passes requests through the gate. It reads the body first, so slow clients hold no slot.
 func (g *gate) wrap(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		body, release, err := g.receive(w, r)
@@ -71,8 +71,8 @@ func (g *gate) wrap(next http.Handler) http.Handler {
 	})
 }
 
-// receive buffers a request body. A large request reserves its full size first; otherwise many could start and none
-// finish. A small request is charged only for the bytes received, so idle connections cannot block other clients.
+// receive buffers a request body. A large request reserves its full size first, so that partial reads cannot deadlock.
+// A small request is charged only for the bytes received, so idle connections cannot block other clients.
 func (g *gate) receive(w http.ResponseWriter, r *http.Request) (body *bytes.Buffer, release func(), err error) {
 	body = &bytes.Buffer{}
 	size := r.ContentLength
@@ -95,7 +95,7 @@ func (g *gate) receive(w http.ResponseWriter, r *http.Request) (body *bytes.Buff
 	return body, func() { g.small.Release(in.held) }, err
 }
 
-// meteredReader acquires one unit of room for each byte that it reads. The caller must release held.
+// meteredReader acquires one unit of a semaphore for each byte that it reads. The caller must release the held units.
 type meteredReader struct {
 	from io.Reader
 	room *semaphore.Weighted

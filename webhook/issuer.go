@@ -63,7 +63,7 @@ func (i *issuer) due(data map[string][]byte, now time.Time) (authority, server b
 	return false, false
 }
 
-// issue returns Secret data with a new server certificate, signed by the CA in data or, if newAuthority, by a new CA.
+// issue returns Secret data with a new server certificate. It signs with the existing CA, unless newAuthority is set.
 func (i *issuer) issue(data map[string][]byte, newAuthority bool, now time.Time) (map[string][]byte, error) {
 	begin := now.Add(-backdate)
 	var authority *rotator.KeyPairArtifacts

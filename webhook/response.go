@@ -74,8 +74,8 @@ func refuse(response *admissionv1.AdmissionResponse, code int32, reason metav1.S
 	response.Result = &metav1.Status{Status: metav1.StatusFailure, Code: code, Reason: reason, Message: message}
 }
 
-// warnings formats each finding as one line. If all lines fit, none is truncated, because each ends with its next step.
-// Otherwise it returns as many truncated lines as the API server forwards, and a last line if any are omitted.
+// warnings formats each finding as one line. It avoids truncating, because a line ends with the suggested next step. If
+// the lines do not fit, it returns as many truncated lines as the API server forwards, and notes any omission.
 func warnings(lists ...[]finding.Finding) []string {
 	const more = "more warnings omitted"
 	list := slices.Concat(lists...)
@@ -89,7 +89,7 @@ func warnings(lists ...[]finding.Finding) []string {
 	return some
 }
 
-// lines formats findings, with each line limited to longest bytes and the total to most. all reports whether all fit.
+// lines formats findings within two byte limits, one for each line and one for the total. It reports whether all fit.
 func lines(list []finding.Finding, longest, most int) (out []string, all bool) {
 	total := 0
 	for _, f := range list {
@@ -102,8 +102,8 @@ func lines(list []finding.Finding, longest, most int) (out []string, all bool) {
 	return out, true
 }
 
-// warning formats a finding in at most longest bytes. It always keeps the rule id at the end, because users and kubectl
-// apl submit identify the finding by it.
+// warning formats a finding within a byte limit. It always keeps the rule id at the end, because users and kubectl apl
+// submit identify the finding by it.
 func warning(f finding.Finding, longest int) string {
 	line := admission.Line(f)
 	if len(line) <= longest || f.Rule == "" {

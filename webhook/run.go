@@ -93,7 +93,7 @@ func (s *server) setup(ctx context.Context) (err error) {
 	finish := finishTime
 	s.manager, err = manager.New(config, manager.Options{
 		MapperProvider: mapper, Cache: watch, Logger: logr.FromSlogHandler(o.Log.Handler()),
-		Metrics:                 metricsserver.Options{BindAddress: "0"}, // serveMetrics replaces it
+		Metrics:                 metricsserver.Options{BindAddress: "0"}, // disabled; see serveMetrics
 		GracefulShutdownTimeout: &finish,
 		// Every replica serves the webhooks, and one runs the reconcilers.
 		LeaderElection: o.Instances, LeaderElectionID: "apl-instances", LeaderElectionNamespace: o.Namespace,

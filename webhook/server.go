@@ -21,7 +21,7 @@ func tlsConfig(c *certificate) *tls.Config {
 	return &tls.Config{MinVersion: tls.VersionTLS12, GetCertificate: c.get, NextProtos: []string{"http/1.1"}}
 }
 
-// closing wraps next to send "Connection: close" once the server is stopping, so that clients move to another replica.
+// closing wraps a handler to send "Connection: close" during shutdown, so that clients move to another replica.
 func closing(stopping *atomic.Bool, next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if stopping.Load() {

@@ -33,7 +33,7 @@ type Certificates string
 // The values of Certificates.
 const (
 	CertificatesOwn      Certificates = "own"      // the servers issue and rotate it, and update the caBundle
-	CertificatesProvided Certificates = "provided" // another tool does, such as cert-manager
+	CertificatesProvided Certificates = "provided" // another tool, such as cert-manager, manages it
 )
 
 // certificateSecret names the kubernetes.io/tls Secret in the server's namespace. It also holds ca.crt and, with
@@ -49,7 +49,7 @@ type Options struct {
 
 	Mode                      Mode
 	UnknownChart, Unevaluable admission.Policy
-	Helm                      helm.Major // 3, 4 or auto; auto and "" use the version that schema publish found
+	Helm                      helm.Major // 3, 4 or auto; auto and "" use the version found by "schema publish"
 
 	Namespace string // the namespace of the server, its catalog and its certificate
 

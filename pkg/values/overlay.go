@@ -1,8 +1,8 @@
 package values
 
 // Overlay merges layers, lowest first, as `helm -f first -f next` does. The result keeps the text of the highest layer
-// that has text and values. It has no Warnings, because the caller has those of each layer. No layers give an empty
-// document.
+// that has both text and values. It has no Warnings, because each layer has its own. Without layers, the result is an
+// empty document.
 func Overlay(name string, layers ...*Document) *Document {
 	out := Document{Name: name, Values: map[string]any{}}
 	for _, layer := range layers {

@@ -6,7 +6,8 @@ import (
 	"strings"
 )
 
-// ParsePath parses the format of String, a["b.c"][0].d, and that of Helm's --set, a.b\.c[0].d. "." and "" are the root.
+// ParsePath parses a path in the format of Path.String, such as a["b.c"][0].d, or in the format of Helm's --set, such
+// as a.b\.c[0].d. Both "." and "" mean the root.
 func ParsePath(text string) (Path, error) {
 	if text == "" || text == "." {
 		return nil, nil

@@ -5,12 +5,13 @@ import (
 	"slices"
 )
 
-// Pin adds custom values that cancel the keys that managed has and live lacks (--exact). effective must be the live
-// values merged with the chart's defaults. Where such a key would change a value, custom gets the effective one.
+// Pin adds custom values that cancel the keys introduced by the managed values (--exact). These are the keys that the
+// live values lack. If such a key would change a value, the custom values restore the current one. The effective
+// argument must be the live values merged with the chart's defaults.
 //
-// Pin returns the leaves of managed that no override can cancel. There are two cases. If effective lacks the key,
-// templates would see the overriding null. If effective has null, a null over a null default deletes the key (in Helm
-// 3.21, only at the top level of a chart's values).
+// Pin returns the managed leaves that no override can cancel. There are two cases. If the effective values lack the
+// key, templates would see the overriding null. If the effective value is null, a null over a null default deletes the
+// key (in Helm 3.21, only at the top level of a chart's values).
 //
 // A key can also affect other paths, through globals, conditions, tags, and nulls at the top level of a subchart. So
 // the caller must compare the effective values before and after.
@@ -21,8 +22,8 @@ func (d *Diff) Pin(managed, effective map[string]any) (inexpressible []Path) {
 	return p.inexpressible
 }
 
-// Null sets each path to null in custom. Use it for the paths that Pin returned: many templates treat null like a
-// missing key.
+// Null sets each path to null in the custom values. Use it for the paths that Pin returned: many templates treat null
+// like a missing key.
 func (d *Diff) Null(paths []Path) {
 	for _, path := range paths {
 		if len(path) == 0 {
@@ -40,7 +41,7 @@ type pinner struct {
 	inexpressible []Path
 }
 
-// level returns the branches that pin the keys of one managed map that live lacks.
+// level handles one managed map. It returns the branches that cancel the keys missing from the live map.
 func (p *pinner) level(live, managed, effective map[string]any, path Path) []*branch {
 	var out []*branch
 	for _, key := range slices.Sorted(maps.Keys(managed)) {
@@ -66,7 +67,7 @@ func (p *pinner) level(live, managed, effective map[string]any, path Path) []*br
 	return out
 }
 
-// key pins one key that live lacks, given its managed value and its effective value without managed.
+// key cancels one introduced key. It takes the key's managed value and the value that is currently in effect.
 func (p *pinner) key(key string, introduced, effective any, has bool, path Path) *branch {
 	introducedMap, introducedIsMap := introduced.(map[string]any)
 	effectiveMap, effectiveIsMap := effective.(map[string]any)
@@ -90,8 +91,8 @@ func (p *pinner) key(key string, introduced, effective any, has bool, path Path)
 	return &branch{key: key, value: effective}
 }
 
-// withoutNulls returns a map of chart defaults without its nulls, for copying into the custom values. There a null
-// would delete the key; if it is omitted, the chart's own null applies.
+// withoutNulls returns a map of chart defaults without its nulls, for copying into the custom values. A custom null
+// would delete the key. Without one, the chart's own null applies.
 func withoutNulls(m map[string]any) map[string]any {
 	out := make(map[string]any, len(m))
 	for k, v := range m {
@@ -106,7 +107,7 @@ func withoutNulls(m map[string]any) map[string]any {
 	return out
 }
 
-// graft merges pinned into branches. A key that is in both must have children in both.
+// graft merges the pinned branches into the existing ones. A key that is in both lists must have children in both.
 func graft(branches, pinned []*branch) []*branch {
 	for _, p := range pinned {
 		i := slices.IndexFunc(branches, func(b *branch) bool { return b.key == p.key })

@@ -7,8 +7,8 @@ import (
 	yamlv3 "go.yaml.in/yaml/v3"
 )
 
-// Position returns the line and column, from 1, of the key or list item at path. It follows aliases and merge keys. If
-// the text has only a prefix of path, it returns that prefix's position. It returns 0, 0 if there are no positions.
+// Position returns the 1-based line and column of the key or list item at the path. It follows aliases and merge keys.
+// If only a prefix of the path exists, it returns that prefix's position. It returns 0, 0 if there are no positions.
 func (d *Document) Position(path Path) (line, column int) {
 	line, column, _ = d.Locate(path)
 	return line, column
@@ -69,7 +69,7 @@ func (d *Document) child(n *yamlv3.Node, step Step) *entry {
 }
 
 // index returns a mapping's entries by key, including merged ones. As in Helm's parser, the last occurrence of a key
-// wins, whether own or merged, but in a list of merged mappings the first wins.
+// wins, whether it is merged or not. Within a list of merged mappings, however, the first occurrence wins.
 func (d *Document) index(n *yamlv3.Node) map[string]entry {
 	index, ok := d.keys[n]
 	if ok {

@@ -9,11 +9,11 @@ import (
 
 const maxRevisions = 1000
 
-// Revise edits text so that Helm reads it as want. It changes or adds values in place, and keeps all other bytes,
-// including comments, quotes, order and line endings. Each edit is verified with Helm's parser.
+// Revise edits the text so that Helm reads the wanted values from it. It changes or adds values in place, and keeps all
+// other bytes, including comments, quotes, order and line endings. Each edit is verified with Helm's parser.
 //
-// It returns an *Error, which quotes no value, if text is invalid, if want lacks one of its keys, or if a value cannot
-// be changed on its own, such as one behind an alias.
+// Revise returns an *Error if the text is invalid, if a key would have to be removed, or if a value cannot be changed
+// on its own, such as one behind an alias. The error quotes no value.
 func Revise(name string, text []byte, want map[string]any) ([]byte, error) {
 	doc, err := Parse(name, text)
 	if err != nil {
@@ -43,7 +43,7 @@ type change struct {
 	gone  bool // the key would have to be removed, which is not supported
 }
 
-// firstChange returns the first difference between have and want, and whether there is one.
+// firstChange returns the first difference between the current and the wanted value, and whether there is one.
 func firstChange(have, want any, at Path) (change, bool) {
 	switch x := have.(type) {
 	case map[string]any:
@@ -84,7 +84,7 @@ func firstChange(have, want any, at Path) (change, bool) {
 	return change{path: at, value: want}, !Equal(have, want)
 }
 
-// in returns a copy of v with the change applied. It shares the unchanged subtrees.
+// in applies the change to a copy of v and returns the copy, which shares the unchanged subtrees with v.
 func (c change) in(v any, depth int) any {
 	if depth == len(c.path) {
 		return c.value
@@ -113,8 +113,8 @@ func commentWords(doc *Document) (out []string) {
 	return out
 }
 
-// apply returns the first candidate edit that parses as want, keeps the comments and adds no warning, or nil. It clears
-// doc, which the caller must not use again.
+// apply returns the first candidate edit that yields the wanted values, keeps the comments and adds no warning. It
+// returns nil if there is none. It clears doc, which the caller must not use again.
 func (c change) apply(doc *Document, text string, want any) (*Document, []byte) {
 	if c.gone || doc.lines == nil && doc.root != nil {
 		return nil, nil

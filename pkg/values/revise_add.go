@@ -6,8 +6,8 @@ import (
 	yamlv3 "go.yaml.in/yaml/v3"
 )
 
-// ends returns candidate lines for appending to the value in lines[from:to], best first. The best is after the value's
-// last content, and after any comments directly below that are indented at least to margin.
+// ends returns the lines at which to append to the value in lines[from:to], best first. The best line follows the
+// value's last content, and any comments directly below it that are indented to the margin or deeper.
 func (r *reviser) ends(from, to, margin int) []int {
 	blank := func(i int) bool { return strings.TrimSpace(r.doc.lines[i]) == "" }
 	comment := func(i int) bool { return strings.HasPrefix(strings.TrimSpace(r.doc.lines[i]), "#") }
@@ -44,7 +44,7 @@ func (r *reviser) add(at region) {
 	}
 }
 
-// addInline generates the candidates that insert the value into a flow map or list. It first tries a block for {}.
+// addInline generates the candidates that insert the value into a flow map or list. For {}, it tries block style first.
 func (r *reviser) addInline(at region) {
 	n, line := at.value, at.value.Line-1
 	rest := r.doc.from(n.Line, n.Column)

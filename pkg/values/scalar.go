@@ -8,7 +8,7 @@ import (
 	yamlv3 "go.yaml.in/yaml/v3"
 )
 
-// scalarText formats s as a one-line YAML scalar: plain if YAML 1.1 and 1.2 both read it as s, else double-quoted.
+// scalarText formats s as a one-line YAML scalar. It adds double quotes unless YAML 1.1 and 1.2 both read s unchanged.
 func scalarText(s string) string {
 	if plainSafe(s) {
 		return s
@@ -137,7 +137,7 @@ func (d *Document) sourceText(n *yamlv3.Node) (string, bool) {
 	return "", false
 }
 
-// closingQuote returns the offset of the closing quote in text, which starts inside the quotes, or -1.
+// closingQuote returns the offset of the closing quote, or -1. The text must start inside the quotes.
 func closingQuote(text string, mark byte) int {
 	for i := 0; i < len(text); i++ {
 		switch {

@@ -119,7 +119,7 @@ func (s *skimmer) comment(n, at int) {
 	s.comments[n] = commentFrom(s.lines[n], at)
 }
 
-// line scans line n from byte at. It returns the last line consumed, which is beyond n if a block scalar starts here.
+// line scans line n from the given offset. It returns the last line consumed: n, or the end of a block scalar.
 func (s *skimmer) line(n, at int) (last int, ok bool) {
 	line := s.lines[n]
 	for {
@@ -227,7 +227,7 @@ func (s *skimmer) word(line string, at int) int {
 	return len(line)
 }
 
-// block skips the block scalar whose indicator precedes byte at of line n, and returns its last line.
+// block skips a block scalar and returns its last line. It starts on line n, just after the "|" or ">".
 func (s *skimmer) block(n, at int) (last int, ok bool) {
 	line := s.lines[n]
 	if at < len(line) && (line[at] == '-' || line[at] == '+') {

@@ -48,8 +48,8 @@ func (w *writer) aboveKey(line, margin, from int) int {
 	return line
 }
 
-// afterQuotes returns the line, from 0, that follows n if n ends in a quoted string, whose lines can look like
-// comments. Otherwise it returns the line of n's last scalar.
+// afterQuotes returns the 0-based line of n's last scalar. If that scalar is quoted, it returns the line after the
+// closing quote instead, because lines inside the quotes can look like comments.
 func (w *writer) afterQuotes(n *yamlv3.Node) int {
 	n = lastScalar(n)
 	line := n.Line - 1
@@ -108,8 +108,8 @@ func commented(n *yamlv3.Node, depth int) bool {
 	return false
 }
 
-// selfContained reports whether the lines of n can be copied on their own. They must have no aliases or merge keys,
-// whose anchors may not be copied, and no duplicate keys.
+// selfContained reports whether the lines of n can be copied on their own. They must have no duplicate keys. They must
+// also have no aliases or merge keys, because the anchors might not be copied.
 func selfContained(n *yamlv3.Node, depth int) bool {
 	if n.Kind == yamlv3.AliasNode || depth > maxDepth {
 		return false

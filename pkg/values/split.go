@@ -15,7 +15,7 @@ type Leaf struct {
 
 // Diff is the result of Split.
 type Diff struct {
-	// Introduced lists the leaves of managed whose keys live lacks, sorted by path.
+	// Introduced lists the managed leaves whose keys are missing from the live values, sorted by path.
 	Introduced []Leaf
 
 	live   *Document
@@ -29,11 +29,10 @@ type branch struct {
 	children []*branch // sorted by key, followed by those that Pin added
 }
 
-// Split computes the smallest custom values for which Merge(managed, custom) equals live plus the keys that only
-// managed has. A key is custom if managed lacks it or has a different value, including different digits in the text.
-// Maps in both documents are compared by key, and lists as a whole. An explicit null is a value like any other.
-//
-// Use Pin to cancel the keys that managed introduces.
+// Split computes the smallest custom values that, merged over the managed values, reproduce the live values. A key is
+// custom if the managed values lack it or have a different value, including different digits in the text. Maps are
+// compared by key, and lists as a whole. An explicit null is a value like any other. Keys that exist only in the
+// managed values remain in the merged result; use Pin to cancel them.
 func Split(live, managed *Document) *Diff {
 	s := splitter{lossy: live.lossy || managed.lossy}
 	d := &Diff{live: live, custom: &branch{}}
@@ -48,7 +47,7 @@ type splitter struct {
 	introduced []Leaf
 }
 
-// maps compares the two maps at path, whose nodes are a and b, and returns the branches of live that are custom.
+// maps compares a live map with a managed map, and returns the custom branches. a and b are the maps' YAML nodes.
 func (s *splitter) maps(live, managed map[string]any, path Path, a, b *yamlv3.Node) []*branch {
 	var out []*branch
 	var inA, inB map[string]*yamlv3.Node

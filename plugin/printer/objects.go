@@ -14,8 +14,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Bootstrap prints a bootstrap plan: as a report for Table and Wide, as object names for Names, and otherwise as
-// manifests for kubectl apply. For a refused plan it prints only the report formats.
+// Bootstrap prints a bootstrap plan. Table and Wide print a report, Names prints object names, and the other formats
+// print manifests for kubectl apply. If the plan is refused, only Table and Wide print anything.
 func Bootstrap(out io.Writer, format Format, style Style, plan *bootstrap.Plan) error {
 	switch {
 	case format == Table || format == Wide:

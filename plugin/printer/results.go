@@ -17,7 +17,7 @@ type Style struct {
 	Color bool
 }
 
-// show prints a result as data, or as the report that build returns, depending on format.
+// show prints a result as data or as a report, depending on the format. The build function creates the report.
 func show[T any](out io.Writer, format Format, style Style, result T, build func(view.View, T) *report.Report) error {
 	switch format {
 	case Markdown:
