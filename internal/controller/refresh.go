@@ -17,34 +17,43 @@ const refreshTime = 5 * time.Minute
 
 // refresher makes Argo CD read the controller's commits, in the background, so that a slow sync delays no round.
 type refresher struct {
-	started bool
-	stale   bool // a push may have succeeded unnoticed
-	names   []string
-	stop    func() (finished bool)
+	current bool     // false after a restart, and after a push that may have succeeded unnoticed
+	names   []string // the Applications that still need a refresh
+	stop    func()   // nil unless a refresh has been started
+}
+
+// pause stops the refresh, and keeps its unfinished Applications for the next one. It must be called before a push: an
+// app that is refreshed for an older commit would read the new values before the root app has given it the new chart.
+func (f *refresher) pause() {
+	if f.stop != nil {
+		f.stop()
+		f.stop = nil
+	}
 }
 
 // refresh makes Argo CD read the newest commit that changed any app: first the root app, then the changed apps. After a
 // restart or a failed push, every app counts as changed. Apps that already have the commit are not refreshed.
 func (r *round) refresh(ctx context.Context) error {
-	f, names := &r.refresher, r.changed
-	if r.planned && (!f.started || f.stale) {
-		names = slices.Concat(names, r.inGit)
+	f := &r.refresher
+	if r.planned && !f.current {
+		f.pause()
+		f.names, f.current = append(f.names, r.inGit...), true
 	}
-	if len(names) == 0 || r.DryRun {
+	if f.stop != nil || len(f.names) == 0 || r.DryRun {
 		return nil
 	}
 	last, err := r.clone.LastChange(ctx, layout.ValuesDir, layout.ApplicationsDir)
 	if err != nil || last.ID == "" {
 		return err
 	}
-	if f.started && !f.stop() {
-		names = slices.Concat(names, f.names)
-	}
-	names = slices.Compact(slices.Sorted(slices.Values(names)))
+	names := slices.Compact(slices.Sorted(slices.Values(f.names)))
 	ctx, cancel := context.WithCancel(ctx)
 	done := make(chan error, 1)
-	*f = refresher{started: true, names: names, stop: func() bool { cancel(); return !errors.Is(<-done, context.Canceled) }}
-	r.changed = nil
+	f.names, f.stop = nil, func() {
+		if cancel(); errors.Is(<-done, context.Canceled) {
+			f.names = append(f.names, names...)
+		}
+	}
 	push := rootapp.Push{Cluster: r.cluster, Repo: r.clone, Namespace: argocd.Namespace, RootApp: r.RootApp, Commit: last.ID}
 	go func(log *slog.Logger) {
 		err := rootapp.AwaitApps(ctx, push, names, refreshTime, nil)

@@ -39,7 +39,6 @@ type round struct {
 	held    []finding.Finding // one for each app that is held back
 	notes   []finding.Finding // other warnings about apps
 	inGit   []string          // the names of the Applications that have a file
-	changed []string          // the Applications whose files this round has changed
 	inline  []app.ID
 }
 
@@ -58,11 +57,17 @@ func (r *round) deps() workflow.Deps {
 func (r *round) write() workflow.Write { return workflow.Write{DryRun: r.DryRun, Push: true} }
 
 func (r *round) push(ctx context.Context, commit string, inputs []string) (gitrepo.Pushed, error) {
-	if commit != "" && r.operatorWrote() {
+	if commit == "" {
+		return r.clone.Push(ctx, commit, inputs)
+	}
+	if r.operatorWrote() {
 		return gitrepo.Pushed{}, fmt.Errorf("%w: %w", gitrepo.ErrNotPushed, errOperatorWrote)
 	}
+	r.refresher.pause()
 	pushed, err := r.clone.Push(ctx, commit, inputs)
-	if err == nil && commit != "" {
+	if err != nil {
+		r.refresher.current = false // the commit may have reached the remote despite the error
+	} else {
 		r.head.Store(commit)
 	}
 	return pushed, err
@@ -83,7 +88,6 @@ func (r *round) run(ctx context.Context) (failed error) {
 	} {
 		err := step(ctx)
 		if failed = errors.Join(failed, err); errors.Is(err, gitrepo.ErrNotPushed) || ctx.Err() != nil {
-			r.refresher.stale = true // the commit may have reached the remote despite the error
 			break
 		}
 	}
@@ -136,7 +140,7 @@ func (r *round) reconcile(ctx context.Context, write workflow.Write) error {
 		case len(a.Files) > 0 && result.Pushed == nil:
 			r.behind++
 		case len(a.Files) > 0:
-			r.changed = append(r.changed, id.Name())
+			r.refresher.names = append(r.refresher.names, id.Name())
 		}
 		if a.Action != reconcile.Skipped {
 			r.inGit = append(r.inGit, id.Name())
@@ -177,7 +181,7 @@ func (r *round) moveNew(ctx context.Context) error {
 		case a.Action == migrate.Migrate && result.Status == workflow.Refused:
 			r.hold(a.App, result.Plan.Preflight)
 		case a.Action == migrate.Migrate && result.Pushed != nil:
-			r.changed = append(r.changed, a.Application)
+			r.refresher.names = append(r.refresher.names, a.Application)
 		default:
 			continue
 		}
@@ -196,7 +200,7 @@ func (r *round) collect(ctx context.Context) error {
 	}
 	for _, s := range result.Plan.Submissions {
 		if id, err := app.Parse(s.App); err == nil && s.Action == collect.Take && result.Pushed != nil {
-			r.changed = append(r.changed, id.Name())
+			r.refresher.names = append(r.refresher.names, id.Name())
 		}
 	}
 	r.logCommit(result.Written, result.Message)
