@@ -26,7 +26,7 @@ func run() int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	context.AfterFunc(ctx, stop)      // a second signal kills the process immediately
-	klog.SetLogger(logr.Discard())    // client-go also returns the errors that it logs
+	klog.SetLogger(logr.Discard())    // discard client-go's log: its errors are returned too
 	build, _ := debug.ReadBuildInfo() // nil if the binary has no build info
 	return plugin.Main(ctx, plugin.Arguments(os.Args),
 		plugin.Streams{In: os.Stdin, Out: os.Stdout, ErrOut: os.Stderr},

@@ -14,7 +14,7 @@ import (
 //go:embed rules.tmpl
 var ruleTemplates string
 
-// ruleLink returns where a rule is documented. Each rule of validate has its own page, which SARIF reports link to.
+// ruleLink returns the link to a rule's documentation. Each validation rule has its own page, for SARIF reports.
 func ruleLink(r rules.Rule) string {
 	if r.Topic == "Validate" {
 		return r.ID + ".md"

@@ -21,7 +21,6 @@ type release struct {
 // String returns the version, for error messages.
 func (r release) String() string { return r.version }
 
-// binary is a program that was built for one platform.
 type binary struct {
 	release
 	path     string
@@ -55,7 +54,6 @@ func readBinaries(dir string) ([]binary, error) {
 	return found, nil
 }
 
-// file is an entry of an archive.
 type file struct {
 	name string
 	mode int64

@@ -26,7 +26,6 @@ func main() {
 	}
 }
 
-// schema is a file in docs/schema and the function that generates it.
 type schema struct {
 	file string
 	text func() ([]byte, error)

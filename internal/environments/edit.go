@@ -16,13 +16,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Plan is the result of chart set, sync and upgrade: the edits to files, and their effects.
+// Plan holds the file edits of the commands "chart set", "chart sync" and "chart upgrade", and their effects.
 type Plan struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`
 	Subject    string `json:"subject"` // the commit subject
 	Edits      []Edit `json:"edits"`
-	// Kept lists the chart overrides that stay in a request although cicd.yaml does not have them.
+	// Kept lists the chart overrides that are missing from cicd.yaml but are kept in the tenants repo's request file.
 	Kept     []Edit            `json:"kept,omitempty"`
 	Compared []Compared        `json:"environments,omitempty"`
 	Findings []finding.Finding `json:"findings"`
@@ -100,7 +100,7 @@ func (p *Plan) setBlock(of string, b *block, want Reference) {
 		return
 	}
 	p.Edits = append(p.Edits, Edit{Of: of, File: b.file.doc.Name, Before: b.own.minus(want).String(), After: want.minus(b.own).String()})
-	if item := (node{b.file, b.path[:len(b.path)-1]}); len(item.path) == 3 && item.value() == nil { // dev is not listed
+	if item := (node{b.file, b.path[:len(b.path)-1]}); len(item.path) == 3 && item.value() == nil { // add the implicit dev
 		p.set(node{b.file, item.path[:2]}, []any{map[string]any{"name": "dev", "tier": ground}})
 	}
 	for _, field := range Fields() {
@@ -155,10 +155,10 @@ func replaced(tree any, path values.Path, value any) any {
 	return out
 }
 
-// entry matches a key with a scalar or {} on the same line, and the following comma in a flow mapping.
+// entry matches a key and its value, if that is a scalar or {} on the same line. It includes any comma that follows.
 var entry = regexp.MustCompile(`^["']?\w+["']? *:[ \t]*("[^"]*"|'[^']*'|\{ *\}|[^\s#,}]*( +[^\s#,}]+)*)([ \t]*,[ \t]*)?`)
 
-// removeKey removes a key from its line, and keeps any comment there. It parses the result to verify it.
+// removeKey deletes a key and its value, but keeps any comment on that line. It parses the result to verify the edit.
 func removeKey(doc *values.Document, text []byte, path values.Path) ([]byte, error) {
 	line, column := doc.Position(path)
 	refusal := fmt.Errorf("%s:%d:%d: cannot remove %s without affecting other content (an alias?); edit the file by hand", doc.Name, line, column, path)
@@ -174,7 +174,7 @@ func removeKey(doc *values.Document, text []byte, path values.Path) ([]byte, err
 	switch rest := strings.TrimSpace(tail); {
 	case strings.TrimSpace(head)+rest == "":
 		head, tail = "", ""
-	case strings.TrimSpace(head)+rest == "-" && line < len(lines): // the item's next key moves up
+	case strings.TrimSpace(head)+rest == "-" && line < len(lines): // only the dash is left: pull up the next line
 		tail, lines[line] = strings.TrimLeft(lines[line], " "), ""
 	case strings.HasPrefix(rest, "}"):
 		head = strings.TrimSuffix(strings.TrimRight(head, " "), ",")

@@ -87,7 +87,7 @@ func (f *Fleet) open(dir, name string) (root node, ok bool) {
 	}
 	root.file.doc = doc
 	for _, w := range doc.Warnings {
-		w.Message, _, _ = strings.Cut(w.Message, "; Helm") // not all of these files are read by Helm
+		w.Message, _, _ = strings.Cut(w.Message, "; Helm") // drop the part about Helm, which reads only some of these files
 		root.file.failAt(w.Line, w.Column, "", w.Message, "write one YAML document, with each key once")
 	}
 	return root, len(doc.Warnings) == 0
@@ -118,7 +118,7 @@ func (n node) has(key string) bool {
 	return has
 }
 
-// chart returns the chart block. It reports chart fields that are placed next to the block, where they have no effect.
+// chart returns the node of the chart block. It reports chart fields placed outside the block, which have no effect.
 func (n node) chart() node {
 	for _, field := range []string{RepoURL, Path, Revision} {
 		if n.has(field) && (n.has("chart") || field == Revision) {
@@ -132,7 +132,7 @@ func (n node) child(key string) node { return node{n.file, n.path.Key(key)} }
 
 // key is like the child method, but also reports sibling keys that look like misspellings of the requested key.
 func (n node) key(key string) node {
-	optional := slices.Contains([]string{"deploy", "target", "chart", "environments"}, key) // no later check finds typos
+	optional := slices.Contains([]string{"deploy", "target", "chart", "environments"}, key) // typos would go unnoticed
 	for other := range n.mapping("write it as a map, with the key " + key) {
 		typo := optional && n.child(key).value() == nil && isTypo(other, key)
 		if other != key && strings.EqualFold(strings.TrimSpace(other), key) || typo {
@@ -176,7 +176,7 @@ func (n node) fail(message, next string) {
 	n.file.failAt(f.Line, f.Column, f.Path, message, next)
 }
 
-// finding returns f with the file, path and position of n.
+// finding returns a copy of f with its file, path and position set to those of the node.
 func (n node) finding(f finding.Finding) finding.Finding {
 	f.File, f.Path = n.file.doc.Name, strings.TrimPrefix(n.path.String(), ".")
 	f.Line, f.Column = n.file.doc.Position(n.path)

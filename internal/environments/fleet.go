@@ -37,7 +37,7 @@ type Environment struct {
 	Tier    string `json:"tier"`
 	Cluster string `json:"cluster"`
 	Resolved
-	// Pending is the chart in cicd.yaml or the request, if identity.yaml does not have it yet.
+	// Pending is a chart that cicd.yaml or the request file asks for, but that identity.yaml does not have yet.
 	Pending *Resolved `json:"pending,omitempty"`
 	// Live is the chart of the environment's Application, if a cluster was read.
 	Live Reference `json:"live,omitempty"`
@@ -133,8 +133,8 @@ func (f *Fleet) resolve(e *Environment) {
 	}
 }
 
-// wanted returns the chart fields that a request should have according to cicd.yaml. A pin that only the request has is
-// kept, unless prune is set.
+// wanted returns the chart fields that the environment's request file should have according to cicd.yaml. An override
+// that is only in the request file is kept, unless prune is true.
 func (e *Environment) wanted(have Reference, prune bool) Reference {
 	if e.declared == nil {
 		return have
@@ -170,7 +170,7 @@ func (f *Fleet) find(id string) (*Environment, error) {
 	}
 }
 
-// Text returns the content of a file that a finding names, as it was read.
+// Text returns the content of an input file as it was read. The name is the File of a finding.
 func (f *Fleet) Text(name string) ([]byte, bool) {
 	stored, _ := f.texts.Load(name)
 	text, ok := stored.([]byte)

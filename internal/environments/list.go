@@ -14,7 +14,7 @@ const (
 
 const ruleLeftOver = "environment-left-over"
 
-// List is the result of chart list.
+// List is the result of the "chart list" command.
 type List struct {
 	APIVersion   string         `json:"apiVersion"`
 	Kind         string         `json:"kind"`
@@ -25,7 +25,7 @@ type List struct {
 	Findings  []finding.Finding `json:"findings"`
 }
 
-// List returns all environments or, if pinned is set, only those that override the default chart. live may be nil.
+// List returns all environments or, if pinned is true, only those that override the default chart. live may be nil.
 func (f *Fleet) List(live []*argocd.Application, pinned bool) *List {
 	l := &List{APIVersion: migrate.APIVersion, Kind: "ChartList", Environments: []*Environment{}}
 	l.Findings = append([]finding.Finding{}, f.Findings...)

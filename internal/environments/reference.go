@@ -20,7 +20,7 @@ const (
 	Revision = "targetRevision"
 )
 
-// The levels that set a field, lowest first.
+// The levels at which a chart field can be set, lowest precedence first.
 const (
 	levelDefault     = "default"
 	levelApp         = "app"
@@ -60,8 +60,8 @@ func (r Reference) minus(other Reference) Reference {
 	return out
 }
 
-// over merges r into a copy of base. If r sets path or chart, it inherits neither of those two fields. If r has a
-// different repoURL, it inherits nothing. The templates in config/charts follow the same rule.
+// over merges r into a copy of base. If r sets path or chart, both of these fields of base are ignored. If r has a
+// different repoURL, all of base is ignored. The templates in config/charts follow the same rule.
 func (r Reference) over(base Reference) Reference {
 	out := Reference{}
 	if r[RepoURL] == "" || r[RepoURL] == base[RepoURL] {
@@ -95,8 +95,8 @@ func (r Resolved) Overrides() Reference {
 	return out
 }
 
-// place returns the line at which to report a failing chart: that of the most specific override. Among overrides at the
-// same level, it prefers the revision.
+// place returns the position at which to report a chart's failure, which is the position of the most specific override.
+// If several fields are overridden at that level, the revision wins.
 func (r Resolved) place() Origin {
 	rank := func(o Origin) int { return slices.Index([]string{levelDefault, levelApp, levelEnvironment}, o.Level) }
 	origins := []Origin{r.From[Revision], r.From[Path], r.From[Chart]}

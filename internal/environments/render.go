@@ -38,7 +38,7 @@ type Renderer struct {
 type valueFile struct {
 	name   string
 	text   []byte
-	cached bool // read offline from an earlier fetch
+	cached bool // true if the text comes from an earlier fetch, in offline mode
 }
 
 // valueFiles reads an environment's value files, lowest precedence first. The names match those in config/charts.
@@ -116,7 +116,7 @@ func (f *Fleet) rendering(r Renderer, e *Environment, layers []*values.Document)
 	return out
 }
 
-// each calls a function for all listed environments in parallel, and returns the findings in list order.
+// each calls do(i, e) for all environments in the list, in parallel. It returns the findings in list order.
 func each(ctx context.Context, list []*Environment, do func(i int, e *Environment) []finding.Finding) ([]finding.Finding, error) {
 	found := make([][]finding.Finding, len(list))
 	var group errgroup.Group

@@ -16,7 +16,6 @@ const (
 	environmentForm = "write environments: [{name: dev, tier: ground}, {name: prod, tier: flight}]"
 )
 
-// folders lists the folders in dir, without hidden ones.
 func folders(dir string) (names []string, err error) {
 	entries, err := os.ReadDir(dir)
 	for _, e := range entries {
@@ -67,7 +66,7 @@ func (f *Fleet) readApp(root node) {
 		}
 	}
 	for _, key := range []string{"defaultChart", "clusterName", "identityValues", "applications", "deployRBAC"} {
-		if root.has(key) { // cicd.yaml and the cluster's defaults are values files of the same chart
+		if root.has(key) { // in cicd.yaml, this key would override the cluster's defaults
 			root.child(key).fail("this key belongs to the cluster's defaults", "remove it; deploy.chart sets an app's chart")
 		}
 	}
@@ -146,7 +145,7 @@ func (f *Fleet) readTenants() error {
 				f.flight(root, app, name).identity = &block{node: root}
 			}
 		}
-		requests, _ := os.ReadDir(filepath.Join(f.Tenants, dir, "xr-requests")) // requests are optional here
+		requests, _ := os.ReadDir(filepath.Join(f.Tenants, dir, "xr-requests")) // the folder is optional
 		for _, entry := range requests {
 			if ext := filepath.Ext(entry.Name()); ext == ".yaml" || ext == ".yml" {
 				f.readRequest(filepath.Join(dir, "xr-requests", entry.Name()))
@@ -156,7 +155,7 @@ func (f *Fleet) readTenants() error {
 	return nil
 }
 
-// flight returns the Flight environment app/name, and adds it if needed. It reports a clash with a Ground environment.
+// flight finds or adds the Flight environment app/name. A clash with a Ground environment adds a finding.
 func (f *Fleet) flight(at node, app, name string) *Environment {
 	e := cmp.Or(f.byID[app+"/"+name], &Environment{App: app, Name: name, Tier: flight})
 	if f.byID[e.ID()] = e; e.Tier == ground {

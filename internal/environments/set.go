@@ -72,7 +72,7 @@ func (f *Fleet) Set(target string, fields Reference, live Cluster) (*Plan, error
 	})
 }
 
-// Sync plans to copy the charts in cicd.yaml into the requests of Flight environments.
+// Sync plans to copy the chart settings in cicd.yaml into the request files of Flight environments.
 func (f *Fleet) Sync(prune bool, live Cluster) (*Plan, error) {
 	return f.plan("Sync the charts of Flight environments from cicd.yaml", func(p *Plan) error {
 		projects := sync.OnceValue(f.projectFiles)

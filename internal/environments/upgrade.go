@@ -24,7 +24,7 @@ const (
 // Upgrade holds the options for moving the default chart to a revision.
 type Upgrade struct {
 	To       string
-	Canaries []string // pin these environments instead of changing the default
+	Canaries []string // pin these environments to the revision, and leave the default unchanged
 	Finish   bool     // also remove the pins that equal the new default
 }
 
@@ -137,7 +137,7 @@ func (f *Fleet) compare(ctx context.Context, r Renderer, e *Environment, to stri
 		found = append(found, finding.Finding{Rule: rule, Severity: severity, App: e.ID(), Message: message, Next: next})
 	}
 	next := e.Chart
-	if e.Overrides()[Revision] != "" { // its request has dropped the pin
+	if e.Overrides()[Revision] != "" { // the pin is about to go: the request file no longer has it
 		next = e.request.Chart
 	}
 	result, err := f.prove(ctx, r, e, next.with(Revision, to))
@@ -170,7 +170,7 @@ func (f *Fleet) prove(ctx context.Context, r Renderer, e *Environment, next Refe
 		return proof.Result{}, err
 	}
 	c := proof.Comparison{Detector: r.Detector, Ignore: func(d manifest.Difference) bool {
-		return d.Path.String() == `metadata.labels["helm.sh/chart"]` // not in pod templates: that restarts pods
+		return d.Path.String() == `metadata.labels["helm.sh/chart"]` // top level only: a changed pod label restarts pods
 	}}
 	var layers []*values.Document
 	for _, file := range files {

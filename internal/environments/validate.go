@@ -54,12 +54,12 @@ type gate struct {
 	*Fleet
 	Renderer
 	rules  *check.Custom
-	strict bool // report keys that the default chart does not know as errors
+	strict bool // treat a key that the default chart does not know as an error
 }
 
 func (g gate) environment(ctx context.Context, e *Environment, checked *[]finding.Unit) (found []finding.Finding) {
 	*checked = []finding.Unit{{App: e.ID()}}
-	if !e.exists() { // a requested environment has no values yet
+	if !e.exists() { // an environment that is only requested has no values yet
 		_, found = g.load(ctx, e, e.Resolved)
 		return found
 	}
@@ -161,7 +161,7 @@ func (g gate) checkChart(ctx context.Context, e *Environment, ref Resolved, laye
 	if refused {
 		return found
 	}
-	rendering.SkipSchema = true // checked above, with positions
+	rendering.SkipSchema = true // the schema was checked above, where findings get line numbers
 	documents, err := loaded.Render(ctx, rendering)
 	texts, _ := proof.Applied(documents, rendering.Namespace)
 	if objects, invalid := manifest.Objects(texts); len(objects) == 0 || invalid != nil {

@@ -35,7 +35,7 @@ func (f PushFunc) Push(ctx context.Context, commit string, inputs []string) (git
 	return f(ctx, commit, inputs)
 }
 
-// SkipCI marks a commit message so that apl-operator starts no round for the commit.
+// SkipCI adds "[ci skip]" to a commit message, so that the commit does not make apl-operator reconcile.
 func SkipCI(message string) string { return strings.Replace(message, "\n", " [ci skip]\n", 1) }
 
 // Plan holds the changes to write, and selects whether to commit and push them.
@@ -46,8 +46,8 @@ type Plan struct {
 
 	DryRun   bool // only check whether a run would be refused
 	NoCommit bool // leave the files in the work tree
-	// Edit means that the changes are based on the work tree's files, so with NoCommit they may overwrite modified files.
-	// It requires a *gitrepo.Repo.
+	// Edit means that the changes were computed from the files in the work tree. With NoCommit, they may then overwrite
+	// uncommitted modifications. The repo must be a *gitrepo.Repo.
 	Edit    bool
 	Explain bool     // fill in Result.Git; the repo must implement explainer
 	Push    bool     // push even without changes, to finish an earlier run; requires the pusher interface
@@ -64,7 +64,7 @@ type Result struct {
 }
 
 // Apply writes all changes or none, commits only those files, and pushes. If another run has just committed the same
-// changes, Apply still pushes, and returns gitrepo.ErrNothingToCommit, which Failure filters out.
+// changes, Apply still pushes, and returns gitrepo.ErrNothingToCommit. Use the Failure function to ignore that error.
 func Apply(ctx context.Context, repo Repo, p Plan) (r Result, err error) {
 	err = p.Refusal
 	if p.Explain && !p.NoCommit && len(p.Changes) > 0 {

@@ -12,8 +12,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
-// CommitOnBranch runs the commit function in a temporary work tree of HEAD, and then creates the branch. It never moves
-// an existing branch. If such a branch already has the changes, it returns the branch's commit; if not, it fails.
+// CommitOnBranch calls commit(dir) in a temporary work tree of HEAD, and then creates the branch. An existing branch is
+// never moved: its commit is returned if it already has the changes, and otherwise the call fails.
 func CommitOnBranch(ctx context.Context, repo *gitrepo.Repo, name string, changes []gitrepo.Change, commit func(dir string) (string, error)) (id string, err error) {
 	git := gitcmd.Find(os.Getenv("PATH"), os.Environ(), repo.Root())
 	ctx = context.WithoutCancel(ctx) // an interrupt must not leave half a work tree

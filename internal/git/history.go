@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// Commit describes a commit. The zero value means that there is none.
+// Commit describes a commit. The zero value means "no commit".
 type Commit struct {
 	ID, Subject, Author string
 	Time                time.Time

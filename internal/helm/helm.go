@@ -15,7 +15,7 @@ const (
 	Auto Major = ""
 	V3   Major = "3"
 	V4   Major = "4"
-	// Both acts as V4, and makes validate report where V3 differs.
+	// Both acts as V4, and also makes the validate command report where Helm 3 gives a different result.
 	Both Major = "both"
 )
 

@@ -45,7 +45,7 @@ func CheckInstance(i *apps.ApplicationInstance) (p Problems) {
 	return p
 }
 
-// CheckRelease checks spec.release, if it is set. CheckInstance includes it.
+// CheckRelease checks spec.release, if it is set. CheckInstance also runs this check.
 func CheckRelease(i *apps.ApplicationInstance) (p Problems) {
 	if r := i.Spec.Release; r != nil {
 		p.Refuse(r.Namespace != i.Namespace, "spec.release.namespace", "must be the instance's own namespace", "write "+i.Namespace)

@@ -20,7 +20,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// DefaultServiceAccount runs Jobs and Workflows that do not name a service account.
+// DefaultServiceAccount is the service account for Jobs and Workflows that do not name one.
 const DefaultServiceAccount = "vworkspace-operation-runner"
 
 // Parameters holds the parameters of all Operation types. CheckOperation sets only the fields that apply to the

@@ -20,7 +20,7 @@ import (
 
 const ruleInvalid = "instance-invalid"
 
-// Problems are findings whose Path is a field of the object.
+// Problems is a list of findings about one object. The Path of each finding names a field of that object.
 type Problems []finding.Finding
 
 func (p *Problems) add(severity finding.Severity, path, message, next string) {

@@ -11,9 +11,9 @@ import (
 // ClusterFile is the platform's file of cluster settings.
 const ClusterFile = "env/settings/cluster.yaml"
 
-// FlagConflict compares a flag in the cluster file with the given value from apps.yaml. If they conflict, it returns
-// the cluster file's value and position, and otherwise "". The flag's path begins with the app's name. The document may
-// be nil.
+// FlagConflict checks whether the cluster file sets a flag to a value other than the given one from apps.yaml. If so,
+// it returns the cluster file's value and position; otherwise it returns "". The flag's path begins with the app's
+// name. The document may be nil.
 func FlagConflict(cluster *values.Document, flag values.Path, value any) string {
 	if cluster == nil || value == nil {
 		return ""

@@ -35,7 +35,7 @@ func URL(address string) string {
 	return scheme + user + rest
 }
 
-// minKnown is the shortest secret that is masked. Masking shorter ones would only garble the text.
+// minKnown is the minimum length of a secret that is masked. Masking shorter ones would only garble the text.
 const minKnown = 4
 
 // Text masks the credentials of all URLs and Authorization headers in a message, and each of the known secrets.
@@ -59,7 +59,7 @@ func Text(text string, known ...string) string {
 }
 
 // GitCredentials returns the secrets in one entry of `git config --list`, in every form in which git, a hook or a
-// server may print them. Pass them to Text.
+// server may print them. Pass the result to the Text function.
 func GitCredentials(key, value string) []string {
 	switch {
 	case strings.HasPrefix(key, "http.") && strings.HasSuffix(key, ".extraheader"):

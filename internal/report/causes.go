@@ -38,7 +38,7 @@ func bySeverity(a, b finding.Finding) int {
 	return cmp.Compare(slices.Index(order, a.Severity), slices.Index(order, b.Severity))
 }
 
-// causes groups findings, worst first. The last argument limits how many apps and places each cause lists.
+// causes combines similar findings, worst first. The last argument limits how many apps and places each cause lists.
 func causes(findings []finding.Finding, most int) (out []cause) {
 	findings = slices.SortedStableFunc(slices.Values(findings), bySeverity)
 	for _, ofRule := range GroupBy(findings, func(f finding.Finding) string { return string(f.Severity) + f.Rule }) {
@@ -91,7 +91,6 @@ func newCause(same []finding.Finding, most int) cause {
 	return c
 }
 
-// meaning returns the one-line title of the rule.
 func (c cause) meaning() string {
 	rule, _ := rules.Lookup(c.Rule)
 	return cmp.Or(rule.Meaning, c.Rule)

@@ -70,7 +70,7 @@ func glyphsOf(line string) []glyph {
 	return list
 }
 
-// window returns a range of glyphs around an index that fits the given width. Two thirds of it follow the index.
+// window returns the range of glyphs to show around an index, within the given width. Two thirds lie after the index.
 func window(glyphs []glyph, at, room int) (from, to int) {
 	from, to = at, at
 	take := func(until int) {

@@ -36,7 +36,7 @@ var word = regexp.MustCompile(`(?:\S*=)?'(?:'\\''|[^'])*'\S*|"[^"]{1,60}"\S*|\S+
 // Wrap breaks prose between words into lines of at most the given width. A longer word gets a line of its own.
 func Wrap(text string, room int) []string { return wrap(text, room, false) }
 
-// wrap is like Wrap. If commands is set, a line break inside a command gets a backslash, so the command can be pasted.
+// wrap is like Wrap. If commands is true, a line break inside a command gets a backslash, so the command can be pasted.
 func wrap(text string, room int, commands bool) (lines []string) {
 	if text = oneLine(text); text != "" && (room <= 0 || width(text) <= room) {
 		return []string{text}

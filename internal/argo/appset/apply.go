@@ -36,7 +36,7 @@ func (p *Plan) Check(ctx context.Context) error {
 	return nil
 }
 
-// Apply writes each step and waits up to timeout for it to take effect. It calls begin before each write.
+// Apply runs each step and waits up to timeout for it to take effect. It calls the begin function before each step.
 func (p *Plan) Apply(ctx context.Context, timeout time.Duration, begin func(text string)) error {
 	written := 0
 	next := func(ctx context.Context) (*step, error) {
@@ -93,12 +93,12 @@ func (p *Plan) orphaned(ctx context.Context) (string, error) {
 	return "", nil
 }
 
-// reconcile applies the new set and requests a refresh. Otherwise the ApplicationSet controller would back off for
-// minutes after its "already owned" error.
+// reconcile applies the new set and requests a refresh. Without the refresh, the ApplicationSet controller would back
+// off for minutes after its "already owned" error.
 func (p *Plan) reconcile(ctx context.Context, options cluster.WriteOptions) error {
 	const refresh = "argocd.argoproj.io/application-set-refresh"
 	set := p.in.Manifest
-	if set == nil { // a separate field manager keeps the fields of an earlier apply
+	if set == nil { // use another field manager, or this apply would remove the fields of an earlier one
 		options.Manager += "-refresh"
 		metadata := object{"name": p.New, "namespace": p.in.Namespace, "uid": kube.NestedString(p.new, "metadata", "uid")}
 		set = object{"apiVersion": apiVersion, "kind": kind, "metadata": metadata}

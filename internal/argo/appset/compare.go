@@ -62,7 +62,7 @@ func (p *Plan) compare(ctx context.Context, now, next *argocd.Application) Compa
 	return out
 }
 
-// prove compares the objects of all sources together, because an object can move between sources.
+// prove compares the rendered objects of all sources at once, because an object can move between sources.
 func (p *Plan) prove(ctx context.Context, before, after []part) (proof.Result, error) {
 	c := proof.Comparison{Detector: p.in.Detector}
 	side := func(set string, parts, others []part) (proof.Side, error) {
@@ -71,7 +71,7 @@ func (p *Plan) prove(ctx context.Context, before, after []part) (proof.Result, e
 			loaded, err := p.load(ctx, s)
 			if err == nil {
 				charts, c.Layers = append(charts, loaded), append(c.Layers, loaded.Values)
-			} else if !slices.ContainsFunc(others, func(other part) bool { return other.key == s.key }) { // skip unchanged parts
+			} else if !slices.ContainsFunc(others, func(other part) bool { return other.key == s.key }) { // ignore if unchanged
 				return loaded, fmt.Errorf("%s of %s: %w", s.At, set, err)
 			}
 		}

@@ -86,7 +86,7 @@ func parameters(ctx context.Context, generator object, repos *chart.Store) (list
 	return list, nil
 }
 
-// application renders each string of the template, and merges templatePatch into the result.
+// application builds an Application by rendering each string of the set's template and then merging in templatePatch.
 func application(spec, params object) (*argocd.Application, error) {
 	var failed error
 	var render func(any) any

@@ -34,7 +34,7 @@ const (
 	ruleValueFile = "adopt-value-file"
 )
 
-// Input names the two sets.
+// Input holds the arguments of New, including the names of the old and the new ApplicationSet.
 type Input struct {
 	environments.Renderer // Renderer.Repos also fetches the repos of git generators
 
@@ -46,7 +46,7 @@ type Input struct {
 	AcceptUnreadValues bool // only warn about value files that the new set does not read
 }
 
-// Plan is the result of chart adopt.
+// Plan is the result of the "chart adopt" command.
 type Plan struct {
 	APIVersion   string            `json:"apiVersion"`
 	Kind         string            `json:"kind"`

@@ -102,7 +102,7 @@ func (f valueFile) same(other valueFile) bool {
 
 func valueFiles(parts []part) (files []valueFile) {
 	for _, s := range parts {
-		own, _, _ := s.alone.Sources() // split has already checked this error
+		own, _, _ := s.alone.Sources() // the split function has already checked this error
 		for _, entry := range kube.Nested[[]any](s.Helm(), "valueFiles") {
 			file, refused := s.alone.ResolveValueFile(own[0], fmt.Sprint(entry))
 			file.Optional = refused == "" && s.Helm()["ignoreMissingValueFiles"] == true

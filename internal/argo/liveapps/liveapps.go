@@ -1,4 +1,4 @@
-// Package liveapps looks up Applications in a cluster, and the other controllers that write to them.
+// Package liveapps looks up Applications in a cluster, and finds other controllers that write to those Applications.
 package liveapps
 
 import (

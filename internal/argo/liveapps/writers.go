@@ -44,9 +44,9 @@ func (u imageUpdater) selects(a *argocd.Application) bool {
 	return false
 }
 
-// OtherWriters warns about each controller that is configured to write to an Application. After the migration, that
-// controller and the root app undo each other's changes. Preflight finds the writers that already appear in
-// managedFields. client may be nil.
+// OtherWriters warns about each controller that is configured to write to an Application. After the migration, such a
+// controller and the root app would undo each other's changes. Controllers that already appear in managedFields are
+// found by the preflight check instead. The client may be nil.
 func OtherWriters(ctx context.Context, client *cluster.Client, applications []*argocd.Application) (out []finding.Finding) {
 	updaters, err := imageUpdaters(ctx, client)
 	if err != nil && !errors.Is(err, cluster.ErrUnserved) {
@@ -54,7 +54,7 @@ func OtherWriters(ctx context.Context, client *cluster.Client, applications []*a
 			Message: "cannot tell whether Argo CD Image Updater writes to these apps: " + err.Error()})
 	}
 	for _, a := range applications {
-		id, _ := a.ID() // the message names the Application even without an identity
+		id, _ := a.ID() // on an error the ID is empty, but the message still names the Application
 		warn := func(writer string) {
 			out = append(out, finding.Finding{Rule: ruleWriter, Severity: finding.Warning, App: id.String(),
 				Message: fmt.Sprintf("%s updates Application %s; after the move, the root app undoes such changes", writer, a.Name()),

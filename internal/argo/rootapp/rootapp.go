@@ -43,7 +43,7 @@ type Push struct {
 	RootOptional bool
 }
 
-// Progress receives the current stage of a wait. While the root app is awaited, total is 0. A nil Progress is allowed.
+// Progress is called with the current stage of a wait. During the wait for the root app, total is 0. It may be nil.
 type Progress func(stage string, done, total int)
 
 // AwaitRoot refreshes the root app, and waits until it has read the commit and is not syncing an older one. After that,
@@ -90,7 +90,7 @@ func newWaiter(push Push, progress Progress) *waiter {
 	return &waiter{Push: push, progress: progress, refreshAt: map[string]int{}, contains: map[string]bool{}}
 }
 
-// wait repeats check until it returns "". Any other result describes what is still pending.
+// wait calls the check function until it returns "". Any other result describes what is still pending.
 func (w *waiter) wait(ctx context.Context, timeout time.Duration, check func(context.Context) (string, error)) error {
 	var state string
 	done, err := steps.Wait(ctx, timeout, func() (_ bool, err error) {
@@ -152,9 +152,9 @@ func (w *waiter) follow(ctx context.Context, a *argocd.Application) (state strin
 	return "", nil
 }
 
-// containing returns the first of the revisions that contains the commit, or "".
+// containing returns the first of the revisions that has the pushed commit in its history, or "".
 func (w *waiter) containing(ctx context.Context, revisions []string) (string, error) {
-	if slices.Contains(revisions, w.Commit) { // checked first, so that chart revisions cause no fetch
+	if slices.Contains(revisions, w.Commit) { // checked first, to avoid fetching for a chart's revision
 		return w.Commit, nil
 	}
 	for _, revision := range revisions {

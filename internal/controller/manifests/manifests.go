@@ -26,19 +26,19 @@ type Options struct {
 	Image     string
 	GitSecret string // NAMESPACE/NAME
 	MoveNew   bool
-	// Webhook adds Roles in the namespaces of apl-webhook, which must then exist.
+	// Webhook adds Roles in the namespaces of apl-webhook. Those namespaces must already exist.
 	Webhook bool
 }
 
-// Render returns a YAML stream in apply order. Its only Namespace is the controller's own, so deleting the stream
-// deletes no other.
+// Render returns the manifests as a YAML stream in apply order. The only Namespace object is the controller's own, so
+// kubectl delete -f removes no other namespace.
 func Render(o Options) ([]byte, error) {
 	if !image.MatchString(o.Image) {
 		return nil, fmt.Errorf("--image %q is not a valid image name; pass one like registry.example.com/apl-webhook:v1", o.Image)
 	}
 	namespace, name, _ := strings.Cut(o.GitSecret, "/")
 	if len(validation.IsDNS1123Label(namespace))+len(validation.IsDNS1123Subdomain(name)) > 0 {
-		// The value is not quoted: it could be a URL with a password.
+		// The error omits the value, which could be a URL with a password.
 		return nil, fmt.Errorf("--git-secret must name a Secret as NAMESPACE/NAME, like %s", DefaultGitSecret)
 	}
 	values := struct {

@@ -19,7 +19,7 @@ import (
 const (
 	// Namespace is where apl-controller is installed by default.
 	Namespace = "apl-controller"
-	// Name is the name of the controller's Lease and ConfigMap, and of the author of its commits.
+	// Name is the name of the controller's Lease and ConfigMap. It is also the author name in the controller's commits.
 	Name = "apl-controller"
 
 	key = "state.json"
@@ -27,8 +27,8 @@ const (
 	grace = time.Minute
 )
 
-// State is the result of the controller's last round. It has no time of that round, so that a round without a change
-// writes nothing. It holds no secret.
+// State is the result of the controller's last reconcile round. It omits the time of the round, so that a round without
+// changes causes no write. It holds no secrets.
 type State struct {
 	Version string `json:"version,omitempty"`
 	// Commit is the last commit that the controller pushed.
@@ -37,7 +37,7 @@ type State struct {
 	CommitTime time.Time `json:"commitTime,omitzero"`
 	// Error is why the last round failed.
 	Error string `json:"error,omitempty"`
-	// Held has one finding for each app that is held back, with the cause and the fix.
+	// Held has one finding for each app whose changes the controller holds back. It gives the cause and the fix.
 	Held []finding.Finding `json:"held,omitempty"`
 }
 

@@ -14,12 +14,12 @@ type Presence string
 // The values of Presence.
 const (
 	Running Presence = "running"
-	Stopped Presence = "stopped" // one has run, but none holds the Lease
+	Stopped Presence = "stopped" // a controller has run before, but none holds the Lease now
 	Absent  Presence = "absent"
 	Unknown Presence = "unknown"
 )
 
-// Summary is what kubectl apl status shows of the controller. Its JSON fields are released with that command's.
+// Summary is the controller's part of the output of kubectl apl status. Its JSON fields are part of that public output.
 type Summary struct {
 	Presence Presence `json:"state"`
 	Unknown  string   `json:"unknown,omitempty"` // why the state could not be read
@@ -27,7 +27,8 @@ type Summary struct {
 	State
 }
 
-// Summarize reads the controller in Namespace. Any error makes it Unknown, so that status can still show the apps.
+// Summarize reads the controller's state from its default namespace. On an error, Presence is Unknown, so that the
+// status command can still show the apps.
 func Summarize(ctx context.Context, client *cluster.Client, now time.Time) *Summary {
 	report, err := Read(ctx, client, Namespace, now)
 	switch {
@@ -36,16 +37,16 @@ func Summarize(ctx context.Context, client *cluster.Client, now time.Time) *Summ
 	case report == nil:
 		return &Summary{Presence: Absent}
 	case !report.Running:
-		report.Held = nil // people may have fixed these apps since
+		report.Held = nil // the list may be out of date, because the controller has stopped
 		return &Summary{Presence: Stopped, State: report.State}
 	}
 	return &Summary{Presence: Running, Leader: report.Leader, State: report.State}
 }
 
-// Is reports whether s has a presence. A nil Summary has none.
+// Is reports whether s.Presence equals p. It returns false if s is nil.
 func (s *Summary) Is(p Presence) bool { return s != nil && s.Presence == p }
 
-// Holds returns why the controller holds an app back, and whether it does. s may be nil.
+// Holds reports whether the controller holds back an app's changes, and returns the reason. s may be nil.
 func (s *Summary) Holds(app string) (finding.Finding, bool) {
 	if s != nil {
 		for _, f := range s.Held {

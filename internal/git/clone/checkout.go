@@ -59,7 +59,7 @@ func (c *Clone) checkout(id plumbing.Hash) error {
 		c.store.SetReference(plumbing.NewSymbolicReference(plumbing.HEAD, branch)))
 }
 
-// list adds the files and folders of a tree to entries.
+// list adds the files and folders of a git tree to the entries map.
 func (c *Clone) list(id plumbing.Hash, prefix string, entries map[string]object.TreeEntry) error {
 	tree, err := object.GetTree(c.store, id)
 	if err != nil {
@@ -79,7 +79,8 @@ func (c *Clone) list(id plumbing.Hash, prefix string, entries map[string]object.
 	return nil
 }
 
-// sweep deletes the work tree's files that do not match the entries map, and drops the matching ones from the map.
+// sweep deletes each file in the work tree that differs from its entry in the map, or has none. It removes the entries
+// of up-to-date files from the map, which leaves the files that must be written.
 func (c *Clone) sweep(entries map[string]object.TreeEntry) error {
 	files := os.DirFS(c.dir)
 	return fs.WalkDir(files, ".", func(name string, found fs.DirEntry, err error) error {

@@ -22,7 +22,7 @@ import (
 )
 
 const (
-	depth = 1000 // how many commits are cloned, and searched
+	depth = 1000 // the number of commits to clone, and the limit for history searches
 	// maxUpdates is the number of fetches and commits after which Sync clones again. That bounds packs and loose objects.
 	maxUpdates = 100
 )
@@ -84,7 +84,7 @@ func (c *Clone) Sync(ctx context.Context, a Access) (commit string, err error) {
 	return c.base.String(), nil
 }
 
-// sync leaves the clone as it is if the remote does not answer. After any other error, base is zero.
+// sync updates the clone. If connecting fails, the clone is unchanged. After any other error, c.base is zero.
 func (c *Clone) sync(ctx context.Context, r *remote, fresh bool) error {
 	s, err := r.connect(ctx, false)
 	if err != nil {

@@ -63,8 +63,8 @@ func (c *Clone) FileAt(ctx context.Context, commit, path string) (data []byte, f
 	return c.reader.FileAt(ctx, commit, path)
 }
 
-// LastChange returns the newest commit of HEAD that changes a file at or below paths. It follows first parents, so a
-// merged change is reported as its merge commit. It may miss a change that is more than 1,000 commits old.
+// LastChange returns the newest commit in HEAD's history that changes a file at or below the given paths. It follows
+// first parents, so a merged change is reported as its merge commit. It may miss a change over 1,000 commits old.
 func (c *Clone) LastChange(ctx context.Context, paths ...string) (git.Commit, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

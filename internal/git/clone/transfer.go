@@ -83,11 +83,11 @@ func (s *session) open(ctx context.Context, r *remote, push bool) (err error) {
 
 func (s *session) close() {
 	if s.Session != nil {
-		_ = s.Close() // the server has given its answer
+		_ = s.Close() // an error on close cannot change the result of the fetch or push
 	}
 }
 
-// fetch stores the session's head as a pack. Pass a stored commit as have, or the zero hash for a shallow clone.
+// fetch downloads the remote's head as a pack. The have argument is a local commit, or zero for a new shallow clone.
 func (s *session) fetch(ctx context.Context, store *filesystem.Storage, have plumbing.Hash) (err error) {
 	ctx, stop := context.WithTimeout(ctx, transferTime)
 	defer stop()

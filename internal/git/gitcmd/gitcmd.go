@@ -25,7 +25,7 @@ const (
 	maxMessage = 2000
 )
 
-// dropped matches the variables that would point git elsewhere, change how it reads paths, or log credentials.
+// dropped matches environment variables that would select another repo, change how git reads paths, or log credentials.
 var dropped = regexp.MustCompile(`^GIT_(DIR|WORK_TREE|INDEX_FILE|COMMON_DIR|PREFIX|\w*OBJECT_DIRECTOR\w+|NAMESPACE|` +
 	`QUARANTINE_PATH|(SHALLOW|GRAFT)_FILE|REPLACE_REF_BASE|\w+_PATHSPECS|REFLOG_ACTION|CONFIG|DEFAULT_HASH|` +
 	`CURL_VERBOSE|TRACE\w*|INTERNAL\w*)=`)

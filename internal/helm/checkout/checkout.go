@@ -23,7 +23,7 @@ var commitID = regexp.MustCompile(`^[0-9a-f]{7,64}$`)
 
 // Checkout is a local folder of charts. It is safe for concurrent use, and warns once for each revision.
 type Checkout struct {
-	dir, root string // root is "" unless dir is a clone, or the charts folder of one
+	dir, root string // root is the top of the git clone; "" if dir is not a clone or its charts folder
 	isValues  bool   // the clone is the values repo, so the next push deploys its files
 	git       gitcmd.Git
 	warn      func(format string, args ...any)
@@ -58,8 +58,8 @@ func (c *Checkout) top() string {
 	return dir
 }
 
-// At returns a folder with the files of a revision: the checkout itself, or an export of that commit in store's cache.
-// It warns unless the checkout is at that revision, or is a plain folder without a version.
+// At returns a folder with the files of a revision: the checkout itself, or an export of that commit in the store's
+// cache. It warns if the checkout is not at that revision. A plain folder without a version causes no warning.
 func (c *Checkout) At(ctx context.Context, revision string, store *chart.Store) string {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -122,7 +122,7 @@ func (c *Checkout) resolve(ctx context.Context, revision string) (commit string,
 		refs = append(refs, name)
 	}
 	for _, ref := range refs {
-		if commit, _ := c.git.Line(ctx, "rev-parse", "-q", "--verify", ref+"^{commit}"); commit != "" { // "" if invalid
+		if commit, _ := c.git.Line(ctx, "rev-parse", "-q", "--verify", ref+"^{commit}"); commit != "" {
 			return commit, ref == "HEAD" || ref != name && !strings.HasPrefix(ref, "refs/tags/")
 		}
 	}
@@ -144,7 +144,8 @@ func (c *Checkout) changes(ctx context.Context) string {
 	return fmt.Sprintf("the checkout %s has uncommitted changes in %s", c.dir, phrase.List(files, 2))
 }
 
-// comparePackage is Compare for an archive of apl-core. Its package.json has the version, or 0.0.0 if unreleased.
+// comparePackage implements Compare for an unpacked apl-core archive, using the version in package.json. That version
+// is 0.0.0 if the archive is not a release.
 func (c *Checkout) comparePackage(revision string) string {
 	var manifest struct{ Version string }
 	data, _ := os.ReadFile(filepath.Join(c.top(), "package.json")) // a plain folder of charts has no package.json

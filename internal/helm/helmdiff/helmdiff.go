@@ -71,7 +71,7 @@ func effective(major helm.Major, c *chart.Chart, files []File) (tree map[string]
 	return tree, docs, err
 }
 
-// state describes a value without showing it: it can be a secret.
+// state describes a value without quoting it, because the value can be a secret.
 func state(tree map[string]any, path values.Path) string {
 	switch v, found := values.Lookup(tree, path); {
 	case !found:

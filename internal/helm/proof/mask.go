@@ -11,7 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
-// maxDifferences limits the listed differences, and the listed random fields.
+// maxDifferences is the most differences that a Result lists. The same limit applies to its random fields.
 const maxDifferences = 50
 
 // secrets returns the literal secrets in the values of both sides.
@@ -63,7 +63,7 @@ func trimCommonPrefix(before, after any) (string, string) {
 	return "..." + string(x[same-around:]), "..." + string(y[same-around:])
 }
 
-// mask returns "***" if the field's value v may contain a secret. Otherwise it shortens and returns the display text.
+// mask returns "***" if the field's value v may contain a secret. Otherwise it returns the shown argument, shortened.
 func (c Comparison) mask(x manifest.Difference, v any, shown string, secrets secret.Texts) string {
 	if x.Secret {
 		return redact.Mask

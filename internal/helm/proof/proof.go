@@ -44,10 +44,10 @@ type Comparison struct {
 // Result describes how two sides differ. They are equal if Differences is empty.
 type Result struct {
 	Objects, ObjectsAfter int
-	Hooks, Tests, Ignored int // Objects and ObjectsAfter include the hooks, but not the tests
-	Count                 int // all differences, listed or not
+	Hooks, Tests, Ignored int // hooks are also counted in Objects and ObjectsAfter; tests are not
+	Count                 int // the total number of differences; the list below may be cut short
 	Differences           []Difference
-	Random                []string // ignored fields that change with each render
+	Random                []string // fields that were ignored because they change with each render
 	Breaking, Immutable   []string // CRD changes that break stored objects, and changes to immutable fields
 }
 
@@ -110,7 +110,7 @@ func (c Comparison) Run(ctx context.Context) (Result, error) {
 // rounds limits the extra renders of each side. One is not enough: a random value can repeat by chance.
 const rounds = 3
 
-// compare returns the differences, and the noise that it ignores: fields that change when a side is rendered again.
+// compare returns the real differences, and separately the noise: fields that change each time a side is rendered.
 func (c Comparison) compare(ctx context.Context, before, after []manifest.Text, r *Result) (found, noise []manifest.Difference, err error) {
 	renderings := [2][][]manifest.Text{{before}, {after}}
 	for round := 0; ; round++ {
@@ -171,7 +171,7 @@ func hooks(documents []chart.Document) int {
 	return n
 }
 
-// isTest reports whether only helm test uses a document.
+// isTest reports whether a document is used only by the "helm test" command.
 func isTest(doc chart.Document) bool { return doc.Test && !strings.Contains(doc.Text, argoHook) }
 
 // Applied returns the documents that Argo CD applies, and the number of Helm tests. It skips tests and empty documents.
@@ -187,7 +187,6 @@ func Applied(documents []chart.Document, namespace string) (out []manifest.Text,
 	return out, tests
 }
 
-// blank reports whether a document has only comments and whitespace.
 func blank(text string) bool {
 	for line := range strings.Lines(text) {
 		line = strings.TrimSpace(line)

@@ -77,8 +77,8 @@ func (o originals) convert(c *chart.Chart) *chart4.Chart {
 	return out
 }
 
-// restore converts a chart back to Helm 3's types, into c. It copies the original chart, and then applies the changes
-// that ProcessDependencies made.
+// restore converts a Helm 4 chart back to Helm 3's types, and stores the result in c. It copies the original chart, and
+// then applies the changes that ProcessDependencies made.
 func (o originals) restore(c *chart.Chart, from *chart4.Chart) *chart.Chart {
 	*c = *o[from.Lock]
 	c.Values, c.Metadata = from.Values, new(*c.Metadata)
@@ -95,7 +95,7 @@ func (o originals) restore(c *chart.Chart, from *chart4.Chart) *chart.Chart {
 
 func file4(f *chart.File) *common.File { return &common.File{Name: f.Name, Data: f.Data} }
 
-// each converts a list. Nil stays nil, because Helm treats it differently from an empty list.
+// each converts every item of a list. A nil list stays nil, because Helm treats it differently from an empty list.
 func each[A, B any](list []A, convert func(A) B) []B {
 	if list == nil {
 		return nil

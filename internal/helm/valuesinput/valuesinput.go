@@ -21,7 +21,7 @@ const (
 // Parse is like values.Parse, but also returns a *values.Error for an encrypted file.
 func Parse(name string, text []byte) (*values.Document, error) { return For(helm.V3).Parse(name, text) }
 
-// Managed calls For.Managed with Helm 3.
+// Managed is short for For(helm.V3).Managed.
 func Managed(data []byte, name string, err error) (*values.Document, finding.Finding) {
 	return For(helm.V3).Managed(data, name, err)
 }
@@ -75,7 +75,7 @@ func HasSOPS(doc *values.Document) bool {
 	return sops["mac"] != nil
 }
 
-// FindingError is a finding used as an error. Managed returns it unchanged, with its rule and next step.
+// FindingError is a finding used as an error. When Managed receives this error, it returns the finding unchanged.
 type FindingError finding.Finding
 
 func (e FindingError) Error() string { return e.Message }

@@ -32,7 +32,7 @@ func (a *Admission) Register(mux *http.ServeMux) {
 	mux.Handle("/operations", webhook(a.operation))
 }
 
-// webhook returns a handler that calls review for each create and each update of the spec. On a create, old is nil.
+// webhook returns a handler that calls the review function on each create or spec update. On a create, old is nil.
 func webhook[T any](review func(ctx context.Context, request admission.Request, old, updated *T) (instances.Problems, error)) http.Handler {
 	return &admission.Webhook{Handler: admission.HandlerFunc(func(ctx context.Context, request admission.Request) admission.Response {
 		var old *T
@@ -63,7 +63,7 @@ func (k *apiClient) checkInstance(i *apps.ApplicationInstance) instances.Problem
 	return append(instances.CheckInstance(i), k.secrets("spec.values.inline", instances.Inline(i.Spec.Values))...)
 }
 
-// secrets scans values for secrets. It refuses oversized values, since any author of an instance can trigger a scan.
+// secrets reports literal secrets in values. It refuses oversized values, since any instance author can start a scan.
 func (k *apiClient) secrets(path string, values tree) instances.Problems {
 	if len(values) == 0 {
 		return nil
@@ -81,7 +81,7 @@ func (a *Admission) instance(ctx context.Context, _ admission.Request, old, i *a
 	return p, nil
 }
 
-// vendorSchema checks inline values against the schema, if this exact chart is published. Helm also checks them later.
+// vendorSchema validates inline values if the catalog has a schema for this exact chart. Helm checks them again later.
 func (a *Admission) vendorSchema(ctx context.Context, i *apps.ApplicationInstance) (p instances.Problems) {
 	c := i.Spec.Chart
 	found, ok := a.apiClient.Catalog().Chart(chart.Source{RepoURL: strings.TrimPrefix(c.URL, "oci://"), Chart: c.Name, Revision: c.Version})

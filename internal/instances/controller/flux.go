@@ -26,7 +26,7 @@ func (flux) objects(r apps.Release) []*object {
 }
 
 func (f flux) ensure(ctx context.Context, i *apps.ApplicationInstance) (release, source *object, err error) {
-	const interval = "10m0s" // written as Flux normalizes it
+	const interval = "10m0s" // the form to which Flux normalizes "10m"
 	c, v, all := i.Spec.Chart, i.Spec.Values, f.objects(*i.Spec.Release)
 	action := tree{"remediation": tree{"retries": 3}, "disableTakeOwnership": true}
 	spec := tree{"interval": interval, "releaseName": i.Spec.Release.Name, "values": v.Inline, "install": action, "upgrade": action}
@@ -62,7 +62,7 @@ func (f flux) ensure(ctx context.Context, i *apps.ApplicationInstance) (release,
 		}
 		return nil, nil, err
 	}
-	unused, err = f.owned(ctx, i, unused) // left over if sourceType has changed
+	unused, err = f.owned(ctx, i, unused) // a source of the other kind is left over if sourceType has changed
 	return release, source, cmp.Or(err, f.remove(ctx, unused))
 }
 

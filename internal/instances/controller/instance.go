@@ -12,7 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/apps"
 )
 
-// The conditions of an instance. One of them is true.
+// The condition types of an instance. Only one is true at a time.
 const (
 	ready       = "Ready"
 	reconciling = "Reconciling"
@@ -33,7 +33,7 @@ const (
 type engine interface {
 	// objects returns references to all objects that the engine may create, in deletion order: the release first.
 	objects(release apps.Release) []*object
-	// ensure writes the objects, and returns the release and the object that it depends on.
+	// ensure writes the engine's objects. It returns the release object and, as base, the object that the release needs.
 	ensure(ctx context.Context, i *apps.ApplicationInstance) (release, base *object, err error)
 	// observe returns the reason for the Ready condition under the current spec, or "" if there is no result yet.
 	observe(i *apps.ApplicationInstance, release, base *object) (reason, message string)
@@ -48,7 +48,7 @@ type state struct{ condition, reason, message string }
 func (r instanceReconciler) Reconcile(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
 	i := &apps.ApplicationInstance{}
 	err := r.cache.Get(ctx, request.NamespacedName, i)
-	if err == nil && !i.Placeholder() { // a stale copy could install a release that has just been removed
+	if err == nil && !i.Placeholder() { // bypass the cache: a stale copy could reinstall a removed release
 		i = &apps.ApplicationInstance{}
 		err = r.Get(ctx, request.NamespacedName, i)
 	}

@@ -85,7 +85,7 @@ func condition(o *object, kind string) (c metav1.Condition) {
 	return c
 }
 
-// setConditions makes the active conditions true and the others false, all for one reason.
+// setConditions sets the conditions in the active list to true, and the rest to false. All get the same reason.
 func (k *apiClient) setConditions(list *[]metav1.Condition, generation int64, all []string, reason, message string, active ...string) {
 	for _, kind := range all {
 		c := metav1.Condition{Type: kind, Status: metav1.ConditionFalse, Reason: reason, ObservedGeneration: generation, LastTransitionTime: metav1.NewTime(k.Now())}
@@ -120,7 +120,7 @@ func (k *apiClient) find(ctx context.Context, ref *object) (*object, error) {
 	return live, nil
 }
 
-// owned is like find, but returns nil unless the object was created for owner.
+// owned is like the find method, but returns nil unless the object was created for the given owner.
 func (k *apiClient) owned(ctx context.Context, owner client.Object, ref *object) (*object, error) {
 	live, err := k.find(ctx, ref)
 	if live == nil || live.GetLabels()[apps.OwnerLabel] != string(owner.GetUID()) {

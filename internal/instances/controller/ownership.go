@@ -20,8 +20,8 @@ import (
 // look for such objects, because it may not read Secrets. So it writes a new source without auto-sync, and finds them
 // with two dry-run syncs. docs/design/argocd.md has the details.
 const (
-	askTracked  = "tracked"  // dry-runs a placeholder: the Application's own objects show up as prunable
-	askExisting = "existing" // dry-runs the other objects: the result shows which would be created
+	askTracked  = "tracked"  // dry-run a placeholder, so that the Application's own objects show up as prunable
+	askExisting = "existing" // dry-run the remaining objects, to see which of them do not exist yet
 	checkName   = "ownership check"
 
 	refreshAnnotation = "argocd.argoproj.io/refresh"
@@ -31,7 +31,6 @@ const (
 
 func autoSync() tree { return tree{"prune": true, "selfHeal": true} }
 
-// cleared reports whether the Application's source has passed the ownership check.
 func cleared(application *object) bool {
 	return field[tree](application, "spec", "syncPolicy", "automated") != nil
 }
@@ -75,7 +74,7 @@ func unchecked(application *object) []resource {
 	})
 }
 
-// lastDryRun describes the last operation of an Application. It is empty unless the ownership check started it.
+// lastDryRun describes an Application's last sync, if that was a dry run of the ownership check. Otherwise it is zero.
 type lastDryRun struct {
 	ours     bool
 	question string // askTracked or askExisting; "" if the source has changed since
@@ -92,7 +91,7 @@ func readDryRun(application *object) (last lastDryRun) {
 		if last.ours = info["name"] == checkName; last.ours && source == sourceDigest(application) {
 			last.question, last.answered = question, field[string](state, "phase") == "Succeeded"
 			last.objects, last.result = resources(state, "operation", "sync", "resources"), resources(state, "syncResult", "resources")
-			last.finished, _ = time.Parse(time.RFC3339, field[string](state, "finishedAt")) // zero counts as long ago
+			last.finished, _ = time.Parse(time.RFC3339, field[string](state, "finishedAt")) // zero (long ago) if invalid
 		}
 	}
 	return last
@@ -142,7 +141,7 @@ func (a argo) checkOwnership(ctx context.Context, application *object) error {
 	return a.Update(ctx, application)
 }
 
-// requestDryRun adds a dry-run sync of the given objects to the Application. If there are none, it enables auto-sync.
+// requestDryRun requests a dry-run sync of the given objects. If the list is empty, it enables auto-sync instead.
 func requestDryRun(application *object, question string, objects []resource) {
 	if len(objects) == 0 {
 		field[tree](application, "spec", "syncPolicy")["automated"] = autoSync()
@@ -153,7 +152,7 @@ func requestDryRun(application *object, question string, objects []resource) {
 		only = append(only, tree{"group": r.get("group"), "kind": r["kind"], "namespace": r.get("namespace"), "name": r["name"]})
 	}
 	sync := tree{"dryRun": true, "resources": only}
-	if question == askTracked { // with no manifests, Argo CD would use the chart
+	if question == askTracked { // pass a placeholder manifest, or Argo CD would use the chart
 		sync["manifests"] = []any{phrase.JSON(named("v1", "ConfigMap", "", application.GetName()).Object)}
 	}
 	application.Object["operation"] = tree{

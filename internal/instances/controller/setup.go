@@ -54,7 +54,7 @@ type apiClient struct {
 }
 
 // Setup adds both reconcilers to a manager, and returns their admission handlers. The reconcilers get their own cache,
-// because the manager's holds only the objects of the other webhooks.
+// because the manager's cache holds only the objects that the other webhooks need.
 func Setup(m manager.Manager, o Options) (*Admission, error) {
 	scheme := runtime.NewScheme()
 	for version, types := range map[string][]runtime.Object{

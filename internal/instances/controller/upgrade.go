@@ -13,7 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// upgrade applies an Upgrade to the spec of its target, which CheckTarget has accepted. It is idempotent.
+// upgrade applies an Upgrade operation to an instance's spec. CheckTarget must have passed. It is idempotent.
 func upgrade(i *apps.ApplicationInstance, params instances.Parameters) (err error) {
 	i.Spec.Chart.Version = cmp.Or(params.TargetVersion, i.Spec.Chart.Version)
 	if params.ValuesPatch != nil {
@@ -22,7 +22,6 @@ func upgrade(i *apps.ApplicationInstance, params instances.Parameters) (err erro
 	return err
 }
 
-// isUpgraded reports whether the Upgrade is already applied to an instance's spec.
 func isUpgraded(i *apps.ApplicationInstance, params instances.Parameters) bool {
 	if i.Spec.Chart == nil || params.ValuesPatch != nil && instances.Inline(i.Spec.Values) == nil {
 		return false

@@ -62,8 +62,8 @@ func (r *Runner) request(ctx context.Context, verb, name string, body []byte, dr
 	return json.Unmarshal(data, r.operation)
 }
 
-// Create creates the Operation. The Runner updates o from then on. Cancelling ctx does not abort the request, because
-// the Operation could then run without the user learning its name.
+// Create creates the Operation. The Runner keeps o and updates it in later calls. Cancelling ctx does not abort the
+// request, because the Operation could then run without the user learning its name.
 func (r *Runner) Create(ctx context.Context, o *ops.Operation, dryRun bool) error {
 	r.operation, r.followed, r.printed = o, map[string]bool{}, map[string]bool{}
 	err := r.request(context.WithoutCancel(ctx), "POST", "", []byte(phrase.JSON(o)), dryRun)
@@ -124,7 +124,7 @@ func (r *Runner) waitsFor(reason string) {
 	}
 }
 
-// copyLogs copies the log of each pod that has started, oldest first, to its end.
+// copyLogs copies the whole log of each pod that has started, oldest pod first.
 func (r *Runner) copyLogs(ctx context.Context) error {
 	ref := r.operation.Status.LogsRef
 	if c := meta.FindStatusCondition(r.operation.Status.Conditions, "Blocked"); c != nil && c.Status == metav1.ConditionTrue {

@@ -106,7 +106,7 @@ func unknownKind(gvk schema.GroupVersionKind) []Problem {
 	return []Problem{problem}
 }
 
-// names validates an object's name and labels and, for a ConfigMap, its keys.
+// names validates the name and labels of an object. For a ConfigMap, it also validates the keys.
 func names(u *unstructured.Unstructured) (out []Problem) {
 	check := func(what string, at values.Path, faults []string) {
 		if len(faults) > 0 {
@@ -119,7 +119,7 @@ func names(u *unstructured.Unstructured) (out []Problem) {
 	case name == "": // generateName may be set
 	case u.GetKind() == "Namespace", u.GetKind() == "Service":
 		check("name", metadata.Key("name"), validation.IsDNS1123Label(name))
-	case slices.Contains([]string{"v1", "apps/v1", "batch/v1"}, u.GetAPIVersion()): // other groups allow more names
+	case slices.Contains([]string{"v1", "apps/v1", "batch/v1"}, u.GetAPIVersion()): // other groups have looser rules
 		check("name", metadata.Key("name"), validation.IsDNS1123Subdomain(name))
 	}
 	for key, value := range u.GetLabels() {

@@ -1,5 +1,5 @@
-// Package steps changes a cluster one step at a time: read, decide, do one step, verify. It stores no progress, so the
-// next run completes one that was interrupted.
+// Package steps changes a cluster one step at a time: read, decide, do one step, verify. It stores no progress, so an
+// interrupted run is completed by running it again.
 package steps
 
 import (
@@ -47,13 +47,13 @@ type Runner[N ~string] struct {
 	// Done is called after each successful write.
 	Done   func(Step[N])
 	DryRun bool
-	// Object holds the arguments for the kubectl get command that errors suggest. Run wraps the Unfinished error if the
-	// steps never come to an end.
+	// Object holds the arguments for the kubectl get command that errors suggest.
 	Object     string
 	Unfinished error
 }
 
-// Run calls Next before every write, also after a conflict, so that it never overwrites another writer's change.
+// Run runs the steps. It calls Next before every write, even after a conflict, so that it never overwrites another
+// writer's change. If the steps never come to an end, the returned error wraps r.Unfinished.
 func (r Runner[N]) Run(ctx context.Context) error {
 	var failed error
 	for range maxRounds {
@@ -86,8 +86,8 @@ func Sleep(ctx context.Context, d time.Duration) error {
 	}
 }
 
-// Wait calls check immediately and then every second, until it is done, fails, or the timeout expires. The timeout does
-// not cancel a running check, so the caller can report the last state.
+// Wait calls the check function immediately and then every second, until it returns true or an error, or the timeout
+// expires. The timeout does not cancel a running check, so the caller can report the last state.
 func Wait(ctx context.Context, timeout time.Duration, check func() (done bool, err error)) (done bool, err error) {
 	deadline, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()

@@ -25,8 +25,8 @@ func Read(read func(path string) (data []byte, found bool, err error)) (Gates, e
 	return Gates{s, read}, err
 }
 
-// Gate reports whether a release is enabled, whether the settings decide that at all, and which flags decide it. For a
-// release that pkg/settings does not list, the flag is apps.RELEASE.enabled.
+// Gate reports whether a release is enabled. known is false if the settings do not decide this, and the why result
+// names the deciding flags. For a release that pkg/settings does not list, the flag is apps.RELEASE.enabled.
 func (g Gates) Gate(id app.ID) (on, known bool, why string) {
 	gate, listed := settings.GateOf(id)
 	verdict, _ := g.settings.Evaluate(id)

@@ -16,8 +16,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
 
-// UnknownApps warns about entries for apps that are neither in the registry nor among the extra IDs. Without a
-// registry, an unknown app may just have no files, so only likely typos are reported.
+// UnknownApps warns about entries for apps that are neither in the registry nor among the extra IDs. If the registry is
+// nil, the list of apps is incomplete, so only names that resemble a known app are reported.
 func UnknownApps(c *config.Config, registry *release.Registry, others ...app.ID) (out []finding.Finding) {
 	known := slices.Clone(others)
 	if registry != nil {
@@ -42,7 +42,7 @@ func UnknownApps(c *config.Config, registry *release.Registry, others ...app.ID)
 		check(e.App, e.Line, e.Column)
 	}
 	for _, e := range c.Secrets {
-		if !strings.Contains(e.Path, ":") { // a secret exception for an object may name any app
+		if !strings.Contains(e.Path, ":") { // skip exceptions for objects ("kind/namespace/name:path"): any app is valid
 			check(e.App, e.Line, e.Column)
 		}
 	}

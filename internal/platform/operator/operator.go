@@ -16,14 +16,14 @@ import (
 // Manager is the field manager under which the operator applies Applications.
 const Manager = "apl-operator"
 
-// Is reports whether an app is the operator itself, which patches its own Application on every upgrade.
+// Is reports whether an app is apl-operator itself. The operator patches its own Application on every upgrade.
 func Is(id app.ID) bool { return id == app.ID{Namespace: "apl-operator", Release: "apl-operator"} }
 
 // State is the result of the check.
 type State struct {
 	cluster.Operator
 	Active bool   // the operator is running, or its state is unknown
-	Pause  string // the commands that pause it
+	Pause  string // the commands that pause the operator
 }
 
 // Check returns the operator's state from a Deployment and Applications that the caller has read.

@@ -17,10 +17,10 @@ import (
 // Rule is the rule of findings about _rawValues.
 const Rule = "settings-raw"
 
-// ManagedOnly is the state, in a settings plan, of a raw value that the managed file has and the custom file lacks.
+// ManagedOnly is the state in a settings plan for a raw value that is in the managed file but not the custom file.
 const ManagedOnly = "managed only"
 
-// Target is the release and path into which the platform merges an app's _rawValues. A zero Release means none.
+// Target is the release and path into which the platform merges an app's _rawValues. Release is zero if there is none.
 type Target struct {
 	Release app.ID
 	Below   values.Path
@@ -83,7 +83,8 @@ func Has(tree map[string]any, leaf values.Leaf) bool {
 	return found && values.Equal(value, leaf.Value)
 }
 
-// Without returns the managed values minus the raw values that are also live, so values.Split treats those as custom.
+// Without returns the managed values without each raw value that the live Application also has. As a result,
+// values.Split treats those raw values as custom.
 func Without(managed *values.Document, raw []values.Leaf, live map[string]any) *values.Document {
 	if len(raw) == 0 {
 		return managed

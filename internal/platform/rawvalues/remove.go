@@ -27,7 +27,7 @@ func Remove(doc *values.Document, text []byte, path values.Path) ([]byte, error)
 	delete(parent(path), path[len(path)-1].Key)
 	line, column := doc.Position(path)
 	edited := withoutEntry(text, line, column)
-	name, ownLines := doc.Name, doc.OwnLines() // doc is not used below, so a large one is freed before the next parse
+	name, ownLines := doc.Name, doc.OwnLines() // last use of doc, so it can be freed before the next parse
 	again, err := values.Parse(name, edited)
 	if err == nil && values.Equal(again.Values, want) && (ownLines || keepsDigits(again, text)) {
 		return edited, nil

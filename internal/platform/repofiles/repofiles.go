@@ -88,8 +88,8 @@ func RenamedValueFile(missing string, files []string) (found string) {
 	return found
 }
 
-// PlatformFile returns an object's path in the platform's folder for its kind, if there is such a folder. Files that
-// exist there are kept, but new files go to the standard layout.
+// PlatformFile returns an object's path in the platform's own folder for its kind, if there is such a folder. Existing
+// files stay in that folder, but new files go to the standard layout.
 func PlatformFile(id layout.ObjectID) (layout.Object, bool) {
 	place := id.Files()[0]
 	place.Folder = map[string]string{
@@ -100,7 +100,7 @@ func PlatformFile(id layout.ObjectID) (layout.Object, bool) {
 	return place, place.Folder != ""
 }
 
-// Places returns the possible paths of an object's file: those of the layout, then the platform's.
+// Places returns the possible paths of an object's file: first in the standard layout, then in the platform's folder.
 func Places(id layout.ObjectID) []layout.Object {
 	if place, ok := PlatformFile(id); ok {
 		return append(id.Files(), place)

@@ -17,7 +17,7 @@ func (t *Tree) follow(name string, entry fs.DirEntry) fs.FileInfo {
 	if !ok || entry.Type()&fs.ModeSymlink == 0 {
 		return nil
 	}
-	written, _ := fs.ReadLink(t.root.FS(), name) // if it cannot be read, Stat fails too
+	written, _ := fs.ReadLink(t.root.FS(), name) // if the link cannot be read, Stat below fails too
 	target := path.Join(path.Dir(name), written)
 	root, _ := filepath.Abs(t.Dir)
 	root, _ = filepath.EvalSymlinks(root)
@@ -46,5 +46,5 @@ func (t *Tree) WithLinks(paths []string) []string {
 	return paths
 }
 
-// Covers reports whether a path equals a file, or is one of its parent folders.
+// Covers reports whether the path p is the given file or one of its parent folders.
 func Covers(p, file string) bool { return p == "." || strings.HasPrefix(file+"/", p+"/") }

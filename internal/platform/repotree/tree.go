@@ -28,7 +28,7 @@ const maxTreeFiles = 200_000
 // Tree is a folder that is open for reading. Paths are relative to it, with forward slashes.
 type Tree struct {
 	Dir string
-	// Links maps the symbolic links among the value files to their targets. Files fills it.
+	// Links maps the symbolic links among the value files to their targets. The Files method fills the map.
 	Links map[string]string
 
 	root *os.Root

@@ -104,7 +104,7 @@ func (m fileMap) add(tree map[string]any, file string, doc map[string]any) error
 		spec["name"] = name
 		list, _ := before.([]any)
 		list = append(list, spec)
-		locale := collate.New(language.English) // JavaScript's localeCompare
+		locale := collate.New(language.English) // sort as JavaScript's localeCompare does
 		slices.SortStableFunc(list, func(a, b any) int {
 			return locale.CompareString(kube.NestedString(a.(map[string]any), order), kube.NestedString(b.(map[string]any), order))
 		})
@@ -131,7 +131,7 @@ func merge(base, over any) any {
 		for i, item := range over {
 			into[i] = merge(into[i], item)
 		}
-		return append([]any{}, into...) // never nil
+		return append([]any{}, into...) // copied so that an empty list is not nil
 	}
 	return over
 }

@@ -47,7 +47,7 @@ func Application(object map[string]any, detector *secret.Detector) map[string]an
 	return out
 }
 
-// unfold replaces helm.values by its parsed tree, so that single values can be masked. fold converts it back to text.
+// unfold parses helm.values in place, so that single values can be masked. The returned function converts it to text.
 func unfold(helm map[string]any, detector *secret.Detector) (fold func(known Secrets)) {
 	text, ok := helm["values"].(string)
 	if !ok {
@@ -71,7 +71,7 @@ func unfold(helm map[string]any, detector *secret.Detector) (fold func(known Sec
 	}
 }
 
-// replace masks the value at path. If a key in the path is itself masked and so not found, it masks the enclosing map.
+// replace masks the value at path. If a key of the path is masked and so cannot be found, it masks the enclosing map.
 func replace(value any, path values.Path) any {
 	switch v := value.(type) {
 	case map[string]any:

@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	maxShown    = 200  // characters
+	maxShown    = 200  // characters of a message that are shown
 	maxSearched = 4000 // bytes that are searched for secrets
 )
 
