@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// insert adds a path's nested keys to the block lines[from:to]. It puts them after the key "namespace" or "name", where
-// readers expect them.
+// insert writes the path as nested keys, with the scalar as its value, into the block lines[from:to]. The new keys go
+// after the key "namespace" or "name", where readers expect them.
 func insert(lines []string, from, to, indent int, path []string, scalar string) string {
 	for _, key := range []string{"namespace", "name"} {
 		if at := keyAt(lines[from:to], indent, key); at >= 0 && (from+at+1 == to || indentOf(lines[from+at+1]) <= indent) {

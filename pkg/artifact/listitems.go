@@ -18,7 +18,7 @@ type cutter struct {
 	comments []byte // comment lines above the next item
 }
 
-// cut returns the text of an item and reports whether it decodes to item.Object. Items must be cut in order.
+// cut returns the text of an item, and reports whether that text decodes to item.Object. Cut the items in order.
 func (c *cutter) cut(item stream.Item) ([]byte, bool) {
 	var out bytes.Buffer
 	for len(c.text) > 0 && c.line < item.Line {
@@ -44,7 +44,7 @@ func (c *cutter) cut(item stream.Item) ([]byte, bool) {
 	return verified(out.Bytes(), item.Object)
 }
 
-// keep collects an unindented comment line. Any other line discards the comments collected so far.
+// keep saves the line if it is an unindented comment. For any other line, it discards the comments saved so far.
 func (c *cutter) keep(line []byte) {
 	if line[0] != '#' {
 		c.comments = nil
@@ -71,7 +71,7 @@ func (c *cutter) next() []byte {
 	return line
 }
 
-// verified returns text and reports whether it decodes to object.
+// verified returns the text unchanged, and reports whether the text decodes to the given object.
 func verified(text []byte, object map[string]any) ([]byte, bool) {
 	got, err := values.DecodeObject("", text)
 	return text, err == nil && values.Equal(got, object)

@@ -12,8 +12,9 @@ import (
 // because a controller created it, the second result gives the reason.
 type Live func(object map[string]any) (declared map[string]any, left string)
 
-// declare replaces an object read from a cluster with its declared form and returns the new metadata, or sets i.Left.
-// It does not change Secrets, so that the check for secret data sees the original object.
+// declare replaces an object read from a cluster with its declared form, and returns the new metadata. If the object
+// should stay out of git, declare sets i.Left instead. Secrets are not changed, so that the check for secret data sees
+// the original object.
 func (p *preparer) declare(i *Item, metadata map[string]any) (map[string]any, error) {
 	injected := kube.InjectsCA(metadata) && bytes.Contains(i.Object.Text, []byte("caBundle"))
 	if p.Live == nil || !kube.FromCluster(metadata) && !injected || i.Object.Kind() == (GroupKind{"", "Secret"}) {

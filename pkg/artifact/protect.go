@@ -69,8 +69,8 @@ func protected(options string) bool {
 	return found[protectPrune] && found[protectDelete]
 }
 
-// protect returns the change that adds Prune=false and Delete=false to the object's sync options. It replaces other
-// Prune and Delete options, because Argo CD uses the first of each, and keeps the rest.
+// protect returns the change that adds Prune=false and Delete=false to the object's sync options. Existing Prune and
+// Delete options are replaced, because Argo CD uses only the first of each. All other options are kept.
 func (i *Item) protect(own string) change {
 	var kept []string
 	for option := range strings.SplitSeq(own, ",") {

@@ -8,7 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// word matches an unquoted word after a key, such as y, n, on or off, which YAML 1.1 reads as a boolean.
+// word matches an unquoted word that follows a key. YAML 1.1 reads some words, such as y, n, on and off, as booleans.
 var word = regexp.MustCompile(`^:[ \t]+([A-Za-z]+)(?:[ \t\r\n,}#]|$)`)
 
 // quoteWords quotes metadata.name and metadata.namespace if YAML parsed them as booleans, since a name is always a

@@ -82,14 +82,14 @@ func section(text []byte, key string) (from, to int) {
 	return from, len(text)
 }
 
-// metadata decodes the object's metadata, without the rest of the object if possible.
+// metadata returns the object's metadata. If possible, it decodes only that section of the text.
 func (o Object) metadata() (map[string]any, error) {
 	if o.splittable {
 		from, to := section(o.Text, "metadata")
 		if tree, err := values.DecodeObject("", o.Text[from:to]); err == nil {
 			metadata, _ := tree["metadata"].(map[string]any)
 			return metadata, nil
-		} // on error, metadata refers to a YAML anchor elsewhere in the object
+		} // an error means that the metadata uses a YAML anchor from elsewhere, so decode the whole object
 	}
 	tree, err := values.DecodeObject("", o.Text)
 	metadata, _ := tree["metadata"].(map[string]any)

@@ -20,7 +20,8 @@ import (
 // stream of Applications, which kubectl get, diff and apply can read.
 const Annotation = argocd.BackupAnnotation
 
-// ErrCutOff reports that a backup lacks its end marker, the only sign of truncation if the rest is still valid YAML.
+// ErrCutOff reports that a backup lacks its end marker. A truncated backup can still be valid YAML, so the missing
+// marker may be the only sign.
 var ErrCutOff = errors.New("the backup is truncated")
 
 // A backup whose header contains wholeLine must end with endLine.
@@ -63,7 +64,7 @@ func (e Entry) UID() string {
 }
 
 // Encode returns a backup file: a header comment with instructions, then one YAML document per entry. The header
-// records the time written and the program's version. The result contains live values, including secrets.
+// records the given time and program version. The result contains live values, including secrets.
 func Encode(entries []Entry, written time.Time, version string) ([]byte, error) {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, `# Written by kubectl apl %s on %s, before it moved what is below to git.
@@ -101,7 +102,6 @@ func Encode(entries []Entry, written time.Time, version string) ([]byte, error) 
 	return b.Bytes(), nil
 }
 
-// verifyRoundTrip returns an error unless document decodes to object.
 func verifyRoundTrip(object map[string]any, document []byte) error {
 	again, err := values.DecodeObject("backup", document)
 	if err != nil {
@@ -113,8 +113,8 @@ func verifyRoundTrip(object map[string]any, document []byte) error {
 	return nil
 }
 
-// Decode reads a backup, or any stream of Applications. name identifies the stream in errors. An error either comes
-// from argocd.Read or wraps ErrRecord or ErrCutOff.
+// Decode reads a backup, or any stream of Applications. The name argument identifies the stream in errors. An error
+// either comes from argocd.Read or wraps ErrRecord or ErrCutOff.
 func Decode(name string, r io.Reader) ([]Entry, error) {
 	var entries []Entry
 	ends := &endDetector{}

@@ -30,7 +30,7 @@ func Folder(lookup func(string) (string, bool)) (string, error) {
 	if home, _ := lookup("HOME"); filepath.IsAbs(home) {
 		return filepath.Join(home, ".local", "state", "kubectl-apl", "backups"), nil
 	}
-	if home, _ := lookup("USERPROFILE"); filepath.IsAbs(home) { // Windows
+	if home, _ := lookup("USERPROFILE"); filepath.IsAbs(home) { // the home directory on Windows
 		return filepath.Join(home, ".local", "state", "kubectl-apl", "backups"), nil
 	}
 	return "", errors.New("no backup folder; set XDG_STATE_HOME or HOME, or use --backup=FILE")
@@ -66,7 +66,7 @@ func resolve(path string) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("find %s: %w", path, err)
 	}
-	for at, rest := path, ""; ; at, rest = filepath.Dir(at), filepath.Join(filepath.Base(at), rest) { // ends at the root
+	for at, rest := path, ""; ; at, rest = filepath.Dir(at), filepath.Join(filepath.Base(at), rest) { // up to the root
 		real, err := filepath.EvalSymlinks(at)
 		switch {
 		case err == nil:
@@ -86,7 +86,7 @@ func WorkTree(path string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	for at := filepath.Dir(real); ; at = filepath.Dir(at) { // ends at the root
+	for at := filepath.Dir(real); ; at = filepath.Dir(at) { // walk up to the file system's root
 		if _, err := os.Lstat(filepath.Join(at, ".git")); err == nil {
 			return at, nil
 		}

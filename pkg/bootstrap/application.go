@@ -50,8 +50,8 @@ func (p *Plan) planApplication(f *folderApp) Object {
 }
 
 // checkSource reports whether the live Application syncs exactly the desired folder. If not, it sets the action to
-// Left, because changing the source would prune the current resources. A mismatch is also an error, unless the
-// Application is a custom root app that already syncs the Application files.
+// Left, because changing the source would prune the current resources. It then also adds an error, except for a root
+// app with a custom name that already syncs the Application files.
 func (p *Plan) checkSource(o *Object, f *folderApp) bool {
 	directories, want := f.live.Directories(), f.Directory()
 	if len(directories) == 1 && len(f.live.RepoURLs()) == 1 {
@@ -127,7 +127,7 @@ func (p *Plan) adapt(o *Object, f *folderApp) map[string]any {
 	return want
 }
 
-// automationManagers returns the field managers of spec.syncPolicy.automated, other than Manager.
+// automationManagers returns the field managers of spec.syncPolicy.automated, except for this program's own.
 func (p *Plan) automationManagers(live *argocd.Application) (names []string) {
 	for _, m := range live.FieldManagers("spec", "syncPolicy", "automated") {
 		if m.Name != Manager && !slices.Contains(names, m.Name) {
@@ -143,8 +143,8 @@ func (p *Plan) disablesAutoSync(f *folderApp, want map[string]any) bool {
 	return policy["automated"] == nil && f.live.Automation() != nil && len(p.automationManagers(f.live)) == 0
 }
 
-// mergeSyncOptions adds the wanted sync options to the live ones. It drops argocd.StallOption only if the stalls
-// argument is true, because the option is otherwise harmless.
+// mergeSyncOptions adds the wanted sync options to the live ones. If the stalls argument is true, it also drops
+// argocd.StallOption. Otherwise that option is harmless and stays.
 func mergeSyncOptions(wanted []any, live []string, stalls bool) []any {
 	out := []any{}
 	for _, option := range live {

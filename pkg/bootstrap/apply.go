@@ -37,7 +37,7 @@ func (p *Plan) Carry(ctx context.Context, applied func(o *Object)) error {
 			return fmt.Errorf("apply %s %s: %w: %s; check mutating webhooks and policies",
 				o.Kind, o.Name, ErrNotKept, strings.Join(left, ", "))
 		}
-		if o.Sync == SyncManual && automated(got) { // an apply cannot remove a field that others also own
+		if o.Sync == SyncManual && automated(got) { // an apply cannot remove a field that another manager also owns
 			return fmt.Errorf("apply %s %s: %w: auto-sync is still on; turn it off: %s",
 				o.Kind, o.Name, ErrNotKept, argocd.EndAutomation(o.Namespace, o.Name))
 		}

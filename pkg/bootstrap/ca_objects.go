@@ -10,7 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// fromRepo returns the object's manifest from HEAD if there is one, and the built object otherwise.
+// fromRepo returns the plan for an object. It prefers the object's manifest in HEAD to the one built by this package.
 func (p *Plan) fromRepo(built map[string]any, builtFrom string) (Object, error) {
 	metadata := built["metadata"].(map[string]any)
 	namespace, _ := metadata["namespace"].(string)
@@ -80,7 +80,6 @@ func customCASecret(certificate string) map[string]any {
 	}
 }
 
-// customCAIssuer builds the platform's ClusterIssuer.
 func customCAIssuer() map[string]any {
 	return map[string]any{
 		"apiVersion": "cert-manager.io/v1",

@@ -26,7 +26,7 @@ func differ(want, live any, at values.Path) []string {
 	switch w := want.(type) {
 	case map[string]any:
 		l, ok := live.(map[string]any)
-		if !ok && (len(w) > 0 || at[0].Key != "metadata") { // an empty map is significant, except in metadata
+		if !ok && (len(w) > 0 || at[0].Key != "metadata") { // even an empty map must exist, except in metadata
 			return []string{at.String()}
 		}
 		var out []string

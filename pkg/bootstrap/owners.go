@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// twoOwners adds an error for each other auto-syncing Application that manages objects defined in the given folder.
-// Once the folder's own Application auto-syncs too, the two would delete and recreate these objects.
+// twoOwners adds an error for each other Application that auto-syncs objects defined in f's folder. Once f auto-syncs
+// too, both Applications would keep deleting and recreating these objects.
 func (p *Plan) twoOwners(f *folderApp, files []string) {
 	for _, other := range p.in.Applications {
 		if other.Name() == f.Name && other.Namespace() == f.Namespace || !other.Automated() {

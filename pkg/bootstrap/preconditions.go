@@ -36,8 +36,8 @@ func (p *Plan) checkPreconditions(ctx context.Context, files []string) error {
 	return p.notPushed(ctx, files)
 }
 
-// overlaps adds an error for each other Application that syncs the same files as f. Two Applications that own one
-// object keep taking it from each other.
+// overlaps adds an error for each other Application that syncs some of f's files. Two Applications that own one object
+// keep taking it from each other.
 func (p *Plan) overlaps(f *folderApp, files []string) {
 	for _, other := range p.in.Applications {
 		if other.Name() == f.Name && other.Namespace() == f.Namespace {
@@ -64,8 +64,8 @@ func shareFile(d, folder argocd.Directory, files []string) bool {
 	return slices.ContainsFunc(files, func(file string) bool { return d.Takes(file) && folder.Takes(file) })
 }
 
-// operator adds findings if apl-operator would revert the plan. The operator reapplies the gitops Applications for the
-// folders in its checkout with auto-sync enabled, so manual sync would not last.
+// operator adds findings if apl-operator would revert the plan. For each folder in its checkout, apl-operator reapplies
+// the gitops Application with auto-sync enabled, so manual sync would not last.
 func (p *Plan) operator() {
 	o := operator.Check(p.in.Facts.Operator, p.in.Applications...)
 	writes := slices.ContainsFunc(p.Objects, func(o Object) bool { return o.app != nil && o.pending() })
@@ -128,7 +128,7 @@ func (p *Plan) preflight() {
 	}
 }
 
-// stalls reports whether the live root app can stop syncing: it has argocd.StallOption and argocd-cm has no workaround.
+// stalls reports whether the live root app can get stuck: it has argocd.StallOption, and argocd-cm has no workaround.
 func (p *Plan) stalls() bool {
 	return slices.ContainsFunc(p.preflightFindings, func(f finding.Finding) bool { return f.Rule == preflight.RuleRootStalls })
 }

@@ -21,7 +21,7 @@ import (
 const (
 	maxInflated = 32 << 20
 	maxValues   = 1 << 20   // JSON values per bundle; the largest chart has a few thousand
-	maxManaged  = 1 << 18   // limit on lines, items and keys of managed values; parsing is costly
+	maxManaged  = 1 << 18   // lines, items and keys in all managed values, which are costly to parse
 	maxTotal    = 128 << 20 // bytes for all bundles: a quarter of the webhook's memory
 	maxBundles  = 1000
 	maxApps     = 5000
@@ -66,7 +66,7 @@ func pack(w bundleJSON) ([]byte, error) {
 		return nil, fmt.Errorf("encode JSON: %w", err)
 	}
 	var b bytes.Buffer
-	z, err := gzip.NewWriterLevel(&b, gzip.BestCompression) // the header has no name or timestamp
+	z, err := gzip.NewWriterLevel(&b, gzip.BestCompression) // deterministic: the gzip header has no name or time
 	if err != nil {
 		return nil, fmt.Errorf("compress: %w", err)
 	}
@@ -95,7 +95,7 @@ func unpack(key string, data []byte) (*loaded, error) {
 	}
 	var w bundleJSON
 	if err := json.Unmarshal(text, &w); err != nil {
-		return nil, errors.New("invalid bundle JSON") // err can quote the content
+		return nil, errors.New("invalid bundle JSON") // drop err, which can quote the content
 	}
 	if w.Key != key {
 		return nil, errors.New("the bundle does not match its key annotation")

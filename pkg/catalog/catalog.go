@@ -29,7 +29,6 @@ type Catalog struct {
 	config  *config.Config
 }
 
-// published is a decoded chart.
 type published struct {
 	source   key
 	chart    *chart.Chart
@@ -48,8 +47,9 @@ type Found struct {
 	NoSchema bool
 }
 
-// Chart returns the chart published for source, or else the closest chart with the same path or name. It prefers the
-// same repo, then the nearest version. Paths are cleaned first, so ./charts/x/ matches charts/x.
+// Chart returns the chart published for the given source. If there is none, it returns the closest chart with that path
+// or name: it prefers the source's repo, then the nearest version. Paths are cleaned first, so ./charts/x/ matches
+// charts/x.
 func (c *Catalog) Chart(source chart.Source) (Found, bool) {
 	wanted := keyOf(source)
 	var best *published

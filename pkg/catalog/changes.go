@@ -22,8 +22,8 @@ type Changes struct {
 func Key(source chart.Source) string { return keyOf(source).String() }
 
 // Compare returns the changes that turn the live ConfigMaps into the wanted ones. It deletes unwanted ConfigMaps that
-// have Label, with two exceptions. The kept argument lists the keys of charts that could not be fetched this time, and
-// their ConfigMaps stay. The ConfigMaps of managed values stay if the managed argument is false.
+// have Label, with two exceptions. A chart's ConfigMaps stay if its key is in the kept argument, which lists the charts
+// that could not be fetched. The ConfigMaps of managed values stay if the managed argument is false.
 func Compare(live []corev1.ConfigMap, wanted []*corev1.ConfigMap, kept []string, managed bool) Changes {
 	var c Changes
 	there := make(map[string]*corev1.ConfigMap, len(live))
@@ -41,7 +41,7 @@ func Compare(live []corev1.ConfigMap, wanted []*corev1.ConfigMap, kept []string,
 	}
 	for _, o := range live {
 		switch {
-		case o.Labels[Label] == "", names[o.Name]: // unrelated, or still wanted
+		case o.Labels[Label] == "", names[o.Name]: // not part of a catalog, or still wanted
 		case slices.Contains(kept, o.Annotations[keyAnnotation]):
 		case o.Labels[Label] == LabelManaged && !managed:
 		default:
@@ -70,11 +70,11 @@ func upToDate(o, wanted *corev1.ConfigMap) bool {
 type Row struct {
 	Chart     string   `json:"chart"`
 	Version   string   `json:"version,omitempty"`
-	Source    string   `json:"source"` // without credentials
+	Source    string   `json:"source"` // the chart's source, without credentials
 	Revision  string   `json:"revision,omitempty"`
 	HasSchema bool     `json:"schema"`
 	Apps      []string `json:"apps"`
-	Bytes     int      `json:"bytes"` // compressed
+	Bytes     int      `json:"bytes"` // size after compression
 	Parts     int      `json:"parts"`
 }
 

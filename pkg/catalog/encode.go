@@ -17,8 +17,8 @@ type Input struct {
 	Namespace string
 	// Charts has one entry per source. Sources that differ only in credentials or spelling count as one.
 	Charts []Chart
-	// Managed holds the apps' managed values, and Config the text of .apl.yaml. They share one bundle, which is omitted if
-	// both are empty.
+	// Managed holds the apps' managed values. They share a bundle with Config, the text of .apl.yaml. That bundle is
+	// omitted if both fields are empty.
 	Managed []Managed
 	Config  []byte
 }
@@ -41,7 +41,7 @@ type Managed struct {
 func Encode(in Input) ([]*corev1.ConfigMap, error) {
 	namespace := cmp.Or(in.Namespace, Namespace)
 	var out []*corev1.ConfigMap
-	seen := map[string]string{} // key to digest
+	seen := map[string]string{} // the digest of each bundle, by key
 	for _, c := range in.Charts {
 		k := keyOf(c.Source)
 		ordered := sortSubcharts(c.Interface)
@@ -81,7 +81,7 @@ func Encode(in Input) ([]*corev1.ConfigMap, error) {
 // sortSubcharts sorts subcharts recursively by name and version, because Helm's loader returns them in random order.
 func sortSubcharts(i chart.Interface) chart.Interface {
 	subcharts := make([]chart.Interface, 0, len(i.Subcharts))
-	for _, sub := range i.Subcharts { // the depth is limited by the chart's folder depth
+	for _, sub := range i.Subcharts { // the recursion is no deeper than the chart's folders
 		subcharts = append(subcharts, sortSubcharts(sub))
 	}
 	slices.SortStableFunc(subcharts, func(a, b chart.Interface) int {

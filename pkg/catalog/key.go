@@ -62,7 +62,7 @@ func (k key) String() string {
 			v.Set(name, text)
 		}
 	}
-	return v.Encode() // sorted by parameter
+	return v.Encode() // Encode sorts the parameters by name
 }
 
 // titleOf returns the last element of the chart name or path in an encoded key.
@@ -84,9 +84,9 @@ func (k key) matches(other key) bool {
 }
 
 // nearer reports whether key a is a closer match for k than key b. All three keys have the same chart path or name. It
-// prefers k's repo, then k's revision, then versions over other revisions. If k is a version, the smallest difference
-// in major, minor and patch wins. If k is a range, versions within it win. Ties go to the higher version, then to text
-// order, so that the order is total and all replicas agree.
+// prefers k's repo, then k's revision, then any revision that is a version. If k's revision is a version, the smallest
+// difference in major, minor and patch wins. If it is a range, versions within the range win. Ties go to the higher
+// version, then to text order, so that the order is total and all webhook replicas agree.
 func (k key) nearer(a, b key) bool {
 	x, y := k.rank(a), k.rank(b)
 	for i := range x {

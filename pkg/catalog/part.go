@@ -22,7 +22,7 @@ const (
 
 	formatAnnotation  = "apl.io/format"
 	keyAnnotation     = "apl.io/schema-key"
-	digestAnnotation  = "apl.io/digest" // of the whole bundle
+	digestAnnotation  = "apl.io/digest" // the digest of the whole bundle
 	partAnnotation    = "apl.io/part"   // for example "1/3"
 	chartAnnotation   = "apl.io/chart"
 	versionAnnotation = "apl.io/chart-version"
@@ -31,13 +31,13 @@ const (
 	manager   = "kubectl-apl"
 )
 
-// bundle is the metadata that every part of a bundle repeats. name and version are informational.
+// bundle is the metadata that every part of a bundle repeats. The name and version fields are only informational.
 type bundle struct{ key, label, name, version string }
 
 // part is a parsed ConfigMap.
 type part struct {
 	key, digest string
-	number, of  int // number starts at 1
+	number, of  int // the part's number, from 1, and the total number of parts
 	data        []byte
 }
 

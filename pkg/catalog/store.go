@@ -23,7 +23,7 @@ type Problem struct {
 }
 
 // Store builds a Catalog from the ConfigMaps of a namespace as they are added, changed and deleted. It is safe for
-// concurrent use, and the zero Store is empty. Decoding happens in Put, so Catalog only reads a pointer.
+// concurrent use, and the zero Store is empty. Put does the decoding, so the Catalog method only reads a pointer.
 type Store struct {
 	current atomic.Pointer[Catalog]
 
@@ -34,7 +34,7 @@ type Store struct {
 
 // object is a ConfigMap in the Store: a part, or the error from parsing it.
 type object struct {
-	key  string // bundle key of its last valid version; "" if it was never valid
+	key  string // the bundle key from the ConfigMap's last valid version; "" if it was never valid
 	part part
 	err  error
 }
@@ -132,7 +132,7 @@ func (s *Store) reload(key string) {
 // partsOf returns the valid parts of a bundle by number, and whether the bundle has any ConfigMap, valid or not.
 func (s *Store) partsOf(key string) (parts map[int]part, any bool) {
 	parts = map[int]part{}
-	for _, o := range s.objects { // a linear search: there are a few hundred at most
+	for _, o := range s.objects { // a linear search is enough for a few hundred ConfigMaps
 		if o.key != key {
 			continue
 		}
@@ -199,7 +199,7 @@ func (s *Store) Problems() []Problem {
 	defer s.mu.Unlock()
 	const again = "run kubectl apl schema publish again"
 	var out []Problem
-	reported := map[string]bool{} // bundles already reported through an invalid part
+	reported := map[string]bool{} // bundles for which an invalid part was already reported
 	for name, o := range s.objects {
 		if o.err == nil {
 			continue

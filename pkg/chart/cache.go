@@ -59,7 +59,7 @@ func (c cache) tempDir() (string, error) {
 	return dir, nil
 }
 
-// sweep removes stale entries from tmp/, ignoring errors. It takes the current time from the given new folder's mtime.
+// sweep removes stale entries from tmp/, ignoring errors. The argument is a new folder, whose mtime serves as "now".
 func (c cache) sweep(fresh string) {
 	now, err := os.Stat(fresh)
 	if err != nil {
@@ -76,7 +76,7 @@ func (c cache) sweep(fresh string) {
 	}
 }
 
-// fill has the write function populate an empty folder. It then renames the folder to the name that was returned.
+// fill calls write(dir) with an empty folder, and then stores that folder under the tree name that the call returned.
 func (c cache) fill(write func(dir string) (tree string, err error)) error {
 	dir, err := c.tempDir()
 	if err != nil {
@@ -111,7 +111,6 @@ func (c cache) withFile(data []byte, use func(file string) error) error {
 	return use(file)
 }
 
-// saveRef records what a reference resolved to.
 func (c cache) saveRef(key string, r resolved) error {
 	data, _ := json.Marshal(r) // strings and a boolean always encode
 	return c.withFile(data, func(file string) error { return os.Rename(file, c.refFile(key)) })

@@ -55,8 +55,8 @@ type Folder struct {
 func NewFolder(dir string) Folder { return Folder{dir: dir} }
 
 // Find returns the directory of the chart at path. If the path begins with the Folder's base name, Find also tries the
-// path without that name, so --charts .../charts finds charts/gitea. The error wraps ErrNotFound if there is no
-// Chart.yaml, or if the path leads outside the Folder.
+// path without that name. For example, charts/gitea is found with --charts .../charts. The error wraps ErrNotFound if
+// there is no Chart.yaml, or if the path leads outside the Folder.
 func (f Folder) Find(path string) (string, error) {
 	local := filepath.FromSlash(strings.TrimPrefix(path, "./"))
 	if f.dir == "" || !filepath.IsLocal(local) {
@@ -80,8 +80,8 @@ func (f Folder) Find(path string) (string, error) {
 
 // parent returns the parent directory if f, or its symlink target, has the given base name. Otherwise it returns "".
 func (f Folder) parent(name string) string {
-	absolute, _ := filepath.Abs(f.dir)           // on error, "" matches no name
-	target, _ := filepath.EvalSymlinks(absolute) // likewise
+	absolute, _ := filepath.Abs(f.dir) // an error in either call leaves "", which matches no name
+	target, _ := filepath.EvalSymlinks(absolute)
 	for _, dir := range []string{target, absolute} {
 		if filepath.Base(dir) == name {
 			return filepath.Dir(dir)
@@ -106,7 +106,7 @@ func clone(c *chart.Chart) *chart.Chart {
 	out := *c
 	if c.Metadata != nil {
 		metadata := *c.Metadata
-		metadata.Dependencies = slices.Clone(c.Metadata.Dependencies) // Helm treats nil and empty differently
+		metadata.Dependencies = slices.Clone(c.Metadata.Dependencies) // to Helm, nil differs from an empty list
 		for i, d := range metadata.Dependencies {
 			if d != nil {
 				dependency := *d

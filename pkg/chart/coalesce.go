@@ -42,7 +42,7 @@ func (e *RefusedError) Error() string {
 	return e.Path.String() + " is a subchart, so its values must be a map"
 }
 
-// typeMismatch matches the start of Helm's only coalescing error. The rest quotes the value, which can be a secret.
+// typeMismatch matches the start of Helm's only coalescing error. The rest of that error can quote a secret value.
 var typeMismatch = regexp.MustCompile(`^type mismatch on ([^:]*): `)
 
 // redactCoalesceError converts Helm's error to a *RefusedError, which quotes no value and has the subchart's full path.

@@ -74,7 +74,7 @@ func withTLS(client *http.Client, e *repo.Entry) (*http.Client, error) {
 			return nil, err
 		}
 		config.RootCAs = x509.NewCertPool()
-		config.RootCAs.AppendCertsFromPEM(pem) // if none parse, no server is trusted
+		config.RootCAs.AppendCertsFromPEM(pem) // if no certificate parses, no server is trusted
 	}
 	if e.CertFile != "" {
 		pair, err := tls.LoadX509KeyPair(e.CertFile, e.KeyFile)

@@ -32,7 +32,7 @@ func named(name string) func(*chart.Chart) bool {
 	return func(c *chart.Chart) bool { return c.Name() == name }
 }
 
-// withDependencies sets up l to fetch missing dependencies when it is loaded. It passes err through.
+// withDependencies makes l.Load fetch the chart's missing dependencies. If err is not nil, it changes nothing.
 func (s *Store) withDependencies(ctx context.Context, l *Located, err error) (*Located, error) {
 	if err == nil {
 		l.build = new(func(c *chart.Chart) error { return s.build(ctx, l, c) })
@@ -40,8 +40,8 @@ func (s *Store) withDependencies(ctx context.Context, l *Located, err error) (*L
 	return l, err
 }
 
-// build is an in-memory helm dependency build, which Argo CD runs when a dependency is missing. It fetches all
-// dependencies again, at the versions in Chart.lock if there is one.
+// build does in memory what `helm dependency build` does. Argo CD runs that command when a dependency is missing. All
+// dependencies are fetched again, at the versions in Chart.lock if there is one.
 func (s *Store) build(ctx context.Context, l *Located, c *chart.Chart) error {
 	kept, fetched := slices.Clone(c.Dependencies()), []*chart.Chart{}
 	for _, d := range c.Metadata.Dependencies {
@@ -71,7 +71,7 @@ func (s *Store) build(ctx context.Context, l *Located, c *chart.Chart) error {
 	return nil
 }
 
-// dependency loads one subchart. As in Helm, its own dependencies are not fetched.
+// dependency loads one subchart. As in Helm, the subchart's own dependencies are not fetched.
 func (s *Store) dependency(ctx context.Context, parent *Located, source Source) (*Chart, error) {
 	path, local := strings.CutPrefix(source.RepoURL, "file://")
 	if !local {

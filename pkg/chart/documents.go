@@ -54,7 +54,7 @@ func document(name, text string, known map[Document]bool) (d Document, keep bool
 		if known[d] {
 			return d, true, nil
 		}
-		if _, err := chartutil.ReadValues([]byte(text)); err != nil { // uses Helm's YAML parser
+		if _, err := chartutil.ReadValues([]byte(text)); err != nil { // only checks the syntax, with Helm's parser
 			return d, false, fmt.Errorf("YAML parse error on %s: %w", name, err)
 		}
 		return d, true, nil

@@ -41,7 +41,7 @@ func withSafeRedirects(client *http.Client) *http.Client {
 	return &out
 }
 
-// transport adapts a function to http.RoundTripper. It adds a context and a size limit, which Helm's clients lack.
+// transport adapts a function to http.RoundTripper. It is used to give Helm's clients a context and a size limit.
 type transport func(*http.Request) (*http.Response, error)
 
 func (t transport) RoundTrip(r *http.Request) (*http.Response, error) { return t(r) }

@@ -14,7 +14,7 @@ import (
 // Helm returns "4" if the chart is coalesced and rendered with Helm 4, and "" for the default, Helm 3.
 func (c *Chart) Helm() helm.Major { return c.major }
 
-// For returns the chart as Helm "3" or "4" loads, coalesces and renders it. It fails if Helm cannot parse values.yaml.
+// For returns the chart for use with Helm "3" or "4". It fails if that version of Helm cannot parse values.yaml.
 func (c *Chart) For(major helm.Major) (*Chart, error) {
 	if major.Is4() == c.major.Is4() {
 		return c, nil
@@ -33,7 +33,7 @@ func (c *Chart) For(major helm.Major) (*Chart, error) {
 
 func (c *Chart) library() sdk.Helm { return sdk.For(c.major) }
 
-// reload parses values.yaml again if Helm 3 and 4 can disagree on it: with several documents, or no final newline.
+// reload parses values.yaml again if it has several documents or no final newline. Helm 3 and 4 differ on such files.
 func (c *Chart) reload(part *chart.Chart) (err error) {
 	text := raw(part, chartutil.ValuesfileName)
 	separated := bytes.HasPrefix(text, []byte("---")) || bytes.Contains(text, []byte("\n---"))

@@ -24,7 +24,8 @@ func (c *Chart) takes(version string) bool {
 	return c.KubeVersion() == "" || chartutil.IsCompatibleRange(c.KubeVersion(), version)
 }
 
-// Ranges can combine any number of operators, so Refused compares them by trying every version up to these limits.
+// Refused compares two version ranges by trying every version up to these limits, as a range can be arbitrarily
+// complex.
 const (
 	lastMinor = 99
 	lastPatch = 40

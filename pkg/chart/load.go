@@ -8,7 +8,7 @@ import (
 	"helm.sh/helm/v3/pkg/chart/loader"
 )
 
-// load loads the chart in dir with Helm's loader. origin identifies the chart in errors.
+// load loads the chart in dir with Helm's loader. The origin argument identifies the chart in errors.
 func load(dir, origin string) (*Chart, error) {
 	if err := checkSymlinks(dir); err != nil {
 		return nil, fmt.Errorf("load chart %s: %w", origin, err)

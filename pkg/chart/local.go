@@ -42,8 +42,8 @@ func (s *Store) inFolder(ctx context.Context, folder Folder, source Source) (*Lo
 	return nil, nil //nolint:nilnil // not in the folder
 }
 
-// located returns the Located for dir, the result of Find(path). Its root is the checkout: f itself, or f's parent if f
-// is the checkout's charts folder. Value files with a leading slash are relative to the root.
+// located describes the chart that Find(path) found in dir. The root of the result is the checkout: f itself, or f's
+// parent if f is the checkout's charts folder. Value files with a leading slash are relative to that root.
 func (f Folder) located(dir, path string) *Located {
 	local := filepath.FromSlash(strings.TrimPrefix(path, "./"))
 	out := &Located{root: f.dir, dir: filepath.ToSlash(local), origin: dir}
@@ -57,7 +57,7 @@ func (f Folder) located(dir, path string) *Located {
 	return out
 }
 
-// packedAt returns the packaged chart for path: path.tgz, or else the only path-VERSION.tgz. It returns "" otherwise.
+// packedAt returns the package PATH.tgz, or else PATH-VERSION.tgz if only one version exists. Otherwise it returns "".
 func (f Folder) packedAt(path string) string {
 	local := filepath.FromSlash(strings.TrimPrefix(path, "./"))
 	if !filepath.IsLocal(local) {
@@ -76,7 +76,8 @@ func (f Folder) packedAt(path string) string {
 	return ""
 }
 
-// packed returns the package of a chart with the exact version, or else the highest version in the range, or "".
+// packed returns the named chart's package: the exact version, or else the highest in the range. It returns "" if
+// neither exists.
 func (f Folder) packed(name, revision string) string {
 	for _, at := range []string{filepath.Join(f.dir, name), filepath.Join(f.dir, "charts", name)} {
 		found := versions(at)
@@ -112,7 +113,7 @@ func versions(at string) map[string]string {
 	return out
 }
 
-// satisfies reports whether version equals revision or is in its range.
+// satisfies reports whether the version equals the revision, or lies in the range that the revision specifies.
 func satisfies(version, revision string) bool {
 	if version == revision {
 		return true

@@ -26,7 +26,7 @@ type Located struct {
 	note   string
 
 	opened bool                      // set by Store.Open; dependencies may be outside root
-	build  *func(*chart.Chart) error // fetches dependencies; a pointer keeps Located comparable
+	build  *func(*chart.Chart) error // fetches dependencies; it is a pointer so that Located is comparable
 }
 
 // Origin describes where the chart came from: its folder, or its URL and the resolved commit or digest.
@@ -40,8 +40,8 @@ func (l *Located) Note() string { return l.note }
 func (l *Located) Dir() string { return filepath.Join(l.root, filepath.FromSlash(l.dir)) }
 
 // Load loads the chart with Helm's loader, which handles .helmignore, requirements.yaml and packaged subcharts. It
-// returns Helm's error for an invalid chart. Dependencies that are not in charts/ are fetched, using the context of the
-// call that returned l; see Chart.Incomplete.
+// returns Helm's error for an invalid chart. Dependencies that are not in charts/ are fetched; see Chart.Incomplete.
+// The fetch uses the context that was passed to the Store when the chart was located.
 func (l *Located) Load() (*Chart, error) { return l.LoadFor(helm.V3) }
 
 // LoadFor calls Load and then Chart.For.
@@ -56,8 +56,8 @@ func (l *Located) LoadFor(major helm.Major) (*Chart, error) {
 	return c.For(major)
 }
 
-// ReadFile reads a file as Argo CD reads a value file: name is relative to the chart's folder, or to the root of the
-// checkout if it starts with a slash. The error wraps fs.ErrNotExist if the file is missing. ReadFile rejects files
+// ReadFile reads a file as Argo CD reads a value file. The name is relative to the chart's folder, or to the root of
+// the checkout if it starts with a slash. The error wraps fs.ErrNotExist if the file is missing. ReadFile rejects files
 // over 10 MiB, and paths that leave the checkout through ".." or a symlink.
 func (l *Located) ReadFile(name string) ([]byte, error) {
 	fail := func(err error) ([]byte, error) {

@@ -21,8 +21,8 @@ import (
 
 const maxTags = 100_000
 
-// fromRegistry resolves and pulls a chart or an artifact from an OCI registry. As in Argo CD, oras resolves the
-// revision, because Helm's client skips tags such as v1.2.3. Helm's client does the pull.
+// fromRegistry resolves and pulls a chart or an artifact from an OCI registry. As in Argo CD, the oras library resolves
+// the revision, because Helm's client skips tags such as v1.2.3. Helm's client does the pull.
 func (s *Store) fromRegistry(ctx context.Context, source Source) (resolved, error) {
 	const login = "helm registry login"
 	plain, user := withoutUser(ociScheme + strings.TrimPrefix(source.RepoURL, ociScheme))
@@ -38,7 +38,7 @@ func (s *Store) fromRegistry(ctx context.Context, source Source) (resolved, erro
 	repository.Client = client
 	options := []registry.ClientOption{registry.ClientOptAuthorizer(*client), registry.ClientOptCredentialsFile(os.DevNull)}
 	host := (&url.URL{Host: repository.Reference.Registry}).Hostname()
-	if host == "localhost" || net.ParseIP(host).IsLoopback() { // no TLS, as with Docker
+	if host == "localhost" || net.ParseIP(host).IsLoopback() { // like Docker, use no TLS for a local registry
 		repository.PlainHTTP, options = true, append(options, registry.ClientOptPlainHTTP())
 	}
 	manifest, err := findTag(ctx, repository, source)

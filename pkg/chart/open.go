@@ -12,7 +12,7 @@ import (
 )
 
 // Open locates the chart in a local folder or .tgz file, without using the network. A package is unpacked into the
-// cache. The error wraps ErrNotFound if there is no chart at path, or else ErrUnfit or ErrUnreachable as for Locate.
+// cache. The error wraps ErrNotFound if there is no chart at path. Other errors wrap ErrUnfit or ErrUnreachable.
 func (s *Store) Open(ctx context.Context, path string) (*Located, error) {
 	info, err := os.Stat(path)
 	switch {

@@ -11,7 +11,7 @@ import (
 
 // Part is a chart or subchart with its schema. The schema applies to the values under the part's key.
 type Part struct {
-	Name    string // the key of its values in the parent's values: the alias, if there is one
+	Name    string // the part's key in its parent's values; this is the alias, if it has one
 	Version string
 	Library bool   // true for a library chart
 	Schema  []byte // its values.schema.json, or nil
@@ -38,7 +38,7 @@ func (c *Chart) Judged(user map[string]any) (map[string]any, Part, error) {
 	return effective, partOf(own), nil
 }
 
-// Defaults is like Judged without user values, but includes disabled subcharts and their default values.
+// Defaults is like the Judged method without user values, but includes disabled subcharts and their default values.
 func (c *Chart) Defaults() (map[string]any, Part, error) {
 	own := clone(c.pruner().chart)
 	enableAll(own)

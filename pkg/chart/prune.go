@@ -19,7 +19,7 @@ import (
 // placeholder replaces a pruned subtree. It holds an index into a stash.
 type placeholder string
 
-// pruner holds a chart that is prepared for pruning. Its defaults have json.Number numbers and are shared between runs.
+// pruner holds a chart that is prepared for pruning. All runs share its defaults, in which numbers are json.Number.
 type pruner struct {
 	chart *chart.Chart
 	// reserved holds the keys that Helm reads itself. They are never pruned, at any depth.
@@ -87,8 +87,8 @@ func (s *pruner) prune(user map[string]any, major helm.Major) (*chart.Chart, map
 	return own, s.pruneUser(h, s.chart, user, []map[string]any{s.chart.Values}), h
 }
 
-// pruneUser prunes the user values for chart c, or a nested map if c is nil. The last argument holds the defaults at
-// the same path.
+// pruneUser prunes the user values for chart c. For a nested map that belongs to no subchart, c is nil. The last
+// argument holds the defaults at the path of these user values.
 func (s *pruner) pruneUser(h *stash, c *chart.Chart, user map[string]any, under []map[string]any) map[string]any {
 	out := make(map[string]any, len(user))
 	for key, v := range user {
@@ -121,7 +121,7 @@ func subchart(c *chart.Chart, name string) *chart.Chart {
 	return nil
 }
 
-// coalesceKeys returns a subchart's aliases and its own name, which Helm uses before it applies the aliases.
+// coalesceKeys returns a subchart's aliases and its own name. Helm uses the own name until it has applied the aliases.
 func coalesceKeys(c, sub *chart.Chart) []string { return append(keysOf(c, sub), sub.Name()) }
 
 // pruneChart prunes the defaults of c and its subcharts. The last argument holds the values that override c's defaults.
@@ -161,7 +161,7 @@ func (s *pruner) pruneDefaults(h *stash, defaults map[string]any, over []map[str
 	return out
 }
 
-// childMaps reports whether any of the trees has key, and returns the maps under it.
+// childMaps reports whether any of the trees has the key, and returns the key's values that are maps.
 func childMaps(trees []map[string]any, key string) (known bool, below []map[string]any) {
 	for _, tree := range trees {
 		v, ok := tree[key]
@@ -188,7 +188,7 @@ func (h stash) restore(tree map[string]any) {
 		case map[string]any:
 			h.restore(x)
 		case placeholder:
-			i, _ := strconv.Atoi(string(x)) // cannot fail: add formats an integer
+			i, _ := strconv.Atoi(string(x)) // cannot fail: stash.add formatted this integer
 			tree[key] = h[i]
 		}
 	}

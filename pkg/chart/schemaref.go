@@ -53,7 +53,7 @@ func (s *schemaRefs) walk(node any, base string, visit func(object map[string]an
 			switch key {
 			case "const", "default", "enum", "examples":
 			case "properties", "patternProperties", "definitions", "$defs", "dependencies", "dependentSchemas":
-				named, _ := child.(map[string]any) // keys are property names here, so "default" is no keyword
+				named, _ := child.(map[string]any) // these keys are property names, so "default" is not a keyword
 				for _, schema := range named {
 					s.walk(schema, base, visit)
 				}

@@ -9,8 +9,8 @@ func (c *Chart) Unjudged(user map[string]any) bool {
 	return !s.hasSchema && !s.disabled && s.mapsAt(user) && s.onlyMaps(s.chart, []map[string]any{user})
 }
 
-// mapsAt reports whether tree holds a map at every key that names a subchart, including a nested one. Helm reads those
-// keys too: to decide which nested subcharts are enabled, it merges a chart's values over its subchart's values.
+// mapsAt reports whether each key of tree that names a subchart holds a map. Names of nested subcharts count too,
+// because Helm merges a chart's values over its subchart's values to decide which nested subcharts are enabled.
 func (s *pruner) mapsAt(tree map[string]any) bool {
 	for key := range s.subchartKeys {
 		v, there := tree[key]

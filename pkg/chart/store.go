@@ -39,7 +39,7 @@ type Store struct {
 	offline bool
 	helm    helmConfig
 
-	trees, indexes sync.Map // caches for the once function
+	trees, indexes sync.Map // results that the function named once has stored
 }
 
 // Option configures a Store.
@@ -107,7 +107,7 @@ func (s *Store) Locate(ctx context.Context, source Source) (found *Located, err 
 	return s.withDependencies(ctx, found, err)
 }
 
-// fetch is Locate without the local folder.
+// fetch is like Locate, but ignores the local folder.
 func (s *Store) fetch(ctx context.Context, source Source) (*Located, error) {
 	t, err := s.tree(ctx, source)
 	if err != nil {

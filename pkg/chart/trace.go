@@ -38,12 +38,12 @@ type Entry struct {
 // under two aliases with import-values, seen only in generated charts.
 var ErrUntraced = errors.New("cannot trace the origin of its values")
 
-// Trace returns the origin of each value that templates see, sorted by path. layers are the user's values files, lowest
-// precedence first. It returns the errors of Effective, or an error that wraps ErrUntraced.
+// Trace returns the origin of each value that templates see, sorted by path. The layers are the user's values files,
+// lowest precedence first. It returns the errors of Effective, or an error that wraps ErrUntraced.
 //
-// Trace runs Helm's coalescing on copies of the files in which each value is replaced by a mark that identifies it, and
-// each map has an extra marker key. This works because Helm reads values only to enable subcharts, which is done
-// beforehand with the real values. The result is checked against Effective.
+// Trace runs Helm's coalescing on marked copies of the files. In a copy, each value is replaced by a mark that
+// identifies it, and each map has an extra marker key. This works because Helm reads values only to enable subcharts,
+// and Trace does that step first, with the real values. The result is checked against Effective.
 func (c *Chart) Trace(layers ...map[string]any) ([]Leaf, error) {
 	user, marked := map[string]any{}, map[string]any{}
 	t := &tracer{layers: len(layers)}
@@ -59,7 +59,7 @@ func (c *Chart) Trace(layers ...map[string]any) ([]Leaf, error) {
 	if err != nil {
 		return nil, err
 	}
-	err = c.library().Process(own, subchartMaps(own)) // applies import-values, which ignores user values
+	err = c.library().Process(own, subchartMaps(own)) // applies import-values; user values do not affect them
 	var out map[string]any
 	if err == nil {
 		out, err = c.library().Coalesce(own, marked)

@@ -73,7 +73,7 @@ func (t *tracer) mark(tree map[string]any, at values.Path, s source) map[string]
 func (t *tracer) processed(c *Chart, user map[string]any) (*chart.Chart, error) {
 	own := clone(c.chart)
 	known := map[*chart.Lock]*chartNode{} // keyed by Lock, which survives Helm's copying of charts
-	imports := map[string][]any{}         // import-values, keyed by an id that is kept in d.Repository
+	imports := map[string][]any{}         // import-values by ID; each dependency's Repository field holds its ID
 	var note func(c *chart.Chart, file *Defaults)
 	note = func(c *chart.Chart, file *Defaults) {
 		c.Lock = &chart.Lock{}
@@ -100,7 +100,7 @@ func (t *tracer) processed(c *Chart, user map[string]any) (*chart.Chart, error) 
 		if !done[c] {
 			done[c], c.Values = true, t.mark(p.values, nil, source{layer: -1, node: p})
 		}
-		for _, d := range c.Metadata.Dependencies { // version "none" matches no chart, so Helm keeps the subcharts as is
+		for _, d := range c.Metadata.Dependencies { // version "none" matches no subchart, so Helm changes none
 			d.Condition, d.Tags, d.Version, d.ImportValues = "", nil, "none", imports[d.Repository]
 		}
 		for _, sub := range c.Dependencies() {
@@ -114,8 +114,8 @@ func (t *tracer) processed(c *Chart, user map[string]any) (*chart.Chart, error) 
 	return own, nil
 }
 
-// subchartMaps returns values that hold a map for each subchart, under its parent and under every other ancestor. Helm
-// reads all of these places to decide which nested subcharts are enabled.
+// subchartMaps returns values that hold a map for each subchart. The map appears under each of the subchart's
+// ancestors, because Helm reads all of these places to decide which nested subcharts are enabled.
 func subchartMaps(c *chart.Chart) map[string]any {
 	own, out := map[string]any{}, map[string]any{}
 	for _, sub := range c.Dependencies() {

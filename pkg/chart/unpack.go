@@ -80,7 +80,7 @@ func untar(from io.Reader, to string, strip bool) error {
 
 // entryPath returns the validated, relative path of an archive entry.
 func entryPath(text string, strip bool) (string, error) {
-	name := strings.ReplaceAll(text, `\`, "/") // packed on Windows
+	name := strings.ReplaceAll(text, `\`, "/") // an archive packed on Windows can have backslashes
 	name = strings.TrimPrefix(name, "./")
 	if strip {
 		_, rest, ok := strings.Cut(name, "/")
@@ -95,7 +95,6 @@ func entryPath(text string, strip bool) (string, error) {
 	return "", fmt.Errorf("%w: entry %q escapes the chart's folder", ErrUnfit, text)
 }
 
-// writeFile writes one file under root and returns its size.
 func writeFile(root *os.Root, name string, from io.Reader, left int64) (int64, error) {
 	if dir := path.Dir(name); dir != "." {
 		if err := root.MkdirAll(filepath.FromSlash(dir), 0o700); err != nil {

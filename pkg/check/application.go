@@ -34,17 +34,17 @@ func Application(a *argocd.Application) []finding.Finding {
 type subject struct {
 	*argocd.Application
 
-	// id is the app that the Application is meant to deploy. known is false if that app cannot be determined.
+	// id is the app that the Application is meant to deploy. It is valid only if the known field is true.
 	id    app.ID
 	known bool
-	// sources are the sources that Argo CD uses. If any of them is malformed, broken is true and sources is empty.
+	// sources are the sources that Argo CD uses. If any is malformed, the list is empty and the broken field is true.
 	sources []argocd.Source
 	broken  bool
 	// inline is true if the Application has only spec.source, and so is not migrated.
 	inline bool
 	// unusedSource is true if spec.source is set in addition to spec.sources.
 	unusedSource bool
-	// chart is the index of the chart's source, or -1. refs are the indexes of the sources that $values refers to.
+	// chart and refs are source indexes: of the chart's source (or -1), and of the sources that $values refers to.
 	chart int
 	refs  []int
 }
@@ -102,7 +102,6 @@ func newSubject(a *argocd.Application) *subject {
 	return s
 }
 
-// name returns the app name to use in findings.
 func (s *subject) name() string {
 	if s.known {
 		return s.id.String()
@@ -114,7 +113,7 @@ func errorAt(at values.Path, rule, message, next string) placed {
 	return placed{at: at, Finding: finding.Finding{Rule: rule, Severity: finding.Error, Message: message, Next: next}}
 }
 
-// shape returns a list with one application-shape error.
+// shape returns a list with one error of the rule application-shape.
 func shape(at values.Path, message, next string) []placed {
 	return []placed{errorAt(at, RuleShape, message, next)}
 }

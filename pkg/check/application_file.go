@@ -45,7 +45,7 @@ func (r *run) checkApplication(a *applicationFile) []finding.Finding {
 	s := a.subject()
 	secrets := r.secretsOf(a)
 	list := slices.Concat(application(s), a.clusterFields(), credentials(s, secrets), r.otherRepo(s), r.missingFiles(s), r.misplaced(a))
-	if r.duplicated[a.path] { // already reported as a duplicate: drop findings about metadata.name
+	if r.duplicated[a.path] { // the duplicate was already reported, so drop findings about metadata.name
 		list = slices.DeleteFunc(list, func(p placed) bool { return p.at.Compare(keys("metadata", "name")) == 0 })
 	}
 	return slices.Concat(a.locate(list, s.name()), secrets, a.textFindings())
@@ -77,7 +77,7 @@ func (r *run) appOf(a *applicationFile) app.ID {
 	return app.ID{}
 }
 
-// unitOf returns the unit of an app, or nil if the app is not in the repo or is excluded.
+// unitOf returns an app's unit, which lists its files. It returns nil if the app is not in the repo or is excluded.
 func (r *run) unitOf(id app.ID) *unit {
 	i, there := slices.BinarySearchFunc(r.units, id, func(u *unit, id app.ID) int { return app.Compare(u.id, id) })
 	if !there {

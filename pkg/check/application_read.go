@@ -20,18 +20,18 @@ import (
 type applicationFile struct {
 	path string
 	text []byte
-	// doc is the Application's YAML document, or nil if positions are unknown. The above field counts the lines before
-	// doc.
+	// doc is the Application's YAML document, or nil if positions are unknown. The next field is the number of lines in
+	// the file before that document.
 	doc   *values.Document
 	above int
-	// object is the object that resembles an Application. If it is invalid or unreadable, app is nil and err is set.
+	// object is the YAML object that resembles an Application. It is parsed into the app field; on failure, err is set.
 	object map[string]any
 	app    *argocd.Application
 	err    error
-	// bound is true if Binds or bindByName accepted the Application. id is the app it should deploy, or zero.
+	// bound is true if the Application belongs to a platform app. The id field is that app, or zero if it is unknown.
 	bound bool
 	id    app.ID
-	// first is the line where the first non-empty document starts. The more field holds the later documents' lines.
+	// These fields hold the starting lines of the non-empty documents: the first one, and then all later ones.
 	first int
 	more  []int
 	// other is true if no document resembles an Application.
@@ -43,9 +43,9 @@ var errEmpty = errors.New("the file is empty")
 // maxMore limits how many extra documents of a file are recorded.
 const maxMore = 20
 
-// read parses the file. If it has several Applications, read prefers the first that belongs to a platform app.
+// read parses the file. If the file has several Applications, the first one of a platform app is preferred.
 func (a *applicationFile) read(read func(string) ([]byte, error)) {
-	if path.Ext(a.path) == ".jsonnet" { // only Argo CD can evaluate it
+	if path.Ext(a.path) == ".jsonnet" { // only Argo CD can evaluate jsonnet
 		a.other = true
 		return
 	}
@@ -170,7 +170,7 @@ func (r *run) bindByName(units map[app.ID]*unit) {
 	}
 }
 
-// subject returns the file's Application as a subject, with a.id as its app if that is known.
+// subject prepares the file's Application for the rules. If a.id is set, it overrides the app that newSubject infers.
 func (a *applicationFile) subject() *subject {
 	s := newSubject(a.app)
 	if a.id != (app.ID{}) {

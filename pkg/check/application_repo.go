@@ -59,7 +59,7 @@ func (r *run) secretsOf(a *applicationFile) []finding.Finding {
 	return secretFindings(RuleArtifactSecret, a.path, "app: "+a.id.String(), 0, r.scanner.Values(a.id, a.path, a.doc, a.above))
 }
 
-// credentials reports repo URLs with a user or password, unless the secret scan has already reported them.
+// credentials reports repo URLs that contain a user or password. It skips URLs that the secret scan has reported.
 func credentials(s *subject, secrets []finding.Finding) []placed {
 	var out []placed
 	for i, source := range s.sources {

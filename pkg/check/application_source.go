@@ -71,8 +71,8 @@ func (s *subject) charts() []placed {
 	return out
 }
 
-// lacksRef reports whether source i looks like the values source without its ref: it has no chart, path or Helm
-// options.
+// lacksRef reports whether source i looks like a values source that is missing its ref field. Such a source has no
+// chart, path or Helm options.
 func (s *subject) lacksRef(i int) bool {
 	source := s.sources[i]
 	return len(s.refs) == 0 && source.Chart == "" && source.Path == "" && !source.OCI() && source.Helm() == nil

@@ -61,8 +61,8 @@ func (s *subject) order(list []any, at values.Path) (out []placed) {
 	return out
 }
 
-// slotOf returns 0 if entry names the managed file, 1 if it names the custom file, and -1 otherwise. why describes any
-// problem with the entry.
+// slotOf returns 0 if the entry names the managed file, 1 if it names the custom file, and -1 otherwise. The second
+// result describes any problem with the entry.
 func (s *subject) slotOf(entry string) (slot int, why string) {
 	if slot := slices.Index(layout.ValueFiles(s.id), entry); slot >= 0 {
 		return slot, "" // subject.reference checks that the ref exists

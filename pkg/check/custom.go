@@ -30,25 +30,25 @@ func NewCustom(c *config.Config, detector *secret.Detector, schemas *schema.Cach
 	return &Custom{run: &run{in: Input{Config: c, Detector: detector, Schemas: schemas}, scanner: scanner}, severities: severities}
 }
 
-// Text parses an app's custom values and returns sorted findings about syntax and secrets. name is the file name used
-// in findings. The document is nil if Helm cannot parse the text. The whole text is scanned for secrets, unless the
-// detector has a work limit.
+// Text parses an app's custom values and returns sorted findings about syntax and secrets. The name argument is the
+// file name for findings. The document is nil if Helm cannot parse the text. The whole text is scanned for secrets,
+// unless the detector has a work limit.
 func (c *Custom) Text(id app.ID, name string, text []byte) (*values.Document, []finding.Finding) {
 	check := c.newCheck(id, nil)
 	doc := check.text(name, text)
 	return doc, c.findings(check)
 }
 
-// Chart merges custom over managed, validates the result against the chart's schemas, and returns sorted findings.
-// source is the Application's chart source, and managed may be nil. The File of a finding names the cause: the custom
-// document, the managed file, or the Application if the chart itself is at fault. If ctx ends before validation
-// finishes, Chart reports schema-unusable.
+// Chart merges the custom values over the managed values, which may be nil. It validates the result against the chart's
+// schemas and returns sorted findings. The source is the Application's chart source. A finding's File names the cause:
+// the custom document, the managed file, or the Application if the chart itself is at fault. If ctx ends before
+// validation finishes, Chart reports schema-unusable.
 func (c *Custom) Chart(
 	ctx context.Context, a *argocd.Application, source argocd.Source, loaded *chart.Chart, id app.ID, managed, custom *values.Document,
 ) []finding.Finding {
 	own := values.Document{}
 	if managed != nil {
-		own = *managed // copy: a Document caches positions, and this one is shared
+		own = *managed // copy the shared Document, because using it changes its cache of positions
 	}
 	check := c.newCheck(id, a)
 	j := &schemaCheck{check: check, source: source, loaded: loaded, layers: []*values.Document{&own, custom}}
@@ -60,7 +60,7 @@ func (c *Custom) Chart(
 }
 
 // Unknown returns sorted findings for the custom keys that are not in the chart's defaults, its schemas or the managed
-// values. managed may be nil.
+// values. The managed argument may be nil.
 func (c *Custom) Unknown(loaded *chart.Chart, id app.ID, managed, custom *values.Document) []finding.Finding {
 	if managed == nil {
 		managed = &values.Document{}

@@ -27,7 +27,7 @@ func (c *Custom) Notes(source argocd.Source, loaded *chart.Chart, id app.ID, cus
 		}
 	}
 	list.close("values that no schema checked")
-	if c.severities[ruleType] != finding.Error { // Chart reports type mismatches if they are errors
+	if c.severities[ruleType] != finding.Error { // otherwise, the Chart method reports the type mismatches
 		types.types(loaded, custom)
 	}
 	elsewhere := func(f finding.Finding) bool {

@@ -11,7 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Excerpts returns the source lines of findings with possible secrets masked, because logs can have more readers than
+// Excerpts provides the source lines of findings. It masks possible secrets, because logs can have more readers than
 // the repo. It caches the last file read and is not safe for concurrent use.
 type Excerpts struct {
 	read     func(path string) ([]byte, error)
@@ -22,7 +22,7 @@ type Excerpts struct {
 	masked redactions
 }
 
-// NewExcerpts returns an Excerpts that loads files with read.
+// NewExcerpts returns an Excerpts that loads files with the given function.
 func NewExcerpts(read func(path string) ([]byte, error), detector *secret.Detector) *Excerpts {
 	return &Excerpts{read: read, detector: detector}
 }
@@ -124,7 +124,7 @@ var (
 	keyed = regexp.MustCompile(`^[ \t]*(?:- +)*(?:[A-Za-z0-9_./-]+|"[A-Za-z0-9_./ -]+"|'[A-Za-z0-9_./ -]+'):(?:[ \t]+|$)`)
 )
 
-// minRepeated is the minimum length in bytes of a secret whose other occurrences are masked too.
+// minRepeated is the length in bytes from which a secret is also masked wherever else it occurs.
 const minRepeated = 4
 
 func (e *Excerpts) mask(line int, text string) string {
@@ -152,7 +152,7 @@ func (e *Excerpts) mask(line int, text string) string {
 	return text
 }
 
-// continues reports whether text could be a line of a folded secret.
+// continues reports whether the text could be one line of a secret that YAML folds over several lines.
 func (e *Excerpts) continues(text string) bool {
 	text = strings.Trim(text, " \t'\"\\")
 	return len(text) >= minRepeated && slices.ContainsFunc(e.masked.whole, func(secret string) bool { return strings.Contains(secret, text) })

@@ -43,7 +43,7 @@ type unit struct {
 	application *applicationFile
 	selected    bool
 	searched    bool   // both value files were scanned for secrets
-	release     string // digest of the app's release registry entry, from the managed file's header
+	release     string // from the managed file's header: the digest of the app's release registry entry
 }
 
 // files returns the paths of the unit's files, whether or not they exist.

@@ -20,9 +20,9 @@ import (
 
 type manifest struct {
 	path string
-	// folder is the namespace whose folder contains the file, or "".
+	// folder is the namespace that the file's folder is named after, or "".
 	folder string
-	// applied is true if Argo CD applies the file. If silent is set, only findings about secrets are reported.
+	// applied is true if Argo CD applies the file. The silent field suppresses all findings except those about secrets.
 	applied bool
 	silent  bool
 	// incomplete is true if part of the file could not be read, so some of its objects may be unknown.
@@ -123,7 +123,7 @@ func (m *manifestReader) unapplied() bool {
 
 func (m *manifestReader) documents() {
 	documents := stream.New("", bytes.NewReader(m.text), values.MaxSize)
-	json, unparted := false, 0 // unparted is the line of the first document that follows a JSON document
+	json, unparted := false, 0 // unparted: the line of the first document that follows a JSON document
 	for !m.done {
 		d, err := documents.Next()
 		switch {

@@ -27,8 +27,8 @@ func oddLine(text []byte) int {
 }
 
 // checkSplitting parses the file again as Argo CD does, and reports an error if that yields different documents. That
-// can happen only at a line that oddLine finds, or at a document that follows a JSON document. unparted is the line of
-// such a document, or 0.
+// can happen only at a line that oddLine finds, or at a document that follows a JSON document. The argument is the line
+// of such a document, or 0.
 func (m *manifestReader) checkSplitting(unparted int) {
 	text := bytes.TrimPrefix(m.text, []byte("\ufeff"))
 	odd := oddLine(text)
@@ -79,9 +79,10 @@ func (m *manifestReader) unreadable(err error) {
 	m.broken(position{at.Line, at.Column}, at.Message, true)
 }
 
-// broken reports an error at a position. unread is true if Argo CD stops reading there, which normally blocks the sync
-// of the whole folder. But if the first document is unreadable and the file does not look like a manifest, Argo CD
-// skips the file (see its getObjsFromYAMLOrJSON) and prunes any object that it used to define.
+// broken reports an error at a position. The unread argument is true if Argo CD stops reading at that position, which
+// normally blocks the sync of the whole folder. But if the first document is unreadable and the file does not look like
+// a manifest, Argo CD skips the file (see its getObjsFromYAMLOrJSON) and prunes the objects that the file used to
+// define.
 func (m *manifestReader) broken(at position, message string, unread bool) {
 	if unread && m.incomplete || m.faults >= maxFaults {
 		return // an earlier error may have caused this one
@@ -105,7 +106,7 @@ func (m *manifestReader) broken(at position, message string, unread bool) {
 // forKubernetes rewords a message of package values for a manifest. Kubernetes and Helm use the same parser.
 func forKubernetes(message string) string { return strings.ReplaceAll(message, "Helm", "Kubernetes") }
 
-// looksLikeManifest reports whether Argo CD fails on the file, rather than skipping it, if it cannot be parsed.
+// looksLikeManifest reports whether Argo CD takes the file for a manifest. It skips other files that it cannot parse.
 func looksLikeManifest(file string, text []byte) bool {
 	for _, word := range []string{"apiVersion:", "kind:", "metadata:"} {
 		if !bytes.Contains(text, []byte(word)) {

@@ -22,7 +22,7 @@ func (l *documentReader) instance(o *object, item stream.Item) {
 	}
 }
 
-// targets checks each Operation against its target instance. A target not in the repo may be in the cluster.
+// targets checks each Operation against its target instance. If the repo lacks the target, the cluster may have it.
 func (p *placer) targets(files []*manifest) {
 	known := map[string]*object{}
 	var operations []*object

@@ -140,8 +140,8 @@ func (o *object) place() string {
 	return artifact.PlaceOf(id)
 }
 
-// exceptionScope returns the "app:" field to suggest for an .apl.yaml exception about the object. An unknown release
-// becomes a placeholder: the exception may then name any release in the namespace.
+// exceptionScope returns the "app:" field to suggest for an .apl.yaml exception about the object. If the object's
+// release is unknown, the field has a placeholder, which the user can replace with any release in the namespace.
 func (o *object) exceptionScope() string {
 	if o.release != (app.ID{}) {
 		return "app: " + o.release.String()
@@ -192,8 +192,8 @@ func (l *documentReader) commentsOf(at values.Path) []scan.Comment {
 	return out
 }
 
-// releaseOf returns the release that an object belongs to, or the zero ID. owner is the release name from the object's
-// labels. The labels do not give the release's namespace, so it is inferred.
+// releaseOf returns the release that an object belongs to, or the zero ID. The owner argument is the release name from
+// the object's labels. The labels do not give the release's namespace, so releaseOf infers it.
 func (r *run) releaseOf(owner, place, namespace string) app.ID {
 	if owner != "" && r.in.Registry != nil {
 		var found []app.ID

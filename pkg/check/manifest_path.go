@@ -22,7 +22,7 @@ type placer struct {
 
 // place reports the misplaced objects of a file. The finding is an error if the layout reserves the file's path for
 // another object. Any other wrong path, or several objects in one file, is only a warning, because Argo CD still
-// applies the file. It skips reported duplicates: the objects in the again argument, and duplicate Applications.
+// applies the file. Duplicates, already reported, are skipped: the objects in the map, and duplicate Applications.
 func (p *placer) place(m *manifest, again map[*object]bool) []finding.Finding {
 	if !slices.ContainsFunc(m.objects, func(o *object) bool {
 		id := o.ID
@@ -59,7 +59,6 @@ func (p *placer) place(m *manifest, again map[*object]bool) []finding.Finding {
 		Next:    "split it with kubectl apl artifacts -f, then remove it"}}
 }
 
-// misplaced describes why an object is in the wrong file.
 type misplaced struct {
 	at        position
 	key       string // the field that determines the correct path
@@ -115,7 +114,7 @@ func (p *placer) wrongPath(o *object, id layout.ObjectID) (misplaced, bool) {
 	return m, true
 }
 
-// move returns the advice for moving an object's file to the path want.
+// move returns the advice for moving an object's file to the given path.
 func (p *placer) move(o *object, want string) string {
 	if p.has(want) {
 		return want + " already exists: keep one of the two files"

@@ -23,7 +23,7 @@ func (r *run) checkOrphans(context.Context) error {
 			continue
 		}
 		gone, next := "", "run kubectl apl reconcile, then kubectl apl remove "+u.id.String()
-		// An app counts as removed if the registry or the settings say so. reconcile reports a conflict between the two.
+		// An app counts as removed if the registry or the settings say so. The reconcile command reports conflicts.
 		registered := true
 		if r.in.Registry != nil {
 			release, known := r.in.Registry.Get(u.id)

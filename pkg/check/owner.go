@@ -80,7 +80,7 @@ func (r *run) reportDuplicates(group []*declared, message func(first, d *declare
 	}
 }
 
-// ownedTwice adds a path-owned-twice error for d, if d's file or a file in the others argument is selected.
+// ownedTwice adds a path-owned-twice error for d, but only if d's file or one of the other given files is selected.
 func (r *run) ownedTwice(d *declared, at values.Path, message, next string, others ...string) {
 	if _, excluded := r.in.Config.Excluded(d.id); excluded || !r.selected.touches(append(others, d.file)...) {
 		return
@@ -104,7 +104,8 @@ func (r *run) declared() (out []*declared) {
 	return out
 }
 
-// sharedNames reports apps whose Application file is taken by another app with the same namespace-release name.
+// sharedNames reports each app that cannot have an Application, because another app has taken its namespace-release
+// name.
 func (r *run) sharedNames() {
 	ids := make([]app.ID, 0, len(r.units))
 	for _, u := range r.units {

@@ -9,8 +9,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// checkFolders reports an Application that applies a folder for which the platform's operator already creates one. Both
-// Applications would compete for the same objects. Platform apps are skipped: subject.charts checks their sources.
+// checkFolders reports each Application that applies a folder which already gets an Application from the operator. Both
+// would compete for the same objects. Platform apps are skipped: subject.charts checks their sources.
 func (r *run) checkFolders(all []*declared) {
 	repo := r.valuesRepo.URL
 	if repo == "" {

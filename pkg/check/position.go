@@ -19,7 +19,6 @@ func (p position) finding(rule string, severity finding.Severity, file, message,
 		Message: message, Next: next}
 }
 
-// positionAt returns the position of a byte offset.
 func positionAt(text []byte, offset int) position {
 	before := text[:min(offset, len(text))]
 	line := before[bytes.LastIndexByte(before, '\n')+1:]

@@ -12,8 +12,8 @@ import (
 )
 
 // caseCollisions reports paths that collide on macOS and Windows. Both ignore case, and macOS also ignores Unicode
-// normalization. git stores both paths, but a checkout there has only one. Colliding folders are reported once, not
-// once per file.
+// normalization. Git stores both paths, but a checkout on these systems has only one. Colliding folders are reported
+// once, not once per file.
 func (r *run) caseCollisions() []finding.Finding {
 	type spelled struct{ prefix, file string }
 	var out []finding.Finding
@@ -30,7 +30,7 @@ func (r *run) caseCollisions() []finding.Finding {
 				continue
 			}
 			seen[prefix] = true
-			key := folder + fold(name) // the folder keeps its case, so files in colliding folders are not reported too
+			key := folder + fold(name) // fold only the name, so that files in colliding folders are not reported too
 			other, met := first[key]
 			if !met {
 				first[key] = spelled{prefix, file}
