@@ -30,7 +30,7 @@ type row struct {
 func newRow(owner *Schema, n node, path values.Path) row {
 	r := row{owner: owner, must: n.must, types: n.types(), columns: map[column][]constraint{}}
 	if len(path) == 0 {
-		r.types &= typeObject // values are always a map
+		r.types &= typeObject // the top level of Helm values is always a map
 	}
 	r.enum = collect(n.must, func(s *subschema) []any { return slices.Concat(s.Constant, s.Enum) })
 	list := collect(n.must, constraints)
@@ -88,7 +88,7 @@ func (e *equality) stricter(from, to row, path values.Path) (out []Change) {
 	return out
 }
 
-// lostValues returns the enum values that the first row accepts and the second rejects. It checks only the given types.
+// lostValues returns the enum values of the given types that the first row accepts and the second row rejects.
 func lostValues(from, to row, of types) (lost []any, unknown bool) {
 	if len(from.enum) > maxEnum {
 		return nil, true

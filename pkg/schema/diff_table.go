@@ -56,7 +56,7 @@ func (t *table) compare(a, b node, path values.Path) {
 		return
 	}
 	from, to := newRow(t.before, a, path), newRow(t.after, b, path)
-	if len(path) > 0 || (a.types()|b.types()) == typeObject { // unless this is a root that lost its non-object types
+	if len(path) > 0 || (a.types()|b.types()) == typeObject { // revisit a root if newRow dropped some of its types
 		t.open[pair] = true
 		defer delete(t.open, pair)
 	}

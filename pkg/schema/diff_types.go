@@ -60,7 +60,8 @@ func namedTypes(s *subschema) (out types) {
 	return cmp.Or(out, allTypes)
 }
 
-// branchTypes returns the types that an anyOf or oneOf allows. plain is true if the branches only list distinct types.
+// branchTypes returns the types that an anyOf or oneOf allows. The plain result is true if the branches constrain only
+// the type, and no two of them allow the same type.
 func branchTypes(branches []*subschema) (out types, plain bool) {
 	plain = true
 	for _, s := range branches {

@@ -54,7 +54,7 @@ func (n *idSet) enter(m map[string]any, draft int) (leave func()) {
 		}
 	}
 	for _, a := range anchors {
-		if a != "" && !strings.HasPrefix(a, "/") { // a leading slash makes it a JSON pointer
+		if a != "" && !strings.HasPrefix(a, "/") { // a fragment with a leading slash is a JSON pointer
 			n.add(n.base + "#" + a)
 		}
 	}

@@ -22,7 +22,7 @@ type Option func(*Schema)
 // other.json. No other references are resolved. Each document must be JSON and is processed like the schema.
 func WithDocuments(documents fs.FS) Option { return func(s *Schema) { s.documents = documents } }
 
-// NewCache returns a Cache that compiles with WithDocuments(documents). With nil, it is the same as the zero Cache.
+// NewCache returns a Cache that compiles with WithDocuments(documents). NewCache(nil) behaves like the zero Cache.
 func NewCache(documents fs.FS) *Cache { return &Cache{documents: documents} }
 
 // load is jsonschema's loader for referenced documents. A URN resolves to a schema that allows anything, as in Helm.

@@ -114,7 +114,7 @@ func (s *Schema) dependent(path values.Path, location string) []values.Path {
 	return []values.Path{path.Key(dependent)}
 }
 
-// messageOf returns the message for a violation of keyword. original is the library's message.
+// messageOf returns the message for a violated keyword. The original argument is the library's message.
 func messageOf(keyword, original string, at map[string]any) string {
 	const unknown = "does not match the schema" // the library's message could quote the value
 	if _, there := at[keyword]; !there && slices.Contains([]string{"const", "enum", "format", "pattern", "multipleOf"}, keyword) {

@@ -95,7 +95,7 @@ func (n node) freeForm() bool {
 	return !slices.ContainsFunc(n.may, func(s *subschema) bool { return len(s.Properties)+len(s.PatternProperties) > 0 })
 }
 
-// matching returns the subschemas that s has for a key by name or by pattern.
+// matching returns the subschemas of s that apply to a key through properties or patternProperties.
 func matching(s *subschema, key string) []*subschema {
 	list := asList(s.Properties[key])
 	for pattern, sub := range s.PatternProperties {

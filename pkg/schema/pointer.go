@@ -59,7 +59,7 @@ func resolve(here any, steps []string) (values.Path, any) {
 				return path, nil
 			}
 			path, here = path.Index(i), v[i]
-		default: // a key name, validated by propertyNames
+		default: // propertyNames has validated the name of a key, not its value
 			return path.Key(token), nil
 		}
 	}

@@ -2,8 +2,8 @@ package schema
 
 import "maps"
 
-// refSiblings rewrites the keywords next to a $ref so that they behave as in Helm. Drafts 6 and 7 ignore them all.
-// Helm, however, enforces const. It also compiles some of the subschemas, so their references must resolve.
+// refSiblings rewrites the keywords next to a $ref so that they behave as in Helm. Drafts 6 and 7 ignore these
+// keywords, but Helm enforces const. Helm also compiles some of their subschemas, so references in them must resolve.
 func (r *rewriter) refSiblings(m map[string]any) any {
 	never := map[string]any{} // properties that are compiled but never apply: no key starts with NUL
 	keys := []string{"contains", "propertyNames"}

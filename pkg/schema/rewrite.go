@@ -10,7 +10,7 @@ import (
 
 const (
 	latestDraft = "https://json-schema.org/draft/2020-12/schema"
-	maxInteger  = 1 << 53 // the library's float64 is exact up to here
+	maxInteger  = 1 << 53 // the library uses float64, which is exact up to this integer
 )
 
 // rewriter modifies a schema in place, so that our version of jsonschema interprets it as Helm's version does.
@@ -69,7 +69,7 @@ func (r *rewriter) schema(v any) any {
 	}
 	if _, ref := m["$ref"].(string); ref && (r.draft == 6 || r.draft == 7) {
 		if list, ok := m["enum"].([]any); ok {
-			m["enum"] = r.enum(list) // ignored next to $ref, but still checked for duplicates
+			m["enum"] = r.enum(list) // an enum next to $ref is ignored, but still checked for duplicates
 		}
 		return r.refSiblings(m)
 	}
@@ -77,7 +77,7 @@ func (r *rewriter) schema(v any) any {
 	return m
 }
 
-// below rewrites the subschemas of m for all drafts. The library ignores keywords of other drafts.
+// below rewrites the subschemas of m under the keywords of all drafts. The library ignores those that do not apply.
 func (r *rewriter) below(m map[string]any) {
 	for key, v := range m {
 		switch key {

@@ -13,7 +13,7 @@ func Nearest(key string, known []string) string {
 	if len(key) > maxKeyLength || len(known) > maxKnown {
 		return ""
 	}
-	best, limit := "", min(max(1, len(key)/3)+1, len(key)) // fewer edits than the key has letters
+	best, limit := "", min(max(1, len(key)/3)+1, len(key)) // never allow as many edits as the key has letters
 	for _, name := range known {
 		if strings.EqualFold(name, key) {
 			return name

@@ -61,7 +61,7 @@ func (s *Schema) Validate(ctx context.Context, tree map[string]any) (Report, err
 	select {
 	case o := <-done:
 		return o.report, o.err
-	case <-ctx.Done(): // one step can be slow, such as a pattern on a long string
+	case <-ctx.Done(): // do not wait: one step, such as matching a long string, can be slow
 		return Report{}, s.timeoutError()
 	}
 }

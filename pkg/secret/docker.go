@@ -13,7 +13,7 @@ func isDockerKey(key string) bool {
 	return startsWithAny(key, "dD") && isOneOf(strings.ToLower(key), "dockerconfigjson", "dockercfg", "dockerconfig")
 }
 
-// auths reports the credentials in v, the "auths" map of a Docker config. It returns false if v is not a map.
+// auths records a hit for each credential in v, the "auths" map of a Docker config. It returns false if v is not a map.
 func (w *walker) auths(v any) (ok bool) {
 	hosts, ok := v.(map[string]any)
 	for host, entry := range hosts {

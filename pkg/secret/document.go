@@ -19,8 +19,8 @@ const maxDocument = 2 << 20
 
 var errTooLarge = errors.New("document too deep, or too large with aliases expanded")
 
-// documents scans s as embedded YAML or JSON, such as a manifest in extraObjects or a file in a ConfigMap. ok is false
-// if s is plain text, which the caller must scan with the text rules.
+// documents scans the YAML or JSON that is embedded in s, such as a manifest in extraObjects or a file in a ConfigMap.
+// It returns false if s is plain text, which the caller must scan with the text rules.
 func (w *walker) documents(s string) (worst verdict, ok bool) {
 	if w.level >= maxLevel || !looksLikeDocument(s) {
 		return clean, false
@@ -47,7 +47,7 @@ func (w *walker) documents(s string) (worst verdict, ok bool) {
 	w.label, w.inComment = label{}, true
 	found := slices.DeleteFunc(w.search(comments, false), func(f result) bool { return f.rule == RuleObject })
 	w.inComment = false
-	// The parser loses the order and indentation of comments, which are needed to find multi-line secrets.
+	// Scan the raw comment lines too. Multi-line secrets are found by order and indentation, which the parser loses.
 	for _, block := range foldings(commentLines(s)) {
 		r := results{text: block}
 		w.findInOutline(&r)

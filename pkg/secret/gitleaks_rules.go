@@ -20,7 +20,7 @@ const (
 	genericRule = "generic-api-key"
 	// maxReach is the length assumed for an unbounded match, such as a JWT.
 	maxReach = 8192
-	// namePrefix is how most rules' regexps begin. It is slow and only widens the match, so leakRule.find emulates it.
+	// namePrefix begins most rules' regexps. It is slow and only widens a match, so leakRule.find emulates it instead.
 	namePrefix, maxPrefix = `[\w.-]{0,50}?`, 50
 )
 
@@ -62,7 +62,7 @@ func loadLeakRules() (*leakRules, error) {
 	}
 	l.Rules = slices.DeleteFunc(l.Rules, func(r *leakRule) bool { return r.Path != "" || r.ID == "private-key" })
 	for i, r := range l.Rules {
-		if r.ID == "jwt" { // gitleaks misses short payloads, and its keyword "ey" is in every "key"
+		if r.ID == "jwt" { // gitleaks' rule misses short payloads, and its keyword "ey" also matches "key"
 			r.Regex += `|\b(eyJ[\w-]{10,}\.(?:ey[\w-]+|e30)\.[\w-]{10,})`
 			r.Keywords = []string{".ey", ".e30."}
 		}
@@ -72,7 +72,7 @@ func loadLeakRules() (*leakRules, error) {
 		r.compiled = lazy(strings.ReplaceAll(r.Regex, namePrefix, ""))
 		r.reach = sync.OnceValue(func() int {
 			const lookaround = 8                                        // extra bytes to see the end of a word or line
-			tree, _ := syntax.Parse(r.compiled().String(), syntax.Perl) // cannot fail: it compiled
+			tree, _ := syntax.Parse(r.compiled().String(), syntax.Perl) // cannot fail: the regexp has compiled
 			return longest(tree) + lookaround
 		})
 	}

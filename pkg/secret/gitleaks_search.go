@@ -49,7 +49,7 @@ func (w *walker) nearKeywords(l *leakRules, text string) (leaks []leak) {
 			}
 		}
 	}
-	pending := map[int]span{} // by rule, the part of text still to scan; nearby keywords extend it
+	pending := map[int]span{} // the span of text that each rule has yet to scan; nearby keywords extend the span
 	l.index.find(text, func(rule int, at span) {
 		if l.Rules[rule].loose {
 			w.loose[rule] = true

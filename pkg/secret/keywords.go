@@ -28,7 +28,7 @@ func (k *keywords) add(id int, words []string) *keywords {
 	return k
 }
 
-// find calls the found function for each occurrence of a keyword, in order of position.
+// find calls found(id, at) for each occurrence of a keyword, in order of position.
 func (k *keywords) find(text string, found func(id int, at span)) {
 	for i := 0; i+1 < len(text); i++ {
 		b := bucket(text[i], text[i+1])

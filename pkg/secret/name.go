@@ -24,7 +24,7 @@ const (
 )
 
 const (
-	// maxName is the number of bytes at the end of a name that are examined.
+	// maxName limits how much of a name is examined: only its last maxName bytes.
 	maxName = 128
 	// nameStems lists substrings; every secret-like name contains at least one of them.
 	nameStems = "pass pw psk secret token cred cookie key auth"
@@ -111,8 +111,8 @@ func tierOf(name string) tier {
 	return t
 }
 
-// nameWords splits a name into lower-case words, and also returns the last word. The list starts with an empty string.
-// Trailing words that only describe the format are dropped, such as VALUE, _B64 or a number.
+// nameWords splits a name into lower-case words, and also returns the last word. The first element is always "". It
+// drops trailing words that only describe the format, such as VALUE, _B64 or a number.
 func nameWords(name string) (words []string, last string) {
 	words = []string{""}
 	for _, w := range splitWords(name) {
@@ -156,7 +156,7 @@ func isMetadataKey(name string, further ...string) bool {
 // allowsNumbers reports whether a number counts as a secret in this tier.
 func (t tier) allowsNumbers() bool { return t == password || t == passwords }
 
-// check returns the verdict for a value under a name of tier t. siblings is the enclosing map, or nil.
+// check returns the verdict for a value under a name of tier t. The siblings argument is the enclosing map, or nil.
 func (t tier) check(value string, siblings map[string]any) verdict {
 	if t == plain {
 		return clean

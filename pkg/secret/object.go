@@ -7,9 +7,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// payloads reports the data of a Secret or SecretList, and returns the keys that need no further scan. Every literal in
-// a Secret counts, however short. A map with stringData and no kind counts as a Secret too, because no other kind has
-// that field. The "properties" map of a schema is exempt.
+// payloads records hits for the data of a Secret or SecretList, and returns the keys that need no further scan. Every
+// literal in a Secret is a hit, however short. A map with stringData and no kind counts as a Secret too, because no
+// other kind has that field. The "properties" map of a schema is exempt.
 func (w *walker) payloads(m map[string]any, depth int) (scanned []string) {
 	if isKind(m, "SecretList") {
 		// The items of a typed list have no kind field.
@@ -38,7 +38,7 @@ func (w *walker) payloads(m map[string]any, depth int) (scanned []string) {
 	return scanned
 }
 
-// payload reports every value under the given key, except references.
+// payload records a hit for every value under the given key of a Secret, except references.
 func (w *walker) payload(v any, key string, depth int) {
 	w.key(key)
 	defer w.pop()

@@ -2,7 +2,7 @@ package secret
 
 import "strings"
 
-// outlineLine is a line of YAML that cannot be parsed, because it is a template or is commented out.
+// outlineLine is one line of a YAML text. The text cannot be parsed, because it is a template or is commented out.
 type outlineLine struct {
 	at, column       int
 	isItem           bool

@@ -29,7 +29,7 @@ func namedPair(m map[string]any) (name, valueKey string) {
 	return "", ""
 }
 
-// parameterPairs joins Helm parameters: given env[0].name=X, it renames the parameter env[0].value to X.
+// parameterPairs names Helm parameters after their name entry: given env[0].name=X, it renames env[0].value to X.
 func parameterPairs(items []any) []any {
 	names := map[string]any{}
 	for _, item := range items {

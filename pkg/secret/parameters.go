@@ -23,17 +23,17 @@ var (
 // parameter is an entry of an Application's helm.parameters.
 type parameter struct {
 	index int
-	rest  values.Path // the remaining steps of its name
+	rest  values.Path // the steps of the parameter's path that assign has yet to follow
 	value any
 }
 
 // helmParameters merges the parameters of an Argo CD Helm source into its values, and reports the secrets that this
-// reveals. Examples are args[1] after args[0]=--password, and the data of a Secret. It skips parameters that already
-// have one of the given hits, because an exception for that hit would not cover a second one.
+// reveals. Examples are args[1] after args[0]=--password, and the data of a Secret. A parameter that already has one of
+// the given hits gets no second hit, because an exception for the first would not cover the second.
 func (w *walker) helmParameters(helm map[string]any, hits []Hit, depth int) {
 	items, _ := helm["parameters"].([]any)
 	nested := slices.DeleteFunc(slices.Clone(w.path), func(s values.Step) bool { return s.Key != "helm" })
-	if len(items) == 0 || w.inParameters || len(nested) > maxLevel { // limit nesting: each level rescans
+	if len(items) == 0 || w.inParameters || len(nested) > maxLevel { // each nested "helm" key causes a rescan
 		return
 	}
 	inline := helm["valuesObject"]

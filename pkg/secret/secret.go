@@ -90,7 +90,7 @@ func (d *Detector) Limited(bytes int) *Detector {
 func (d *Detector) Scan(tree any) []Hit {
 	w, spent := d.newWalker(), d.limit.spent()
 	hits := w.root(tree)
-	if len(w.loose) > 0 { // rescan: a rule that was activated midway has missed the earlier strings
+	if len(w.loose) > 0 { // these rules were activated during the scan, so rescan the strings that they missed
 		hits = w.root(tree)
 	}
 	if !spent && d.limit.spent() {

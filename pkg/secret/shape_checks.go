@@ -12,7 +12,7 @@ const (
 
 //nolint:gochecknoglobals // expressions, compiled on first use
 var (
-	// argumentsForm matches the arguments of a shell command, from after its name to its end.
+	// argumentsForm matches the arguments of a shell command: everything that follows the command's name.
 	argumentsForm = lazy(`^(["']?[ \t](?:` + inQuotes + `|\x60[^\x60\n]*\x60|\{\{[^{}\n]*\}\}|` +
 		`\$\((?:[^()\n]|\([^()\n]*\))*\)|\\[ \t\r]*\n|.)*?)(?: && | \|\|? |; |\n|$)`)
 	// proseForm matches words that follow a flag or directive in a sentence, as in "the --token flag".
@@ -68,7 +68,7 @@ func checkOperand(m match) verdict {
 func checkAttached(m match) verdict {
 	isOther := longFlagForm().MatchString(m.value) || syntaxForm().MatchString(m.value) ||
 		strings.HasSuffix(m.before, " -h ") || strings.HasSuffix(m.before, "/var/lib/")
-	return checkText("password", m.value).when(!isOther && !startsWithAny(m.value, " \t")) // skip "-p" "x"
+	return checkText("password", m.value).when(!isOther && !startsWithAny(m.value, " \t")) // "-p" "x" is not attached
 }
 
 // checkFlag checks --name=value. If the flag is inside quotes or a list, the closing quote or a comma ends the value.
@@ -142,8 +142,8 @@ func checkNextWord(m match) verdict {
 		isOneOf(name, "password", "passwd", "passphrase") && looksGenerated(value))
 }
 
-// checkSentence checks "the api key is x". Most such sentences contain no secret, so x must look like a secret, or be a
-// single quoted word in a comment.
+// checkSentence checks a sentence such as "the api key is x". Most of these contain no secret, so x counts only if it
+// looks like a secret, or if it is a single quoted word in a comment.
 func checkSentence(m match) verdict {
 	inComment := m.walker.inComment || startsWithAny(strings.TrimSpace(m.before), "#")
 	value := m.word()
@@ -173,7 +173,7 @@ func (m match) word() string {
 	return strings.Trim(strings.TrimRight(m.value, ".,;:)]}\"'"), "`*\"'")
 }
 
-// checkURLPassword checks the password in a URL. A password may contain "/", "?" or "#", but not after a port or host.
+// checkURLPassword checks the password in a URL. "/", "?" and "#" are part of it, unless they follow a port or host.
 func checkURLPassword(m match) verdict {
 	s := m.value
 	isPath := strings.HasPrefix(m.lead, "://") && portForm().MatchString(s) ||

@@ -12,13 +12,13 @@ import (
 type shape struct {
 	rule     string
 	scope    scope
-	keywords string // separated by "|", in lower case; they match in any case
+	keywords string // lower-case words, separated by "|"; matching ignores case
 	needs    string // a text without this substring is skipped
 	before   string // regexp for the text that precedes the name or command on its line
 	// pattern captures the value in its last matching group. It may also capture a group called "name".
 	pattern  string
 	check    func(match) verdict // nil means checkPassword
-	argv     bool                // also match in lists of arguments, as inCommand shapes always do
+	argv     bool                // the shape also applies to lists of arguments; implied by inCommand
 	fallback bool                // skip lines that an earlier shape has reported
 
 	find, leave string // a matching and a non-matching example, for TestShapes
@@ -41,7 +41,7 @@ const (
 type match struct {
 	name, value   string
 	quoted        bool   // the value was in quotes, or is an item of a list
-	before, after string // the line up to the name or match, and the text after the value
+	before, after string // before is the line up to the name or match; after is the text after the value
 	lead          string // the text from the start of the name or match up to the value
 	walker        *walker
 }
@@ -76,8 +76,8 @@ func newShapeTable(rows []shape) *shapeTable {
 	return t
 }
 
-// findShapes runs the shapes that the use function selects, or all shapes if that function is nil. It first finds
-// keywords and names in one pass. Most texts contain none, so no regular expression runs on them.
+// findShapes searches the text for each shape s for which use(s) is true. A nil function selects all shapes. A first
+// pass finds keywords and names. Most texts contain none, so no regular expression runs on them.
 func (w *walker) findShapes(r *results, use func(*shape) bool) {
 	text, rows := r.text, w.shapes.rows
 	var parts map[int][]span
@@ -114,7 +114,7 @@ func (w *walker) findShapes(r *results, use func(*shape) bool) {
 			continue
 		}
 		for n, name := range names[s.scope] {
-			// A value may itself contain names, so read past a few. The limit keeps the search linear.
+			// A value may itself contain names, so let it extend over the next few names. The limit keeps the search linear.
 			const overlap = 6
 			end := len(text)
 			if later := names[s.scope][n:]; len(later) > overlap {
@@ -152,7 +152,8 @@ func (s scope) around(text string, keyword span) span {
 	return span{keyword.from, keyword.from}
 }
 
-// try checks each match of a shape in a part of the text. It also takes the name or command before that part, if any.
+// try checks each match of a shape in a part of the text. The name argument is the name or command that precedes the
+// part, or "".
 func (w *walker) try(s *shape, r *results, name string, part span) {
 	if s.fallback && r.worst[r.line(part.from)] >= wellKnown {
 		return
@@ -189,8 +190,8 @@ const (
 	itemSpace = "\x1f"
 )
 
-// arguments scans a list as a command line. It returns verdicts, by index, for items that are secrets because of an
-// earlier item, such as a flag. The command parameter holds the words that precede the items, and may be nil.
+// arguments scans a list as a command line. It finds items that are secrets because of an earlier item, such as a flag,
+// and returns their verdicts by index. The command argument holds the words that precede the items, and may be nil.
 func (w *walker) arguments(command, items []any) map[int]verdict {
 	if !slices.ContainsFunc(items, func(item any) bool { s, _ := item.(string); return startsWithAny(s, "-") }) {
 		return nil

@@ -15,8 +15,8 @@ type results struct {
 	isList       bool // the text is a list joined into a command line
 	text         string
 	found        []result
-	worst        map[int]verdict // by line
-	at, newlines int             // the offset last passed to the line method, and the newlines before it
+	worst        map[int]verdict // the most severe verdict on each line
+	at, newlines int             // a cache for the line method: its last offset, and the newlines before that offset
 }
 
 type result struct {
@@ -43,7 +43,7 @@ func (r *results) line(at int) int {
 	return r.newlines + 1
 }
 
-// search runs all rules on text. It skips gitleaks' rules if the text is already reported because of its name.
+// search runs all rules on text. It skips gitleaks' rules if the text already has a hit for the name it is under.
 func (w *walker) search(text string, reported bool) (found []result) {
 	for _, folded := range slices.Compact(foldings(text)) {
 		r := results{text: folded}
@@ -60,7 +60,7 @@ func (w *walker) search(text string, reported bool) (found []result) {
 	return found
 }
 
-// text scans the content of a string, reports the hits and returns the most severe verdict.
+// text scans a string value, records its hits and returns the most severe verdict.
 func (w *walker) text(s string, reported bool) verdict {
 	if len(s) < minText {
 		return clean

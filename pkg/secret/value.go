@@ -14,7 +14,7 @@ var (
 		`arn:aws[a-z-]*:(secretsmanager|ssm|kms):|projects/[^/]+/secrets/|@Microsoft\.KeyVault\(|os\.environ/)`)
 	encryptedForm = lazy(`^(ENC\[\w+,|ENC\([A-Za-z0-9+/=]{16,}\)$|\{cipher\}|\$ANSIBLE_VAULT;\d|` +
 		`-----BEGIN (AGE ENCRYPTED FILE|PGP MESSAGE)-----)`)
-	// placeholderForm omits "changeme", because charts and users deploy it as a real password.
+	// placeholderForm does not match "changeme", because charts and users deploy that word as a real password.
 	placeholderForm = lazy(`^(<[^<>]+>|[xX]{3,}|\.{3,}|__\w+__|@@?[A-Za-z][\w.-]*@@?|\[REDACTED\]|REDACTED|redacted|` +
 		`(CHANGE|REPLACE)[_-]ME|PLACEHOLDER|placeholder(-overridden-by-env)?|TODO|TBD|FIXME|` +
 		`YOUR_(PASSWORD|TOKEN|SECRET|API_KEY)|your-(password|token|secret|api-key))$`)

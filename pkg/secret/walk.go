@@ -23,7 +23,7 @@ const (
 	minSealed = 100
 )
 
-// walker holds the state of one scan. path is the current position; it is modified in place, so a Hit gets a copy.
+// walker holds the state of one scan. Its path field is the current position and changes in place, so hits get a copy.
 type walker struct {
 	*Detector
 	loose     map[int]bool // gitleaks rules that must scan all text, because their keyword was seen
@@ -31,7 +31,7 @@ type walker struct {
 	cleanKeys map[string]bool
 	path      values.Path
 	label     label       // the name of the string at path, if any
-	document  values.Path // if the embedded field is true, the path of the string that holds the document
+	document  values.Path // the path of the string that holds the embedded document, if any
 	embedded  bool
 	level     int
 	inComment bool
@@ -40,7 +40,7 @@ type walker struct {
 	inParameters bool // the tree is the result of applying Helm parameters
 }
 
-// label is the name under which a string appears. listed marks a list item, for which the name is weaker evidence.
+// label is the name under which a string appears. For a list item, the name is weaker evidence, and listed is true.
 type label struct {
 	name   string
 	listed bool
@@ -96,7 +96,7 @@ func (w *walker) tier(name string) tier {
 	return t
 }
 
-// mapping scans a map. It takes the tier of the parent key, so that it can find secrets such as password: {value: x}.
+// mapping scans a map. The outer argument is the parent key's tier, which reveals secrets such as password: {value: x}.
 func (w *walker) mapping(m map[string]any, outer tier, depth int) {
 	above := w.label
 	scanned := w.payloads(m, depth)
@@ -119,7 +119,7 @@ func (w *walker) mapping(m map[string]any, outer tier, depth int) {
 		case isDockerKey(k) && w.dockerConfig(v):
 		case k == valueKey:
 			t := w.tier(pair)
-			if t == plain && outer != secretOrName { // skip credentials: [{name: user, ...}]
+			if t == plain && outer != secretOrName { // do not inherit the tier in credentials: [{name: user, ...}]
 				t = outer
 			}
 			w.label = label{name: pair}
@@ -146,8 +146,8 @@ func (w *walker) keyAbove(n int) string {
 	return w.path[len(w.path)-1-n].Key
 }
 
-// tierBelow returns the tier of a key. A plain key becomes hinted under a secret-like parent, as in secrets: {pin: x},
-// and in the template of an ExternalSecret or a SealedSecret.
+// tierBelow returns the tier of a key, given its parent's tier. An ordinary key gets the hinted tier under a
+// secret-like parent, as in secrets: {pin: x}, and in the template of an ExternalSecret or a SealedSecret.
 func (w *walker) tierBelow(outer tier, name string) tier {
 	t := w.tier(name)
 	inSecret := isOneOf(outer, secretOrName, objectName) || w.keyAbove(1) == "data" && w.keyAbove(2) == "template"
@@ -158,7 +158,7 @@ func (w *walker) tierBelow(outer tier, name string) tier {
 	return t
 }
 
-// key pushes k onto the path. If k itself contains a secret, such as a registry URL, it is reported and masked.
+// key pushes k onto the path. If k itself contains a secret, as a registry URL can, k is reported and masked.
 func (w *walker) key(k string) {
 	w.push(values.Step{Key: k})
 	if len(k) < minText || w.cleanKeys[k] {
@@ -172,7 +172,7 @@ func (w *walker) key(k string) {
 	}
 }
 
-// entry scans a value under a name of tier t. siblings is the enclosing map.
+// entry scans a value under a name of tier t. The siblings argument is the enclosing map.
 func (w *walker) entry(rule string, t tier, v any, siblings map[string]any, depth int) {
 	if depth >= maxDepth && isContainer(v) {
 		w.report(RuleUnscanned, literal)
@@ -181,7 +181,7 @@ func (w *walker) entry(rule string, t tier, v any, siblings map[string]any, dept
 	switch v := v.(type) {
 	case string:
 		named := t.check(v, siblings)
-		isScript := w.embedded && strings.Contains(w.keyAbove(0), " ") && isTextReference(v) // echo "password: $PW"
+		isScript := w.embedded && strings.Contains(w.keyAbove(0), " ") && isTextReference(v) // as in echo "password: $PW"
 		if named == literal && (isScript || w.namesKey(v) || isOneOf(t, secretOrName, objectName) && holdsOnlyNames(v)) {
 			named = clean
 		}
@@ -210,11 +210,11 @@ func (w *walker) namesKey(s string) bool {
 	if w.keyAbove(0) == "" || !isKeyName(s) || !keyMapForm().MatchString(above) {
 		return false
 	}
-	mentionsKeys := strings.Contains(strings.ToLower(above), "key") // existingSecret alone may hold a password
+	mentionsKeys := strings.Contains(strings.ToLower(above), "key") // a bare existingSecret map may hold a password
 	return strings.ContainsAny(s, "-_.") && tierOf(s) != plain || s == w.keyAbove(0) || mentionsKeys && !looksSecret(s)
 }
 
-// list scans a list. t is the tier of its parent key, as in passwords: [a, b].
+// list scans the items of a list. They inherit tier t from the parent key, as in passwords: [a, b].
 func (w *walker) list(items []any, t tier, siblings map[string]any, depth int) {
 	var command []any
 	if w.keyAbove(0) == "args" {

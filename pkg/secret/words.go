@@ -81,7 +81,7 @@ func isCode(s string) bool {
 func looksSecret(s string) bool {
 	bare, symbols := strings.TrimRight(s, "!?"), "#!@$%^&*+~?"
 	if strings.Contains(bare, "/") {
-		symbols = symbols[1:] // namespace/name#key is a reference
+		symbols = symbols[1:] // ignore "#", because namespace/name#key is a reference
 	}
 	switch {
 	case len(s) < 4, startsWithAny(s, "{[(<&*|>/."), isCode(s), containsOneOf(s, "://", "${"):

@@ -47,7 +47,7 @@ func (e *Error) Error() string {
 
 // Parse parses env/settings/apps.yaml, whose key "apps" maps app names to settings. The settings can have any shape,
 // but install flags must be booleans and _rawValues is not allowed. An empty file has no apps. For an invalid file,
-// Parse returns an *Error that uses name as the file name.
+// Parse returns an *Error. The name argument is the file name in that error.
 func Parse(name string, data []byte) (*Apps, error) {
 	doc, err := values.Parse(name, data)
 	if err != nil {
@@ -79,7 +79,7 @@ func (r *reader) addWithoutPath(rule string, path values.Path, message, next str
 	r.findings[len(r.findings)-1].Path = ""
 }
 
-// warnings turns parser warnings, such as duplicate keys, into errors. Helm's parser would silently lose data there.
+// warnings reports each parser warning, such as a duplicate key, as an error, because Helm would silently lose data.
 func (r *reader) warnings() {
 	for _, w := range r.doc.Warnings {
 		f := finding.Finding{Rule: "settings-parse", Severity: finding.Error, File: r.doc.Name,

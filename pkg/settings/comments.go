@@ -6,9 +6,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// comments returns the comments of the app's env/apps file that are missing from the text of its apps.yaml entry.
-// Comments outside the spec are to be written above the entry. Comments inside the spec are lost, because they belong
-// to omitted keys such as _rawValues, or because the entry had to be re-encoded.
+// comments returns the comments of an env/apps file that are missing from the given apps.yaml entry. The first result
+// holds the comments outside the spec, which go above the entry. The second holds those inside the spec. They are lost,
+// because they belong to omitted keys such as _rawValues, or because the entry had to be re-encoded.
 func (e *envelope) comments(text string) (above []string, lost []lostComment) {
 	has := map[string]int{}
 	for line := range strings.Lines(text) {

@@ -10,7 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// kept returns the part of the spec that goes into apps.yaml: everything except _rawValues, or only the flags.
+// kept returns the part of the spec that goes into apps.yaml: all but _rawValues, or the flags if flagsOnly is set.
 func (e *envelope) kept(flagsOnly bool) map[string]any {
 	if flagsOnly {
 		return flagsIn(e.name, e.spec)
@@ -54,7 +54,7 @@ func enabledIn(tree map[string]any) map[string]any {
 	return out
 }
 
-// without returns a tree minus the keys of a second tree, recursively. The second must be a subset of the first.
+// without returns a copy of the first tree that lacks the values of the second, which must be a subset of the first.
 func without(tree, kept map[string]any) map[string]any {
 	out := map[string]any{}
 	for key, value := range tree {
@@ -80,7 +80,7 @@ type composed struct {
 	lost []lostComment
 }
 
-// lostComment is the position of an envelope's comment that is missing from apps.yaml.
+// lostComment is the position of a comment that is in env/apps but missing from apps.yaml.
 type lostComment struct {
 	file string
 	line int
@@ -127,7 +127,7 @@ func compose(list []*envelope, flagsOnly bool) (*composed, error) {
 	return c, nil
 }
 
-// entry returns the app's entry in apps.yaml, and the envelope's comments that the entry lacks.
+// entry returns the app's entry in apps.yaml, and the comments of its env/apps file that the entry lacks.
 func (e *envelope) entry(kept map[string]any, indent string) (string, []lostComment, error) {
 	text, ok := e.cut(kept, indent)
 	if !ok {
@@ -145,7 +145,7 @@ func (e *envelope) entry(kept map[string]any, indent string) (string, []lostComm
 	return b.String() + text, lost, nil
 }
 
-// cut extracts the kept settings from the envelope's text. It returns false if the result parses to other values.
+// cut extracts the given settings from the text of the env/apps file. It returns false if that changes their values.
 func (e *envelope) cut(kept map[string]any, indent string) (string, bool) {
 	reads := func(text string) bool {
 		doc, err := values.Parse(e.file, []byte(text))

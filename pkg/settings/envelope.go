@@ -13,7 +13,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// envelopeKind is the kind of the objects in env/apps.
 const envelopeKind = "AplApp"
 
 // File is a file in env/apps. Path is relative to the root of the values repo.
@@ -133,7 +132,7 @@ func readEnvelope(file File) (*envelope, []finding.Finding) {
 	return e, r.findings
 }
 
-// checkEnvelopeKeys reports unknown top-level keys, and metadata other than the name. apps.yaml cannot store them.
+// checkEnvelopeKeys reports keys that apps.yaml cannot store: unknown top-level keys, and metadata other than the name.
 func (r *reader) checkEnvelopeKeys() {
 	for _, key := range slices.Sorted(maps.Keys(r.doc.Values)) {
 		if !slices.Contains([]string{"apiVersion", "kind", "metadata", "spec", "status"}, key) {
@@ -150,7 +149,7 @@ func (r *reader) checkEnvelopeKeys() {
 	}
 }
 
-// name returns metadata.name, or "" if it is invalid. The platform also uses the file name, so the names must match.
+// name returns metadata.name, or "" if it is invalid. It must match the file name, because the platform uses both.
 func (r *reader) name(file string) string {
 	at := values.Path{}.Key("metadata").Key("name")
 	value, _ := values.Lookup(r.doc.Values, at)

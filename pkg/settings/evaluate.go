@@ -30,7 +30,7 @@ type Reading struct {
 	Text   string `json:"text"` // "apps.gitea.enabled is false at env/settings/apps.yaml:12"
 }
 
-// Verdict is the state of a release, with the readings of the flags that gate it.
+// Verdict is the state of a release, along with the state of each flag in its install condition.
 type Verdict struct {
 	State    State     `json:"state"`
 	Gate     string    `json:"gate"`
@@ -104,12 +104,12 @@ func (s *Settings) read(f Flag) Reading {
 	r.State, r.Text = f.interpret(value)
 	r.Text += fmt.Sprintf(" at %s:%d", r.File, r.Line)
 	if conflict := platform.FlagConflict(s.files[platform.ClusterFile], f.Path, value); f.Root == appsKey && conflict != "" {
-		r.State, r.Text = On, r.Text+" but "+conflict // never remove a release that either file enables
+		r.State, r.Text = On, r.Text+" but "+conflict // keep a release that apps.yaml or the cluster file enables
 	}
 	return r
 }
 
-// interpret returns the flag's state for a value, and a description of it.
+// interpret returns the state that a value gives the flag, and a phrase that describes the value.
 func (f Flag) interpret(value any) (State, string) {
 	name := f.String()
 	if f.Item == "" {

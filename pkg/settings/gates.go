@@ -26,7 +26,6 @@ func (f Flag) String() string {
 	return text
 }
 
-// file returns the settings file that holds the flag.
 func (f Flag) file() string {
 	switch f.Root {
 	case "otomi":

@@ -16,8 +16,8 @@ type Leftover struct {
 	envelopes       []*envelope
 }
 
-// CompareLeftover compares apps.yaml with the files of env/apps. It takes apps.yaml both parsed and as text, and lists
-// differences up to the given limit. It returns false if one of the files is invalid.
+// CompareLeftover compares apps.yaml with the files of env/apps, and lists differences up to the given limit. The first
+// two arguments are apps.yaml in parsed and in text form. It returns false if a file of env/apps is invalid.
 func CompareLeftover(apps *Apps, text []byte, files []File, limit int) (l *Leftover, ok bool) {
 	list, findings := readEnvelopes(files)
 	if finding.HasError(findings) {

@@ -80,7 +80,6 @@ func (p *planner) build() error {
 	return p.scan(data)
 }
 
-// addApp adds an app's summary and findings to the plan.
 func (p *planner) addApp(e *envelope) error {
 	kept := e.kept(p.options.FlagsOnly)
 	a := App{Name: e.name, File: e.file, Flags: []FlagValue{}, Releases: []string{}}
@@ -132,7 +131,7 @@ func (p *planner) dropped(e *envelope, kept map[string]any) []Dropped {
 	return out
 }
 
-// lostComments adds a finding for each envelope that has comments missing from apps.yaml.
+// lostComments adds a finding for each env/apps file whose comments are not all copied to apps.yaml.
 func (p *planner) lostComments(c *composed) {
 	lines := map[string][]string{}
 	for _, l := range c.lost {

@@ -52,8 +52,8 @@ func Sides() []string { return []string{string(Neither), string(EnvApps), string
 type Options struct {
 	FlagsOnly     bool // migrate only the boolean flags
 	RemoveEnvApps bool
-	// PlatformReads is the user's confirmation that the platform reads apps.yaml; RemoveEnvApps requires it. It cannot be
-	// derived from the platform version, because no version is known to read the file.
+	// PlatformReads is the user's confirmation that the platform reads apps.yaml. RemoveEnvApps requires it. The platform
+	// version cannot replace this confirmation, because no version is known to read the file.
 	PlatformReads bool
 	Prefer        Side
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// releasesOf filters releases down to those that read the named app's settings.
+// releasesOf returns those of the given releases that read the named app's settings.
 func releasesOf(name string, releases []app.ID) []app.ID {
 	var out []app.ID
 	add := func(id app.ID) {
@@ -35,7 +35,7 @@ func releasesOf(name string, releases []app.ID) []app.ID {
 			}
 		}
 	}
-	switch name { // these apps configure a release that has another name and does not depend on their flags
+	switch name { // the releases of these apps have other names, and no install flag links them to the app
 	case "istio":
 		add(app.ID{Namespace: "istio-system", Release: "istiod"})
 	case "cnpg":

@@ -18,7 +18,7 @@ type RawState string
 // Values of RawState.
 const (
 	RawKept     RawState = "kept"      // the release's custom file has the value
-	RawDiffers  RawState = "differs"   // a later edit of the value files changed or removed it
+	RawDiffers  RawState = "differs"   // a later edit of the value files changed or removed the value
 	RawPending  RawState = "pending"   // the release has no value files yet
 	RawNoEffect RawState = "no effect" // the platform never passed the value to a release
 	RawUnknown  RawState = "unknown"   // the release that gets the value is unknown
@@ -36,7 +36,7 @@ type Raw struct {
 	Col   int      `json:"column,omitempty"` // column in the env/apps file
 }
 
-// rawValues lists an app's _rawValues, with a finding if the release's custom file does not preserve them.
+// rawValues lists an app's _rawValues. It also returns a finding if the release's custom file does not preserve them.
 func (p *planner) rawValues(e *envelope) ([]Raw, []finding.Finding, error) {
 	at := values.Path{}.Key("spec").Key(rawKey)
 	value, ok := values.Lookup(e.doc.Values, at)
@@ -52,7 +52,7 @@ func (p *planner) rawValues(e *envelope) ([]Raw, []finding.Finding, error) {
 			return nil, nil, err
 		}
 	}
-	show := p.newMasker(map[string]any{e.name: value}) // value can also be a list or a string
+	show := p.newMasker(map[string]any{e.name: value}) // _rawValues can also be a list or a string
 	var out []Raw
 	for _, leaf := range values.Leaves(value, nil) {
 		r := Raw{State: RawUnknown}

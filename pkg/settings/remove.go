@@ -9,8 +9,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// remove plans the removal of env/apps if it is requested and safe. A platform that reads only env/apps would fall back
-// to its defaults, which disable most apps, and apl-operator would then delete them.
+// remove plans the removal of env/apps if it is requested and safe. It is unsafe if the platform reads only env/apps:
+// the platform would fall back to defaults that disable most apps, and apl-operator would delete those apps.
 func (p *planner) remove() {
 	if !p.options.RemoveEnvApps {
 		return

@@ -70,7 +70,7 @@ func (p *planner) fromEnvelopes() bool {
 	return p.plan.Effect == Create || p.plan.Effect == Update && p.options.Prefer != AppsYAML
 }
 
-// moveToEnvelope points a finding in a comment to the line in env/apps that the comment came from.
+// moveToEnvelope relocates a finding about a comment to the line in env/apps that the comment was copied from.
 func (p *planner) moveToEnvelope(f *finding.Finding, doc *values.Document) {
 	lines := strings.Split(doc.Text(), "\n")
 	if !p.fromEnvelopes() || f.Line < 1 || f.Line > len(lines) {

@@ -32,8 +32,8 @@ func withHeader(body []byte, sum string) []byte {
 	return append([]byte(headerIntro+digestIntro+sum+"\n"), body...)
 }
 
-// header is the parsed header of apps.yaml. sum is the recorded digest, or "" if the file has none. edited is true if
-// the lines above the digest differ from the default.
+// header is the parsed header of apps.yaml. The sum field is the recorded digest, or "" if the file has none. The
+// edited field is true if the lines above the digest differ from the default.
 type header struct {
 	above  string // the lines above the digest line
 	sum    string
@@ -141,8 +141,8 @@ func (p *planner) planUncommitted(current []byte) (Effect, error) {
 	return p.plan.Effect, nil
 }
 
-// checkMissingEnvelopes reports whether apps.yaml has apps without a file in env/apps. It adds an error unless
-// Options.Prefer selects apps.yaml. Files are missing if env/apps was removed and one file came back. Regenerating
+// checkMissingEnvelopes reports whether apps.yaml has apps without a file in env/apps. If so, it adds an error, unless
+// Options.Prefer selects apps.yaml. The typical cause is that env/apps was removed and one file came back. Regenerating
 // apps.yaml would then drop all other apps, and the platform would disable them.
 func (p *planner) checkMissingEnvelopes(current []byte) bool {
 	apps, err := Parse(layout.AppsFile, current)
@@ -218,7 +218,7 @@ func (p *planner) envelopePosition(path values.Path) string {
 	return fmt.Sprintf("%s:%d", e.file, line)
 }
 
-// envelopeOf returns the envelope of the app that a path in apps.yaml belongs to, or nil.
+// envelopeOf returns the parsed env/apps file that corresponds to a path in apps.yaml, or nil.
 func (p *planner) envelopeOf(path values.Path) *envelope {
 	for _, e := range p.envelopes {
 		if len(path) > 1 && e.name == path[1].Key {

@@ -70,7 +70,7 @@ func (r *reporter) classify(id app.ID, result entry) entry {
 	return result
 }
 
-// report returns a report of the given apps, sorted, with the findings about the platform.
+// report builds a Report from the given apps, in sorted order, and the findings about the platform.
 func (r *reporter) report(ids []app.ID) *Report {
 	out := &Report{APIVersion: APIVersion, Kind: Kind, Apps: make([]App, 0, len(ids)), Findings: r.platform}
 	out.Controller = r.in.Controller

@@ -27,7 +27,7 @@ func (r *reporter) controllerFindings() (out []finding.Finding) {
 	return out
 }
 
-// held returns why the controller holds an app back, or the zero reason.
+// held explains why the controller is not updating an app. It returns the zero reason if the app is not held back.
 func (r *reporter) held(id app.ID) reason {
 	f, ok := r.in.Controller.Holds(id.String())
 	if !ok {
@@ -36,8 +36,8 @@ func (r *reporter) held(id app.ID) reason {
 	return reason{phrase.Join(": ", "apl-controller holds it back", f.Path, f.Message), f.Next, true}
 }
 
-// cloneBehind returns the reason for files of the clone that reconcile would change. A running controller has usually
-// pushed that change already.
+// cloneBehind returns the reason to show when reconcile would change files in the local clone. A running controller has
+// usually pushed that change already.
 func (r *reporter) cloneBehind(why string) reason {
 	if r.in.Controller.Is(state.Running) {
 		return reason{why + "; apl-controller updates git, so pull", "git -C " + r.in.RepoDir + " pull", true}
@@ -45,7 +45,7 @@ func (r *reporter) cloneBehind(why string) reason {
 	return reason{why, r.reconcileCommand(), true}
 }
 
-// chartBehind returns the reason for a live Application whose chart reconcile would change.
+// chartBehind returns the reason to show when reconcile would change the chart of a live Application.
 func (r *reporter) chartBehind(why string) reason {
 	if r.in.Controller.Is(state.Running) {
 		return reason{why + "; waiting for apl-controller and the root app", r.controllerLogCommand(), true}

@@ -44,7 +44,7 @@ func (r *reporter) driftReason(ctx context.Context, id app.ID, live *argocd.Appl
 	return reason{why + ": pushed, but not synced yet" + r.detail(live), r.syncCommand(live), true}, nil
 }
 
-// matchesWorkTree reports whether read returns both value files of an app as they are in the work tree.
+// matchesWorkTree reports whether both value files of an app, as returned by the read function, match the work tree.
 func (r *reporter) matchesWorkTree(id app.ID, read func(path string) ([]byte, bool, error)) (bool, error) {
 	for _, path := range []string{layout.ManagedFile(id), layout.CustomFile(id)} {
 		there, found, err := read(path)

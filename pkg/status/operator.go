@@ -27,8 +27,8 @@ func (r *reporter) reconcileCommand() string {
 	return "kubectl apl reconcile --push --wait" + r.in.RepoFlags + r.rootFlag() + r.in.ClusterFlags
 }
 
-// behind returns a reason if git lags behind the spec.source that apl-operator wrote, which Argo CD ignores for a
-// migrated app. It also returns one if an annotation hides edits of the value files from Argo CD.
+// behind returns a reason if git lags behind the spec.source that apl-operator wrote. Argo CD ignores that field in a
+// migrated app. A reason is also returned if an annotation hides edits of the value files from Argo CD.
 func (r *reporter) behind(inGit inventory.App, live *argocd.Application) reason {
 	if live == nil {
 		return reason{}
@@ -67,15 +67,15 @@ func (r *reporter) behind(inGit inventory.App, live *argocd.Application) reason 
 	return reason{}
 }
 
-// valuesDiffer reports whether the operator's values differ from the managed file. It returns false if either is
-// unknown, as without a repo or in a masked recording.
+// valuesDiffer reports whether the operator's values differ from the managed file. It returns false if it lacks one of
+// them, for example because there is no repo, or because the Application comes from a masked recording.
 func valuesDiffer(written applied.Release, inGit inventory.App) bool {
 	text, err := written.Values()
 	return err == nil && inGit.Managed != nil && !valuesinput.SameMeaning(text, []byte(inGit.Managed.Text()))
 }
 
-// newer reports whether revision a is a later version than b. Branches and commits have no order, so they count as
-// newer if they differ and current is true, meaning that a running operator wrote a.
+// newer reports whether revision a is a later version than revision b. Branches and commits have no order. For them,
+// any difference counts as newer if the current argument is true, which means that a running operator wrote revision a.
 func newer(a, b string, current bool) bool {
 	x, errX := semver.NewVersion(argo.ShortRevision(a))
 	y, errY := semver.NewVersion(argo.ShortRevision(b))

@@ -88,7 +88,7 @@ func (r *reporter) notSynced(name string, e evidence) reason {
 	return reason{"the root app " + root + " has not applied its Application file" + r.detail(e.root), r.syncCommand(e.root), true}
 }
 
-// notPushed explains why the remote lacks an Application file. It returns the zero reason if the remote has it.
+// notPushed explains why the remote lacks an Application file. It returns the zero reason if the file is pushed.
 func (r *reporter) notPushed(name string) reason {
 	switch {
 	case r.committed != nil && !r.committed[name]:

@@ -115,7 +115,6 @@ func (r *reporter) incomparable(a *App, f *finding.Finding) reason {
 	return reason{r.masked(f.Message), r.diffCommand(a.App), true}
 }
 
-// diffCommand returns the command that shows an app's drift.
 func (r *reporter) diffCommand(name string) string {
 	return "kubectl apl diff " + name + r.in.RepoFlags + r.in.ClusterFlags
 }

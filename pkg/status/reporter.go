@@ -25,8 +25,8 @@ type reporter struct {
 	inGit map[string]bool
 	live  map[app.ID]*argocd.Application
 	apps  map[app.ID]entry
-	// written, committed and pushed hold the names of the apps with an Application file in the work tree, in HEAD, and in
-	// the remote-tracking branch. committed and pushed are nil if unknown.
+	// These sets hold the names of the apps that have an Application file in the work tree (written), in HEAD (committed)
+	// and in the remote-tracking branch (pushed). The last two sets are nil if unknown.
 	written, committed, pushed map[string]bool
 	// wanted holds the apps that Input.Names selects. Nil selects all.
 	wanted map[app.ID]bool
@@ -107,7 +107,7 @@ func newReporter(ctx context.Context, in Input) (*reporter, error) {
 // batchSize is the number of apps whose files are held in memory at once.
 const batchSize = 64
 
-// listApplicationFiles sets written, committed and pushed.
+// listApplicationFiles fills r.written, r.committed and r.pushed.
 func (r *reporter) listApplicationFiles(ctx context.Context) error {
 	if r.in.Repo == nil {
 		return nil
@@ -131,7 +131,7 @@ func (r *reporter) listApplicationFiles(ctx context.Context) error {
 	return nil
 }
 
-// applicationFiles returns the app names of the Application files among files.
+// applicationFiles picks the Application files from a list of paths, and returns their app names.
 func applicationFiles(files []string) map[string]bool {
 	out := map[string]bool{}
 	for _, file := range files {
@@ -163,7 +163,7 @@ func platformID(a *argocd.Application) (app.ID, bool) {
 	return id, class == argocd.Platform && err == nil
 }
 
-// resolveNames sets wanted to the apps that Input.Names selects.
+// resolveNames fills r.wanted with the apps that Input.Names selects.
 func (r *reporter) resolveNames(ids map[app.ID]bool) error {
 	for _, name := range r.in.Names {
 		found := false

@@ -12,7 +12,7 @@ import (
 type evidence struct {
 	live *argocd.Application // nil if the cluster has no Application for the app
 	root *argocd.Application // nil if there is no root app
-	// file is true if the repo has the Application file. inGit is true if the root app's last comparison found it.
+	// file is true if the repo has the Application file. inGit is true if the root app's last comparison saw that file.
 	file, inGit bool
 	// operator is true if apl-operator is running or may be running.
 	operator bool
@@ -67,8 +67,9 @@ func hasSource(a *argocd.Application) bool {
 	return spec["source"] != nil
 }
 
-// reverter returns the last manager to write spec.source, or "" if none wrote after the Application was applied from
-// git. That apply is dated by the managers of spec.sources or, if the field is gone, by Argo CD's managedFields entry.
+// reverter returns the last manager to write spec.source after the Application was applied from git, or "". The time of
+// that apply comes from the managers of spec.sources. If that field is gone, it comes from Argo CD's own entry in
+// managedFields.
 func reverter(a *argocd.Application) string {
 	git := a.Writes("spec", "sources")
 	if len(git) == 0 {

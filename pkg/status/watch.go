@@ -74,7 +74,7 @@ func (w *Watch) Change(ctx context.Context, a *argocd.Application, gone bool) (*
 	return w.changed(before), nil
 }
 
-// changed returns a report of the apps whose status differs from before.
+// changed returns a report of the apps whose status differs from the given earlier entries.
 func (w *Watch) changed(before map[app.ID]entry) *Report {
 	ids := slices.DeleteFunc(slices.Collect(maps.Keys(w.r.apps)), func(id app.ID) bool {
 		was, ok := before[id]

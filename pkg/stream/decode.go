@@ -16,7 +16,7 @@ func (d Document) Blank() bool {
 	return !ok
 }
 
-// First returns the stream's line number of the document's first content, or Line if the document is blank.
+// First returns the line in the stream at which the document's content starts, or d.Line if the document is blank.
 func (d Document) First() int {
 	line, ok := d.content()
 	if !ok {
@@ -92,10 +92,10 @@ func (d Document) Decode() (map[string]any, error) {
 func (d Document) Parse() (object map[string]any, doc *values.Document, err error) {
 	doc, err = values.Parse(d.name, d.Text)
 	switch {
-	case err != nil: // Kubernetes accepts more, such as the keys 80 and "80" in one map
+	case err != nil: // Kubernetes accepts more than values.Parse, such as the keys 80 and "80" in one map
 		object, err = d.Decode()
 		return object, nil, err
-	case d.JSON, len(doc.Values) == 0, isList(text(doc.Values["kind"]), doc.Values): // decode a copy: Objects modifies it
+	case d.JSON, len(doc.Values) == 0, isList(text(doc.Values["kind"]), doc.Values): // Objects needs a copy to modify
 		object, err = d.Decode()
 		return object, doc, err
 	}
@@ -111,7 +111,7 @@ func (d Document) Parse() (object map[string]any, doc *values.Document, err erro
 	return doc.Values, doc, nil
 }
 
-// unfinished reports whether an invalid document looks truncated: it lacks its closing brace, or a list's kind.
+// unfinished reports whether an invalid document looks truncated: JSON without a closing brace, or a list without kind.
 func (d Document) unfinished() bool {
 	var scan jsonScan
 	_, closed := scan.find(d.Text, 0)

@@ -16,7 +16,7 @@ const (
 	scanYAML
 )
 
-// find resumes scanning at an offset that starts a line. If the JSON object ends in buf, it returns the end offset.
+// find resumes the scan at the given offset, which starts a line. It returns the end of the JSON object, if buf has it.
 func (j *jsonScan) find(buf []byte, from int) (end int, ok bool) {
 	if j.state == scanStart {
 		from = j.first(buf, from)
@@ -42,7 +42,7 @@ func (j *jsonScan) find(buf []byte, from int) (end int, ok bool) {
 	return 0, false
 }
 
-// first detects JSON or YAML by the first byte of content, and returns the offset at which to resume.
+// first uses the first byte of content to decide between JSON and YAML. It returns the offset at which to resume.
 func (j *jsonScan) first(buf []byte, from int) int {
 	for i := from; i < len(buf); i++ {
 		switch c := buf[i]; {

@@ -21,9 +21,9 @@ type Item struct {
 	Whole bool
 }
 
-// Objects passes the object to the each function. If the object is a list, it passes the items instead. Like kubectl,
-// it flattens nested lists of any kind, and fills in a missing kind and apiVersion from the list. It reports an invalid
-// list or item to the bad function. If either function returns an error, Objects stops and returns that error.
+// Objects calls each(item) for the object or, if the object is a list, for all its items. Like kubectl, it flattens
+// nested lists of any kind, and fills in a missing kind and apiVersion from the list. It calls bad(err) for an invalid
+// list or item. If a callback returns an error, Objects stops and returns that error.
 func (d Document) Objects(object map[string]any, each func(Item) error, bad func(*values.Error) error) error {
 	w := walk{d, each, bad}
 	return w.visit(Item{Object: object, Line: d.First(), Whole: true}, 0)
@@ -44,7 +44,7 @@ func (w walk) visit(at Item, depth int) error {
 	switch value := at.Object["items"]; {
 	case !ok && value != nil:
 		return w.bad(w.errorAt(at.Line, 1, "items of %s is not a list", kind))
-	case kind == "" && at.Whole: // kubectl writes kind after items, so truncation removes it
+	case kind == "" && at.Whole: // kubectl writes the kind after the items, so a truncated list has no kind
 		return w.bad(w.errorAt(at.Line, 1, "the list has no kind, so the file is probably truncated; export it again"))
 	case depth == maxNesting:
 		return w.bad(w.errorAt(at.Line, 1, "lists nested more than %d deep", maxNesting))

@@ -24,7 +24,7 @@ func (d Document) checkSeparators(object map[string]any) error {
 		return nil //nolint:nilerr // Decode has accepted the text
 	}
 	lines := slices.Collect(bytes.Lines(d.Text))
-	for _, w := range doc.Warnings { // confirm with the parser: the count above includes quoted strings
+	for _, w := range doc.Warnings { // confirm with the parser, because "kind:" may be inside a quoted string
 		if at := w.Line - 1; w.Column == 1 && at >= 0 && at < len(lines) && bytes.HasPrefix(lines[at], []byte("kind:")) {
 			return d.errorAt(d.Line+at, 1, "duplicate key kind; separate resources with a --- line")
 		}

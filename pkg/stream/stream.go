@@ -21,7 +21,7 @@ var ErrDocument = errors.New("bad document")
 type Document struct {
 	// Text is valid until the next document is read. It can begin with its own "---".
 	Text []byte
-	// Line is the stream's line number, from 1, at which Text begins.
+	// Line is the 1-based line in the stream at which Text begins.
 	Line int
 	// JSON is true if Text is one JSON value.
 	JSON bool
@@ -46,7 +46,7 @@ type Reader struct {
 	cut   bool          // the last read ended in the middle of a line
 }
 
-// New returns a Reader of r. name identifies the stream in errors. limit is the maximum size of a document in bytes.
+// New returns a Reader that reads from r and uses the given name in errors. The limit is in bytes per document.
 func New(name string, r io.Reader, limit int) *Reader {
 	return &Reader{name: name, lines: bufio.NewReaderSize(r, 64<<10), limit: limit}
 }
@@ -93,7 +93,7 @@ func (s *Reader) read() (Document, error) {
 			return Document{}, io.EOF
 		case len(line) == 0:
 			if s.buf[from-1] != '\n' {
-				s.buf = append(s.buf, '\n') // as in kubectl and Argo CD; a final newline affects block scalars
+				s.buf = append(s.buf, '\n') // add the final newline, as kubectl and Argo CD do; it affects block scalars
 			}
 			return Document{Text: s.buf, Line: s.start}, nil
 		}
@@ -115,7 +115,6 @@ func (s *Reader) read() (Document, error) {
 	}
 }
 
-// skip discards the rest of an oversized document.
 func (s *Reader) skip() error {
 	for s.over {
 		part, err := s.lines.ReadSlice('\n')
@@ -157,7 +156,7 @@ func (s *Reader) clean(from int) []byte {
 		return line
 	}
 	if name, _, _ := bytes.Cut(bytes.TrimSpace(line), []byte(" ")); string(name) != "%YAML" && s.bad == nil {
-		what := "a directive (a line starting with %)" // not quoted, because it could be a secret
+		what := "a directive (a line starting with %)" // omit the line's text, which could be a secret
 		if string(name) == "%TAG" {
 			what = "directive %TAG"
 		}

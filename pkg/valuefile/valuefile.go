@@ -25,7 +25,7 @@ const (
 type Inputs struct {
 	// Version is the platform version.
 	Version string
-	// Settings and Release are the Digest of the platform's settings and of the release's registry entry.
+	// Settings is the Digest of the platform's settings. Release is the Digest of the release's registry entry.
 	Settings, Release string
 }
 
@@ -116,7 +116,7 @@ func digest(body []byte) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// Changed describes each input that differs in the given later Inputs. Unknown inputs are ignored.
+// Changed compares these inputs with later ones, and describes each difference. Unknown inputs are ignored.
 func (in Inputs) Changed(later Inputs) []string {
 	var out []string
 	differs := func(a, b string) bool { return a != "" && b != "" && a != b }

@@ -25,8 +25,8 @@ func checkAliases(name, text string, limit int) error {
 	return nil
 }
 
-// mayHold reports whether the text may contain an anchor ('&') or an alias ('*'). The given mark must start a word and
-// be followed by a name. This avoids a second parse for cron schedules, && and query strings.
+// mayHold reports whether the text may contain an anchor (mark '&') or an alias (mark '*'). Only a mark that starts a
+// word and precedes a name counts. This avoids a second parse for cron schedules, && and query strings.
 func mayHold(text string, mark byte) bool {
 	for i := 0; i+1 < len(text); i++ {
 		next := strings.IndexByte(text[i:], mark)

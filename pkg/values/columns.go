@@ -9,7 +9,7 @@ const (
 	markStep = 512  // characters between marks
 )
 
-// marksOf returns the byte offset of every markStep-th character of each long line, by line number from 0.
+// marksOf indexes each long line: it records the byte offset of every markStep-th character. Lines count from 0.
 func marksOf(lines []string) map[int][]int {
 	var out map[int][]int
 	for number, line := range lines {
@@ -30,7 +30,7 @@ func marksOf(lines []string) map[int][]int {
 	return out
 }
 
-// from returns the rest of a line, starting at a column. Both count from 1. It returns "" if they are out of range.
+// from returns the rest of a line, starting at a column, or "" if that is out of range. Lines and columns count from 1.
 func (d *Document) from(line, column int) string {
 	if line < 1 || line > len(d.lines) || column < 1 {
 		return ""

@@ -7,9 +7,9 @@ import (
 	yamlv3 "go.yaml.in/yaml/v3"
 )
 
-// Comments calls visit for each comment block, in order, with its first line number (from 1) and its text. Comments on
-// adjacent lines form one block, even across blank lines, so that commented-out content stays whole. The text has one
-// line for each line of the block. A comment on its own line keeps its indentation; a trailing one starts at "#".
+// Comments calls visit(line, text) for each comment block, in order, with the block's first line (from 1). A block ends
+// only at a non-blank line without a comment, so commented-out content stays whole. The text has one line for each line
+// of the block. A comment on its own line keeps its indentation; a trailing one starts at "#".
 //
 // Comments scans the text itself, because parsers drop some comments, such as those after directives. After the first
 // document, or if yaml.v3 cannot parse the text, everything from a line's first "#" counts as a comment. Line numbers
@@ -38,7 +38,7 @@ func (d *Document) Comments(visit func(line int, text string)) {
 	visitBlocks(lines, comments, visit)
 }
 
-// visitBlocks joins adjacent comments into blocks. comments has an entry for each line, "" if it has no comment.
+// visitBlocks joins adjacent comments into blocks. The comments slice holds each line's comment, or "" for none.
 func visitBlocks(lines, comments []string, visit func(line int, text string)) {
 	for start := 0; start < len(lines); start++ {
 		if comments[start] == "" {
@@ -68,7 +68,7 @@ func cutLines(text string, number int) (head, tail string) {
 	return text[:end], text[end:]
 }
 
-// yamlLines splits text at the line breaks of YAML 1.1, which node positions count.
+// yamlLines splits text at every line break of YAML 1.1, so that the line numbers match those of nodes.
 func yamlLines(text string) []string {
 	if text == "" {
 		return nil
@@ -101,10 +101,10 @@ type commentReader struct {
 	line, at int // the current line, and the byte offset in it
 	broken   bool
 
-	seen struct{ line, at, column int } // the last result of byteAt, to resume on long lines
+	seen struct{ line, at, column int } // the last result of byteAt, from which its next call resumes
 }
 
-// node advances past n and its children.
+// node advances the reader past n and its children.
 func (r *commentReader) node(n *yamlv3.Node, depth int) {
 	if depth > maxDepth || r.broken {
 		return
@@ -155,7 +155,8 @@ func (r *commentReader) advance(line, at int) bool {
 	return true
 }
 
-// take reports whether a comment starts on the current line before the end offset. If so, it records and skips it.
+// take reports whether a comment starts on the current line before the given offset. If so, it records the comment and
+// skips it.
 func (r *commentReader) take(end int) bool {
 	line := r.lines[r.line]
 	for i := r.at; i < end; i++ {
@@ -190,7 +191,7 @@ func (r *commentReader) properties() bool {
 	return false
 }
 
-// quoted moves past a quoted scalar. If there is no closing quote, the node positions are wrong, and it sets r.broken.
+// quoted skips a quoted scalar. It sets r.broken if there is no closing quote, since the node positions are then wrong.
 func (r *commentReader) quoted() {
 	mark, from := r.lines[r.line][r.at], r.at+1
 	for line := r.line; line < len(r.lines); line, from = line+1, 0 {
@@ -202,8 +203,8 @@ func (r *commentReader) quoted() {
 	r.broken = true
 }
 
-// block moves past a block scalar. The scalar's indentation is that of its first non-blank line, minus any leading
-// spaces in the scalar's value.
+// block skips a block scalar. The scalar's indentation is that of its first non-blank line, minus any leading spaces in
+// the scalar's value.
 func (r *commentReader) block(value string) {
 	r.take(len(r.lines[r.line]))
 	r.line, r.at = r.line+1, 0

@@ -51,7 +51,7 @@ func (d *Diff) Text() (*Text, error) {
 	return nil, fmt.Errorf("write the custom values of %s: the YAML does not round-trip", d.live.Name)
 }
 
-// readBack reports whether Helm's parser reads the text as the wanted values. The text has no aliases to limit.
+// readBack reports whether Helm's parser reads the wanted values from the text. Generated text needs no alias limit.
 func readBack(text string, want map[string]any) (*Text, bool) {
 	var values map[string]any
 	if err := decode([]byte(text), &values); err != nil || !Equal(values, want) {
@@ -60,7 +60,7 @@ func readBack(text string, want map[string]any) (*Text, bool) {
 	return &Text{Bytes: []byte(text), Values: values}, true
 }
 
-// writer writes branches by copying lines from the document's text.
+// writer writes the custom values as YAML, by copying lines from the document's text.
 type writer struct {
 	emitter
 	doc   *Document
@@ -90,7 +90,7 @@ func (w *writer) preamble(end int) {
 	}
 }
 
-// branches writes the keys of one block mapping. Keys that appear in the text come first, in their original order.
+// branches writes one block mapping, with a key for each branch. Keys in the text come first, in their original order.
 func (w *writer) branches(list []*branch, spans []entry, n *yamlv3.Node, origin map[string]any) {
 	margin := n.Content[0].Column - 1
 	byKey := make(map[string]*branch, len(list))
@@ -134,7 +134,6 @@ func (w *writer) branch(b *branch, e *entry, margin int, origin any) {
 	}
 }
 
-// parts returns a branch with one child for each key of m.
 func parts(key string, m map[string]any) *branch {
 	out := &branch{key: key}
 	for _, k := range slices.Sorted(maps.Keys(m)) {

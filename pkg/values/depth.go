@@ -30,7 +30,7 @@ func checkDepth(name, text string, tree map[string]any, limit int) error {
 	return &Error{Name: name, Line: line, Column: column, Message: tooDeep(limit)}
 }
 
-// pathBeyond returns the first path, in sorted order, to a map or list that is nested deeper than the given levels.
+// pathBeyond returns the path of the first map or list, in sorted order, that exceeds the given nesting depth.
 func pathBeyond(v any, levels int) (path Path, found bool) {
 	visit := func(step Step, item any) {
 		if rest, ok := pathBeyond(item, levels-1); ok && (!found || step.Key < path[0].Key) {
