@@ -44,7 +44,8 @@ func (r *Repo) discover(dir string) error {
 
 // checkLocation returns an error if git would use a different repository or index than discover found.
 func (r *Repo) checkLocation() error {
-	// A copy of a linked worktree shares HEAD and the index with the original. A commit there would delete our files.
+	// A copy of a linked worktree shares HEAD and the index with the original. After a commit in the copy, the original
+	// would lack the new files, and its next commit could delete them.
 	if original := readPointer(r.gitDir, "gitdir"); exists(original) && !sameFile(filepath.Dir(original), r.root) {
 		return unsupported("a copy of the linked worktree "+filepath.Dir(original),
 			"use the original, or run git worktree add")
@@ -54,7 +55,7 @@ func (r *Repo) checkLocation() error {
 		"GIT_INDEX_FILE":       {r.indexPath(), r.scratchPath("index")},
 		"GIT_OBJECT_DIRECTORY": {resolve(r.commonDir, "objects")}, "GIT_ALTERNATE_OBJECT_DIRECTORIES": nil,
 	}
-	cwd, _ := os.Getwd() // on failure, relative paths are rejected
+	cwd, _ := os.Getwd() // if Getwd fails, the check below rejects relative paths
 	for _, name := range slices.Sorted(maps.Keys(allowed)) {
 		if value := r.env.Or(name, ""); value != "" && !slices.Contains(allowed[name], resolve(cwd, value)) {
 			return unsupported("the environment variable "+name, "unset it")
@@ -81,12 +82,12 @@ func readPointer(dir, name string) string {
 	return resolve(dir, strings.TrimPrefix(strings.TrimRight(string(data), "\r\n"), "gitdir: "))
 }
 
-// resolve makes path absolute, relative to dir, and resolves symbolic links if the path exists.
+// resolve joins a relative path to dir. It also resolves symbolic links if the path exists.
 func resolve(dir, path string) string {
 	if !filepath.IsAbs(path) {
 		path = filepath.Join(dir, path)
 	}
-	resolved, _ := filepath.EvalSymlinks(path) // "" if it does not exist
+	resolved, _ := filepath.EvalSymlinks(path)
 	return cmp.Or(resolved, path)
 }
 

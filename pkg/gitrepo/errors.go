@@ -112,7 +112,7 @@ func (e *RefusedError) Unwrap() []error {
 	return all
 }
 
-// refused returns a *RefusedError, or nil if refusals is empty.
+// refused wraps the refusals in a *RefusedError. It returns nil if there are none.
 func refused(refusals []Refusal) error {
 	if len(refusals) == 0 {
 		return nil

@@ -145,7 +145,7 @@ func (c *commit) appendReflogs(id string) error {
 }
 
 // replaceLocked replaces a file in .git using git's lock protocol: create file.lock, write it, rename it. If possible,
-// the lock is hard-linked to a scratch file, so that Repo.recover can identify it as ours after a kill.
+// the lock is hard-linked to a scratch file, so that Repo.recover can recognise a lock that a killed run left behind.
 func (r *Repo) replaceLocked(ctx context.Context, file string, content func() ([]byte, error)) error {
 	lock, own := file+lockSuffix, r.scratchPath("lock-"+rand.Text())
 	if err := cmp.Or(os.MkdirAll(filepath.Dir(file), 0o777), os.WriteFile(own, nil, 0o666)); err != nil {
@@ -165,7 +165,7 @@ func (r *Repo) replaceLocked(ctx context.Context, file string, content func() ([
 		return err
 	}
 	if isDir(file) {
-		_ = os.Remove(file) // deleted branches can leave an empty folder; if it is not empty, the rename fails
+		_ = os.Remove(file) // deleted branches can leave an empty folder; any other folder makes the rename fail
 	}
 	data, err := content()
 	if err = cmp.Or(err, os.WriteFile(lock, data, 0o666), syncFile(lock), r.step("replace")); err == nil {

@@ -18,8 +18,8 @@ import (
 	gitbinary "github.com/go-git/go-git/v5/utils/binary"
 )
 
-// indexEntry is an entry of gitformat-index(5) without its path. go-git's codec drops assume-unchanged, hides racy
-// edits and rejects index.skipHash.
+// indexEntry is an entry of gitformat-index(5) without its path. go-git's index codec is not used, because it drops the
+// assume-unchanged flag, hides racy edits and rejects index.skipHash.
 type indexEntry struct {
 	Ctime           [2]uint32
 	Mtime           [2]uint32 // seconds, nanoseconds
@@ -109,7 +109,7 @@ func readIndexFile(file string) (map[string]indexEntry, error) {
 	return entries, nil
 }
 
-// editIndex applies the changed entries to the index file's content, and returns it as version 3 without extensions.
+// editIndex returns the content of the index file with the changes applied, in format version 3 without extensions.
 func editIndex(file string, changed listing) ([]byte, error) {
 	entries, err := readIndexFile(file)
 	if err != nil {

@@ -55,8 +55,8 @@ func NewRemotes(options ...RemotesOption) *Remotes {
 	return f
 }
 
-// Resolve returns the commit ID for an Argo CD targetRevision: HEAD (or ""), a branch, a tag, a version range (its
-// highest tag), or a full commit ID, which is returned without a request. Other revisions return ErrNoRevision.
+// Resolve returns the commit ID for an Argo CD targetRevision: HEAD (or ""), a branch, a tag, or a version range (its
+// highest tag). A full commit ID is returned without a request. For any other revision, the error is ErrNoRevision.
 func (f *Remotes) Resolve(ctx context.Context, url, revision string) (commit string, err error) {
 	if objectID.MatchString(revision) {
 		return revision, nil
@@ -99,7 +99,7 @@ func (f *Remotes) Fetch(ctx context.Context, url, revision, dir string) (commit 
 var remoteURL = regexp.MustCompile(
 	`^((https?|ssh|git)://[^/\pC-]|file:///|[\w.][\w.-]*@[A-Za-z0-9.][A-Za-z0-9.-]*:[^\pC-])\PC*$`)
 
-// connect sets up a Repo in gitDir with the user's git settings. It passes that Repo and the URL to the do function.
+// connect sets up a Repo in gitDir with the user's git settings, and then calls do(ctx, repo, url).
 func (f *Remotes) connect(ctx context.Context, address, gitDir string, do func(context.Context, *Repo, string) error) error {
 	if !remoteURL.MatchString(address) {
 		return errors.New("unsupported URL; use https, http, ssh, git, file or user@host:path")
@@ -116,7 +116,7 @@ func (f *Remotes) connect(ctx context.Context, address, gitDir string, do func(c
 	if err := r.loadConfig(ctx, ""); err != nil {
 		return err
 	}
-	// Go honors these variables for all other downloads, but git may not.
+	// Pass these variables to git as settings. Go honors them for all other downloads, but git may not.
 	for key, variable := range map[string]string{"http.sslcainfo": "SSL_CERT_FILE", "http.sslcapath": "SSL_CERT_DIR"} {
 		if path := r.env.Or(variable, ""); exists(path) && r.config.Get(key).Key == "" {
 			r.git = r.git.WithConfig(key + "=" + path)
@@ -152,7 +152,7 @@ func hidePassword(git gitcmd.Git, address string) (gitcmd.Git, string) {
 	return git.WithEnv("APL_GIT_LOGIN=" + login).WithConfig(helper), u.String()
 }
 
-// limitSize runs download and cancels it once the packs in dir exceed limit bytes. git has no such limit.
+// limitSize calls download(ctx), and cancels it once the packs in dir exceed the byte limit. git has no such limit.
 func limitSize(ctx context.Context, dir string, limit int64, download func(context.Context) error) error {
 	ctx, stop := context.WithCancel(ctx)
 	var group errgroup.Group

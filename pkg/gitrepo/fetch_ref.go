@@ -17,8 +17,8 @@ import (
 // abbreviated matches the revisions that Argo CD treats as abbreviated commit IDs.
 var abbreviated = regexp.MustCompile(`^[0-9a-f]{7,39}$`)
 
-// fetchRevision fetches a revision and returns its commit. It passes git only a commit ID or a ref listed by the
-// remote.
+// fetchRevision fetches a revision and returns its commit. git is given either a commit ID or a ref that the remote
+// lists, never arbitrary text.
 func (r *Repo) fetchRevision(ctx context.Context, remote, revision string) (commit string, err error) {
 	wanted := revision
 	if objectID.MatchString(revision) {
@@ -44,7 +44,7 @@ func (r *Repo) fetchRevision(ctx context.Context, remote, revision string) (comm
 	return id.String(), nil
 }
 
-// resolveRemote picks a ref as Argo CD does, but fails if a branch and a tag of that name point to different commits.
+// resolveRemote picks a ref as Argo CD does, but fails if the revision names a branch and a tag at different commits.
 func (r *Repo) resolveRemote(ctx context.Context, remote, revision string) (ref, commit string, err error) {
 	ids, err := r.listRemote(ctx, remote)
 	if err != nil {

@@ -25,7 +25,7 @@ func checkout(ctx context.Context, store objectStore, commit, dir string) error 
 	return writeFiles(ctx, files, dir, func(_ string, e entry) ([]byte, error) { return store.blob(e.id) })
 }
 
-// writeFiles writes a listing into an empty folder, without its submodules.
+// writeFiles writes the listed files into an empty folder. It skips submodules.
 func writeFiles(ctx context.Context, files listing, dir string, read func(path string, e entry) ([]byte, error)) error {
 	root, err := os.OpenRoot(dir)
 	if err != nil {

@@ -53,7 +53,7 @@ func (r *Repo) usesReftable() bool { return r.feature != "" && isDir(r.commonDir
 func isRef(name string) bool { return plumbing.ReferenceName(name).Validate() == nil }
 
 // readRef returns the commit of a ref, or "" if the ref does not exist. It rejects an empty ref file, which a crash can
-// leave. go-git would treat it as a branch without commits, and the next commit would start a new history.
+// leave. go-git would read such a file as a branch without commits, and the next commit would start a new history.
 func (r *Repo) readRef(name string) (string, error) {
 	if r.usesReftable() {
 		return r.git.Line(context.Background(), "rev-parse", "-q", "--verify", name)

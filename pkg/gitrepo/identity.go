@@ -20,7 +20,7 @@ type Identity struct{ Author, Committer Person }
 
 func (p Person) date() string { return fmt.Sprintf("%d %s", p.When.Unix(), p.When.Format("-0700")) }
 
-// environ returns the git environment variables that set p for a role, "AUTHOR" or "COMMITTER".
+// environ returns the environment variables that make git use this person in a role: "AUTHOR" or "COMMITTER".
 func (p Person) environ(role string) []string {
 	prefix := "GIT_" + role
 	return []string{prefix + "_NAME=" + p.Name, prefix + "_EMAIL=" + p.Email, prefix + "_DATE=@" + p.date()}

@@ -65,7 +65,7 @@ func (r *Repo) setIndex(ctx context.Context, git gitcmd.Git, entries listing) er
 	return r.updateIndex(ctx, git, added, "--index-info")
 }
 
-// updateIndex runs git update-index on records. It waits for index.lock, which an editor's git status holds briefly.
+// updateIndex feeds records to git update-index. It waits for index.lock, which editors hold briefly for git status.
 func (r *Repo) updateIndex(ctx context.Context, git gitcmd.Git, records []string, flags ...string) error {
 	if len(records) == 0 {
 		return nil

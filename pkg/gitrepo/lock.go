@@ -14,7 +14,7 @@ const (
 	lockFileName = "kubectl-apl" + lockSuffix
 )
 
-// scratchPath returns a path in the scratch folder. The folder exists while the lock is held, and after a kill.
+// scratchPath returns a path in the scratch folder. The folder exists while the lock is held; a killed run leaves it.
 func (r *Repo) scratchPath(name string) string { return filepath.Join(r.gitDir, "kubectl-apl", name) }
 
 // Lock locks the work tree against other kubectl-apl processes until release is called or the process exits. It returns
@@ -55,7 +55,7 @@ type heldLock struct {
 	release func() error
 }
 
-// withLock calls the do function while holding the lock. It takes the lock unless this Repo already holds it.
+// withLock calls do() while holding the lock. It takes the lock unless this Repo already holds it.
 func (r *Repo) withLock(ctx context.Context, do func() error) error {
 	if r.locked {
 		return do()
@@ -67,7 +67,7 @@ func (r *Repo) withLock(ctx context.Context, do func() error) error {
 	return errors.Join(do(), release())
 }
 
-// retryLocked repeats the try function while it returns ErrLocked, until the lock timeout expires.
+// retryLocked calls try() again after each ErrLocked, until the lock timeout expires.
 func (r *Repo) retryLocked(ctx context.Context, try func() error) error {
 	for timeout := time.After(r.wait); ctx.Err() == nil; {
 		err := try()

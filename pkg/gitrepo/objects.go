@@ -58,7 +58,7 @@ func (e entry) hasContent(data []byte) bool {
 // listing maps paths to entries. It contains no folders.
 type listing map[string]entry
 
-// diff returns the entries that turn l into the other listing. A zero entry removes its path.
+// diff returns the changes from this listing to the other one. A zero entry means that the path is removed.
 func (l listing) diff(other listing) listing {
 	changed := listing{}
 	for _, side := range []listing{l, other} {
@@ -71,7 +71,7 @@ func (l listing) diff(other listing) listing {
 	return changed
 }
 
-// with returns a copy of l with a diff applied.
+// with returns a copy of the listing with the result of a diff call applied.
 func (l listing) with(changed listing) listing {
 	all := maps.Clone(l)
 	maps.Copy(all, changed)
@@ -121,7 +121,7 @@ func (s objectStore) blob(id string) ([]byte, error) {
 	return []byte(text), err
 }
 
-// list returns the entries of a commit, or an error if it has more than limit files and folders.
+// list returns the entries of a commit. It fails if the number of files and folders exceeds the limit.
 func (s objectStore) list(id string, limit int) (listing, error) {
 	var commit object.Commit
 	if err := s.decode(id, &commit); err != nil {

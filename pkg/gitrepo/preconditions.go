@@ -37,7 +37,7 @@ func (r *Repo) Delegates(ctx context.Context, changes []Change) ([]string, error
 	return v.needsGit, nil
 }
 
-// Check returns a *RefusedError if Land would refuse the changes. It writes nothing.
+// Check returns a *RefusedError if the Land method would refuse the changes. It writes nothing.
 func (r *Repo) Check(ctx context.Context, changes []Change, keep bool) error {
 	if len(changes) == 0 {
 		return nil
@@ -46,13 +46,13 @@ func (r *Repo) Check(ctx context.Context, changes []Change, keep bool) error {
 	if err != nil {
 		return err
 	}
-	if keep { // still refuse ignored files: the user's own commit would omit them, and Argo CD needs them
+	if keep { // no commit, but refuse ignored files: Argo CD needs them, and the user's commit would omit them
 		v.refusals = slices.DeleteFunc(v.refusals, func(f Refusal) bool { return !errors.Is(f.Err, ErrIgnored) })
 	}
 	return v.refusedOrDirty(ctx)
 }
 
-// review is a state together with the results of checking whether the changes can be committed.
+// review extends the state struct with the results of checking whether the changes can be committed.
 type review struct {
 	*state
 	identity Identity
@@ -103,7 +103,7 @@ func (v *review) checkRepo() (err error) {
 	} {
 		id := ""
 		if v.usesReftable() && strings.HasSuffix(op.file, "_HEAD") {
-			id, _ = v.readRef(op.file) // if git is broken, the commit reports it
+			id, _ = v.readRef(op.file) // a broken git is reported later, by git commit
 		}
 		if id != "" || exists(filepath.Join(v.gitDir, op.file)) {
 			v.refuse(ErrInProgress, "", op.what+" is in progress", op.next)
@@ -200,7 +200,7 @@ func (v *review) checkPaths(ctx context.Context) error {
 	return err
 }
 
-// collisions returns a function that explains why a path collides with HEAD or the index, or returns "" if it does not.
+// collisions returns a function that explains a path's collision with HEAD or the index, or gives "" for no collision.
 func (v *review) collisions() func(path string) string {
 	tracked := slices.AppendSeq(slices.Collect(maps.Keys(v.committed)), maps.Keys(v.index.files))
 	dirs, spellings := foldersOf(tracked), map[string]string{}

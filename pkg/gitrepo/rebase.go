@@ -88,7 +88,8 @@ func (p *push) recreate(ctx context.Context, base, theirs string, inputs []strin
 	return git.WithEnv(people...).WithInput(message).Line(ctx, args...)
 }
 
-// conflicts returns the remote's changed paths that collide with our changes, are inputs, or configure git.
+// conflicts returns the paths changed on the remote that prevent a rebase. Such a path collides with our changes, is
+// one of the inputs, or is a file that configures git, such as .gitattributes.
 func conflicts(ours, theirs listing, inputs []string) []string {
 	ourFolders := foldersOf(ours.paths())
 	return slices.DeleteFunc(theirs.paths(), func(path string) bool {

@@ -91,7 +91,7 @@ func (r *Repo) replay(ctx context.Context, w *writer, j journal, head Head) erro
 	if err = cmp.Or(errTree, err); err != nil {
 		return err
 	}
-	// The first release updated the branch before the index, and kept lock-index until the index was updated.
+	// The first kubectl-apl release updated the branch, then the index, and only then removed the lock-index file.
 	indexBehind := j.Commit && exists(r.scratchPath("lock-index"))
 	stage, swept := listing{}, folders{}
 	w.sync = true
@@ -106,7 +106,7 @@ func (r *Repo) replay(ctx context.Context, w *writer, j journal, head Head) erro
 		switch err = cmp.Or(errRead, err); {
 		case err != nil:
 		case planned(Change{Data: data, Delete: !found}):
-			if indexBehind && (now.Delete || !x.files[f.Path].hasContent(now.Data)) { // keep a staged edit
+			if indexBehind && (now.Delete || !x.files[f.Path].hasContent(now.Data)) { // keep the user's staged edit
 				stage[f.Path] = committed[f.Path]
 			}
 		case planned(now) && !f.Same:

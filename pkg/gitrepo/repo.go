@@ -114,8 +114,8 @@ func (r *Repo) gitEnviron() []string {
 	return environ
 }
 
-// Open opens the work tree that contains dir, and cleans up after a killed run. now provides commit timestamps. Errors
-// can wrap ErrNotRepository, ErrBare, ErrLocked, or ErrUnsupported with the name of the feature.
+// Open opens the work tree that contains dir, and cleans up after a killed run. Commit timestamps come from now().
+// Errors can wrap ErrNotRepository, ErrBare, ErrLocked, or ErrUnsupported with the name of the feature.
 func Open(dir string, now func() time.Time, options ...Option) (*Repo, error) {
 	r := newRepo(options...)
 	r.now = now

@@ -24,7 +24,7 @@ const (
 	ignoreFile     = ".gitignore"
 )
 
-// ignored maps each path that git ignores to the matching rule and its location.
+// ignored returns the paths that git ignores, each mapped to the matching rule and the rule's location.
 func (r *Repo) ignored(ctx context.Context, paths []string) (map[string]string, error) {
 	found := map[string]string{}
 	if !r.git.Found() {
@@ -55,7 +55,7 @@ func (r *Repo) ignored(ctx context.Context, paths []string) (map[string]string, 
 
 // conversion describes how git converts a file between the work tree and a commit.
 type conversion struct {
-	why      string // the attribute or setting that causes it; "" if there is no conversion
+	why      string // the attribute or setting that causes the conversion; "" if there is no conversion
 	onlyCRLF bool   // only content with CRLF is changed
 	filtered bool   // the conversion changes more than line endings
 	driver   string // the filter's name
@@ -103,7 +103,7 @@ func (r *Repo) conversions(ctx context.Context, paths []string, staged listing) 
 	return found, nil
 }
 
-// conversionOf follows gitattributes(5), "Checking-out and checking-in".
+// conversionOf derives a file's conversion as in gitattributes(5), "Checking-out and checking-in".
 func conversionOf(a map[string]gitmatch.Attribute, autoCRLF, eol gitconfig.Entry) conversion {
 	is := func(name string, values ...string) bool {
 		return slices.Contains(values, strings.ToLower(a[name].Value))
@@ -164,7 +164,7 @@ func (rr *ruleReader) user(key, name string) []gitmatch.Rule {
 	return rr.file(rr.repo.pathSetting(key, rr.repo.env.UserFile(name)))
 }
 
-// folder returns the rules that apply in dir, with those of parent folders first.
+// folder returns the rules that apply in dir. The rules of parent folders come first.
 func (rr *ruleReader) folder(dir string) []gitmatch.Rule {
 	rules, ok := rr.folders[dir]
 	if ok {

@@ -14,8 +14,8 @@ import (
 
 // CheckoutStaged copies staged files into the empty folder dir. It copies the files at the root and below the given
 // folders. If any of these files is a symbolic link, it copies all staged files. It returns the sorted paths of all
-// staged files that differ from HEAD. If the since argument names a revision, the merge base with it replaces HEAD.
-// indexFile is a hook's GIT_INDEX_FILE, or "" for the default.
+// staged files that differ from HEAD. If the since argument names a revision, they are compared with the merge base of
+// that revision and HEAD instead. indexFile is a hook's GIT_INDEX_FILE, or "" for the default.
 func (r *Repo) CheckoutStaged(ctx context.Context, indexFile, dir, since string, folders ...string) (changed []string, err error) {
 	staged, err := r.staged(ctx, resolve(r.root, cmp.Or(indexFile, r.indexPath())))
 	if err != nil {

@@ -43,7 +43,7 @@ func (r *Repo) readState(ctx context.Context, changes []Change) (s *state, err e
 	return s, reads.Wait()
 }
 
-// paths returns the paths of the targets for which match is true, or of all targets if match is nil.
+// paths returns the paths of the targets that the match function accepts. A nil function accepts all targets.
 func (s *state) paths(match func(target) bool) (paths []string) {
 	for _, t := range s.targets {
 		if match == nil || match(t) {
@@ -63,7 +63,7 @@ func (s *state) staged(path string) entry {
 	return entry{}
 }
 
-// matches reports whether e is the blob that git would store for file. It returns false if a filter fails.
+// matches reports whether the entry has the blob that git would store for the file. It is false if a filter fails.
 func (s *state) matches(ctx context.Context, e entry, file Change) bool {
 	switch c := s.converted[file.Path]; {
 	case file.Delete || e.id == "":
@@ -81,8 +81,9 @@ func (s *state) matches(ctx context.Context, e entry, file Change) bool {
 	return err == nil && id == e.id
 }
 
-// Dirty returns the sorted paths at which the changes would overwrite uncommitted work: the work tree or the index
-// matches neither HEAD nor the change. Deleted and untracked files are dirty; a change of line endings is not.
+// Dirty returns the sorted paths at which the changes would overwrite uncommitted work. A path is dirty if its content
+// in the work tree or the index matches neither HEAD nor the change. Deleted and untracked files are dirty; a change of
+// line endings is not.
 func (r *Repo) Dirty(ctx context.Context, changes []Change) ([]string, error) {
 	s, err := r.readState(ctx, changes)
 	if err != nil {

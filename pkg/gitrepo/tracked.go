@@ -38,7 +38,7 @@ func (r *Repo) Unpushed(ctx context.Context, dir string) (paths []string, to Ups
 	return ours.diff(theirs).paths(), to, cmp.Or(errOurs, err)
 }
 
-// TrackedFiles is like HeadFiles, but lists the remote-tracking branch. known is false if there is no such branch.
+// TrackedFiles is like HeadFiles, but lists the remote-tracking branch. The bool is false if there is no such branch.
 func (r *Repo) TrackedFiles(ctx context.Context, dir string) (files []string, known bool, err error) {
 	commit, errRef := r.tracked()
 	found, err := r.filesBelow(ctx, commit, dir)
@@ -73,7 +73,7 @@ func (r *Repo) Ahead(ctx context.Context) (int, error) {
 	return strconv.Atoi(count)
 }
 
-// tracked returns the commit of the remote-tracking branch, or "". A remote given as a URL has none.
+// tracked returns the commit of the remote-tracking branch, or "" if there is none, as for a remote given by URL.
 func (r *Repo) tracked() (string, error) {
 	up, err := r.upstream()
 	if errors.Is(err, ErrNoUpstream) || errors.Is(err, ErrDetachedHead) {

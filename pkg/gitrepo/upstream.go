@@ -24,8 +24,9 @@ func (u Upstream) String() string {
 	return fmt.Sprintf("%s/%s (%s)", u.Remote, u.Branch, u.URL)
 }
 
-// Upstream returns the target of Push, like git push with push.default=upstream. It works offline. It returns
-// ErrDetachedHead, or ErrNoUpstream if the branch has no upstream or git push would push elsewhere.
+// Upstream returns the branch that Push updates, as git push would with push.default=upstream. It works offline. The
+// error is ErrNoUpstream if the branch has no upstream or git push would push elsewhere. It can also be
+// ErrDetachedHead.
 func (r *Repo) Upstream() (Upstream, error) {
 	u, err := r.upstream()
 	if err != nil {
@@ -76,8 +77,8 @@ func matchBranch(pattern, branch string) (star string, ok bool) {
 	return star, begins && ends
 }
 
-// upstream is like Upstream, but skips the pushOverride check. Reads use it, because even commits that are pushed
-// elsewhere for review end up on the upstream branch.
+// upstream is like Upstream, but skips the pushOverride check. Code that only reads the remote does not need that
+// check: commits that are pushed elsewhere for review still end up on the upstream branch.
 func (r *Repo) upstream() (Upstream, error) {
 	head, err := r.Head()
 	if err != nil || head.Branch == "" {

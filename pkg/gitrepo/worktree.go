@@ -23,7 +23,7 @@ type target struct {
 	info fs.FileInfo // describes the old file; nil if it does not exist
 }
 
-// folders is a set of folder paths. As a cache, it maps a folder to false if the folder does not exist.
+// folders is a set of folder paths. When used as a cache, the value false records that a folder does not exist.
 type folders map[string]bool
 
 // readTargets validates the changes and reads the current files at their paths. The result is sorted by path.
@@ -40,7 +40,7 @@ func (r *Repo) readTargets(ctx context.Context, changes []Change) ([]target, err
 	return targets, err
 }
 
-// read returns a file as the Change that would restore it. It does not follow symbolic links.
+// read returns the Change that would restore a file to its current state. It does not follow symbolic links.
 func (r *Repo) read(known folders, path string) (Change, fs.FileInfo, error) {
 	missing := Change{Path: path, Delete: true}
 	if there, err := r.folderExists(known, parent(path)); !there {

@@ -45,10 +45,10 @@ type writer struct {
 	mutex   sync.Mutex
 	written []target
 	sync    bool // fsync before replacing a file, because no commit will hold a copy
-	hooked  bool // hooks have run: restore files even if they were modified since
+	hooked  bool // git hooks have run, so restore even the files that were modified after the write
 }
 
-// withWriter passes a writer to the do function, and restores the written files if that function fails.
+// withWriter calls do(writer), and restores the written files if that call fails.
 func (r *Repo) withWriter(do func(*writer) error) error {
 	root, err := os.OpenRoot(r.root)
 	if err != nil {
@@ -104,7 +104,7 @@ func (w *writer) write(ctx context.Context, targets []target) error {
 		return err
 	}
 	var group errgroup.Group
-	group.SetLimit(4) // in parallel, because creating files is as slow as committing them
+	group.SetLimit(4) // write in parallel, because creating files is as slow as committing them
 	for batch := range slices.Chunk(writes, 500) {
 		group.Go(func() error { return w.applyBatch(ctx, batch) })
 	}
@@ -119,7 +119,7 @@ func (w *writer) applyBatch(ctx context.Context, targets []target) error {
 		if err := cmp.Or(w.repo.step("place "+t.Path), ctx.Err()); err != nil {
 			return err
 		}
-		if now, _ := os.Lstat(filepath.Join(w.repo.root, t.Path)); !unchanged(t.info, now) { // now is nil on error
+		if now, _ := os.Lstat(filepath.Join(w.repo.root, t.Path)); !unchanged(t.info, now) { // a failed Lstat gives nil
 			return fmt.Errorf("%w: %q", ErrChanged, t.Path)
 		}
 		if err := w.put(t.Change, t.perm()); err != nil {
@@ -148,7 +148,7 @@ func (w *writer) put(c Change, perm fs.FileMode) error {
 	}
 	dir, err := w.root.OpenRoot(parent(c.Path))
 	if errors.Is(err, fs.ErrNotExist) {
-		w.mutex.Lock() // batches share parent folders
+		w.mutex.Lock() // parallel batches may create the same parent folder
 		if err = w.root.MkdirAll(parent(c.Path), 0o755); err == nil {
 			dir, err = w.root.OpenRoot(parent(c.Path))
 		}

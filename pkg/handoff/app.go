@@ -13,7 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 )
 
-// sourceField holds an Application's inline values, which the value files in git replace.
+// sourceField is the field with an Application's inline values. The value files in git replace them.
 const sourceField = "spec.source"
 
 func oneApp(ctx context.Context, p *Plan, rest string) (Object, error) {
@@ -31,7 +31,7 @@ func dropSource(p *Plan) (change, string) {
 	c := change{keys: []string{"spec", "source"}}
 	a, err := argocd.New(p.live)
 	if err != nil {
-		return c, "" // checkApp returns this error
+		return c, "" // checkApp gets the same error and reports it
 	}
 	source, _ := lookup(p.live, c.keys)
 	if _, moved := a.InNewForm(); moved && source == nil {

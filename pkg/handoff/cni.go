@@ -18,7 +18,7 @@ const (
 	automatic = "automatic"
 )
 
-// talosCluster resolves Options.TalosCluster. A name without a namespace is searched for in all namespaces.
+// talosCluster finds the object that Options.TalosCluster names. A bare name is searched for in all namespaces.
 func talosCluster(ctx context.Context, p *Plan, _ string) (Object, error) {
 	o := Object{Kind: talosClusterKind, apiVersion: ichorGroup + "/v1alpha1", resource: "talosclusters." + ichorGroup}
 	namespace, name, both := strings.Cut(p.options.TalosCluster, "/")

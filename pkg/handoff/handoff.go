@@ -15,7 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 )
 
-// Manager is the field manager for handoffs. It is separate so that its managedFields entry lists only the one field.
+// Manager is the field manager for handoffs. No other command uses it, so its managedFields entry lists only one field.
 const Manager = "kubectl-apl-handoff"
 
 // Cluster is the cluster access that a handoff needs. *cluster.Client implements it.
@@ -38,7 +38,7 @@ type Options struct {
 	TalosCluster string
 	// Flags holds the connection flags to append to the undo command, such as " --context x".
 	Flags string
-	// AcceptOperator proceeds even though apl-operator will restore the old value.
+	// AcceptOperator lets the handoff proceed even if apl-operator will restore the old value.
 	AcceptOperator bool
 }
 

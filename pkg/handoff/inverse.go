@@ -22,7 +22,7 @@ func (p *Plan) invert(patch []cluster.Operation) (i Inverse, err error) {
 	}
 	for _, o := range patch {
 		for _, hit := range secret.New().Scan(map[string]any{p.change.keys[len(p.change.keys)-1]: o.Value}) {
-			i.Secret = i.Secret || hit.Severity != finding.Info // Info means a placeholder, not a secret
+			i.Secret = i.Secret || hit.Severity != finding.Info // an Info hit is a placeholder, not a secret
 		}
 	}
 	if !i.Secret && len(i.patch) < maxCommand {
@@ -45,8 +45,9 @@ func (p *Plan) Hidden() []byte {
 	return append(slices.Clone(p.Inverse.patch), '\n')
 }
 
-// Kept records that the inverse patch is saved in file, and sets Inverse.Command to use it. The second argument is the
-// same path, quoted for a shell. If nothing was saved, pass the patch's intended folder and ""; no command is then set.
+// Kept records the file in which the caller saved the inverse patch, and sets Inverse.Command to use that file. The
+// quoted argument is the file's path, quoted for a shell. If nothing was saved, pass the folder that was meant for the
+// file and an empty quoted argument. No command is then set.
 func (p *Plan) Kept(file, quoted string) {
 	p.Inverse.File = file
 	if quoted == "" {

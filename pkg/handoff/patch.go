@@ -16,7 +16,7 @@ type change struct {
 
 func (c change) field() string { return strings.Join(c.keys, ".") }
 
-// lookup returns the value at keys, and the number of leading keys that exist.
+// lookup follows a path of keys and returns the value at its end. The depth is the number of leading keys that exist.
 func lookup(object map[string]any, keys []string) (value any, depth int) {
 	value = object
 	for i, key := range keys {
@@ -31,7 +31,7 @@ func lookup(object map[string]any, keys []string) (value any, depth int) {
 }
 
 // patches returns the JSON patch for the change, and its inverse. The patch tests resourceVersion, so it fails after
-// any concurrent write. It creates missing parents of the field, and the inverse removes them.
+// any concurrent write. The patch creates missing parents of the field, and the inverse removes them.
 func (c change) patches(object map[string]any) (patch, inverse []cluster.Operation) {
 	version, _ := lookup(object, []string{"metadata", "resourceVersion"})
 	patch = []cluster.Operation{cluster.Test(version, "metadata", "resourceVersion")}

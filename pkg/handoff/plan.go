@@ -52,7 +52,7 @@ func New(ctx context.Context, in Cluster, options Options) (*Plan, error) {
 	return p, nil
 }
 
-// read fetches the live object, and adds a next step to common errors.
+// read fetches the live object. For common errors, it appends advice for the user.
 func (p *Plan) read(ctx context.Context) (err error) {
 	p.live, err = p.in.Live(ctx, p.Object.tree())
 	switch {
@@ -85,7 +85,7 @@ func (p *Plan) plan() (err error) {
 	return nil
 }
 
-// managers records the field's managers. It warns about each one, other than apl-operator, that would undo the change.
+// managers fills p.Managers, and warns about each manager that would undo the change. It does not warn of apl-operator.
 func (p *Plan) managers() {
 	owners := argocd.FieldManagers(p.live, p.change.keys...)
 	if a, err := argocd.New(p.live); err == nil && p.Field == sourceField {

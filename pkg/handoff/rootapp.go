@@ -29,7 +29,7 @@ func rootApp(_ context.Context, p *Plan, _ string) (Object, error) {
 func automate(p *Plan) (change, string) {
 	root, err := argocd.New(p.live)
 	if err != nil {
-		return change{}, "" // checkRootApp returns this error
+		return change{}, "" // checkRootApp gets the same error and reports it
 	}
 	keys := []string{"spec", "syncPolicy", "automated"}
 	if root.Automated() {

@@ -12,8 +12,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// checkAdopters checks that each adopting Application exists, syncs the objects' files and has read them. Unread files
-// only cause a warning, because the handover waits until Argo CD has read them.
+// checkAdopters checks the Applications that take over the objects. Each must exist and sync the objects' files. Files
+// that Argo CD has not read yet cause only a warning, because the handover waits for them.
 func (p *Plan) checkAdopters(ctx context.Context, a *App) error {
 	for _, name := range adopters(a.objectsIn(Waiting, Adopted)) {
 		live, err := p.in.Cluster.Application(ctx, p.in.Namespace, name)
@@ -104,7 +104,7 @@ func (p *Plan) checkAdopter(a *App, live *argocd.Application) {
 	}
 }
 
-// notSynced returns the files that an Application does not sync from the upstream branch.
+// notSynced returns those of the given files that the Application does not sync from the upstream branch.
 func (p *Plan) notSynced(live *argocd.Application, files []string) (left []string) {
 	for _, f := range files {
 		takes := func(d argocd.Directory) bool {

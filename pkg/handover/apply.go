@@ -58,7 +58,7 @@ func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, onStep func(a *
 	return err
 }
 
-// eachPending calls the do function for every app whose action is HandOver, and stops at the first error.
+// eachPending calls do(app) for every app whose action is HandOver, and stops at the first error.
 func (p *Plan) eachPending(do func(a *App) error) error {
 	for i := range p.Apps {
 		a := &p.Apps[i]
@@ -72,7 +72,7 @@ func (p *Plan) eachPending(do func(a *App) error) error {
 	return nil
 }
 
-// serverDryRun sends each pending write as a server-side dry run, each against the cluster's current state.
+// serverDryRun sends each pending write as a server-side dry run. No write sees the effect of an earlier one.
 func (p *Plan) serverDryRun(ctx context.Context, a *App) error {
 	for i, s := range a.pending {
 		if s.Write == nil {
@@ -134,7 +134,7 @@ func (p *Plan) checkDeletable(ctx context.Context, a *App) error {
 	return nil
 }
 
-// notAdopted reports the app's waiting objects and running sync as findings, and returns a wrapped ErrNotAdopted.
+// notAdopted calls addNotAdopted, and returns an error that wraps ErrNotAdopted.
 func (p *Plan) notAdopted(a *App) error {
 	p.addNotAdopted(a)
 	if waiting := a.objectsIn(Waiting); len(waiting) > 0 {

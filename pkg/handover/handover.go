@@ -145,8 +145,8 @@ type App struct {
 	live    *argocd.Application // as last read
 	done    []Step
 	pending []step
-	// adoptBlockers are errors that block the Adopt step but not earlier steps: unpushed files or a missing adopter. Hold
-	// must be able to run before the push, or the old and the new Application would both sync the objects.
+	// adoptBlockers holds errors that block the Adopt step but no earlier step: unpushed files or a missing adopter. The
+	// Hold step must be able to run before the push, or the old and the new Application would both sync the objects.
 	adoptBlockers []finding.Finding
 }
 
@@ -155,7 +155,7 @@ type State string
 
 // The states of an Object.
 const (
-	// Adopted means that the Application of the file's folder tracks the object.
+	// Adopted means that the object is tracked by the Application that syncs its file.
 	Adopted State = "adopted"
 	// Waiting means that the object has a file but is not adopted yet.
 	Waiting State = "waiting"
@@ -184,7 +184,7 @@ type Object struct {
 
 	ref    argocd.ObjectRef
 	meta   cluster.Metadata
-	listed *argocd.ObjectRef // its entry in the adopter's status; nil until Argo CD has read its file
+	listed *argocd.ObjectRef // the entry in the adopter's status; nil until Argo CD has read the object's file
 }
 
 // String returns "Kind namespace/name".

@@ -18,7 +18,7 @@ import (
 // inventory indexes the manifests in HEAD of the values repo.
 type inventory struct {
 	byRef map[argocd.ObjectRef][]file
-	// broken maps an adopter to the first invalid file in its folder. Argo CD syncs nothing from such a folder.
+	// broken holds a folder's first invalid file, keyed by Application. Argo CD syncs nothing from such a folder.
 	broken map[string]string
 	// unpushed holds the paths that differ between HEAD and the upstream branch.
 	unpushed map[string]bool
@@ -27,7 +27,7 @@ type inventory struct {
 
 type file struct {
 	path string
-	// adopter is the Application that syncs the folder.
+	// adopter is the Application that syncs the file's folder.
 	adopter string
 }
 
@@ -74,7 +74,7 @@ func (v *inventory) read(repo Repo, p string) error {
 	switch {
 	case err != nil:
 		return err
-	case !found: // the file was just listed, so HEAD has moved
+	case !found: // the file was in HEAD a moment ago, so HEAD has moved
 		return fmt.Errorf("read %s: %w", p, gitrepo.ErrChanged)
 	}
 	stream, err := artifact.Read(bytes.NewReader(data))
@@ -88,7 +88,7 @@ func (v *inventory) read(repo Repo, p string) error {
 	}
 	for _, o := range stream.Objects {
 		if o.Generated {
-			continue // the object's name in the cluster is unknown
+			continue // the name is generated, so it is unknown here
 		}
 		v.add(o.ID, file{p, adopter})
 		if o.ID.Namespace == "" && namespace != "" { // Argo CD defaults to the destination namespace for namespaced kinds

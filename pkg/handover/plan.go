@@ -71,8 +71,8 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	return p, nil
 }
 
-// reportAdoptBlockers refuses the apps whose objects cannot be adopted yet. While any app still needs Mark or Hold, it
-// only warns, so that those steps can run first.
+// reportAdoptBlockers refuses the apps whose objects cannot be adopted yet. If any app still needs the Mark or Hold
+// step, the blockers are only warnings, so that those steps can run first.
 func (p *Plan) reportAdoptBlockers() {
 	holding := slices.ContainsFunc(p.Apps, func(a App) bool { return a.Action == HandOver && rank(a.pending[0].Name) <= rank(Hold) })
 	for i := range p.Apps {
@@ -91,7 +91,7 @@ func (p *Plan) reportAdoptBlockers() {
 	}
 }
 
-// refuseBlocked runs after the Hold steps. It refuses the apps whose files are not pushed or whose adopter is missing.
+// refuseBlocked refuses the apps that have unpushed files or lack an adopting Application. Call it after the Hold step.
 func (p *Plan) refuseBlocked() error {
 	var stopped []string
 	for i := range p.Apps {
@@ -191,7 +191,6 @@ func (p *Plan) scanTracked(ctx context.Context) error {
 	return nil
 }
 
-// setNext lists the user's remaining steps.
 func (p *Plan) setNext() {
 	p.Next = []string{}
 	if len(p.Apps) == 0 || p.Refused() {

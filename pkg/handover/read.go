@@ -55,7 +55,7 @@ func (a *App) markGone(reason string) {
 	}
 }
 
-// checkOld refuses an old Application that its parent would recreate, or that is being deleted with its resources.
+// checkOld refuses an old Application if a parent would recreate it, or if it is being deleted with its resources.
 func (p *Plan) checkOld(a *App) {
 	live := a.live
 	annotations := map[string]string{}
@@ -154,7 +154,6 @@ func (p *Plan) classify(a *App, o *Object) {
 	}
 }
 
-// objectsIn returns the objects that are in any of the states.
 func (a *App) objectsIn(states ...State) (list []*Object) {
 	for i := range a.Objects {
 		if slices.Contains(states, a.Objects[i].State) {
@@ -205,7 +204,6 @@ func (p *Plan) checkObjects(a *App) {
 	}
 }
 
-// summary counts the objects by state.
 func (a *App) summary() string {
 	var parts []string
 	for _, state := range []State{Adopted, Waiting, Kept, Other, Gone} {

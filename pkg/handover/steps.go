@@ -12,7 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
-// step is a step of the runner. The Adopt step has no Write, because it only waits.
+// step is a handover step in the form that package steps runs. The Adopt step has no Write, because it only waits.
 type step = steps.Step[StepName]
 
 // pendingSteps returns the remaining steps for an app. Run only the first, then read the cluster again.
@@ -30,7 +30,7 @@ func (p *Plan) pendingSteps(a *App) (list []step) {
 		add(Mark, "set Prune=false,Delete=false on "+shortList(names(unprotected)), p.mark(unprotected))
 	}
 	policy := kube.NestedMap(a.live.Object(), "spec", "syncPolicy")
-	if automated := policy["automated"]; automated != nil { // even if enabled is false, which older Argo CD ignores
+	if automated := policy["automated"]; automated != nil { // even with enabled: false, which older Argo CD ignores
 		add(Hold, "remove spec.syncPolicy.automated", steps.Patch(p.in.Cluster, a.live,
 			cluster.Test(automated, "spec", "syncPolicy", "automated"), cluster.Remove("spec", "syncPolicy", "automated")))
 	}
@@ -79,8 +79,8 @@ func (p *Plan) dropFinalizers(live *argocd.Application, policy map[string]any) s
 	return steps.Patch(p.in.Cluster, live, operations...)
 }
 
-// mark returns a write that sets Prune=false,Delete=false. Its patch tests the whole annotations map, because the sync
-// options annotation may be absent.
+// mark returns a write that sets Prune=false,Delete=false on the objects. Each patch tests the whole annotations map,
+// because the sync options annotation may be absent.
 func (p *Plan) mark(objects []*Object) steps.Write {
 	return func(ctx context.Context, options cluster.WriteOptions) error {
 		for _, o := range objects {

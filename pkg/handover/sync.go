@@ -12,11 +12,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
-// syncer makes the adopters sync the objects. This is needed because, with ServerSideDiff=true, Argo CD's diff ignores
-// the old Application's tracking ID. The adopter then counts as Synced, and adopts nothing without a requested sync.
+// syncer requests syncs of the Applications that adopt the objects. With ServerSideDiff=true, Argo CD's diff ignores
+// the old Application's tracking ID. The new Application then counts as Synced, and would never sync by itself.
 type syncer struct {
 	in                Input
-	refreshed, synced map[string]bool // by Application name; each is requested once per run
+	refreshed, synced map[string]bool // keyed by Application name, so that no request is sent twice in a run
 }
 
 // request asks each adopter of a waiting object to refresh or to sync, and returns a progress message. The error wraps
@@ -44,15 +44,15 @@ func (s *syncer) request(ctx context.Context, old []*App) (stage string, err err
 		default:
 			err = s.once(ctx, s.synced, live, syncOperation(live, waiting[name]))
 		}
-		if err != nil && !errors.Is(err, cluster.ErrChanged) && !errors.Is(err, cluster.ErrNotFound) { // retried later
+		if err != nil && !errors.Is(err, cluster.ErrChanged) && !errors.Is(err, cluster.ErrNotFound) { // polled again
 			return "", err
 		}
 	}
 	return stage, nil
 }
 
-// once patches an Application at most once per run. It tests the resourceVersion, so that it cannot replace an
-// operation that started since the Application was read.
+// once patches an Application at most once per run. The patch tests resourceVersion, so it cannot replace an operation
+// that started after the Application was read.
 func (s *syncer) once(ctx context.Context, done map[string]bool, live *argocd.Application, op cluster.Operation) error {
 	if done[live.Name()] {
 		return nil

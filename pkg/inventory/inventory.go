@@ -68,8 +68,9 @@ func (r Repo) Apps() []app.ID {
 	return slices.Compact(ids)
 }
 
-// Select returns the sorted apps that match names, or all apps if names is empty. A name is "namespace/releaseName" or
-// "namespace-releaseName". For an unknown name, the error wraps ErrNoApp and suggests similar apps.
+// Select returns the apps with the given names, sorted, or all apps if no name is given. A name is
+// "namespace/releaseName" or "namespace-releaseName". For an unknown name, the error wraps ErrNoApp and suggests
+// similar apps.
 func (r Repo) Select(names []string) ([]app.ID, error) {
 	all := r.Apps()
 	if len(names) == 0 {
@@ -130,8 +131,8 @@ func (r Repo) application(a *App) error {
 	return fmt.Errorf("%s: no Application found for app %s; run kubectl apl validate", file, a.ID)
 }
 
-// renamed returns the Applications in all files whose names contain the app's release name. Argo CD reads the whole
-// folder, so a renamed file still counts.
+// renamed looks for an app's Application in case its file was renamed: Argo CD reads the whole folder, so any file name
+// works. It returns the Applications from every file whose name contains the release name.
 func (r Repo) renamed(id app.ID) (all []*argocd.Application) {
 	for _, file := range r.Files {
 		if name, ok := strings.CutPrefix(file, layout.ApplicationsDir+"/"); ok && strings.Contains(name, id.Release) && repofiles.IsManifest(file) {

@@ -1,7 +1,7 @@
 package layout
 
-// Files returns the files that ObjectFiles may choose for the object. The first is in a folder named "kind". For an
-// object outside the core group, a second is in a folder named "kind.group".
+// Files returns the locations that ObjectFiles may choose for the object. The first is in the folder <kind>. An object
+// outside the core group has a second one, in the folder <kind>.<group>.
 func (id ObjectID) Files() []Object {
 	plain := objectFile(id, false)
 	if id.Group == "" {

@@ -15,14 +15,13 @@ const (
 	ValuesDir = "env/values"
 	// ManifestsDir holds everything that Argo CD reconciles as plain manifests.
 	ManifestsDir = "env/manifests"
-	// ApplicationsDir holds the Application files. The Application gitops-ns-argocd syncs its parent folder.
+	// ApplicationsDir holds the Application files. Its parent folder is synced by the Application gitops-ns-argocd.
 	ApplicationsDir = NamespacesDir + "/argocd/applications"
 	// SettingsFile names the platform's version and, on older platforms, the values repo's own URL.
 	SettingsFile = "env/settings/otomi.yaml"
 	// AppsFile records which platform apps are enabled, and their settings.
 	AppsFile = "env/settings/apps.yaml"
-	// AppsDir holds one settings file per app, in the format that AppsFile replaces. It is read and removed, never
-	// written.
+	// AppsDir holds the old per-app settings files, which AppsFile replaces. They are read and removed, never written.
 	AppsDir = "env/apps"
 	// These three files are read but never written. AlertsFile and DNSFile decide whether some releases are installed.
 	// VersionsFile holds the version of the settings format.

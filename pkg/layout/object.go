@@ -38,9 +38,9 @@ func (o Object) Path() string {
 
 func (Object) place() {}
 
-// ObjectFiles returns the file of each object, in the order of ids; the order does not affect the paths. If objects of
-// different groups would share a path, those outside the core group get the group in their folder name. Two entries
-// share a file only if they are the same object, or if their kinds differ only in case.
+// ObjectFiles returns the file of each object, in the order given. The order does not affect the paths. If objects of
+// different API groups would share a path, the group is appended to their folder names, except for the core group. Two
+// entries share a file only if they are the same object, or if their kinds differ only in case.
 func ObjectFiles(ids []ObjectID) []Object {
 	groups := map[Object]map[string]bool{}
 	for _, id := range ids {

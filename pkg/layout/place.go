@@ -6,7 +6,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
 
-// Place is a parsed path of a values repo: a Values, Application, Object, Settings, Apps or Config.
+// Place is a parsed path of a values repo. Its concrete type is Values, Application, Object, Settings, Apps or Config.
 type Place interface {
 	// Path returns the file's path, which Parse maps back to the same Place.
 	Path() string

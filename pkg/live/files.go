@@ -105,8 +105,8 @@ type Places struct {
 	Application *argocd.Application
 	// Charts is nil if no charts are available.
 	Charts Charts
-	// Beside and Other are optional callbacks that run before a file is read. Beside receives the repo or archive that
-	// holds the app's chart. Other receives any other repo.
+	// These optional callbacks run before a file is read, and receive the repo or archive that holds the file. The first
+	// is called if that is where the app's chart is, and Other is called for any other repo.
 	Beside, Other func(*chart.Located)
 }
 
@@ -134,7 +134,6 @@ func (p Places) File(ctx context.Context, f argocd.ValueFile) (data []byte, from
 	return data, "in " + repo.Origin(), err
 }
 
-// readFromChartRepo reads a file from the repo or archive that contains the chart.
 func (p Places) readFromChartRepo(ctx context.Context, source chart.Source, file string) (data []byte, from string, err error) {
 	located, err := p.Charts.Locate(ctx, source)
 	if err != nil {

@@ -57,8 +57,8 @@ type Reader struct {
 	Chart func(ctx context.Context) *chart.Chart
 }
 
-// Values returns the live values. If they cannot be determined, it passes an error finding to Add and returns nil, nil.
-// A returned error is ErrInRepo, an UnreadableError, or a cluster or context error.
+// Values returns the live values. If they cannot be determined, it reports an error finding through r.Add, and both
+// results are nil. A returned error is ErrInRepo, an UnreadableError, or a cluster or context error.
 func (r Reader) Values(ctx context.Context) (*values.Document, error) {
 	from := r.Application.LiveValues()
 	object := r.Application.Object()
@@ -112,12 +112,11 @@ func contextError(ctx context.Context) error {
 	return nil
 }
 
-// block adds an error finding.
 func (r Reader) block(rule, message, next string) {
 	r.Add(finding.Finding{Rule: rule, Severity: finding.Error, Message: message, Next: next})
 }
 
-// warn adds the parser's warnings for doc as findings.
+// warn adds a finding for each parser warning in the document.
 func (r Reader) warn(doc *values.Document) {
 	for _, w := range doc.Warnings {
 		r.Add(finding.Finding{Rule: "values-parse", Severity: finding.Warning, File: doc.Name, Line: w.Line, Column: w.Column, Message: w.Message})

@@ -16,7 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// RuleRelease marks warnings about values that were read from a Helm release because the Application has none.
+// RuleRelease marks warnings about values from a Helm release, which is read if the Application has no values.
 const RuleRelease = "helm-release"
 
 // release reads the values from the app's Helm release, for an Application without inline values. It warns if there is
@@ -67,12 +67,12 @@ func (r Reader) release(ctx context.Context) (*values.Document, error) {
 	return doc, nil
 }
 
-// compareRelease warns if the release has a different chart or chart version than Argo CD renders. Its values then come
-// from an older install and may not match what is running.
+// compareRelease warns if the Helm release has a different chart or chart version than Argo CD renders. The release's
+// values then come from an older install and may not match what is running.
 func (r Reader) compareRelease(ctx context.Context, release cluster.HelmRelease) {
 	source, err := r.Application.ChartSource()
 	if err != nil {
-		return // already reported by Values
+		return // the Values method has already reported this error
 	}
 	name, version := path.Base(source.Chart), source.TargetRevision
 	if source.Chart == "" {

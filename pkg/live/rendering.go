@@ -6,7 +6,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
-// Rendering returns the options with which Argo CD renders an Application's chart with the given user values. The
+// Rendering returns the options that Argo CD would use to render an Application's chart with the given user values. The
 // Application's Helm options override the namespace, kubeVersion and apiVersions.
 func Rendering(a *argocd.Application, id app.ID, user map[string]any, kubeVersion string, apiVersions []string) chart.Rendering {
 	out := chart.Rendering{Release: id.Release, Namespace: id.Namespace, Values: user, KubeVersion: kubeVersion, APIVersions: apiVersions}

@@ -17,7 +17,7 @@ const (
 	Removed Change = "removed"
 	// Changed applies to a field.
 	Changed Change = "changed"
-	// Renamed marks an object whose name changes on every render. Only Noise and Shared return it.
+	// Renamed marks an object whose name changes on every render. Only the functions Noise and Shared report it.
 	Renamed Change = "renamed"
 )
 
@@ -48,9 +48,9 @@ type Difference struct {
 // because the engine only reports fields of the desired object. Byte-identical documents in the same order are not
 // parsed.
 //
-// noise is a result of Noise or Shared, and is excluded from the comparison. A random field is blanked on both sides,
-// so other items of the same list and other lines of the same string are still compared. Objects with random names are
-// paired by template, kind and order.
+// The noise argument lists random output to ignore, as returned by Noise or Shared. A random field is blanked on both
+// sides, so other items of the same list and other lines of the same string are still compared. Objects with random
+// names are paired by template, kind and order.
 //
 // The error wraps ErrObject if a document is not a Kubernetes object.
 func Compare(before, after []Text, noise ...Difference) ([]Difference, error) {

@@ -48,7 +48,7 @@ func Breaking(id ID, before, after map[string]any) string {
 	return strings.Join(out, ", ")
 }
 
-// versions returns the served versions of a CustomResourceDefinition, and the stored one.
+// versions returns the served versions and the storage version of a CustomResourceDefinition.
 func versions(tree map[string]any) (served []string, stored string) {
 	list, _, err := unstructured.NestedSlice(tree, "spec", "versions")
 	if err != nil {

@@ -21,7 +21,7 @@ type objectPair struct {
 	renamed       bool // the name changes on every render
 }
 
-// compare returns the fields that differ, ignoring noise.
+// compare returns the fields that differ, except for the random fields in the noise list.
 func (c objectPair) compare(noise []Difference) ([]Difference, error) {
 	fail := func(err error) ([]Difference, error) {
 		return nil, fmt.Errorf("%s: compare %s: %w", c.before.source, c.id, err)
@@ -107,7 +107,7 @@ func missedByEngine(before, after map[string]any) []values.Path {
 	})
 }
 
-// ownNoise returns the entries of noise that apply to this object.
+// ownNoise returns the random fields that belong to this object.
 func (c objectPair) ownNoise(noise []Difference) []Difference {
 	var out []Difference
 	if c.renamed {
@@ -123,9 +123,9 @@ func (c objectPair) ownNoise(noise []Difference) []Difference {
 	return out
 }
 
-// canonical returns an object as gitops-engine reads it: converted through its Go type if the kind is known, and with a
-// Secret's stringData moved to data. Diffing against nil does this conversion, and ignores the annotations that select
-// a diff strategy.
+// canonical returns an object as gitops-engine reads it. A known kind is converted through its Go type, and a Secret's
+// stringData is moved to data. A diff against nil does this conversion, and ignores the annotations that select a diff
+// strategy.
 func canonical(object *unstructured.Unstructured) (out *unstructured.Unstructured, err error) {
 	defer func() {
 		if recover() != nil { // the engine panics on unexpected input
@@ -148,7 +148,8 @@ type normalForm struct {
 	modified bool
 }
 
-// normalised runs gitops-engine's diff on canonical objects, and returns the live side with the defaults of its type.
+// normalised runs gitops-engine's diff on two results of the canonical function. The result holds the live object with
+// the defaults of its type.
 func normalised(config, live *unstructured.Unstructured) (out normalForm, err error) {
 	defer func() {
 		if recover() != nil { // the engine panics on unexpected input
@@ -169,8 +170,8 @@ func normalised(config, live *unstructured.Unstructured) (out normalForm, err er
 // errNotComparable replaces the engine's errors, which can quote secrets.
 var errNotComparable = fmt.Errorf("%w: invalid field types", ErrObject)
 
-// blank removes from tree the field or lines that d identifies, if present. A list item is set to its zero value
-// instead, so the other items keep their indexes.
+// blank removes the differing field or lines from the tree, if present. A list item is set to its zero value instead,
+// so the other items keep their indexes.
 func (d Difference) blank(tree map[string]any) {
 	parent, ok := any(tree), true
 	if len(d.Path) > 1 {

@@ -27,9 +27,9 @@ type Ignore struct {
 	managers        []string
 }
 
-// NewIgnore compiles a rule. group and kind are glob patterns, and an empty namespace or name matches all. The rule
-// ignores the fields selected by the JSON pointers and jq expressions, and the fields owned by the managers. The error
-// names the pattern or expression that is invalid.
+// NewIgnore compiles a rule. The group and kind are glob patterns. An empty namespace or name matches any object. The
+// rule ignores the fields that the JSON pointers and jq expressions select, and those that the given field managers
+// own. The error names the pattern or expression that is invalid.
 func NewIgnore(group, kind, namespace, name string, pointers, expressions []string, managers ...string) (*Ignore, error) {
 	out := &Ignore{namespace: namespace, name: name, managers: managers}
 	var err error
@@ -64,7 +64,7 @@ func (g *Ignore) matches(id ID) bool {
 	return g.group.Match(id.Group) && g.kind.Match(id.Kind) && (g.namespace == "" || g.namespace == id.Namespace) && (g.name == "" || g.name == id.Name)
 }
 
-// without returns object without the ignored fields, and may modify it. Paths that do not match are skipped.
+// without removes the ignored fields from an object, possibly in place. It skips paths that match nothing.
 func (g *Ignore) without(object map[string]any) map[string]any {
 	for _, steps := range g.pointers {
 		removeAt(object, steps)
@@ -126,7 +126,7 @@ func runQuery(code *gojq.Code, object map[string]any) (out map[string]any, err e
 	return left.Object, err
 }
 
-// without returns object without the fields that the matching rules ignore. It does not modify object.
+// without returns the object minus the fields that the matching rules ignore. It does not modify its argument.
 func without(rules []*Ignore, id ID, object map[string]any) map[string]any {
 	copied := false
 	for _, rule := range rules {

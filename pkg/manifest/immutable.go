@@ -8,7 +8,7 @@ import (
 )
 
 // Immutable reports whether the API server rejects updates of the field at path, so that a sync fails until the object
-// is deleted. before and after are the two versions of the object. Only built-in kinds are covered.
+// is deleted. It takes the old and the new version of the object. Only built-in kinds are covered.
 func Immutable(id ID, before, after map[string]any, path values.Path) bool {
 	if len(path) == 0 {
 		return false
@@ -47,7 +47,6 @@ func Immutable(id ID, before, after map[string]any, path values.Path) bool {
 	return false
 }
 
-// hasString reports whether the value at path is a non-empty string.
 func hasString(tree map[string]any, path values.Path) bool {
 	v, _ := values.Lookup(tree, path)
 	text, _ := v.(string)

@@ -7,8 +7,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// split divides a noise entry into one entry per differing line or list item, so that the stable ones are still
-// compared. It only splits values that have the same number of lines or items on both sides.
+// split divides a Difference into one per differing line or list item, so that only these count as random and the rest
+// is still compared. It only splits values that have the same number of lines or items on both sides.
 func (d Difference) split() []Difference {
 	before, isList := d.Before.([]any)
 	after, alike := d.After.([]any)
@@ -68,7 +68,6 @@ func linesOf(v any, encoded bool) []string {
 	return strings.Split(text, "\n")
 }
 
-// withoutLines blanks the given lines of a string.
 func withoutLines(v any, which []int, encoded bool) any {
 	lines := linesOf(v, encoded)
 	if lines == nil {

@@ -49,7 +49,7 @@ type Left struct {
 	Ignored []*Ignore
 }
 
-// strip returns object without its random and ignored fields, and may modify it.
+// strip removes the random and the ignored fields from an object, possibly in place.
 func (l Left) strip(object map[string]any) map[string]any {
 	bare := l.ID
 	bare.Namespace = "" // templates can omit the namespace
@@ -81,7 +81,7 @@ func (l Left) Applied(rendered, live map[string]any) (before, after map[string]a
 	}
 	last, err := lastApplied(live)
 	if err != nil {
-		last = nil // an unparsable annotation: the last applied configuration is unknown
+		last = nil // treat an unparsable annotation as absent
 	}
 	current, err := canonical(&unstructured.Unstructured{Object: Plain(live)})
 	if err != nil {
@@ -94,7 +94,7 @@ func (l Left) Applied(rendered, live map[string]any) (before, after map[string]a
 	}
 	l.dropManagedFields(live, current.Object, config.Object)
 	if claims, ok, _ := unstructured.NestedFieldCopy(config.Object, "spec", "volumeClaimTemplates"); ok && last != nil && last.GetKind() == "StatefulSet" {
-		// Copy the claim templates into the last applied object, or gitops-engine treats their live fields as defaults.
+		// Without this copy, gitops-engine would treat the live fields of the claim templates as defaults.
 		_ = unstructured.SetNestedField(last.Object, claims, "spec", "volumeClaimTemplates")
 	}
 	result, err := predict(last, config, current)
@@ -126,9 +126,8 @@ func predict(last, config, live *unstructured.Unstructured) (result *diff.DiffRe
 	return result, nil
 }
 
-// lastApplied returns the configuration that Argo CD or kubectl last applied, or nil if it is not recorded.
-// managedFields takes precedence over the annotation, which goes stale when an Application switches to server-side
-// apply.
+// lastApplied returns the configuration that Argo CD or kubectl last applied, or nil if it is not recorded. It prefers
+// managedFields to the last-applied-configuration annotation, which goes stale after a switch to server-side apply.
 func lastApplied(live map[string]any) (*unstructured.Unstructured, error) {
 	if applied := appliedServerSide(live); applied != nil {
 		return canonical(&unstructured.Unstructured{Object: withoutTracking(applied.Object)})

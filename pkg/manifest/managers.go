@@ -8,7 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// dropManagedFields removes a field from both versions of an object if it differs and an ignored manager owns it, as
+// dropManagedFields removes the differing fields that an ignored field manager owns from both versions of an object, as
 // Argo CD's managed_fields.go does. The live object must still have its metadata.managedFields.
 func (l Left) dropManagedFields(live, before, after map[string]any) {
 	var trusted []string
@@ -57,7 +57,7 @@ func dropChangedFields(fields map[string]any, before, after any) {
 }
 
 // itemOf returns the list item that matches a key such as {"name":"web"}, or nil. An item may omit a key field that has
-// a default. In built-in kinds, that is only the protocol of a port.
+// a default. The only such field in built-in kinds is the protocol of a port.
 func itemOf(list any, key string) any {
 	var parts map[string]any
 	if json.Unmarshal([]byte(key), &parts) != nil {

@@ -26,12 +26,12 @@ func Noise(renderings ...[]Text) ([]Difference, error) {
 	return sortedUnique(noise), nil
 }
 
-// Shared returns the noise to exclude when before[0] is compared with after[0]. before and after each hold several
-// renderings of one input.
+// Shared returns the random output (noise) to ignore when before[0] is compared with after[0]. Each argument holds
+// several renderings of one input.
 //
-// A field that varies on both sides is noise. A field that varies on only one side is noise only if one of its values
-// equals the other side's value, as when a clock ticks between renders. Otherwise the field is random on one side and
-// fixed or absent on the other, which is a real difference.
+// A field that varies on both sides is noise. A field that varies on one side is noise only if one of its values equals
+// the other side's value, as when a clock ticks between renders. Otherwise the field is random on one side and fixed or
+// absent on the other, which is a real difference.
 //
 // Shared returns the same errors as Noise.
 func Shared(before, after [][]Text) ([]Difference, error) {
@@ -116,7 +116,7 @@ func (d Difference) samePlace(other Difference) bool {
 	return d.Object == other.Object && d.Path.Compare(other.Path) == 0 && slices.Equal(d.lines, other.lines)
 }
 
-// overlaps reports whether two differences overlap, that is, whether one's place contains the other's.
+// overlaps reports whether one difference covers a field or line of the other.
 func (d Difference) overlaps(other Difference) bool {
 	if d.Object != other.Object || !d.Path.HasPrefix(other.Path) && !other.Path.HasPrefix(d.Path) {
 		return false
@@ -143,7 +143,7 @@ func pairRenamed(a, b []object, noise []Difference) (pairs []objectPair, restA, 
 			restA = append(restA, old)
 			continue
 		}
-		// Name the object after its position within its template and kind, which is the same in every comparison.
+		// Number the objects of each template and kind. Unlike the name, the number is the same in every comparison.
 		id, place := old.id, old.source+"\x00"+old.id.Group+"\x00"+old.id.Kind
 		seen[place]++
 		id.Name = "*"

@@ -43,9 +43,9 @@ func appliedServerSide(live map[string]any) *unstructured.Unstructured {
 	return object
 }
 
-// owned returns the part of v that the first field set covers and none of the other sets does, or nil. The sets use the
-// FieldsV1 format: "f:name" is a map key, "k:{…}" selects a list item by its keys, and "v:…" selects it by value.
-// An entry without children covers the whole value.
+// owned returns the part of v that only the first field set covers, or nil. The sets use the FieldsV1 format: "f:name"
+// is a map key, "k:{…}" selects a list item by its keys, and "v:…" selects it by value. An entry without children
+// covers the whole value.
 func owned(v any, fields map[string]any, others []map[string]any) any {
 	part := func(v any, key string) any {
 		set, _ := fields[key].(map[string]any)
@@ -63,7 +63,7 @@ func owned(v any, fields map[string]any, others []map[string]any) any {
 		}
 		if tree, is := v.(map[string]any); is && tree["divisor"] == "0" {
 			v = maps.Clone(tree)
-			delete(v.(map[string]any), "divisor") // the API server adds it to each resourceFieldRef
+			delete(v.(map[string]any), "divisor") // the API server adds this default to each resourceFieldRef
 		}
 		return v
 	}

@@ -18,9 +18,10 @@ import (
 // Repo is a values repo that can be written to. *gitrepo.Repo implements it.
 type Repo interface {
 	Files
-	// Check reports, as an error, whether Land would refuse the changes. Land writes all changes or none, commits only
-	// those changes, and returns the commit hash. If keep is true, Land leaves them uncommitted in the work tree.
+	// Check returns an error if the Land method would refuse the changes.
 	Check(ctx context.Context, changes []gitrepo.Change, keep bool) error
+	// Land writes all changes or none, commits only those changes, and returns the commit hash. If keep is true, it
+	// leaves them uncommitted in the work tree.
 	Land(ctx context.Context, changes []gitrepo.Change, message string, keep bool) (hash string, err error)
 	// Delegates returns the reasons why Land would commit with the git binary, or none if it would not.
 	Delegates(ctx context.Context, changes []gitrepo.Change) ([]string, error)
@@ -41,8 +42,8 @@ func (p *Plan) Check(ctx context.Context, repo Repo, keep bool) error {
 	return err
 }
 
-// Carry writes and commits the plan's files, and sets p.Commit. With keep, it leaves them uncommitted in the work tree.
-// It does nothing if there are no changes. It writes nothing and returns an error if the plan is held (ErrHeld), or if
+// Carry writes and commits the plan's files, and sets p.Commit. If keep is true, it only writes them to the work tree.
+// It does nothing if there are no changes. It writes nothing and returns an error if Plan.Held is true (ErrHeld), or if
 // the repo refuses the changes (an error of package gitrepo).
 //
 // Deprecated: Pass Changes and Message to gitrepo.Repo.Land, unless the plan is Held.
@@ -55,7 +56,6 @@ func (p *Plan) Carry(ctx context.Context, repo Repo, keep bool) error {
 	return err
 }
 
-// subject returns the first line of the commit message.
 func (p *Plan) subject() string {
 	applications := func(change FileChange) bool {
 		return slices.ContainsFunc(p.Apps, func(a App) bool {

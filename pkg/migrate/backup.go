@@ -33,7 +33,6 @@ func (p *Plan) Superseded() []backup.Entry {
 	return entries
 }
 
-// undoSteps returns the instructions for undoing the migration.
 func (p *Plan) undoSteps() []string {
 	for i := range p.Apps {
 		if p.Apps[i].Action == Migrate {

@@ -33,9 +33,9 @@ func (d *decision) checkOverrides(l *chart.Located) {
 	}
 }
 
-// checkRevisions blocks an app whose chart is in the values repo but at another revision than its value files. Argo CD
-// allows an Application only one revision per repo. If the revision is the same, checkRevisions only warns: Argo CD
-// resolves the branch once for each source, and a commit can arrive in between (argo-cd issue 29716).
+// checkRevisions checks an app whose chart is in the values repo. If the chart and the value files are at different
+// revisions, it blocks the app: Argo CD allows an Application only one revision per repo. Otherwise it warns, because
+// Argo CD resolves the branch once for each source, and a commit can arrive in between (argo-cd issue 29716).
 func (d *decision) checkRevisions() {
 	const rule = "values-repo-revision"
 	source, err := d.source.ChartSource()

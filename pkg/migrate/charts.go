@@ -50,7 +50,7 @@ func (d *decision) findChart(ctx context.Context) {
 	d.checkOverrides(found.located)
 }
 
-// blockOnChart blocks the app because of a chart error. local is true if the chart was expected in the charts folder.
+// blockOnChart blocks the app because of a chart error. Set local to true if the chart was expected in --charts.
 func (d *decision) blockOnChart(err error, local bool) {
 	switch {
 	case errors.Is(err, chart.ErrOffline):
@@ -67,8 +67,8 @@ func (d *decision) blockOnChart(err error, local bool) {
 	}
 }
 
-// chartUnavailable returns a reason if the user supplied no charts, or if --offline prevents the download. It returns
-// "" otherwise.
+// chartUnavailable explains why the app's chart cannot be loaded: the user supplied no charts, or --offline prevents
+// the download. In all other cases it returns "".
 func (d *decision) chartUnavailable(ctx context.Context) string {
 	if d.in.Charts == nil {
 		return "chart not found locally"

@@ -54,8 +54,8 @@ func (p *planner) planApp(ctx context.Context, a *argocd.Application) (*decision
 	return d, err
 }
 
-// decision holds the state of an App while it is planned. Any stage can block the app. A block in an early stage ends
-// the app's planning. After a block in a later stage, planning continues in order to collect more findings.
+// decision holds the state of an App while it is planned. Any stage can block the app. If an early stage does, the
+// app's planning ends. If a later stage does, planning continues in order to collect more findings.
 type decision struct {
 	App
 	*planner
@@ -98,7 +98,8 @@ func (d *decision) run(ctx context.Context) error {
 	form.ID = d.id
 	if d.source.Moved(form) {
 		d.Action, d.Reason = Unchanged, "already reads its values from git"
-		// Do not warn about spec.source while a running apl-operator keeps it current. reconcile and rollback read it.
+		// Do not warn about spec.source while a running apl-operator keeps it current. The reconcile and rollback
+		// commands read it.
 		current := applied.OperatorOwns(d.source) && (d.applied != nil || d.source.HasManagedFields()) &&
 			(d.in.Cluster == nil || operator.Check(d.in.Cluster.Operator).Active)
 		for _, f := range d.source.LiveValues().Warnings {
@@ -165,7 +166,7 @@ func (d *decision) checkPreconditions() {
 	}
 	r, known := d.in.Registry.Get(d.id)
 	switch {
-	case d.applied != nil: // no check: the registry was derived from the Applications
+	case d.applied != nil: // nothing to check: the release registry was built from these Applications
 	case !known:
 		d.block("application-without-release", "release not found in the registry",
 			"check that --releases matches this platform; apl-operator removes such Applications")
@@ -226,7 +227,7 @@ func (d *decision) readManaged() {
 
 func (d *decision) unreadable(err error, next string) { d.blockAt(valuesinput.Unreadable(err, next)) }
 
-// blockAt adds a finding. If its message becomes the app's Reason, blockAt prefixes the file and position.
+// blockAt adds a finding. If its message becomes the app's Reason, the Reason starts with the file and position.
 func (d *decision) blockAt(f finding.Finding) {
 	d.add(f)
 	if d.Reason == f.Message && f.File != "" {

@@ -52,7 +52,7 @@ func (d *decision) compose(form argocd.Form) error {
 	if doc == nil {
 		return nil
 	}
-	d.custom = cmp.Or(d.kept, doc).Values // the proof must use the file that stays in the repo
+	d.custom = cmp.Or(d.kept, doc).Values // verify with the custom file that will be in the repo
 	d.checkRepoURLs(object)
 	d.scanned = true
 	d.addSecrets(d.scanner.Values(d.id, layout.ManagedFile(d.id), d.managed, aboveManaged))
@@ -72,7 +72,7 @@ func (d *decision) inputs() valuefile.Inputs {
 }
 
 // platformVersion returns the chart revision of the live Application, or else the version in the settings. It returns
-// "" for an invalid git revision, which could contain a line break and so corrupt the managed file's header comment.
+// "" if that is not a valid git revision: a line break in it would corrupt the managed file's header comment.
 func (d *decision) platformVersion() string {
 	version := d.platform
 	if source, err := d.source.ChartSource(); err == nil && source.Path != "" && source.TargetRevision != "" {
@@ -102,7 +102,7 @@ func (d *decision) readBack(managed, custom []byte) *values.Document {
 	return doc
 }
 
-// listCustom lists the keys that the custom file sets. base holds the managed values.
+// listCustom adds the keys that the custom file sets to d.Custom. The base argument holds the managed values.
 func (d *decision) listCustom(base map[string]any, doc *values.Document) {
 	isSecret := d.secretTest(base, doc.Values, values.Merge(base, doc.Values))
 	for _, leaf := range values.Leaves(doc.Values, nil) {
@@ -178,7 +178,8 @@ func (d *decision) planFiles(managed, custom, application []byte, customValues m
 }
 
 // differsOnlyInDefaults reports whether two generated Application files differ only in default values, which the live
-// Application may include or omit. It is false for a hand-edited file, whose comments were not scanned for secrets.
+// Application may include or omit. It is false if the existing file was edited by hand, because comments in that file
+// were not scanned for secrets.
 func differsOnlyInDefaults(existing, want []byte) bool {
 	was, _ := values.DecodeObject("", existing) // nil if invalid
 	is, _ := values.DecodeObject("", want)      // nil if invalid

@@ -41,7 +41,7 @@ type Plan struct {
 	Helm string `json:"helm"`
 	// ManagedFrom is the source of the releases and managed values: "spec.source" or "helmfile".
 	ManagedFrom string `json:"managedFrom"`
-	// Proof summarises the proofs of all apps.
+	// Proof summarises the checks that the migration changes no app.
 	Proof ProofInfo `json:"proof"`
 	// ValuesRepo is the repo that migrated Applications refer to as $values.
 	ValuesRepo ValuesRepo `json:"valuesRepo"`
@@ -74,8 +74,8 @@ type Plan struct {
 	keepGoing bool
 }
 
-// Held reports whether the plan must not be written. That is the case if a preflight check failed, or if Plan.Blocked
-// is true and Options.KeepGoing is not set.
+// Held reports whether the plan must not be written. A failed preflight check always holds the plan. So does
+// Plan.Blocked, unless Options.KeepGoing is set.
 func (p *Plan) Held() bool { return p.Refused() || p.Blocked() && !p.keepGoing }
 
 // Blocked reports whether an app is blocked, or one of the plans in Parts is refused.
@@ -121,7 +121,7 @@ type App struct {
 
 	id           app.ID
 	chartRelease bool     // a platform app that is not an -artifacts release
-	scanned      bool     // its files were scanned for secrets
+	scanned      bool     // the app's files were scanned for secrets
 	accepted     []string // the paths of the secrets that .apl.yaml accepts
 	changes      []gitrepo.Change
 	backup       func() backup.Entry // set only if Action is Migrate
@@ -187,7 +187,7 @@ type Summary struct {
 	Files int `json:"files"`
 }
 
-// Changes returns the files to write: value files, then the files of the parts, then Application files. The apps' files
+// Changes returns the files to write: value files, then the files of p.Parts, then Application files. The apps' files
 // are in the order of Apps.
 func (p *Plan) Changes() []gitrepo.Change {
 	var valueFiles, applications []gitrepo.Change

@@ -32,7 +32,7 @@ func IsTrue(value string) bool {
 	return !slices.Contains([]string{"", "false", "no", "off", "0"}, strings.ToLower(value))
 }
 
-// Each yields the settings named section.*.name, each with its subsection.
+// Each yields the subsection and the entry of every setting whose key is <section>.<subsection>.<name>.
 func (c Config) Each(section, name string) iter.Seq2[string, Entry] {
 	return func(yield func(string, Entry) bool) {
 		for _, e := range c {

@@ -16,7 +16,7 @@ import (
 // Env looks up an environment variable, like os.LookupEnv.
 type Env func(name string) (string, bool)
 
-// Or returns a variable, or fallback if it is not set.
+// Or returns the value of a variable, or the fallback if the variable is not set.
 func (env Env) Or(name, fallback string) string {
 	if value, ok := env(name); ok {
 		return value
@@ -98,7 +98,7 @@ func (l *loader) add(entries Config, dir string, depth int) error {
 	return nil
 }
 
-// includes reports whether a section is an include whose condition holds (git-config(1), "Conditional includes").
+// includes reports whether git follows an include or includeIf section (git-config(1), "Conditional includes").
 func (l *loader) includes(section, dir string) bool {
 	kind, pattern, _ := strings.Cut(section, ":")
 	if strings.HasSuffix(pattern, "/") {

@@ -28,7 +28,7 @@ var (
 // Syntax configures Parse. Attributes selects .gitattributes syntax instead of .gitignore syntax.
 type Syntax struct{ Attributes, IgnoreCase bool }
 
-// Parse returns the rules of a file that applies below dir. dir must be empty or end in a slash.
+// Parse returns the rules in a file. They apply to the paths below dir, which must be empty or end in a slash.
 func (s Syntax) Parse(name, dir string, data []byte) (rules []Rule) {
 	grammar := ignoreLine
 	if s.Attributes {
@@ -77,7 +77,7 @@ func Ignored(rules []Rule, path string) (Rule, bool) {
 // Attribute is a value as git check-attr prints it ("" if unspecified), and the location of its rule if known.
 type Attribute struct{ Value, Origin string }
 
-// Attributes returns the attributes of a file by name.
+// Attributes returns the attributes that the rules give a path, keyed by attribute name.
 func Attributes(rules []Rule, path string) map[string]Attribute {
 	macros := map[string][]string{"binary": {"-diff", "-merge", "-text"}}
 	var matching []Rule

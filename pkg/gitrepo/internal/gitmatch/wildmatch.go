@@ -50,7 +50,7 @@ func Compile(pattern string, ignoreCase bool) *regexp.Regexp {
 	return cmp.Or(compiled, nothing)
 }
 
-// class converts the bracket expression that follows "[", and returns the rest of the pattern.
+// class converts a bracket expression to a regexp, and returns the rest of the pattern. The input starts after "[".
 func class(pattern string, negated, ignoreCase bool) (expr, rest string) {
 	var in [utf8.RuneSelf + 1]bool // the last element represents all non-ASCII characters
 	for first := true; first || !strings.HasPrefix(pattern, "]"); first = false {
