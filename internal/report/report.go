@@ -21,7 +21,7 @@ type Report struct {
 	Groups  []Group
 	Next    []string
 	Undo    []string
-	// Excerpt returns the source line of a finding, and RuleURL the page of a rule. Both may be nil.
+	// Excerpt returns the source line of a finding. RuleURL returns the link to a rule's page. Both functions may be nil.
 	Excerpt func(finding.Finding) (line string, ok bool)
 	RuleURL func(id string) string
 }
@@ -39,7 +39,7 @@ type Group struct {
 	Groups   []Group
 
 	Folded bool // Markdown and HTML show only the title until it is clicked
-	Brief  bool // in notes, show only fixes with a command; on a terminal, shorten warnings too
+	Brief  bool // for notes, show only fixes that have a command; on a terminal, print warnings like notes
 }
 
 // Add appends the groups that are not empty.
@@ -55,7 +55,7 @@ func NonEmpty(groups ...Group) []Group {
 // Table returns a group with a header and no rows yet.
 func Table(title string, header ...string) Group { return Group{Title: title, Header: header} }
 
-// With returns a copy of the table whose columns, from left to right, have the given kinds.
+// With returns a copy of the table with the given kinds of column, from left to right.
 func (g Group) With(columns ...Column) Group {
 	g.Columns = maps.Collect(slices.All(columns))
 	return g
@@ -72,7 +72,7 @@ func (g *Group) Line(format string, args ...any) {
 // Step is a labelled line at the end of a report, such as "Next" or "Undo".
 type Step struct{ Label, Text string }
 
-// Steps returns the next steps, the undo steps, and the command that explains the first error or warning.
+// Steps returns the closing lines: next steps, undo steps, and a command that explains the first error or warning.
 func (r *Report) Steps() (steps []Step) {
 	for _, text := range r.Next {
 		steps = append(steps, Step{"Next", text})
@@ -103,7 +103,7 @@ func GroupBy[T any](list []T, key func(T) string) (groups [][]T) {
 	return groups
 }
 
-// Distinct returns the distinct non-empty values of a field.
+// Distinct calls field(item) for each item of the list, and returns the distinct non-empty results.
 func Distinct[T any](list []T, field func(T) string) (values []string) {
 	for _, same := range GroupBy(list, field) {
 		if value := field(same[0]); value != "" {

@@ -10,18 +10,18 @@ import (
 // Column selects how a column is narrowed when its table is wider than the terminal.
 type Column int
 
-// The kinds of column. Only Prose cells are cut. After any other overlong cell, the row continues on a new line.
+// The kinds of column. Only Prose cells are cut. If any other cell is too long, its row continues on a new line.
 const (
 	Name  Column = iota // the default
-	Key                 // rows are grouped by the parent key
-	File                // rows are grouped by the folder
+	Key                 // a dotted key; rows with the same parent key are grouped
+	File                // a file path; rows with the same folder are grouped
 	Prose               // a value or a description; it is cut unless it contains a command or a flag
 )
 
 const (
 	columnGap = 3
-	minProse  = 20 // the narrowest that a Prose cell is cut to
-	// Columns get narrower than these only as a last resort.
+	minProse  = 20 // a Prose cell is never cut to less than this width
+	// Columns are made narrower than these widths only as a last resort.
 	minName, minValue = 16, 12
 	// maxPadded limits the padding when the output is not a terminal, so that one cell cannot widen every row.
 	maxPadded = 64
@@ -35,12 +35,12 @@ var (
 
 type grid struct {
 	kinds          map[int]Column
-	wider          map[[2]int]int // for each column and width, the number of cells wider than that
+	wider          map[[2]int]int // maps {column, width} to the number of cells that exceed the width
 	widest, widths []int
 	gap            int
 }
 
-// table prints the rows of a group. On a terminal, a row that is too wide takes further lines.
+// table prints a group's rows as a table. On a terminal, a row that is too wide continues on further lines.
 func (t *Text) table(indent string, g Group) {
 	if len(g.Rows) == 0 {
 		return
@@ -111,8 +111,8 @@ func (t *Text) measureRows(kinds map[int]Column, rows [][]string) {
 	}
 }
 
-// shrink narrows the columns to fit the given width, and reports whether narrowing the Prose columns was enough. If
-// not, it also narrows the gaps, and then repeatedly narrows the column in which the fewest cells would overflow.
+// shrink narrows the columns to fit the given width. It returns true if narrowing the Prose columns was enough.
+// Otherwise it also narrows the gaps, and then repeatedly narrows the column in which the fewest cells would overflow.
 func (g *grid) shrink(room int) (enough bool) {
 	g.widths, g.gap = slices.Clone(g.widest), columnGap
 	excess, slack := -columnGap-room, 0

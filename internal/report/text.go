@@ -16,7 +16,7 @@ const Few = 5
 
 // Text renders reports for a terminal or a log.
 type Text struct {
-	Width int  // columns of the terminal; 0 neither cuts nor wraps
+	Width int  // terminal width in columns; 0 disables cutting and wrapping
 	Color bool // use ANSI colours
 	Wide  bool // list every app and place of a cause
 
@@ -137,7 +137,7 @@ func (t *Text) findings(r *Report, g Group) {
 	}
 }
 
-// brief prints a cause without its places. The rule's title replaces a message that does not fit one line.
+// brief prints a cause but not where it occurs. If the message does not fit on one line, it prints the rule's title.
 func (t *Text) brief(c cause) {
 	of := c.Apps
 	if len(c.Places) == 1 {
@@ -204,7 +204,7 @@ func (t *Text) cause(r *Report, c cause) {
 	}
 }
 
-// prose prints wrapped text, with further lines indented as far as the prefix.
+// prose prints a prefix and wrapped text. Continuation lines are indented by the width of the prefix.
 func (t *Text) prose(prefix, text string, commands bool) {
 	for _, line := range wrap(text, t.Width-len(prefix), commands) {
 		if strings.TrimSpace(prefix) == "" {
@@ -216,7 +216,7 @@ func (t *Text) prose(prefix, text string, commands bool) {
 	}
 }
 
-// hanging prints wrapped text, with one indent for its first line and another for the rest.
+// hanging prints wrapped text with a hanging indent: the first line and the other lines have separate indents.
 func (t *Text) hanging(first, rest int, text string, commands bool) {
 	room := t.Width - rest
 	if first+width(oneLine(text)) <= t.Width {
@@ -250,7 +250,7 @@ func (t *Text) gap() {
 	}
 }
 
-// paint uses the colours of git and kubectl, which are readable on any background.
+// paint colours text. It uses the colours of git and kubectl, which are readable on any background.
 func (t *Text) paint(tone, text string) string {
 	if !t.Color || tone == "" {
 		return text

@@ -20,7 +20,7 @@ type ArtifactsRequest struct {
 	Helm helm.Major
 	// Releases selects -artifacts releases. An empty list selects all.
 	Releases []string
-	// Streams reads objects that are already rendered, in place of releases. It can be nil.
+	// Streams reads objects that are already rendered, which are then used instead of the releases. It can be nil.
 	Streams func(ctx context.Context) ([]publish.Source, error)
 	Offline bool
 }

@@ -24,8 +24,8 @@ const ruleLiveDiffers = "artifact-live-differs"
 
 // checkLiveArtifacts compares each source with the objects of its live Application, and adds a finding per difference.
 // The files are rendered from managed values only, so they lack the user's overrides. Argo CD would then remove the
-// overridden fields, because it applies old and new objects as one field manager. Pass no renderer for rendered
-// sources.
+// overridden fields, because it applies old and new objects as one field manager. The renderer is nil if the sources
+// were supplied already rendered.
 func checkLiveArtifacts(ctx context.Context, in *publish.Input, applications []*argocd.Application, renderer *publish.Renderer) {
 	deployed := map[app.ID]*argocd.Application{}
 	for _, a := range applications {
@@ -102,7 +102,7 @@ func compare(
 	return manifest.Compare(texts(twice[0]), texts(s), noise...)
 }
 
-// compareResources compares without rendering. The "raw" chart emits each entry of resources unchanged, plus labels.
+// compareResources compares without rendering, since the "raw" chart only adds labels to each entry of "resources".
 func compareResources(user map[string]any, s publish.Source) ([]manifest.Difference, error) {
 	if templates, _ := user["templates"].([]any); len(templates) > 0 {
 		return nil, errors.New("the release has templates, which need --charts in place of --rendered")

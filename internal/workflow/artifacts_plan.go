@@ -21,7 +21,7 @@ type Objects struct {
 	// Rendered is a folder of rendered releases. Without it, releases are rendered from the charts in Checkout.
 	Rendered string
 	Checkout string
-	// AtVersion returns a folder that holds Checkout at the platform's version.
+	// AtVersion returns a folder with the files of the given checkout as of the platform's version.
 	AtVersion func(ctx context.Context, checkout string) string
 	// DefineKinds adds the scopes of custom resources that the cluster may not serve. It can be nil.
 	DefineKinds func(ctx context.Context, scopes *artifact.Scopes) error
@@ -34,12 +34,12 @@ type objectPlanner struct {
 	*run
 	Objects
 	helm   helm.Major
-	client *cluster.Client       // nil offline
+	client *cluster.Client       // nil without a cluster
 	kinds  []cluster.Kind        // the kinds that the cluster serves
 	live   []*argocd.Application // compared with the planned files; nil skips the comparison
 }
 
-// plan plans the files for in.Sources. If in.Sources is nil, it reads the named releases, or all if none is named.
+// plan works out the files for in.Sources. If that is nil, it reads the named releases, or all if none is named.
 func (p *objectPlanner) plan(ctx context.Context, in publish.Input, names []string, managed publish.Managed) (_ *publish.Plan, err error) {
 	in.Repo, in.Config = p.repo, p.config
 	if in.Scopes, err = p.scopes(ctx); err == nil && in.Sources == nil {

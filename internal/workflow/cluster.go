@@ -28,8 +28,8 @@ func helmOf(major helm.Major, argoCD string) helm.Major {
 	return helm.V3
 }
 
-// ResolveHelm resolves AutoHelm from the Argo CD version in the recording, or else in the cluster. The recording and
-// the client can be nil.
+// ResolveHelm replaces AutoHelm by the Helm version that Argo CD runs. It takes Argo CD's version from the recording,
+// or else from the cluster. The recording and the client can be nil.
 func (d Deps) ResolveHelm(ctx context.Context, major helm.Major, recorded *recording.Cluster, client *cluster.Client) (_ helm.Major, err error) {
 	version := ""
 	if recorded != nil {

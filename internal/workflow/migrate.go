@@ -13,7 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
 )
 
-// MigrateRequest is the input of Migrate. Migrate itself sets the fields WorkTree, Push and Progress of Options.
+// MigrateRequest is the input of Migrate. Options.WorkTree, Options.Push and Options.Progress are set by Migrate.
 type MigrateRequest struct {
 	Write
 	Options migrate.Options
@@ -101,7 +101,7 @@ func (m *migration) apply(ctx context.Context, plan *migrate.Plan) (Written, err
 	return written, err
 }
 
-// read reads everything that the plan is made from.
+// read gathers all inputs of the plan.
 func (m *migration) read(ctx context.Context) (in migrate.Input, err error) {
 	in.Repo, in.Config = m.repo, m.config
 	if in.Registry, in.Managed, err = m.readHelmfile(ctx); err != nil {
@@ -120,7 +120,7 @@ func (m *migration) read(ctx context.Context) (in migrate.Input, err error) {
 		read = m.readSnapshot
 	}
 	if err = read(ctx, &in); err == nil && m.Helmfile == nil {
-		in.Registry, in.Managed, err = fromApplications(in.Applications, nil) // inline apps run spec.source, even a stale one
+		in.Registry, in.Managed, err = fromApplications(in.Applications, nil) // even a stale spec.source is what runs
 	}
 	m.helm = helmOf(m.request.Helm, in.ArgoCD)
 	in.Config.Helm = m.helm
@@ -151,7 +151,7 @@ func (m *migration) readSnapshot(ctx context.Context, in *migrate.Input) error {
 	source := "flags"
 	if recorded := snapshot.Recording; recorded != nil {
 		in.ArgoCD, m.kinds = recorded.Facts.ArgoCD.Version, recorded.Kinds
-		if !m.write.Push { // a push must not rely on a recorded pause of the operator
+		if !m.write.Push { // for a push, ignore the recorded facts: the operator may have resumed since
 			in.Cluster = &recorded.Facts
 		}
 		if m.KubeVersion == "" {

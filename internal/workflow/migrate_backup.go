@@ -13,16 +13,16 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 )
 
-// Backup configures where Migrate saves the Applications that it replaces. Without File and Folder, it saves none.
+// Backup configures where Migrate saves the Applications that it replaces. If File and Folder are empty, none is saved.
 type Backup struct {
 	File    string // must not exist yet
-	Folder  string // used if File is empty; a new file is created in it
+	Folder  string // the folder for a new backup file; used if File is empty
 	Version string // the version of this program, for the file's header
 }
 
 func (b Backup) none() bool { return b.File+b.Folder == "" }
 
-// check refuses a place from which the backup could be committed to the values repo.
+// check returns an error if the backup's location would let it be committed to the values repo.
 func (b Backup) check(r *run) error {
 	if b.none() {
 		return nil
@@ -71,7 +71,7 @@ func (b Backup) write(plan *migrate.Plan, r *run) error {
 	return nil
 }
 
-// create writes the file. In b.Folder, it adds a number to the name if another run took that name in the same second.
+// create writes the backup file. If a name generated for b.Folder was taken in the same second, it appends a number.
 func (b Backup) create(path string, data []byte) (string, error) {
 	const most = 100
 	stem, extension := strings.TrimSuffix(path, filepath.Ext(path)), filepath.Ext(path)
@@ -84,7 +84,7 @@ func (b Backup) create(path string, data []byte) (string, error) {
 	}
 }
 
-// removeBackup removes the backup of a plan that was not written. It is not needed, and can hold secrets.
+// removeBackup removes the backup if the plan was not written. The backup is then not needed, and can hold secrets.
 func removeBackup(plan *migrate.Plan) error {
 	if plan.Backup == "" {
 		return nil

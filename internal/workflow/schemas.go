@@ -66,7 +66,7 @@ type publication struct {
 	request SchemasRequest
 	client  *cluster.Client // nil if the run needs no cluster
 	kept    []string        // keys of charts that could not be read; their ConfigMaps are not pruned
-	managed bool            // Objects includes managed values, so the published ones are replaced
+	managed bool            // true if Objects includes managed values, which replace the published ones
 }
 
 func (p *publication) add(severity finding.Severity, rule, app, message, next string) {
@@ -98,7 +98,7 @@ func (p *publication) read(ctx context.Context) error {
 	return p.readApplied(snapshot.Applications)
 }
 
-// applications reads the Applications, and connects if the run needs the cluster.
+// applications reads the Applications. It also connects to the cluster if the run needs one.
 func (p *publication) applications(ctx context.Context) (s Snapshot, err error) {
 	if p.Snapshot == nil || !p.request.EncodeOnly && p.request.DryRun != cluster.DryRunClient {
 		if p.client, err = p.Cluster(); err != nil {
@@ -115,7 +115,7 @@ func (p *publication) applications(ctx context.Context) (s Snapshot, err error) 
 	return s, err
 }
 
-// published returns the catalog's ConfigMaps in the cluster, or none if the run does not compare with them.
+// published returns the catalog's ConfigMaps that are in the cluster. It returns none if the run skips the comparison.
 func (p *publication) published(ctx context.Context) ([]corev1.ConfigMap, error) {
 	if p.client == nil || p.request.EncodeOnly {
 		return nil, nil
@@ -123,7 +123,7 @@ func (p *publication) published(ctx context.Context) ([]corev1.ConfigMap, error)
 	return p.client.ConfigMaps(ctx, p.request.Namespace, catalog.Label)
 }
 
-// apply updates the ConfigMaps in the cluster. It deletes last, so that the webhook never lacks a chart.
+// apply updates the ConfigMaps in the cluster. Deletions come last, so that the webhook never lacks a chart.
 func (p *publication) apply(ctx context.Context) error {
 	live, err := p.published(ctx)
 	if err != nil {

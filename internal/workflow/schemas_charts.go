@@ -91,7 +91,7 @@ func (p *publication) readCharts(ctx context.Context, charts *ChartCache, wanted
 	return nil
 }
 
-// compile warns of invalid schemas. The recursion is bounded, because catalog.Encode limits the depth of subcharts.
+// compile adds a warning for each invalid schema. Its recursion is bounded: catalog.Encode limits the subchart depth.
 func (p *publication) compile(ctx context.Context, schemas *schema.Cache, app, name string, i chart.Interface) {
 	if i.Schema != nil {
 		if _, err := schemas.Compile(ctx, name, i.Schema); err != nil {

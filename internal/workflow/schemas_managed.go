@@ -29,8 +29,8 @@ func fromRepo(c corev1.ConfigMap) bool {
 	return c.Labels[catalog.Label] == catalog.LabelManaged && c.Annotations[managedFromAnnotation] == ""
 }
 
-// readApplied adds the managed values that apl-operator has applied for moved apps. Values with a secret are left out
-// with a warning: without a repo, there is no .apl.yaml that could accept it.
+// readApplied adds the managed values that apl-operator has applied for migrated apps. Values with a secret are left
+// out with a warning: without a repo, there is no .apl.yaml that could accept the secret.
 func (p *publication) readApplied(apps []*argocd.Application) error {
 	platform, err := applied.Read(apps, nil)
 	if err != nil {

@@ -47,8 +47,8 @@ type Deps struct {
 	// Helmfile returns the releases and managed values that helmfile computes. If it is nil, they are read from the
 	// spec.source that apl-operator has applied.
 	Helmfile func(ctx context.Context) (*release.Registry, migrate.Managed, error)
-	// Observed returns an Application as a watch last saw it right after a write by apl-operator, or nil. The root app
-	// can revert such a write before Reconcile lists the Applications. Observed itself can be nil.
+	// Observed returns the named Application as a watch saw it just after apl-operator's last write, or nil. It is needed
+	// because the root app can revert that write before Reconcile lists the Applications. The field can be nil.
 	Observed func(name string) *argocd.Application
 
 	Now      func() time.Time
@@ -103,7 +103,7 @@ func (r *run) readHelmfile(ctx context.Context) (*release.Registry, migrate.Mana
 	return r.Helmfile(ctx)
 }
 
-// fromApplications returns the releases and managed values in spec.source. Pass nil if the operator's state is unknown.
+// fromApplications returns the releases and managed values in spec.source. The operator argument is nil if unknown.
 func fromApplications(apps []*argocd.Application, operator *cluster.Operator) (*release.Registry, migrate.Managed, error) {
 	platform, err := applied.Read(apps, operator)
 	return platform.Registry, platform, err

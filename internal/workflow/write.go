@@ -28,13 +28,13 @@ type Status string
 // The values of Status.
 const (
 	Refused    Status = "refused"   // the plan has errors
-	Held       Status = "held"      // some apps are blocked, and that holds back the others
+	Held       Status = "held"      // nothing is written, because some apps are blocked
 	Unchanged  Status = "unchanged" // the plan changes no file
 	Planned    Status = "planned"   // a dry run
 	InWorkTree Status = "worktree"  // written, but not committed
 	Overtaken  Status = "overtaken" // another run has just committed the same changes
-	Committed  Status = "committed" // also if the push or a later step failed
-	Failed     Status = "failed"    // Commit is set if the error came after the commit
+	Committed  Status = "committed" // committed, even if the push or a later step failed
+	Failed     Status = "failed"    // an error occurred; Written.Commit is set if a commit was made first
 )
 
 // Written describes the changes that a workflow made in git.
@@ -42,7 +42,7 @@ type Written struct {
 	git.Result
 	Status Status
 	Files  int    // the number of files that the plan changes
-	Branch Branch // set with Write.Push
+	Branch Branch // filled in only if Write.Push is set
 	// Obstacle is the reason why git would refuse a real run. It is set only in a dry run.
 	Obstacle error
 	// Synced is the number of apps that Argo CD has synced. It is set only with Write.Wait.
@@ -88,7 +88,7 @@ func (r *run) commit(ctx context.Context, plan git.Plan) (Written, error) {
 	return written, err
 }
 
-// Classify gives the results of git.Apply a status. It returns the error only if the run has failed.
+// Classify converts the results of git.Apply to a Written with a Status. It returns err only if the run has failed.
 func (w Write) Classify(files int, result git.Result, err error) (Written, error) {
 	out := Written{Result: result, Files: files}
 	unpushed := result.Commit != "" && errors.Is(err, gitrepo.ErrNotPushed)

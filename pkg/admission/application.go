@@ -97,7 +97,7 @@ func inlineVerdict(v Verdict, reverts, hasReason bool) Verdict {
 	var out Verdict
 	for _, f := range v.Denied {
 		if reverts && f.Rule == check.RuleInline && f.Path == sourcePath {
-			continue // replaced by the finding below
+			continue // this denial is replaced by the finding below
 		}
 		out.Warnings = append(out.Warnings, nonBlocking(f))
 	}

@@ -27,9 +27,9 @@ const (
 	PolicyDeny Policy = "deny"
 )
 
-// Message formats the denials in at most limit bytes, one per line: "file:line:column: path: message; next (rule)". A
-// final line, "and N more", counts those that do not fit. The first denial is truncated if it does not fit by itself.
-// Message returns "" if nothing is denied.
+// Message formats the denials, one per line: "file:line:column: path: message; next (rule)". The limit argument is the
+// maximum size in bytes. A final line, "and N more", counts the denials that do not fit. The first denial is truncated
+// if it does not fit by itself. Message returns "" if nothing is denied.
 func (v Verdict) Message(limit int) string {
 	var lines []string
 	size := 0
@@ -70,7 +70,7 @@ func Line(f finding.Finding) string {
 	return finding.OneLine(b.String())
 }
 
-// Cut truncates text to at most limit bytes, including a trailing ellipsis. It never splits a character.
+// Cut truncates text to the given number of bytes, including a trailing ellipsis. It never splits a character.
 func Cut(text string, limit int) string {
 	const mark = "…"
 	switch {

@@ -52,8 +52,8 @@ func (s Source) SameRevision(other Source) bool {
 	return argo.SameRevision(s.TargetRevision, other.TargetRevision)
 }
 
-// Inline returns the sorted names of the helm fields that add to or change the values of the source's value files. An
-// empty valuesObject counts, because it overrides helm.values.
+// Inline returns the sorted names of the source's helm fields that set values on top of its value files. An empty
+// valuesObject counts, because it overrides helm.values.
 func (s Source) Inline() []string {
 	var out []string
 	for _, key := range inlineFields() {

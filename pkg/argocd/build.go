@@ -158,9 +158,9 @@ const RefreshPaths = "argocd.argoproj.io/manifest-generate-paths"
 func isTransient(annotation string) bool {
 	_, name, _ := strings.Cut(annotation, "/")
 	return strings.HasPrefix(name, "last-applied") || slices.Contains([]string{
-		"objectset.rio.cattle.io/applied",             // k3s and Rancher Fleet, compressed
-		"kapp.k14s.io/original",                       // kapp
-		"kopf.zalando.org/last-handled-configuration", // operators built on kopf
+		"objectset.rio.cattle.io/applied", // written by k3s and Rancher Fleet, compressed
+		"kapp.k14s.io/original",
+		"kopf.zalando.org/last-handled-configuration", // written by operators built on kopf
 		TrackingID,
 		installationID,
 		"argocd.argoproj.io/refresh",
@@ -187,8 +187,8 @@ func (a *Application) declaredMetadata(id app.ID) (map[string]any, []finding.Fin
 }
 
 // protect returns the Application's sync options with Prune=false and Delete=false added. It replaces other Prune and
-// Delete options, because Argo CD uses the first of each. It drops Replace and Force with a warning: Replace wipes an
-// Application's status, and both together delete and recreate every workload.
+// Delete options, because Argo CD uses the first of each. It drops the options Replace and Force with a warning:
+// Replace wipes an Application's status, and Replace with Force deletes and recreates every workload.
 func (a *Application) protect() (options string, warnings []finding.Finding) {
 	var kept []string
 	for option := range strings.SplitSeq(a.Annotation(syncOptions), ",") {

@@ -24,9 +24,9 @@ const (
 	reasonUnknown = "unmanaged: no label " + ownerLabel + "=" + labelManaged
 )
 
-// Class returns the Application's class and the reason for it. The label takes precedence over the name. Team apps can
-// have the same label as platform apps and differ only in their destination namespace. Applications outside Namespace
-// are always Other.
+// Class returns the Application's class and the reason for it. The owner label values "managed" and "generic-gitops"
+// take precedence over the name. Team apps can have the same label as platform apps and differ only in their
+// destination namespace. Applications outside Argo CD's namespace are always Other.
 func (a *Application) Class() (class Class, reason string) {
 	label, destination := a.Label(ownerLabel), a.DestinationNamespace()
 	switch {

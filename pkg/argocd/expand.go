@@ -65,7 +65,7 @@ func (a *Application) environment(s Source) map[string]string {
 type substituted struct {
 	text  string
 	fixed []string // variables whose values come from the Application
-	// unknown is set if a variable was undefined or malformed; changing is set if one depends on the revision.
+	// unknown is set if a variable was undefined or malformed. changing is set if a variable depends on the revision.
 	unknown, changing bool
 }
 

@@ -21,7 +21,7 @@ func field[T any](m map[string]any, key string) (value T, present bool, err erro
 	return value, true, nil
 }
 
-// text returns the string at key, or "" if it is absent or has another type. To detect a wrong type, call field.
+// text returns the string at key, or "" if it is absent or has another type. The field function detects a wrong type.
 func text(m map[string]any, key string) string {
 	s, _ := m[key].(string)
 	return s

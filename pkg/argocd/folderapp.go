@@ -13,7 +13,7 @@ type FolderApp struct {
 	// RepoURL, Revision and Path locate the folder.
 	RepoURL, Revision, Path string
 	// Destination is the default namespace for the folder's objects, or empty for the cluster-scoped folder. Pruning is
-	// enabled only if it is set, so gitops-global never prunes.
+	// enabled only if Destination is set, so gitops-global never prunes.
 	Destination string
 	// Automated enables automated sync.
 	Automated bool
@@ -144,5 +144,5 @@ func (d Directory) within(folder string) bool {
 	return folder == "" || strings.HasPrefix(d.Path, folder+"/")
 }
 
-// Filtered reports whether the folder has include or exclude patterns. Use Takes to test a file against them.
+// Filtered reports whether the folder has include or exclude patterns. The Takes method tests a file against them.
 func (d Directory) Filtered() bool { return d.include != "" || d.exclude != "" }

@@ -59,7 +59,7 @@ type Live struct {
 	// Parameters are the assignments as Argo CD passes them to Helm: --set before --set-string, with variables expanded
 	// and commas escaped.
 	Parameters []values.Assignment
-	// Warnings are informational. Blocking lists the reasons why the live values cannot be determined.
+	// Warnings are informational. The Blocking findings give the reasons why the live values cannot be determined.
 	Warnings, Blocking []finding.Finding
 }
 

@@ -20,7 +20,6 @@ type ValueFile struct {
 	Optional bool
 }
 
-// files checks the source's value files and file parameters.
 func (l *liveBuilder) files(s Source) {
 	tolerate, _, _ := field[bool](s.helm, "ignoreMissingValueFiles")
 	at := s.At + ".helm.valueFiles"

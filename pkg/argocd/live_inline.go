@@ -1,6 +1,6 @@
 package argocd
 
-// inline reads helm.values and helm.valuesObject. The two are never merged: valuesObject wins if it is set.
+// inline reads helm.values and helm.valuesObject. These fields are never merged: valuesObject wins if it is set.
 func (l *liveBuilder) inline(s Source) {
 	object, hasObject, err := field[map[string]any](s.helm, "valuesObject")
 	if err != nil {

@@ -84,14 +84,14 @@ func parseName(name string) (values.Path, error) {
 
 // pathTree is a trie of the parameter paths seen so far.
 type pathTree struct {
-	name  string // the parameter that ends here, or the first that passes through
-	count int    // number of parameters that end here or pass through
+	name  string // the parameter whose path ends at this node, or else the first below it
+	count int    // number of parameters at or below this node
 	ends  bool
 	next  map[values.Step]*pathTree
 }
 
-// add adds a parameter's path and returns the name of an earlier parameter that overlaps it. Two paths overlap if one
-// is a prefix of the other, or if they use the same node as a list and as a map.
+// add inserts a parameter's path, and returns the name of an earlier parameter that overlaps it. Two paths overlap if
+// one is a prefix of the other, or if they use the same node as a list and as a map.
 func (s *pathTree) add(path values.Path, name string) (other string, overlap bool) {
 	at := s
 	for _, step := range path {
@@ -122,8 +122,8 @@ func (s *pathTree) add(path values.Path, name string) (other string, overlap boo
 	return "", false
 }
 
-// dropsEmpty reports whether Helm keeps or drops an empty value at path depending on parameter order. If an empty value
-// is assigned to a key inside a list item, strvals keeps the item only if an earlier parameter created the list.
+// dropsEmpty reports whether the parameter order decides if Helm keeps an empty value at path. When an empty value is
+// assigned to a key inside a list item, strvals keeps the item only if an earlier parameter created the list.
 func (s *pathTree) dropsEmpty(path values.Path) bool {
 	if path[len(path)-1].IsIndex {
 		return false

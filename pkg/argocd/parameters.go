@@ -63,7 +63,7 @@ func (l *liveBuilder) distinct(p parameter, seen *pathTree) bool {
 	return true
 }
 
-// parameter adds p to the assignments, or adds a blocking finding.
+// parameter converts p to a Helm assignment and records it. If that is not possible, it adds a blocking finding.
 func (l *liveBuilder) parameter(p parameter, environment map[string]string, seen *pathTree) {
 	value, ok := l.substitute(p, environment)
 	if !ok {

@@ -49,7 +49,7 @@ func (a *Application) dropSource() string {
 	if err != nil || encodeErr != nil || !objectName.MatchString(a.Name()) || !objectName.MatchString(namespace) {
 		return "use a JSON patch that removes /spec/source"
 	}
-	quoted := strings.ReplaceAll(string(encoded), "'", `\u0027`) // a JSON escape, so the shell's quotes stay intact
+	quoted := strings.ReplaceAll(string(encoded), "'", `\u0027`) // escape ' as JSON, so it cannot end the shell string
 	return patchCommand(namespace, a.Name(), quoted)
 }
 

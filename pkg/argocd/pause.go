@@ -12,7 +12,7 @@ const (
 	scaleDown = "kubectl scale deployment apl-operator -n apl-operator --replicas=0"
 )
 
-// PauseOperator returns PauseCommands as one sentence for the user.
+// PauseOperator returns the result of PauseCommands as one sentence for the user.
 func PauseOperator(own *Application) string {
 	return strings.Join(PauseCommands(own), " (or Argo CD scales it up again), then ")
 }

@@ -51,7 +51,7 @@ type reader struct {
 	name    string
 	each    func(*Application) error
 	summary Summary
-	others  map[OtherKind]*OtherKind // Count and Line are 0 in the keys
+	others  map[OtherKind]*OtherKind // in the map's keys, the fields Count and Line are 0
 }
 
 func (in *reader) read(documents *stream.Reader) error {

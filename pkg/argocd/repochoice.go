@@ -43,8 +43,8 @@ const RuleRepoDiffers = "values-repo-differs"
 // RepoChoice is the result of ChooseValuesRepo. Its URL contains no credentials.
 type RepoChoice struct {
 	URL, Revision string
-	// Source names where the choice came from: FromFlags, FromGitOps or layout.SettingsFile. If the flags gave only part
-	// of the choice, it names both origins.
+	// Source names where the choice came from: FromFlags, FromGitOps or layout.SettingsFile. If the flags gave only the
+	// URL or only the revision, it names both origins.
 	Source string
 	// Findings warns if the settings or the gitops Applications name a different repo.
 	Findings []finding.Finding

@@ -24,7 +24,7 @@ func RepositoryURLs(yaml string) ([]string, error) {
 		repository, _ := item.(map[string]any)
 		url := text(repository, "url")
 		if url == "" {
-			continue // Argo CD skips it too
+			continue // Argo CD also skips an entry without a URL
 		}
 		out = append(out, RedactURL(url))
 	}

@@ -14,7 +14,7 @@ import (
 type resolver struct {
 	*liveBuilder
 	chart       Source
-	multiSource bool // the chart source is in spec.sources
+	multiSource bool // true if the chart source is in spec.sources
 	sources     []Source
 	environment map[string]string
 	seen        map[string]string // maps a file's repo and path to the entry that names it
@@ -63,7 +63,7 @@ func (r *resolver) resolve(at, raw string) (file ValueFile, reason string) {
 	return file, r.checkDuplicate(file)
 }
 
-// expand expands the variables in a file name as Argo CD does.
+// expand substitutes the variables in a file name as Argo CD does.
 func (r *resolver) expand(at, name string) (out, reason string) {
 	done := substitute(name, r.environment)
 	switch {

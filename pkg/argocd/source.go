@@ -96,7 +96,7 @@ func (a *Application) detectedType(s Source) string {
 	return ""
 }
 
-// sources implements Sources, following Argo CD's GetSources.
+// sources implements the exported Sources method, following Argo CD's GetSources.
 func (a *Application) sources() (list []Source, dead bool, err error) {
 	many, _, err := field[[]any](a.spec(), "sources")
 	if err != nil {
@@ -155,7 +155,7 @@ func newSource(at string, tree map[string]any) (Source, error) {
 	return s, nil
 }
 
-// renders implements Renders, following Argo CD's repo server.
+// renders implements the exported Renders method, following Argo CD's repo server.
 func (s Source) renders() bool {
 	return s.Ref == "" || s.Chart != "" || s.Path != "" || s.oci()
 }
@@ -189,8 +189,8 @@ func (a *Application) readsOurFiles(s Source) bool {
 	return slices.Equal(files, toList(layout.ValueFiles(id)))
 }
 
-// valuesRef returns the source that $values refers to. It returns false unless that source is unique and renders
-// nothing.
+// valuesRef returns the source that $values refers to. It returns false if that source is not unique, or if it renders
+// objects.
 func (a *Application) valuesRef() (Source, bool) {
 	sources, _, err := a.sources()
 	if err != nil {

@@ -84,7 +84,7 @@ func (a *Application) UID() string { return text(a.metadata(), "uid") }
 // ResourceVersion returns metadata.resourceVersion, or "" if the Application was not read from a cluster.
 func (a *Application) ResourceVersion() string { return text(a.metadata(), "resourceVersion") }
 
-// InNewForm is like Moved, but accepts any values repo and revision. It returns the Form that the Application uses.
+// InNewForm is like the Moved method, but accepts any values repo and revision. It returns the Application's Form.
 func (a *Application) InNewForm() (form Form, moved bool) {
 	id, err := a.ID()
 	ref, ok := a.valuesRef()
@@ -97,7 +97,7 @@ func (a *Application) InNewForm() (form Form, moved bool) {
 
 // Child is the state of an Application as reported by its parent, the Application that syncs it.
 type Child struct {
-	// Listed is true if the child is in the parent's status.resources, and Gone if the child is no longer in git.
+	// Listed is true if the child is in the parent's status.resources. Gone is true if the child is no longer in git.
 	Listed, Gone bool
 }
 

@@ -133,8 +133,7 @@ func (s *Stream) addObject(d stream.Document, item stream.Item, items *cutter) (
 	return nil
 }
 
-// text returns the original text of the object's document or list item if it is usable, and otherwise re-encodes the
-// object.
+// text returns the object as YAML. It uses the original text if possible, and otherwise re-encodes the object.
 func (o *Object) text(d stream.Document, own []byte, item stream.Item, items *cutter) ([]byte, error) {
 	if own != nil {
 		if !hasSeparator(own) {

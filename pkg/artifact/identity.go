@@ -87,7 +87,7 @@ func Identify(tree map[string]any) (id Identity, err error) {
 	return id, nil
 }
 
-// OwnerOf is like Object.Owner for a decoded object.
+// OwnerOf is like Object.Owner, but takes a decoded object.
 func OwnerOf(tree map[string]any) string {
 	metadata, _ := tree["metadata"].(map[string]any)
 	return owner(metadata)

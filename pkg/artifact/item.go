@@ -23,20 +23,20 @@ type Scanner interface {
 	Scan(release app.ID, place string, text []byte) []finding.Finding
 }
 
-// Rules configures Items.
+// Rules configures the Items function.
 type Rules struct {
 	Scopes *Scopes
 	// Protect defaults to ProtectData.
 	Protect Protection
 	// Scanner scans each object for secrets; nil disables scanning. Secrets with data are rejected without a scan.
 	Scanner Scanner
-	// Live converts objects read from a cluster to their declared form. If it is nil, they are kept unchanged.
+	// Live converts objects read from a cluster to their declared form. If Live is nil, the objects are kept unchanged.
 	Live Live
 }
 
 // Item is an object prepared for git, with the findings about it.
 type Item struct {
-	// From is the index of the item's Source in the slice passed to Items.
+	// From is the index of the item's Source in the slice passed to the Items function.
 	From int
 	// Release is the Source's release. A missing release name is taken from the object's labels.
 	Release app.ID

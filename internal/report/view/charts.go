@@ -53,7 +53,8 @@ func (v View) ChartList(l *environments.List, live bool) *report.Report {
 	return newReport(verdict, l.Findings, table, pending)
 }
 
-// origins returns where the version is set, and any fields overridden at another level. With Wide, it lists all fields.
+// origins describes where the chart's version is set. It adds the position of each field that is overridden at another
+// level or, with v.Wide, of every field.
 func (v View) origins(r environments.Resolved) string {
 	place := func(o environments.Origin) string { return fmt.Sprintf("%s %s:%d", o.Level, o.File, o.Line) }
 	version := r.From[environments.Revision]
@@ -67,7 +68,7 @@ func (v View) origins(r environments.Resolved) string {
 	return text
 }
 
-// ChartPlan reports the edits of chart set, sync or upgrade, and the objects that an upgrade changes.
+// ChartPlan reports the edits of "chart set", "chart sync" or "chart upgrade", and the objects that an upgrade changes.
 func (v View) ChartPlan(p *environments.Plan) *report.Report {
 	edits, kept := report.Table("", "EDIT", "BEFORE", "AFTER", "FILE"), report.Table("PINNED ONLY IN THE REQUEST (--prune removes these)")
 	for _, e := range p.Edits {

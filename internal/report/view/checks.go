@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// Validate reports the findings of the validate command. Set failed if they reach the --fail-on level. The excerpt
-// function may be nil.
+// Validate reports the findings of the validate command. The failed argument is true if they reach the --fail-on level.
+// The excerpt function may be nil.
 func Validate(run *finding.Report, failed bool, excerpt func(finding.Finding) (string, bool)) *report.Report {
 	word := "PASSED  "
 	if failed {
@@ -72,7 +72,7 @@ func (v View) SchemaDiff(d *drift.Report) *report.Report {
 	return r
 }
 
-// compared describes how much was compared, so that an empty result is not mistaken for a proof.
+// compared builds a section on how much was compared, so that an empty result is not mistaken for a proof.
 func (v View) compared(d *drift.Report) (g report.Group) {
 	for i, s := range []drift.Side{d.Old, d.New} {
 		schemas := "no schema"

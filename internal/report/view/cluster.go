@@ -29,7 +29,7 @@ func done(yes bool, dryRun cluster.DryRun) string {
 	return " (done)"
 }
 
-// mergeAlike shows groups with the same lines once, under all their titles.
+// mergeAlike merges groups that have identical lines into one group, which gets all their titles.
 func (v View) mergeAlike(groups []report.Group) (merged []report.Group) {
 	for _, same := range report.GroupBy(groups, func(g report.Group) string { return strings.Join(g.Lines, "\n") }) {
 		titles := report.Distinct(same, func(g report.Group) string { return g.Title })
@@ -58,7 +58,7 @@ func (v View) Bootstrap(plan *bootstrap.Plan) *report.Report {
 	return newReport(verdict+" Root app: "+plan.RootApp+".", plan.Findings, table, facts)
 }
 
-// Handoff reports the one field that changes, its owners, and the patch that restores it.
+// Handoff reports a handoff plan: the one field that changes, that field's owners, and the patch that restores it.
 func (View) Handoff(plan *handoff.Plan) *report.Report {
 	field := report.Group{}
 	field.Line("Field: %s of %s %s/%s", plan.Field, plan.Object.Kind, plan.Object.Namespace, plan.Object.Name)

@@ -29,7 +29,7 @@ func controllerLine(c *state.Summary) string {
 	return fmt.Sprintf("%s Last commit %.7s, %s: %s", line, c.Commit, c.CommitTime.UTC().Format(time.RFC3339), c.Subject)
 }
 
-// heldBack returns the controller's findings about the apps in waiting, and the apps that wait for another reason.
+// heldBack splits the waiting apps. It returns findings for those that the controller holds back, and lists the others.
 func heldBack(s *status.Report, waiting []status.App) (held report.Group, others []status.App) {
 	held.Title = "HELD BACK BY THE CONTROLLER"
 	for _, a := range waiting {
@@ -42,7 +42,7 @@ func heldBack(s *status.Report, waiting []status.App) (held report.Group, others
 	return held, others
 }
 
-// needsController reports whether apps read git, and no controller is known to keep their files up to date.
+// needsController reports whether an app is migrated but apl-controller, which updates its files, is absent or stopped.
 func needsController(s *status.Report) bool {
 	moved := slices.ContainsFunc(s.Apps, func(a status.App) bool {
 		return a.Stage == status.Adopted || a.Stage == status.Leftover || a.Stage == status.HandedOff

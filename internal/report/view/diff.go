@@ -13,7 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// Unified returns texts as unified diffs, with the cluster as "-" and the repo as "+".
+// Unified formats the compared texts as unified diffs, with the cluster as "-" and the repo as "+".
 func Unified(texts []compare.Text) (g report.Group, err error) {
 	for _, t := range texts {
 		lines, err := unified(t)

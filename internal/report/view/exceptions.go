@@ -63,7 +63,6 @@ func entry(app string, fields ...string) string {
 
 var dottedPath = regexp.MustCompile(`^[A-Za-z][\w-]*(\.[\w-]+|\[\d+\])+$`)
 
-// scalar returns a path as a YAML string.
 func scalar(text string) string {
 	if dottedPath.MatchString(text) {
 		return text

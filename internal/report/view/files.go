@@ -39,7 +39,7 @@ func artifactFindings(plan *publish.Plan) []finding.Finding {
 	return findings
 }
 
-// artifactsPart reports artifacts as part of another plan. That plan shows their findings.
+// artifactsPart returns the artifacts section of a larger plan. It omits the findings, which the larger plan shows.
 func (v View) artifactsPart(plan *publish.Plan) []report.Group {
 	head := report.Group{Title: "ARTIFACTS", Lines: []string{artifactsVerdict(plan)}}
 	if plan.Refused() {

@@ -24,7 +24,7 @@ func (v View) Migrate(plan *migrate.Plan) *report.Report {
 	for _, a := range plan.Apps {
 		lines := proofLines(a.Proof)
 		if plan.Proof.Mode != migrate.VerifyManifests {
-			lines = nil // the values differ only in the introduced keys
+			lines = nil // without rendering, the only differences are the introduced keys
 		}
 		for _, i := range a.Introduced {
 			if v.Wide || i.Effect == migrate.Accepted && a.Action == migrate.Migrate {
@@ -44,7 +44,7 @@ func (v View) Migrate(plan *migrate.Plan) *report.Report {
 		warnings.Lines = managedFrom(plan.ManagedFrom)
 	}
 	r.Add(warnings, facts)
-	if plan.ManagedFrom != "" { // empty if called as a library, where .apl.yaml may not exist
+	if plan.ManagedFrom != "" { // empty if used as a library, whose caller may have no .apl.yaml
 		r.Add(exceptions(plan))
 	}
 	return r
@@ -108,7 +108,7 @@ func planVerdict(plan *migrate.Plan) string {
 	if plan.Refused() {
 		text = "The preflight failed. Otherwise: " + text
 	}
-	results := map[migrate.Result]int{} // only apps that move; plan.Proof also counts blocked ones
+	results := map[migrate.Result]int{} // counts only migrating apps, whereas plan.Proof includes blocked ones
 	for _, a := range plan.Apps {
 		if a.Action == migrate.Migrate && a.Proof != nil {
 			results[a.Proof.Result]++
@@ -126,7 +126,7 @@ func planVerdict(plan *migrate.Plan) string {
 	return text + ". What runs may change " + proven
 }
 
-// apps builds the table of apps. It lists each app with overrides. Other apps are only counted if there are many.
+// apps builds the table of apps. Apps with overrides are always listed. If there are many others, it shows their count.
 func (v View) apps(plan *migrate.Plan) report.Group {
 	table := report.Table("", "APP", "ACTION", "DETAILS").With(report.Name, report.Name, report.Prose)
 	var fine, skipped []migrate.App
@@ -193,7 +193,7 @@ func proofLines(proof *migrate.Proof) (lines []string) {
 	return lines
 }
 
-// parts reports the rest of the commit: artifacts, settings, and the Applications that sync their folders.
+// parts builds the sections for the rest of the commit: artifacts, settings, and the Applications that sync them.
 func (v View) parts(plan *migrate.Plan) (groups []report.Group) {
 	if plan.Artifacts != nil {
 		groups = append(groups, v.artifactsPart(plan.Artifacts)...)

@@ -36,7 +36,7 @@ func (v View) settingsGroups(plan *settings.Plan) []report.Group {
 			}
 		}
 		table.Row(a.Name, enabled, strconv.Itoa(a.Settings), strconv.Itoa(len(a.Raw)), orDash(v.list(a.Releases)))
-		for _, r := range a.Raw { // list every raw value, because apps.yaml cannot hold them
+		for _, r := range a.Raw { // list every entry of _rawValues, because apps.yaml cannot hold them
 			raw.Line("%s: %s: %s: %s", a.Name, r.Path, r.Value, rawHome(r))
 		}
 		var paths []string

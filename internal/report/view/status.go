@@ -11,7 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/status"
 )
 
-// Status reports each app's stage, and why some need action.
+// Status reports each app's migration stage and, if the app needs action, the reason.
 func (v View) Status(s *status.Report) *report.Report {
 	waiting := slices.DeleteFunc(slices.Clone(s.Apps), func(a status.App) bool { return !a.Waits })
 	verdict := "No action needed. "

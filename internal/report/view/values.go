@@ -58,7 +58,7 @@ func (v View) keys(title string, keys []origin.Key) report.Group {
 	return g
 }
 
-// history returns the origin of a value, and the value that it overrides.
+// history describes where a value comes from, and which earlier value it overrides.
 func (v View) history(l origin.Leaf) string {
 	text := v.Origin(l.Origin)
 	if len(l.Overrides) > 0 {
@@ -67,7 +67,7 @@ func (v View) history(l origin.Leaf) string {
 	return text
 }
 
-// Origin names the layer and the place of a value. Only Wide gives the file's whole path.
+// Origin returns the layer and the position that a value comes from. It shows the file's full path only with v.Wide.
 func (v View) Origin(o origin.Origin) string {
 	layer, file := string(o.Layer), o.File
 	if o.Chart != "" {

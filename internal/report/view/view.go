@@ -38,12 +38,12 @@ func (v View) limit(g report.Group) report.Group {
 	return g
 }
 
-// tally counts items by the word that the function returns for each, as in "3 apps: 2 to update, 1 blocked."
+// tally groups the items by word(item) and counts each group, as in "3 apps: 2 to update, 1 blocked."
 func tally[T any](list []T, noun string, word func(T) string) string {
 	return phrase.Join(": ", finding.Count(len(list), noun), counts(list, word)) + "."
 }
 
-// counts returns the part of a tally after the colon, most frequent first.
+// counts formats the count of each group, largest first, as in "2 to update, 1 blocked".
 func counts[T any](list []T, word func(T) string) string {
 	groups := report.GroupBy(list, word)
 	slices.SortStableFunc(groups, func(a, b []T) int { return len(b) - len(a) })
@@ -61,7 +61,6 @@ func counts[T any](list []T, word func(T) string) string {
 	return strings.Join(parts, ", ")
 }
 
-// withApp returns a copy of findings with App set to name.
 func withApp(name string, findings []finding.Finding) []finding.Finding {
 	findings = slices.Clone(findings)
 	for i := range findings {

@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-// Special file contents for Server.Commit. Delete removes the file. Symlink followed by a target creates a link.
+// Special file contents for Server.Commit. The content Delete removes the file. Symlink+target creates a symbolic link.
 const (
 	Delete  = "\x00delete"
 	Symlink = "\x00link "
@@ -75,7 +75,7 @@ func (s *Server) Commit(t testing.TB, message string, files map[string]string) s
 		if err == nil {
 			return strings.TrimSpace(id)
 		}
-		if s.Head(t) == head { // if the head has moved, a push came first
+		if s.Head(t) == head { // otherwise a concurrent push has moved the head, so retry
 			t.Fatal(err)
 		}
 	}

@@ -28,11 +28,11 @@ type Options struct {
 	Address        string // host:port to listen on
 	TLS            bool   // with a certificate for 127.0.0.1, signed by Server.CA
 	User, Password string
-	Branch         string // the default is main
+	Branch         string // the default is "main"
 }
 
-// Server serves one repository, which is empty at first. It refuses a push that is not a fast-forward, and then fails
-// the test when it ends. Its methods are safe for concurrent use, also from the hooks.
+// Server serves one repository, which is empty at first. A push that is not a fast-forward is refused, and makes the
+// test fail during cleanup. The methods are safe for concurrent use, even from the hooks.
 type Server struct {
 	URL    string
 	CA     []byte // PEM; set with Options.TLS
@@ -48,7 +48,7 @@ type Server struct {
 	requests      []string
 }
 
-// preReceive records and refuses an update that would drop commits.
+// preReceive is a git hook that records and refuses any update that would drop commits.
 const preReceive = `#!/bin/sh
 while read old new ref; do
 	case $old in *[!0]*) ;; *) continue ;; esac
@@ -64,7 +64,7 @@ func Start(t testing.TB, o Options) *Server {
 		t.Fatal(err)
 	}
 	if o.Address == "" {
-		o.Address = "127.0.0.1:" + strconv.Itoa(testcluster.FreePort(t)) // no other socket takes it while the server is down
+		o.Address = "127.0.0.1:" + strconv.Itoa(testcluster.FreePort(t)) // a port that stays free during Down
 	}
 	root := t.TempDir()
 	s := &Server{Dir: filepath.Join(root, "values.git"), Branch: cmp.Or(o.Branch, "main"), options: o}

@@ -10,7 +10,7 @@ import (
 )
 
 // Apply force-applies the Applications in YAML or JSON files server-side, with the given field manager. It first drops
-// the metadata that a server assigns, and then calls edit, which may be nil.
+// the metadata that a server assigns, and then calls the edit function, which may be nil.
 func (c *Cluster) Apply(t testing.TB, manager string, edit func(*unstructured.Unstructured), files ...string) {
 	t.Helper()
 	for _, file := range files {

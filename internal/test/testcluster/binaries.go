@@ -9,7 +9,7 @@ import (
 	"runtime"
 )
 
-// serverFile is the last file that make controlplane writes, so its presence means that the folder is complete.
+// serverFile is the last file that `make controlplane` writes, so its presence means that the folder is complete.
 const serverFile = "kube-apiserver"
 
 // binaries returns the folder of kube-apiserver and etcd. That is KUBEBUILDER_ASSETS if set, as in envtest, or else the
@@ -30,8 +30,8 @@ func binaries(root string) (string, error) {
 	return filepath.Dir(found[0]), nil
 }
 
-// recipeSum returns the suffix that the Makefile gives the folder: the first digits of the git blob hash of the
-// concatenated build inputs.
+// recipeSum returns the suffix that the Makefile gives the folder of binaries. It is the start of the git blob hash of
+// the concatenated build inputs.
 func recipeSum(dir string) (string, error) {
 	var recipe []byte
 	for _, name := range []string{"go.mod", "go.sum", "build.sh"} {

@@ -31,7 +31,7 @@ type Cluster struct {
 	env *envtest.Environment
 }
 
-// Applications returns the resource of Argo CD Applications.
+// Applications returns the GroupVersionResource of Argo CD Applications.
 func Applications() schema.GroupVersionResource {
 	return schema.GroupVersionResource{Group: "argoproj.io", Version: "v1alpha1", Resource: "applications"}
 }

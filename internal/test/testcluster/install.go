@@ -33,7 +33,7 @@ func (c *Cluster) Uninstall(t testing.TB, manifests []byte) {
 	})
 }
 
-// each calls a function for every object in the manifests, and passes it the client for the object's resource.
+// each calls do(client, object) for every object in the manifests, with a client for that object's resource.
 func (c *Cluster) each(t testing.TB, manifests []byte, do func(dynamic.ResourceInterface, *unstructured.Unstructured) error) {
 	t.Helper()
 	objects, err := decode(manifests)

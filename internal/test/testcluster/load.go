@@ -83,7 +83,7 @@ func (c *Cluster) create(mapper meta.RESTMapper, manager string, object *unstruc
 	return nil
 }
 
-// namespaces creates the missing namespaces of objects.
+// namespaces creates any missing namespace that the objects need.
 func (c *Cluster) namespaces(t testing.TB, objects []*unstructured.Unstructured) {
 	seen := map[string]bool{"": true}
 	for _, object := range objects {

@@ -54,8 +54,8 @@ func (c *Cluster) Webhooks(t testing.TB, manifests []byte, url string, caBundle 
 	c.awaitWebhooks(t)
 }
 
-// awaitWebhooks waits until the API server has loaded all webhooks. It loads them in order, so awaitWebhooks adds an
-// unreachable canary webhook and polls until that one takes effect.
+// awaitWebhooks waits until the API server has loaded all webhooks. The server loads them in order, so this method adds
+// an unreachable canary webhook last, and polls until the canary takes effect.
 func (c *Cluster) awaitWebhooks(t testing.TB) {
 	t.Helper()
 	const patience, pause = time.Minute, 20 * time.Millisecond

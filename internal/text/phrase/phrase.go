@@ -49,7 +49,7 @@ func Short(text string) string {
 	return text
 }
 
-// Value returns a value as JSON, cut by Short.
+// Value returns a value as JSON, truncated by the Short function.
 func Value(value any) string { return Short(JSON(value)) }
 
 // Type names the type of a decoded YAML or JSON value, such as "a map" or "null". Unlisted Go types count as numbers.

@@ -29,7 +29,7 @@ func App(typed string, known []app.ID) string {
 	}
 	slices.Sort(all)
 	slices.Sort(related)
-	if nearest := schema.Nearest(typed, all); nearest != "" { // nearest first, so that the limit keeps it
+	if nearest := schema.Nearest(typed, all); nearest != "" { // move the best match to the front, so it is always shown
 		related = slices.Insert(slices.DeleteFunc(related, func(name string) bool { return name == nearest }), 0, nearest)
 	}
 	related = slices.Compact(related)
