@@ -95,7 +95,7 @@ func (o *artifactsOptions) run(ctx context.Context, releases []string) error {
 		request.Streams = o.readStreams
 	}
 	deps := o.deps()
-	deps.Helmfile, deps.Namespace = o.platform.source(), argocd.Namespace // here, -n names the release's namespace
+	deps.Helmfile, deps.Namespace = o.platform.source(), argocd.Namespace // in this command, -n is not Argo CD's namespace
 	result, err := workflow.Artifacts(ctx, deps, request)
 	if result.Plan == nil {
 		return err

@@ -17,7 +17,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
-// chartOptions are the options that the subcommands of chart share.
 type chartOptions struct {
 	command
 	inputs environments.Inputs
@@ -59,7 +58,7 @@ func readFleet(in environments.Inputs) (*environments.Fleet, error) {
 	return environments.Read(in)
 }
 
-// withCluster calls the read function if there is a cluster, and reports whether the call succeeded. The cluster is
+// withCluster calls read(client) if there is a cluster, and reports whether the call succeeded. The cluster is
 // optional, so a failure is only a warning.
 func (o *chartOptions) withCluster(read func(*cluster.Client) error) bool {
 	if o.charts.offline {

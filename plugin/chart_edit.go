@@ -20,7 +20,7 @@ import (
 
 type chartPlanner func(*environments.Fleet) (*environments.Plan, error)
 
-// edit reads the environments, makes a plan, and commits it. With --check, it writes nothing and exits 1 on changes.
+// edit plans a change to the environments and commits it. With --check, it exits with code 1 instead of writing.
 func (o *chartOptions) edit(ctx context.Context, check bool, makePlan chartPlanner) error {
 	fleet, err := readFleet(o.inputs)
 	if err != nil {
@@ -141,7 +141,7 @@ func (o *chartOptions) newUpgrade() *cobra.Command {
 		if upgrade.To == "" {
 			return errors.New("missing --to, the new revision of the default chart")
 		}
-		if o.cmd.Flags().Changed("canary") && len(upgrade.Canaries) == 0 { // --canary "$UNSET" must not upgrade all
+		if o.cmd.Flags().Changed("canary") && len(upgrade.Canaries) == 0 { // an empty --canary "$VAR" must not mean all
 			return errors.New("--canary is empty; name an environment as APP/ENV")
 		}
 		o.charts.fetch = true

@@ -9,8 +9,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
-// resume lets a plan commit the files that a killed run has already written. It finds the files that differ from HEAD
-// only by the planned edit, and returns a fleet that has their text from HEAD. Later steps report any errors.
+// resume lets a plan commit the files that a killed run has already written. Such files differ from HEAD only by the
+// planned edit. They get their text from HEAD in the returned fleet. Errors are left for later steps to report.
 func (o *chartOptions) resume(fleet *environments.Fleet, makePlan chartPlanner) *environments.Fleet {
 	heads, texts := o.uncommitted(fleet.Files)
 	if len(heads) == 0 {
@@ -34,11 +34,11 @@ func (o *chartOptions) resume(fleet *environments.Fleet, makePlan chartPlanner) 
 	return cmp.Or(resumed, fleet)
 }
 
-// uncommitted returns the text in HEAD and the text in the work tree of each tracked file that is modified.
+// uncommitted returns two texts for each tracked file that is modified: the one in HEAD and the one in the work tree.
 func (o *chartOptions) uncommitted(files []string) (heads, texts map[string][]byte) {
 	heads, texts = map[string][]byte{}, map[string][]byte{}
 	var repo *gitrepo.Repo
-	var root string // the root of repo, as the user typed it; the files of one repo are adjacent
+	var root string // the repo's root, as the user typed it; the files of one repo are adjacent
 	for _, file := range files {
 		name, err := filepath.Rel(root, file)
 		if repo == nil || err != nil || !filepath.IsLocal(name) {

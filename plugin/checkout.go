@@ -19,7 +19,7 @@ func (c *command) flagValue(name string) string {
 	return ""
 }
 
-// checkout returns one Checkout for each folder, so that its warnings are not repeated.
+// checkout returns the Checkout for a folder. It is cached, so that its warnings are not repeated.
 func (c *command) checkout(dir string) *checkout.Checkout {
 	if c.checkouts[dir] == nil {
 		c.checkouts[dir] = checkout.New(dir, c.configDir(), c.warn)
@@ -27,7 +27,7 @@ func (c *command) checkout(dir string) *checkout.Checkout {
 	return c.checkouts[dir]
 }
 
-// checkoutAt returns a function that provides any revision of the checkout in dir, as a folder.
+// checkoutAt returns a function that maps a revision to a folder with that revision of the checkout in dir.
 func (c *command) checkoutAt(dir string) func(ctx context.Context, revision string) string {
 	own := c.checkout(dir)
 	// This store fetches only from the checkout, so --offline does not apply. Only a charts folder could cause an error,
@@ -50,8 +50,8 @@ func (c *command) platformCheckout(ctx context.Context, dir string) string {
 	return dir
 }
 
-// warnIfManagedIsStale warns if --charts is not at the platform's version. Users usually generate --managed by running
-// helmfile in that checkout.
+// warnIfManagedIsStale warns if the checkout in --charts is not at the platform's version. The values in --managed are
+// then probably stale too, because users usually generate them by running helmfile in that checkout.
 func (c *command) warnIfManagedIsStale(ctx context.Context) {
 	dir, version := c.flagValue("charts"), c.platformVersion()
 	if dir == "" || version == "" || !c.has("managed") {

@@ -19,8 +19,8 @@ import (
 
 var errNoRepo = errors.New("no values repo here: env/ not found in this folder or above; pass --repo")
 
-// withCloneLine adds a git clone command to the error for a missing values repo. It does so only if the Applications of
-// -f, or else of the cluster, name exactly one values repo. It returns other errors unchanged.
+// withCloneLine adds a git clone command to the error for a missing values repo. It reads the Applications from -f, or
+// else from the cluster, and they must name exactly one values repo. In all other cases the error is unchanged.
 func (c *command) withCloneLine(ctx context.Context, err error, filenames []string) error {
 	if !errors.Is(err, errNoRepo) && !errors.Is(err, gitrepo.ErrNotRepository) && !errors.Is(err, fs.ErrNotExist) {
 		return err
@@ -31,9 +31,9 @@ func (c *command) withCloneLine(ctx context.Context, err error, filenames []stri
 		client, _ = c.connection.client() // the missing repo is the error to report
 	}
 	if len(filenames) > 0 {
-		apps, _ = c.readApplications(ctx, filenames) // as above
+		apps, _ = c.readApplications(ctx, filenames) // errors are ignored, as above
 	} else if client != nil {
-		apps, _ = c.deps().Applications(ctx, client) // as above
+		apps, _ = c.deps().Applications(ctx, client) // errors are ignored, as above
 	}
 	repos := argocd.ValuesRepos(apps)
 	if len(repos) != 1 {

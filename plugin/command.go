@@ -32,7 +32,7 @@ type command struct {
 	helm   helm.Major
 	push   bool
 
-	stagedDir string                        // a copy of the git index that replaces the work tree, or ""
+	stagedDir string                        // the folder with a copy of the git index, if --staged is set
 	checkouts map[string]*checkout.Checkout // by folder
 }
 
@@ -40,7 +40,7 @@ func newCommand(streams Streams, env Env, connection *connection) command {
 	return command{streams: streams, env: env, connection: connection, dryRun: cluster.DryRunNone, checkouts: map[string]*checkout.Checkout{}}
 }
 
-// define sets up cmd to fill in unset flags from .apl.yaml and then call the run function. It returns cmd's flags.
+// define sets up cmd to fill in unset flags from .apl.yaml and then call run(ctx, args). It returns cmd's flags.
 func (c *command) define(run func(ctx context.Context, args []string) error, cmd *cobra.Command) flags {
 	c.cmd, cmd.DisableFlagsInUseLine = cmd, true
 	if cmd.ValidArgsFunction == nil {
@@ -98,7 +98,6 @@ func (c *command) logStep(parts ...string) {
 	fmt.Fprint(c.streams.ErrOut, fitMessage(c.streams.ErrOut, finding.Visible(strings.Join(parts, ": "))))
 }
 
-// statusCommand returns the kubectl apl status command line for the same repo and cluster.
 func (c *command) statusCommand() string {
 	return "kubectl apl status" + c.repo.args() + c.connection.args()
 }

@@ -33,7 +33,7 @@ type completion struct {
 	sources []appSource
 }
 
-// appSource returns apps for completion. If final is true, later sources are skipped even if ids is empty.
+// appSource returns apps for completion. If its second result is true, later sources are skipped even without apps.
 type appSource func(ctx context.Context) (ids []app.ID, final bool)
 
 // completeApps returns a completion that uses the first source that has apps:
@@ -43,7 +43,7 @@ type appSource func(ctx context.Context) (ids []app.ID, final bool)
 // Sources take pointers because flags are parsed later.
 func completeApps(sources ...appSource) *completion { return &completion{sources} }
 
-// apps is the ValidArgsFunction of a command that takes several apps. It omits those that are already typed.
+// apps is the ValidArgsFunction of a command that takes several apps. It omits the apps that are already typed.
 func (c *completion) apps(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
 	return c.offer(cmd, args, "", word), cobra.ShellCompDirectiveNoFileComp
 }
@@ -62,7 +62,7 @@ func (c *completion) list(cmd *cobra.Command, _ []string, word string) ([]string
 	return c.offer(cmd, strings.Split(word[:last], ","), word[:last], word[last:]), cobra.ShellCompDirectiveNoFileComp
 }
 
-// offer returns the apps that start with the typed word, except those already given. It prepends the prefix to each.
+// offer returns the apps that start with the typed word and are not named yet. Each result gets the given prefix.
 func (c *completion) offer(cmd *cobra.Command, before []string, prefix, word string) []string {
 	ctx, cancel := context.WithTimeout(cmd.Context(), completionTime)
 	defer cancel()

@@ -13,7 +13,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// repoApps offers the apps that have value files in the values repo. dir points to the value of --repo.
+// repoApps offers the apps that have value files in the values repo. The argument points to the value of --repo.
 func repoApps(dir *string) appSource {
 	return func(ctx context.Context) ([]app.ID, bool) {
 		return inventory.Repo{Files: repoFiles(ctx, *dir)}.Apps(), false

@@ -57,7 +57,7 @@ func (c *connection) completeNamespace(cmd *cobra.Command, _ []string, word stri
 	return c.completeFromCluster(cmd, word, func(ctx context.Context, client *cluster.Client) ([]string, error) { return client.Namespaces(ctx) })
 }
 
-// completeFromCluster offers the results of the names function. It offers nothing after an error or a timeout.
+// completeFromCluster offers the names that a callback reads from the cluster, or nothing after an error or a timeout.
 func (c *connection) completeFromCluster(cmd *cobra.Command, word string, names func(context.Context, *cluster.Client) ([]string, error)) ([]string, cobra.ShellCompDirective) {
 	ctx, cancel := context.WithTimeout(cmd.Context(), completionTime)
 	defer cancel()

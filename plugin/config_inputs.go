@@ -38,7 +38,7 @@ func (c *command) applyInputs() error {
 	for _, in := range []struct {
 		key, flag string
 		skip      bool
-		unless    []string // conflicting flags, which an earlier row may have set
+		unless    []string // skip the input if one of these flags is set, even by an earlier row
 	}{
 		{"helmfile", "helmfile", stream, []string{"releases", "managed"}},
 		{"releases", "releases", stream && !c.has("prune"), []string{"helmfile"}},
@@ -107,7 +107,8 @@ func (c *command) inputPath(path string) (string, error) {
 	return path, nil
 }
 
-// configDir returns the folder of .apl.yaml. Without --repo, it searches upwards for that file or env/, else uses ".".
+// configDir returns the folder of .apl.yaml, which is --repo if that is set. Otherwise it is the nearest folder upwards
+// that has .apl.yaml or env/, or "." if there is none.
 func (c *command) configDir() string {
 	here, _ := os.Getwd() // on an error, the loop is skipped
 	for dir := "."; c.repo.dir == "" && here != filepath.Dir(here); dir, here = filepath.Join(dir, ".."), filepath.Dir(here) {

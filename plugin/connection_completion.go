@@ -44,7 +44,7 @@ func (c *connection) nonInteractiveClient() (*cluster.Client, error) {
 	return cluster.New(config)
 }
 
-// withPrefix returns the names that start with word, sorted. It modifies names.
+// withPrefix returns the names that start with the given word, sorted. It modifies the slice that it is given.
 func withPrefix(names []string, word string) []string {
 	names = slices.DeleteFunc(names, func(name string) bool { return !strings.HasPrefix(name, word) })
 	slices.Sort(names)

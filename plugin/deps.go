@@ -28,7 +28,7 @@ func (c *command) platformDeps(ctx context.Context, filenames []string, platform
 	return deps
 }
 
-// snapshot returns a function that reads the files of -f, or nil if there are none.
+// snapshot returns a function that reads the files of -f. It returns nil if -f is not set.
 func snapshot(filenames []string, read func(context.Context, []string) ([]*argocd.Application, error)) func(context.Context) (workflow.Snapshot, error) {
 	if len(filenames) == 0 {
 		return nil

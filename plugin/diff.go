@@ -86,7 +86,7 @@ func (o *diffOptions) run(ctx context.Context, names []string) error {
 	return o.finish(&report.Report{Groups: view.Diff(result, diffs).Groups}, result, differ, outcome{})
 }
 
-// input reads the repo's named apps and the live Applications. It also sets c.Charts, c.Commits and c.Releases.
+// input reads the named apps from the repo, and the live Applications. It also sets c.Charts, c.Commits and c.Releases.
 func (o *diffOptions) input(ctx context.Context, c *compare.Comparer, tree *repotree.Tree, names []string) (in compare.Input, err error) {
 	in.Progress = func(done, total int) { o.streams.Progress("comparing", done, total) }
 	if in.Repo, err = tree.Repo(ctx); err != nil {

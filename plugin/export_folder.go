@@ -25,7 +25,7 @@ func tempName(i int, file string) string {
 	return path.Join(path.Dir(file), fmt.Sprintf(".kubectl-apl-%d.tmp", i))
 }
 
-// ReadFile returns the content of a file; found is false if the file does not exist.
+// ReadFile returns the content of a file, and whether the file exists.
 func (f folder) ReadFile(name string) (data []byte, found bool, err error) {
 	root, err := os.OpenRoot(string(f))
 	if err == nil {

@@ -68,7 +68,7 @@ func (f flags) output(formats ...string) {
 	choice(f, &f.format, "output,o", printer.Format(formats[0]), "format", formats...)
 }
 
-// addDryRun adds --dry-run. Commands that write to the cluster pass "server".
+// addDryRun adds --dry-run. Commands that write to the cluster pass "server" as an additional allowed value.
 func (f flags) addDryRun(more ...string) {
 	allowed := append([]string{"none", "client"}, more...)
 	choice(f, &f.dryRun, "dry-run", cluster.DryRunNone, "only show the plan", allowed...).NoOptDefVal = "client"

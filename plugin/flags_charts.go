@@ -56,7 +56,7 @@ func (c *chartFlags) store() (*chart.Store, error) {
 	return chart.NewStore(options...), nil
 }
 
-// schemaCache returns a cache that resolves remote $refs from the copies in dir (--schema-dir), unless dir is "".
+// schemaCache returns a cache for schemas. If --schema-dir is set, remote $refs resolve to the copies in that folder.
 func schemaCache(dir string) (*schema.Cache, error) {
 	if dir == "" {
 		return schema.NewCache(nil), nil

@@ -57,8 +57,8 @@ func (c *command) requirePlatform(names ...string) error {
 	return c.excludes("helmfile", "releases", "managed")
 }
 
-// read returns the releases and their managed values. Without --helmfile, they come from --releases and --managed, and
-// a result is nil if its flag is not set.
+// read returns the releases and their managed values. Without --helmfile, they come from --releases and --managed. Each
+// result is then nil if its flag is not set.
 func (p *platformFlags) read(ctx context.Context) (*release.Registry, migrate.Managed, error) {
 	if p.helmfile != "" {
 		return p.command.runHelmfile(ctx, p.helmfile)
@@ -71,7 +71,7 @@ func (p *platformFlags) read(ctx context.Context) (*release.Registry, migrate.Ma
 	return registry, release.NewManaged(os.DirFS(p.managed)), repotree.CheckFolder("managed", p.managed)
 }
 
-// readRegistry reads the file of --releases. It returns nil if file is "".
+// readRegistry reads the file of --releases. It returns nil for an empty file name.
 func readRegistry(file string) (*release.Registry, error) {
 	if file == "" {
 		return nil, nil

@@ -51,7 +51,7 @@ func (o *objectFlags) validate() error {
 	return nil
 }
 
-// eachStream passes the objects of each input that a flag names to the use function.
+// eachStream parses each input of a flag, and calls use(name, stream) with the input's objects.
 func eachStream(ctx context.Context, flag string, names []string, stdin io.Reader, use func(string, *artifact.Stream) error) error {
 	return eachInput(ctx, flag, names, stdin, func(name string, r io.Reader) error {
 		read, err := artifact.Read(r)
@@ -62,7 +62,7 @@ func eachStream(ctx context.Context, flag string, names []string, stdin io.Reade
 	})
 }
 
-// readCRDs adds the kinds of --crds to scopes.
+// readCRDs records the scope of each kind that the files of --crds define.
 func (o *objectFlags) readCRDs(ctx context.Context, scopes *artifact.Scopes) error {
 	some := false
 	err := eachStream(ctx, "--crds", o.crds, nil, func(name string, read *artifact.Stream) error {

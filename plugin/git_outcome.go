@@ -24,7 +24,7 @@ func (c *command) filesOutcome(files int, commit string, err error) outcome {
 	return c.gitOutcome(workflow.Write{DryRun: c.dry(), NoCommit: c.repo.noCommit}.Classify(files, git.Result{Commit: commit}, err))
 }
 
-// gitOutcome returns the outcome of a workflow that writes to git. err is the workflow's error.
+// gitOutcome returns the outcome of a workflow that writes to git, given the workflow's result and error.
 func (c *command) gitOutcome(w workflow.Written, err error) outcome {
 	return c.withPushAndWait(c.commitOutcome(w), w, err)
 }
@@ -73,7 +73,7 @@ func (c *command) withPushAndWait(did outcome, w workflow.Written, err error) ou
 	return did
 }
 
-// withPush adds the push to an outcome. result is nil if nothing was pushed.
+// withPush adds the push to an outcome. The result argument is nil if nothing was pushed.
 func (c *command) withPush(did outcome, branch workflow.Branch, result *gitrepo.Pushed) outcome {
 	earlier := branch.Ahead // commits from before this run, which the push also publishes
 	switch {

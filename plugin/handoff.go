@@ -94,7 +94,8 @@ func (o *handoffOptions) run(ctx context.Context, args []string) error {
 	return o.finish(o.view().Handoff(plan), plan, errors.Is(err, handoff.ErrRefused), did)
 }
 
-// saveUndo writes a long or secret undo patch to a private file in the backup folder. A dry run only notes the folder.
+// saveUndo saves an undo patch that is too long or too secret to print, as a private file in the backup folder. A dry
+// run only records the folder in the plan.
 func (o *handoffOptions) saveUndo(plan *handoff.Plan) error {
 	data := plan.Hidden()
 	if data == nil {

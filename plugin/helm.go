@@ -22,7 +22,8 @@ func (f flags) addHelm() {
 	choice(f, &f.helm, "helm", workflow.AutoHelm, "Helm version; auto is Argo CD's, or 3 offline", allowed...)
 }
 
-// resolveHelm resolves --helm=auto from a recording among the files, or else from the cluster. The client can be nil.
+// resolveHelm resolves --helm=auto. It uses a cluster recording if the files include one, and otherwise the cluster
+// itself. The client can be nil.
 func (c *command) resolveHelm(ctx context.Context, client *cluster.Client, files ...string) error {
 	recorded, err := recording.Read(files...)
 	if err == nil {

@@ -18,7 +18,7 @@ func (c *command) runHelmfile(ctx context.Context, dir string) (_ *release.Regis
 	if err := repotree.CheckFolder("helmfile", dir); err != nil {
 		return nil, release.Managed{}, err
 	}
-	temp, err := os.MkdirTemp("", "kubectl-apl-env-") // mode 0700
+	temp, err := os.MkdirTemp("", "kubectl-apl-env-") // private: MkdirTemp uses mode 0700
 	if err != nil {
 		return nil, release.Managed{}, fmt.Errorf("create a temporary folder: %w", err)
 	}
@@ -34,7 +34,7 @@ func (c *command) runHelmfile(ctx context.Context, dir string) (_ *release.Regis
 		release.WithMask(secret.New().Mask), release.WithStage(c.streams.During)).Read(ctx)
 }
 
-// envDir returns the user's ENV_DIR if it has values-repo.yaml. Otherwise it fills the temp folder and returns that.
+// envDir returns the user's ENV_DIR if it has values-repo.yaml. Otherwise it builds an ENV_DIR in the given folder.
 func (c *command) envDir(temp string) (string, error) {
 	dir, err := findRepo(c.repo.dir)
 	if err != nil {

@@ -118,11 +118,11 @@ func newCmdOptions() *cobra.Command {
 		Short:   "List all flags of a command, and those that choose a cluster",
 		Example: "  # Every flag that migrate takes\n  kubectl apl options migrate",
 		ValidArgsFunction: func(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
-			named, _, _ := cmd.Root().Find(args) // the root if no subcommand matches
+			named, _, _ := cmd.Root().Find(args) // Find returns the root if no subcommand matches
 			return withPrefix(subcommands(named), word), cobra.ShellCompDirectiveNoFileComp
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			named, rest, _ := cmd.Root().Find(args) // unknown names are returned in rest
+			named, rest, _ := cmd.Root().Find(args) // Find returns unknown names as its second result
 			if len(rest) > 0 {
 				return onlySubcommands(named, rest)
 			}

@@ -21,8 +21,8 @@ type input struct {
 	open func() (io.ReadCloser, error)
 }
 
-// flagInputs resolves the values of a flag as kubectl does for -f. "-" means stdin, unless stdin is nil. A folder means
-// the .yaml, .yml and .json files directly in it, sorted by name.
+// flagInputs resolves the values of a flag as kubectl does for -f. "-" means standard input, unless the reader is nil.
+// A folder means the .yaml, .yml and .json files directly in it, sorted by name.
 func flagInputs(flag string, filenames []string, stdin io.Reader) ([]input, error) {
 	var out []input
 	for i, name := range filenames {
@@ -71,7 +71,7 @@ func manifestFiles(flag, name string) ([]string, error) {
 	return files, nil
 }
 
-// findRepo returns dir or, if dir is "", the nearest folder with env/ from the working directory upwards.
+// findRepo returns dir if it is set. Otherwise it searches from the working directory upwards for a folder with env/.
 func findRepo(dir string) (string, error) {
 	if dir != "" {
 		return dir, repotree.CheckFolder("repo", dir)
@@ -92,7 +92,6 @@ func findRepo(dir string) (string, error) {
 	}
 }
 
-// openTree opens the values repo that findRepo returns for dir.
 func openTree(dir string) (*repotree.Tree, error) {
 	dir, err := findRepo(dir)
 	if err != nil {
@@ -110,7 +109,7 @@ func isValuesRepo(dir string) bool {
 
 var errEmptyInput = errors.New("the input of -f holds no object; did the command that wrote it fail?")
 
-// eachInput passes each stream that a flag names to the read function.
+// eachInput opens each input of a flag, and calls read(name, reader) for it.
 func eachInput(ctx context.Context, flag string, names []string, stdin io.Reader, read func(string, io.Reader) error) error {
 	list, err := flagInputs(flag, names, stdin)
 	if err != nil {

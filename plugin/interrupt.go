@@ -5,8 +5,8 @@ import (
 	"io"
 )
 
-// cancellable returns the result of f, or ctx.Err() as soon as ctx is done. f then keeps running in the background, so
-// it should have no side effects.
+// cancellable returns the result of f, or ctx.Err() as soon as ctx is done. In that case, f keeps running in the
+// background, so it should have no side effects.
 func cancellable[T any](ctx context.Context, f func() (T, error)) (T, error) {
 	type result struct {
 		v   T

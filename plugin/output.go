@@ -26,7 +26,7 @@ type outcome struct {
 	undo    string
 	err     error // causes exit code 2
 	idle    bool  // there was nothing to do
-	partial bool  // something may have been written despite err, so machine-readable output is printed too
+	partial bool  // a write may have happened despite the error, so print machine-readable output too
 }
 
 // printFunc prints a machine-readable result that is not simply the JSON or YAML of a value.
@@ -110,7 +110,7 @@ func nothingToDo() outcome { return outcome{text: "Nothing to do.", idle: true} 
 func refused() outcome { return outcome{text: "Nothing was written.", next: runAgain} }
 
 // clusterOutcome returns the outcome of changes to the cluster. The begun argument is true if some changes may have
-// been made before the error. The text is the message for success.
+// been made before the error. The text argument is the message for success.
 func (c *command) clusterOutcome(ctx context.Context, err error, begun bool, text string) outcome {
 	const resume = "run the same command again to continue"
 	switch {

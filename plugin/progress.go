@@ -16,7 +16,7 @@ const maxRedraw = 100 * time.Millisecond
 // only passes writes through. It is safe for concurrent use.
 type progressWriter struct {
 	out io.Writer
-	// width returns the width of the terminal. nil disables the progress line.
+	// width returns the width of the terminal. If the field is nil, no progress line is drawn.
 	width func() int
 	now   func() time.Time
 
@@ -95,7 +95,7 @@ func (s *progressWriter) clear() {
 	}
 }
 
-// during draws the elapsed time of a stage every second. The caller must call stop, which waits for the last update.
+// during shows a stage's elapsed time every second. Call the returned function to stop; it waits for the last update.
 func (s *progressWriter) during(ctx context.Context, stage string) (stop func()) {
 	if s.width == nil {
 		return func() {}
@@ -122,8 +122,8 @@ func (s *progressWriter) during(ctx context.Context, stage string) (stop func())
 	}
 }
 
-// Progress shows the progress of a stage on standard error. total is 0 if it is unknown. Progress does nothing unless
-// the command runs under Main on an interactive terminal.
+// Progress shows the progress of a stage on standard error. Pass 0 if the total is unknown. Progress does nothing
+// unless the command runs under Main on an interactive terminal.
 func (s Streams) Progress(stage string, done, total int) {
 	if line, ok := s.ErrOut.(*progressWriter); ok {
 		line.progress(stage, done, total)

@@ -101,7 +101,7 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 	if o.connection == nil {
 		deps.Cluster = func() (*cluster.Client, error) { return nil, o.requirePlatform("releases", "managed") }
 	}
-	if o.connection == nil || o.platform.given() { // the files of -f are not checked against -n
+	if o.connection == nil || o.platform.given() { // read the files of -f without checking -n
 		deps.Snapshot = snapshot(o.filenames, o.readApplications)
 	}
 	result, err := workflow.Reconcile(ctx, deps, workflow.ReconcileRequest{

@@ -74,7 +74,7 @@ func (o *removeOptions) run(ctx context.Context, args []string) error {
 	}
 	in.Cluster, in.Namespace, o.options.App = client, o.connection.namespace(), args[0]
 	if o.releases == "" {
-		apps, _ := client.Applications(ctx, cluster.ListOptions{Namespace: in.Namespace}) // no apps means "unknown"
+		apps, _ := client.Applications(ctx, cluster.ListOptions{Namespace: in.Namespace}) // on an error, the gate is unknown
 		in.Gates = append(in.Gates, applied.Gate(apps))
 	}
 	plan, err := remove.New(ctx, in, o.options)

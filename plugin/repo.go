@@ -58,7 +58,7 @@ func (r repoFlags) git(args string) string {
 	return "git -C " + phrase.ShellQuote(r.dir) + " " + args
 }
 
-// openRepo opens the values repo that --repo names, or the nearest one upwards.
+// openRepo opens the values repo that --repo names, or else the nearest one at or above the working directory.
 func (c *command) openRepo() (*gitrepo.Repo, error) {
 	dir, err := findRepo(c.repo.dir)
 	if err != nil {
@@ -92,13 +92,13 @@ func (c *command) openConfigured() (*gitrepo.Repo, *config.Config, error) {
 	return repo, parsed, err
 }
 
-// gitIndexFile is the variable in which git commit -a and git commit PATH pass a temporary index to hooks.
+// gitIndexFile is the variable that passes a temporary index to hooks, as in "git commit -a" or "git commit PATH".
 const gitIndexFile = "GIT_INDEX_FILE"
 
 // openHistory opens the git repository of a tree for reading. It returns nil unless the tree is a repository's root.
 func (c *command) openHistory(t *repotree.Tree) (*gitrepo.Repo, error) {
 	clone, err := gitrepo.Open(t.Dir, c.env.Now, gitrepo.WithDetached(), gitrepo.WithEnv(func(name string) (string, bool) {
-		if name == gitIndexFile { // Open refuses a temporary index, but reading is safe with one
+		if name == gitIndexFile { // hide the variable: Open refuses a temporary index, although reading is safe
 			return "", false
 		}
 		return c.env.Lookup(name)

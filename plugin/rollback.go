@@ -70,7 +70,7 @@ restores a backup; no resource is deleted. Exits 1 if an app is refused.`,
 	return o.cmd
 }
 
-// candidates returns the apps of the backup or, without -f, the apps in the cluster that read value files.
+// candidates returns the apps in the backup of -f. Without -f, it returns the cluster's apps that read value files.
 func (o *rollbackOptions) candidates(ctx context.Context) ([]app.ID, bool) {
 	if len(o.filenames) > 0 {
 		return fileApps(&o.filenames)(ctx)

@@ -25,7 +25,7 @@ type listedBackup struct {
 	Error   string    `json:"error,omitempty"`
 }
 
-// listBackups prints the backups in the user's state folder that contain all named apps, newest first.
+// listBackups prints each backup that contains all named apps, newest first. It looks in the user's state folder.
 func (o *rollbackOptions) listBackups(apps []string) error {
 	dir, err := backup.Folder(o.env.Lookup)
 	if err != nil {
@@ -64,7 +64,7 @@ func (o *rollbackOptions) listBackups(apps []string) error {
 	return o.finish(r, map[string]any{"apiVersion": "kubectl-apl/v1", "kind": "BackupList", "backups": list}, false, did)
 }
 
-// read fills in Apps, and returns both names of each app: namespace/releaseName and namespace-releaseName.
+// read fills in b.Apps, and returns both names of each app: namespace/releaseName and namespace-releaseName.
 func (b *listedBackup) read() (names []string, err error) {
 	data, err := os.ReadFile(b.File)
 	if err != nil {

@@ -51,8 +51,8 @@ var errFindings = errors.New("findings")
 // commandLine is the context key of the raw arguments. Parsing loses the order of flags and arguments.
 type commandLine struct{}
 
-// Main runs the command line args, which exclude the program's name, and returns the exit code. It prints any error to
-// streams.ErrOut. It also reconfigures the process's standard logger and garbage collector.
+// Main runs the command with the given arguments, which exclude the program's name. It returns the exit code, and
+// prints any error to streams.ErrOut. It also reconfigures the process's standard logger and garbage collector.
 func Main(ctx context.Context, args []string, streams Streams, env Env) int {
 	streams.ErrOut = newProgressWriter(streams.ErrOut, env)
 	defer streams.Quiet()

@@ -50,7 +50,7 @@ A new schema that does not compile exits 1, unless you pass --fail-on=never.`,
 	})
 	o.charts.add(f, true)
 	f.Lookup("charts").Usage = "folder in which to look for OLD and NEW"
-	delete(f.Lookup("charts").Annotations, fromInputs) // here, --charts is not the platform's checkout
+	delete(f.Lookup("charts").Annotations, fromInputs) // in this command, --charts is not the platform's checkout
 	f.StringVar(&o.chartRepo, "chart-repo", "", "Helm repository or OCI registry for NAME@VERSION")
 	f.StringSliceVar(&o.apps, "app", nil, "apps to check (default: those that use the chart)")
 	f.complete("app", completeApps(repoApps(&o.repo.dir)).list)

@@ -51,7 +51,7 @@ namespace (-n); run it after each upgrade. Exits 1 if something is left out.`,
 func (o *schemaPublishOptions) run(ctx context.Context, _ []string) error {
 	deps := o.deps()
 	deps.Charts, deps.Snapshot = o.charts.store, snapshot(o.filenames, o.readApplications)
-	deps.Namespace = argocd.Namespace // here, -n names the webhook's namespace
+	deps.Namespace = argocd.Namespace // in this command, -n names the webhook's namespace
 	request := workflow.SchemasRequest{
 		Namespace: cmp.Or(*o.connection.flags.Namespace, catalog.Namespace),
 		Helm:      o.helm, Prune: o.prune, DryRun: o.dryRun, EncodeOnly: !o.humanReadable(),

@@ -116,7 +116,7 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 				return text, nil
 			}
 		}
-		if !platform { // do not retry a refused file: it may be a pipe
+		if !platform { // no values repo: do not open a file that was refused earlier, as it may be a pipe
 			return nil, fs.ErrNotExist
 		}
 		return tree.Read(name)
@@ -158,7 +158,7 @@ func (o *validateOptions) input(t *repotree.Tree) (in check.Input, err error) {
 	return in, err
 }
 
-// selection returns the paths to check. nil means all paths; an empty list means that nothing changed.
+// selection returns the paths to check. A nil list means all paths; an empty list means that nothing changed.
 func (o *validateOptions) selection(ctx context.Context, t *repotree.Tree, names []string) (paths []string, err error) {
 	workTree := t
 	if o.staged { // PATH arguments refer to the work tree

@@ -12,8 +12,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 )
 
-// findRepos returns the folder of .apl.yaml, and whether to check it as a values repo. It also sets --apps or --tenants
-// if it detects an app's repo or a tenants repo. It looks in --repo, a single PATH argument, or the working directory.
+// findRepos returns the folder of .apl.yaml, and whether to check that folder as a values repo. It also sets --apps or
+// --tenants if it detects an app's repo or a tenants repo in --repo, a single PATH argument or the working directory.
 func (o *validateOptions) findRepos(paths []string) (dir string, platform bool) {
 	here := cmp.Or(o.repo.dir, ".")
 	if _, err := findRepo(""); err != nil && o.repo.dir == "" && len(paths) == 1 && repotree.CheckFolder("", paths[0]) == nil {

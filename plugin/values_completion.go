@@ -12,8 +12,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// completePaths completes the paths of the app's values, one segment at a time. The format function prints a path in
-// the flag's syntax, and the end argument is appended to a complete path. Nothing is offered after an error.
+// completePaths completes the paths of the app's values, one segment at a time, and offers nothing after an error. Its
+// arguments are a function that formats a path in the flag's syntax, and a suffix for complete paths.
 func (o *valuesOptions) completePaths(format func(values.Path) string, end string) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
 		const directive = cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveNoSpace
@@ -42,8 +42,8 @@ func (o *valuesOptions) completePaths(format func(values.Path) string, end strin
 	}
 }
 
-// pathSteps returns, for each leaf, the shortest prefix of its path that extends the typed word. A complete path gets
-// the end argument as a suffix.
+// pathSteps returns, for each leaf, the shortest prefix of its path that extends the typed word. The last argument is
+// appended to a complete path.
 func pathSteps(leaves []values.Leaf, word string, format func(values.Path) string, end string) (out []string) {
 	for _, leaf := range leaves {
 		for i := range leaf.Path {

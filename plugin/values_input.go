@@ -25,7 +25,7 @@ const maxListed = 16 << 20
 // valuesSubject is the app that the values command works on, with its chart and rules.
 type valuesSubject struct {
 	app      inventory.App
-	custom   []byte // the text of its custom file
+	custom   []byte // the text of the app's custom file
 	source   argocd.Source
 	chart    *chart.Chart // nil if charts are skipped
 	rules    *check.Custom
@@ -154,7 +154,7 @@ func (s *valuesSubject) unknown() (keys []origin.Key) {
 	for _, f := range s.rules.Unknown(s.chart, s.app.ID, s.app.Managed, s.app.Custom) {
 		at, err := values.ParsePath(f.Path)
 		if err != nil {
-			at = nil // the finding has truncated a long path
+			at = nil // the finding's path was too long and is truncated
 		}
 		keys = append(keys, origin.Key{At: at, File: f.File, Line: f.Line, Reason: f.Next})
 	}

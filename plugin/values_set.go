@@ -128,7 +128,7 @@ func (o *valuesOptions) override(ctx context.Context, s *valuesSubject) error {
 	return o.finish(o.view().Values(report), report, report.Change.Refused, did)
 }
 
-// resume restarts from the custom file in HEAD if a killed run has left exactly this edit uncommitted.
+// resume detects a killed run that has left exactly this edit uncommitted. It then uses the custom file from HEAD.
 func (o *valuesOptions) resume(s *valuesSubject, file string) {
 	repo, err := o.openRepo()
 	if err != nil || !(workflow.WorkTree{Repo: repo}).Uncommitted(file) {
@@ -193,7 +193,7 @@ func (s *valuesSubject) validateEdit(ctx context.Context, file string, set *orig
 	return out, refused
 }
 
-// concerns reports whether a finding that the old file also had still counts against the edit. An incomplete check
+// concerns reports whether a finding counts against the edit, although the old file had it too. An incomplete check
 // counts, because it has not validated the new values. So does a secret at an edited path that replaces another secret.
 func (s *valuesSubject) concerns(f finding.Finding, paths []values.Path) bool {
 	if f.Rule != check.RuleSecret {
@@ -220,7 +220,7 @@ func (o *valuesOptions) commitCustom(ctx context.Context, s *valuesSubject, set 
 	if err != nil {
 		return outcome{err: err}
 	}
-	now, found, err := repo.ReadFile(change.File) // after this read, repo detects changes to the file
+	now, found, err := repo.ReadFile(change.File) // from this read on, the repo detects changes to the file
 	if err != nil {
 		err = fmt.Errorf("read %s: %w", change.File, err)
 	} else if found && !charset.SameText(now, s.custom) && !charset.SameText(now, set.Text) {

@@ -20,8 +20,8 @@ func (s *valuesSubject) releaseCustom() {
 	}
 }
 
-// reportAt returns the report of the values at paths. For a large custom file, it traces only the keys that can affect
-// those paths. It then omits the list of removable keys, which needs the whole file.
+// reportAt reports the values at the given paths. For a large custom file, it traces only the keys that can affect
+// those paths. It then omits the removable keys, because finding them needs the whole file.
 func (s *valuesSubject) reportAt(paths []values.Path) (*origin.Report, error) {
 	a, part := s.app, *s
 	var secrets mask.Secrets
@@ -33,7 +33,7 @@ func (s *valuesSubject) reportAt(paths []values.Path) (*origin.Report, error) {
 		custom := *a.Custom
 		custom.Values = pruned(custom.Values, needed)
 		a.Custom = &custom
-		defer func() { custom = values.Document{} }() // else the report keeps the parsed YAML in memory
+		defer func() { custom = values.Document{} }() // or the report would keep the parsed YAML in memory
 		secrets = mask.Find(s.detector, s.app.User()) // scan all values: a pruned sibling key can mark a secret
 		part.hidden = slices.Concat(s.hidden, s.detector.Texts(s.app.Custom.Values))
 	}
@@ -52,7 +52,7 @@ func (s *valuesSubject) reportAt(paths []values.Path) (*origin.Report, error) {
 	return report, nil
 }
 
-// pruned returns the parts of tree that are at or below paths. It also keeps the key "global" of each parent map.
+// pruned returns the parts of a tree at or below the given paths. It also keeps the key "global" of each parent map.
 func pruned(tree map[string]any, paths []values.Path) map[string]any {
 	below := map[string][]values.Path{"global": {nil}}
 	for _, path := range paths {

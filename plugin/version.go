@@ -11,7 +11,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 )
 
-// versionInfo is the output of kubectl apl version.
 type versionInfo struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`
@@ -50,7 +49,7 @@ func NewCmdVersion(streams Streams, env Env) *cobra.Command {
 	return c.cmd
 }
 
-// newVersionInfo extracts the versions from the build information. info can be nil.
+// newVersionInfo extracts the versions from the build information, which can be nil.
 func newVersionInfo(version string, info *debug.BuildInfo) versionInfo {
 	about := versionInfo{
 		APIVersion: "kubectl-apl/v1", Kind: "Version", Version: version,

@@ -23,7 +23,7 @@ func (f flags) addWait() {
 	}
 }
 
-// checkWait refuses --wait without --push or a cluster, and a negative --timeout.
+// checkWait refuses a negative --timeout. It also checks that --wait comes with --push and a configured cluster.
 func (c *command) checkWait() error {
 	var err error
 	switch {

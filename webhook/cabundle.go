@@ -15,7 +15,7 @@ const maxAuthorities = 8
 // CAs lets replicas serve an old certificate until all have the new one. If nothing changes, the result is identical to
 // the published bundle, so replicas do not keep overwriting each other.
 func joinBundle(published []byte, now time.Time, wanted ...[]byte) []byte {
-	var list [][]byte // DER
+	var list [][]byte // certificates in DER form
 	add := func(bundle []byte, all bool) {
 		for block, rest := pem.Decode(bundle); block != nil; block, rest = pem.Decode(rest) {
 			authority, err := x509.ParseCertificate(block.Bytes)

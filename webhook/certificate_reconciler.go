@@ -17,8 +17,8 @@ import (
 
 const (
 	fieldOwner    = "apl-webhook"
-	checkInterval = time.Hour              // between checks for renewal
-	retryInterval = 200 * time.Millisecond // after a write or a conflict
+	checkInterval = time.Hour              // the time between checks for renewal
+	retryInterval = 200 * time.Millisecond // the delay after a write or a conflict
 )
 
 // certReconciler loads the serving certificate from its Secret. With CertificatesOwn, it also issues the certificate
@@ -34,7 +34,7 @@ type certReconciler struct {
 	log     *slog.Logger
 	changed func(change string)
 
-	// Only reconcile uses the following fields, and it never runs concurrently.
+	// Only the reconcile method uses the following fields, and it never runs concurrently.
 	chain   []byte    // the certificate being served
 	served  []byte    // the CA that signed the served certificate
 	trusted []byte    // the latest CA added to the caBundles
@@ -155,7 +155,7 @@ func (k *certReconciler) trust(ctx context.Context, secretData map[string][]byte
 	return nil
 }
 
-// serve switches new connections to the certificate in data, if it has changed.
+// serve switches new connections to the certificate in a Secret's data, if that certificate has changed.
 func (k *certReconciler) serve(ctx context.Context, data map[string][]byte, now time.Time) error {
 	if bytes.Equal(data[corev1.TLSCertKey], k.chain) {
 		return nil

@@ -69,7 +69,7 @@ func cacheOptions(o Options) (cache.Options, error) {
 func trim(object any) (any, error) {
 	application, ok := object.(*unstructured.Unstructured)
 	if !ok {
-		return object, nil // a tombstone
+		return object, nil // a tombstone of a deleted object
 	}
 	tree := application.Object
 	delete(tree, "status")

@@ -13,8 +13,8 @@ import (
 // maxBody is controller-runtime's limit on a request body: two objects of the maximum size, plus the envelope.
 const maxBody = 7 << 20
 
-// maxInFlight limits the total size of the bodies being validated at once. Validating a body of numbers takes 200 times
-// its size in memory. A larger request is validated alone.
+// maxInFlight limits the total size of the bodies being validated at once. Validating a body full of numbers takes 200
+// times its size in memory. A request that exceeds the limit by itself is validated alone.
 const maxInFlight = 1 << 20
 
 // maxSmall is the largest body that counts as a small request. Most requests are small.

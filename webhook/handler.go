@@ -90,7 +90,7 @@ func (h *handler) Handle(ctx context.Context, request ctrladmission.Request) ctr
 	return ctrladmission.Response{AdmissionResponse: *response}
 }
 
-// isProbe reports whether the request is an invalid dry run that kubectl apl submit sends to detect the webhook.
+// isProbe reports whether the request is the invalid dry run that "kubectl apl submit" sends to detect the webhook.
 func isProbe(request *admissionv1.AdmissionRequest) bool {
 	return request.DryRun != nil && *request.DryRun && bytes.Contains(request.Object.Raw, []byte(`"`+submission.ProbeKey+`":""`))
 }
@@ -106,8 +106,8 @@ func (h *handler) review(ctx context.Context, request *admissionv1.AdmissionRequ
 	return h.reviewer.review(ctx, request)
 }
 
-// report logs one line, in any mode, for a request that has violations, failed, or was allowed without schema
-// validation. The line names the rules and the object, but none of its content.
+// report logs one line for a request that has violations, has failed, or was allowed without schema validation. It does
+// so in every mode. The line names the rules and the object, but includes none of the object's content.
 func (h *handler) report(ctx context.Context, request *admissionv1.AdmissionRequest, result string, allowed bool, verdict admission.Verdict,
 	err error, took time.Duration,
 ) {

@@ -23,8 +23,8 @@ func (s *server) runInstances(mux *http.ServeMux) error {
 	return nil
 }
 
-// lacksArgoCD reports whether the server can skip watching Applications, because the cluster does not serve them. That
-// is allowed only with Options.Instances; otherwise the server would have nothing to do.
+// lacksArgoCD reports whether the cluster does not serve Applications, so that the server can skip watching them. It
+// always returns false without Options.Instances, because the server would have nothing else to do.
 func (s *server) lacksArgoCD() (bool, error) {
 	if !s.options.Instances {
 		return false, nil

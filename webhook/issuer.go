@@ -41,8 +41,8 @@ func newIssuer(hosts []string) *issuer {
 
 func serverUsages() *[]x509.ExtKeyUsage { return &[]x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth} }
 
-// due reports whether the CA and the server certificate in a Secret's data need renewal, because they are missing,
-// invalid or in the last third of their lifetime. A new CA always requires a new server certificate.
+// due reports which certificates in a Secret's data need renewal: the CA's and the server's. One is due if it is
+// missing, invalid or in the last third of its lifetime. A new CA always requires a new server certificate.
 func (i *issuer) due(data map[string][]byte, now time.Time) (authority, server bool) {
 	valid := func(cert, key, host string, usages *[]x509.ExtKeyUsage, life time.Duration) bool {
 		for _, at := range []time.Time{now, now.Add(life / 3)} {
@@ -89,7 +89,6 @@ func (i *issuer) issue(data map[string][]byte, newAuthority bool, now time.Time)
 	}, nil
 }
 
-// authorityOf parses the CA certificate and key in a Secret's data.
 func authorityOf(data map[string][]byte) (*rotator.KeyPairArtifacts, error) {
 	pair, err := tls.X509KeyPair(data[authorityCert], data[authorityKey])
 	if err != nil {

@@ -44,7 +44,7 @@ func newMetrics() *metrics {
 	return m
 }
 
-// observer returns a function that records the outcome and duration of a request for resource.
+// observer returns a function that records the outcome and duration of a request for the given resource.
 func (m *metrics) observer(resource string) func(result string, took time.Duration) {
 	for _, result := range []string{resultAllowed, resultWarned, resultDenied, resultError} {
 		m.requests.WithLabelValues(resource, result) // start at zero, so that alerts on rates see the first increase

@@ -74,8 +74,8 @@ func refuse(response *admissionv1.AdmissionResponse, code int32, reason metav1.S
 	response.Result = &metav1.Status{Status: metav1.StatusFailure, Code: code, Reason: reason, Message: message}
 }
 
-// warnings formats each finding as one line. It avoids truncating, because a line ends with the suggested next step. If
-// the lines do not fit, it returns as many truncated lines as the API server forwards, and notes any omission.
+// warnings formats each finding as one line. Whole lines are preferred, because they end with the suggested next step.
+// If they do not fit, it returns as many truncated lines as the API server forwards, and notes any omission.
 func warnings(lists ...[]finding.Finding) []string {
 	const more = "more warnings omitted"
 	list := slices.Concat(lists...)
@@ -102,8 +102,8 @@ func lines(list []finding.Finding, longest, most int) (out []string, all bool) {
 	return out, true
 }
 
-// warning formats a finding within a byte limit. It always keeps the rule id at the end, because users and kubectl apl
-// submit identify the finding by it.
+// warning formats a finding within a byte limit. It always keeps the rule ID at the end, because users and "kubectl apl
+// submit" identify the finding by that ID.
 func warning(f finding.Finding, longest int) string {
 	line := admission.Line(f)
 	if len(line) <= longest || f.Rule == "" {

@@ -61,7 +61,7 @@ type server struct {
 	certificate *certificate
 	judge       *admission.Judge
 	catalog     *catalogWatcher
-	synced      []func() bool // one for each cache
+	synced      []func() bool // one function for each cache, which reports whether it has synced
 	stopping    atomic.Bool
 }
 
@@ -80,7 +80,6 @@ func (s *server) drain(ctx, running context.Context) {
 	}
 }
 
-// setup creates the manager and everything that it runs.
 func (s *server) setup(ctx context.Context) (err error) {
 	o := s.options
 	config := rest.CopyConfig(o.Config)

@@ -32,8 +32,8 @@ type Certificates string
 
 // The values of Certificates.
 const (
-	CertificatesOwn      Certificates = "own"      // the servers issue and rotate it, and update the caBundle
-	CertificatesProvided Certificates = "provided" // another tool, such as cert-manager, manages it
+	CertificatesOwn      Certificates = "own"      // the replicas issue and renew the certificate, and update the caBundle
+	CertificatesProvided Certificates = "provided" // another tool, such as cert-manager, manages the certificate
 )
 
 // certificateSecret names the kubernetes.io/tls Secret in the server's namespace. It also holds ca.crt and, with
@@ -68,7 +68,7 @@ type Options struct {
 
 	// Instances runs the controllers of ApplicationInstance and Operation, and their webhooks.
 	Instances       bool
-	Engine          string // deploys new releases: flux or argocd; "" uses whichever is installed
+	Engine          string // what deploys new releases: flux or argocd; "" uses whichever is installed
 	ClusterReleases bool   // allows releases to manage other namespaces and cluster-scoped kinds
 }
 

@@ -39,7 +39,7 @@ type Document struct {
 	origin map[string]any // the values as parsed from the text; Set changes only Values
 	last   int            // line count of the first document; 0 if yaml.v3 parsed none
 	root   *yamlv3.Node   // the top-level mapping, or nil
-	lossy  bool           // text may have numbers that Values has rounded
+	lossy  bool           // the text may have numbers that are rounded in Values
 	marks  map[int][]int  // index of long lines
 	keys   keyIndex       // index of wide mappings
 
@@ -47,7 +47,7 @@ type Document struct {
 	skimmed  *skimmed     // set only by Skim
 
 	parts []*Document // the documents merged by ParseAll; nil for a single one
-	above int         // for a part, the number of lines before it
+	above int         // if this is one of several merged documents, the lines before it in the file
 }
 
 // Parse parses text as Helm 3 parses a file given with -f; name identifies the text in errors. Only the first document
@@ -87,9 +87,9 @@ func parse(name string, text []byte, above, limit int) (*Document, error) {
 	return doc, nil
 }
 
-// firstDocument parses the first document into nodes, and returns io.EOF if there is none. After an error, only
-// positions and formatting are lost, because Helm's parser decides whether the text is valid. If content follows the
-// document without a separator, the unread result is its line number. Otherwise it is 0.
+// firstDocument parses the first document into nodes, and returns io.EOF if there is none. An error only costs
+// positions and formatting, because Helm's parser decides whether the text is valid. The second result is the line of
+// any content that follows the document without a separator, or 0.
 func firstDocument(text string) (document *yamlv3.Node, unread int, err error) {
 	decoder := yamlv3.NewDecoder(strings.NewReader(text))
 	document = &yamlv3.Node{}
@@ -220,7 +220,7 @@ func invalidUTF8(name, text string) *Error {
 // split at LF.
 const otherBreaks = "\r\u0085\u2028\u2029"
 
-// locate sets lines and root, and collects the warnings.
+// locate sets d.lines and d.root, and collects the warnings.
 func (d *Document) locate() error {
 	d.lines = strings.Split(strings.TrimSuffix(d.text, "\n"), "\n")
 	if d.document == nil {

@@ -37,7 +37,7 @@ func Marshal(v any) ([]byte, error) {
 type emitter struct {
 	out     strings.Builder
 	source  *Document
-	midLine bool // the cursor is already at the next column, so skip one indent
+	midLine bool // the output is in the middle of a line, so skip the next indent
 }
 
 func (e *emitter) indent(column int) {
@@ -50,7 +50,7 @@ func (e *emitter) indent(column int) {
 	}
 }
 
-// value writes v on lines of its own, indented by column.
+// value writes v on lines of its own, indented to the given column.
 func (e *emitter) value(v any, n *yamlv3.Node, column int) {
 	switch x := v.(type) {
 	case map[string]any:
@@ -73,7 +73,7 @@ func isList(v any) bool {
 	return ok
 }
 
-// mapping writes a non-empty map: first the keys of n in their order, then the others sorted.
+// mapping writes a non-empty map. The keys of node n come first, in their order. The other keys follow, sorted.
 func (e *emitter) mapping(m map[string]any, n *yamlv3.Node, column int) {
 	written := make(map[string]bool, len(m))
 	for _, entry := range entries(n) {
@@ -151,7 +151,7 @@ func collection(v any) bool {
 }
 
 // inline writes a scalar or an empty map or list on the current line, and ends the line. The lines of a block scalar
-// are indented deeper than column.
+// are indented deeper than the given column.
 func (e *emitter) inline(v any, n *yamlv3.Node, column int) {
 	switch x := v.(type) {
 	case map[string]any:
@@ -182,11 +182,11 @@ func (e *emitter) inline(v any, n *yamlv3.Node, column int) {
 	}
 }
 
-// readsAs reports whether Helm's parser reads a scalar's source text as v. The value may have changed since parsing, or
-// the text may mean something else in its new context.
+// readsAs reports whether Helm's parser reads a scalar's source text as v. That is not so if the value has changed
+// since parsing, or if the text means something else in its new context.
 func readsAs(text string, v any) bool {
 	if s, ok := v.(string); ok && s == text && plainText(text) && text[len(text)-1] != ':' {
-		return true // a string that ends in a colon would be read as a key
+		return true // a plain string, without a final colon that would make it a key
 	}
 	var item []any
 	if err := decode([]byte("- "+text), &item); err != nil || len(item) != 1 {

@@ -133,8 +133,8 @@ func sameDigits(v any, a, b *yamlv3.Node) bool {
 	return true
 }
 
-// spelling returns the canonical digits of a number as written in its node. If Helm reads the node as a different
-// number, the value has changed since parsing, and spelling returns the digits of n instead.
+// spelling returns the canonical digits of a number as written in its node. If Helm does not read the node as n, the
+// value has changed since parsing. The digits of n are then returned instead.
 func spelling(node *yamlv3.Node, n json.Number) string {
 	own, _ := digits(n)
 	node = resolveAlias(node)

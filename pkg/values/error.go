@@ -125,8 +125,8 @@ func parserError(name, text string, err error, depthLimit int) *Error {
 // noToken is the parser's message for a tab in indentation, among other causes.
 const noToken = "found character that cannot start any token"
 
-// quoteLine returns the line on which an unclosed quoted string begins, or 0. Helm's parser reports only the end of the
-// text. yaml.v3 reports the start, except on the first line, so a line is prepended.
+// quoteLine returns the line on which an unclosed quoted string begins, or 0. It uses yaml.v3, because Helm's parser
+// reports only the end of the text. It prepends a line, because yaml.v3 does not report a start on the first line.
 func quoteLine(text string) (line int) {
 	err := yamlv3.Unmarshal([]byte("\n"+strings.TrimPrefix(text, "\ufeff")), new(yamlv3.Node))
 	if _, err := fmt.Sscanf(fmt.Sprint(err), "yaml: line %d: found unexpected end of stream", &line); err != nil {

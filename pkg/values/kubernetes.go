@@ -8,9 +8,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/yaml"
 )
 
-// KubernetesDocuments returns how many non-empty documents kubectl and Argo CD read from a manifest file, and whether
-// they reach its end without an error. They split only at lines that begin with ---, and read the first document of
-// each part.
+// KubernetesDocuments returns how many non-empty documents kubectl and Argo CD read from a manifest file. It also
+// reports whether they reach the end of the file without an error. Both tools split only at lines that begin with ---,
+// and read the first document of each part.
 func KubernetesDocuments(text []byte) (read int, whole bool) {
 	const buffer = 4096 // bytes examined to detect JSON
 	decoder := yaml.NewYAMLOrJSONDecoder(bytes.NewReader(text), buffer)

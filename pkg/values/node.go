@@ -65,8 +65,8 @@ func isMerge(key *yamlv3.Node) bool {
 	return key.Kind == yamlv3.ScalarNode && key.Value == "<<" && (key.Style == 0 || key.Tag == "!!merge")
 }
 
-// readKey returns a key as the string that Helm converts it to. The identity result distinguishes keys of different
-// types that become the same string. Only ambiguous keys are passed to Helm's parser.
+// readKey returns a key as the string that Helm converts it to. The second result includes the key's type, so it
+// differs for 8080 and "8080". Only ambiguous keys are passed to Helm's parser.
 func readKey(n *yamlv3.Node) (text, identity string, err error) {
 	n = resolveAlias(n)
 	if n == nil || n.Kind != yamlv3.ScalarNode {
@@ -96,8 +96,8 @@ func readKey(n *yamlv3.Node) (text, identity string, err error) {
 	}
 }
 
-// coreTag returns a scalar's explicit tag, followed by a space. It returns "" unless Helm's parser interprets that tag.
-// The parser reads a scalar with any other tag as a string.
+// coreTag returns a scalar's explicit tag and a trailing space, if Helm's parser interprets that tag. Otherwise it
+// returns "". The parser reads a scalar with any other tag as a string.
 func coreTag(n *yamlv3.Node) string {
 	if n.Style&yamlv3.TaggedStyle == 0 {
 		return ""
@@ -109,7 +109,7 @@ func coreTag(n *yamlv3.Node) string {
 	return ""
 }
 
-// restoreTag tags a scalar as !!str if it is preceded by a lone "!". That tag makes it a string, but yaml.v3 drops it.
+// restoreTag tags a scalar as !!str if a lone "!" precedes it. The "!" marks a string, but yaml.v3 drops that mark.
 func (d *Document) restoreTag(n *yamlv3.Node) {
 	if n.Kind == yamlv3.ScalarNode && n.Style == 0 && strings.HasPrefix(d.from(n.Line, n.Column), "!") {
 		n.Tag, n.Style = "!!str", yamlv3.TaggedStyle
@@ -147,8 +147,8 @@ func reservedWord(s string) bool {
 	return false
 }
 
-// inspect collects the warnings for n and its children, and sets lossy. It rejects keys such as 8080 and "8080" in one
-// map: sigs.k8s.io/yaml makes them one JSON key, and Go's random map order picks the value.
+// inspect collects the warnings for n and its children, and sets d.lossy. It rejects keys such as 8080 and "8080" in
+// one map: sigs.k8s.io/yaml makes them one JSON key, and Go's random map order picks the value.
 func (d *Document) inspect(n *yamlv3.Node, depth int) error {
 	if n == nil || depth > maxDepth {
 		return nil

@@ -73,7 +73,7 @@ func parseParts(name string, text []byte) (parts []*Document, err error) {
 	}
 }
 
-// inFile converts the lines of a part's warnings to lines of the file, in place.
+// inFile shifts the line numbers of the warnings, in place, so that they count from the start of the whole file.
 func (d *Document) inFile(warnings []Warning) []Warning {
 	for i := range warnings {
 		if warnings[i].Line > 0 {
@@ -83,7 +83,7 @@ func (d *Document) inFile(warnings []Warning) []Warning {
 	return warnings
 }
 
-// locateInParts calls Locate on each part, and returns the result that matches the most steps. On a tie the last wins.
+// locateInParts calls Locate on each of the file's documents, and returns the deepest match. On a tie, the last wins.
 func (d *Document) locateInParts(path Path) (line, column, depth int) {
 	for _, part := range d.parts {
 		if l, c, n := part.Locate(path); l > 0 && n >= depth {

@@ -5,9 +5,9 @@ import (
 	"slices"
 )
 
-// Pin adds custom values that cancel the keys introduced by the managed values (--exact). These are the keys that the
-// live values lack. If such a key would change a value, the custom values restore the current one. The effective
-// argument must be the live values merged with the chart's defaults.
+// Pin adds custom values that cancel the introduced keys (--exact). A key is introduced if the managed values have it
+// and the live values lack it. If such a key would change a value, the custom values restore the current one. The
+// effective argument must be the live values merged with the chart's defaults.
 //
 // Pin returns the managed leaves that no override can cancel. There are two cases. If the effective values lack the
 // key, templates would see the overriding null. If the effective value is null, a null over a null default deletes the
@@ -41,7 +41,7 @@ type pinner struct {
 	inexpressible []Path
 }
 
-// level handles one managed map. It returns the branches that cancel the keys missing from the live map.
+// level returns the branches that cancel the keys that one managed map has and the live map lacks.
 func (p *pinner) level(live, managed, effective map[string]any, path Path) []*branch {
 	var out []*branch
 	for _, key := range slices.Sorted(maps.Keys(managed)) {
@@ -67,7 +67,7 @@ func (p *pinner) level(live, managed, effective map[string]any, path Path) []*br
 	return out
 }
 
-// key cancels one introduced key. It takes the key's managed value and the value that is currently in effect.
+// key returns the branch that restores the effective value of one introduced key, or nil if none is needed or possible.
 func (p *pinner) key(key string, introduced, effective any, has bool, path Path) *branch {
 	introducedMap, introducedIsMap := introduced.(map[string]any)
 	effectiveMap, effectiveIsMap := effective.(map[string]any)
@@ -91,8 +91,8 @@ func (p *pinner) key(key string, introduced, effective any, has bool, path Path)
 	return &branch{key: key, value: effective}
 }
 
-// withoutNulls returns a map of chart defaults without its nulls, for copying into the custom values. A custom null
-// would delete the key. Without one, the chart's own null applies.
+// withoutNulls returns a map of chart defaults without its nulls, for copying into the custom values. A null in the
+// custom values would delete the key, whereas omitting the key keeps the chart's own null.
 func withoutNulls(m map[string]any) map[string]any {
 	out := make(map[string]any, len(m))
 	for k, v := range m {
@@ -107,7 +107,8 @@ func withoutNulls(m map[string]any) map[string]any {
 	return out
 }
 
-// graft merges the pinned branches into the existing ones. A key that is in both lists must have children in both.
+// graft merges the pinned branches into the existing ones. It assumes that two branches with the same key both have
+// children, rather than a whole value.
 func graft(branches, pinned []*branch) []*branch {
 	for _, p := range pinned {
 		i := slices.IndexFunc(branches, func(b *branch) bool { return b.key == p.key })

@@ -84,7 +84,7 @@ func firstChange(have, want any, at Path) (change, bool) {
 	return change{path: at, value: want}, !Equal(have, want)
 }
 
-// in applies the change to a copy of v and returns the copy, which shares the unchanged subtrees with v.
+// in returns a copy of v with the change applied. The copy shares its unchanged subtrees with v.
 func (c change) in(v any, depth int) any {
 	if depth == len(c.path) {
 		return c.value
@@ -107,7 +107,7 @@ func (c change) in(v any, depth int) any {
 	return out
 }
 
-// commentWords returns the words of all comments. A wrong edit can drop a comment, or turn part of a value into one.
+// commentWords returns the words of all comments, to detect an edit that drops a comment or turns a value into one.
 func commentWords(doc *Document) (out []string) {
 	doc.Comments(func(_ int, text string) { out = append(out, strings.Fields(text)...) })
 	return out

@@ -6,8 +6,8 @@ import (
 	yamlv3 "go.yaml.in/yaml/v3"
 )
 
-// ends returns the lines at which to append to the value in lines[from:to], best first. The best line follows the
-// value's last content, and any comments directly below it that are indented to the margin or deeper.
+// ends returns the candidate lines for appending to the value in lines[from:to], best first. The best one is just after
+// the value's last content. It also skips the comments directly below that are indented to the margin or deeper.
 func (r *reviser) ends(from, to, margin int) []int {
 	blank := func(i int) bool { return strings.TrimSpace(r.doc.lines[i]) == "" }
 	comment := func(i int) bool { return strings.HasPrefix(strings.TrimSpace(r.doc.lines[i]), "#") }

@@ -68,7 +68,7 @@ func (r *reviser) find(path Path) (region, bool) {
 	return at, true
 }
 
-// put adds the candidate in which text replaces lines[from:to].
+// put adds a candidate that replaces lines[from:to] with the given text.
 func (r *reviser) put(from, to int, text string) {
 	end := "\n"
 	if strings.HasSuffix(r.lines[0], "\r\n") {
@@ -82,7 +82,7 @@ func (r *reviser) put(from, to int, text string) {
 	r.out = append(r.out, before+text+strings.Join(r.lines[to:], ""))
 }
 
-// splice adds the candidate in which text replaces the bytes from:to of one line.
+// splice adds a candidate that replaces the bytes [from:to] of one line with the given text.
 func (r *reviser) splice(line, from, to int, text string) {
 	was := r.lines[line]
 	lines := slices.Clone(r.lines)

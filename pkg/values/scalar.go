@@ -38,7 +38,7 @@ func plainSafe(s string) bool {
 		}
 	}
 	if c := s[0]; c >= '0' && c <= '9' || c == '.' || c == '+' {
-		// Let the resolver decide: 10.0.0.1 and 100m are strings, 1e3 and 2024-01-02 are not.
+		// Let yaml.v3 determine the type: 10.0.0.1 and 100m are strings, 1e3 and 2024-01-02 are not.
 		probe := yamlv3.Node{Kind: yamlv3.ScalarNode, Value: s}
 		return probe.ShortTag() == "!!str" && !strings.ContainsAny(s, "_:")
 	}

@@ -30,7 +30,7 @@ func (d *Document) Set(assignments []Assignment) (*Document, error) {
 			parse = strvals.ParseIntoString
 		}
 		if err := parse(a.Name+"="+a.Value, tree); err != nil {
-			name, _, _ := strings.Cut(a.Name, "=") // the rest could be a value
+			name, _, _ := strings.Cut(a.Name, "=") // keep a possible secret after "=" out of the error
 			return nil, &Error{Name: d.Name, Message: fmt.Sprintf("cannot apply parameter %q to these values", name)}
 		}
 	}

@@ -68,7 +68,7 @@ func plainCharacters(text string) bool {
 // gives up on anything else.
 type skimmer struct {
 	lines    []string
-	comments []string // by line, for visitBlocks; nil until the first comment
+	comments []string // each line's comment, for visitBlocks; nil until the first comment
 	column   int      // column of the innermost key or dash
 	open     int      // number of open brackets
 	plain    bool     // the last scalar was unquoted, so the next line may continue it
@@ -176,7 +176,7 @@ func ends(rest string) bool {
 	return text == "" || text[0] == '#' && len(text) < len(rest)
 }
 
-// quoted returns the offset after a quoted scalar that ends on the line, and after its colon if it is a key.
+// quoted returns the offset after a quoted scalar, which must end on this line. For a key, it also skips the colon.
 func (s *skimmer) quoted(line string, at int) (int, bool) {
 	end := closingQuote(line[at+1:], line[at])
 	if end < 0 {
@@ -195,7 +195,7 @@ func (s *skimmer) quoted(line string, at int) (int, bool) {
 	return next, ends(line[next:])
 }
 
-// word returns the offset after a plain scalar, and after its colon if it is a key. It returns -1 if that is ambiguous.
+// word returns the offset after a plain scalar, or -1 if its end is ambiguous. For a key, it also skips the colon.
 func (s *skimmer) word(line string, at int) int {
 	for i := at; i < len(line); i++ {
 		switch c := line[i]; c {
@@ -227,7 +227,7 @@ func (s *skimmer) word(line string, at int) int {
 	return len(line)
 }
 
-// block skips a block scalar and returns its last line. It starts on line n, just after the "|" or ">".
+// block skips a block scalar and returns its last line. The scan starts on line n, just after the "|" or ">".
 func (s *skimmer) block(n, at int) (last int, ok bool) {
 	line := s.lines[n]
 	if at < len(line) && (line[at] == '-' || line[at] == '+') {

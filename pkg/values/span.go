@@ -17,7 +17,8 @@ func (w *writer) cuttable(n *yamlv3.Node, origin, now any) bool {
 	return originMap && nowMap && entries(n) != nil
 }
 
-// spans returns the entries of a block mapping in lines[from:to], with their line ranges, and the first entry's start.
+// spans returns the entries of the block mapping in lines[from:to], each with its line range. It also returns the line
+// at which the first entry starts.
 func (w *writer) spans(n *yamlv3.Node, from, to int) (list []entry, first int) {
 	list = entries(n)
 	margin := n.Content[0].Column - 1

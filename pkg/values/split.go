@@ -26,7 +26,7 @@ type Diff struct {
 type branch struct {
 	key      string
 	value    any       // used if children is nil
-	children []*branch // sorted by key, followed by those that Pin added
+	children []*branch // sorted by key, followed by the children that Pin added
 }
 
 // Split computes the smallest custom values that, merged over the managed values, reproduce the live values. A key is
@@ -47,7 +47,7 @@ type splitter struct {
 	introduced []Leaf
 }
 
-// maps compares a live map with a managed map, and returns the custom branches. a and b are the maps' YAML nodes.
+// maps compares a live map with a managed map, whose YAML nodes are a and b. It returns the custom branches.
 func (s *splitter) maps(live, managed map[string]any, path Path, a, b *yamlv3.Node) []*branch {
 	var out []*branch
 	var inA, inB map[string]*yamlv3.Node
@@ -82,7 +82,7 @@ func (s *splitter) maps(live, managed map[string]any, path Path, a, b *yamlv3.No
 	return out
 }
 
-// Leaves returns the leaves of v, sorted by key, with path as the prefix of their paths.
+// Leaves returns the leaves of v, sorted by key. Each leaf's path starts with the given path.
 func Leaves(v any, path Path) []Leaf { return appendLeaves(nil, v, slices.Clip(path)) }
 
 // appendLeaves appends the leaves of v to out. It reuses the memory of path, and copies it only for a leaf.

@@ -13,7 +13,7 @@ import (
 var errorLine = regexp.MustCompile(`^yaml: line (\d{1,9}): `)
 
 // Trailing reports whether content follows the first document without a separator, and on which line. Helm and
-// Kubernetes silently ignore such content after a map in braces. text must be valid for their parser.
+// Kubernetes silently ignore such content after a map in braces. The text must be valid for their parser.
 func Trailing(text []byte) (line int, ok bool) {
 	decoder := yamlv3.NewDecoder(strings.NewReader(string(text)))
 	for range 2 { // yaml.v3 rejects trailing content, in the first or the second Decode

@@ -17,7 +17,7 @@ type Style struct {
 	Color bool
 }
 
-// show prints a result as data or as a report, depending on the format. The build function creates the report.
+// show prints a result as data or as a report, depending on the format. The last argument creates the report.
 func show[T any](out io.Writer, format Format, style Style, result T, build func(view.View, T) *report.Report) error {
 	switch format {
 	case Markdown:
@@ -32,10 +32,10 @@ func text(out io.Writer, format Format, style Style, r *report.Report) error {
 	return write(out, (&report.Text{Color: style.Color, Wide: format == Wide}).Render(r))
 }
 
-// Excerpt returns the source line of a finding, with secrets masked. ok is false if no line is available.
+// Excerpt returns the source line of a finding, with secrets masked. It returns false if no line is available.
 type Excerpt func(f finding.Finding) (line string, ok bool)
 
-// Validate prints the findings of a validation run. excerpt may be nil.
+// Validate prints the findings of a validation run. The excerpt argument may be nil.
 func Validate(out io.Writer, format Format, style Style, run *finding.Report, excerpt Excerpt) error {
 	switch format {
 	case SARIF:

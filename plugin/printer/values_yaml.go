@@ -36,7 +36,7 @@ func annotated(out io.Writer, report *origin.Report) error {
 	}
 	commented := strings.Join(lines, "\n") + "\n"
 	if again, err := values.Parse("values", []byte(commented)); err != nil || !values.Equal(again.Values, doc.Values) {
-		commented = string(text) // print no comments if they would change a value
+		commented = string(text) // omit the comments, because they would change a value
 	}
 	return write(out, commented)
 }
