@@ -45,7 +45,7 @@ type run struct {
 	options  Options
 	selected selection
 	scanner  *scan.Scanner
-	known    sync.Map // cache of knownOf, by chart
+	known    sync.Map // the cached results of knownOf, by chart
 	missing  sync.Map // value files reported as missing; a misspelled copy is then not reported as unused
 
 	inventory
@@ -56,7 +56,7 @@ type run struct {
 	checked []finding.Unit
 }
 
-// each calls the do function for 0 to n-1 in parallel, and appends the results to r.found in index order.
+// each calls do(ctx, i) in parallel for each i from 0 to n-1. It appends the results to r.found in index order.
 func (r *run) each(ctx context.Context, n int, do func(ctx context.Context, i int) []finding.Finding) error {
 	lists := make([][]finding.Finding, n)
 	err := parallel(ctx, n, func(i int) { lists[i] = do(ctx, i) })

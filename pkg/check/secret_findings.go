@@ -12,8 +12,8 @@ import (
 )
 
 // secretFindings assigns findings of package scan to the given rule. It prefixes each message with the detector's rule,
-// because an exception must name that rule. The above argument counts the file's lines before the document. scope is
-// the "app:" or "file:" field of the suggested exception.
+// because an exception must name that rule. The scope is the "app:" or "file:" field of the suggested exception. The
+// integer argument is the number of lines in the file before the scanned document.
 func secretFindings(rule, file, scope string, above int, list []finding.Finding) []finding.Finding {
 	for i := range list {
 		f := &list[i]

@@ -54,7 +54,7 @@ func (r *run) appsFindings(list []finding.Finding) []finding.Finding {
 	}
 	out := slices.Clone(list)
 	for i := range out {
-		out[i].Rule, out[i].App = RuleApps, "" // App is for an app.ID; Path already has the name from the settings
+		out[i].Rule, out[i].App = RuleApps, "" // App is only for app IDs; Path already has the app's name
 	}
 	return out
 }
@@ -85,7 +85,7 @@ const maxUnknown = 100
 
 // unknownApps reports apps whose settings no platform release reads, and keys that look like misspelled flags.
 func (r *run) unknownApps(apps *settings.Apps) []finding.Finding {
-	var releases []app.ID // if nil, package settings uses its built-in list
+	var releases []app.ID // without a registry, package settings uses its built-in list
 	if r.in.Registry != nil {
 		for release := range r.in.Registry.All() {
 			if !app.IsTeam(release.ID.Namespace) {

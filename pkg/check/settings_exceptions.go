@@ -8,8 +8,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// unusedFileExceptions warns about exceptions for settings files that match no finding. searched lists the files that
-// were scanned for secrets.
+// unusedFileExceptions warns about each exception that names a settings file but matches no finding. The argument lists
+// the files that were scanned for secrets.
 func (r *run) unusedFileExceptions(searched []string) []finding.Finding {
 	var out []finding.Finding
 	for i, e := range r.in.Config.Secrets {

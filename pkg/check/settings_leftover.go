@@ -12,8 +12,8 @@ import (
 const maxLeftover = 100
 
 // leftover reports that env/apps exists in addition to apps.yaml. A platform reads only one of them, and the repo does
-// not show which one. The finding is a warning, or only info if their contents match or apps.yaml is newer. Unreadable
-// files are left to other rules.
+// not show which one. The finding is a warning. It is only an info if the contents match or apps.yaml is newer.
+// Unreadable files are left to other rules.
 func (r *run) leftover(apps *settings.Apps, text []byte, files []string) []finding.Finding {
 	var left []settings.File
 	for _, file := range files {

@@ -15,8 +15,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// checkValues checks each value file of an app, then both together against the chart. run.missingFiles reports value
-// files that do not exist.
+// checkValues checks each value file of an app, and then checks both together against the chart. Missing value files
+// are reported by run.missingFiles instead.
 func (r *run) checkValues(ctx context.Context, u *unit) []finding.Finding {
 	if !u.managed && !u.custom {
 		return nil
@@ -100,7 +100,7 @@ func (c *valueCheck) text(file string, text []byte) *values.Document {
 			break
 		}
 		f := finding.Finding{File: file, Line: w.Line, Column: w.Column, Message: w.Message, Next: "keep only one of them"}
-		if w.Line == 0 { // values.Parse's message is about editing the file, so replace it
+		if w.Line == 0 { // the message from values.Parse is about editing the file, so replace it
 			f.Message = "nonstandard YAML: Helm reads it, but findings have no line numbers"
 			f.Next = "rewrite it as standard YAML"
 		}

@@ -8,7 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// advice returns the next step for a violation. The lowest argument is the layer at which the violation first appears:
+// advice returns the next step for a violation. The last argument is the lowest layer of values that has the violation:
 // 0 for the chart's defaults, 1 for the managed values, and -1 for the top layer.
 func (j *schemaCheck) advice(v schema.Violation, top chart.Part, lowest int) string {
 	// extra is true if the schema rejects the key itself rather than its value.

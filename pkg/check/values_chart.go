@@ -34,7 +34,7 @@ func (c *valueCheck) chart(ctx context.Context, managed, custom *values.Document
 		c.add(RuleSchemaUnchecked, finding.Warning, f)
 	}
 	if !c.unit.managed || !c.unit.custom {
-		return // a missing value file already fails the sync; validating the other alone would mislead
+		return // a missing value file fails the sync anyway; validating only the other file would mislead
 	}
 	j := &schemaCheck{check: c, source: source, loaded: loaded, layers: []*values.Document{managed, custom}}
 	j.validate(ctx)
@@ -100,7 +100,7 @@ func (c *valueCheck) schemas(source argocd.Source, report schema.ChartReport) {
 	}
 	if report.Schemas == 0 && len(report.Errors) == 0 {
 		f := c.atChart(source)
-		f.Path, f.Message = "", "the chart has no schema, so values are not validated" // no path: findings get grouped
+		f.Path, f.Message = "", "the chart has no schema, so values are not validated" // no path, so reports can group it
 		c.add(RuleSchemaMissing, finding.Info, f)
 	}
 }

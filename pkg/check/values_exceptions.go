@@ -35,8 +35,8 @@ func (r *run) checkExceptions(context.Context) error {
 	return nil
 }
 
-// objectOf returns the part before the colon of an exception path "kind/namespace/name:path". ok is false if the path
-// names a Helm value instead of an object. Such a path can have a colon only inside a quoted key.
+// objectOf returns the object in an exception path of the form "kind/namespace/name:path". It returns false if the path
+// names a Helm value instead. The path of a Helm value can have a colon only inside a quoted key.
 func objectOf(path string) (object string, ok bool) {
 	object, _, found := strings.Cut(path, ":")
 	return object, found && !strings.ContainsAny(object, `"[`)

@@ -30,7 +30,7 @@ func (l *keyFindings) addKey(at values.Path, message, next string) {
 	}
 }
 
-// close reports how many findings were omitted.
+// close adds a finding that says how many findings were omitted, if any.
 func (l *keyFindings) close(what string) {
 	if more := l.count - maxListed; more > 0 {
 		l.check.add(l.rule, l.severity, finding.Finding{File: l.doc.Name, Message: fmt.Sprintf("%d more %s", more, what),

@@ -75,7 +75,7 @@ func (r *run) knownChart(p chart.Part) knownChart {
 	return out
 }
 
-// key descends to a child key, and reports whether any default or schema defines it.
+// key returns the defaults and schemas of a child key, and reports whether any of them defines that key.
 func (k known) key(key string) (below known, ok bool) {
 	below.schema, ok = k.schema.Key(key)
 	for _, d := range k.defaults {
@@ -106,7 +106,7 @@ func (k known) globals(c knownChart, defaults []any) known {
 			m, _ := d.(map[string]any)
 			of, _ := m[sub.name].(map[string]any)
 			own = append(own, of)
-			if g, _ := of[global].(map[string]any); len(g) > 0 { // Helm adds an empty map to every subchart
+			if g, _ := of[global].(map[string]any); len(g) > 0 { // Helm gives every subchart an empty global map
 				k.defaults = append(k.defaults, g)
 			}
 		}
@@ -127,7 +127,7 @@ func (k known) free() bool {
 		m, _ := d.(map[string]any)
 		keys := len(m)
 		if _, has := m[global]; has && len(k.charts) > 0 {
-			keys-- // Helm adds this key itself
+			keys-- // do not count "global", which Helm adds itself
 		}
 		if keys == 0 {
 			return true

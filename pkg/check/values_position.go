@@ -11,9 +11,9 @@ import (
 // global is the key whose values Helm copies into every subchart.
 const global = "global"
 
-// place returns a finding positioned at the cause of a violation. The lowest argument selects the file: 0 for the
-// Application, n for the n-th layer, and -1 for the top layer. paths are the candidates in the coalesced values, best
-// first.
+// place returns a finding positioned at the cause of a violation. The first argument selects the file: 0 for the
+// Application, n for the n-th layer of values, and -1 for the top layer. The paths are the possible locations of the
+// cause in the coalesced values, best first.
 func (j *schemaCheck) place(lowest int, top chart.Part, paths []values.Path) finding.Finding {
 	if lowest == 0 {
 		return j.check.atChart(j.source)
@@ -23,7 +23,7 @@ func (j *schemaCheck) place(lowest int, top chart.Part, paths []values.Path) fin
 	}
 	doc := j.layers[lowest-1]
 	f := finding.Finding{File: doc.Name, Line: 1, Column: 1}
-	missing := -1 // how many steps of the best path so far are not in the file
+	missing := -1 // for the best path so far, the number of its steps that the file lacks
 	for _, coalesced := range paths {
 		for _, path := range sources(coalesced, top) {
 			line, column, depth := doc.Locate(path)

@@ -87,7 +87,7 @@ func Schemas(p chart.Part) schema.Chart {
 	return out
 }
 
-// skipped warns that the Application disables schema validation, if the chart has a schema.
+// skipped warns that the Application disables schema validation. It does nothing if the chart has no schema.
 func (j *schemaCheck) skipped() {
 	if _, top, err := j.loaded.Judged(nil); err != nil || !hasSchema(top) {
 		return
@@ -101,8 +101,8 @@ func hasSchema(p chart.Part) bool {
 	return p.Schema != nil || slices.ContainsFunc(p.Parts, hasSchema)
 }
 
-// refuses reports whether violation v already occurs in the result b. If b is truncated or has an error, it may omit v.
-// refuses then returns true unless the top layer sets v's path.
+// refuses reports whether violation v already occurs in the result b. A result that is truncated or has an error may
+// omit v. In that case v is assumed to occur, unless the top layer sets v's path.
 func (b layerResult) refuses(v schema.Violation, top *values.Document) bool {
 	same := func(w schema.Violation) bool {
 		if v.Choice != "" || w.Choice != "" {
@@ -120,8 +120,8 @@ func (b layerResult) refuses(v schema.Violation, top *values.Document) bool {
 	return depth < len(v.Path)
 }
 
-// violation reports v. The lowest argument is the layer at which v first appears: 0 for the chart's defaults, 1 for the
-// managed values, and -1 for the top layer.
+// violation adds a finding for v. The last argument is the lowest layer of values that has the violation: 0 for the
+// chart's defaults, 1 for the managed values, and -1 for the top layer.
 func (j *schemaCheck) violation(v schema.Violation, top chart.Part, lowest int) {
 	f := j.place(lowest, top, append(slices.Clone(v.Near), v.Path))
 	f.Path, f.Message, f.Next = j.check.run.safePath(v.Path), v.Message, v.Next

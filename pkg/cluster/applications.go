@@ -50,7 +50,7 @@ func (c *Client) Applications(ctx context.Context, options ListOptions) ([]*argo
 }
 
 // Everywhere lists the Applications of all namespaces. If that is forbidden, it lists only the given namespace, usually
-// Argo CD's, and the denied result holds the error of the first attempt. err is as for the Applications method.
+// Argo CD's, and returns the first attempt's error as its second result. The last result is as for Client.Applications.
 func (c *Client) Everywhere(ctx context.Context, namespace string, progress func(done int)) (apps []*argocd.Application, denied, err error) {
 	apps, err = c.Applications(ctx, ListOptions{Progress: progress})
 	if !errors.Is(err, ErrForbidden) {
@@ -66,7 +66,7 @@ func (c *Client) Everywhere(ctx context.Context, namespace string, progress func
 
 func readChunk(body []byte, apps []*argocd.Application) ([]*argocd.Application, error) {
 	_, err := argocd.Read("the cluster's list", bytes.NewReader(body), func(a *argocd.Application) error {
-		a.File, a.Line = "", 0 // positions in a chunk are useless to the user
+		a.File, a.Line = "", 0 // a position in the server's response is useless to the user
 		apps = append(apps, a)
 		return nil
 	})

@@ -48,7 +48,7 @@ func (c *Client) Capabilities(ctx context.Context) (Capabilities, error) {
 	return out, nil
 }
 
-// discovery returns a discovery client whose requests are bound to ctx, because its methods take no context.
+// discovery returns a discovery client that sends all requests with ctx. That client's methods take no context.
 func (c *Client) discovery(ctx context.Context) (*discovery.DiscoveryClient, error) {
 	own := rest.CopyConfig(c.config)
 	own.Timeout = c.timeout

@@ -69,7 +69,7 @@ func New(config *rest.Config, options ...Option) (*Client, error) {
 	own.UserAgent = userAgent
 	own.WarningHandler = rest.NoWarnings{} // warnings, such as those about finalizer names, are irrelevant here
 	c := &Client{config: own, host: argocd.RedactURL(own.Host), timeout: own.Timeout, chunk: defaultChunk}
-	own.Timeout = 0 // the timeout is on each request's context instead, so it includes rate limiter waits
+	own.Timeout = 0 // each request's context has the timeout instead, which also covers rate limiter waits
 	if c.timeout == 0 {
 		c.timeout, c.mayLogIn = defaultTimeout, own.ExecProvider != nil
 	}
@@ -124,8 +124,8 @@ func (c *Client) requestTimeout() time.Duration {
 // errTooSlow distinguishes the per-request timeout from the caller's cancellation or deadline.
 var errTooSlow = fmt.Errorf("timed out: %w", context.DeadlineExceeded)
 
-// loginTransport cancels a request even while a credential plugin is running. client-go alone waits for the plugin
-// indefinitely.
+// loginTransport cancels a request even while a credential plugin is running. Without it, client-go would wait for the
+// plugin indefinitely.
 type loginTransport struct {
 	next     http.RoundTripper
 	answered *atomic.Bool // set after the first response
@@ -144,7 +144,7 @@ func (p loginTransport) RoundTrip(request *http.Request) (*http.Response, error)
 		case done <- result{response, err}:
 		case <-request.Context().Done():
 			if err == nil {
-				_ = response.Body.Close() // the caller has already returned
+				_ = response.Body.Close() // RoundTrip has already returned, so no caller will close the body
 			}
 		}
 	}()

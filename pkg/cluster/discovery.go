@@ -21,7 +21,6 @@ type discovered struct {
 	failed map[schema.GroupVersion]error // unavailable aggregated APIs
 }
 
-// mapping is the API resource and scope of a kind.
 type mapping struct {
 	resource   schema.GroupVersionResource
 	namespaced bool

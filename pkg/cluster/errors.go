@@ -24,7 +24,7 @@ var (
 	ErrNotFound = errors.New("not found")
 )
 
-// call describes a request for error messages.
+// call is the description of a request that error messages use.
 type call struct{ verb, resource, namespace, name string }
 
 func (c call) String() string {
@@ -103,7 +103,7 @@ func (c *Client) explain(ctx context.Context, what call, err error) error {
 		return fmt.Errorf("%s: credential plugin failed (%s); check that it is installed and log in again", what, line)
 	case errors.As(err, &dns), errors.As(err, &transport):
 		return fmt.Errorf("%s: %w: %s: %w; check --context and that the cluster is up", what, ErrUnreachable, c.host, rootCause(err))
-	case errors.As(err, &status) && apierrors.IsUnexpectedServerError(err): // err's text is a proxy's page or "unknown"
+	case errors.As(err, &status) && apierrors.IsUnexpectedServerError(err): // err only has a proxy's page or "unknown"
 		code := int(status.Status().Code)
 		return fmt.Errorf("%s: %s returned %d %s; retry, or check kubectl get --raw /readyz", what, c.host, code, http.StatusText(code))
 	}

@@ -34,7 +34,7 @@ type ArgoCD struct {
 
 // Operator is the state of the apl-operator Deployment.
 type Operator struct {
-	// Found is true if the Deployment exists. Replicas and Ready are its desired and ready replica counts.
+	// Found is true if the Deployment exists. The Replicas and Ready fields are its desired and ready replica counts.
 	Found           bool
 	Replicas, Ready int32
 	// Unknown is the reason why the Deployment could not be read, if any.

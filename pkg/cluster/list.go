@@ -11,14 +11,14 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// maxRestarts limits the attempts at a chunked list whose continue token expires (410 Gone). After that, readList
-// requests the whole list at once, which is slower but cannot expire.
+// maxRestarts limits how often a chunked list is tried if its continue token keeps expiring (410 Gone). After that,
+// readList requests the whole list at once, which is slower but cannot expire.
 const maxRestarts = 3
 
 // maxChunks guards against a list that never ends. At the default chunk size it allows five million objects.
 const maxChunks = 10_000
 
-// listing describes a list that is read as raw JSON, one chunk at a time.
+// listing describes a list request whose response is read as raw JSON, one chunk at a time.
 type listing struct {
 	// path is the resource's API path.
 	path string

@@ -7,8 +7,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// PatchObject applies a JSON patch to the live version of object, identified by apiVersion, kind, namespace and name.
-// It returns the patched object. Errors are as for Live and Patch.
+// PatchObject applies a JSON patch to the live object with the given object's apiVersion, kind, namespace and name. It
+// returns the patched object. Errors are as for the Live and Patch methods.
 func (c *Client) PatchObject(ctx context.Context, object map[string]any, patch []Operation, options WriteOptions) (map[string]any, error) {
 	at, err := c.requestFor(ctx, "patch", object)
 	if err != nil {

@@ -65,7 +65,6 @@ func (c *Client) projects(ctx context.Context, namespace string) (Projects, erro
 	return out, nil
 }
 
-// inheritsProjects reports whether argocd-cm exists and sets globalProjects.
 func (c *Client) inheritsProjects(ctx context.Context, namespace string) (bool, error) {
 	settings, err := c.settings(ctx, namespace)
 	if errors.Is(err, ErrNotFound) {

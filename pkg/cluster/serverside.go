@@ -16,8 +16,8 @@ import (
 
 type objectName struct{ apiVersion, kind, namespace, name string }
 
-// requestFor returns a request for object in the object's own apiVersion. The error wraps ErrUnserved if the server
-// does not serve the kind in that version.
+// requestFor returns a request for the object, in the object's own apiVersion. The error wraps ErrUnserved if the
+// server does not serve the kind in that version.
 func (c *Client) requestFor(ctx context.Context, verb string, object map[string]any) (objectRequest, error) {
 	n := nameOf(object)
 	version, err := schema.ParseGroupVersion(n.apiVersion)
@@ -54,8 +54,8 @@ func nameOf(object map[string]any) objectName {
 	return objectName{text(object, "apiVersion"), text(object, "kind"), text(metadata, "namespace"), text(metadata, "name")}
 }
 
-// Live reads the live object with the same apiVersion, kind, namespace and name as object. Numbers are json.Number. The
-// error can wrap ErrNotFound, ErrUnserved, ErrForbidden or ErrUnreachable.
+// Live reads the live object that has the given object's apiVersion, kind, namespace and name. Numbers are json.Number.
+// The error can wrap ErrNotFound, ErrUnserved, ErrForbidden or ErrUnreachable.
 func (c *Client) Live(ctx context.Context, object map[string]any) (map[string]any, error) {
 	at, err := c.requestFor(ctx, "get", object)
 	if err != nil {

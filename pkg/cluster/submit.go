@@ -20,14 +20,14 @@ var ErrWebhook = errors.New("admission webhook unavailable")
 // webhookCallFailed precedes the webhook's quoted name in the API server's error message.
 const webhookCallFailed = "failed calling webhook"
 
-// DenialError reports that an admission webhook denied a request. It wraps ErrRefused. Error omits Message, because an
-// arbitrary webhook may quote the request. Show Message only for a trusted webhook.
+// DenialError reports that an admission webhook denied a request. It wraps ErrRefused. The error text omits the Message
+// field, because an arbitrary webhook may quote the request. Show that field only for a trusted webhook.
 type DenialError struct {
 	what call
 	// Webhook is the webhook's name in its ValidatingWebhookConfiguration.
 	Webhook string
 	Message string
-	// Judged is true if the webhook rejected the content (status 403), and false if it failed to evaluate it.
+	// Judged is true if the webhook rejected the content (status 403). It is false if the webhook itself failed.
 	Judged bool
 }
 
@@ -66,8 +66,8 @@ func (c *Client) ConfigMap(ctx context.Context, namespace, name string) (*corev1
 }
 
 // ApplyConfigMap applies a ConfigMap with forced server-side apply, and returns the result and the server's warnings.
-// If object has a UID or resourceVersion that differs from the live one, nothing is written and the error wraps
-// ErrChanged. Use NoVersion to require that the ConfigMap does not exist yet.
+// If the given object has a UID or resourceVersion that differs from the live one, nothing is written and the error
+// wraps ErrChanged. Use NoVersion to require that the ConfigMap does not exist yet.
 //
 // A denial by a webhook is a *DenialError. The error wraps ErrWebhook if a webhook is unavailable, and ErrNotFound if
 // the namespace does not exist.

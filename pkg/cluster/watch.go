@@ -18,7 +18,7 @@ import (
 )
 
 const (
-	// watchTime is the server-side timeout of one watch request. The next request resumes where it ended.
+	// watchTime is the server-side timeout of one watch request. The next request resumes where the last one ended.
 	watchTime = 5 * time.Minute
 	// watchPause separates watch requests, to avoid a busy loop if the server closes them immediately.
 	watchPause = time.Second
@@ -28,12 +28,12 @@ const (
 type Watcher struct {
 	// Begin receives all Applications, at the start and again whenever the watch cannot be resumed.
 	Begin func(apps []*argocd.Application) error
-	// Change receives each added, modified or deleted Application. gone is true for a deletion.
+	// Change receives each added, modified or deleted Application. The boolean is true for a deletion.
 	Change func(a *argocd.Application, gone bool) error
 }
 
 // Watch watches the Applications of a namespace, or of all namespaces if namespace is empty. It runs until ctx is done,
-// a callback fails or a request fails, and returns the cause. Request errors are as for Applications.
+// a callback fails or a request fails, and returns the cause. Request errors are as for the Applications method.
 func (c *Client) Watch(ctx context.Context, namespace string, w Watcher) error {
 	path := "/apis/" + argocd.APIVersion
 	if namespace != "" {
@@ -89,8 +89,8 @@ func (c *Client) applicationsAt(ctx context.Context, path string) (apps []*argoc
 	return apps, version, err
 }
 
-// watchOnce calls the change function for each event after the given resource version, until the watch ends. It returns
-// the last version seen.
+// watchOnce runs the callback for each event after the given resource version, until the watch ends. It returns the
+// last version seen.
 func (c *Client) watchOnce(ctx context.Context, path, version string, change func(*argocd.Application, bool) error) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, watchTime+c.timeout) // in case the server ignores timeoutSeconds
 	defer cancel()

@@ -40,17 +40,17 @@ func Pointer(keys ...string) string {
 	return b.String()
 }
 
-// Test returns an operation that requires the field at keys to equal value.
+// Test returns an operation that requires a field to equal the value. The keys are the field's path.
 func Test(value any, keys ...string) Operation {
 	return Operation{Op: "test", Path: Pointer(keys...), Value: value}
 }
 
-// Add returns an operation that sets the field at keys, whether or not it exists.
+// Add returns an operation that sets a field, whether or not it exists. The keys are the field's path.
 func Add(value any, keys ...string) Operation {
 	return Operation{Op: "add", Path: Pointer(keys...), Value: value}
 }
 
-// Remove returns an operation that deletes the field at keys, which must exist.
+// Remove returns an operation that deletes a field, which must exist. The keys are the field's path.
 func Remove(keys ...string) Operation { return Operation{Op: "remove", Path: Pointer(keys...)} }
 
 // MarshalJSON includes the value even if it is nil, so that a patch can test for null. Only "remove" has no value.
@@ -89,11 +89,10 @@ func (c *Client) Patch(ctx context.Context, namespace, name string, patch []Oper
 	return c.write(ctx, c.applicationAt("patch", namespace, name), patch, options)
 }
 
-// Apply updates an Application with forced server-side apply. options.Manager then owns the fields in object. Fields
-// that this manager applied earlier and now omits are removed, unless another manager owns them too.
-//
-// The object must have the UID of the live Application, so Apply never creates one. The error wraps ErrChanged if the
-// UID differs. Other errors are as for Patch.
+// Apply updates an Application with forced server-side apply. The manager in the options then owns the given fields.
+// Fields that this manager applied earlier and now omits are removed, unless another manager owns them too. The object
+// must have the UID of the live Application, so Apply never creates one. The error wraps ErrChanged if the UID differs.
+// Other errors are as for Patch.
 func (c *Client) Apply(ctx context.Context, object map[string]any, options WriteOptions) (*argocd.Application, error) {
 	a, err := argocd.New(object)
 	if err != nil {
@@ -136,8 +135,8 @@ func readApplication(what call, body []byte) (*argocd.Application, error) {
 	return apps[0], nil
 }
 
-// explainWrite is the explain method for a failed write. It reads the cause from the response body, because client-go's
-// error has only the status code. It omits the parts of the server's message that may quote values.
+// explainWrite is like Client.explain, for a failed write. It reads the cause from the response body, because
+// client-go's error has only the status code. It omits the parts of the server's message that may quote values.
 func (c *Client) explainWrite(ctx context.Context, what call, kind types.PatchType, answer []byte, err error) error {
 	var s metav1.Status
 	if ctx.Err() != nil || json.Unmarshal(answer, &s) != nil || s.Kind != "Status" {
@@ -171,7 +170,7 @@ func wrongUID(s metav1.Status) bool {
 	return s.Details != nil && slices.ContainsFunc(s.Details.Causes, func(c metav1.StatusCause) bool { return c.Field == "metadata.uid" })
 }
 
-// denial returns the part of message that names the webhook or policy. The rest may quote the request.
+// denial returns the part of the message that names the webhook or policy. The rest may quote the request.
 func denial(message string) string {
 	if i := strings.Index(message, " denied"); i > 0 {
 		message = message[:i+len(" denied")]

@@ -17,7 +17,7 @@ type Difference struct {
 	At     values.Path `json:"-"`
 	Path   string      `json:"path"`
 	Change Change      `json:"change"`
-	// Live is nil if Change is Added, and Repo is nil if Change is Removed. Otherwise nil means null.
+	// Live is nil for an added value, and Repo is nil for a removed one. In all other cases, nil means null.
 	Live any `json:"live"`
 	Repo any `json:"repo"`
 }
@@ -37,7 +37,7 @@ type differ struct {
 	found  []Difference
 }
 
-// maps compares two maps key by key. A nested map that is secret or has secret keys is compared as a single value.
+// maps compares two maps key by key. A nested map is compared as one value if it is a secret or has a secret key.
 func (d *differ) maps(live, repo map[string]any, path values.Path) {
 	for _, key := range values.Keys(live, repo) {
 		before, inLive := live[key]

@@ -49,8 +49,8 @@ func (m *masker) pair(path values.Path, change Change, live, repo any) (shownLiv
 	return m.masked(path, live, counterpart{maskedBefore, repo, true, inRepo}), m.masked(path, repo, counterpart{maskedAfter, live, true, inLive})
 }
 
-// counterpart is what a value being masked is compared with: the repo's value for a live one, and vice versa. The zero
-// value means that there is nothing to compare with.
+// counterpart is the other side of the comparison while a value is masked: the repo's value for a live value, and vice
+// versa. The zero counterpart means that there is nothing to compare with.
 type counterpart struct {
 	mark    string
 	value   any
@@ -59,7 +59,7 @@ type counterpart struct {
 }
 
 // masked returns a copy of v with its secrets masked. A changed secret is replaced by other.mark. A secret is unchanged
-// if the other side has the same value at path. If that side lacks the path, a match anywhere on that side counts.
+// if the counterpart has an equal value at this path. If the counterpart lacks the path, any equal secret in it counts.
 func (m *masker) masked(path values.Path, v any, other counterpart) any {
 	if m.isSecret(path, v) {
 		if other.mark == "" || other.present && values.Equal(v, other.value) || !other.present && other.secrets[phrase.JSON(v)] {

@@ -18,11 +18,11 @@ type Object struct {
 	// Differences lists the differing fields if Change is Changed. Lists are compared whole.
 	Differences []Difference `json:"differences,omitempty"`
 
-	live, repo map[string]any // masked; nil if that side lacks the object
+	live, repo map[string]any // masked copies; nil if the cluster or the repo lacks the object
 }
 
 // object compares two versions of an object, and returns nil if they are equal. A nil version means that the object is
-// absent. In the result, detected secrets and all occurrences of the known secrets are masked.
+// absent. The result masks the secrets that the detector finds, and every occurrence of the given secret texts.
 func (c *Comparer) object(id manifest.ID, live, repo map[string]any, known secret.Texts) *Object {
 	if live != nil && repo != nil && values.Equal(live, repo) {
 		return nil

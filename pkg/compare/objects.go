@@ -24,7 +24,7 @@ const parallel = 8
 
 // Cluster reads live objects. cluster.Client implements it.
 type Cluster interface {
-	// Live returns the live object with the same apiVersion, kind, namespace and name as object. The error wraps a
+	// Live returns the live object that has the given object's apiVersion, kind, namespace and name. The error wraps a
 	// sentinel error of package cluster.
 	Live(ctx context.Context, object map[string]any) (map[string]any, error)
 	// ServerSideApply is only called for a dry run.
@@ -61,8 +61,8 @@ func (o *objectComparer) compare(ctx context.Context, rendered []manifest.Object
 	})
 }
 
-// each calls the do function for every item concurrently. It stops if the cluster is unreachable or ctx ends. It
-// discards other errors, so the function must record them itself.
+// each runs the callback for every item concurrently. It stops if the cluster is unreachable or ctx ends. It discards
+// other errors, so the callback must record them itself.
 func each[T any](ctx context.Context, items []T, do func(ctx context.Context, i int, item T) error) error {
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(parallel)
@@ -134,7 +134,7 @@ func (o *objectComparer) compareObject(ctx context.Context, r manifest.Object) (
 	applied, err := o.Cluster.ServerSideApply(ctx, desired, cluster.WriteOptions{Manager: manager, DryRun: true}, true)
 	if errors.Is(err, cluster.ErrRefused) {
 		if object, _ := predicted(); object.immutable() != nil {
-			return object, nil // the immutable field explains the refusal
+			return object, nil // a changed immutable field explains why the dry run failed
 		}
 	}
 	if err != nil {
@@ -144,8 +144,8 @@ func (o *objectComparer) compareObject(ctx context.Context, r manifest.Object) (
 	return o.object(r.ID, before, after, o.texts), nil
 }
 
-// withInstanceLabel copies Argo CD's tracking label from the live object to a copy of the rendered one, if the label
-// names this Application. Argo CD adds that label during a sync.
+// withInstanceLabel returns a copy of the rendered object with the live object's tracking label, which Argo CD adds
+// during a sync. If the label does not name this Application, the rendered object is returned unchanged.
 func (o *objectComparer) withInstanceLabel(rendered, live map[string]any) map[string]any {
 	metadata, _ := live["metadata"].(map[string]any)
 	labels, _ := metadata["labels"].(map[string]any)

@@ -57,7 +57,7 @@ func (o *objectComparer) withNamespace(object manifest.Object, namespace string)
 	i := slices.IndexFunc(o.Kinds, func(k cluster.Kind) bool { return k.Group == object.ID.Group && k.Kind == object.ID.Kind })
 	switch {
 	case i < 0:
-		return object // the kind is not served; reading the live object reports that
+		return object // the cluster does not serve the kind; that is reported when the live object is read
 	case !o.Kinds[i].Namespaced:
 		namespace = ""
 	case object.ID.Namespace != "":

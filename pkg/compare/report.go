@@ -60,8 +60,8 @@ type App struct {
 	Result Result `json:"result"`
 	// Values lists the differences in the app's values.
 	Values []Difference `json:"values,omitempty"`
-	// Objects lists the objects that differ. A comparison of values lists at most the Application, reduced to its chart
-	// source. The OnlyLive field lists the app's objects that exist only in the cluster.
+	// Objects lists the objects that differ. If only values are compared, it holds at most the Application, reduced to its
+	// chart source. Objects that exist only in the cluster are in the OnlyLive field instead.
 	Objects  []Object `json:"objects,omitempty"`
 	OnlyLive []string `json:"onlyLive,omitempty"`
 	// Hooks counts the objects that were skipped because Argo CD creates them only during a sync.
@@ -78,9 +78,9 @@ type Input struct {
 	// Apps selects the apps to compare. Nil selects all apps of the repo that Config does not exclude.
 	Apps   []app.ID
 	Config *config.Config
-	// Live are the cluster's Applications in Argo CD's namespace.
+	// Live holds the cluster's Applications in Argo CD's namespace.
 	Live []*argocd.Application
-	// Manifests, if not nil, compares objects instead of values.
+	// Manifests, if not nil, makes Run compare rendered objects instead of values.
 	Manifests *Manifests
 	// Progress, if not nil, is called before each app is compared.
 	Progress func(done, total int)

@@ -11,8 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Text holds the live and repo versions of an object or of an app's values as masked YAML, for diff programs. A missing
-// version is empty.
+// Text is the input for a diff program: the live and the repo version of an object, or of an app's values. Both are
+// YAML with secrets masked. A missing version is empty.
 type Text struct {
 	// Name is the display name, and File is a valid file name.
 	Name, File string
@@ -67,7 +67,6 @@ func (r *Report) More() bool {
 	})
 }
 
-// trees builds a tree of the differing values for each side.
 func trees(differences []Difference) (live, repo map[string]any) {
 	live, repo = map[string]any{}, map[string]any{}
 	for _, d := range differences {

@@ -118,8 +118,8 @@ func (r *appReader) add(f finding.Finding) {
 	r.findings = append(r.findings, f)
 }
 
-// addLive adds f if it is an error, or if it warns that the live values come from an old Helm release. Other warnings
-// matter only to a migration.
+// addLive records a finding about the live values if it is an error, or a warning that they come from an old Helm
+// release. Other warnings matter only to a migration.
 func (r *appReader) addLive(f finding.Finding) {
 	if f.Severity == finding.Error || f.Rule == live.RuleRelease {
 		r.add(f)
@@ -130,8 +130,8 @@ func (r *appReader) fail(rule, message, next string) {
 	r.add(finding.Finding{Rule: rule, Severity: finding.Error, Message: message, Next: next})
 }
 
-// live returns the live values. If they are unknown, it adds a finding and returns nil. For an Application that reads
-// its values from git, it uses the source that Argo CD last synced. That source may be older and have inline values.
+// live returns the live values. If they are unknown, it adds a finding and returns nil. If the Application reads its
+// values from git, the source that Argo CD last synced is used. That source may be older and have inline values.
 func (r *appReader) live(ctx context.Context, application *argocd.Application) (*values.Document, error) {
 	r.applied = application
 	doc, err := r.inline(ctx, application)

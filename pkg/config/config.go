@@ -19,7 +19,7 @@ type Config struct {
 	Rules   []Rule      // in file order
 	// Inputs are the defaults for flags, by their key under inputs.
 	Inputs map[string]Input
-	// Helm is the major version that reads values and renders charts: "3", "4", or "" for auto, which acts as 3.
+	// Helm is the major version of Helm that reads values and renders charts: "3" or "4". The default, "", acts as "3".
 	Helm helm.Major
 }
 
@@ -50,8 +50,8 @@ type Exclusion struct {
 }
 
 // Exception accepts the findings of one rule at one path in an app's values or in a settings file. Path and Rule are
-// both required, spelled as in the finding. Accepting a default password therefore hides neither a private key that
-// replaces it nor the same password elsewhere. Line and Column locate the entry and start at 1.
+// both required, spelled as in the finding. So an exception for a default password does not hide a private key at that
+// path, or the same password at another path. Line and Column locate the entry and start at 1.
 type Exception struct {
 	App    app.ID // zero if File is set
 	File   string // relative to the repo root; "" if App is set

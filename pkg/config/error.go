@@ -44,5 +44,5 @@ func newError(name string, problems []Problem) *Error {
 	slices.SortStableFunc(problems, func(a, b Problem) int {
 		return cmp.Or(cmp.Compare(a.Line, b.Line), cmp.Compare(a.Column, b.Column))
 	})
-	return &Error{Name: name, Problems: slices.Compact(problems)} // aliases repeat the problems of their anchors
+	return &Error{Name: name, Problems: slices.Compact(problems)} // a YAML alias repeats its anchor's problems
 }

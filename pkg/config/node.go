@@ -41,7 +41,7 @@ func (r *reader) mapping(n *yaml.Node, what, keys string) map[string]*yaml.Node 
 			values[key.Value] = value
 		}
 	}
-	for _, other := range merged { // the map's own keys win, then those of the first merged map
+	for _, other := range merged { // the map's own keys win; among merged maps, the first wins
 		for key, value := range r.mapping(other, what, keys) {
 			values[key] = cmp.Or(values[key], value)
 		}

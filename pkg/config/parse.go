@@ -22,8 +22,8 @@ const (
 	keysOfRule      = "rule, severity, reason"
 )
 
-// Parse parses the text of .apl.yaml; name is the file's name in errors. An empty file gives the zero Config. Aliases
-// and merge keys are expanded, and empty documents are ignored.
+// Parse parses the text of .apl.yaml. The name identifies the file in errors. An empty file gives the zero Config.
+// Aliases and merge keys are expanded, and empty documents are ignored.
 //
 // An invalid file gives an *Error with all problems. Unknown or repeated keys, entries without a reason and a second
 // document are invalid, so that a typo cannot silently disable an entry.
@@ -149,7 +149,7 @@ func (r *reader) settingsFile(n *yaml.Node, fields map[string]*yaml.Node) string
 	return file
 }
 
-// checkDuplicates reports duplicate entries, because one of the two reasons would be ignored.
+// checkDuplicates reports duplicate entries. Each entry gives a reason, and one of the reasons would be ignored.
 func (r *reader) checkDuplicates() {
 	const next = "keep one of the two"
 	excluded := map[app.ID]int{}

@@ -16,7 +16,7 @@ import (
 
 // documents parses text and reads its first non-empty YAML document. A second one is reported as a problem.
 func (r *reader) documents(text []byte) {
-	if charset.IsUTF16(text) || !utf8.Valid(text) { // the parser would accept UTF-16
+	if charset.IsUTF16(text) || !utf8.Valid(text) { // reject UTF-16, which the parser would accept
 		r.problems = append(r.problems, syntaxProblem(text))
 		return
 	}
@@ -41,7 +41,7 @@ func (r *reader) documents(text []byte) {
 	}
 }
 
-// syntaxProblem describes a text that does not parse, with the same position and message as for a values file.
+// syntaxProblem describes why a text does not parse. It gives the position and message that a values file would get.
 func syntaxProblem(text []byte) Problem {
 	_, err := values.Parse("", text)
 	if err == nil { // the error is in a later document

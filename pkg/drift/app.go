@@ -19,7 +19,7 @@ type appCheck struct {
 	*comparison
 	app             App
 	managed, custom *values.Document
-	was, is         validation // results for the merged files with the old and the new chart
+	was, is         validation // the merged files, validated with the old and with the new chart
 	findings        []finding.Finding
 	refused         []values.Path // paths already reported as custom-breaks
 }
@@ -156,7 +156,6 @@ func (u *appCheck) violation(rule string, severity finding.Severity, in *values.
 	u.add(f)
 }
 
-// place sets the file, path and position of a finding.
 func (u *appCheck) place(f *finding.Finding, in *values.Document, path values.Path) {
 	f.File, f.Path = in.Name, u.after.maskedPath(path)
 	f.Line, f.Column = in.Position(path)

@@ -35,7 +35,7 @@ func (c *comparison) checkOwnDefaults(ctx context.Context) {
 	if len(c.in.Apps) == 0 {
 		c.usage.add(nil, before, after)
 	}
-	if len(c.in.Apps) == 0 && before.err == nil && after.err == nil { // otherwise checkSchemas reports disabled subcharts
+	if len(c.in.Apps) == 0 && before.err == nil && after.err == nil { // with apps, checkSchemas reports this instead
 		for _, path := range disabledSubcharts(before.part, after.part, nil) {
 			f := subchartOff()
 			f.File, f.Path = c.in.New.Origin, c.after.maskedPath(path)
@@ -51,7 +51,7 @@ func (c *comparison) checkOwnDefaults(ctx context.Context) {
 	}
 }
 
-// parts compares two versions of a chart or subchart. at is the path of its values.
+// parts compares two versions of a chart or subchart. The last argument is the path of its values.
 func (c *comparison) parts(before, after chart.Part, at values.Path) {
 	first := len(c.report.Changes)
 	c.schemas(before, after, at)
@@ -62,7 +62,7 @@ func (c *comparison) parts(before, after chart.Part, at values.Path) {
 		}
 	}
 	if len(at) > 0 {
-		d.skip["global"] = true // Helm adds it to every subchart
+		d.skip["global"] = true // Helm adds this key to every subchart
 	}
 	olds, news := byName(before.Parts), byName(after.Parts)
 	for _, name := range values.Keys(olds, news) {
@@ -200,7 +200,8 @@ func (d *defaults) added(path values.Path, now any) {
 	d.change(c)
 }
 
-// inSchema reports whether the schema comparison covers path: both versions have a schema, and version f defines path.
+// inSchema reports whether the schema comparison covers the path. It does if both versions of the chart have a schema,
+// and the schema of f defines the path.
 func (d *defaults) inSchema(f *chartInterface, path values.Path) bool {
 	if d.before.schemas[d.part.String()] == nil || d.after.schemas[d.part.String()] == nil {
 		return false
@@ -227,7 +228,7 @@ func (d *defaults) changed(path values.Path, old, now any) {
 	d.change(c)
 }
 
-// show formats a default, shortened, and masks it if it is secret in either chart.
+// show formats and shortens a default value. It masks the value if it is a secret in the old or the new chart.
 func (d *defaults) show(path values.Path, v any) string {
 	if d.before.secretAt(path) || d.after.secretAt(path) {
 		return redact.Mask

@@ -67,7 +67,7 @@ func (f *chartInterface) unusable(name string, err error) finding.Finding {
 	return out
 }
 
-// side summarises the chart for the report.
+// side returns the summary of this chart for the report.
 func (f *chartInterface) side() Side {
 	out := Side{Name: f.source.Chart.Name(), Origin: f.source.Origin, Schemas: []string{}, KubeVersion: f.source.Chart.KubeVersion(), CRDs: len(f.source.Chart.CRDs())}
 	f.count(&out, f.part, f.part.Name, nil)
@@ -120,8 +120,8 @@ func partAt(part chart.Part, path values.Path) (chart.Part, bool) {
 	return part, true
 }
 
-// accepts reports whether the chart may use the value at path. It may if the value enables a subchart, if a schema or
-// the defaults define the key, or if the key is inside a free-form map.
+// accepts reports whether the chart may use the value at the path. That is so if the value enables a subchart, if a
+// schema or the defaults define the key, or if the key is inside a free-form map.
 func (f *chartInterface) accepts(path values.Path) bool {
 	for _, s := range f.switches {
 		if path.HasPrefix(s) || s.HasPrefix(path) {
@@ -149,7 +149,7 @@ func (f *chartInterface) partAccepts(part chart.Part, at, rest values.Path) bool
 	return f.inDefaults(append(slices.Clip(at), rest...))
 }
 
-// inDefaults reports whether the defaults have path, or whether path is inside a free-form value such as an empty map.
+// inDefaults reports whether the path exists in the defaults, or lies inside a free-form default such as an empty map.
 func (f *chartInterface) inDefaults(path values.Path) bool {
 	var here any = f.defaults
 	for _, step := range path {
@@ -172,7 +172,6 @@ func (f *chartInterface) secretAt(path values.Path) bool {
 	return f.hits.At(path) || len(f.hits.Below(path)) > 0
 }
 
-// maskedPath formats path with its secret keys masked.
 func (f *chartInterface) maskedPath(path values.Path) string {
 	return f.secrets.MaskPath(path).String()
 }

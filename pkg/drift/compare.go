@@ -84,7 +84,7 @@ func (s Side) empty() bool { return s.Keys == 0 && s.Defaults == 0 && s.CRDs == 
 func sortFindings(list []finding.Finding) { slices.SortFunc(list, finding.Compare) }
 
 // checkKubeVersion checks the new chart's kubeVersion against the cluster's version. If the cluster's version is
-// unknown, it compares with the old chart's kubeVersion.
+// unknown, the new chart's range is compared with the old chart's range instead.
 func (c *comparison) checkKubeVersion() error {
 	const rule = "chart-kube-version"
 	old, new := c.in.Old.Chart, c.in.New.Chart

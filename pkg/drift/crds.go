@@ -56,7 +56,7 @@ func (c *comparison) disabled(file manifest.Text) bool {
 	parent := c.before.part
 	for rest := strings.Split(file.Source, "/")[1:]; len(rest) > 2 && rest[0] == "charts"; rest = rest[2:] {
 		sub, ok := partAt(parent, values.Path{}.Key(rest[1]))
-		// File paths use the subchart's name, not its alias. Any sibling subchart with the same version may be an alias.
+		// File paths use the subchart's name, not its alias. A sibling with the same version may be this subchart aliased.
 		alias := func(p chart.Part) bool {
 			return p.Name != sub.Name && p.Version == sub.Version && c.usage.installs(at.Key(p.Name))
 		}

@@ -18,10 +18,10 @@ import (
 // Input holds the charts and the value files that Compare checks.
 type Input struct {
 	Old, New Source
-	// Repo reports whether a values repo was read. Apps are the apps that use the chart.
+	// Repo is true if a values repo was read. The Apps field lists the repo's apps that use the chart.
 	Repo bool
 	Apps []App
-	// Unread holds the findings about unreadable files, as Users returns them.
+	// Unread holds the findings about unreadable files that the Users function returned.
 	Unread []finding.Finding
 	// KubeVersion is the Kubernetes version that the new chart will run on, or "" if it is unknown.
 	KubeVersion string
@@ -52,8 +52,8 @@ type Verdict string
 
 // The possible verdicts.
 const (
-	// Breaking means that the new chart rejects an app's values or may reject unchecked values. It is also the verdict if
-	// some input could not be read.
+	// Breaking means that the new chart rejects an app's values, or may reject values that were not checked. It is also
+	// the verdict if some input could not be read.
 	Breaking Verdict = "breaking"
 	// Compatible means that the charts differ, but nothing breaks.
 	Compatible Verdict = "compatible"
@@ -70,7 +70,7 @@ type Report struct {
 	Old      Side              `json:"old"`
 	New      Side              `json:"new"`
 	Changes  []Change          `json:"changes"`  // changes to schemas, defaults and subcharts, sorted by path
-	Cut      bool              `json:"cut"`      // Changes was truncated; non-breaking changes are dropped first
+	Cut      bool              `json:"cut"`      // the Changes list was truncated; non-breaking changes are dropped first
 	Findings []finding.Finding `json:"findings"` // about the charts and about unreadable files
 	Repo     bool              `json:"repo"`     // a values repo was read
 	Apps     []AppReport       `json:"apps"`     // sorted by app ID
@@ -134,8 +134,8 @@ const (
 	ruleKeyNarrowed = "chart-key-narrowed"
 )
 
-// All returns the report as a sorted list of findings: those about the charts and the value files, and one for each
-// breaking change or removed key.
+// All returns the report as a sorted list of findings. The list has the findings about the charts and the value files,
+// plus one for each breaking change or removed key.
 func (r *Report) All() []finding.Finding {
 	var out []finding.Finding
 	out = append(out, r.Findings...)

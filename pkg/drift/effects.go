@@ -12,7 +12,7 @@ import (
 
 // effects reports the custom values whose effect changes with the new chart.
 func (u *appCheck) effects() {
-	// Compute the effective values without the custom file. On error, no key is reported as droppable.
+	// Compute the effective values without the custom file. If that fails, no key is reported as custom-droppable.
 	oldBase, _, _ := u.in.Old.Chart.Judged(u.managed.Values)
 	newBase, _, _ := u.in.New.Chart.Judged(u.managed.Values)
 	reported := map[string]bool{}
@@ -42,8 +42,8 @@ func (u *appCheck) effect(rule string, severity finding.Severity, path values.Pa
 	u.add(f)
 }
 
-// reportNull warns about a null that removed a default of the old chart. If the new chart has no such default, the null
-// reaches its templates instead. reportNull reports whether it warned.
+// reportNull warns if a null removed a default of the old chart, but the new chart has no such default. The null then
+// reaches the templates. The result is true if a warning was added.
 func (u *appCheck) reportNull(path values.Path) bool {
 	if u.was.err != nil || u.is.err != nil {
 		return false
@@ -61,8 +61,8 @@ func (u *appCheck) reportNull(path values.Path) bool {
 	return true
 }
 
-// reportRetyped warns about a value that has the old default's type, if the new default has another type. It skips
-// values that a schema covers. It warns once, for the topmost key, and reports whether path is affected.
+// reportRetyped warns if a default changed its type and the custom value still has the old type. It skips values that a
+// schema covers. It warns once, for the topmost key, and reports whether the path is affected.
 func (u *appCheck) reportRetyped(path values.Path, reported map[string]bool) bool {
 	for n := range path {
 		at := path[:n+1]
@@ -85,8 +85,8 @@ func (u *appCheck) reportRetyped(path values.Path, reported map[string]bool) boo
 	return false
 }
 
-// reportUnknown adds a finding and returns true unless both charts use path. Nested keys share one finding, at the
-// topmost affected key.
+// reportUnknown adds a finding and returns true if the old chart, the new chart or both do not use the path. Nested
+// keys share one finding, at the topmost affected key.
 func (u *appCheck) reportUnknown(path values.Path, reported map[string]bool) bool {
 	inOld, inNew := u.before.accepts(path), u.after.accepts(path)
 	if inOld && inNew {
@@ -114,7 +114,7 @@ func (u *appCheck) reportUnknown(path values.Path, reported map[string]bool) boo
 }
 
 // suggest proposes a replacement for an unknown key: a new key with the same name under another parent, or a sibling
-// with a similar name. If there is none, it returns fallback.
+// with a similar name. If there is none, it returns the fallback text.
 func (u *appCheck) suggest(path values.Path, fallback string) string {
 	last := path[len(path)-1]
 	if last.IsIndex {

@@ -38,7 +38,7 @@ func (u *usage) installs(at values.Path) bool {
 	})
 }
 
-// setsOtherType reports whether an app sets path to a value whose type differs from that of def.
+// setsOtherType reports whether any app sets the path to a value of another type than the given default.
 func (u *usage) setsOtherType(path values.Path, def any) bool {
 	return slices.ContainsFunc(u.supplied, func(tree map[string]any) bool {
 		v, _ := values.Lookup(tree, path)
@@ -61,8 +61,8 @@ func (c *Change) clear(reason string) {
 
 const unaffected = "no app is affected"
 
-// matchViolations matches schema changes to new violations, and clears Breaking on changes that cause none. If some
-// violation matches no change, any change could be its cause, so all stay breaking.
+// matchViolations matches schema changes to new violations, and clears Breaking on changes that cause no violation. If
+// a violation matches no change, any change could be its cause, so all changes stay breaking.
 func (c *comparison) matchViolations() {
 	matched := map[int]bool{}
 	var harmless []*Change

@@ -18,8 +18,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Names returns the names by which an Application can refer to either chart: the names in Chart.yaml, and the given
-// names of their folders or packages.
+// Names returns the names by which an Application can refer to the old or the new chart. These are the names in
+// Chart.yaml, and the given names of the charts' folders or packages.
 func Names(old, new *chart.Chart, folders ...string) []string {
 	list := append([]string{old.Title(), new.Title()}, folders...)
 	slices.Sort(list)
@@ -27,9 +27,9 @@ func Names(old, new *chart.Chart, folders ...string) []string {
 }
 
 // Users returns the apps that use a chart with one of the given names, according to their Application files. Each App
-// includes its value files. If the wanted argument lists apps, Users returns those instead, regardless of their chart.
-// Team apps are skipped, and unreadable files become findings. The error wraps inventory.ErrNoApp if a listed app does
-// not exist.
+// includes its value files. If the last argument lists apps, Users returns these apps instead, regardless of their
+// chart. Team apps are skipped, and unreadable files become findings. The error wraps inventory.ErrNoApp if a listed
+// app does not exist.
 func Users(repo inventory.Repo, names []string, wanted []app.ID) ([]App, []finding.Finding, error) {
 	var out []App
 	var unread []finding.Finding

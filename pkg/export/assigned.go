@@ -10,7 +10,7 @@ import (
 )
 
 // withoutAssigned removes the fields that the API server or a controller assigned to an object of a built-in kind. It
-// edits the out argument. In git such fields cause drift, and another cluster would reject them or bind the object to
+// edits its first argument. In git such fields cause drift, and another cluster would reject them or bind the object to
 // something that does not exist. A field is kept if the object's metadata shows that a user set it.
 func withoutAssigned(out, object map[string]any) {
 	metadata, spec := at(out, "metadata"), at(out, "spec")
@@ -92,7 +92,7 @@ func managedBy(object map[string]any, matches func(entry map[string]any) bool) b
 func withoutInjectedCA(out, object map[string]any) {
 	annotated := kube.InjectsCA(at(object, "metadata"))
 	if annotated {
-		drop(at(out, "spec"), "caBundle") // APIService
+		drop(at(out, "spec"), "caBundle") // where an APIService has it
 		drop(at(out, "spec", "conversion", "webhook", "clientConfig"), "caBundle")
 	}
 	webhooks, _ := out["webhooks"].([]any)
@@ -109,7 +109,7 @@ func withoutInjectedCA(out, object map[string]any) {
 	}
 }
 
-// lastApplied decodes kubectl's last-applied annotation. It returns nil if that is not set.
+// lastApplied decodes kubectl's last-applied annotation. It returns nil if the annotation is not set.
 func lastApplied(object map[string]any) map[string]any {
 	var out map[string]any
 	_ = json.Unmarshal([]byte(text(at(object, "metadata", "annotations"), argocd.LastApplied)), &out) // invalid JSON is ignored

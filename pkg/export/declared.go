@@ -37,10 +37,10 @@ func Declared(object map[string]any, tracking Tracking) map[string]any {
 	return out
 }
 
-// served reports whether the object was read from an API server. If not, all its fields count as set by the user.
+// served reports whether the object was read from an API server. All fields of other objects count as set by the user.
 func served(object map[string]any) bool { return kube.FromCluster(at(object, "metadata")) }
 
-// declaredFinalizers returns the finalizers in list that were applied, according to the last-applied annotation or
+// declaredFinalizers keeps only the finalizers that were applied, according to the last-applied annotation or
 // managedFields. Argo CD's resources finalizer is always kept on Argo CD objects, because Argo CD never adds it itself.
 // All finalizers are kept if the object was not read from a cluster.
 func declaredFinalizers(object map[string]any, list []any) []any {

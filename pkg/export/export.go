@@ -109,7 +109,7 @@ type Object struct {
 	Findings []finding.Finding `json:"findings"`
 
 	tree map[string]any // the declared form; nil if not exported
-	body []byte         // the tree field as YAML
+	body []byte         // the declared form as YAML
 }
 
 // Plan lists the action for each object. It contains no secret values, except publicly known ones (see pkg/secret).

@@ -34,9 +34,9 @@ const (
 type Kind struct {
 	Group, Kind string
 	Profile     Profile
-	// wanted reports whether an object matches the selection. nil matches all objects.
+	// wanted reports whether an object matches the selection. If it is nil, all objects match.
 	wanted func(object, Selection) bool
-	// skipReason returns why a selected object is skipped, or "" to export it. nil skips nothing.
+	// skipReason returns why a selected object is skipped, or "" to export it. If it is nil, nothing is skipped.
 	skipReason func(object) string
 }
 
@@ -47,7 +47,7 @@ func Kinds() []Kind {
 		{argoGroup, "AppProject", Platform, nil, skipProject},
 		{argoGroup, argocd.Kind, Platform, named, skipApplication},
 		{argoGroup, "ApplicationSet", Platform, nil, skipApplicationSet},
-		{"apps.vworkspace.io", "ApplicationInstance", Platform, nil, skipTeamInstance}, // not Operation: applying one would run it again
+		{"apps.vworkspace.io", "ApplicationInstance", Platform, nil, skipTeamInstance}, // no Operation: applying reruns it
 		{ichorGroup, kindTalosCluster, Ichor, isTalosCluster, nil},
 		{ichorGroup, "TalosMachine", Ichor, ofTalosCluster, skipTalosMachine},
 		{ichorGroup, "TalosConfigPatch", Ichor, ofTalosCluster, nil},
@@ -59,14 +59,16 @@ func Kinds() []Kind {
 // String formats the kind as kubectl does: Kind.group.
 func (k Kind) String() string { return k.Kind + "." + k.Group }
 
-// matches reports whether name refers to the kind. As in kubectl, it ignores case and accepts a plural or a group.
+// matches reports whether the name refers to the kind. As in kubectl, case is ignored, and the name can be plural or
+// include the group.
 func (k Kind) matches(name string) bool {
 	name, group, grouped := strings.Cut(strings.ToLower(name), ".")
 	kind := strings.ToLower(k.Kind)
 	return (!grouped || group == k.Group) && slices.Contains([]string{kind, kind + "s", kind + "es"}, name)
 }
 
-// ParseKinds returns the named kinds of a profile, or all its kinds if names is empty, in the order of Kinds.
+// ParseKinds returns the kinds of a profile that have the given names, or all if no name is given. They are in the
+// order of the Kinds function.
 func ParseKinds(profile Profile, names []string) ([]Kind, error) {
 	if !slices.Contains(Profiles(), string(profile)) {
 		return nil, fmt.Errorf("unknown profile %q; use one of %s", profile, strings.Join(Profiles(), ", "))

@@ -80,9 +80,9 @@ func Undeclared(object map[string]any) string {
 	return createdByCluster(object)
 }
 
-// createdByCluster returns a reason to skip an object that a controller creates without an owner reference, or "". A
-// copy in git would conflict with the controller and be wrong in other clusters. With a copied kube-root-ca.crt, for
-// example, pods would not trust the API server.
+// createdByCluster recognizes objects that a controller creates without an owner reference. It returns the reason to
+// skip such an object, or "". A copy in git would conflict with the controller and be wrong in other clusters. With a
+// copied kube-root-ca.crt, for example, pods would not trust the API server.
 func createdByCluster(object map[string]any) string {
 	metadata := at(object, "metadata")
 	switch text(object, "apiVersion") + " " + text(object, "kind") + " " + text(metadata, "name") {
@@ -109,7 +109,6 @@ func createdByCluster(object map[string]any) string {
 	return ""
 }
 
-// at returns the nested map at keys, or nil.
 func at(tree map[string]any, keys ...string) map[string]any {
 	for _, key := range keys {
 		tree, _ = tree[key].(map[string]any)
@@ -117,7 +116,6 @@ func at(tree map[string]any, keys ...string) map[string]any {
 	return tree
 }
 
-// text returns the string at key, or "".
 func text(tree map[string]any, key string) string {
 	s, _ := tree[key].(string)
 	return s

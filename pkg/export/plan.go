@@ -69,7 +69,7 @@ type planner struct {
 	scanner       *scan.Scanner
 	tracking      Tracking
 	plan          *Plan
-	forbiddenKind string // kind whose listing was forbidden; its objects may still exist
+	forbiddenKind string // the kind that RBAC did not allow to be listed; its objects may still exist
 }
 
 // checkAppNames returns an error if a selected name matches no Application.
@@ -150,7 +150,7 @@ func (p *planner) planObject(o object, path string) error {
 	return p.compareFile(o, out)
 }
 
-// skipReason returns why o is skipped, including exclusions in .apl.yaml, or "" to export it.
+// skipReason returns why o is skipped, or "" to export it. An exclusion in .apl.yaml is one such reason.
 func (p *planner) skipReason(o object) string {
 	if why := o.skipReason(); why != "" || o.app == nil {
 		return why

@@ -23,7 +23,7 @@ func (p *planner) read(ctx context.Context) ([]object, error) {
 		switch optional := kind.Kind == apps.Kind && !p.wanted.Named; {
 		case optional && errors.Is(err, cluster.ErrUnserved): // most clusters lack this CRD
 			continue
-		case optional && errors.Is(err, cluster.ErrForbidden): // older RBAC roles lack this kind
+		case optional && errors.Is(err, cluster.ErrForbidden): // older RBAC roles do not grant this kind
 			p.plan.Findings = append(p.plan.Findings, finding.Finding{Rule: "export-incomplete", Severity: finding.Warning, Message: err.Error()})
 			p.forbiddenKind = kind.Kind
 			continue
@@ -83,7 +83,7 @@ func (p *planner) list(ctx context.Context, kind Kind) ([]object, error) {
 	return out, nil
 }
 
-// selectTalosCluster finds the named TalosCluster, or the only one, if any Ichor kind is selected.
+// selectTalosCluster finds the named TalosCluster, or else the only one. It does so only if an Ichor kind is selected.
 func (p *planner) selectTalosCluster(ctx context.Context) error {
 	if !slices.ContainsFunc(p.wanted.Kinds, func(k Kind) bool { return k.Profile == Ichor }) {
 		return nil
@@ -143,7 +143,7 @@ func (p *planner) readTracking(ctx context.Context, objects []object) error {
 	}
 	apps, err := p.in.Cluster.Objects(ctx, argoGroup, argocd.Kind, cluster.ListOptions{Namespace: p.in.ArgoCD})
 	if errors.Is(err, cluster.ErrForbidden) || errors.Is(err, cluster.ErrUnserved) {
-		return nil // without the list, any instance label counts as tracking
+		return nil // with the Applications unknown, any instance label counts as tracking
 	}
 	p.tracking.Applications = []string{}
 	for _, a := range apps {

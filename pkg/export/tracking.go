@@ -15,11 +15,10 @@ type Tracking struct {
 	// label are checked, because the default differs between Argo CD versions.
 	ArgoCD *argocd.Tracking
 	// Applications lists the names of all Applications, or is nil if they are unknown. An instance label that matches none
-	// of them is ignored, because Helm charts put the release name in the same label.
+	// of these names is ignored, because Helm charts use that label for the release name.
 	Applications []string
 }
 
-// owners returns the names of the Applications that track object.
 func (t Tracking) owners(object map[string]any) []string {
 	if t.ArgoCD == nil {
 		return nil
@@ -52,8 +51,8 @@ func (t Tracking) applicationFor(label string) string {
 	return t.Applications[i]
 }
 
-// trackingSuffix returns the part of a tracking ID that identifies object. Argo CD ignores an ID that identifies
-// another object, because it must have been copied.
+// trackingSuffix returns the part of a tracking ID that identifies the given object. Argo CD ignores an ID that
+// identifies another object, because such an ID must have been copied.
 func trackingSuffix(object map[string]any) string {
 	group, _, grouped := strings.Cut(text(object, "apiVersion"), "/")
 	if !grouped {
@@ -63,8 +62,8 @@ func trackingSuffix(object map[string]any) string {
 	return fmt.Sprintf("%s/%s:%s/%s", group, text(object, "kind"), text(metadata, "namespace"), text(metadata, "name"))
 }
 
-// label returns the key of the instance label and reports whether Argo CD set it on object. With annotation tracking,
-// Argo CD writes no label, so a label with the default key must come from the chart.
+// label returns the key of the instance label, and reports whether Argo CD set that label on the object. With
+// annotation tracking, Argo CD writes no label, so a label with the default key must come from the chart.
 func (t Tracking) label(object map[string]any) (key string, names bool) {
 	if t.ArgoCD == nil || t.ArgoCD.Method == argocd.ByAnnotation && t.ArgoCD.LabelKey == argocd.DefaultInstanceLabel {
 		return "", false
@@ -83,15 +82,15 @@ func fluxManagers() []string {
 	return []string{"flux-client-side-apply", "kustomize-controller", "helm-controller"}
 }
 
-// appliedByFlux reports whether Flux manages fields of object. Writes to subresources such as status do not count.
+// appliedByFlux reports whether Flux manages any of the object's fields. Subresources such as status do not count.
 func appliedByFlux(object map[string]any) bool {
 	return managedBy(object, func(manager map[string]any) bool {
 		return text(manager, "subresource") == "" && slices.Contains(fluxManagers(), text(manager, "manager"))
 	})
 }
 
-// By describes the Application or tool that manages object, or returns "" if there is none. The file argument is the
-// object's path in the values repo. The Application that syncs this file's folder does not count.
+// By describes the Application or tool that manages the object, or returns "" if there is none. The file argument is
+// the object's path in the values repo. The Application that syncs this file's folder does not count.
 func (t Tracking) By(object map[string]any, file string) string {
 	folder, _ := argocd.FolderAppOf(file)
 	for _, owner := range t.owners(object) {

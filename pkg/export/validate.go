@@ -27,7 +27,7 @@ func (p *planner) compareFile(o object, out *Object) error {
 	case decodesTo(existing, out.tree):
 		out.Action = Unchanged
 		if repo, ok := p.in.Files.(committing); ok && untouched(existing) && repo.Uncommitted(out.File) {
-			out.Action = Change // commit the file that a killed run or --no-commit left
+			out.Action = Change // a killed run or --no-commit left the file uncommitted
 		}
 	case untouched(existing):
 		out.Action = Change
@@ -47,7 +47,7 @@ func (p *planner) checkInline(o object, file string, tree map[string]any) []find
 	}
 	a, err := argocd.New(tree)
 	if err != nil {
-		return nil // newObject has already parsed it
+		return nil // not reached: newObject has already parsed the Application
 	}
 	found := slices.DeleteFunc(check.Application(a), func(f finding.Finding) bool { return f.Rule != check.RuleInline })
 	for i := range found {
@@ -56,7 +56,7 @@ func (p *planner) checkInline(o object, file string, tree map[string]any) []find
 	return found
 }
 
-// validate validates the values repo with the planned files added, and refuses the objects that cause errors.
+// validate checks the values repo as if the planned files were written, and refuses the objects that cause errors.
 func (p *planner) validate(ctx context.Context) error {
 	if p.in.Repo == nil {
 		return nil

@@ -58,7 +58,7 @@ func NewReport(run Run, findings []Finding) *Report {
 	})
 	r := &Report{APIVersion: APIVersion, Kind: ReportKind, Findings: slices.Compact(list), Run: run}
 	if r.Findings == nil {
-		r.Findings = []Finding{} // [] in JSON, never null
+		r.Findings = []Finding{} // so that the JSON has [] and not null
 	}
 	for _, f := range r.Findings {
 		switch f.Severity {
@@ -116,7 +116,7 @@ func (s Summary) found() (list []string) {
 	return list
 }
 
-// Count returns n followed by word, in the plural if needed: "1 app", "2 apps".
+// Count returns the number followed by the word, in the plural if needed: "1 app", "2 apps".
 func Count(n int, word string) string {
 	if n == 1 {
 		return "1 " + word

@@ -62,7 +62,7 @@ func newSARIF(r *Report) sarifLog {
 	}}}
 }
 
-// sarifRules returns the run's rules and any others that findings refer to, and the index of each rule by id.
+// sarifRules returns the rules that ran, plus any other rules that findings refer to. The map gives each rule's index.
 func sarifRules(r *Report) (list []sarifRule, index map[string]int) {
 	list, index = []sarifRule{}, map[string]int{}
 	add := func(rule Rule) {

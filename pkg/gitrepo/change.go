@@ -56,8 +56,8 @@ func sortChanges(changes []Change) ([]Change, error) {
 	return list, nil
 }
 
-// isRuleFile reports whether p configures git, like .gitignore. Such a file must not change together with the files
-// that it affects.
+// isRuleFile reports whether p is a file that configures git, like .gitignore. Such a file must not change together
+// with the files that it affects.
 func isRuleFile(p string) bool {
 	return slices.Contains([]string{attributesFile, ignoreFile, ".gitmodules"}, canonicalName(path.Base(p)))
 }
@@ -83,8 +83,8 @@ func isDotGit(name string) bool {
 	return slices.Contains([]string{dotGit, "git~1"}, canonicalName(name))
 }
 
-// canonicalName normalizes a file name as file systems may. HFS+ ignores some characters, NTFS ignores trailing dots,
-// spaces and streams, and both ignore case (git's verify_dotfile, is_hfs_dotgit and is_ntfs_dotgit).
+// canonicalName normalizes a file name as a file system might. HFS+ ignores some characters. NTFS ignores trailing
+// dots, spaces and streams. Both ignore case. See git's verify_dotfile, is_hfs_dotgit and is_ntfs_dotgit.
 func canonicalName(part string) string {
 	part = strings.Map(func(r rune) rune {
 		switch {

@@ -19,8 +19,9 @@ import (
 // ErrRevision means that a revision is invalid, is missing from this clone, or has no common ancestor with HEAD.
 var ErrRevision = errors.New("cannot compare the revision with HEAD")
 
-// ChangedSince returns the sorted files under paths that differ between the work tree and the merge base of HEAD and
-// revision. It includes uncommitted and ignored files, and ignores line endings. A bad revision returns ErrRevision.
+// ChangedSince returns the sorted files that changed since the merge base of HEAD and the revision. It looks at the
+// work tree under the given paths, including uncommitted and ignored files, and ignores line endings. A bad revision
+// returns ErrRevision.
 func (r *Repo) ChangedSince(ctx context.Context, revision string, paths ...string) ([]string, error) {
 	candidates := listing{}
 	for _, path := range paths {
@@ -70,7 +71,7 @@ func (r *Repo) mergeBase(ctx context.Context, revision string) (base string, err
 	case !r.git.Found():
 		commit, base, err = r.mergeBaseWithGoGit(revision, head.Commit)
 	default:
-		if commit, _ = r.git.Line(ctx, "rev-parse", "-q", "--verify", revision+"^{commit}"); commit != "" { // checked below
+		if commit, _ = r.git.Line(ctx, "rev-parse", "-q", "--verify", revision+"^{commit}"); commit != "" { // "" fails below
 			base, err = r.git.Line(ctx, "merge-base", commit, head.Commit)
 		}
 	}

@@ -118,8 +118,8 @@ func (c *commit) unstage(ctx context.Context) error {
 	return c.setIndex(ctx, c.git, before)
 }
 
-// entries returns the targets' new entries for the index (staged) and for the commit (planned). Each entry keeps its
-// current file mode, from the index or HEAD respectively, so that a user's mode change is neither staged nor committed.
+// entries returns the targets' new entries: first for the index, then for the commit. The first set keeps the file
+// modes of the index, and the second set those of HEAD. So a user's mode change is neither staged nor committed.
 func (c *commit) entries(blobs listing) (staged, planned listing) {
 	staged, planned = listing{}, listing{}
 	for _, t := range c.targets {

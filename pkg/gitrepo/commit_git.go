@@ -85,7 +85,8 @@ func (c *commit) packBlobs(ctx context.Context) error {
 	return c.git.WithInput(stream.String()).Run(ctx, "fast-import", "--quiet", "--depth=0")
 }
 
-// writeTree applies the changed entries to a copy of the index. It returns a Git that uses the copy, and its tree's ID.
+// writeTree applies the changed entries to a copy of the index. It returns a Git that uses this copy, and the ID of the
+// resulting tree.
 func (r *Repo) writeTree(ctx context.Context, changed listing) (git gitcmd.Git, tree string, err error) {
 	scratch := r.scratchPath("index")
 	git = r.git.WithEnv("GIT_INDEX_FILE=" + scratch)
@@ -113,8 +114,8 @@ func (c *commit) rejected(err error) error {
 	return fmt.Errorf("%w%s; fix the error, or use --no-commit and commit with git:\n%s", ErrRejected, why, failed.Stderr)
 }
 
-// verify checks that the new HEAD is the planned tree on top of the old HEAD, and clears c.id if our commit is not on
-// the branch. If a hook changed the content of our commit, verify undoes it. It never undoes another process's commit.
+// verify checks that the new HEAD is the planned tree on top of the old HEAD. It clears c.id if this run's commit is
+// not on the branch, and undoes that commit if a hook changed its content. It never undoes another process's commit.
 func (c *commit) verify(ctx context.Context, tree string, planned listing, refused bool) error {
 	got, err := c.logFields(ctx, c.id, "%T", "%P", "%ct")
 	if err != nil || got[0] == tree && got[1] == c.head.Commit {
@@ -132,7 +133,7 @@ func (c *commit) verify(ctx context.Context, tree string, planned listing, refus
 	case ours && previous == c.head.Commit:
 		const format = "%w: a hook modified %s; stop it from changing the commit, or use --no-commit"
 		return c.undo(ctx, previous, fmt.Errorf(format, ErrRejected, listSome(wrong.paths())))
-	case ours && got[0] == tree && !maps.Equal(before.with(planned), files): // ours undid a concurrent commit
+	case ours && got[0] == tree && !maps.Equal(before.with(planned), files): // our commit reverted a concurrent one
 		return c.undo(ctx, previous, errHeadMoved)
 	case !ours && len(lost) == len(planned):
 		c.id = ""

@@ -5,8 +5,9 @@ import (
 	"fmt"
 )
 
-// Contains reports whether tip equals ancestor or descends from it. Both are full commit IDs. If the clone lacks tip,
-// Contains fetches the upstream branch without changing local branches, and returns false if tip is still missing.
+// Contains reports whether the tip commit equals the ancestor commit or descends from it. Both are full commit IDs. If
+// the clone lacks the tip, Contains fetches the upstream branch without changing local branches. It returns false if
+// the tip is still missing.
 func (r *Repo) Contains(ctx context.Context, tip, ancestor string) (bool, error) {
 	if tip == ancestor || !objectID.MatchString(tip) {
 		return tip == ancestor, nil
