@@ -37,8 +37,8 @@ type Inbox interface {
 type Request struct {
 	App  app.ID
 	Text string
-	// Base is the digest of the custom file that the submitter saw in a clone. If it is empty, Submit derives it from the
-	// app's previous submission.
+	// Base is the digest of the custom file that the submitter has read. If it is empty, Submit derives it from the
+	// same user's previous submission.
 	Base string
 	// Replace overwrites another user's uncollected submission.
 	Replace bool
@@ -138,15 +138,17 @@ func readPrevious(ctx context.Context, inbox Inbox, id app.ID) (*submission.Subm
 	return read, live, nil
 }
 
-// baseOf returns the base digest for a submitter without a clone. If the previous submission was collected, it is the
-// digest of that text. If not, it is that submission's base, provided that the same user submitted it.
+// baseOf returns the base digest that the same user's previous submission implies: the digest of its text if it was
+// collected, or else its base. The user may never have seen someone else's submission.
 func baseOf(before *submission.Submission, id app.ID, by string) string {
 	switch {
 	case before == nil, before.App != id: // the ConfigMap's name does not prove which app it is for
 		return ""
+	case before.By != by:
+		return ""
 	case before.Collected != "":
 		return submission.Digest(before.Text)
-	case by != "" && before.By == by:
+	case by != "":
 		return before.Base
 	}
 	return ""
