@@ -1,6 +1,7 @@
 package plugin
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -15,6 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -30,6 +32,7 @@ const maxSubmission = 1 << 20
 type submitOptions struct {
 	command
 	filename string
+	current  bool
 	request  collect.Request
 }
 
@@ -37,21 +40,24 @@ type submitOptions struct {
 func NewCmdSubmit(streams Streams, env Env, connection *connection) *cobra.Command {
 	o := &submitOptions{command: newCommand(streams, env, connection)}
 	f := o.define(o.run, &cobra.Command{
-		Use:   "submit APP -f FILE",
+		Use:   "submit APP (--current | -f FILE [--wait])",
 		Short: "Submit custom values without access to git",
-		Long: `Sends an app's whole custom file to the cluster, where it waits for kubectl apl
-collect. Exits 1 if apl-webhook refuses the values.`,
-		Example: `  # Check whether the values would be accepted
-  kubectl apl submit harbor/harbor -f values.custom.yaml --dry-run=server
+		Long: `Sends an app's whole custom file to the cluster, where apl-controller or kubectl
+apl collect commits it. Exits 1 if the values are refused or conflict with git.`,
+		Example: `  # Read the current custom file
+  kubectl apl submit harbor/harbor --current > values.custom.yaml
 
-  # Submit them
-  kubectl apl submit harbor/harbor -f values.custom.yaml`,
+  # Submit it after editing, and wait for the commit
+  kubectl apl submit harbor/harbor -f values.custom.yaml --wait`,
 		Args:              exactArgs("APP"),
 		ValidArgsFunction: completeApps(repoApps(&o.repo.dir), clusterApps(connection)).app,
 	})
 	f.StringVarP(&o.filename, "filename", "f", "", "file with the custom values, or -")
 	_ = o.cmd.MarkFlagFilename("filename", "yaml", "yml") // the flag exists
-	f.dir(&o.repo.dir, "repo", "clone that the values are based on, so that collect can detect conflicts")
+	f.BoolVar(&o.current, "current", false, "print the app's current custom file, as the base of your next submission")
+	f.Bool("wait", false, "wait until the values are committed or refused")
+	f.Duration("timeout", waitTime, "with --wait, how long to wait")
+	f.dir(&o.repo.dir, "repo", "clone that the values are based on, in place of --current")
 	f.BoolVar(&o.request.Replace, "replace", false, "replace someone else's pending submission")
 	f.addDryRun("server")
 	f.output("text", "yaml", "json", "wide")
@@ -62,7 +68,16 @@ func (o *submitOptions) run(ctx context.Context, args []string) (err error) {
 	if o.request.App, err = app.Parse(args[0]); err != nil {
 		return fmt.Errorf("APP: %w", err)
 	}
-	if o.filename == "" {
+	err = cmp.Or(o.excludes("current", "filename", "repo", "replace", "wait", "dry-run", "output"),
+		o.excludes("wait", "dry-run"), o.onlyWith("wait", "timeout"))
+	switch {
+	case err != nil:
+		return err
+	case o.waitTimeout() < 0:
+		return errors.New("--timeout must not be negative")
+	case o.current:
+		return o.printCurrent(ctx)
+	case o.filename == "":
 		return errors.New("missing -f; pass the file with the values, or - for standard input")
 	}
 	if err := eachInput(ctx, "-f", []string{o.filename}, o.streams.In, o.readValues); err != nil {
@@ -79,18 +94,39 @@ func (o *submitOptions) run(ctx context.Context, args []string) (err error) {
 	}
 	if o.dryRun == cluster.DryRunClient {
 		s, faults := collect.NewSubmission(o.request)
-		return o.show(&collect.Receipt{Object: s.ConfigMap(), Findings: faults, Refused: len(faults) > 0})
+		return o.show(&collect.Receipt{Object: s.ConfigMap(), Findings: faults, Refused: len(faults) > 0}, nil)
 	}
+	return o.submit(ctx)
+}
+
+func (o *submitOptions) submit(ctx context.Context) error {
 	client, err := o.connection.client()
 	if err != nil {
 		return err
 	}
-	o.request.DryRun = o.dry()
+	seen, err := o.lastRead(ctx, client)
+	if err != nil {
+		return err
+	}
+	o.request.DryRun, o.request.Base = o.dry(), cmp.Or(o.request.Base, seen.digest())
 	receipt, err := collect.Submit(ctx, client, o.request)
 	if err != nil {
 		return o.withNextStep(receipt, err)
 	}
-	return o.show(receipt)
+	if receipt.Refused || o.dry() {
+		return o.show(receipt, nil)
+	}
+	seen.forget()
+	if !o.has("wait") {
+		return o.show(receipt, nil)
+	}
+	o.streams.Progress("waiting for the commit", 0, 0)
+	collected, err := workflow.AwaitOutcome(ctx, client, receipt.Object, o.waitTimeout())
+	if err != nil {
+		o.warnAbout(receipt)
+		return err
+	}
+	return o.show(receipt, collected)
 }
 
 // readValues reads the file of -f. It refuses an empty file, which is usually the output of a failed command and would
@@ -109,14 +145,20 @@ func (o *submitOptions) readValues(name string, r io.Reader) error {
 		return fmt.Errorf("-f %s: %s", name, charset.UTF16Message)
 	case !utf8.Valid(data):
 		return fmt.Errorf("-f %s: not valid UTF-8; save it as UTF-8", name)
+	case strings.Contains(string(data), "\u0085"): // a server-side apply reads it as a line break, and folds it
+		return fmt.Errorf("-f %s: it has the control character U+0085, which the cluster would alter; remove it", name)
 	default:
 		o.request.Text, o.filename = string(data), name
 		return nil
 	}
 }
 
-func (o *submitOptions) show(receipt *collect.Receipt) error {
+// show reports a submission. collected is nil without --wait.
+func (o *submitOptions) show(receipt *collect.Receipt, collected *workflow.Outcome) error {
 	findings := slices.Clone(receipt.Findings)
+	if collected != nil {
+		findings = append(collected.Findings, findings...)
+	}
 	for i, f := range findings {
 		if f.File == submission.Key {
 			findings[i].File = o.filename
@@ -130,7 +172,7 @@ func (o *submitOptions) show(receipt *collect.Receipt) error {
 	case o.dryRun == cluster.DryRunClient:
 		verdict = "Not validated: the values of " + name + ". --dry-run=server validates them."
 	case !o.dry():
-		did = outcome{text: "Submitted.", next: "someone with access to git runs: kubectl apl collect"}
+		did = outcome{text: "Submitted.", next: "apl-controller commits it, or someone with access to git runs: kubectl apl collect"}
 	}
 	if !receipt.Refused {
 		o.warnAbout(receipt)
@@ -140,16 +182,24 @@ func (o *submitOptions) show(receipt *collect.Receipt) error {
 			did.text = "Submitted, replacing a pending submission" + submittedBy(receipt.Before) + "."
 		}
 	}
+	failed := receipt.Refused || collected != nil && collected.Commit == ""
+	switch {
+	case collected == nil:
+	case failed:
+		verdict, did = "Not committed: the values of "+name+".", outcome{next: runAgain}
+	default:
+		did = outcome{text: fmt.Sprintf("Committed as %.10s.", collected.Commit)}
+	}
 	excerpts := check.NewExcerpts(func(string) ([]byte, error) { return []byte(o.request.Text), nil }, secret.New())
 	r := &report.Report{Verdict: verdict, Groups: report.NonEmpty(report.Group{Findings: findings}), Excerpt: excerpts.Line}
 	o.findingsToStderr(findings)
 	return o.finish(r, printFunc(func(w io.Writer) error {
-		if receipt.Refused {
+		if failed {
 			return nil
 		}
 		tree, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(receipt.Object) // a built-in type always converts
 		return printer.Data(w, o.format, tree)
-	}), receipt.Refused, did)
+	}), failed, did)
 }
 
 func (o *submitOptions) warnAbout(r *collect.Receipt) {
@@ -160,7 +210,8 @@ func (o *submitOptions) warnAbout(r *collect.Receipt) {
 		o.warn("apl-webhook only warns here; kubectl apl collect refuses values that break a rule")
 	}
 	if r.Object.Annotations[submission.BaseAnnotation] == "" && o.dryRun != cluster.DryRunClient {
-		o.warn("the base of these values is unknown, so collect may need --accept-unseen; pass --repo to avoid that")
+		o.warn("the base of these values is unknown, so they can replace only a custom file without values; "+
+			"start from kubectl apl submit %s --current", o.request.App)
 	}
 }
 

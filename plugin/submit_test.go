@@ -22,6 +22,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/yaml"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/admission"
@@ -38,7 +39,8 @@ import (
 const chartsNamespace = "apl-charts"
 
 // submitters are kubeconfigs of users who may do what docs/guide/permissions.md says that submit and collect need, and no more. ADA and BOB submit values of some
-// apps, EVE may create ConfigMaps alone, COLLECTOR collects. ADMIN is KUBECONFIG.
+// apps, EVE may create ConfigMaps alone, COLLECTOR collects but cannot publish custom files. OWNER has Role apl-submitter, and CONTROLLER is
+// the service account of apl-controller. ADMIN is KUBECONFIG.
 func submitters(t *testing.T, c *testcluster.Cluster) map[string]string {
 	rule := func(group, resource string, verbs ...string) rbacv1.PolicyRule {
 		return rbacv1.PolicyRule{APIGroups: []string{group}, Resources: []string{resource}, Verbs: verbs}
@@ -55,6 +57,19 @@ func submitters(t *testing.T, c *testcluster.Cluster) map[string]string {
 	c.MemberKubeconfig(t, submission.Namespace, "collector", rule("", "configmaps", "get", "list", "patch"))
 	c.MemberKubeconfig(t, chartsNamespace, "collector", rule("", "configmaps", "list"))
 	users["COLLECTOR"] = c.MemberKubeconfig(t, argocd.Namespace, "collector", rule("argoproj.io", "applications", "get", "patch"))
+
+	manifest, err := os.ReadFile(filepath.Join("..", "config", "base", "submitter.yaml"))
+	var submitter rbacv1.Role
+	if err = errors.Join(err, yaml.Unmarshal(manifest, &submitter)); err != nil {
+		t.Fatal(err)
+	}
+	c.MemberKubeconfig(t, submission.Namespace, "olga", submitter.Rules...)
+	users["OWNER"] = c.MemberKubeconfig(t, argocd.Namespace, "olga", own)
+
+	const account = "system:serviceaccount:apl-controller:apl-controller"
+	c.MemberKubeconfig(t, submission.Namespace, account, rule("", "configmaps", "get", "list", "create", "patch", "delete"))
+	c.MemberKubeconfig(t, chartsNamespace, account, rule("", "configmaps", "list"))
+	users["CONTROLLER"] = c.MemberKubeconfig(t, argocd.Namespace, account, rule("argoproj.io", "applications", "get", "list", "patch"))
 	return users
 }
 

@@ -25,6 +25,8 @@ import (
 // ada may submit, and patch the Applications of the apps; eve may submit only.
 const ada, eve = "ada", "eve"
 
+const collector = "system:serviceaccount:apl-controller:apl-controller"
+
 // configMap is what hands in values of an app, with changes.
 func configMap(id, text string, edits ...func(*corev1.ConfigMap)) *corev1.ConfigMap {
 	object := &corev1.ConfigMap{
@@ -83,6 +85,9 @@ func submissionCases(t *testing.T, cluster *testcluster.Cluster) []admissionCase
 	patchApplications := rbacv1.PolicyRule{APIGroups: []string{"argoproj.io"}, Resources: []string{"applications"}, Verbs: []string{"patch"}}
 	cluster.MemberKubeconfig(t, argocd.Namespace, ada, patchApplications)
 	cluster.Namespace(t, submission.Namespace)
+	cluster.MemberKubeconfig(t, argocd.Namespace, collector, patchApplications)
+	cluster.MemberKubeconfig(t, submission.Namespace, collector,
+		rbacv1.PolicyRule{APIGroups: []string{""}, Resources: []string{"configmaps"}, Verbs: []string{"create", "patch"}})
 	for _, user := range []string{ada, eve} {
 		binding := &rbacv1.RoleBinding{
 			ObjectMeta: metav1.ObjectMeta{Name: user, Namespace: submission.Namespace},
@@ -114,7 +119,7 @@ func submissionCases(t *testing.T, cluster *testcluster.Cluster) []admissionCase
 		return object.Name
 	}
 	patch := func(reason, as, denied, text string) {
-		old := before(configMap("docs/web", "replicas: 2\n"))
+		old := before(configMap("docs/web", "replicas: 2\n", annotated(submission.ByAnnotation, ada)))
 		add(reason, as, denied, "", func(ctx context.Context, client dynamic.Interface, dry []string) error {
 			_, err := configMapsOf(client, submission.Namespace).Patch(ctx, old, types.MergePatchType, []byte(text), metav1.PatchOptions{DryRun: dry})
 			return err
@@ -168,6 +173,10 @@ func submissionCases(t *testing.T, cluster *testcluster.Cluster) []admissionCase
 	patch("nor the app that they are for", eve, "may not submit", `{"metadata":{"annotations":{"apl.io/app":"plain/web"}}}`)
 	patch("a label more", eve, "", `{"metadata":{"labels":{"team":"a"}}}`)
 	patch("it is marked as collected", ada, "", `{"metadata":{"annotations":{"apl.io/collected":"c0ffee"}}}`)
+	patch("the controller marks someone else's", collector, "", `{"metadata":{"annotations":{"apl.io/collected":"c0ffee"}}}`)
+	patch("it records why it is not collected", collector, "", `{"metadata":{"annotations":{"apl.io/outcome":"{}"}}}`)
+	create("it publishes a custom file, which is no submission", collector, "", "",
+		configMap("docs/web", "replicas: many\n", func(c *corev1.ConfigMap) { c.Labels[submission.Label] = "current" }))
 	apply("applied as kubectl apl submit does", "", configMap("docs/web", ""))
 	apply("applied, and wrong", "(values-parse)", configMap("docs/web", "replicas: 2\n"))
 	old := before(configMap("docs/web", ""))

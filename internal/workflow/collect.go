@@ -1,7 +1,9 @@
 package workflow
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"strings"
 	"time"
 
@@ -41,7 +43,8 @@ type CollectResult struct {
 }
 
 // Collect validates and commits the pending submissions. It marks them in the cluster only after the commit and the
-// push, so a run that fails loses none.
+// push, so a run that fails loses none. For owners without git, it then publishes the custom files of HEAD, and records
+// in each submission that it cannot take why not.
 func Collect(ctx context.Context, deps Deps, request CollectRequest) (result CollectResult, err error) {
 	r, err := deps.open(ctx, request.Write)
 	if err != nil {
@@ -65,7 +68,9 @@ func Collect(ctx context.Context, deps Deps, request CollectRequest) (result Col
 		plan.Pushed = migrate.NewPushed(*written.Pushed)
 	}
 	if err == nil && !request.DryRun {
-		err = plan.Mark(ctx, client, request.NoCommit)
+		// The copies come first, so that a submitter who sees an outcome can read the file that it refers to.
+		published := r.publishCopies(ctx, client)
+		err = cmp.Or(plan.Mark(ctx, client, request.NoCommit), r.recordOutcomes(ctx, client, plan, in.ConfigMaps), published)
 	}
 	return CollectResult{written, plan, message}, err
 }
@@ -78,6 +83,25 @@ func collectMessage(plan *collect.Plan, skipCI bool) string {
 		return strings.Replace(plan.Message(), "\n", " [ci skip]\n", 1)
 	}
 	return plan.Message()
+}
+
+// warnIfDenied turns the cluster's refusal of an optional write into a warning, and returns any other error.
+func (r *run) warnIfDenied(err error, consequence string) error {
+	for _, denied := range []error{cluster.ErrForbidden, cluster.ErrRefused, cluster.ErrWebhook, cluster.ErrNotFound} {
+		if errors.Is(err, denied) {
+			r.Warn("%s: %v", consequence, err)
+			return nil
+		}
+	}
+	return err
+}
+
+// ignoreOvertaken drops the error of a write to an object that has just changed or gone. The next run sees it anew.
+func ignoreOvertaken(err error) error {
+	if errors.Is(err, cluster.ErrChanged) || errors.Is(err, cluster.ErrNotFound) {
+		return nil
+	}
+	return err
 }
 
 // readSubmissions reads the submissions, and the published charts that they are validated against.

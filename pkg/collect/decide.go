@@ -79,7 +79,7 @@ func (s *Submission) application(ctx context.Context, in Input) (*argocd.Applica
 // compare sets the action by comparing the custom file in HEAD with the submission's text and base. acceptUnseen allows
 // a submission without a base to replace existing values.
 func (s *Submission) compare(now string, acceptUnseen bool) {
-	const again = "resubmit with --repo, based on the file in git"
+	again := "have it redone on the current file, which kubectl apl submit " + s.App + " --current prints"
 	switch {
 	case charset.SameText([]byte(now), []byte(s.text)):
 		s.Action, s.Reason, s.inHead = Mark, "already in git", true

@@ -31,11 +31,11 @@ rules:
   cause: >-
     The custom file changed after the submitter saw it, or the submission does not record which version it is based on.
   fix: >-
-    Merge the current file and submit again with `--repo`. If no base is recorded, you can review the difference and run
-    `collect --accept-unseen=APP`.
+    Read the current file with `submit --current`, redo the change in it, and submit that. If no base is recorded, a
+    maintainer can review the difference and run `collect --accept-unseen=APP`.
   example: |-
-    git pull
-    kubectl apl submit shop/web -f merged.yaml --repo .
+    kubectl apl submit shop/web --current > current.yaml
+    kubectl apl submit shop/web -f current.yaml --wait
 
 - id: submission-unwritable
   severity: error
@@ -83,10 +83,10 @@ rules:
     kubectl apl collect --context production
 
 - id: submission-changed
-  severity: warning
+  severity: error, warning
   meaning: the submission changed during collection
-  cause: It was updated or withdrawn after `collect` read it.
-  fix: Run `collect` again to pick up the newer version.
+  cause: It was updated or withdrawn after `collect` read it, or, as an error, while `submit --wait` was waiting for it.
+  fix: Run `collect` again to pick up the newer version. A submitter checks the file with `submit --current`.
   example: |-
     kubectl apl collect
 
