@@ -90,13 +90,17 @@ func (r *run) publishCopies(ctx context.Context, client *cluster.Client) error {
 	return r.warnIfDenied(failed, "cannot publish every custom file for submit --current")
 }
 
-// copies returns a ConfigMap for each custom file in HEAD, by name.
+// copies returns a ConfigMap for the custom file of each app in HEAD, by name.
 func (r *run) copies(ctx context.Context) (map[string]*corev1.ConfigMap, error) {
 	paths, err := r.repo.HeadFiles(ctx, layout.ValuesDir)
 	if err != nil {
 		return nil, err
 	}
 	filtered, err := r.repo.Filtered(ctx, paths)
+	if err != nil {
+		return nil, err
+	}
+	applications, err := r.repo.HeadFiles(ctx, layout.ApplicationsDir)
 	if err != nil {
 		return nil, err
 	}
@@ -107,6 +111,10 @@ func (r *run) copies(ctx context.Context) (map[string]*corev1.ConfigMap, error) 
 		place, _ := layout.Parse(path)
 		file, _ := place.(layout.Values)
 		if file.Layer != layout.Custom {
+			continue
+		}
+		// A disabled app loses its Application file, but keeps its values. A repo without such files does not tell.
+		if _, found := slices.BinarySearch(applications, layout.ApplicationFile(file.ID)); !found && len(applications) > 0 {
 			continue
 		}
 		text, _, err := r.repo.HeadFile(path)

@@ -61,10 +61,27 @@ func TestCollect(t *testing.T) {
 		t.Errorf("without the namespace: warnings %q", c.warnings)
 	}
 	c.server.Namespace(t, submission.Namespace)
+	t.Run("Disabled", c.testDisabled)
 	t.Run("Copies", c.testCopies)
 	t.Run("Submissions", c.testSubmissions)
 	t.Run("ManyApps", c.testManyApps)
 	t.Run("Quota", c.testQuota)
+}
+
+// testDisabled leaves a repo without Application files, in which every custom file is published.
+func (c *collector) testDisabled(t *testing.T) {
+	web := app.ID{Namespace: "shop", Release: "web"}
+	c.collect(t)
+	if _, err := workflow.ReadCopy(t.Context(), c.client, web); err != nil {
+		t.Fatal(err)
+	}
+	c.git("clone", "mv", layout.ApplicationFile(web), layout.ApplicationsDir+"/shop-other.yaml")
+	c.commit("clone", "Disable the app")
+	c.collect(t)
+	if _, err := workflow.ReadCopy(t.Context(), c.client, web); !strings.Contains(fmt.Sprint(err), "no copy") {
+		t.Errorf("the copy outlives the app: %v", err)
+	}
+	c.git("clone", "rm", "-r", layout.ApplicationsDir)
 }
 
 func (c *collector) testCopies(t *testing.T) {
