@@ -24,7 +24,7 @@ func (d *decision) checkNumbers(ctx context.Context) {
 	}
 	defaults, err := c.Effective(map[string]any{})
 	if err != nil {
-		return // split reports the error
+		return // the split method reports this error
 	}
 	for _, p := range parameters {
 		set, err := new(values.Document).Set([]values.Assignment{p})

@@ -108,8 +108,8 @@ func (p *planner) gitOps(changes []gitrepo.Change) []GitOpsApp {
 	return out
 }
 
-// checkArtifactOwners reports -artifacts Applications that still auto-sync objects that the plan writes to git. The
-// folder's Application can sync them within seconds of the push, and two owners can delete and recreate an object.
+// checkArtifactOwners reports -artifacts Applications that still auto-sync objects that the plan writes to git. Within
+// seconds of the push, a second Application can sync the new files. Two owners can delete and recreate an object.
 func (p *planner) checkArtifactOwners(plan *Plan) {
 	if plan.Parts.Artifacts == nil || plan.Parts.Artifacts.Refused() {
 		return
@@ -142,7 +142,7 @@ func (p *planner) checkArtifactOwners(plan *Plan) {
 	plan.addPreflight(f)
 }
 
-// addPreflight adds a finding after the others of its severity.
+// addPreflight inserts a preflight finding after the existing findings of the same severity.
 func (p *Plan) addPreflight(f finding.Finding) {
 	at := slices.IndexFunc(p.Preflight, func(other finding.Finding) bool { return moreSevere(f.Severity, other.Severity) })
 	if at < 0 {

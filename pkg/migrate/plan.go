@@ -22,8 +22,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
 
-// Managed reads the values that the platform computes for an app. name identifies their source in messages. If the app
-// has no such values, the error wraps fs.ErrNotExist.
+// Managed reads the values that the platform computes for an app. Read also returns a name for their source, for use in
+// messages. If the app has no such values, the error wraps fs.ErrNotExist.
 type Managed interface {
 	Read(id app.ID) (data []byte, name string, err error)
 }
@@ -32,9 +32,9 @@ type Managed interface {
 type Files interface {
 	// List returns the paths of the work tree's files under a folder.
 	List(folder string) ([]string, error)
-	// ReadFile returns a file of the work tree. found is false if it does not exist.
+	// ReadFile returns the content of a file in the work tree, and whether the file exists.
 	ReadFile(path string) (data []byte, found bool, err error)
-	// HeadFile returns a file of the HEAD commit. found is false if it does not exist.
+	// HeadFile returns the content of a file in the HEAD commit, and whether the file exists.
 	HeadFile(path string) (data []byte, found bool, err error)
 }
 
@@ -69,7 +69,7 @@ type Options struct {
 	Apps []string
 	// Selected, if not nil, selects Applications by their labels.
 	Selected func(labels map[string]string) bool
-	// Exact adds custom values that cancel the effect of introduced keys, except in apps that accept those keys.
+	// Exact adds custom values that cancel the keys that only the managed values set, unless an app accepts those keys.
 	Exact bool
 	// AcceptAll accepts the introduced keys of all apps. The Accept field does so only for the apps that it lists.
 	AcceptAll bool
@@ -151,7 +151,8 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 		}
 	}
 	slices.SortFunc(plan.Apps, func(a, b App) int {
-		// Applications with the same name are in different namespaces, so their skip reasons differ.
+		// Reason breaks ties: Applications with the same name are in different namespaces, so their skip reasons
+		// differ.
 		return cmp.Or(app.Compare(a.id, b.id), cmp.Compare(a.Application, b.Application), cmp.Compare(a.Reason, b.Reason))
 	})
 	plan.Findings = append(plan.Findings, p.withoutApplication()...)
@@ -183,9 +184,9 @@ type planner struct {
 
 	named   map[*argocd.Application]bool // the Applications in Options.Apps
 	shared  map[app.ID][]string          // the names of the Applications that deploy each app
-	remote  map[app.ID]bool              // an Application of the app deploys to another cluster
+	remote  map[app.ID]bool              // the apps that an Application deploys to another cluster
 	clashes map[app.ID]app.ID
-	renamed map[string]string // by Application name: its file, if the file is named differently
+	renamed map[string]string // files that are not named after their Application, by Application name
 }
 
 func (p *planner) progress(stage string, done, total int) {

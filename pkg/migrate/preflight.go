@@ -12,7 +12,7 @@ import (
 )
 
 // preflight checks the cluster and the plan as a whole. It runs only if an app is migrated or blocked. With
-// Options.Push, an unchanged app also counts, because the push may publish an earlier commit.
+// Options.Push, it also runs for an unchanged app, because the push may publish an earlier commit.
 func (p *planner) preflight(ctx context.Context, plan *Plan, decisions []*decision) {
 	var moving []*argocd.Application
 	for _, d := range decisions {

@@ -85,7 +85,7 @@ type Capabilities struct {
 type ProofInfo struct {
 	Mode Verify `json:"mode"`
 	// Helm is the Helm version that the proofs used. ArgoCD is the cluster's Argo CD version, and ArgoCDHelm is the
-	// version of its bundled Helm. These two are empty if unknown.
+	// version of its bundled Helm. ArgoCD and ArgoCDHelm are empty if unknown.
 	Helm       string `json:"helm"`
 	ArgoCD     string `json:"argoCD,omitempty"`
 	ArgoCDHelm string `json:"argoCDHelm,omitempty"`
@@ -114,8 +114,8 @@ func (p *planner) setProofInfo(plan *Plan) {
 	}
 }
 
-// warnOfHelm warns if Argo CD's bundled Helm treats nulls differently from the Helm that the proofs used. Identical
-// values give identical results in any version, so with VerifyValues only apps with introduced keys are affected.
+// warnOfHelm warns if Argo CD's bundled Helm treats nulls differently from the Helm that verified the apps. With
+// VerifyValues, this affects only apps that gain keys: identical values give identical results in any version.
 func (p *planner) warnOfHelm(plan *Plan, decisions []*decision) {
 	bundled := plan.Proof.ArgoCDHelm
 	differs, charts := chart.NullsOf(bundled)
@@ -144,7 +144,6 @@ func (p *planner) warnOfHelm(plan *Plan, decisions []*decision) {
 		Next: next})
 }
 
-// hasNull reports whether the app's live, managed or custom values contain a null.
 func (d *decision) hasNull() bool {
 	for _, tree := range []map[string]any{d.live.Values, d.managed.Values, d.custom} {
 		for _, leaf := range values.Leaves(tree, nil) {
@@ -190,7 +189,7 @@ func (p *planner) prove(ctx context.Context, decisions []*decision) error {
 	return nil
 }
 
-// proofByValues derives the proof, without rendering, from the introduced keys that the split method found.
+// proofByValues builds the Proof without rendering, from the keys that only the managed values set (d.Introduced).
 func (d *decision) proofByValues() *Proof {
 	switch {
 	case d.options.Verify == VerifyNone:

@@ -47,7 +47,7 @@ func (d *decision) proofByManifests(ctx context.Context) *Proof {
 	return p
 }
 
-// rendering returns the options with which Argo CD would render the app for the given values.
+// rendering returns the options that Argo CD would use to render the app with the given values.
 func (d *decision) rendering(user map[string]any) chart.Rendering {
 	return live.Rendering(d.source, d.id, user, d.in.Capabilities.KubeVersion, d.in.Capabilities.APIVersions)
 }

@@ -36,15 +36,16 @@ func (d *decision) addSecrets(found []finding.Finding) {
 			}
 			d.accepted = append(d.accepted, f.Path)
 		}
-		if f.Severity == finding.Error && f.File == layout.CustomFile(d.id) { // the custom file is generated from live values
+		// The custom file is generated from the live values, so the user must fix those.
+		if f.Severity == finding.Error && f.File == layout.CustomFile(d.id) {
 			f.Next = "in the live values, " + f.Next
 		}
 		d.add(f)
 	}
 }
 
-// secretTest returns a predicate that reports whether a value is, contains or repeats a secret of the given trees. The
-// predicate takes the value's masked path. It searches the trees when it is first called.
+// secretTest returns a predicate that takes a masked path and its value. The predicate reports whether the value is,
+// contains or repeats a secret from the given trees. The trees are searched on its first call.
 func (d *decision) secretTest(trees ...map[string]any) func(values.Path, any) bool {
 	search := sync.OnceValue(func() mask.Secrets { return mask.Find(d.detector, trees...) })
 	return func(path values.Path, value any) bool { return search().Hides(path, value) }

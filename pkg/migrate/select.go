@@ -13,8 +13,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// selectApps finds the Applications that the user named, and returns an error for a name without a match. If a name
-// matches a platform Application and one in another namespace, it selects only the platform Application.
+// selectApps finds the Applications that the user named, and returns an error for a name without a match. If a platform
+// Application shares its name with an Application in another namespace, only the platform's is selected.
 func (p *planner) selectApps() error {
 	p.named = map[*argocd.Application]bool{}
 	for _, want := range append(slices.Clone(p.options.Apps), ids(p.options.Accept)...) {
@@ -79,7 +79,7 @@ func (p *planner) findConflicts() {
 	for _, names := range p.shared {
 		slices.Sort(names)
 	}
-	// helmfile names its output files by app name too, so a release without an Application can also clash.
+	// Include releases without an Application: their helmfile output files, named by app, can clash too.
 	for r := range p.in.Registry.All() {
 		if r.Present() {
 			all = append(all, r.ID)
@@ -123,7 +123,7 @@ func (p *planner) skipReason(a *argocd.Application, id app.ID, idErr error) stri
 	return ""
 }
 
-// anythingToMove reports whether any Application is not skipped.
+// anythingToMove reports whether the plan includes at least one Application, rather than skipping all of them.
 func (p *planner) anythingToMove() bool {
 	return slices.ContainsFunc(p.in.Applications, func(a *argocd.Application) bool {
 		id, err := a.ID()

@@ -19,8 +19,8 @@ import (
 // maxEffects limits how many differing paths a finding lists.
 const maxEffects = 20
 
-// split divides the live values into managed and custom, and handles introduced keys. raw holds the user's _rawValues,
-// which count as custom even if the managed values contain them.
+// split divides the live values into managed and custom, and handles the keys that only the managed values set. The raw
+// argument holds the user's _rawValues, which count as custom even if the managed values contain them.
 func (d *decision) split(ctx context.Context, raw []values.Leaf) {
 	d.computed = rawvalues.Without(d.managed, raw, d.live.Values)
 	d.diff = values.Split(d.live, d.computed)
@@ -69,7 +69,7 @@ func (d *decision) acceptedBefore() bool {
 	var written map[string]any
 	for _, path := range paths(d.id) {
 		text, found, err := d.in.Repo.ReadFile(path)
-		if !found || err != nil { // compose reports read errors
+		if !found || err != nil { // the compose method reports read errors
 			return false
 		}
 		if path == layout.ApplicationFile(d.id) {
@@ -84,7 +84,7 @@ func (d *decision) acceptedBefore() bool {
 	return !slices.ContainsFunc(d.diff.Introduced, func(l values.Leaf) bool { return !rawvalues.Has(written, l) })
 }
 
-// mayPin reports whether --exact might undo the introduced keys. Without a local chart it returns true.
+// mayPin reports whether --exact might undo the keys that the managed values add. It is true without a local chart.
 func (d *decision) mayPin(ctx context.Context) bool {
 	c := d.localChart(ctx)
 	if c == nil {
@@ -131,7 +131,7 @@ func (d *decision) pin(ctx context.Context) {
 	inexpressible := d.diff.Pin(d.managed.Values, before)
 	d.listIntroduced(Pinned, inexpressible)
 	if d.options.Verify == VerifyManifests {
-		d.diff.Null(inexpressible) // try nulls; comparing the manifests shows whether they suffice
+		d.diff.Null(inexpressible) // set these keys to null; the manifest comparison shows whether that is enough
 		return
 	}
 	if len(inexpressible) > 0 {
@@ -159,8 +159,8 @@ func (d *decision) effective(c *chart.Chart, user map[string]any, name string) m
 	return out
 }
 
-// showEffects warns if accepted keys also change other values, through subchart conditions and tags, globals or
-// imported values.
+// showEffects warns if the keys accepted with --accept-introduced also change other values. That can happen through
+// subchart conditions and tags, globals or imported values.
 func (d *decision) showEffects(ctx context.Context) {
 	if why := d.chartUnavailable(ctx); why != "" {
 		d.add(finding.Finding{Rule: "introduced-effects", Severity: finding.Warning,

@@ -34,7 +34,7 @@ func (p *planner) unusedConfig(plan *Plan) []finding.Finding {
 		}
 	}
 	for _, e := range p.in.Config.Secrets {
-		if e.File == "" && !read[e.App] { // entries with a file belong to other commands
+		if e.File == "" && !read[e.App] { // other commands check the entries that name a file
 			unknown(scan.RuleUnused, e.App, e.Line, e.Column)
 		}
 	}

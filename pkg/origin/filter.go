@@ -10,8 +10,8 @@ import (
 // Layers returns the names of the layers that users can select.
 func Layers() []string { return []string{string(Default), string(Managed), string(Custom)} }
 
-// Below reduces the report to the values at or below the given paths. The Removed, Removable and Unknown fields also
-// keep the parents of those paths. A path into a list selects that item.
+// Below reduces the report to the values at or below the given paths. In the lists r.Removed, r.Removable and
+// r.Unknown, it also keeps the parents of those paths. A path into a list selects that item.
 func (r *Report) Below(paths ...values.Path) {
 	outside := func(at values.Path) bool { return !slices.ContainsFunc(paths, at.HasPrefix) }
 	apart := func(at values.Path) bool {
@@ -37,12 +37,12 @@ func (r *Report) Below(paths ...values.Path) {
 	r.Values = left
 }
 
-// Near returns a hint for a path that does not exist: up to three paths that end in the same step.
+// Near returns a hint for a path that does not exist: up to three paths that end in the same key or index.
 func (r *Report) Near(path values.Path) string {
 	const most = 3
 	var found []string
 	for _, l := range r.Values {
-		for i := range l.At { // the step can also name a map above the leaf
+		for i := range l.At { // the key can also name a map above the leaf
 			if l.At[i] != path[len(path)-1] {
 				continue
 			}
@@ -60,7 +60,7 @@ func (r *Report) Near(path values.Path) string {
 	return "did you mean " + strings.Join(found, " or ") + "?"
 }
 
-// item returns the leaf for a path inside a list. It has no overrides, because a list is replaced whole.
+// item returns a Leaf for a path inside a list. The Leaf has no overrides, because a list is replaced whole.
 func (r *Report) item(l Leaf, inside values.Path) (Leaf, bool) {
 	const list = "list"
 	below := values.Path{{Key: list}}

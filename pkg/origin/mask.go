@@ -41,7 +41,7 @@ func newMask(detector *secret.Detector, leaves []chart.Leaf, layers []*values.Do
 	return m
 }
 
-// raw returns the effective value of a leaf for n == 0, and otherwise the value of its n-th entry.
+// raw returns the n-th value that a leaf overrides, unmasked. If n is 0, it returns the leaf's effective value.
 func (m *masker) raw(leaf, n int) (any, bool) {
 	l := m.leaves[leaf]
 	switch {
@@ -78,7 +78,7 @@ func (m *masker) masked(path values.Path) values.Path {
 	return out
 }
 
-// value is like raw, but masks secrets and returns numbers as float64, as templates see them.
+// value is like the raw method, but masks secrets and returns numbers as float64, as templates see them.
 func (m *masker) value(leaf, n int) any {
 	const key = "value"
 	v, _ := m.raw(leaf, n)
@@ -95,7 +95,7 @@ func (m *masker) value(leaf, n int) any {
 			if generation != n {
 				return redact.Mask
 			}
-			v = maskAt(v, hit[len(at):]) // changes only the copy made by Plain
+			v = maskAt(v, hit[len(at):]) // safe: v is a copy
 		}
 	}
 	if v != nil && m.texts.In(v) {

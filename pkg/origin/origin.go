@@ -22,7 +22,7 @@ type Input struct {
 	// Unknown are the custom keys that the chart does not define; see check.Custom.Unknown.
 	Unknown  []Key
 	Detector *secret.Detector
-	// Hidden are texts to mask in addition to the secrets found in the files.
+	// Hidden holds texts to mask in addition to the secrets found in the files.
 	Hidden secret.Texts
 }
 

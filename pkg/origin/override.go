@@ -22,7 +22,7 @@ type Override struct {
 
 const maxSet = 1000
 
-// ErrNotAbove means that the custom file cannot replace a managed map, because Helm merges the two.
+// ErrNotAbove means that the custom file cannot replace a managed map, because Helm would merge both maps.
 var ErrNotAbove = errors.New("the custom file cannot replace the managed value")
 
 // Set applies assignments to the app's values as Helm's --set does. It edits the given text of the custom file, and
@@ -68,7 +68,7 @@ func Set(a inventory.App, file string, text []byte, assignments []values.Assignm
 	return out, nil
 }
 
-// nested returns a tree that holds only v, at a path of keys.
+// nested returns a tree that holds only the given value, at the given path.
 func nested(path values.Path, v any) map[string]any {
 	for _, step := range slices.Backward(path) {
 		v = map[string]any{step.Key: v}

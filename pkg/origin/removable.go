@@ -9,7 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Testing whether a key is removable coalesces all values, so limit the keys tested and the total values coalesced.
+// Each test of a key makes Helm coalesce all values. These limits cap the keys tested and the total values coalesced.
 const maxTried, maxLeaves = 300, 1_000_000
 
 // removable returns the topmost custom keys that have no effect. It tests that the effective values stay the same when
@@ -19,7 +19,7 @@ const maxTried, maxLeaves = 300, 1_000_000
 func (r *reader) removable(traced []chart.Leaf) []Key {
 	managed, custom := r.layers[0].Values, r.layers[1]
 	if len(custom.Values) == 0 || !custom.OwnLines() {
-		return nil // removing a line could affect other keys
+		return nil // with aliases or duplicate keys, removing a key could affect other keys
 	}
 	all, ok := r.effective(managed, custom.Values)
 	if !ok {
@@ -142,13 +142,13 @@ func cut(tree map[string]any, paths ...values.Path) map[string]any {
 // candidate is a key of the custom file whose leaves all seem to have no effect.
 type candidate struct {
 	at values.Path
-	// reasons explain why the leaves have no effect, without duplicates. sure is true if no leaf needs a test.
+	// reasons explain why the leaves have no effect, without duplicates. The sure field is true if no leaf needs a test.
 	reasons []string
 	sure    bool
 }
 
-// appendCandidates appends the candidates found in v, and reports whether all of v is removable. In that case v
-// replaces its keys as the candidate, because removing only the keys would leave a null. The root is never a candidate.
+// appendCandidates appends the possibly removable keys below v, and reports whether that is all of them. If so, it
+// appends v instead of its keys, because removing only the keys would leave a null. The root is never appended.
 func appendCandidates(out []candidate, v any, at values.Path, reasons map[string]reason) (_ []candidate, whole bool) {
 	tree, _ := v.(map[string]any)
 	if len(tree) == 0 {

@@ -49,7 +49,8 @@ type Report struct {
 // Leaf is a scalar, a list or an empty map, with its origin.
 type Leaf struct {
 	At values.Path `json:"-"`
-	// Shown is the path in the At field with secret keys masked; the slices may share memory. Path is Shown as text.
+	// Shown is the leaf's path with secret keys masked. It may share memory with the At field. The Path field holds the
+	// masked path as text.
 	Shown values.Path `json:"-"`
 	Path  string      `json:"path"`
 	// Value is the effective value, or nil for a removed key.

@@ -16,7 +16,7 @@ const firstMinor = 6
 // version checks that Argo CD supports spec.sources. Older versions drop that field, so the app would lose its values.
 func (c *checker) version() {
 	if c.Cluster == nil || c.Cluster.ArgoCD.Version == "" {
-		return // reportUnchecked gives the reason
+		return // reportUnchecked explains why the version is unknown
 	}
 	version := c.Cluster.ArgoCD.Version
 	major, minor, ok := parseVersion(version)
@@ -71,7 +71,7 @@ func (c *checker) rootApp() {
 
 const compareOptions = "argocd.argoproj.io/compare-options"
 
-// sibling returns any gitops-ns-* Application, or nil. apl-operator will give the root app the same options.
+// sibling returns any gitops-ns-* Application, or nil. Its options show what apl-operator will give the root app.
 func (c *checker) sibling() *argocd.Application {
 	i := slices.IndexFunc(c.Applications, func(a *argocd.Application) bool {
 		return a.Namespace() == argocd.Namespace && strings.HasPrefix(a.Name(), "gitops-ns-")
@@ -82,7 +82,6 @@ func (c *checker) sibling() *argocd.Application {
 	return c.Applications[i]
 }
 
-// hasOption reports whether the comma-separated list contains option.
 func hasOption(list, option string) bool {
 	return slices.ContainsFunc(strings.Split(list, ","), func(o string) bool { return strings.TrimSpace(o) == option })
 }

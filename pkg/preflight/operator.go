@@ -10,13 +10,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// operatorEffect describes how a running operator interferes with a push. It periodically rebuilds every Application
-// from the platform's values and force-applies it server-side (apl-core, src/cmd/apply-as-apps.ts).
+// operatorEffect describes how a running operator interferes with a push. The operator periodically rebuilds every
+// Application from the platform's values and force-applies it server-side (apl-core, src/cmd/apply-as-apps.ts).
 const operatorEffect = "overwrites the Applications about every five minutes"
 
-// operator checks whether apl-operator interferes. Apps can migrate while it runs, because it writes spec.source and
-// git sets spec.sources. Artifacts cannot, because the operator would keep their old Applications syncing the same
-// resources. Pushing artifacts therefore requires a paused operator or --accept-operator.
+// operator checks whether a running apl-operator interferes. Apps can migrate, because the operator writes spec.source
+// and git sets spec.sources. The -artifacts releases cannot: the operator would keep their old Applications syncing the
+// same resources. Pushing their files therefore requires a paused operator or --accept-operator.
 func (c *checker) operator() {
 	if c.AppsOnly && (c.Cluster == nil || c.Cluster.Operator.Running()) {
 		return

@@ -57,7 +57,7 @@ func (c *checker) owner(m argocd.Manager, apps []*argocd.Application) {
 	c.add(severity, RuleSourceOwner, next, "%s%s owns spec.source of %s: %s", m.Name, operation, nameList(names), k.means)
 }
 
-// parents lists the parent Applications that the tracking IDs of the given apps name. It omits the root app.
+// parents lists the Applications that track the given ones, according to their tracking IDs. It omits the root app.
 func (c *checker) parents(apps []*argocd.Application) string {
 	var names []string
 	for _, a := range apps {
@@ -110,9 +110,9 @@ func WriterOf(m argocd.Manager) Writer {
 // oneTimeChange is the description of a manager that does not write the field again.
 const oneTimeChange = "a one-time change"
 
-// behaviorOf looks up a field manager by name. The keep argument is appended to the message, unless the manager
-// replaces the whole object. For spec.source, this suffix says that restoring the field is harmless while spec.sources
-// is set. For other fields it is empty.
+// behaviorOf looks up a field manager by name. The keep argument is a suffix for the message, and is omitted if the
+// manager replaces the whole object. Callers pass it only for spec.source, to note that restoring that field is
+// harmless while spec.sources is set.
 func behaviorOf(m argocd.Manager, keep string) behavior {
 	image := keep
 	if keep != "" {

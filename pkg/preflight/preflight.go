@@ -34,8 +34,8 @@ type Input struct {
 	Applications, Moving []*argocd.Application
 	// ValuesRepoURL and ValuesRevision identify the $values source of the migrated Applications.
 	ValuesRepoURL, ValuesRevision string
-	// RootApp names the Application that will sync the Application files. OperatorMakesIt is true if apl-operator creates
-	// it once its folder is pushed.
+	// RootApp names the Application that will sync the Application files. OperatorMakesIt is true if apl-operator will
+	// create that Application after the push.
 	RootApp         string
 	OperatorMakesIt bool
 	// Push is true if the commit will be pushed. AcceptOperator allows the push while apl-operator is running.
@@ -79,7 +79,7 @@ func Check(in Input) []finding.Finding {
 	return c.findings
 }
 
-// Stops reports whether findings contains an error, which blocks the plan.
+// Stops reports whether any of the findings is an error, which blocks the plan.
 func Stops(findings []finding.Finding) bool {
 	return finding.HasError(findings)
 }

@@ -15,7 +15,7 @@ import (
 )
 
 // stallRemedy returns a command that sets ignoreResourceStatusField in argocd-cm and keeps the other compare options.
-// If the platform's argocd app manages that key, a sync would revert a patch, so the command sets a custom Helm value.
+// If the platform's argocd app manages the options, the command sets a Helm value, because a sync would undo a patch.
 func (c *checker) stallRemedy() string {
 	const key = "resource.compareoptions"
 	current, ownedByApp := "", false

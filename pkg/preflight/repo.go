@@ -61,7 +61,7 @@ func (c *checker) projects() {
 	}
 }
 
-// windows adds a finding about a project's sync windows. A push made while a window blocks auto-sync may never sync.
+// windows adds a finding about a project's sync windows. A commit pushed while a window is closed may never be synced.
 func (c *checker) windows(project argocd.Project, members []string) {
 	severity := finding.Info
 	if c.Push {

@@ -22,7 +22,7 @@ func Adopted(files Files, registry *release.Registry) (map[app.ID]bool, error) {
 			continue
 		}
 		if file, err := p.readFile(at, nil); err == nil && file != nil && file.object != nil {
-			owners[file.owner] = true // unreadable files belong to no release
+			owners[file.owner] = true // a file that cannot be read counts for no release
 		}
 	}
 	adopted := map[app.ID]bool{}

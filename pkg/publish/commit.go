@@ -14,7 +14,7 @@ import (
 // Repo is a writable values repo. gitrepo.Repo implements it.
 type Repo interface {
 	Files
-	// Check returns the error that Land would return for refused changes.
+	// Check returns an error if the Land method would refuse the changes.
 	Check(ctx context.Context, changes []gitrepo.Change, keep bool) error
 	// Land writes all changes or none, commits only those changes, and returns the commit hash. If the keep argument is
 	// true, it leaves them uncommitted in the work tree.
@@ -35,9 +35,9 @@ func (p *Plan) Check(ctx context.Context, repo Repo, keep bool) error {
 	return err
 }
 
-// Carry writes the plan's files, commits them unless keep is set, and stores the hash in p.Commit. It does nothing if
-// there are no changes. If the plan has errors, it writes nothing and returns ErrRefused. All other errors come from
-// repo.
+// Carry writes the plan's files, commits them unless keep is true, and stores the hash in p.Commit. It does nothing if
+// there are no changes. If the plan has errors, it writes nothing and returns ErrRefused. Any other error is the
+// Repo's.
 //
 // Deprecated: Pass Changes and Message to gitrepo.Repo.Land, unless the plan is Refused.
 func (p *Plan) Carry(ctx context.Context, repo Repo, keep bool) error {
@@ -49,7 +49,7 @@ func (p *Plan) Carry(ctx context.Context, repo Repo, keep bool) error {
 	return err
 }
 
-// Message returns the commit message: a subject that counts the files, an explanation, and Body.
+// Message returns the commit message: a subject that counts the files, an explanation, and the result of p.Body.
 func (p *Plan) Message() string {
 	s := p.Summary
 	var b strings.Builder

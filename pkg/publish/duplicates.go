@@ -51,7 +51,7 @@ func (p *planner) findDuplicates(ctx context.Context) error {
 	return nil
 }
 
-// reportDuplicates adds a finding for each object in file that the plan also writes.
+// reportDuplicates adds a finding for each object that is both in the given file and in the plan.
 func (p *planner) reportDuplicates(file, namespace string, objects []artifact.Object) {
 	for _, o := range objects {
 		if o.ID.Namespace == "" {

@@ -23,7 +23,7 @@ const (
 
 // repoFile describes an existing manifest file.
 type repoFile struct {
-	// same reports whether the file has the wanted text, ignoring line endings. If so, the other fields are not set.
+	// same is true if the file has the wanted text, ignoring line endings. The other fields are then not set.
 	same bool
 	// object is nil unless the file contains exactly one object.
 	object *artifact.Object
@@ -54,7 +54,7 @@ func (p *planner) readFile(at layout.Object, want []byte) (*repoFile, error) {
 	}
 	h.object = &stream.Objects[0]
 	if h.object.ID.Namespace == "" {
-		h.object.ID.Namespace = at.Namespace // Argo CD's default
+		h.object.ID.Namespace = at.Namespace // Argo CD defaults to the folder's namespace
 	}
 	if h.owner, err = h.object.Owner(); err != nil {
 		h.object = nil

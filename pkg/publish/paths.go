@@ -8,15 +8,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// belongsTo reports whether the file holds the item's object, labeled with the item's release. It is false for nil.
+// belongsTo reports whether the file holds the item's object, labeled with the item's release. A nil item gives false.
 func (h *repoFile) belongsTo(i *artifact.Item) bool {
 	return i != nil && h.contains(i.Object.ID) && h.owner == i.Owner
 }
 
-// choosePath chooses between an object's plain path and its group-qualified path. The choice must not depend on which
-// releases are written together, so an object keeps its existing file. If the layout now requires the qualified path,
-// the object moves and choosePath also returns the old path. The qualified path is also used if an object of another
-// group occupies the plain path.
+// choosePath chooses between an object's plain folder, <kind>, and its qualified folder, <kind>.<group>. The choice
+// must not depend on which releases are written together, so an object keeps its existing file. If the layout now
+// requires the qualified folder, the object moves and choosePath also returns the old path. The qualified folder is
+// also used if an object of another group occupies the plain path.
 func (p *planner) choosePath(i *artifact.Item, at layout.Object, file *repoFile) (layout.Object, *repoFile, string, error) {
 	id := i.Object.ID
 	places := id.Files()

@@ -80,7 +80,7 @@ type planner struct {
 	moves     map[string]*artifact.Item // objects that get a group-qualified path, by their plain path
 }
 
-// items validates and scans the objects of all sources, except those of excluded releases.
+// items validates the objects of all sources and scans them for secrets. It skips excluded releases.
 func (p *planner) items(ctx context.Context) []artifact.Item {
 	p.plan.Releases = make([]Release, len(p.in.Sources), len(p.in.Sources)+len(p.in.Skipped))
 	sources := make([]artifact.Source, len(p.in.Sources))
@@ -119,7 +119,7 @@ func (p *planner) items(ctx context.Context) []artifact.Item {
 	return items
 }
 
-// declaredForm converts an object from kubectl get to its declared form, or returns why it does not belong in git.
+// declaredForm strips an object from kubectl get down to what belongs in git, or returns why the object is left out.
 func declaredForm(object map[string]any) (declared map[string]any, left string) {
 	if left = export.Undeclared(object); left != "" {
 		return nil, left
@@ -156,7 +156,7 @@ func (p *planner) finish() {
 	slices.SortFunc(plan.changes, func(a, b gitrepo.Change) int { return strings.Compare(a.Path, b.Path) })
 }
 
-// order sorts objects by their line in the source, with removed objects last.
+// order returns the object's sort key: its line in the source. Removed objects sort last.
 func (o Object) order() int {
 	if o.Action == Remove {
 		return math.MaxInt
@@ -192,7 +192,6 @@ func (s *Summary) count(r *Release) {
 	}
 }
 
-// addFinding adds a finding about an object of the release.
 func (r *Release) addFinding(severity finding.Severity, rule, path, object, message, next string) {
 	r.Findings = append(r.Findings, finding.Finding{Rule: rule, Severity: severity, App: r.App, File: path, Path: object, Message: message, Next: next})
 }

@@ -72,8 +72,8 @@ func (p *planner) list(ctx context.Context) ([]string, error) {
 	return slices.Compact(paths), nil
 }
 
-// prunable returns the releases whose files may be removed, by name. It omits a name that several releases share,
-// because the labels cannot distinguish their files.
+// prunable returns the releases that may have files removed, keyed by release name. It omits a name that several
+// releases share, because the labels cannot distinguish their files.
 func (p *planner) prunable() (map[string]*Release, error) {
 	names := map[string]int{}
 	for r := range p.in.Registry.All() {

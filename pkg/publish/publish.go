@@ -41,7 +41,7 @@ type Plan struct {
 	// Releases are in input order, followed by the skipped releases, which have no objects.
 	Releases []Release `json:"releases"`
 	Summary  Summary   `json:"summary"`
-	// Findings are those that do not belong to a single release.
+	// Findings holds the findings that do not belong to a single release.
 	Findings []finding.Finding `json:"findings"`
 	// Commit is the hash of the new commit. It is empty for a dry run, with --no-commit, or if nothing changed.
 	Commit string `json:"commit,omitempty"`

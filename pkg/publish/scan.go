@@ -47,8 +47,8 @@ func (p *planner) leaveOut(i *artifact.Item) {
 	}
 }
 
-// markUnwritten records an object that is rendered but not written, so that its file is not pruned. The scope of a
-// refused object can be unknown, so it is also recorded under the release's namespace.
+// markUnwritten records an object that is rendered but not written, so that its file is not pruned. An object without a
+// namespace is also recorded under the release's namespace, because its kind may turn out to be namespaced.
 func (p *planner) markUnwritten(i *artifact.Item) {
 	id := i.Object.ID
 	p.unwritten[id] = true

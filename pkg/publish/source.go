@@ -25,8 +25,8 @@ const (
 	ruleMissing = "artifact-missing"
 )
 
-// Rendered reads the rendered manifests of releases from files named <namespace>-<releaseName>.yaml. A missing file is
-// a finding of its release. dir is the folder name that findings show.
+// Rendered reads the rendered manifests of releases from files named <namespace>-<releaseName>.yaml. A missing file
+// becomes a finding of its release. The dir argument is only the folder name to show in findings.
 func Rendered(dir string, files fs.FS, releases []release.Release) ([]Source, error) {
 	var out []Source
 	for _, r := range releases {
@@ -176,7 +176,7 @@ func (r Renderer) render(ctx context.Context, s *Source, of release.Release, cha
 	}
 }
 
-// chartFolder converts a helmfile chart reference to a folder of the checkout, such as ../charts/raw to charts/raw. It
+// chartFolder converts a helmfile chart reference to a folder of the checkout: ../charts/raw becomes charts/raw. It
 // returns "" for a chart from a repository.
 func chartFolder(name string) string {
 	if !strings.HasPrefix(name, "./") && !strings.HasPrefix(name, "../") {
@@ -188,8 +188,8 @@ func chartFolder(name string) string {
 	return path.Clean(name)
 }
 
-// trimmed returns text without the blank lines that Helm 4 leaves after an object, so that files do not change with the
-// Helm version. Blank lines that belong to a block scalar are kept.
+// trimmed removes the blank lines that Helm 4 leaves after an object, so that files do not change with the Helm
+// version. Blank lines that belong to a block scalar are kept.
 func (r Renderer) trimmed(text string) string {
 	if !r.Helm.Is4() {
 		return text

@@ -26,8 +26,8 @@ func (r Renderer) volatileInputs(folder string, user map[string]any) (string, er
 	if err != nil {
 		return "", err
 	}
-	// The raw chart executes only the "templates" value. Its "resources" can contain templates meant for other tools, such
-	// as ExternalSecrets.
+	// The chart named raw executes only its "templates" value. Its "resources" value can contain templates meant for other
+	// tools, such as ExternalSecrets.
 	files, sources := os.DirFS(dir), fmt.Append(nil, user["templates"])
 	err = fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || !entry.Type().IsRegular() || path.Ext(name) == ".md" {

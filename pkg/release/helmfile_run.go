@@ -58,7 +58,7 @@ func (h *Helmfile) run(ctx context.Context, binary, scratch string, args ...stri
 	case limited.Err() != nil:
 		return nil, fmt.Errorf("%w: %s in %s timed out after %s%s", ErrHelmfile, command, h.dir, h.timeout, h.stderrExcerpt(stderr))
 	case errors.Is(err, exec.ErrWaitDelay):
-		err = nil // helmfile itself succeeded
+		err = nil // helmfile succeeded, but a child process kept its output open
 	}
 	var exit *exec.ExitError
 	switch {
@@ -102,7 +102,7 @@ func (h *Helmfile) stderrExcerpt(stderr *tailBuffer) string {
 	return "; output:\n" + end
 }
 
-// headBuffer keeps the first limit bytes written to it.
+// headBuffer keeps the first bytes written to it, up to a limit.
 type headBuffer struct {
 	data      bytes.Buffer
 	limit     int
@@ -118,7 +118,7 @@ func (b *headBuffer) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// tailBuffer keeps at least the last keptBytes bytes written to it.
+// tailBuffer keeps the end of what is written to it: at least keptBytes bytes.
 type tailBuffer struct{ data []byte }
 
 func (e *tailBuffer) Write(p []byte) (int, error) {

@@ -12,7 +12,7 @@ import (
 // `helmfile write-values --output-file-template 'DIR/{{ .Release.Namespace }}-{{ .Release.Name }}.yaml'`.
 type Managed struct {
 	files  fs.FS
-	memory map[string][]byte // by file name; used if files is nil
+	memory map[string][]byte // keyed by file name; used if the files field is nil
 }
 
 // NewManaged returns a reader of the managed values in a folder.

@@ -28,11 +28,11 @@ type Registry struct {
 	byID   map[app.ID]int
 }
 
-// ParseRegistry parses the output of `helmfile list --output json`. name identifies the input in errors. Unknown fields
-// are ignored. JSON null, which helmfile prints if there are no releases, gives an empty registry.
+// ParseRegistry parses the output of `helmfile list --output json`. The name argument identifies the input in errors.
+// Unknown fields are ignored. JSON null, which helmfile prints if there are no releases, gives an empty registry.
 //
-// Errors wrap ErrRegistry and start with name:line:column. They report malformed input, a release that lacks name,
-// namespace, installed or enabled, a name that Helm or Kubernetes would reject, and a duplicate release.
+// Errors wrap ErrRegistry and start with name:line:column. They report malformed input, a duplicate release, a name
+// that Helm or Kubernetes would reject, or a missing "name", "namespace", "installed" or "enabled" field.
 func ParseRegistry(name string, data []byte) (*Registry, error) {
 	p := parser{name: name, data: data}
 	if len(data) > MaxSize {
@@ -62,10 +62,10 @@ func (r *Registry) Get(id app.ID) (Release, bool) {
 	return r.sorted[i], true
 }
 
-// All returns every release, including those that are not Present, sorted by app.Compare.
+// All returns every release, even those that are disabled or not installed, sorted by app.Compare.
 func (r *Registry) All() iter.Seq[Release] { return slices.Values(r.sorted) }
 
-// Len returns the number of releases, including those that are not Present.
+// Len returns the number of releases, including those that are disabled or not installed.
 func (r *Registry) Len() int { return len(r.sorted) }
 
 // parser decodes the list entry by entry, so that errors can give the entry's position.
@@ -110,7 +110,7 @@ func (p *parser) registry() (*Registry, error) {
 	return r, nil
 }
 
-// release reads the entry that starts at offset at.
+// release reads the next entry of the list. The entry's offset is used in errors.
 func (p *parser) release(at int) (Release, error) {
 	var raw json.RawMessage
 	if err := p.decoder.Decode(&raw); err != nil {
@@ -131,7 +131,6 @@ func (p *parser) release(at int) (Release, error) {
 	return release, nil
 }
 
-// end returns an error if any data follows the list.
 func (p *parser) end() error {
 	at := p.start(int(p.decoder.InputOffset()))
 	if _, err := p.decoder.Token(); errors.Is(err, io.EOF) {
@@ -140,7 +139,7 @@ func (p *parser) end() error {
 	return p.errorAt(at, "unexpected data after the list")
 }
 
-// start returns the offset of the next value at or after offset, skipping whitespace and commas.
+// start skips whitespace and commas from the given offset, and returns the offset of the next value.
 func (p *parser) start(offset int) int {
 	for offset < len(p.data) && bytes.IndexByte([]byte(" \t\r\n,"), p.data[offset]) >= 0 {
 		offset++

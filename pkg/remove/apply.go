@@ -16,11 +16,11 @@ import (
 
 type step = steps.Step[StepName]
 
-// Carry applies the plan and waits up to timeout for the Application to disappear. With a timeout of 0, it checks once
-// and does not wait. onStep, which may be nil, is called after each completed step.
+// Carry applies the plan and waits for the Application to disappear, at most for the timeout. With a timeout of 0, it
+// checks once and does not wait. If onStep is not nil, it is called after each completed step.
 //
-// Carry checks the preconditions again before it writes, and returns ErrRefused if one fails. It returns an error that
-// wraps cluster.ErrChanged if the Application changed since New, ErrAnew if it was recreated, or ErrStuck on a timeout.
+// Carry checks the preconditions again before it writes, and returns ErrRefused if one fails. The error wraps
+// cluster.ErrChanged if the Application changed after planning, ErrAnew if it was recreated, or ErrStuck on a timeout.
 func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, timeout time.Duration, onStep func(Step)) error {
 	if dryRun != cluster.DryRunNone {
 		p.DryRun = dryRun
@@ -77,7 +77,7 @@ func (p *Plan) recheck(ctx context.Context) error {
 	return nil
 }
 
-// unchanged reports whether a reread Application has the same uid and declared form as the one in the plan.
+// unchanged reports whether an Application still has the uid and the user-declared fields that it had when planned.
 func (p *Plan) unchanged(now *argocd.Application) bool {
 	return now.UID() == p.live.UID() && values.Equal(now.Declared(), p.live.Declared())
 }

@@ -27,7 +27,7 @@ func FromRegistry(registry *release.Registry, name string) Gate {
 func Committed(work, head Gate) Gate {
 	return func(id app.ID) (on, known bool, why string) {
 		if on, known, _ := work(id); on && known {
-			return false, false, "" // the work tree's gate already reports the app
+			return false, false, "" // the work tree's Gate already blocks the removal
 		}
 		on, known, why = head(id)
 		if !on || !known {

@@ -121,7 +121,7 @@ func (p *Plan) checkGates(severity finding.Severity) (known bool) {
 	return known
 }
 
-// checkParents checks that neither the root app nor the Application that tracks this one would recreate it.
+// checkParents checks that no parent would recreate the Application: neither the root app nor the one that tracks it.
 func (p *Plan) checkParents(ctx context.Context, severity finding.Severity) error {
 	names := []string{p.options.RootApp}
 	if by := p.live.TrackedBy(); by != "" && by != p.options.RootApp {
@@ -173,8 +173,8 @@ func (p *Plan) checkOperator(ctx context.Context, severity finding.Severity, gat
 	return nil
 }
 
-// checkFieldManagers warns about unknown field managers of the spec, such as a pipeline. They may apply the Application
-// again.
+// checkFieldManagers warns about unknown field managers of the spec, such as a pipeline. Such a tool may recreate the
+// Application.
 func (p *Plan) checkFieldManagers() {
 	known := []string{steps.Manager, "apl-operator", "argocd-controller", "argocd-application-controller", "argocd-server", "kubectl-edit", "kubectl-patch"}
 	var names []string

@@ -63,7 +63,7 @@ func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, onStep func(a *
 	return git.Failure(err)
 }
 
-// serverDryRun sends each pending step as a server-side dry run, each against the Application's current state.
+// serverDryRun sends each pending step as a server-side dry run. No step sees the effect of an earlier one.
 func (p *Plan) serverDryRun(ctx context.Context, a *App) error {
 	live, err := p.in.Cluster.Application(ctx, p.in.Namespace, a.Application)
 	if err != nil {

@@ -25,8 +25,8 @@ const (
 	ruleSource = "rollback-source"
 )
 
-// checkChart refuses a chart revision that may be older than the running one, because an older chart may not be able to
-// read the data of a newer one. It reports whether the revisions differ.
+// checkChart refuses a rollback that may downgrade the chart, because an older chart may not be able to read the data
+// of a newer one. It reports whether the rollback changes the chart's revision.
 func (p *Plan) checkChart(a *App, running *argocd.Application) bool {
 	current, errCurrent := running.ChartSource()
 	wanted, errWanted := a.target.app.ChartSource()

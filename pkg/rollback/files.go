@@ -98,7 +98,7 @@ const (
 	restoredBody    = "\n\nWritten by kubectl apl rollback. The live Applications have their inline values again, and no longer read\nthese files.\n\n"
 )
 
-// commitMessage inserts the number of apps with changed files into the format string, and appends their names.
+// commitMessage counts the apps that have changed files, inserts the count into the format, and appends their names.
 func (p *Plan) commitMessage(format string, changes []gitrepo.Change) string {
 	var apps []string
 	for i := range p.Apps {

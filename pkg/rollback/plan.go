@@ -71,7 +71,7 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	return p, nil
 }
 
-// selectApps fills p.Apps with the platform Applications among the candidates, filtered by Options.Apps.
+// selectApps fills p.Apps with the platform Applications that p.candidates returns, filtered by Options.Apps.
 func (p *Plan) selectApps() error {
 	var known []app.ID
 	seen := map[app.ID]bool{}
@@ -231,7 +231,7 @@ func (p *Plan) refuseOtherUID(a *App) {
 	a.refuse(RuleAnew, message, "check --context; if the Application was recreated, pass --force")
 }
 
-// trackedByRoot reports whether the by argument, an Application name or an instance label's value, names the root app.
+// trackedByRoot reports whether the parent is the root app. The by argument is the parent's name or instance label.
 func trackedByRoot(live *argocd.Application, by, root string) bool {
 	return by == root || live.TrackedBy() == "" && argocd.LabelNames(by, root)
 }

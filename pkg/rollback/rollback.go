@@ -58,10 +58,10 @@ type Input struct {
 	Repo Repo
 	// Namespace is Argo CD's namespace.
 	Namespace string
-	// Live lists the Applications in Namespace. If Entries is empty, each Application goes back to its spec.source.
+	// Live lists the Applications in Argo CD's namespace. Without a backup in Entries, each goes back to its spec.source.
 	Live []*argocd.Application
-	// Await is optional. If it is set, Carry pushes and calls it after each push, and Repo must be a *gitrepo.Repo. Await
-	// must block until the root app has read the commit and is not syncing an older one.
+	// Await, if set, is called after each push, and must block until the root app has read the commit and is not syncing
+	// an older one. Setting it makes Carry push, which requires Repo to be a *gitrepo.Repo.
 	Await func(ctx context.Context, rootApp string, pushed gitrepo.Pushed) error
 }
 

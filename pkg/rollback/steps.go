@@ -56,7 +56,7 @@ func (t target) pending(live *argocd.Application, labelKey string) (list []step)
 	return list
 }
 
-// protect sets Prune=false,Delete=false. The patch tests the whole annotations map, because the key may be absent.
+// protect sets Prune=false,Delete=false. The patch tests all annotations, because the sync options may be absent.
 func (t target) protect(live *argocd.Application) (operations []cluster.Operation) {
 	if annotations := annotationsOf(live.Object()); annotations != nil {
 		operations = append(operations, cluster.Test(annotations, "metadata", "annotations"))
@@ -83,8 +83,8 @@ func (t target) release(live *argocd.Application, annotations []string, label, l
 	return append(operations, steps.Replace("labels", labelKey, label, t.app.Label(labelKey))...)
 }
 
-// disown removes the status and operation fields from the original manager's managedFields entry. Otherwise applying
-// the backup would delete both fields, and with them Argo CD's history.
+// disown removes the status and operation fields from the managedFields entry of the original field manager. Otherwise
+// applying the backup as that manager would delete both fields, and with them Argo CD's history.
 func (t target) disown(live *argocd.Application) (operations []cluster.Operation) {
 	for i, entry := range managedFields(live) {
 		if kube.NestedString(entry, "manager") != t.owner.Name || kube.NestedString(entry, "operation") != operationApply || kube.NestedString(entry, "subresource") != "" {
@@ -132,7 +132,7 @@ func (t target) hasBackupFields(live *argocd.Application) bool {
 		covers(kube.NestedMap(meta, "annotations"), kube.NestedMap(was, "annotations"))
 }
 
-// covers reports whether got equals want, ignoring extra keys in maps.
+// covers reports whether two values are equal, ignoring map keys that only the first value has.
 func covers(got, want any) bool {
 	wantMap, ok := want.(map[string]any)
 	if !ok {
@@ -150,7 +150,7 @@ func covers(got, want any) bool {
 	return true
 }
 
-// inline writes the tree under the name of the original field manager. It applies or patches, as that manager did.
+// inline writes the tree as the original field manager. It uses server-side apply if that manager did, or else a patch.
 func (t target) inline(live *argocd.Application, tree map[string]any) steps.Write {
 	return func(ctx context.Context, options cluster.WriteOptions) error {
 		options.Manager = t.owner.Name
@@ -162,8 +162,8 @@ func (t target) inline(live *argocd.Application, tree map[string]any) steps.Writ
 	}
 }
 
-// apply applies tree as the original field manager. It sets the uid and resourceVersion, so that it cannot overwrite a
-// concurrent change. A dry run omits the resourceVersion, which would only cause conflicts with status updates.
+// apply sends a server-side apply as the original field manager. It sets the uid and resourceVersion, so that it cannot
+// overwrite a concurrent change. A dry run omits the resourceVersion, which would only conflict with status updates.
 func (t target) apply(ctx context.Context, live *argocd.Application, tree map[string]any, dryRun bool) (*argocd.Application, error) {
 	object := argocd.Copy(tree)
 	meta := kube.NestedMap(object, "metadata")

@@ -23,7 +23,7 @@ const (
 
 // target is the state to which an Application is restored.
 type target struct {
-	// plain is the declared form of the backup. protected is a copy of that form with Prune=false,Delete=false added.
+	// plain is the backup's Application without server-set fields. The protected field adds Prune=false,Delete=false.
 	plain, protected map[string]any
 	app              *argocd.Application // the plain field, parsed as an Application
 	owner            argocd.Manager
@@ -113,7 +113,7 @@ func managedFields(a *argocd.Application) (list []map[string]any) {
 	return list
 }
 
-// ownsSource reports whether t.owner owns the live spec.source. It is always true if t.owner does not use Apply.
+// ownsSource reports whether t.owner owns the live spec.source. It is always true for a manager that only patches.
 func (t target) ownsSource(live *argocd.Application) bool {
 	return t.owner.Operation != operationApply || slices.Contains(live.SourceOwners(), t.owner)
 }
@@ -135,8 +135,8 @@ func onlyAllowInline(entry map[string]any) bool {
 // maxPaths limits how many differences a finding lists.
 const maxPaths = 5
 
-// changed returns the paths at which the live Application was edited since the migration. A field counts as edited if
-// it matches neither the migrated form, nor the backup, nor a state between two rollback steps.
+// changed returns the paths at which the live Application was edited since the migration. A field is unedited if it
+// matches the migrated form, the backup, or a state between two rollback steps.
 func (t target) changed(live *argocd.Application) []string {
 	var paths []string
 	add := func(prefix string, is, was map[string]any) {
@@ -156,7 +156,7 @@ func (t target) changed(live *argocd.Application) []string {
 			return []string{"spec"}
 		}
 		want := maps.Clone(kube.NestedMap(built, "spec"))
-		if now["source"] != nil { // spec.source predates the migration, or the inline step wrote it
+		if now["source"] != nil { // spec.source predates the migration, or this rollback restored it
 			want["source"] = was["source"]
 		}
 		add("spec", now, want)
@@ -218,7 +218,7 @@ func (t target) tracked(live *argocd.Application, labelKey string) (annotations 
 }
 
 // lastAppliedIsMigrated reports whether the last-applied-configuration annotation has spec.sources. The next kubectl
-// apply would use it as the previous state.
+// apply would take that annotation as the previous state.
 func lastAppliedIsMigrated(live *argocd.Application) bool {
 	var object struct {
 		Spec struct {

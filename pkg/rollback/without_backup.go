@@ -11,7 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
 )
 
-// inlineReason is the value of the allow-inline annotation. While it is set, the rollback's last step is pending.
+// inlineReason is the value of the allow-inline annotation. The rollback's last step removes that annotation.
 const inlineReason = "kubectl apl rollback"
 
 var errNotLive = errors.New("no such platform app in the cluster")
@@ -20,7 +20,7 @@ var errNotLive = errors.New("no such platform app in the cluster")
 func (p *Plan) withoutBackup() bool { return len(p.in.Entries) == 0 && p.in.Live != nil }
 
 // candidates returns the entries of the backup. Without a backup, it returns the live Applications that are migrated,
-// are partly rolled back, or still have files in HEAD. If Options.Apps is set, it skips this filter.
+// are partly rolled back, or still have files in HEAD. If Options.Apps is set, any live Application qualifies.
 func (p *Plan) candidates() ([]backup.Entry, error) {
 	if !p.withoutBackup() {
 		return p.in.Entries, nil

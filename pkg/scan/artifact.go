@@ -34,7 +34,7 @@ func (s *Scanner) Artifact(id app.ID, place string, text []byte) []finding.Findi
 	doc, err := values.Parse("", text)
 	if err != nil {
 		r := report{Scanner: s.forObject(place), id: id}
-		// Scan the raw text: Kubernetes may still accept it, for example with both the keys 1 and "1".
+		// Scan the raw text. Kubernetes may accept what our parser rejects, such as a map with the keys 1 and "1".
 		r.add(unread(s.detector.Scan(string(text)), nil), func(secret.Hit, *finding.Finding) {})
 		return prefixPaths(r.findings, place)
 	}

@@ -33,8 +33,8 @@ func Comments(doc *values.Document) []Comment {
 	return out
 }
 
-// Part scans one object of a manifest for secrets, as Artifact does. If place is empty, paths are relative to the
-// object. Line numbers refer to the document. If id is zero, the findings have no App.
+// Part scans one object of a manifest for secrets, as the Artifact method does. If the place argument is empty, paths
+// are relative to the object. Line numbers refer to the document. If id is zero, the findings have no App.
 func (s *Scanner) Part(id app.ID, place string, p Part) []finding.Finding {
 	r := report{Scanner: s, id: id}
 	if place != "" {
@@ -106,8 +106,8 @@ func (s *Scanner) Left(place string) bool {
 	return left
 }
 
-// ReleaseOf returns the release named by the first exception in .apl.yaml for an object. The place argument is the
-// object's "kind/namespace/name". It identifies one object in the cluster, so any matching exception will do.
+// ReleaseOf returns the release of the first .apl.yaml exception that matches an object. The place argument is the
+// object's "kind/namespace/name". That is unique in the cluster, so any matching exception will do.
 func (s *Scanner) ReleaseOf(place string) (app.ID, bool) {
 	for _, e := range s.config.Secrets {
 		if e.File == "" && (e.Path == place || strings.HasPrefix(e.Path, place+":")) {

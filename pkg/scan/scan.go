@@ -85,7 +85,7 @@ func (s *Scanner) Values(id app.ID, file string, doc *values.Document, above int
 	return r.findings
 }
 
-// Object scans a Kubernetes object that will be written to file.
+// Object scans a Kubernetes object that will be written to the given file.
 func (s *Scanner) Object(id app.ID, file string, object map[string]any) []finding.Finding {
 	r := report{Scanner: s, id: id, file: file}
 	r.add(s.detector.Scan(object), func(secret.Hit, *finding.Finding) {})
@@ -152,7 +152,7 @@ func (r *report) add(hits []secret.Hit, place func(secret.Hit, *finding.Finding)
 	}
 }
 
-// unread returns the hits in the raw text that are missing from the hits in the parsed values. Duplicate keys and extra
+// unread returns the secrets that were found in the raw text but not in the parsed values. Duplicate keys and extra
 // documents hide content from Helm, but not from people who read the repo.
 func unread(whole, read []secret.Hit) (out []secret.Hit) {
 	type place struct{ rule, path string }

@@ -15,7 +15,7 @@ import (
 // maxLeaves limits the errors that one validation collects before they are sorted and truncated.
 const maxLeaves = 10_000
 
-// reader converts the library's errors to violations.
+// reader converts the errors of the jsonschema library to violations.
 type reader struct {
 	schema   *Schema
 	tree     map[string]any
@@ -24,7 +24,7 @@ type reader struct {
 	count    int
 }
 
-// leaves returns the violations for the leaves of an error tree. For anyOf and oneOf it uses only the closest branch.
+// leaves turns the innermost errors of an error tree into violations. Of anyOf and oneOf, it uses the closest branch.
 func (r *reader) leaves(e *jsonschema.ValidationError) []Violation {
 	switch {
 	case e.Message == "oneOf failed", e.Message == "anyOf failed":
@@ -44,7 +44,7 @@ func (r *reader) leaves(e *jsonschema.ValidationError) []Violation {
 }
 
 // alternatives returns the violations for a value that matches no branch of an anyOf or oneOf. If every branch rejects
-// its type, the violation lists the allowed types. Otherwise the violations are those of the closest branch.
+// the value's type, one violation lists the allowed types. Otherwise it returns the violations of the closest branch.
 func (r *reader) alternatives(e *jsonschema.ValidationError) []Violation {
 	list := r.closest(e)
 	for i := range list {
@@ -132,7 +132,6 @@ func pointerOf(e *jsonschema.ValidationError) string {
 	return pointer
 }
 
-// compareFold compares ignoring case, and uses case to break ties.
 func compareFold(a, b string) int {
 	return cmp.Or(cmp.Compare(strings.ToLower(a), strings.ToLower(b)), cmp.Compare(a, b))
 }

@@ -7,18 +7,18 @@ const (
 	// normal schema visits each value a few times. A schema that branches at every level takes exponential time.
 	maxSteps = 500_000
 
-	// maxWork lowers the limit for deep trees. The library formats a location for each error, so the cost of a step is
-	// quadratic in the depth.
+	// maxWork lowers the step limit for deep trees. The jsonschema library formats a location for each error, so the cost
+	// of a step is quadratic in the depth.
 	maxWork = 400_000_000
 )
 
-// stepsFor returns the step limit for a tree of the given depth, which amounts to a few seconds.
+// stepsFor returns the step limit for a tree of the given depth. That many steps take a few seconds.
 func stepsFor(depth int) int { return min(maxSteps, maxWork/max(1, depth*depth)) }
 
 // stepsPerCheck is the number of steps between checks for cancellation.
 const stepsPerCheck = 256
 
-// budget counts the steps of one validation. The library cannot be canceled, so budget stops it with a panic.
+// budget counts the steps of one validation. The jsonschema library cannot be canceled, so a panic stops it.
 type budget struct {
 	left     int
 	canceled func() bool // reports whether the context is done; may be nil

@@ -15,7 +15,7 @@ const maxCharts = 50
 
 // Chart is the input of ForChart: a chart's schema and its enabled subcharts.
 type Chart struct {
-	Name      string // the key of its values in the parent's values
+	Name      string // the key under which the parent chart holds this chart's values
 	Schema    []byte // nil if the chart has no schema
 	Subcharts []Chart
 }

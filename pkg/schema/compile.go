@@ -29,7 +29,7 @@ const (
 // Schema is a compiled values.schema.json. It is safe for concurrent use, but runs one validation at a time.
 type Schema struct {
 	name     string
-	doc      any // the document after rewriting
+	doc      any // the document, rewritten to match Helm's behavior
 	warnings []string
 
 	documents fs.FS          // local copies for references; may be nil
@@ -93,7 +93,7 @@ func isLatest(doc any) bool {
 	return strings.Contains(draft, "/draft/2020-12/") || strings.Contains(draft, "json-schema.org/schema")
 }
 
-// olderDraft advises setting $schema if the schema compiles as draft 7 or 4, which Helm accepted up to 3.18.4.
+// olderDraft returns advice to set $schema if the schema compiles as draft 7 or 4, which Helm accepted up to 3.18.4.
 // Otherwise it returns the advice that was passed in.
 func (s *Schema) olderDraft(m map[string]any, next string) string {
 	for _, draft := range []string{"draft-07", "draft-04"} {
@@ -148,7 +148,7 @@ func (s *Schema) compile() (failure *Error) {
 	c := jsonschema.NewCompiler()
 	c.LoadURL = s.load
 	c.Formats = formats()
-	// Helm never asserts content keywords, but the library would in draft 7.
+	// Helm ignores contentEncoding and contentMediaType, but the library would enforce them in draft 7.
 	c.Decoders["base64"], c.MediaTypes["application/json"] = nil, nil
 	c.RegisterExtension("budget", nil, s.budget)
 	defer func() {

@@ -7,11 +7,11 @@ import (
 	"slices"
 )
 
-// decimal matches the strings that Helm's version of jsonschema treats as numbers when it compares them with a number.
+// decimal matches the strings that can equal a number in Helm's version of jsonschema.
 var decimal = regexp.MustCompile(`\A[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d{1,6})?\z`)
 
-// constants rewrites const and enum to compare as in Helm's version of jsonschema: the number 1 in the values equals
-// "1" in the schema, but "1" in the values does not equal 1 in the schema.
+// constants rewrites the const and enum keywords so that they match values as in Helm. For Helm, the number 1 in the
+// values equals "1" in the schema, but "1" in the values does not equal 1 in the schema.
 func (r *rewriter) constants(m map[string]any) {
 	if v, ok := m["const"].(string); ok && r.draft != 4 {
 		if n, ok := numberOf(v); ok && addAllOf(m, map[string]any{"enum": []any{v, n}}) {
@@ -30,8 +30,8 @@ func (r *rewriter) constants(m map[string]any) {
 	}
 }
 
-// enum extends an enum with the number for each numeric string in it, such as 1 for "1". Like Helm, it does so only if
-// the enum already has a number. Drafts up to 7 forbid duplicates, and treat "1" and 1 as duplicates.
+// enum returns the allowed values with a number added for each numeric string, such as 1 for "1". Like Helm, it adds
+// them only if the list already has a number. Drafts up to 7 forbid duplicates, and treat "1" and 1 as duplicates.
 func (r *rewriter) enum(list []any) []any {
 	if !slices.ContainsFunc(list, isNumber) {
 		return list
@@ -54,7 +54,7 @@ func (r *rewriter) enum(list []any) []any {
 	return out
 }
 
-// addAllOf appends sub to the allOf of m. It returns false if m has an invalid allOf.
+// addAllOf appends a subschema to a schema's allOf list. It returns false if the existing allOf is invalid.
 func addAllOf(m, sub map[string]any) bool {
 	v, has := m["allOf"]
 	list, ok := v.([]any)

@@ -66,11 +66,11 @@ func (c Comparison) Breaking() bool {
 }
 
 // Compare compares two schemas key by key. If no change is breaking, the new schema accepts all values that the old one
-// accepts. This guarantee excludes added keys, which the old schema did not name, match or constrain. A change inside
-// the keywords "anyOf", "oneOf", "if", "not" and the like is marked as Unknown.
+// accepts. This guarantee excludes added keys: those that the old schema did not name, match or constrain. A change
+// inside the keywords "anyOf", "oneOf", "if", "not" and the like is marked as Unknown.
 //
 // The defaults argument holds the new chart's default values. A newly required key is not breaking if it has a default,
-// because it is then missing only if a null deletes it.
+// because the key can then be missing only if a null deletes it.
 func Compare(before, after *Schema, defaults map[string]any) Comparison {
 	return compare(before, after, defaults, false)
 }

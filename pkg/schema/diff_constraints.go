@@ -13,17 +13,17 @@ import (
 // column identifies one kind of constraint on a key. Compare treats a schema as a table with one row for each key.
 type column struct {
 	keyword string
-	key     values.Step // the child key that it constrains, if hasKey is set
+	key     values.Step // the constrained child key, if hasKey is true
 	hasKey  bool
 }
 
 // constraint is one keyword of a subschema.
 type constraint struct {
 	column
-	on    types  // the types that it applies to
+	on    types  // the types that the keyword applies to
 	text  string // the description for Change.Old and Change.New
 	value any    // a bound or a factor; anything else is only compared for equality
-	// opaque means that value holds subschemas, so the effect of a change is unknown.
+	// opaque is true if the value field holds subschemas. The effect of a change is then unknown.
 	opaque bool
 }
 

@@ -13,7 +13,7 @@ type Keyed struct {
 	Path string
 	// Type lists the allowed types, such as "string or null". It is empty if any type is allowed.
 	Type string
-	// Keys is Path as steps. It is nil if Path contains [] or *.
+	// Keys is the parsed form of Path. It is nil if Path contains [] or *.
 	Keys values.Path
 }
 
@@ -21,7 +21,7 @@ type Keyed struct {
 const maxKeys = 20_000
 
 // Keys returns the keys that the schema declares in any branch, sorted by path. The keys of a recursive subschema are
-// listed once. more reports whether the list was truncated.
+// listed once. The bool is true if the list was truncated.
 func (s *Schema) Keys() (keys []Keyed, more bool) {
 	k := &keyLister{open: map[string]bool{}}
 	k.list(newNode(s.compiled), nil)

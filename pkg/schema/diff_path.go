@@ -9,8 +9,8 @@ import (
 
 // Wildcard steps of a path, stored as negative indexes.
 const (
-	anyItem = -1 // []
-	anyKey  = -2 // *
+	anyItem = -1 // any item of a list, shown as []
+	anyKey  = -2 // any key of a map, shown as *
 )
 
 func someItem(path values.Path) values.Path { return path.Index(anyItem) }
