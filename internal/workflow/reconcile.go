@@ -53,19 +53,31 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 	if err != nil {
 		return result, err
 	}
+	alone := &unattended{run: r, history: request.History, helm: request.Helm}
+	platform, _ := in.Managed.(*applied.Platform)
+	if platform != nil {
+		if platform.Observed = deps.Observed; request.History != nil {
+			platform.Unattended = alone
+		}
+	}
 	request.Options.WorkTree = request.NoCommit
 	plan, err := reconcile.New(ctx, in, request.Options)
 	if err != nil {
 		return result, err
 	}
-	platform, _ := in.Managed.(*applied.Platform)
 	result.Plan, result.OperatorStopped = plan, platform != nil && platform.Stopped()
 	if plan.Held() {
 		result.Status = Held
 		return result, nil
 	}
-	if plan.Summary.Files > 0 {
+	switch {
+	case plan.Summary.Files == 0:
+	case platform == nil || platform.Unattended == nil || plan.Artifacts != nil: // only this message covers artifacts
 		result.Message = plan.Message()
+	default:
+		if result.Message, err = alone.message(ctx, plan); err != nil {
+			return ReconcileResult{}, err
+		}
 	}
 	files := git.Plan{Changes: plan.Changes(), Message: result.Message, Explain: !request.DryRun}
 	if plan.Summary.Remove > 0 || deps.Helmfile != nil { // newer settings on the remote could give another plan

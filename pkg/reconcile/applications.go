@@ -94,6 +94,9 @@ func readApplication(path string, text []byte) (*applicationFile, app.ID, error)
 // readRepos determines the values repo and the charts repo for new Application files. Unless the options set them, they
 // come from the existing files. If those use several charts repos, the most common one wins.
 func (p *planner) readRepos() error {
+	if p.unattended() { // it takes both from each Application, and has no flags to resolve a conflict
+		return nil
+	}
 	charts, repos := map[string]int{}, map[[2]string]int{}
 	for _, file := range p.files {
 		if file.application == nil {

@@ -28,6 +28,9 @@ type decision struct {
 	release release.Release
 	file    *applicationFile // nil if the repo has none
 	version string           // the chart revision that the platform wants; "" if unknown
+	fields  []values.Leaf    // the other fields of the Application that the operator has written
+	custom  *values.Document // the custom file, if it has values
+	hidden  []hiddenValue
 }
 
 // decide plans one release. It sets no action for apl-operator, or for a disabled release without an Application file.
@@ -158,11 +161,12 @@ func (d *decision) planUpdate() error {
 	if err := d.planValues(); err != nil {
 		return err
 	}
+	d.readFields()
 	return d.planChart()
 }
 
-// planChart sets the chart in the Application file to the platform's version, as the operator does. It keeps a chart
-// from another repo, because a user chose that chart.
+// planChart sets the chart in the Application file to the platform's version, as the operator does, and the fields
+// of readFields. It keeps a chart from another repo, because a user chose that chart.
 func (d *decision) planChart() error {
 	source, err := d.file.application.ChartSource()
 	if err != nil {
@@ -170,10 +174,10 @@ func (d *decision) planChart() error {
 		return nil
 	}
 	ownChart := source.Path == "" || source.RepoURL != d.charts || !strings.HasPrefix(d.release.Chart, chartsPrefix)
-	if d.version == "" || ownChart && d.applied == nil { // with d.applied, followOperator checked the repo
-		return d.planApplicationFile(d.file.text)
+	if d.applied == nil && (d.version == "" || ownChart) { // with d.applied, followOperator checked the repo
+		return d.planApplicationFile(d.file.text, reasonUncommitted)
 	}
-	text, rewritten, err := argocd.WithChart(d.file.text, d.chartPath(), d.version)
+	text, rewritten, err := d.updated(d.file.text)
 	if err != nil {
 		d.block(ruleOtherFile, err.Error(), "fix "+d.file.path)
 		return nil
@@ -185,7 +189,11 @@ func (d *decision) planChart() error {
 		d.add(finding.Finding{Rule: ruleOtherFile, Severity: finding.Warning, File: d.file.path,
 			Message: "the file is rewritten and loses its comments"})
 	}
-	if err := d.planApplicationFile(text); err != nil {
+	reason := reasonChart
+	if d.version == "" || source.Path == d.chartPath() && argo.SameRevision(source.TargetRevision, d.version) {
+		reason = reasonFields
+	}
+	if err := d.planApplicationFile(text, reason); err != nil {
 		return err
 	}
 	return d.planUncommittedChart()
@@ -193,7 +201,7 @@ func (d *decision) planChart() error {
 
 // planApplicationFile writes the Application file if text differs from it, or if HEAD lacks it. It leaves other
 // uncommitted edits of a tracked file for the user to commit.
-func (d *decision) planApplicationFile(text []byte) error {
+func (d *decision) planApplicationFile(text []byte, reason string) error {
 	committed, err := d.inHead(d.file.path)
 	if err != nil {
 		return err
@@ -203,7 +211,7 @@ func (d *decision) planApplicationFile(text []byte) error {
 	}
 	switch {
 	case !charset.SameText(d.file.text, text):
-		d.write(d.file.path, d.file.text, text, reasonChart)
+		d.write(d.file.path, d.file.text, text, reason)
 	case !committed:
 		d.write(d.file.path, d.file.text, text, reasonUncommitted)
 	}

@@ -1,6 +1,9 @@
 package reconcile
 
 import (
+	"bytes"
+	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -8,15 +11,22 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 const ruleHidden = "custom-hides-update"
 
-// reportHidden warns if the custom file hides a change by the platform. It does so if it overrides one of the user's
+// hiddenValue is a leaf of the custom file that overrides a value of the platform.
+type hiddenValue struct {
+	values.Leaf
+	message string
+}
+
+// findHidden finds where the custom file hides a change by the platform. It does so if it overrides one of the user's
 // _rawValues, or repeats a managed value that has changed or been removed. old is the body of the current managed file.
-func (d *decision) reportHidden(old []byte, updated *values.Document) error {
+func (d *decision) findHidden(old []byte, updated *values.Document) error {
 	file := layout.CustomFile(d.id)
 	text, _, err := repofiles.ReadOrFollow(d.in.Repo, file)
 	if err != nil {
@@ -39,10 +49,55 @@ func (d *decision) reportHidden(old []byte, updated *values.Document) error {
 		case !slices.ContainsFunc(raw, overlaps):
 			continue
 		}
-		path := d.detector.MaskPath(leaf.Path).String()
-		line, column := custom.Position(leaf.Path)
-		d.add(finding.Finding{Rule: ruleHidden, Severity: finding.Warning, File: file, Line: line, Column: column, Path: path,
-			Message: message, Next: "to let it take effect: kubectl apl values " + d.id.String() + " --unset " + phrase.ShellQuote(path) + " --write"})
+		d.hidden = append(d.hidden, hiddenValue{leaf, message})
+	}
+	d.custom = custom
+	return nil
+}
+
+// removeStaleCopies lets changed raw values take effect, by removing the copies that migrate made of the old ones. A
+// copy stays in d.hidden if the custom file is a link, or if the key cannot be removed by itself.
+func (d *decision) removeStaleCopies(ctx context.Context) error {
+	if len(d.hidden) == 0 || d.Action == Blocked {
+		return nil
+	}
+	file := layout.CustomFile(d.id)
+	existing, _, err := d.in.Repo.ReadFile(file)
+	if errors.Is(err, gitrepo.ErrUnsafePath) {
+		return nil
+	} else if err != nil {
+		return fmt.Errorf("read %s: %w", file, err)
+	}
+	var leaves []values.Leaf
+	for _, h := range d.hidden {
+		leaves = append(leaves, h.Leaf)
+	}
+	if leaves, err = d.applied.Unattended.StaleCopies(ctx, d.id, leaves); err != nil {
+		return err
+	}
+	text := existing
+	for _, leaf := range leaves {
+		edited, err := rawvalues.Remove(d.custom, text, leaf.Path)
+		if err != nil {
+			continue
+		}
+		if d.custom, err = values.Parse(file, edited); err != nil {
+			return err
+		}
+		text = edited
+		d.hidden = slices.DeleteFunc(d.hidden, func(h hiddenValue) bool { return h.Path.Compare(leaf.Path) == 0 })
+	}
+	if !bytes.Equal(text, existing) {
+		d.write(file, existing, text, reasonRaw)
 	}
 	return nil
+}
+
+func (d *decision) reportHidden() {
+	for _, h := range d.hidden {
+		path := d.detector.MaskPath(h.Path).String()
+		line, column := d.custom.Position(h.Path)
+		d.add(finding.Finding{Rule: ruleHidden, Severity: finding.Warning, File: d.custom.Name, Line: line, Column: column, Path: path,
+			Message: h.message, Next: "to let it take effect: kubectl apl values " + d.id.String() + " --unset " + phrase.ShellQuote(path) + " --write"})
+	}
 }

@@ -134,6 +134,10 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 		if err := d.decide(); err != nil {
 			return nil, err
 		}
+		if err := d.decideUnattended(ctx); err != nil {
+			return nil, err
+		}
+		d.reportHidden()
 		if d.Action == "" {
 			continue // a disabled app without a file, or apl-operator
 		}

@@ -5,12 +5,11 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 )
 
-// planUncommittedChart commits a chart update that an earlier run left in the work tree. To detect that case, it
-// applies the update to the file in HEAD and compares the result with the work tree.
+// planUncommittedChart commits an Application file that an earlier run left in the work tree. To detect that case,
+// it applies the update to the file in HEAD and compares the result with the work tree.
 func (d *decision) planUncommittedChart() error {
 	if d.options.WorkTree || len(d.changes) > 0 && d.changes[len(d.changes)-1].Path == d.file.path {
 		return nil
@@ -22,7 +21,7 @@ func (d *decision) planUncommittedChart() error {
 	if !found || charset.SameText(head, d.file.text) {
 		return nil
 	}
-	text, _, err := argocd.WithChart(head, d.chartPath(), d.version)
+	text, _, err := d.updated(head)
 	if err == nil && charset.SameText(text, d.file.text) {
 		d.write(d.file.path, d.file.text, text, reasonUncommitted)
 	}

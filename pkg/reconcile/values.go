@@ -78,7 +78,7 @@ func (d *decision) planManaged(doc *values.Document, file []byte, inputs valuefi
 		return fmt.Errorf("read %s: %w", path, err)
 	}
 	body, was, intact := valuefile.ReadManaged(existing)
-	if err := d.reportHidden(body, doc); err != nil {
+	if err := d.findHidden(body, doc); err != nil {
 		return err
 	}
 	if text := []byte(doc.Text()); intact && (charset.SameText(body, text) || valuesinput.SameMeaning(body, text)) {
@@ -132,6 +132,8 @@ const (
 	reasonMissing     = "a value file is missing"
 	reasonUncommitted = "a file is not committed"
 	reasonChart       = "chart path or version changed"
+	reasonFields      = "a field of the Application changed"
+	reasonRaw         = "a raw value changed"
 )
 
 // keepRawValues blocks an update that would drop one of the app's _rawValues: the old managed file has the value, but

@@ -96,6 +96,10 @@ type Platform struct {
 	Registry *release.Registry
 	// Operator is nil when the input has no information about the operator.
 	Operator *cluster.Operator
+	// Observed returns an Application as it was right after the operator's last write, or nil. It can itself be nil.
+	Observed func(name string) *argocd.Application
+	// Unattended is nil when a person runs reconcile.
+	Unattended Unattended
 
 	releases map[app.ID]Release
 }

@@ -45,6 +45,18 @@ rules:
   example: |-
     kubectl apl reconcile --helmfile ../apl-core
 
+- id: destination-differs
+  severity: warning
+  meaning: apl-operator sets another destination than git
+  cause: >-
+    `reconcile` never changes an Application's destination, because Argo CD would deploy the app a second time and
+    leave the first behind. The app's values, chart and other fields are still updated.
+  fix: If the app is to move, set `spec.destination` in its Application file.
+  example: |-
+    destination:
+      server: https://kubernetes.default.svc
+      namespace: shop
+
 - id: gate-differs
   severity: error, warning
   meaning: settings and release registry disagree

@@ -1,0 +1,144 @@
+package workflow
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/git"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/reconcile"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// The limits of a commit message's body.
+const (
+	maxApps     = 100
+	maxKeys     = 10  // of an app
+	maxWarnings = 3   // of an app
+	maxText     = 200 // characters of a key, a warning or a quoted subject
+)
+
+// appChange is what a commit does to one app. Its texts are safe to print.
+type appChange struct {
+	id       app.ID
+	verb     string
+	from, to string // the chart's revisions, if they differ
+	keys     []string
+}
+
+// message returns the commit message for a plan that is not written yet. It names keys, but never values.
+func (u *unattended) message(ctx context.Context, plan *reconcile.Plan) (string, error) {
+	detector, files := secret.New(), map[string]gitrepo.Change{}
+	for _, c := range plan.Changes() {
+		files[c.Path] = c
+	}
+	var changes []appChange
+	var held []string
+	var body strings.Builder
+	for _, a := range plan.Apps {
+		if a.Action == reconcile.Blocked {
+			held = append(held, a.App)
+		}
+		if len(a.Files) == 0 {
+			continue
+		}
+		change := u.describe(a, files, detector)
+		if changes = append(changes, change); len(changes) <= maxApps {
+			change.write(&body, a.Findings, detector)
+		}
+	}
+	if more := len(changes) - maxApps; more > 0 {
+		fmt.Fprintf(&body, "* and %d more\n", more)
+	}
+	if len(held) > 0 {
+		fmt.Fprintf(&body, "\nHeld back: %s. See kubectl apl status.\n", phrase.List(held, maxKeys))
+	}
+	cause, err := u.settingsCommit(ctx)
+	if cause.ID != "" {
+		fmt.Fprintf(&body, "\nFollows settings commit %s\n  by %s: %s\n", cause.ID, inert(detector.Mask(cause.Author)), inert(detector.Mask(cause.Subject)))
+	}
+	return git.SkipCI(subject(changes) + "\n\n" + body.String()), err
+}
+
+// describe compares an app's files with their planned content.
+func (u *unattended) describe(a reconcile.App, files map[string]gitrepo.Change, detector *secret.Detector) appChange {
+	id, _ := app.Parse(a.App) // a plan has only valid ids
+	switch a.Action {
+	case reconcile.Remove:
+		return appChange{id: id, verb: "remove"}
+	case reconcile.Add:
+		return appChange{id: id, verb: "restore"}
+	}
+	var planned []gitrepo.Change
+	for _, f := range a.Files {
+		planned = append(planned, files[f.Path])
+	}
+	before, after := u.readApp(id, nil), u.readApp(id, planned)
+	c := appChange{id: id, verb: "update"}
+	if from, to := before.source.TargetRevision, after.source.TargetRevision; !argo.SameRevision(from, to) {
+		c.verb, c.from, c.to = direction(from, to), inert(from), inert(to)
+	}
+	trees := [][2]map[string]any{{before.managed.Values, after.managed.Values}, {before.custom.Values, after.custom.Values}}
+	if before.application != nil && after.application != nil {
+		trees = append(trees, [2]map[string]any{before.application.Object(), after.application.Object()})
+	}
+	for _, tree := range trees {
+		for _, path := range values.Differences(tree[0], tree[1], maxKeys+2) { // one is the revision; one shows that there are more
+			key := inert(detector.MaskPath(path).String())
+			if key != after.source.At+".targetRevision" && !slices.Contains(c.keys, key) {
+				c.keys = append(c.keys, key)
+			}
+		}
+	}
+	return c
+}
+
+// write adds the app's entry to the body of a message.
+func (c appChange) write(body *strings.Builder, findings []finding.Finding, detector *secret.Detector) {
+	fmt.Fprintf(body, "* %s: %s", c.id, c.verb)
+	if c.from != c.to {
+		fmt.Fprintf(body, " from %s to %s", c.from, c.to)
+	}
+	lines := slices.Clone(c.keys)
+	if len(lines) > maxKeys {
+		lines = append(lines[:maxKeys], "and more keys")
+	}
+	warnings := slices.DeleteFunc(slices.Clone(findings), func(f finding.Finding) bool { return f.Severity != finding.Warning })
+	for _, f := range warnings[:min(len(warnings), maxWarnings)] {
+		lines = append(lines, "warning ("+f.Rule+"): "+inert(phrase.Join(": ", f.Path, detector.Mask(f.Message))))
+	}
+	for _, line := range lines {
+		body.WriteString("\n  - " + line)
+	}
+	body.WriteString("\n")
+}
+
+// settingsCommit returns the newest commit that changed anything in env/ besides values and manifests.
+func (u *unattended) settingsCommit(ctx context.Context) (git.Commit, error) {
+	files, err := u.repo.List("env")
+	if err != nil {
+		return git.Commit{}, err
+	}
+	folders := map[string]bool{layout.AppsDir: true} // it may just have been deleted
+	for _, file := range files {
+		folders["env/"+strings.Split(file, "/")[1]] = true
+	}
+	delete(folders, layout.ValuesDir)
+	delete(folders, layout.ManifestsDir)
+	return u.history.LastChange(ctx, slices.Sorted(maps.Keys(folders))...)
+}
+
+// inert shortens a user's text to one line, in which a git host finds no mention and no reference to an issue.
+func inert(text string) string {
+	const gap = "\u200b" // a zero-width space
+	return strings.NewReplacer("@", "@"+gap, "#", "#"+gap, "://", ":"+gap+"//").Replace(phrase.Cut(phrase.Printable(text), maxText))
+}

@@ -1,0 +1,68 @@
+package workflow
+
+import (
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/Masterminds/semver/v3"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
+
+const maxSubject = 72 - len(" [ci skip]")
+
+// subject summarizes the changes of a commit. It gives up keys, and then the names of apps, until it fits.
+func subject(changes []appChange) (text string) {
+	for _, most := range []struct{ names, keys int }{{3, 3}, {3, 2}, {3, 1}, {1, 1}, {3, 0}, {1, 0}, {0, 0}} {
+		var clauses []string
+		for _, verb := range []string{"upgrade", "downgrade", "switch", "update", "restore", "remove"} {
+			group := slices.DeleteFunc(slices.Clone(changes), func(c appChange) bool { return c.verb != verb })
+			if len(group) > 0 {
+				clauses = append(clauses, verb+" "+clause(group, most.names, most.keys))
+			}
+		}
+		if text = strings.Join(clauses, "; "); utf8.RuneCountInString(text) <= maxSubject {
+			break
+		}
+	}
+	return phrase.Cut(strings.ToUpper(text[:1])+text[1:], maxSubject)
+}
+
+// clause names or counts apps, and adds the revision or the keys if all of them have the same.
+func clause(group []appChange, mostNames, mostKeys int) string {
+	first, text := group[0], finding.Count(len(group), "app")
+	var names []string
+	sameRevision, sameKeys := true, true
+	for _, c := range group {
+		names = append(names, c.id.Release)
+		sameRevision, sameKeys = sameRevision && c.to == first.to, sameKeys && slices.Equal(c.keys, first.keys)
+	}
+	if len(names) <= mostNames {
+		text = strings.Join(names, ", ")
+	}
+	switch {
+	case first.to != "" && sameRevision:
+		return text + " to " + first.to
+	case first.to != "" || !sameKeys || len(first.keys) == 0 || mostKeys == 0:
+		return text
+	case len(first.keys) > mostKeys:
+		return text + ": " + strings.Join(first.keys[:mostKeys], ", ") + " and more"
+	}
+	return text + ": " + strings.Join(first.keys, ", ")
+}
+
+// direction returns the verb for a change of a chart's revision. Branches and commits have no order.
+func direction(from, to string) string {
+	a, errA := semver.NewVersion(argo.ShortRevision(from))
+	b, errB := semver.NewVersion(argo.ShortRevision(to))
+	switch {
+	case errA != nil || errB != nil || a.Equal(b):
+		return "switch"
+	case a.LessThan(b):
+		return "upgrade"
+	}
+	return "downgrade"
+}

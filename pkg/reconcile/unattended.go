@@ -1,0 +1,41 @@
+package reconcile
+
+import (
+	"context"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+)
+
+func (p *planner) unattended() bool { return p.applied != nil && p.applied.Unattended != nil }
+
+// decideUnattended completes the plan for an app if no person will read it before it is pushed.
+func (d *decision) decideUnattended(ctx context.Context) error {
+	if !d.unattended() {
+		return nil
+	}
+	if d.Action == Add {
+		if disabled, err := d.applied.Unattended.WasDisabled(ctx, d.id); err != nil || !disabled {
+			d.skipDeletedFile()
+			return err
+		}
+	}
+	if err := d.removeStaleCopies(ctx); err != nil || d.Action != Add && d.Action != Update {
+		return err
+	}
+	findings, err := d.applied.Unattended.Review(ctx, d.id, d.changes)
+	for _, f := range findings {
+		d.add(f)
+	}
+	return err
+}
+
+// skipDeletedFile drops the plan to restore an Application file that someone has deleted. A rollback begins that way,
+// and with the file back the root app would set spec.sources again.
+func (d *decision) skipDeletedFile() {
+	d.App = App{App: d.App.App, Action: Skipped, Reason: "its Application file was deleted", Files: []File{}}
+	d.hidden = nil
+	d.add(finding.Finding{Rule: ruleNew, Severity: finding.Warning, File: layout.ApplicationFile(d.id),
+		Message: "not updated: the app reads its values from git, but its Application file was deleted",
+		Next:    "restore the file with kubectl apl reconcile --push, or complete kubectl apl rollback " + d.id.String() + " --push"})
+}
