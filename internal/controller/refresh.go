@@ -17,7 +17,7 @@ const refreshTime = 5 * time.Minute
 
 // refresher makes Argo CD read the controller's commits, in the background, so that a slow sync delays no round.
 type refresher struct {
-	current bool     // false after a restart, and after a push that may have succeeded unnoticed
+	current bool     // whether names is complete; false after a restart or a failed push
 	names   []string // the Applications that still need a refresh
 	stop    func()   // nil unless a refresh has been started
 }

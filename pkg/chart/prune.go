@@ -121,7 +121,7 @@ func subchart(c *chart.Chart, name string) *chart.Chart {
 	return nil
 }
 
-// coalesceKeys returns a subchart's aliases and its own name. Helm uses the own name until it has applied the aliases.
+// coalesceKeys returns a subchart's aliases and its original name, which Helm uses before it applies the aliases.
 func coalesceKeys(c, sub *chart.Chart) []string { return append(keysOf(c, sub), sub.Name()) }
 
 // pruneChart prunes the defaults of c and its subcharts. The last argument holds the values that override c's defaults.

@@ -118,8 +118,8 @@ func (t *tracer) walk(marked, effective map[string]any, at values.Path) error {
 	return nil
 }
 
-// leaf records a leaf that is not a map. v is the leaf's mark, or nil for a null. The from argument lists the maps that
-// were merged into the leaf's parent.
+// leaf records a value that is not a map. v is the value's mark, or nil for a null. The from argument lists the maps
+// that were merged into its parent.
 func (t *tracer) leaf(v any, leaf Leaf, from []source) error {
 	key := leaf.Path[len(leaf.Path)-1].Key
 	var sources []source

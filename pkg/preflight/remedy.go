@@ -45,8 +45,8 @@ func (c *checker) stallRemedy() string {
 // plainOption matches a well-formed compare option. Other text must not be put into a shell command.
 var plainOption = regexp.MustCompile(`^\w+: \w+$`)
 
-// setOptions returns the argument of --set-string. It is a YAML flow mapping in double quotes, so that line wrapping in
-// a report does not change its meaning.
+// setOptions returns the quoted argument of --set-string. Its value is a YAML flow mapping, which keeps its meaning if
+// a report wraps the line.
 func setOptions(options map[string]any) string {
 	var list []string
 	for _, name := range slices.Sorted(maps.Keys(options)) {

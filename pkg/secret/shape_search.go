@@ -48,7 +48,7 @@ type match struct {
 
 type span struct{ from, to int }
 
-// shapeTable holds the shapes and an index of their keywords. nameStems are indexed under the ID len(rows).
+// shapeTable holds the shapes, and an index from keyword to row number. The extra number len(rows) means nameStems.
 type shapeTable struct {
 	rows  []shape
 	index keywords

@@ -119,7 +119,7 @@ func (w *walker) mapping(m map[string]any, outer tier, depth int) {
 		case isDockerKey(k) && w.dockerConfig(v):
 		case k == valueKey:
 			t := w.tier(pair)
-			if t == plain && outer != secretOrName { // do not inherit the tier in credentials: [{name: user, ...}]
+			if t == plain && outer != secretOrName { // entries under a key like "credentials" can be user names
 				t = outer
 			}
 			w.label = label{name: pair}

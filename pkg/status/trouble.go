@@ -38,8 +38,8 @@ func (r *reporter) detail(a *argocd.Application) string {
 	return ""
 }
 
-// syncCommand returns the next command for an Application with unsynced changes. Argo CD starts no new sync while one
-// is running, and a sync can hang forever, so the command then shows the status instead of refreshing.
+// syncCommand returns the command that refreshes an Application. During a sync it returns one that shows the status
+// instead, because a stuck sync blocks new ones.
 func (r *reporter) syncCommand(a *argocd.Application) string {
 	if a.Syncing() {
 		return r.describeCommand(a.Name())

@@ -112,7 +112,7 @@ func inline(v any) (out []string) {
 	return out
 }
 
-// replace adds the candidates that replace the existing value.
+// replace proposes text edits that overwrite the value at r.path.
 func (r *reviser) replace(parent region) {
 	own, _ := r.find(r.path)
 	n := own.value

@@ -31,7 +31,7 @@ func Named(id app.ID, names ...string) bool {
 	return slices.Contains(names, id.String()) || slices.Contains(names, id.Name())
 }
 
-// lister is separate because a new method would break the public Cluster interfaces of packages handoff and remove.
+// lister is an optional interface. Adding its method to handoff.Cluster or remove.Cluster would break their API.
 type lister interface {
 	Applications(ctx context.Context, options cluster.ListOptions) ([]*argocd.Application, error)
 }

@@ -16,8 +16,8 @@ import (
 	"github.com/go-git/go-git/v5/plumbing/object"
 )
 
-// noConversion overrides .gitattributes, because the work tree holds each blob as it is stored. Filters stay in force,
-// so that gitrepo refuses to commit plaintext where git would encrypt.
+// noConversion overrides .gitattributes, because the work tree holds each blob as it is stored. It keeps the filter
+// attribute, so that gitrepo refuses to commit plaintext to a file that git would encrypt.
 const noConversion = "* -text -ident -working-tree-encoding\n"
 
 // checkout makes the work tree, the index and the branch equal to a commit. It writes only the files that differ.
@@ -40,7 +40,7 @@ func (c *Clone) checkout(id plumbing.Hash) error {
 	if err != nil {
 		return err
 	}
-	defer root.Close() //nolint:errcheck // a folder
+	defer root.Close() //nolint:errcheck // closing a folder loses no data
 	if err := c.sweep(missing); err != nil {
 		return err
 	}

@@ -75,7 +75,7 @@ func currentReady(o *object) metav1.Condition {
 	return c
 }
 
-// pullFailed matches the message of a failed chart fetch. Flux uses the same reason for a fetch in progress.
+// pullFailed matches the message of a failed chart fetch. The condition's reason also covers a fetch in progress.
 var pullFailed = regexp.MustCompile(`is not ready: .*(failed|error|invalid|found)`)
 
 // notOwned matches Helm's refusal to take over an existing object, and captures the kind, name and namespace.

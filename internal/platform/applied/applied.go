@@ -1,6 +1,6 @@
 // Package applied reads the platform's releases and managed values from the Applications that apl-operator has applied.
 // The operator keeps writing spec.source after an app has moved to git. Argo CD ignores that field when spec.sources is
-// set, so it always holds the platform's computed values, and helmfile is not needed.
+// set, so it keeps the values that the operator last computed, and helmfile is not needed.
 package applied
 
 import (
@@ -23,7 +23,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 )
 
-// Origin returns a plan's name for the source of its managed values. p is nil when they come from helmfile.
+// Origin names the source of managed values: "helmfile" if p is nil, otherwise "spec.source".
 func Origin(p *Platform) string {
 	if p == nil {
 		return "helmfile"
