@@ -70,8 +70,8 @@ func (c *command) applyInputs() error {
 	return nil
 }
 
-// readInputs reads .apl.yaml. It returns an error only if the file is invalid and seems to set "inputs" or "helm". The
-// command reports other errors, and a missing repo, later.
+// readInputs reads .apl.yaml. It returns an error only if the file is invalid and seems to set "inputs" or "helm".
+// Other errors, including a missing repo, are left for the command to report.
 func (c *command) readInputs() (config.Config, error) {
 	t, _ := repotree.Open(cmp.Or(c.stagedDir, c.configDir()))
 	if t == nil {

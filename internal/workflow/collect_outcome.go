@@ -116,7 +116,7 @@ func AwaitOutcome(ctx context.Context, client *cluster.Client, submitted *corev1
 	return outcome, nil
 }
 
-// outcomeOf returns what became of the submitted text, or nil while it is pending. live is nil if it is gone.
+// outcomeOf returns the result of a submission, or nil while it is pending. live is nil for a deleted ConfigMap.
 func outcomeOf(live *corev1.ConfigMap, text string) *Outcome {
 	if !submission.Is(live) || live.DeletionTimestamp != nil || live.Data[submission.Key] != text {
 		return &Outcome{Findings: []finding.Finding{{

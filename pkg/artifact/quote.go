@@ -29,7 +29,7 @@ func quoteWords(text []byte, tree map[string]any) (quoted []byte, keys []string)
 	}
 	if again, err := values.DecodeObject("", quoted); err != nil || !values.Equal(again, tree) {
 		for key, value := range original {
-			metadata[key] = value // restore the boolean, which Identify rejects
+			metadata[key] = value // undo the edit; Identify will report the boolean
 		}
 		return text, nil
 	}

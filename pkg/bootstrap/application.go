@@ -49,9 +49,9 @@ func (p *Plan) planApplication(f *folderApp) Object {
 	return o
 }
 
-// checkSource reports whether the live Application syncs exactly the desired folder. If not, it sets the action to
-// Left, because changing the source would prune the current resources. It then also adds an error, except for a root
-// app with a custom name that already syncs the Application files.
+// checkSource reports whether the live Application syncs exactly the desired folder. A mismatch sets the action to
+// Left, because changing the source would prune the current resources. A mismatch is also an error, unless a root app
+// with a custom name already syncs the Application files.
 func (p *Plan) checkSource(o *Object, f *folderApp) bool {
 	directories, want := f.live.Directories(), f.Directory()
 	if len(directories) == 1 && len(f.live.RepoURLs()) == 1 {
@@ -143,8 +143,8 @@ func (p *Plan) disablesAutoSync(f *folderApp, want map[string]any) bool {
 	return policy["automated"] == nil && f.live.Automation() != nil && len(p.automationManagers(f.live)) == 0
 }
 
-// mergeSyncOptions adds the wanted sync options to the live ones. If the stalls argument is true, it also drops
-// argocd.StallOption. Otherwise that option is harmless and stays.
+// mergeSyncOptions adds the wanted sync options to the live ones. It drops argocd.StallOption only if that option
+// stalls the root app.
 func mergeSyncOptions(wanted []any, live []string, stalls bool) []any {
 	out := []any{}
 	for _, option := range live {

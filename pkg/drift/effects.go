@@ -85,8 +85,8 @@ func (u *appCheck) reportRetyped(path values.Path, reported map[string]bool) boo
 	return false
 }
 
-// reportUnknown adds a finding and returns true if the old chart, the new chart or both do not use the path. Nested
-// keys share one finding, at the topmost affected key.
+// reportUnknown adds a finding and returns true, unless both charts use the path. Nested keys share one finding, at the
+// topmost affected key.
 func (u *appCheck) reportUnknown(path values.Path, reported map[string]bool) bool {
 	inOld, inNew := u.before.accepts(path), u.after.accepts(path)
 	if inOld && inNew {

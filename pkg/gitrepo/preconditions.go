@@ -46,7 +46,7 @@ func (r *Repo) Check(ctx context.Context, changes []Change, keep bool) error {
 	if err != nil {
 		return err
 	}
-	if keep { // no commit, but refuse ignored files: Argo CD needs them, and the user's commit would omit them
+	if keep { // the user commits later; ignored files are still refused, because git add would skip them
 		v.refusals = slices.DeleteFunc(v.refusals, func(f Refusal) bool { return !errors.Is(f.Err, ErrIgnored) })
 	}
 	return v.refusedOrDirty(ctx)

@@ -61,7 +61,7 @@ func (l Left) strip(object map[string]any) map[string]any {
 	return without(l.Ignored, l.ID, object)
 }
 
-// Served is like Applied, but uses the result of a server-side dry run instead of a prediction.
+// Served returns the live object and the result of a server-side dry run, both normalized for comparison.
 func (l Left) Served(applied, live map[string]any) (before, after map[string]any) {
 	before, after = l.strip(Plain(live)), l.strip(Plain(applied))
 	l.dropManagedFields(live, before, after)

@@ -93,7 +93,7 @@ const (
 	Refused Action = "refused"
 )
 
-// Plan describes the removal of one Application. Carry updates it with the outcome.
+// Plan describes the removal of one Application. Plan.Carry performs the removal, and records the outcome here.
 type Plan struct {
 	APIVersion  string `json:"apiVersion"`
 	Kind        string `json:"kind"`

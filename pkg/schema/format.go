@@ -19,8 +19,8 @@ var (
 		`(\+[0-9A-Za-z-]+(\.[0-9A-Za-z-]+)*)?\z`)
 )
 
-// formats returns Helm's check for each format on which Helm's version of jsonschema differs from ours. The check is
-// nil for a format that Helm does not support. Values that are not strings always pass.
+// formats returns validators that match Helm's, for the formats that our version of jsonschema checks differently. A
+// validator is nil if Helm does not support the format. Values that are not strings always pass.
 func formats() map[string]func(any) bool {
 	return map[string]func(any) bool{
 		"duration":     text(isDuration),

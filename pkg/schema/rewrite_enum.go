@@ -45,7 +45,7 @@ func (r *rewriter) enum(list []any) []any {
 		}
 		has := func(v any) bool { return sameNumber(v, n) }
 		if r.draft != 0 && slices.ContainsFunc(list[i+1:], has) {
-			return []any{} // duplicates are invalid; an empty enum fails compilation too
+			return []any{} // Helm rejects duplicates; an empty enum forces a compile error here too
 		}
 		if !slices.ContainsFunc(out, has) {
 			out = append(out, n)

@@ -41,7 +41,7 @@ const (
 type match struct {
 	name, value   string
 	quoted        bool   // the value was in quotes, or is an item of a list
-	before, after string // before is the line up to the name or match; after is the text after the value
+	before, after string // the line before the name (or the match, if unnamed), and the text after the value
 	lead          string // the text from the start of the name or match up to the value
 	walker        *walker
 }

@@ -66,9 +66,9 @@ func splitHeader(data []byte) (body []byte, h header) {
 	return data, header{}
 }
 
-// planFile sets the plan's effect on apps.yaml and returns the file's new content. If only one of apps.yaml and
-// env/apps was edited since the last run, that side wins. If both were edited, or the digest is missing, each
-// difference is an error. Options.Prefer avoids these errors by selecting a side.
+// planFile returns the new content of apps.yaml, and sets Plan.Effect. If only one of apps.yaml and env/apps was edited
+// since the last run, that side wins. If both were edited, or the digest is missing, each difference is an error.
+// Options.Prefer avoids these errors by selecting a side.
 func (p *planner) planFile(c *composed, current []byte, found bool) ([]byte, error) {
 	plan := p.plan
 	fresh := withHeader(c.body, digest(c.body))

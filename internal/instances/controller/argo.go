@@ -55,7 +55,7 @@ func (a argo) ensure(ctx context.Context, i *apps.ApplicationInstance) (applicat
 	all[0].SetFinalizers([]string{argocd.ResourcesFinalizer})
 	// Values are passed as text, because Argo CD's status patches would drop the nulls in a valuesObject.
 	source := tree{"repoURL": url, "chart": c.Name, "targetRevision": c.Version, "helm": tree{"releaseName": i.Spec.Release.Name, "values": text}}
-	policy := tree{"syncOptions": []string{"FailOnSharedResource=true"}, "retry": tree{"limit": 2}} // retries delay a fix
+	policy := tree{"syncOptions": []string{"FailOnSharedResource=true"}, "retry": tree{"limit": 2}} // a corrected spec waits until the retries end
 	switch live, err := a.owned(ctx, i, all[0]); {
 	case err != nil:
 		return nil, nil, err

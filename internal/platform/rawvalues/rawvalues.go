@@ -83,7 +83,7 @@ func Has(tree map[string]any, leaf values.Leaf) bool {
 	return found && values.Equal(value, leaf.Value)
 }
 
-// Without returns the managed values without each raw value that the live Application also has. As a result,
+// Without returns the managed values minus the raw values that are also in the live Application. As a result,
 // values.Split treats those raw values as custom.
 func Without(managed *values.Document, raw []values.Leaf, live map[string]any) *values.Document {
 	if len(raw) == 0 {
