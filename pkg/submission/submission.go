@@ -5,7 +5,7 @@ package submission
 const (
 	// Namespace is the only namespace in which submissions are accepted.
 	Namespace = "apl-submissions"
-	// Label, with the value LabelCustom, marks a ConfigMap as a submission and routes it to the webhook.
+	// Label marks a ConfigMap as a submission and routes it to the webhook, if its value is LabelCustom.
 	Label = "apl.io/values"
 	// LabelCustom is the value of Label.
 	LabelCustom = "custom"
