@@ -45,7 +45,7 @@ func clause(group []appChange, mostNames, mostKeys int) string {
 	}
 	switch {
 	case first.to != "" && sameRevision:
-		return text + " to " + first.to
+		return text + " to " + argo.ShortRevision(first.to)
 	case first.to != "" || !sameKeys || len(first.keys) == 0 || mostKeys == 0:
 		return text
 	case len(first.keys) > mostKeys:

@@ -179,6 +179,7 @@ func TestSubjects(t *testing.T) {
 		}
 	}
 	check("Upgrade 5 apps to v6.2.0", set("a: 2", "v6.2.0", all...))
+	check("Upgrade web to v6.2.0", set("a: 1", "refs/tags/v6.2.0", "web"))
 	check("Downgrade web to v0.9.0", set("a: 1", "v0.9.0", "web"))
 	check("Switch db, web to main", set("a: 1", "main", "web", "db"))
 	check("Upgrade db, web", set("a: 1", "v2.0.0", "web"), set("a: 1", "v3.0.0", "db"))
