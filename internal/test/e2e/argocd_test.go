@@ -28,6 +28,8 @@ type argoCD struct {
 	dir string
 	env []string
 
+	patience time.Duration // how long eventually waits
+
 	repoServer string      // its address
 	collector  *os.Process // the garbage collector
 }
@@ -38,7 +40,7 @@ func startArgoCD(t *testing.T) *argoCD {
 	if assets == "" {
 		t.Fatal("ARGOCD_ASSETS is not set; run make test-e2e")
 	}
-	a := &argoCD{Cluster: testcluster.Start(t), t: t, dir: t.TempDir()}
+	a := &argoCD{Cluster: testcluster.Start(t), t: t, dir: t.TempDir(), patience: 3 * time.Minute}
 	for _, kind := range []string{"application", "applicationset", "appproject"} {
 		a.Install(t, a.read(filepath.Join(assets, "crds", kind+"-crd.yaml")))
 	}
@@ -107,7 +109,7 @@ func (a *argoCD) run(line string) string {
 // eventually waits until a condition returns nil.
 func (a *argoCD) eventually(condition func() error) {
 	a.t.Helper()
-	deadline := time.Now().Add(3 * time.Minute)
+	deadline := time.Now().Add(a.patience)
 	for err := condition(); err != nil; err = condition() {
 		if time.Now().After(deadline) {
 			a.t.Fatalf("timed out: %v", err)

@@ -24,7 +24,9 @@ const (
 
 // TestMove moves one platform to git and back, by each of the ways that the manual shows.
 func TestMove(t *testing.T) {
-	p := startPlatform(t)
+	p := newPlatform(t)
+	p.commit()
+	p.deploy("file://" + p.dir + "/platform")
 	p.stage("Apps", (*platform).moveApps)
 	p.stage("Artifacts", (*platform).moveArtifacts)
 	p.stage("Admission", (*platform).admission)

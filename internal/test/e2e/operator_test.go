@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -27,24 +28,27 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// The real operator polls every 15 seconds, and makes a round every five minutes.
 const (
-	pollEvery  = time.Second
-	roundEvery = 8 * time.Second
+	pollEvery    = time.Second // the real operator polls every 15 seconds
+	firstVersion = "v6.2.0"
 )
 
 // operator stands in for apl-operator (linode/apl-core at fdaae3a7c, src/cmd/apply-as-apps.ts). It stops while its
-// Deployment is scaled to 0. In place of helmfile, it takes the recorded Applications, with the version of the settings
-// and the resources of env/apps/wiki.yaml.
+// Deployment is scaled to 0. In place of helmfile, it takes the recorded Applications, and merges the settings into their
+// values.
 type operator struct {
 	client kubernetes.Interface
 	apps   dynamic.ResourceInterface
 	repo   string // the bare values repo
+	url    string // where Argo CD reads it
 
 	sync.Mutex // held during a poll and its round
 	releases   []*unstructured.Unstructured
-	seen       string // the last commit that was polled
-	applied    string // the commit of the last round
+	optional   []string      // the Applications that are disabled unless the settings enable them
+	roundEvery time.Duration // five minutes for the real operator
+	helmfile   time.Duration // how long a round takes before it writes an Application; about 15 seconds in reality
+	seen       string        // the last commit that was polled
+	applied    string        // the commit of the last round
 	lastRound  time.Time
 }
 
@@ -58,6 +62,17 @@ func (o *operator) run(ctx context.Context, failed func(error)) {
 	}
 }
 
+// change edits the operator between two rounds. Clearing lastRound starts a round.
+func (o *operator) change(edit func()) {
+	o.Lock()
+	defer o.Unlock()
+	edit()
+}
+
+func (o *operator) release(name string) *unstructured.Unstructured {
+	return o.releases[slices.IndexFunc(o.releases, func(app *unstructured.Unstructured) bool { return app.GetName() == name })]
+}
+
 func (o *operator) poll(ctx context.Context) error {
 	o.Lock()
 	defer o.Unlock()
@@ -69,7 +84,7 @@ func (o *operator) poll(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	due := time.Since(o.lastRound) >= roundEvery
+	due := time.Since(o.lastRound) >= o.roundEvery
 	if !due && head != o.seen {
 		unskipped, err := o.git(ctx, "rev-list", "--fixed-strings", "--invert-grep", "--grep=[ci skip]", o.seen+".."+head)
 		if err != nil {
@@ -96,6 +111,9 @@ func (o *operator) round(ctx context.Context, commit string) error {
 	if err := o.report(ctx, "apl-operator-begin", status); err != nil {
 		return err
 	}
+	if err := steps.Sleep(ctx, o.helmfile); err != nil {
+		return err
+	}
 	for _, release := range o.releases {
 		if err := o.applyRelease(ctx, commit, tag, release.DeepCopy()); err != nil {
 			return err
@@ -118,21 +136,37 @@ func (o *operator) applyRelease(ctx context.Context, commit, tag string, app *un
 	source := kube.NestedMap(app.Object, "spec", "source")
 	helm := kube.NestedMap(source, "helm")
 	settings, err := o.settings(ctx, commit, layout.AppsDir+"/"+kube.NestedString(helm, "releaseName")+".yaml")
-	switch {
-	case err != nil:
+	if err != nil {
 		return err
-	case settings["enabled"] == false:
+	}
+	if settings["enabled"] == false || settings["enabled"] == nil && slices.Contains(o.optional, app.GetName()) {
 		return o.delete(ctx, app.GetName())
-	case app.GetName() == "docs-wiki" && settings["resources"] != nil:
-		recorded, errRead := values.DecodeObject("helm.values", []byte(kube.NestedString(helm, "values")))
-		text, err := values.Marshal(values.Merge(recorded, map[string]any{"resources": settings["resources"]}))
-		if err = errors.Join(errRead, err); err != nil {
+	}
+	recorded, err := values.DecodeObject("helm.values", []byte(cmp.Or(kube.NestedString(helm, "values"), "{}")))
+	if err != nil {
+		return err
+	}
+	if computed := compute(recorded, settings, tag); !values.Equal(computed, recorded) {
+		text, err := values.Marshal(computed)
+		if err != nil {
 			return err
 		}
 		helm["values"] = string(text)
 	}
 	source["targetRevision"] = "refs/tags/" + tag
 	return o.apply(ctx, app)
+}
+
+// compute returns the values of a release. A later version of the platform adds a value to every release.
+func compute(recorded, settings map[string]any, tag string) map[string]any {
+	out := recorded
+	if settings["resources"] != nil && recorded["resources"] != nil {
+		out = values.Merge(out, map[string]any{"resources": settings["resources"]})
+	}
+	if tag != firstVersion {
+		out = values.Merge(out, map[string]any{"global": map[string]any{"platformVersion": tag}})
+	}
+	return values.Merge(out, kube.NestedMap(settings, "_rawValues"))
 }
 
 // applyFolders applies an Application for each folder of manifests, and deletes those whose folder is gone.
@@ -145,7 +179,7 @@ func (o *operator) applyFolders(ctx context.Context, commit string) error {
 	for folder := range strings.FieldsSeq(folders) {
 		name, namespace := argocd.FolderAppOf(folder + "/file.yaml")
 		app := argocd.FolderApp{Name: name, Namespace: "argocd", Destination: namespace,
-			RepoURL: "file://" + o.repo, Revision: "refs/heads/main", Path: folder, Automated: true}.Object()
+			RepoURL: o.url, Revision: "refs/heads/main", Path: folder, Automated: true}.Object()
 		policy := kube.NestedMap(app, "spec", "syncPolicy")
 		policy["syncOptions"] = slices.Insert(kube.Nested[[]any](policy, "syncOptions"), 1, any(argocd.StallOption))
 		if err := o.apply(ctx, &unstructured.Unstructured{Object: app}); err != nil {

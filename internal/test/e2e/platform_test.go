@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -31,22 +32,34 @@ type platform struct {
 	operator *operator
 }
 
-func startPlatform(t *testing.T) *platform {
+// newPlatform starts Argo CD and prepares the scratch folder. A test can change it, and the operator, before commit and deploy.
+func newPlatform(t *testing.T) *platform {
 	t.Helper()
 	p := &platform{argoCD: startArgoCD(t)}
 	p.apps = p.Dynamic.Resource(testcluster.Applications()).Namespace("argocd")
 	p.check(os.CopyFS(filepath.Join(p.dir, "platform"), os.DirFS("../../../testdata/platform")))
 	p.check(os.CopyFS(filepath.Join(p.dir, "platform/values-repo"), os.DirFS("testdata/values-repo")))
-	p.run(`mv platform/values-repo values
-		for repo in platform values; do git init -q -b main $repo; git -C $repo add -A; git -C $repo commit -qm Start; done
-		git -C platform tag v6.2.0
-		git init -q --bare -b main values.git; git -C values remote add origin "$PWD/values.git"; git -C values push -qu origin main`)
+	p.run("mv platform/values-repo values; git init -q --bare -b main values.git")
 	p.Install(t, p.read("../../../testdata/platform/charts/edge-crds/crds/routes.yaml"))
 	p.Install(t, p.read("testdata/externalsecrets.yaml"))
+	repo := p.dir + "/values.git"
+	p.operator = &operator{client: p.Client, apps: p.apps, repo: repo, url: "file://" + repo, roundEvery: 8 * time.Second}
+	return p
+}
 
+// commit makes git repos of the charts and the values, and pushes the values.
+func (p *platform) commit() {
+	p.run(`for repo in platform values; do git init -q -b main $repo; git -C $repo add -A; git -C $repo commit -qm Start; done
+		git -C platform tag ` + firstVersion + `
+		git -C values remote add origin "$PWD/values.git"; git -C values push -qu origin main`)
+}
+
+// deploy starts the operator, and waits until Argo CD has synced its Applications, with the charts at chartsURL.
+func (p *platform) deploy(chartsURL string) {
+	t := p.t
+	t.Helper()
 	var list unstructured.UnstructuredList
 	p.check(yaml.Unmarshal(p.read("../../../testdata/platform/live/applications.yaml"), &list))
-	p.operator = &operator{client: p.Client, apps: p.apps, repo: p.dir + "/values.git"}
 	namespaces, byHand := map[string]bool{"otomi": true}, map[string]map[string]string{}
 	for _, item := range list.Items {
 		// One installs a webhook for all objects that no pod would serve; the other belongs to an ApplicationSet.
@@ -54,7 +67,7 @@ func startPlatform(t *testing.T) *platform {
 			continue
 		}
 		app := &unstructured.Unstructured{Object: argocd.DeclaredForm(item.Object)}
-		p.set(app, "file://"+p.dir+"/platform", "spec", "source", "repoURL")
+		p.set(app, chartsURL, "spec", "source", "repoURL")
 		p.set(app, true, "spec", "syncPolicy", "automated", "selfHeal")
 		byHand[app.GetName()] = app.GetAnnotations() // the operator writes only one
 		app.SetAnnotations(map[string]string{"argocd.argoproj.io/compare-options": "ServerSideDiff=true,IncludeMutationWebhook=true"})
@@ -64,17 +77,17 @@ func startPlatform(t *testing.T) *platform {
 	for name := range namespaces {
 		p.Namespace(t, name)
 	}
+	since := time.Now()
 	var running sync.WaitGroup
 	t.Cleanup(running.Wait)
 	running.Go(func() { p.operator.run(t.Context(), func(err error) { t.Errorf("apl-operator: %v", err) }) })
-	p.waitForRound()
+	p.waitForRound(since)
 	for name, annotations := range byHand {
-		if len(annotations) > 0 {
+		if len(annotations) > 0 && !slices.Contains(p.operator.optional, name) {
 			p.patch(name, `{"metadata":{"annotations":`+phrase.JSON(annotations)+`}}`)
 		}
 	}
 	p.waitUntilSynced()
-	return p
 }
 
 // stage runs a subtest on the platform, and ends the test if it fails: the next stage starts where this one ends.
@@ -89,10 +102,9 @@ func (p *platform) stage(name string, run func(*platform)) {
 	}
 }
 
-// waitForRound waits until the operator has made a new round, on the head of the values repo.
-func (p *platform) waitForRound() {
+// waitForRound waits until the operator has ended a round after since, on the head of the values repo.
+func (p *platform) waitForRound(since time.Time) {
 	p.t.Helper()
-	since := time.Now()
 	head, err := p.operator.git(p.t.Context(), "rev-parse", "main")
 	p.check(err)
 	p.eventually(func() error {
@@ -109,7 +121,7 @@ func (p *platform) waitForRound() {
 func (p *platform) console(change string) {
 	p.t.Helper()
 	p.run("rm -rf console; git clone -q values.git console; cd console\n" + change + "\ngit add -A; git commit -qm 'Change settings'; git push -q")
-	p.waitForRound()
+	p.waitForRound(time.Now())
 }
 
 // pauseOperator runs the two commands of the manual, between two rounds.

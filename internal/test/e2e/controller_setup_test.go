@@ -1,0 +1,173 @@
+//go:build e2e
+
+package e2e
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	authenticationv1 "k8s.io/api/authentication/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/watch"
+	"k8s.io/client-go/dynamic"
+	"k8s.io/client-go/tools/clientcmd"
+	"k8s.io/client-go/tools/clientcmd/api"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
+)
+
+const gitPassword = "blue-lantern-47"
+
+// probe is added to every chart. It shows which chart and which values an app has synced together.
+const probe = `apiVersion: v1
+kind: ConfigMap
+metadata: {name: "{{ .Release.Name }}-probe", namespace: "{{ .Release.Namespace }}", labels: {probe: ""}}
+data: {runs: 'old chart, {{ if (.Values.global).platformVersion }}new{{ else }}old{{ end }} values'}
+`
+
+// unattended is a platform that has moved to git, with apl-webhook and apl-controller running.
+type unattended struct {
+	*platform
+	git, charts *gitserver.Server
+	metrics     string // the controller's address
+}
+
+// startUnattended deploys a platform from git servers, and follows docs/guide/runbook.md to its end.
+func startUnattended(t *testing.T) *unattended {
+	t.Helper()
+	u := &unattended{
+		git:    gitserver.Start(t, gitserver.Options{User: "otomi-admin", Password: gitPassword}),
+		charts: gitserver.Start(t, gitserver.Options{}),
+	}
+	u.platform = newPlatform(t)
+	u.run("rm -r values.git; ln -s " + u.git.Dir + " values.git")
+	u.Namespace(t, "apl-secrets")
+	u.createSecret("apl-secrets", "apl-git-config", nil, u.git.Secret())
+	u.createSecret("argocd", "values-repo", map[string]string{"argocd.argoproj.io/secret-type": "repository"},
+		map[string][]byte{"url": []byte(u.git.URL), "username": []byte("otomi-admin"), "password": []byte(gitPassword)})
+
+	u.write("probe.yaml", probe)
+	u.write("values/.apl.yaml", "exclude: [{app: mail/mailer, reason: its values hold a password}]\n")
+	u.write("values/env/apps/edge-router.yaml", appSettings("edge-router", "_rawValues: {config: {worker-processes: two}}"))
+	u.run("for chart in platform/charts/*; do cp probe.yaml $chart/templates; done")
+	u.commit()
+	u.run("git -C platform push -q --tags " + u.charts.Dir + " main")
+
+	// With the real interval, no extra round of the operator makes up for something that the controller has missed.
+	u.operator.url, u.operator.roundEvery, u.operator.optional = u.git.URL, 5*time.Minute, []string{newApp}
+	u.deploy(u.charts.URL)
+	u.applyRemedy(u.run("cd values; kubectl-apl migrate --dry-run"))
+	u.run("cd values; kubectl-apl migrate --push --wait")
+	u.installWebhook()
+	u.installController()
+	return u
+}
+
+func (u *unattended) installWebhook() {
+	u.run("kubectl-apl webhook manifests >webhook.yaml")
+	port, health, manifests := u.freePort(), u.freePort(), u.read(filepath.Join(u.dir, "webhook.yaml"))
+	u.Install(u.t, manifests)
+	u.Webhooks(u.t, manifests, "https://localhost:"+port, nil)
+	u.serve("env KUBECONFIG=" + u.login("apl-webhook", "apl-webhook") + " apl-webhook --mode enforce --namespace apl-webhook" +
+		" --host localhost --trust-delay 1s --webhook-port " + port + " --health-address 127.0.0.1:" + health + " --metrics-address 127.0.0.1:" + u.freePort())
+	u.eventually(func() error { _, err := get(u.t.Context(), "http://127.0.0.1:"+health+"/readyz"); return err })
+}
+
+// installController starts the program as its pod would: with the Deployment's arguments and service account, and
+// without any other program. Only the folder and the ports differ.
+func (u *unattended) installController() {
+	t := u.t
+	u.run("kubectl-apl controller manifests --image registry.example.test/apl:v1 --move-new --webhook >controller.yaml")
+	u.Install(t, u.read(filepath.Join(u.dir, "controller.yaml")))
+	deployment, err := u.Client.AppsV1().Deployments("apl-controller").Get(t.Context(), "apl-controller", metav1.GetOptions{})
+	u.check(err)
+	pod := deployment.Spec.Template.Spec
+	u.metrics = "127.0.0.1:" + u.freePort()
+	u.run("mkdir work tmp")
+	u.serve(fmt.Sprintf(`env -i PATH= TMPDIR="$PWD/tmp" KUBECONFIG=%s "$(command -v %s)" %s`,
+		u.login(deployment.Namespace, pod.ServiceAccountName), filepath.Base(pod.Containers[0].Command[0]), strings.Join(pod.Containers[0].Args, " ")) +
+		` --work-dir "$PWD/work" --metrics-address ` + u.metrics + " --health-address 127.0.0.1:" + u.freePort() + " 2>controller.log")
+	t.Cleanup(func() { t.Logf("apl-controller:\n%s", u.log()) })
+	u.eventually(func() error {
+		if value := u.metric("last_success_timestamp_seconds"); value == "" || value == "0" {
+			return errors.New("the controller has not finished a round")
+		}
+		return nil
+	})
+}
+
+// login returns a kubeconfig with a token of a service account.
+func (u *unattended) login(namespace, account string) string {
+	token, err := u.Client.CoreV1().ServiceAccounts(namespace).CreateToken(u.t.Context(), account, &authenticationv1.TokenRequest{}, metav1.CreateOptions{})
+	u.check(err)
+	config, err := clientcmd.LoadFromFile(u.Kubeconfig(u.t))
+	u.check(err)
+	config.AuthInfos[config.Contexts[config.CurrentContext].AuthInfo] = &api.AuthInfo{Token: token.Status.Token}
+	file := filepath.Join(u.dir, account+".kubeconfig")
+	u.check(clientcmd.WriteToFile(*config, file))
+	return file
+}
+
+func (u *unattended) createSecret(namespace, name string, labels map[string]string, data map[string][]byte) {
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: labels}, Data: data}
+	_, err := u.Client.CoreV1().Secrets(namespace).Create(u.t.Context(), secret, metav1.CreateOptions{})
+	u.check(err)
+}
+
+func (u *unattended) write(name, text string) {
+	u.check(os.WriteFile(filepath.Join(u.dir, name), []byte(text), 0o600))
+}
+
+func (u *unattended) log() string { return string(u.read(filepath.Join(u.dir, "controller.log"))) }
+
+// metric returns the value of one of the controller's metrics, or "" if it cannot be read.
+func (u *unattended) metric(name string) string {
+	all, _ := get(u.t.Context(), "http://"+u.metrics+"/metrics")
+	_, rest, _ := strings.Cut(all, "\napl_controller_"+name+" ")
+	value, _, _ := strings.Cut(rest, "\n")
+	return value
+}
+
+// record watches objects until the current test ends. It returns a function that lists the events so far, starting with
+// an ADDED event for each object that exists.
+func (u *unattended) record(resource dynamic.ResourceInterface, options metav1.ListOptions) func() []watch.Event {
+	t := u.t
+	options.TimeoutSeconds = new(int64(3600))
+	watcher, err := resource.Watch(t.Context(), options)
+	u.check(err)
+	var mu sync.Mutex
+	var events []watch.Event
+	var running sync.WaitGroup
+	t.Cleanup(running.Wait)
+	running.Go(func() {
+		for event := range watcher.ResultChan() {
+			if _, ok := event.Object.(*unstructured.Unstructured); ok {
+				mu.Lock()
+				events = append(events, event)
+				mu.Unlock()
+			}
+		}
+		if t.Context().Err() == nil {
+			t.Error("a watch has ended early, so events are missing")
+		}
+	})
+	return func() []watch.Event {
+		mu.Lock()
+		defer mu.Unlock()
+		return slices.Clone(events)
+	}
+}
+
+// appSettings returns a file of env/apps, as the console writes it.
+func appSettings(name, spec string) string {
+	return "kind: AplApp\nmetadata: {name: " + name + "}\nspec: {" + spec + "}\n"
+}

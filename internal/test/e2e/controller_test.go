@@ -1,0 +1,301 @@
+//go:build e2e
+
+package e2e
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/watch"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+)
+
+const (
+	newApp      = "build-pipelines"
+	disabledApp = "mail-mailer-cache"
+	appPassword = "warm-kettle-19"
+)
+
+// owner has the rights that docs/guide/submit.md grants.
+const owner = `apiVersion: v1
+kind: ServiceAccount
+metadata: {name: owner, namespace: docs}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: owner, namespace: apl-submissions}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: apl-submitter}
+subjects: [{kind: ServiceAccount, name: owner, namespace: docs}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {name: owner, namespace: argocd}
+rules: [{apiGroups: [argoproj.io], resources: [applications], resourceNames: [docs-wiki], verbs: [patch]}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: owner, namespace: argocd}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: owner}
+subjects: [{kind: ServiceAccount, name: owner, namespace: docs}]
+`
+
+// TestController changes a moved platform only through its console and its operator. It refreshes no Application, and
+// the one command that writes is the owner's submit. Argo CD's own poll is too slow to make a stage pass.
+func TestController(t *testing.T) {
+	u := startUnattended(t)
+	u.patience = 90 * time.Second
+	u.Install(t, []byte(owner))
+	lifeOfDisabled := u.record(u.apps, metav1.ListOptions{FieldSelector: "metadata.name=" + disabledApp})
+	for _, stage := range []struct {
+		name string
+		run  func()
+	}{
+		{"ConsoleChange", u.consoleChange},
+		{"RawValue", u.rawValue},
+		{"Upgrade", u.upgrade},
+		{"DisabledApp", u.disableApp},
+		{"NewApp", u.enableApp},
+		{"Submission", u.submit},
+		{"Password", u.holdPassword},
+		{"SyncPolicy", u.changeSyncPolicy},
+		{"DeletedApplication", u.deleteApplication},
+	} {
+		u.stage(stage.name, func(*platform) { stage.run() })
+	}
+
+	var life []watch.EventType
+	for _, event := range lifeOfDisabled() {
+		if event.Type != watch.Modified {
+			life = append(life, event.Type)
+		}
+	}
+	if !slices.Equal(life, []watch.EventType{watch.Added, watch.Deleted}) {
+		t.Errorf("the disabled app must be deleted once, and stay gone; its events are %v", life)
+	}
+	u.waitUntilSynced()
+	u.run("cd values; git pull -q; kubectl-apl status; kubectl-apl reconcile --check; kubectl-apl validate --charts ../platform")
+	for _, unwanted := range []string{`"level":"ERROR"`, "forbidden", "not published"} {
+		if strings.Contains(u.log(), unwanted) {
+			t.Errorf("the controller's log has %s", unwanted)
+		}
+	}
+}
+
+func (u *unattended) consoleChange() {
+	settings := u.setApp("wiki", "resources: {limits: {cpu: 750m}}")
+	u.reaches("docs", "wiki", "cpu:750m")
+	commit := u.onlyCommit(settings, "Update wiki: resources.limits.cpu")
+	u.check(contains(commit.Body, settings[:7]))
+}
+
+// rawValue changes a value that migrate has copied to the custom file, where it would hide the change.
+func (u *unattended) rawValue() {
+	u.check(contains(u.git.File(u.t, "env/values/edge-router/edge-router/values.custom.yaml"), "worker-processes: two"))
+	settings := u.setApp("edge-router", "_rawValues: {config: {worker-processes: four}}")
+	u.routerRuns("four")
+	u.onlyCommit(settings, "Update edge-router: config.worker-processes")
+}
+
+// upgrade changes the chart and the values of every app, and watches which pairs of them Argo CD applies.
+func (u *unattended) upgrade() {
+	probes := u.record(u.Dynamic.Resource(corev1.SchemeGroupVersion.WithResource("configmaps")), metav1.ListOptions{LabelSelector: "probe"})
+	u.run(`cd platform; for chart in charts/*; do sed 's/old chart/new chart/' ../probe.yaml >$chart/templates/probe.yaml; done
+		git commit -qam Upgrade; git tag v6.3.0; git push -q --tags ` + u.charts.Dir + " main")
+	settings := u.consoleCommit(layout.SettingsFile, strings.Replace(u.git.File(u.t, layout.SettingsFile), firstVersion, "v6.3.0", 1))
+	u.eventually(func() (err error) {
+		runs := map[string]string{}
+		for _, event := range probes() {
+			probe := event.Object.(*unstructured.Unstructured)
+			if runs[probe.GetName()] = field(probe, "data", "runs"); runs[probe.GetName()] == "old chart, new values" {
+				u.t.Fatalf("%s shows new values on the old chart", probe.GetName())
+			}
+		}
+		for _, release := range []string{"edge-crds", "edge-router", "mailer-cache", "telemetry", "wiki"} {
+			err = errors.Join(err, contains(release+": "+runs[release+"-probe"], "new chart, new values"))
+		}
+		return err
+	})
+	u.waitUntilSynced()
+	u.onlyCommit(settings, "Upgrade 5 apps to v6.3.0")
+}
+
+// disableApp gives the controller the least time that the real operator does: its poll comes at once.
+func (u *unattended) disableApp() {
+	u.operator.change(func() { u.operator.helmfile = 15 * time.Second })
+	defer u.operator.change(func() { u.operator.helmfile = 0 })
+	settings := u.setApp("mailer-cache", "enabled: false")
+	u.eventually(func() error {
+		_, errApp := u.apps.Get(u.t.Context(), disabledApp, metav1.GetOptions{})
+		_, errWorkload := u.Client.AppsV1().StatefulSets("mail").Get(u.t.Context(), "mailer-cache", metav1.GetOptions{})
+		if !apierrors.IsNotFound(errApp) || !apierrors.IsNotFound(errWorkload) {
+			return errors.Join(errors.New("the disabled app is still there"), errApp, errWorkload)
+		}
+		return nil
+	})
+	commit := u.onlyCommit(settings, "Remove mailer-cache")
+	if got, want := u.git.Git(u.t, "show", "--format=", "--name-status", commit.ID), "D\t"+applicationFile(disabledApp); got != want {
+		u.t.Errorf("the commit has %q, want only %q", got, want)
+	}
+}
+
+func (u *unattended) enableApp() {
+	settings := u.setApp("pipelines", "enabled: true")
+	u.eventually(func() error {
+		app, err := u.apps.Get(u.t.Context(), newApp, metav1.GetOptions{})
+		if err != nil {
+			return err
+		}
+		return contains(field(app, "status", "sync", "comparedTo", "sources"), "values.custom.yaml")
+	})
+	u.waitUntilSynced()
+	u.onlyCommit(settings, "Move")
+	u.check(contains(u.git.File(u.t, applicationFile(newApp)), "v6.3.0"))
+}
+
+func (u *unattended) submit() {
+	const path = "env/values/docs/wiki/values.custom.yaml"
+	before, custom := u.git.Head(u.t), u.git.File(u.t, path)
+	asOwner := "KUBECONFIG=" + u.login("docs", "owner") + " kubectl-apl "
+	read := u.run(asOwner + "submit docs/wiki --current")
+	if diff := cmp.Diff(custom, read); diff != "" {
+		u.t.Fatalf("the owner reads another file than git has:\n%s", diff)
+	}
+	u.write("wiki.yaml", read+"search: {enabled: true}\n")
+	out := u.run(asOwner + "submit docs/wiki -f wiki.yaml --wait")
+	u.check(contains(out, u.onlyCommit(before, "wiki").ID[:7]))
+	u.reaches("docs", "wiki", "--search=true")
+}
+
+// holdPassword has one round of the operator change two apps, and the next one remove the password.
+func (u *unattended) holdPassword() {
+	helm := kube.NestedMap(u.operator.release("observe-telemetry").Object, "spec", "source", "helm")
+	recorded := kube.NestedString(helm, "values")
+	u.operator.change(func() { helm["values"] = recorded + "admin: {password: " + appPassword + "}\n" })
+	settings := u.setApp("wiki", "resources: {limits: {cpu: 900m}}")
+	u.reaches("docs", "wiki", "cpu:900m")
+	u.onlyCommit(settings, "Update wiki: resources.limits.cpu")
+
+	var events *corev1.EventList
+	var status []byte
+	u.eventually(func() (err error) {
+		events, err = u.Client.CoreV1().Events("argocd").List(u.t.Context(), metav1.ListOptions{FieldSelector: "reason=Held,involvedObject.name=observe-telemetry"})
+		u.check(err)
+		status, _ = u.command("kubectl-apl status").CombinedOutput()
+		return errors.Join(contains(fmt.Sprint(events.Items), "admin.password"), contains(string(status), "admin.password"),
+			contains("blocked: "+u.metric("apps_blocked")+".", "blocked: 1."))
+	})
+	u.t.Logf("$ kubectl-apl status\n%s", status)
+	metrics, err := get(u.t.Context(), "http://"+u.metrics+"/metrics")
+	u.check(err)
+	for place, text := range map[string]string{
+		"git": u.git.Git(u.t, "log", "--patch"), "an Event": fmt.Sprint(events.Items), "status": string(status), "the log": u.log(), "a metric": metrics,
+	} {
+		if strings.Contains(text, appPassword) || strings.Contains(text, gitPassword) {
+			u.t.Errorf("a password is in %s", place)
+		}
+	}
+
+	u.operator.change(func() { helm["values"], u.operator.lastRound = recorded, time.Time{} })
+	u.eventually(func() error { return contains("blocked: "+u.metric("apps_blocked")+".", "blocked: 0.") })
+}
+
+// changeSyncPolicy changes a field that git has too, so the root app may revert it before the controller's round.
+func (u *unattended) changeSyncPolicy() {
+	const name, option = "edge-router-edge-router", "PruneLast=true"
+	u.waitUntilSynced()
+	u.check(contains(field(u.app(argocd.RootApp), "spec", "syncPolicy", "automated"), "selfHeal:true"))
+	before := u.git.Head(u.t)
+	policy := kube.NestedMap(u.operator.release(name).Object, "spec", "syncPolicy")
+	u.operator.change(func() {
+		policy["syncOptions"] = append(kube.Nested[[]any](policy, "syncOptions"), option)
+		u.operator.lastRound = time.Time{}
+	})
+	u.eventually(func() error { return contains(u.git.File(u.t, applicationFile(name)), option) })
+	u.eventually(func() error {
+		return contains(field(u.app(argocd.RootApp), "status", "sync", "revisions"), u.git.Head(u.t))
+	})
+	u.waitUntilSynced()
+	u.check(contains(field(u.app(name), "spec", "syncPolicy", "syncOptions"), option))
+	u.onlyCommit(before, "syncPolicy")
+}
+
+// deleteApplication shows that the controller takes a missing Application for no sign that the app is disabled.
+func (u *unattended) deleteApplication() {
+	const name = "edge-router-edge-router" // it has no claim, whose finalizer nothing here would remove
+	before, deleted := u.git.Head(u.t), u.app(name).GetUID()
+	u.check(u.apps.Delete(u.t.Context(), name, metav1.DeleteOptions{}))
+	u.eventually(func() error {
+		if app, err := u.apps.Get(u.t.Context(), name, metav1.GetOptions{}); err != nil || app.GetUID() == deleted {
+			return errors.Join(errors.New("the Application is not back"), err)
+		}
+		return nil
+	})
+	u.routerRuns("four")
+
+	settings := u.setApp("edge-router", "_rawValues: {config: {worker-processes: six}}")
+	u.routerRuns("six")
+	u.onlyCommit(settings, "Update edge-router: config.worker-processes")
+	u.check(contains(u.git.Git(u.t, "rev-parse", settings+"^"), before))
+}
+
+func (u *unattended) routerRuns(workers string) {
+	u.t.Helper()
+	u.eventually(func() error {
+		config, err := u.Client.CoreV1().ConfigMaps("edge-router").Get(u.t.Context(), "edge-router", metav1.GetOptions{})
+		if err != nil {
+			return err
+		}
+		return contains(config.Data["worker-processes"], workers)
+	})
+}
+
+// setApp saves an app's settings as the console does, and returns the commit.
+func (u *unattended) setApp(name, spec string) string {
+	return u.consoleCommit(layout.AppsDir+"/"+name+".yaml", appSettings(name, spec))
+}
+
+func (u *unattended) consoleCommit(path, text string) string {
+	return u.git.Commit(u.t, "Change settings", map[string]string{path: text})
+}
+
+// reaches waits until the pod template of a Deployment has a text.
+func (u *unattended) reaches(namespace, name, want string) {
+	u.t.Helper()
+	u.eventually(func() error {
+		deployment, err := u.Dynamic.Resource(appsv1.SchemeGroupVersion.WithResource("deployments")).
+			Namespace(namespace).Get(u.t.Context(), name, metav1.GetOptions{})
+		if err != nil {
+			return err
+		}
+		return contains(field(deployment, "spec", "template"), want)
+	})
+}
+
+// onlyCommit checks that the controller has made exactly one commit after another one, and returns it.
+func (u *unattended) onlyCommit(after, subject string) gitserver.Commit {
+	u.t.Helper()
+	log := u.git.Log(u.t)
+	if log[1].ID != after || log[0].Author != "apl-controller" {
+		u.t.Fatalf("want one commit of the controller after %s, got:\n%s", after, u.git.Git(u.t, "log", "--stat", after+"..main"))
+	}
+	message := log[0].Subject + "\n\n" + log[0].Body
+	u.t.Log(message)
+	u.check(errors.Join(contains(log[0].Subject, subject), contains(message, "[ci skip]")))
+	return log[0]
+}
+
+func applicationFile(name string) string { return layout.ApplicationsDir + "/" + name + ".yaml" }
