@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"strings"
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
@@ -80,7 +79,7 @@ func collectMessage(plan *collect.Plan, skipCI bool) string {
 	case plan.Summary.Take == 0:
 		return ""
 	case skipCI:
-		return strings.Replace(plan.Message(), "\n", " [ci skip]\n", 1)
+		return git.SkipCI(plan.Message())
 	}
 	return plan.Message()
 }
