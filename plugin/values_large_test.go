@@ -21,9 +21,6 @@ func numbered(format string, size int) string {
 }
 
 func TestMemoryValuesEdit(t *testing.T) {
-	if testing.Short() || raceDetector {
-		t.Skip("it takes a minute, and the race detector multiplies the memory")
-	}
 	const size, limit = 5_000_000, 600 << 20
 	r := migratedPlatform(t)
 	for name, text := range map[string]string{
