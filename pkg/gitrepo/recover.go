@@ -10,7 +10,7 @@ import (
 	"os"
 )
 
-// journal is the undo log that the first release of kubectl-apl wrote before changing files. It is no longer written.
+// journal is the undo log that a killed run of an older release can leave behind. This version only reads it.
 type journal struct {
 	Version int
 	Branch  string
