@@ -6,7 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
+	"maps"
 	"path"
 	"regexp"
 	"slices"
@@ -17,26 +17,30 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 type object = map[string]any
 
-// generate returns the Applications of a set, by name. The ApplicationSet controller cannot provide this list: while
-// another set owns the Applications, it reports only the first. Only the generators that config/charts uses are
-// supported: list and git files.
-func generate(ctx context.Context, set object, repos *chart.Store) (map[string]*argocd.Application, error) {
+// Files returns the files of a git repository at a revision.
+type Files func(ctx context.Context, url, revision string) (fs.FS, error)
+
+// ErrUnsupported reports that a set needs a cluster, a service or a feature that Generate lacks.
+var ErrUnsupported = errors.New("not supported")
+
+// Generate returns the Applications of an ApplicationSet, sorted by name. An error that wraps neither ErrUnsupported
+// nor an error of files means that the ApplicationSet controller fails too.
+func Generate(ctx context.Context, set map[string]any, files Files) ([]*argocd.Application, error) {
 	apps := map[string]*argocd.Application{}
 	for i, item := range kube.Nested[[]any](set, "spec", "generators") {
 		generator, _ := item.(object)
-		list, err := parameters(ctx, generator, repos)
+		list, err := parameters(ctx, generator, files)
 		if err != nil {
 			return nil, fmt.Errorf("spec.generators[%d]: %w", i, err)
 		}
 		for _, item := range list {
 			params, _ := item.(object)
-			a, err := application(kube.NestedMap(set, "spec"), params)
+			a, err := application(set, params)
 			if err != nil {
 				return nil, fmt.Errorf("spec.template: %w", err)
 			}
@@ -46,34 +50,34 @@ func generate(ctx context.Context, set object, repos *chart.Store) (map[string]*
 			apps[a.Name()] = a
 		}
 	}
-	return apps, nil
+	return slices.SortedFunc(maps.Values(apps), func(a, b *argocd.Application) int { return cmp.Compare(a.Name(), b.Name()) }), nil
 }
 
-func parameters(ctx context.Context, generator object, repos *chart.Store) (list []any, err error) {
+func parameters(ctx context.Context, generator object, files Files) (list []any, err error) {
 	supported := []string{"list.elements", "git.repoURL", "git.revision", "git.files", "git.requeueAfterSeconds"}
 	for _, leaf := range values.Leaves(generator, nil) {
 		// The controller writes an empty template into each generator.
 		empty := len(leaf.Path) > 1 && leaf.Path[1].Key == "template" && (leaf.Value == "" || values.Equal(leaf.Value, object{}))
 		if !empty && !slices.Contains(supported, leaf.Path.String()) {
-			return nil, fmt.Errorf("%s is not supported, only plain list and git files generators", leaf.Path)
+			return nil, fmt.Errorf("%s is %w, only plain list and git files generators", leaf.Path, ErrUnsupported)
 		}
 	}
 	git := kube.NestedMap(generator, "git")
 	if git == nil {
 		return kube.Nested[[]any](generator, "list", "elements"), nil
 	}
-	repo, err := repos.Repo(ctx, chart.Source{RepoURL: kube.NestedString(git, "repoURL"), Revision: kube.NestedString(git, "revision")})
+	repo, err := files(ctx, kube.NestedString(git, "repoURL"), kube.NestedString(git, "revision"))
 	if err != nil {
 		return nil, err
 	}
 	for _, item := range kube.Nested[[]any](git, "files") {
 		entry, _ := item.(object)
-		names, err := fs.Glob(os.DirFS(repo.Dir()), kube.NestedString(entry, "path"))
+		names, err := fs.Glob(repo, kube.NestedString(entry, "path"))
 		if err != nil || entry["exclude"] == true || strings.Contains(kube.NestedString(entry, "path"), "**") {
-			return nil, errors.New("git.files supports only patterns with *, and no exclude")
+			return nil, fmt.Errorf("** and exclude in git.files are %w", ErrUnsupported)
 		}
 		for _, name := range names {
-			text, errRead := repo.ReadFile("/" + name)
+			text, errRead := fs.ReadFile(repo, name)
 			params, err := values.DecodeObject(name, text)
 			if len(params) == 0 {
 				return nil, cmp.Or(errRead, err, fmt.Errorf("%s is empty", name))
@@ -87,7 +91,8 @@ func parameters(ctx context.Context, generator object, repos *chart.Store) (list
 }
 
 // application builds an Application by rendering each string of the set's template and then merging in templatePatch.
-func application(spec, params object) (*argocd.Application, error) {
+func application(set, params object) (*argocd.Application, error) {
+	spec := kube.NestedMap(set, "spec")
 	var failed error
 	var render func(any) any
 	render = func(value any) any {
@@ -113,7 +118,7 @@ func application(spec, params object) (*argocd.Application, error) {
 	if err = cmp.Or(failed, err); err != nil {
 		return nil, err
 	}
-	return argocd.New(values.Merge(tree, patch))
+	return argocd.New(values.Merge(values.Merge(tree, patch), object{"metadata": object{"namespace": kube.NestedString(set, "metadata", "namespace")}}))
 }
 
 var placeholder = regexp.MustCompile(`\{\{[^{}]*\}\}`)

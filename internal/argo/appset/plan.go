@@ -7,6 +7,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
+	"os"
 	"slices"
 	"strings"
 
@@ -17,6 +19,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
@@ -74,7 +77,7 @@ func New(ctx context.Context, in Input) (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	generated, err := generate(ctx, p.new, in.Repos)
+	generated, err := p.generate(ctx)
 	if err != nil {
 		p.add(ruleMissing, finding.Error, "", "cannot tell what "+p.New+" generates: "+err.Error(), "correct the set, or adopt by hand")
 		return p, nil //nolint:nilerr // the error is reported as a finding
@@ -109,6 +112,32 @@ func New(ctx context.Context, in Input) (*Plan, error) {
 			write: step{Name: "adopt", Write: p.reconcile}, proof: p.adopted})
 	}
 	return p, ctx.Err()
+}
+
+// generate returns the Applications of the new set, by name. The ApplicationSet controller cannot provide this list:
+// while another set owns the Applications, it reports only the first.
+func (p *Plan) generate(ctx context.Context) (map[string]*argocd.Application, error) {
+	var roots []*os.Root
+	list, err := Generate(ctx, p.new, func(ctx context.Context, url, revision string) (fs.FS, error) {
+		repo, err := p.in.Repos.Repo(ctx, chart.Source{RepoURL: url, Revision: revision})
+		if err != nil {
+			return nil, err
+		}
+		root, err := os.OpenRoot(repo.Dir()) // no symlink leads out of a root
+		if err != nil {
+			return nil, err
+		}
+		roots = append(roots, root)
+		return root.FS(), nil
+	})
+	for _, root := range roots {
+		_ = root.Close() // it was only read
+	}
+	apps := map[string]*argocd.Application{}
+	for _, a := range list {
+		apps[a.Name()] = a
+	}
+	return apps, err
 }
 
 // readSets finds both sets, and returns the names of all sets. The old set may be gone when a run resumes.
