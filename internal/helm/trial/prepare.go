@@ -1,0 +1,72 @@
+package trial
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+)
+
+const (
+	maxValidateTime = time.Minute
+	maxPlaces       = 5 // in one error
+)
+
+// Prepare returns the input for Chart.Render. Helm would fetch a schema's remote $ref, so for such a chart Prepare sets
+// SkipSchema and validates the values itself. The warning names a schema that it could not apply, and the next step.
+// The error wraps chart.ErrRender, and never quotes a value.
+func (a App) Prepare() (r chart.Rendering, warning string, err error) {
+	r = a.Rendering
+	if r.SkipSchema || !refersOutside(a.Chart.Whole()) {
+		return r, "", nil
+	}
+	r.SkipSchema = true
+	tree, top, err := a.Chart.Judged(r.Values)
+	if err != nil {
+		return r, "", fmt.Errorf("render chart %s: %w: %w", a.Chart.Title(), chart.ErrRender, err)
+	}
+	if a.Schemas == nil {
+		a.Schemas = &schema.Cache{}
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), maxValidateTime)
+	defer cancel()
+	report := a.Schemas.ForChart(ctx, Schemas(top), tree)
+	if len(report.Errors) > 0 {
+		warning = fmt.Sprintf("the values are not validated: %v; %s", report.Errors[0], report.Errors[0].Next)
+	}
+	if len(report.Violations) > 0 {
+		err = fmt.Errorf("render chart %s: %w: values.schema.json rejects the values at %s", a.Chart.Title(), chart.ErrRender, places(report.Violations))
+	}
+	return r, warning, err
+}
+
+func refersOutside(p chart.Part) bool {
+	return helm.OutsideRef(p.Schema) != "" || slices.ContainsFunc(p.Parts, refersOutside)
+}
+
+// places lists the paths of violations, with keys that look like secrets masked.
+func places(violations []schema.Violation) string {
+	var out []string
+	for _, v := range violations {
+		out = append(out, secret.New().MaskPath(v.Path).String())
+	}
+	if out = slices.Compact(out); len(out) > maxPlaces {
+		out = append(out[:maxPlaces], "more")
+	}
+	return strings.Join(out, ", ")
+}
+
+// Schemas converts a chart and its subcharts to the tree of schemas that package schema validates against.
+func Schemas(p chart.Part) schema.Chart {
+	out := schema.Chart{Name: p.Name, Schema: p.Schema}
+	for _, sub := range p.Parts {
+		out.Subcharts = append(out.Subcharts, Schemas(sub))
+	}
+	return out
+}
