@@ -1,0 +1,196 @@
+package source
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/Masterminds/semver/v3"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
+)
+
+var commitID = regexp.MustCompile(`^[0-9a-fA-F]{7,64}$`)
+
+// clone is a git repository on this machine.
+type clone struct {
+	git     gitcmd.Git
+	blobs   *gitcmd.Blobs
+	remotes []string
+	names   sync.Map // the repoIDs of this repo
+	refs    func() map[string]bool
+	read    func(name string, e entry) ([]byte, error)
+
+	commits, trees, contents sync.Map // results of once
+}
+
+// findGit returns a git that runs no hook or monitor, and does not fetch what a partial clone lacks.
+func findGit(dir string) gitcmd.Git {
+	return gitcmd.Find(os.Getenv("PATH"), os.Environ(), dir).WithConfig("core.fsmonitor=", "core.hooksPath="+os.DevNull).
+		WithEnv("GIT_OPTIONAL_LOCKS=0", "GIT_NO_LAZY_FETCH=1", "GIT_ALLOW_PROTOCOL=none", "GIT_NO_REPLACE_OBJECTS=1")
+}
+
+func openClone(ctx context.Context, git gitcmd.Git) (*clone, error) {
+	settings, err := git.Records(ctx, nil, "config", "--list", "-z")
+	if err != nil {
+		return nil, err
+	}
+	c := &clone{git: git, blobs: &gitcmd.Blobs{Git: git}}
+	for _, setting := range settings {
+		key, value, _ := strings.Cut(setting, "\n")
+		switch {
+		case strings.HasPrefix(key, "filter.") && strings.Contains(key, "="):
+			return nil, fmt.Errorf("cannot turn off git's %s; rename the filter", key)
+		case strings.HasPrefix(key, "filter."): // .gitattributes can name any filter that the user has
+			c.git = c.git.WithConfig(key + "=")
+		case strings.HasPrefix(key, "remote.") && (strings.HasSuffix(key, ".url") || strings.HasSuffix(key, ".pushurl")):
+			c.remotes = append(c.remotes, value, expandURL(value, settings))
+		}
+	}
+	for _, url := range c.remotes {
+		c.names.Store(repoID(url), true)
+	}
+	c.refs = sync.OnceValue(func() map[string]bool {
+		out, _ := git.Output(ctx, "for-each-ref", "--format=%(refname)") // on an error, no revision is found
+		refs := map[string]bool{}
+		for ref := range strings.FieldsSeq(out) {
+			refs[ref] = true
+		}
+		return refs
+	})
+	c.read = func(_ string, e entry) ([]byte, error) {
+		return once(&c.contents, e.id, func() ([]byte, error) { return c.blob(ctx, e.id) })
+	}
+	return c, nil
+}
+
+// expandURL applies git's url.BASE.insteadOf settings, of which the longest match wins.
+func expandURL(url string, settings []string) string {
+	expanded, longest := url, 0
+	for _, setting := range settings {
+		key, short, found := strings.Cut(setting, ".insteadof\n")
+		if rest, ok := strings.CutPrefix(url, short); found && ok && len(short) > longest {
+			expanded, longest = strings.TrimPrefix(key, "url.")+rest, len(short)
+		}
+	}
+	return expanded
+}
+
+func (c *clone) close() {
+	if c != nil {
+		c.blobs.Close()
+	}
+}
+
+// is reports whether the URL names this repo.
+func (c *clone) is(url string) bool {
+	_, ok := c.names.Load(repoID(url))
+	return ok
+}
+
+func (c *clone) blob(ctx context.Context, id string) ([]byte, error) {
+	if id == tooLarge {
+		return nil, errTooLarge
+	}
+	data, err := c.blobs.Read(ctx, id, maxFile)
+	switch {
+	case errors.Is(err, gitcmd.ErrTooLarge):
+		return nil, errTooLarge
+	case err != nil:
+		return nil, cmp.Or(ctx.Err(), fmt.Errorf("%w: %w; use a clone that was made without --filter", ErrUnavailable, err))
+	}
+	return data, nil
+}
+
+// commit returns the commit of a revision in git's syntax, or "".
+func (c *clone) commit(ctx context.Context, revision string) string {
+	id, _ := once(&c.commits, revision, func() (string, error) {
+		name := revision
+		if strings.HasPrefix(name, ":/") { // a suffix would be part of the search
+			name, _ = c.git.Line(ctx, "rev-parse", "-q", "--verify", name)
+		}
+		return c.git.Line(ctx, "rev-parse", "-q", "--verify", "--end-of-options", name+"^{commit}")
+	})
+	if !commitID.MatchString(id) { // such as ^ID, for ^main
+		return ""
+	}
+	return id
+}
+
+// resolve returns the ref or commit ID that Argo CD's targetRevision names in this clone, or "". It also reports whether
+// the revision is a branch or HEAD, which need not be in the clone. Like Argo CD, it prefers the remote's branch.
+func (c *clone) resolve(revision string) (ref string, isBranch bool) {
+	if revision == "" || revision == "HEAD" {
+		return "HEAD", true
+	}
+	refs := c.refs()
+	if tag := "refs/tags/" + strings.TrimPrefix(revision, "refs/tags/"); refs[tag] || tag == revision {
+		if !refs[tag] {
+			return "", false
+		}
+		return tag, false
+	}
+	branch := strings.TrimPrefix(revision, "refs/heads/")
+	for _, ref := range []string{"refs/remotes/origin/" + branch, "refs/heads/" + branch, revision} {
+		if refs[ref] {
+			return ref, true
+		}
+	}
+	if commitID.MatchString(revision) {
+		return revision, false
+	}
+	wanted, notRange := semver.NewConstraint(revision)
+	if _, notVersion := semver.NewVersion(revision); notRange != nil || notVersion == nil { // a version is a tag's name
+		return "", notVersion != nil
+	}
+	var best *semver.Version
+	for _, name := range slices.Sorted(maps.Keys(refs)) {
+		v, err := semver.NewVersion(strings.TrimPrefix(name, "refs/tags/"))
+		if err == nil && wanted.Check(v) && (best == nil || v.GreaterThan(best)) {
+			best, ref = v, name
+		}
+	}
+	return ref, false
+}
+
+// at returns the files of a targetRevision, or nil if the clone lacks it.
+func (c *clone) at(ctx context.Context, revision string) (*Tree, error) {
+	if ref, _ := c.resolve(revision); ref != "" && c.commit(ctx, ref) != "" {
+		return c.tree(ctx, c.commit(ctx, ref))
+	}
+	return nil, ctx.Err()
+}
+
+func (c *clone) tree(ctx context.Context, commit string) (*Tree, error) {
+	return once(&c.trees, commit, func() (*Tree, error) {
+		records, err := c.git.Records(ctx, nil, "ls-tree", "-r", "-z", "--full-tree", commit)
+		if err != nil {
+			return nil, fmt.Errorf("the files of commit %.12s are %w: %w", commit, ErrUnavailable, err)
+		}
+		files := make(map[string]entry, len(records))
+		for _, record := range records { // MODE TYPE ID\tPATH
+			head, name, _ := strings.Cut(record, "\t")
+			files[name] = entry{kindOf(head), head[strings.LastIndexByte(head, ' ')+1:]}
+		}
+		return newTree(files, c.read), nil
+	})
+}
+
+// kindOf returns the kind of a record that starts with git's mode.
+func kindOf(record string) fs.FileMode {
+	switch {
+	case strings.HasPrefix(record, "12"):
+		return fs.ModeSymlink
+	case strings.HasPrefix(record, "16"):
+		return submodule
+	}
+	return 0
+}

@@ -1,0 +1,190 @@
+// Package source reads the files and charts that a preview compares: a clone at a base revision, its work tree, and the
+// repos that their Applications name. The files are untrusted. It needs the git binary, and is safe for concurrent use.
+package source
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+)
+
+// ErrUnavailable means that a repo, revision, chart or dependency is not here or not allowed. Any other error of a Side
+// or a Tree means that Argo CD would fail too.
+var ErrUnavailable = errors.New("not available")
+
+// Options configures Open.
+type Options struct {
+	Dir, Base     string            // any folder of a clone, and any revision that git takes
+	Map           map[string]string // folders of clones by URL; the repo's own folder makes the URL this repo
+	Charts, Cache string            // --charts, and the chart cache if it is not the default one
+	Fetch         bool              // allows the network
+	Helm          helm.Major
+}
+
+// Repo is a clone with the two sides of a change.
+type Repo struct {
+	Base, Work *Side
+	Commit     string // of Base
+	Changed    bool   // some file differs
+	Root       string // the top of the work tree
+
+	options     Options
+	temp        string
+	own, charts *clone            // charts is nil unless --charts is a clone
+	mapped      map[string]*clone // by repoID
+	store       *chart.Store
+
+	trusted         sync.Map  // by audience
+	baseCharts      sync.Once // trusts the dependencies of the charts in Base
+	folders, loaded sync.Map  // results of once
+}
+
+// Open lists the files of the base and of the work tree. It changes nothing in the clone. The caller must call Close.
+func Open(ctx context.Context, o Options) (*Repo, error) {
+	temp, err := os.MkdirTemp("", "kubectl-apl-diff-")
+	if err != nil {
+		return nil, err
+	}
+	r := &Repo{options: o, mapped: map[string]*clone{}}
+	r.temp, _ = filepath.Abs(temp) // git runs in another folder
+	if err := r.open(ctx); err != nil {
+		r.Close()
+		return nil, err
+	}
+	return r, nil
+}
+
+func (r *Repo) open(ctx context.Context) error {
+	dir := cmp.Or(r.options.Dir, ".")
+	git := findGit(dir).WithConfig("safe.bareRepository=explicit") // a folder of the repo can pose as a bare repo
+	if !git.Found() {
+		return errors.New("comparing with a revision needs git; install it, or add it to PATH")
+	}
+	out, err := git.Line(ctx, "rev-parse", "--show-toplevel", "--path-format=absolute", "--git-path", "objects")
+	root, objects, found := strings.Cut(out, "\n")
+	if err != nil || !found {
+		return fmt.Errorf("%s is not in a git work tree (%w); run the command in a clone, or pass --repo", dir, err)
+	}
+	r.Root, git.Dir = filepath.FromSlash(root), root
+	// Uncommitted files become blobs in the temporary folder, so that both sides are read in the same way.
+	git = git.WithEnv("GIT_OBJECT_DIRECTORY="+r.temp, "GIT_ALTERNATE_OBJECT_DIRECTORIES="+quote(objects))
+	if r.own, err = openClone(ctx, git); err != nil {
+		return err
+	}
+	r.Base, r.Work = &Side{repo: r}, &Side{repo: r}
+	var group errgroup.Group
+	group.Go(func() (err error) {
+		r.Work.Tree, err = r.own.workTree(ctx, r.temp)
+		return err
+	})
+	if err := cmp.Or(r.openBase(ctx), group.Wait(), r.openOthers(ctx)); err != nil {
+		return err
+	}
+	r.Changed = !maps.Equal(r.Base.Tree.files, r.Work.Tree.files)
+	r.Trust(r.own.remotes...)
+	r.store = r.newStore()
+	return nil
+}
+
+func (r *Repo) openBase(ctx context.Context) (err error) {
+	base := r.options.Base
+	if r.Commit = r.own.commit(ctx, base); r.Commit != "" {
+		r.Base.Tree, err = r.own.tree(ctx, r.Commit)
+		return err
+	}
+	if shallow, _ := r.own.git.Line(ctx, "rev-parse", "--is-shallow-repository"); shallow == "true" {
+		return fmt.Errorf("--base %q is not in this shallow clone; fetch it (in CI: fetch-depth: 0)", base)
+	}
+	return cmp.Or(ctx.Err(), fmt.Errorf("--base %q is not a commit of this clone; check the name, or run git fetch", base))
+}
+
+// openOthers opens the clones of --repo-map and --charts.
+func (r *Repo) openOthers(ctx context.Context) error {
+	for url, dir := range r.options.Map {
+		if sameFolder(dir, r.Root) || sameFolder(dir, cmp.Or(r.options.Dir, ".")) {
+			r.Alias(url)
+			continue
+		}
+		git := findGit(dir)
+		if prefix, err := git.Line(ctx, "rev-parse", "--show-prefix"); err != nil || prefix != "" || dir == "" {
+			return fmt.Errorf("--repo-map %s: %q is not a git clone; name the top folder of one", redact.URL(url), dir)
+		}
+		other, err := openClone(ctx, git)
+		if err != nil {
+			return err
+		}
+		r.mapped[repoID(url)] = other
+	}
+	dir := r.options.Charts
+	if dir == "" {
+		return nil
+	}
+	if info, err := os.Stat(dir); err != nil || !info.IsDir() {
+		return fmt.Errorf("--charts %s: not a folder", dir)
+	}
+	git := findGit(dir)
+	prefix, err := git.Line(ctx, "rev-parse", "--show-prefix")
+	if err != nil || prefix != "" && prefix != "charts/" {
+		return ctx.Err() // a plain folder
+	}
+	r.charts, err = openClone(ctx, git)
+	return err
+}
+
+func sameFolder(a, b string) bool {
+	first, errFirst := os.Stat(a)
+	second, errSecond := os.Stat(b)
+	return errFirst == nil && errSecond == nil && os.SameFile(first, second)
+}
+
+// newStore returns a store that takes the revision of a git source for the folder to read it from.
+func (r *Repo) newStore() *chart.Store {
+	cache := filepath.Join(r.temp, "cache")
+	if home, err := os.UserCacheDir(); err == nil {
+		cache = filepath.Join(home, "kubectl-apl", "charts")
+	}
+	options := []chart.Option{
+		chart.WithGit(gitrepo.NewRemotes()), chart.WithCache(cmp.Or(r.options.Cache, cache)),
+		chart.WithFolder(cmp.Or(r.options.Charts, filepath.Join(r.temp, "none"))),
+		chart.WithFolderAt(func(_ context.Context, folder string) string { return folder }),
+	}
+	if !r.options.Fetch {
+		options = append(options, chart.WithOffline())
+	}
+	return chart.NewStore(options...)
+}
+
+// Close ends the git processes and removes the temporary files.
+func (r *Repo) Close() {
+	r.own.close()
+	r.charts.close()
+	for _, other := range r.mapped {
+		other.close()
+	}
+	_ = os.RemoveAll(r.temp) // the system cleans up what is left
+}
+
+// Alias makes a URL name this repo too.
+func (r *Repo) Alias(url string) { r.own.names.Store(repoID(url), true) }
+
+// once calls compute for the first caller with a key, and returns the same result to all later callers.
+func once[T any](results *sync.Map, key string, compute func() (T, error)) (T, error) {
+	result, ok := results.Load(key)
+	if !ok {
+		result, _ = results.LoadOrStore(key, sync.OnceValues(compute))
+	}
+	return result.(func() (T, error))()
+}

@@ -1,0 +1,109 @@
+package source
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/trust"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+)
+
+// Side is the base or the work tree.
+type Side struct {
+	Tree *Tree // this repo, as this side has it
+	repo *Repo
+}
+
+// Own reports whether a source is read from s.Tree: it is this repo, on a branch or HEAD.
+func (s *Side) Own(url, revision string) bool {
+	if !s.repo.own.is(url) {
+		return false
+	}
+	_, isBranch := s.repo.own.resolve(revision)
+	return isBranch
+}
+
+// Files returns a repo at a revision: s.Tree, a commit of a clone on this machine, or a tree in the cache.
+func (s *Side) Files(ctx context.Context, url, revision string) (*Tree, error) {
+	if s.Own(url, revision) {
+		return s.Tree, nil
+	}
+	local := s.repo.cloneOf(url, revision)
+	if local != nil {
+		if t, err := local.at(ctx, revision); t != nil || err != nil {
+			return t, err
+		}
+	}
+	t, err := s.repo.download(ctx, url, revision)
+	if local != nil && errors.Is(err, ErrUnavailable) && !s.repo.options.Fetch {
+		return nil, fmt.Errorf("%s is %w in the clone %s; run git fetch --tags there, or pass --fetch",
+			argo.ShortRevision(revision), ErrUnavailable, local.git.Dir)
+	}
+	return t, err
+}
+
+// cloneOf returns the clone to look for a revision in, or nil. --charts stands for any repo whose tag or commit it has,
+// but not for its branch: every repo has a main.
+func (r *Repo) cloneOf(url, revision string) *clone {
+	switch mapped := r.mapped[repoID(url)]; {
+	case r.own.is(url):
+		return r.own
+	case mapped != nil || r.charts == nil || strings.HasPrefix(url, "oci://"):
+		return mapped
+	}
+	if ref, isBranch := r.charts.resolve(revision); r.charts.is(url) || ref != "" && !isBranch {
+		return r.charts
+	}
+	return nil
+}
+
+// download returns a repo from the cache, which it fills if Fetch is set.
+func (r *Repo) download(ctx context.Context, url, revision string) (*Tree, error) {
+	src := chart.Source{RepoURL: url, Revision: revision}
+	if _, host, _ := parseURL(url); host == "" {
+		if !r.options.Fetch || !r.trusts(url) {
+			return nil, fmt.Errorf("%s is %w: it is not the URL of a server; pass --repo-map URL=DIR", redact.URL(url), ErrUnavailable)
+		}
+		if strings.HasPrefix(url, "/") {
+			src.RepoURL = "file://" + url
+			r.Trust(src.RepoURL)
+		}
+	}
+	found, err := r.store.Repo(trust.Only(ctx, r.trusts), src)
+	if err != nil {
+		return nil, r.explain(err, src)
+	}
+	return r.folder(found.Dir(), found.Note())
+}
+
+func (r *Repo) folder(dir, note string) (*Tree, error) {
+	return once(&r.folders, dir+"\x00"+note, func() (*Tree, error) {
+		t, err := folderTree(dir)
+		t.note = note
+		return t, err
+	})
+}
+
+// explain wraps ErrUnavailable around an error of the store that Argo CD need not have, and adds the next step.
+func (r *Repo) explain(err error, src chart.Source) error {
+	name, next, url := redact.URL(src.RepoURL), "--repo-map URL=DIR", src.RepoURL
+	if src.Chart != "" {
+		name, next = "chart "+src.Chart+" of "+name, "--charts DIR"
+		if !strings.Contains(url, "://") {
+			url = "oci://" + url
+		}
+	}
+	switch {
+	case errors.Is(err, chart.ErrOffline):
+		return fmt.Errorf("%s at %s is %w; pass --fetch or %s", name, argo.ShortRevision(src.Revision), ErrUnavailable, next)
+	case errors.Is(err, chart.ErrUnreachable) && !r.trusts(url):
+		return fmt.Errorf("%w: %w (only the change names this host, so it got no credentials; pass %s)", ErrUnavailable, err, next)
+	case errors.Is(err, chart.ErrUnreachable), commitID.MatchString(src.Revision): // Argo CD can fetch a short ID
+		return fmt.Errorf("%w: %w", ErrUnavailable, err)
+	}
+	return err
+}

@@ -1,0 +1,90 @@
+package source
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+)
+
+// workTree returns the files that git add -A would commit. It stores the changed ones as blobs.
+func (c *clone) workTree(ctx context.Context, temp string) (*Tree, error) {
+	records, err := c.git.Records(ctx, nil, "ls-files", "-z", "-t", "--stage", "--modified", "--others", "--exclude-standard")
+	if err != nil {
+		return nil, err
+	}
+	files, changed := make(map[string]entry, len(records)), map[string]bool{}
+	for _, record := range records { // "? PATH", or "TAG MODE ID STAGE\tPATH"
+		tag, rest, _ := strings.Cut(record, " ")
+		if tag == "?" {
+			changed[strings.TrimSuffix(rest, "/")] = true
+			continue
+		}
+		head, name, _ := strings.Cut(rest, "\t")
+		files[name] = entry{kindOf(head), head[len("100644 ") : len(head)-len(" 0")]}
+		if tag == "C" || tag == "M" { // changed, deleted or in conflict
+			changed[name] = true
+		}
+	}
+	if err := c.addChanged(ctx, files, changed, temp); err != nil {
+		return nil, fmt.Errorf("read the work tree: %w", err)
+	}
+	return newTree(files, c.read), nil
+}
+
+// addChanged updates the entries of the changed paths. git converts their line endings, as it does for a commit.
+func (c *clone) addChanged(ctx context.Context, files map[string]entry, changed map[string]bool, temp string) error {
+	root, err := os.OpenRoot(c.git.Dir)
+	if err != nil {
+		return err
+	}
+	defer root.Close() //nolint:errcheck // nothing was written
+	var names []string
+	var input strings.Builder
+	for name := range changed {
+		delete(files, name)
+		info, err := root.Lstat(name)
+		from := name
+		switch {
+		case errors.Is(err, fs.ErrPermission):
+			return err
+		case err != nil: // deleted, or behind a link that leaves the repo
+			continue
+		case info.IsDir():
+			if head, err := findGit(filepath.Join(c.git.Dir, name)).Line(ctx, "--git-dir=.git", "rev-parse", "HEAD"); err == nil {
+				files[name] = entry{submodule, head}
+			}
+			continue
+		case info.Mode().Type() == fs.ModeSymlink: // hash-object would follow it
+			target, err := root.Readlink(name)
+			from = filepath.Join(temp, fmt.Sprint("link-", len(names)))
+			if err := errors.Join(err, os.WriteFile(from, []byte(filepath.ToSlash(target)), 0o600)); err != nil {
+				return err
+			}
+		case !info.Mode().IsRegular():
+			continue
+		case info.Size() > maxFile:
+			files[name] = entry{id: tooLarge}
+			continue
+		}
+		names, files[name] = append(names, name), entry{kind: info.Mode().Type()}
+		input.WriteString(quote(from) + "\n")
+	}
+	if names == nil {
+		return nil
+	}
+	git := c.git.WithConfig("core.safecrlf=false", "core.looseCompression=0").WithInput(input.String())
+	out, err := git.Output(ctx, "hash-object", "-w", "--stdin-paths")
+	for i, id := range strings.Fields(out) {
+		files[names[i]] = entry{files[names[i]].kind, id}
+	}
+	return err
+}
+
+// quote quotes a path as git does.
+func quote(name string) string {
+	return `"` + strings.NewReplacer(`\`, `\\`, `"`, `\"`, "\n", `\n`).Replace(name) + `"`
+}
