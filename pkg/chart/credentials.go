@@ -1,6 +1,7 @@
 package chart
 
 import (
+	"context"
 	"crypto/tls"
 	"crypto/x509"
 	"fmt"
@@ -14,6 +15,8 @@ import (
 	"helm.sh/helm/v3/pkg/repo"
 	"oras.land/oras-go/v2/registry/remote/auth"
 	"oras.land/oras-go/v2/registry/remote/credentials"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/trust"
 )
 
 // helmConfig holds the paths of Helm's credential files.
@@ -62,8 +65,9 @@ func (h helmConfig) resolveAlias(address string) (string, error) {
 	return entry.URL, nil
 }
 
-// withTLS returns a client with the CA and the client certificate of a repository.
-func withTLS(client *http.Client, e *repo.Entry) (*http.Client, error) {
+// withTLS returns a client with the CA and the client certificate of a repository. Only trusted hosts get
+// the certificate.
+func withTLS(ctx context.Context, client *http.Client, e *repo.Entry) (*http.Client, error) {
 	if e.CAFile == "" && e.CertFile == "" && !e.InsecureSkipTLSverify {
 		return client, nil
 	}
@@ -76,6 +80,7 @@ func withTLS(client *http.Client, e *repo.Entry) (*http.Client, error) {
 		config.RootCAs = x509.NewCertPool()
 		config.RootCAs.AppendCertsFromPEM(pem) // if no certificate parses, no server is trusted
 	}
+	anonymous := &http.Transport{Proxy: http.ProxyFromEnvironment, TLSClientConfig: config.Clone(), DisableKeepAlives: true}
 	if e.CertFile != "" {
 		pair, err := tls.LoadX509KeyPair(e.CertFile, e.KeyFile)
 		if err != nil {
@@ -84,14 +89,23 @@ func withTLS(client *http.Client, e *repo.Entry) (*http.Client, error) {
 		config.Certificates = []tls.Certificate{pair}
 	}
 	out := *client
-	out.Transport = &http.Transport{Proxy: http.ProxyFromEnvironment, TLSClientConfig: config, DisableKeepAlives: true}
+	identified := &http.Transport{Proxy: http.ProxyFromEnvironment, TLSClientConfig: config, DisableKeepAlives: true}
+	out.Transport = transport(func(request *http.Request) (*http.Response, error) {
+		if trust.Allows(ctx, request.URL.String()) {
+			return identified.RoundTrip(request)
+		}
+		return anonymous.RoundTrip(request)
+	})
 	return &out, nil
 }
 
 // registryLogin returns the given credentials or, if they are nil, those saved by helm registry login or docker login.
-func (h helmConfig) registryLogin(host string, user *url.Userinfo) (auth.CredentialFunc, error) {
+func (h helmConfig) registryLogin(ctx context.Context, host string, user *url.Userinfo) (auth.CredentialFunc, error) {
 	if password, _ := user.Password(); user != nil {
 		return auth.StaticCredential(host, auth.Credential{Username: user.Username(), Password: password}), nil
+	}
+	if !trust.Allows(ctx, ociScheme+host) {
+		return auth.StaticCredential(host, auth.EmptyCredential), nil
 	}
 	options := credentials.StoreOptions{DetectDefaultNativeStore: true}
 	store, err := credentials.NewStore(h.registry, options)

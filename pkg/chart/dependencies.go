@@ -10,6 +10,8 @@ import (
 	"strings"
 
 	"helm.sh/helm/v3/pkg/chart"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/trust"
 )
 
 // Incomplete returns an error naming the dependencies that are not in charts/ and could not be fetched, or nil. An
@@ -78,6 +80,9 @@ func (s *Store) dependency(ctx context.Context, parent *Located, source Source) 
 		url, err := s.helm.resolveAlias(source.RepoURL)
 		if err != nil {
 			return nil, err
+		}
+		if outer := ctx; trust.Limited(ctx) && trust.Allows(ctx, source.RepoURL) { // trust in an alias covers its URL
+			ctx = trust.Only(ctx, func(other string) bool { return other == url || trust.Allows(outer, other) })
 		}
 		source.RepoURL = url
 		found, err := s.fetch(ctx, source)

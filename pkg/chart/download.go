@@ -12,6 +12,8 @@ import (
 	"helm.sh/helm/v3/pkg/repo"
 	"oras.land/oras-go/v2/errdef"
 	"oras.land/oras-go/v2/registry/remote/errcode"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/trust"
 )
 
 const (
@@ -52,6 +54,9 @@ func bounded(ctx context.Context, client *http.Client, limit int64) transport {
 		if err != nil {
 			return nil, err
 		}
+		if last := response.Request; trust.Limited(ctx) && last != nil && last.URL.Host != request.URL.Host {
+			response.Header.Del("WWW-Authenticate") // oras would answer it with the login of the first host
+		}
 		response.Body = http.MaxBytesReader(nil, response.Body, limit)
 		return response, nil
 	}
@@ -59,7 +64,7 @@ func bounded(ctx context.Context, client *http.Client, limit int64) transport {
 
 // get downloads a file from a Helm repository. It uses Helm's getter, which decides which hosts get the credentials.
 func (s *Store) get(ctx context.Context, entry *repo.Entry, address string, limit int64) ([]byte, error) {
-	client, err := withTLS(s.http, entry)
+	client, err := withTLS(ctx, s.http, entry)
 	if err != nil {
 		return nil, fmt.Errorf("%w: TLS files of Helm repository %q: %w", ErrUnreachable, entry.Name, err)
 	}
@@ -75,7 +80,8 @@ func (s *Store) get(ctx context.Context, entry *repo.Entry, address string, limi
 	via.RegisterProtocol("http", send)
 	via.RegisterProtocol("https", send)
 	data, err := (&getter.HTTPGetter{}).Get(address, getter.WithTransport(via), getter.WithURL(entry.URL),
-		getter.WithBasicAuth(entry.Username, entry.Password), getter.WithPassCredentialsAll(entry.PassCredentialsAll))
+		getter.WithBasicAuth(entry.Username, entry.Password),
+		getter.WithPassCredentialsAll(entry.PassCredentialsAll && trust.Allows(ctx, address)))
 	if err != nil {
 		return nil, fmt.Errorf("get %s: %w", redacted(address), downloadError(err, "helm repo add"))
 	}

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"helm.sh/helm/v3/pkg/repo"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/trust"
 )
 
 // maxIndex is the size limit of a Helm repository's index in bytes. Large indexes have about 20 MB.
@@ -23,8 +25,9 @@ func (s *Store) fromHelm(ctx context.Context, source Source) (resolved, error) {
 	if source.Revision == "" {
 		return resolved{}, fmt.Errorf("%w: targetRevision is required for a Helm repository chart", ErrNotFound)
 	}
+	trusted := trust.Allows(ctx, source.RepoURL)
 	entry, err := s.helm.find(func(e *repo.Entry) bool {
-		return strings.TrimSuffix(e.URL, "/") == strings.TrimSuffix(plain, "/")
+		return trusted && strings.TrimSuffix(e.URL, "/") == strings.TrimSuffix(plain, "/")
 	})
 	if err != nil {
 		return resolved{}, err
@@ -33,7 +36,7 @@ func (s *Store) fromHelm(ctx context.Context, source Source) (resolved, error) {
 		entry.Username = login.Username()
 		entry.Password, _ = login.Password()
 	}
-	index, err := once(&s.indexes, entry.URL, func() (*repo.IndexFile, error) { return s.readIndex(ctx, entry) })
+	index, err := once(&s.indexes, fmt.Sprint(entry.URL, trusted), func() (*repo.IndexFile, error) { return s.readIndex(ctx, entry) })
 	if err != nil {
 		return resolved{}, err
 	}

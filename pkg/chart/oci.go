@@ -32,7 +32,7 @@ func (s *Store) fromRegistry(ctx context.Context, source Source) (resolved, erro
 		return resolved{}, fmt.Errorf("%w: invalid registry address", ErrUnreachable)
 	}
 	client := &auth.Client{Client: &http.Client{Transport: bounded(ctx, s.http, maxDownload)}, Cache: auth.NewCache()}
-	if client.Credential, err = s.helm.registryLogin(repository.Reference.Registry, user); err != nil {
+	if client.Credential, err = s.helm.registryLogin(ctx, repository.Reference.Registry, user); err != nil {
 		return resolved{}, err
 	}
 	repository.Client = client

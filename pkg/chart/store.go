@@ -13,6 +13,8 @@ import (
 	"time"
 
 	"helm.sh/helm/v3/pkg/chartutil"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/trust"
 )
 
 // networkTimeout limits the time to resolve and download one chart.
@@ -153,7 +155,8 @@ type tree struct{ dir, origin, note string }
 // tree returns the tree that holds the source's chart. Charts of the same repo and revision share a tree.
 func (s *Store) tree(ctx context.Context, source Source) (*tree, error) {
 	key := s.key(source)
-	return once(&s.trees, key, func() (*tree, error) { return s.lookUp(ctx, source, key) })
+	// A lookup that failed without credentials can succeed once the URL is trusted.
+	return once(&s.trees, fmt.Sprint(key, trust.Allows(ctx, source.RepoURL)), func() (*tree, error) { return s.lookUp(ctx, source, key) })
 }
 
 // once calls compute for the first caller with a given key, and returns the same result to all later callers.

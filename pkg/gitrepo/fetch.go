@@ -17,6 +17,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/trust"
 )
 
 const (
@@ -77,7 +78,7 @@ func (f *Remotes) Fetch(ctx context.Context, url, revision, dir string) (commit 
 		return "", err
 	}
 	err = f.connect(ctx, url, bare, func(ctx context.Context, r *Repo, remote string) error {
-		if _, err := gogit.Init(r.objects[0], nil); err != nil {
+		if _, err := gogit.Init(r.objects[0], nil); err != nil && !errors.Is(err, gogit.ErrRepositoryAlreadyExists) { // a retry
 			return err
 		}
 		err := limitSize(ctx, bare, f.limit, func(ctx context.Context) (err error) {
@@ -111,26 +112,44 @@ func (f *Remotes) connect(ctx context.Context, address, gitDir string, do func(c
 		r.git = gitcmd.Git{}
 	}
 	r.objects = openObjects(gitDir)
-	r.git = r.git.WithEnv("GIT_DIR="+gitDir).WithConfig("core.hooksPath="+os.DevNull, "fetch.unpackLimit=1")
+	r.git = r.git.WithEnv("GIT_DIR=" + gitDir)
 	r.git.Secrets = redact.GitCredentials("url", address)
 	if err := r.loadConfig(ctx, ""); err != nil {
 		return err
 	}
+	// After a redirect, git would send the user's headers and credentials to a host that nobody has checked.
+	pinned := trust.Limited(ctx) && trust.Allows(ctx, address)
+	if pinned {
+		r.git = r.git.WithConfig("http.followRedirects=false")
+	} else if trust.Limited(ctx) {
+		if err := r.dropCredentials(address, gitDir); err != nil {
+			return err
+		}
+	}
+	r.git = r.git.WithConfig("core.hooksPath="+os.DevNull, "fetch.unpackLimit=1")
 	// Pass these variables to git as settings. Go honors them for all other downloads, but git may not.
 	for key, variable := range map[string]string{"http.sslcainfo": "SSL_CERT_FILE", "http.sslcapath": "SSL_CERT_DIR"} {
 		if path := r.env.Or(variable, ""); exists(path) && r.config.Get(key).Key == "" {
 			r.git = r.git.WithConfig(key + "=" + path)
 		}
 	}
+	var remote string
 	if r.git.Found() {
-		r.git, address = hidePassword(r.git, address)
+		r.git, remote = hidePassword(r.git, address)
 	} else {
-		address = r.rewriteURL(address, "insteadof")
+		remote = r.rewriteURL(address, "insteadof")
 	}
-	if err := do(ctx, r, address); err != nil {
+	switch err := do(ctx, r, remote); {
+	case err == nil:
+		return nil
+	case pinned && redirected.MatchString(err.Error()):
+		if err := f.connect(trust.Only(ctx, func(string) bool { return false }), address, gitDir, do); err != nil {
+			return fmt.Errorf("the server redirects, so it got no credentials; use the URL that it redirects to: %w", err)
+		}
+		return nil
+	default:
 		return r.masked(err)
 	}
-	return nil
 }
 
 // hidePassword moves the password of an HTTP URL into git's environment. A password in the URL would show in the

@@ -86,12 +86,16 @@ func (s *Side) Chart(ctx context.Context, src chart.Source) (*Chart, error) {
 	if !fs.ValidPath(dir) {
 		return nil, fmt.Errorf("path %s: %w", src.Path, errOutside)
 	}
+	files := s.Files
 	if local := r.cloneOf(src.RepoURL, src.Revision); r.options.Charts != "" && (local == nil || local == r.charts) {
 		if c, err := s.standIn(ctx, src, local != nil); !errors.Is(err, chart.ErrNotFound) || errors.Is(err, ErrUnavailable) {
 			return c, err
 		}
+		if local != nil && !local.is(src.RepoURL) { // another repo, which happens to have the tag
+			files = r.download
+		}
 	}
-	t, err := s.Files(ctx, src.RepoURL, src.Revision)
+	t, err := files(ctx, src.RepoURL, src.Revision)
 	if err != nil {
 		return nil, err
 	}

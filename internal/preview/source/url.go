@@ -8,17 +8,18 @@ import (
 
 // These patterns match only URLs whose host git, ssh and Go all read alike. The groups are scheme, host, port and path.
 var (
-	webURL = regexp.MustCompile(`^(https?|oci)://(?:[\w.~%+:=!$&*,;-]*@)?(\w[\w.-]*|\[[0-9a-f:]+\])(:\d+)?(/.*)?$`)
-	sshURL = regexp.MustCompile(`^(ssh|git)://(?:\w[\w.-]*@)?(\w[\w.-]*)(:\d+)?(/[^\[]*)?$`)
-	scpURL = regexp.MustCompile(`^()(?:\w[\w.-]*@)?(\w[\w.-]+)():((?:/?[^/:\[])[^\[]*)$`)
+	webURL      = regexp.MustCompile(`^(https?|oci)://(?:[\w.~%+:=!$&*,;-]*@)?(\w[\w.-]*|\[[0-9a-f:]+\])(:\d+)?(/.*)?$`)
+	sshURL      = regexp.MustCompile(`^(ssh|git)://(?:\w[\w.-]*@)?(\w[\w.-]*)(:\d+)?(/[^\[]*)?$`)
+	registryURL = regexp.MustCompile(`^()(\w[\w.-]*)(:\d+)(/.*)?$`) // looks like scpURL
+	scpURL      = regexp.MustCompile(`^()(?:\w[\w.-]*@)?(\w[\w.-]+)():((?:/?[^/:\[])[^\[]*)$`)
 )
 
 // parseURL splits a URL. The host has no default port, and is "" for a local path or a URL that is not understood.
 func parseURL(url string) (scheme, host, folder string) {
-	for _, pattern := range []*regexp.Regexp{webURL, sshURL, scpURL} {
-		if part := pattern.FindStringSubmatch(strings.ToLower(url)); part != nil {
+	for _, pattern := range []*regexp.Regexp{webURL, sshURL, registryURL, scpURL} {
+		if part := pattern.FindStringSubmatch(url); part != nil {
 			usual := map[string]string{"http": ":80", "https": ":443", "oci": ":443", "ssh": ":22", "git": ":9418"}
-			return part[1], strings.TrimSuffix(part[2]+part[3], usual[part[1]]), part[4]
+			return part[1], strings.TrimSuffix(strings.ToLower(part[2])+part[3], usual[part[1]]), strings.ToLower(part[4])
 		}
 	}
 	return "", "", strings.TrimPrefix(url, "file://")
