@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // maxDifferences is the most differences that a Result lists. The same limit applies to its random fields.
@@ -29,7 +30,7 @@ func (c Comparison) maskedDifferences(differences []manifest.Difference, secrets
 		}
 		shown := Difference{Object: secrets.Hide(x.Object.String()), Source: x.Source, Change: string(x.Change), Path: secrets.Hide(c.maskedPath(x))}
 		if x.Change == manifest.Changed {
-			before, after := trimCommonPrefix(x.Before, x.After)
+			before, after := Shorten(x.Before, x.After)
 			shown.Before, shown.After = c.mask(x, x.Before, before, secrets), c.mask(x, x.After, after, secrets)
 			if shown.Before == redact.Mask || shown.After == redact.Mask {
 				shown.Before, shown.After = redact.Mask, redact.Mask // mask both: one value can reveal the other
@@ -47,9 +48,9 @@ func (c Comparison) maskedPath(x manifest.Difference) string {
 	return c.Detector.MaskPath(x.Path).String()
 }
 
-// trimCommonPrefix returns two values as JSON. If they are long, it drops most of their common prefix, so that the
+// Shorten returns two values as short JSON. If they are long, it drops most of their common prefix, so that the
 // difference stays visible.
-func trimCommonPrefix(before, after any) (string, string) {
+func Shorten(before, after any) (string, string) {
 	const long, around = 60, 20
 	a, b := phrase.JSON(before), phrase.JSON(after)
 	x, y := []rune(a), []rune(b)
@@ -58,37 +59,39 @@ func trimCommonPrefix(before, after any) (string, string) {
 		same++
 	}
 	if len(x) <= long && len(y) <= long || same <= around {
-		return a, b
+		return phrase.Short(a), phrase.Short(b)
 	}
-	return "..." + string(x[same-around:]), "..." + string(y[same-around:])
+	return phrase.Short("..." + string(x[same-around:])), phrase.Short("..." + string(y[same-around:]))
 }
 
-// mask returns "***" if the field's value v may contain a secret. Otherwise it returns the shown argument, shortened.
+// mask returns "***" if the field's value v may contain a secret, and otherwise the shown argument.
 func (c Comparison) mask(x manifest.Difference, v any, shown string, secrets secret.Texts) string {
-	if x.Secret {
+	switch {
+	case x.Secret:
+		return redact.Mask
+	case v == nil:
+		return ""
+	case Reveals(c.Detector, x.Path, v) || secrets.In(v):
 		return redact.Mask
 	}
-	if v == nil {
-		return ""
-	}
+	return shown
+}
+
+// Reveals reports whether the value of a field looks like a secret, judging by the value and its path alone.
+func Reveals(detector *secret.Detector, path values.Path, v any) bool {
 	tree := v
-	for _, step := range slices.Backward(x.Path) {
+	for _, step := range slices.Backward(path) {
 		if step.IsIndex {
 			tree = []any{tree}
 			continue
 		}
 		tree = map[string]any{step.Key: tree}
 	}
-	if root, ok := tree.(map[string]any); ok && len(c.Detector.Scan(root)) > 0 {
-		return redact.Mask
+	if root, ok := tree.(map[string]any); ok && len(detector.Scan(root)) > 0 {
+		return true
 	}
-	if text, ok := v.(string); ok && len(c.Detector.ScanText(text)) > 0 {
-		return redact.Mask
-	}
-	if secrets.In(v) {
-		return redact.Mask
-	}
-	return phrase.Short(shown)
+	text, ok := v.(string)
+	return ok && len(detector.ScanText(text)) > 0
 }
 
 // random lists the fields that differ between renders of the same values. Its input must be sorted by object and path.

@@ -21,11 +21,14 @@ type Side struct {
 	Name  string
 	Chart *chart.Chart
 	chart.Rendering
-	More []Side // the other charts of an Application with several sources
+	Static []chart.Document // plain manifests, for a side without a chart
+	More   []Side           // the other sources of an Application
 }
 
-func (s Side) render(ctx context.Context) ([]chart.Document, error) {
-	documents, err := s.Chart.Render(ctx, s.Rendering)
+func (s Side) render(ctx context.Context) (documents []chart.Document, err error) {
+	if documents = s.Static; s.Chart != nil {
+		documents, err = s.Chart.Render(ctx, s.Rendering)
+	}
 	for _, other := range s.More {
 		more, failed := other.render(ctx)
 		documents, err = slices.Concat(documents, more), cmp.Or(err, failed)
@@ -140,9 +143,12 @@ func (c Comparison) compare(ctx context.Context, before, after []manifest.Text, 
 	}
 }
 
-// sameInput reports whether both sides have the same chart and effective values. If so, every difference is random.
+// sameInput reports whether both sides have the same chart, options and effective values. If so, every difference is
+// random.
 func (c Comparison) sameInput() bool {
-	if c.Before.Chart != c.After.Chart || len(c.Before.More)+len(c.After.More) > 0 {
+	x, y := c.Before, c.After
+	if x.Chart == nil || x.Chart != y.Chart || len(x.More)+len(y.More) > 0 || x.Release != y.Release || x.Namespace != y.Namespace ||
+		x.KubeVersion != y.KubeVersion || x.SkipCRDs != y.SkipCRDs || !slices.Equal(x.APIVersions, y.APIVersions) {
 		return false
 	}
 	a, errA := c.Before.Chart.Effective(c.Before.Values)
