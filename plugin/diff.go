@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 
 	"github.com/spf13/cobra"
 
@@ -22,18 +23,20 @@ type diffOptions struct {
 	filenames       []string
 	charts          chartFlags
 	objects, server bool
+	base            baseFlags
 }
 
 // NewCmdDiff returns the command kubectl apl diff.
 func NewCmdDiff(streams Streams, env Env, connection *connection) *cobra.Command {
 	o := &diffOptions{command: newCommand(streams, env, connection)}
 	f := o.define(o.run, &cobra.Command{
-		Use:   "diff [APP...] [--repo DIR] [--manifests]",
-		Short: "Compare the values repo with the cluster",
-		Long: `Shows how the values in the work tree differ from the live ones, using
-KUBECTL_EXTERNAL_DIFF if set. Exits 1 if an app differs or cannot be compared.`,
-		Example: `  # The values of all apps
-  kubectl apl diff --repo values
+		Use:   "diff [APP...] [--repo DIR] [--base REV | --manifests]",
+		Short: "Compare the work tree with the cluster, or with a git revision",
+		Long: `Shows how the values in the work tree differ from the live ones. With --base,
+shows the objects that a change affects, in any Argo CD repository and without
+a cluster. Exits 1 if there are differences.`,
+		Example: `  # What merging this branch would do
+  kubectl apl diff --base main --repo values --charts apl-core
 
   # The objects of one app, as the API server would store them
   kubectl apl diff docs/wiki --repo values --charts apl-core \
@@ -42,15 +45,25 @@ KUBECTL_EXTERNAL_DIFF if set. Exits 1 if an app differs or cannot be compared.`,
 	})
 	f.BoolVar(&o.objects, "manifests", false, "compare rendered objects instead of values")
 	f.BoolVar(&o.server, "server-side", false, "with --manifests, use a dry run on the API server")
+	o.base.add(f)
 	f.liveFiles(&o.filenames)
 	o.charts.add(f, true)
 	f.readsRepo()
-	f.output(append(printer.DiffFormats(), "wide")...)
+	f.output(append(printer.DiffFormats(), "wide", "markdown", "html")...)
 	return o.cmd
 }
 
 func (o *diffOptions) run(ctx context.Context, names []string) error {
-	if err := cmp.Or(o.onlyWith("manifests", "server-side"), o.excludes("manifests", "filename")); err != nil {
+	switch {
+	case o.has("base"):
+		return o.runBase(ctx, names)
+	case o.cmd.Flags().Changed("base"):
+		return errors.New("--base is empty; pass a branch, tag or commit")
+	case o.format == printer.Markdown || o.format == formatHTML:
+		return fmt.Errorf("-o %s needs --base", o.format)
+	}
+	if err := cmp.Or(o.onlyWith("manifests", "server-side"), o.excludes("manifests", "filename"),
+		o.onlyWith("base", "fetch", "repo-map", "schema-dir", "kube-version", "api-versions")); err != nil {
 		return err
 	}
 	tree, err := openTree(o.repo.dir)

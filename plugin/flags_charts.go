@@ -46,14 +46,20 @@ func (c *chartFlags) store() (*chart.Store, error) {
 		}
 		options = append(options, chart.WithFolder(c.dir), chart.WithFolderAt(c.command.checkoutAt(c.dir)))
 	}
-	// Without a home folder there is no cache. That is an error only when a chart is fetched.
-	if home, err := os.UserCacheDir(); err == nil || c.cache != "" {
-		options = append(options, chart.WithCache(cmp.Or(c.cache, filepath.Join(home, "kubectl-apl", "charts"))))
-	}
+	options = append(options, chart.WithCache(c.cacheDir()))
 	if c.offline || !c.fetch {
 		options = append(options, chart.WithOffline())
 	}
 	return chart.NewStore(options...), nil
+}
+
+// cacheDir returns the chart cache. Without a home folder there is none, which is an error only when a chart is fetched.
+func (c *chartFlags) cacheDir() string {
+	home, err := os.UserCacheDir()
+	if err != nil {
+		return c.cache
+	}
+	return cmp.Or(c.cache, filepath.Join(home, "kubectl-apl", "charts"))
 }
 
 // schemaCache returns a cache for schemas. If --schema-dir is set, remote $refs resolve to the copies in that folder.

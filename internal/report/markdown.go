@@ -66,9 +66,7 @@ func (m *markdown) groups(r *Report, groups []Group) {
 		for _, line := range g.Lines {
 			m.write("\n" + prose(line) + "\n")
 		}
-		for _, line := range g.Diff {
-			m.write("\n" + code(line) + "\n")
-		}
+		m.diff(g.Diff)
 		m.table(g)
 		for _, c := range causes(g.Findings, maxPlaces) {
 			m.cause(r, c)
@@ -78,6 +76,24 @@ func (m *markdown) groups(r *Report, groups []Group) {
 			m.out.WriteString(end)
 		}
 	}
+}
+
+// diff writes lines as a code block, whose fence is longer than any run of backticks in them.
+func (m *markdown) diff(lines []string) {
+	fence := "```"
+	for _, line := range lines {
+		for strings.Contains(phrase.Cut(line, maxCode), fence) {
+			fence += "`"
+		}
+	}
+	if len(lines) == 0 || !m.write("\n"+fence+"diff\n") {
+		return
+	}
+	m.room -= len(fence) + 1
+	for _, line := range lines {
+		m.write(phrase.Cut(oneLine(line), maxCode) + "\n")
+	}
+	m.out.WriteString(fence + "\n")
 }
 
 func (m *markdown) table(g Group) {

@@ -17,6 +17,26 @@ rules:
   example: |-
     git fetch
 
+- id: preview-failed
+  severity: error
+  meaning: the app does not render after the change
+  cause: >-
+    With `--base`: Helm fails, a value file or a folder is missing, or a file is invalid. Argo CD would stop syncing the
+    app. If one value is the cause, the finding points to it.
+  fix: Correct the reported file. If the chart needs an API of your cluster, pass `--api-versions`.
+  example: |-
+    kubectl apl diff --base main --api-versions monitoring.coreos.com/v1
+
+- id: preview-input
+  severity: warning
+  meaning: the app was rendered from other input than Argo CD gets
+  cause: >-
+    With `--base`: a chart came from the cache or from a stand-in, a schema's remote `$ref` was not checked, or an
+    unchanged source could not be rendered. The objects of the other sources were compared.
+  fix: Pass `--fetch` for current charts, and `--schema-dir` for schemas.
+  example: |-
+    kubectl apl diff --base main --fetch
+
 - id: manifests-unknown
   severity: error
   meaning: cannot compare manifests

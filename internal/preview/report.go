@@ -1,0 +1,103 @@
+package preview
+
+import (
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// Report describes what merging the work tree would change. Its texts contain no secrets.
+type Report struct {
+	APIVersion string `json:"apiVersion"`
+	Kind       string `json:"kind"`
+	Base       string `json:"base"` // the commit
+	Apps       []App  `json:"apps"`
+	// Unchanged counts the apps that were not rendered, because Argo CD gets the same input on both sides.
+	Unchanged int `json:"unchanged"`
+}
+
+// Differs reports whether an app is added, removed or changed, or fails to render.
+func (r *Report) Differs() bool {
+	return slices.ContainsFunc(r.Apps, func(a App) bool { return a.Result != Same && a.Result != NotCompared })
+}
+
+// Incomplete reports whether the change can affect an app that was not compared.
+func (r *Report) Incomplete() bool {
+	return slices.ContainsFunc(r.Apps, func(a App) bool { return a.Reason != "" && !a.Untouched })
+}
+
+// Result is the outcome for one app.
+type Result string
+
+// The results. Same means that the input differs and the objects do not.
+const (
+	Added       Result = "added"
+	Removed     Result = "removed"
+	Changed     Result = "changed"
+	Same        Result = "same"
+	Failed      Result = "failed"
+	NotCompared Result = "not-compared"
+)
+
+// App is one Application. It can also be an ApplicationSet or a file whose Applications are unknown.
+type App struct {
+	Name   string `json:"name"`
+	Set    string `json:"set,omitempty"` // the ApplicationSet that generates it
+	File   string `json:"file"`
+	Line   int    `json:"line,omitempty"`
+	Result Result `json:"result"`
+	// Reason tells why objects were not compared. Untouched is true if none of the app's inputs changed either.
+	Reason    string `json:"reason,omitempty"`
+	Untouched bool   `json:"untouched,omitempty"`
+	// Settings lists the changed fields of the Application itself, apart from its values.
+	Settings []Field           `json:"settings,omitempty"`
+	Values   []Field           `json:"values,omitempty"`
+	Objects  []Object          `json:"objects,omitempty"`
+	Random   int               `json:"random,omitempty"` // fields that differ in each render, and were left out
+	Findings []finding.Finding `json:"findings,omitempty"`
+}
+
+// Object is a rendered object that is added, removed or changed.
+type Object struct {
+	manifest.ID
+	Change manifest.Change `json:"change"`
+	Hook   bool            `json:"hook,omitempty"`
+	// Kept tells why a removed object stays in the cluster.
+	Kept string `json:"kept,omitempty"`
+	// Fields omits the labels that hold the chart's version. It is empty if only those changed.
+	Fields []Field `json:"fields,omitempty"`
+	Risks  []Risk  `json:"risks,omitempty"`
+}
+
+// Field is a changed field of an object, or a changed value.
+type Field struct {
+	Path string `json:"path"`
+	// Before and After are JSON, shortened or masked. They are empty where the field is absent.
+	Before string `json:"before,omitempty"`
+	After  string `json:"after,omitempty"`
+	// Lines holds the removed (-) and added (+) lines of a long text, list or map.
+	Lines []string `json:"lines,omitempty"`
+	// File and Line are the place of a value: in the work tree or, if it was removed, in the base.
+	File string `json:"file,omitempty"`
+	Line int    `json:"line,omitempty"`
+}
+
+// Risk is an effect of a change that a reviewer should see first.
+type Risk struct {
+	Kind   RiskKind `json:"kind"`
+	Detail string   `json:"detail,omitempty"`
+}
+
+// RiskKind classifies a Risk.
+type RiskKind string
+
+// The kinds of risk, worst first.
+const (
+	DataLoss    RiskKind = "data-loss"
+	Immutable   RiskKind = "immutable"
+	BreakingCRD RiskKind = "breaking-crd"
+	Prune       RiskKind = "prune"
+	Restart     RiskKind = "restart"
+	Image       RiskKind = "image"
+)

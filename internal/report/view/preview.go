@@ -1,0 +1,167 @@
+package view
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
+
+// Preview reports what a change does: the verdict, failures and risks first, then the changes.
+func (v View) Preview(p *preview.Report) *report.Report {
+	var findings []finding.Finding
+	for _, a := range p.Apps {
+		findings = append(findings, a.Findings...)
+	}
+	errs, rest := splitErrors(findings)
+	summary, risks, severe := v.risks(p.Apps)
+	r := &report.Report{Verdict: previewVerdict(p), Outcome: summary, Failed: len(errs) > 0 || severe, RuleURL: finding.RuleURL}
+	r.Add(report.Group{Findings: errs})
+	r.Add(risks...)
+	r.Add(report.Group{Findings: rest}, v.notCompared(p.Apps, false))
+	r.Add(v.changes(p.Apps)...)
+	r.Add(v.notCompared(p.Apps, true), v.counted(p.Apps))
+	return r
+}
+
+func previewVerdict(p *preview.Report) string {
+	var parts []string
+	for _, result := range []preview.Result{preview.Failed, preview.Changed, preview.Added, preview.Removed, preview.NotCompared, preview.Same} {
+		word := map[preview.Result]string{preview.Failed: "failed to render", preview.NotCompared: "not compared", preview.Same: "with the same objects"}[result]
+		if n := len(appNames(p.Apps, func(a preview.App) bool { return a.Result == result })); n > 0 {
+			parts = append(parts, fmt.Sprintf("%d %s", n, cmp.Or(word, string(result))))
+		}
+	}
+	if p.Unchanged > 0 {
+		parts = append(parts, fmt.Sprintf("%d unchanged", p.Unchanged))
+	}
+	return finding.Count(len(p.Apps)+p.Unchanged, "app") + ": " + strings.Join(parts, ", ") + "."
+}
+
+func appNames(apps []preview.App, wanted func(preview.App) bool) (names []string) {
+	for _, a := range apps {
+		if wanted(a) {
+			names = append(names, a.Name)
+		}
+	}
+	return names
+}
+
+// risks returns a sentence that counts the risks, and a table for each kind. The severe kinds are never cut short.
+func (v View) risks(apps []preview.App) (summary string, tables []report.Group, severe bool) {
+	type risk struct{ app, object, detail string }
+	found := map[preview.RiskKind][]risk{}
+	for _, a := range apps {
+		for _, o := range a.Objects {
+			for _, r := range o.Risks {
+				found[r.Kind] = append(found[r.Kind], risk{a.Name, objectName(o), r.Detail})
+			}
+		}
+	}
+	var parts []string
+	for _, kind := range []struct {
+		preview.RiskKind
+		noun, verb, title string
+		most              int // rows without -o wide; 0 is all
+	}{
+		{preview.DataLoss, "object", "with data pruned", "PRUNED, WITH ITS DATA", 0},
+		{preview.Immutable, "object", "with an immutable change", "THE SYNC WILL FAIL ON AN IMMUTABLE FIELD", 0},
+		{preview.BreakingCRD, "CRD", "with a breaking change", "CRD CHANGES THAT BREAK", 0},
+		{preview.Prune, "object", "pruned", "PRUNED", report.Few},
+		{preview.Restart, "workload", "restarted", "RESTARTED", report.Few},
+		{preview.Image, "image", "changed", "IMAGES", report.Few},
+	} {
+		list, count := found[kind.RiskKind], len(found[kind.RiskKind])
+		table := report.Table(kind.title)
+		key := func(r risk) string { return r.app + "\n" + r.detail }
+		if kind.RiskKind == preview.Image {
+			key = func(r risk) string { return r.detail }
+			count = len(report.GroupBy(list, key))
+		}
+		for _, same := range report.GroupBy(list, key) {
+			objects := report.Distinct(same, func(r risk) string { return r.object })
+			switch where := v.list(report.Distinct(same, func(r risk) string { return r.app })); {
+			case kind.RiskKind == preview.Image:
+				table.Row(where, shortImages(same[0].detail))
+			case kind.most == 0:
+				table.Row(where, phrase.Join(": ", strings.Join(objects, ", "), same[0].detail))
+			default:
+				table.Row(where, phrase.Join(": ", v.list(objects), same[0].detail))
+			}
+		}
+		if more := len(table.Rows) - kind.most; kind.most > 0 && more > 1 && !v.Wide {
+			table.Rows = append(table.Rows[:kind.most], []string{fmt.Sprintf("+%d more", more), "(-o wide)"})
+		}
+		if count > 0 {
+			parts, tables = append(parts, finding.Count(count, kind.noun)+" "+kind.verb), append(tables, table)
+			severe = severe || kind.most == 0
+		}
+	}
+	if len(parts) == 0 {
+		return "", nil, false
+	}
+	return "Risks: " + strings.Join(parts, ", ") + ".", tables, severe
+}
+
+// shortImages drops the repository from the second image of "old → new", if it is the same.
+func shortImages(change string) string {
+	before, after, _ := strings.Cut(change, " → ")
+	name, _, _ := strings.Cut(before, "@")
+	if colon := strings.LastIndex(name, ":"); colon > strings.LastIndex(name, "/") {
+		after = strings.TrimPrefix(after, name[:colon+1])
+	}
+	return phrase.Join(" → ", before, after)
+}
+
+func objectName(o preview.Object) string { return o.Kind + " " + phrase.Join("/", o.Namespace, o.Name) }
+
+// notCompared lists, by reason, the apps whose objects are unknown: those that the change can affect, or the others.
+func (v View) notCompared(apps []preview.App, untouched bool) report.Group {
+	g := report.Group{Title: "NOT COMPARED, AND THE CHANGE CAN AFFECT THEM"}
+	if untouched {
+		g.Title = "NOT COMPARED, BUT THE CHANGE TOUCHES NONE OF THEIR FILES"
+	}
+	apps = slices.DeleteFunc(slices.Clone(apps), func(a preview.App) bool { return a.Reason == "" || a.Untouched != untouched })
+	// Reasons that differ only in their subject, such as a chart's name, share an entry.
+	cause := func(a preview.App) string { return a.Reason[strings.LastIndex(a.Reason, ": ")+1:] }
+	for _, same := range report.GroupBy(apps, func(a preview.App) string { return v.pick(cause(a), a.Reason) }) {
+		reason := same[0].Reason
+		if slices.ContainsFunc(same, func(a preview.App) bool { return a.Reason != reason }) {
+			reason = strings.TrimSpace(cause(same[0]))
+		}
+		g.Line("%s: %s", v.list(appNames(same, func(preview.App) bool { return true })), reason)
+	}
+	return g
+}
+
+func (v View) pick(short, wide string) string {
+	if v.Wide {
+		return wide
+	}
+	return short
+}
+
+// counted reports the differences that are not listed.
+func (v View) counted(apps []preview.App) (g report.Group) {
+	random, relabelled := 0, 0
+	for _, a := range apps {
+		random += a.Random
+		for _, o := range a.Objects {
+			if relabelledOnly(o) {
+				relabelled++
+			}
+		}
+	}
+	if relabelled > 0 {
+		g.Line("Only version labels change in %s.", finding.Count(relabelled, "object"))
+	}
+	if names := appNames(apps, func(a preview.App) bool { return a.Random > 0 }); random > 0 {
+		g.Line("Left out as random in each render: %s of %s.", finding.Count(random, "field"), v.list(names))
+	}
+	return g
+}

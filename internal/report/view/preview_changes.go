@@ -1,0 +1,157 @@
+package view
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// Without -o wide, these limit the values and the diff lines of a group, and the lines of one field.
+const maxValueLines, maxDiffLines, maxFieldLines = 10, 40, 10
+
+// change is one changed value, object or field of an app.
+type change struct {
+	app    int    // an index, because names can repeat
+	key    string // equal for the same change in another app
+	place  string // the file and line of a value, or the object of a field
+	cause  string // describes a value
+	effect []string
+}
+
+// changes returns a group for each set of apps that share changes, largest first, and then one for each app.
+func (v View) changes(apps []preview.App) (groups []report.Group) {
+	listed := map[string]bool{}
+	for _, a := range apps {
+		listed[a.Name] = true
+	}
+	var all []change
+	for i, a := range apps {
+		for _, c := range v.changesOf(a, listed) {
+			c.app = i
+			all = append(all, c)
+		}
+	}
+	owners := map[string][]int{}
+	for _, c := range all {
+		owners[c.key] = slices.Compact(append(owners[c.key], c.app))
+	}
+	sets := map[string]string{}
+	for key, indexes := range owners {
+		sets[key] = fmt.Sprint(indexes)
+	}
+	bySet := report.GroupBy(all, func(c change) string { return sets[c.key] })
+	slices.SortStableFunc(bySet, func(a, b []change) int { return len(owners[b[0].key]) - len(owners[a[0].key]) })
+	for _, same := range bySet {
+		var names []string
+		for _, i := range owners[same[0].key] {
+			names = append(names, apps[i].Name)
+		}
+		g := v.changeGroup(same)
+		if g.Title = finding.Count(len(names), "app") + ": " + v.list(names); len(names) == 1 {
+			g.Title = names[0] + " (" + apps[same[0].app].File + ")"
+		}
+		g.Folded = len(bySet) > 3
+		groups = append(groups, g)
+	}
+	return groups
+}
+
+// changeGroup lists each distinct change once, with the places at which it occurs.
+func (v View) changeGroup(changes []change) (g report.Group) {
+	heading := ""
+	for _, same := range report.GroupBy(changes, func(c change) string { return c.key }) {
+		first, places := same[0], report.Distinct(same, func(c change) string { return c.place })
+		where := v.pick(phrase.List(places, 1), v.list(places))
+		if first.cause != "" {
+			g.Lines = append(g.Lines, phrase.Join("  ", where, first.cause))
+			continue
+		}
+		if where != heading && where != "" {
+			g.Diff = append(g.Diff, "@@ "+where)
+		}
+		heading, g.Diff = where, append(g.Diff, first.effect...)
+	}
+	g.Lines, g.Diff = v.first(g.Lines, maxValueLines), v.first(g.Diff, maxDiffLines)
+	return g
+}
+
+func (v View) first(lines []string, most int) []string {
+	if more := len(lines) - most; more > 1 && !v.Wide {
+		return append(lines[:most:most], fmt.Sprintf("  … and %d more lines (-o wide)", more))
+	}
+	return lines
+}
+
+// changesOf lists an app's changes: its own, then added and removed objects, then fields. The changed fields of an
+// Application that is listed itself are left out.
+func (v View) changesOf(a preview.App, listed map[string]bool) (out []change) {
+	switch {
+	case a.Result == preview.Added || a.Result == preview.Removed:
+		out = append(out, change{key: a.File + a.Name, cause: "The Application is " + string(a.Result) + "."})
+	case a.Result == preview.Same && len(a.Values) > 0:
+		out = append(out, change{key: a.File + a.Name, cause: "These values change no object:"})
+	}
+	for _, f := range slices.Concat(a.Settings, a.Values) {
+		text := f.Path + ": " + orUnset(f.Before) + " → " + orUnset(f.After)
+		key := text + phrase.JSON(f.Lines)
+		if a.Result == preview.Same && len(a.Values) > 0 {
+			key += a.Name
+		}
+		out = append(out, change{key: key, place: finding.Finding{File: f.File, Line: f.Line}.Place(), cause: text})
+	}
+	var fields []change
+	for _, o := range a.Objects {
+		name := objectName(o)
+		if o.Hook {
+			name += " (hook)"
+		}
+		switch {
+		case o.Change == manifest.Added:
+			out = append(out, change{key: a.Name + name, effect: []string{"+ " + name}})
+		case o.Change == manifest.Removed:
+			out = append(out, change{key: a.Name + name, effect: []string{"- " + phrase.Join(", but it stays: ", name, o.Kept)}})
+		case o.Kind == "Application" && listed[o.Name] && !slices.ContainsFunc(o.Fields, isMetadata):
+		case o.Kind == "CustomResourceDefinition" && len(o.Fields) > report.Few && !v.Wide:
+			fields = append(fields, change{key: name, place: name, effect: []string{"  its schema changes in many fields (-o wide)"}})
+		default:
+			for _, f := range o.Fields {
+				lines := v.fieldLines(f)
+				fields = append(fields, change{key: strings.Join(lines, "\n"), place: name, effect: lines})
+			}
+		}
+	}
+	return append(out, fields...)
+}
+
+func isMetadata(f preview.Field) bool { return strings.HasPrefix(f.Path, "metadata") }
+
+func (v View) fieldLines(f preview.Field) (lines []string) {
+	if f.Lines != nil {
+		for _, line := range f.Lines {
+			lines = append(lines, line[:1]+"   "+line[1:])
+		}
+		return append([]string{"  " + f.Path + ":"}, v.first(lines, maxFieldLines)...)
+	}
+	if f.Before != "" {
+		lines = append(lines, "- "+f.Path+": "+f.Before)
+	}
+	if f.After != "" {
+		lines = append(lines, "+ "+f.Path+": "+f.After)
+	}
+	return lines
+}
+
+func orUnset(value string) string {
+	if value == "" {
+		return "(unset)"
+	}
+	return value
+}
+
+func relabelledOnly(o preview.Object) bool { return o.Change == manifest.Changed && len(o.Fields) == 0 }

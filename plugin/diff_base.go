@@ -1,0 +1,111 @@
+package plugin
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/config"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+)
+
+// baseFlags are the flags of "diff --base".
+type baseFlags struct {
+	revision, schemaDir string
+	repos               []string
+	fetch               bool
+	target              objectFlags
+}
+
+func (b *baseFlags) add(f flags) {
+	f.StringVar(&b.revision, "base", "", "compare the work tree with this git revision, without a cluster")
+	f.BoolVar(&b.fetch, "fetch", false, "with --base, fetch charts and repos that are not found locally")
+	f.StringArrayVar(&b.repos, "repo-map", nil, "with --base, read a repo from a clone, as URL=DIR; repeatable")
+	f.schemaDir(&b.schemaDir)
+	f.mark(rare, "schema-dir")
+	b.target.addTarget(f)
+	f.Lookup("kube-version").Usage = "with --base, the Kubernetes version to render for (default: " + workflow.BuiltInKubernetes + ")"
+}
+
+// runBase compares the work tree with a revision.
+func (o *diffOptions) runBase(ctx context.Context, names []string) error {
+	b := &o.base
+	err := cmp.Or(o.excludes("base", "manifests", "server-side", "filename"), o.excludes("fetch", "offline"), b.target.validate(), o.resolveHelm(ctx, nil))
+	if err != nil {
+		return err
+	}
+	schemas, err := schemaCache(b.schemaDir)
+	if err != nil {
+		return err
+	}
+	repo, err := o.openSides(ctx)
+	if err != nil {
+		return err
+	}
+	defer repo.Close()
+	result, err := preview.Run(ctx, repo, preview.Request{
+		Apps: names, Helm: o.helm, Schemas: schemas, Detector: secret.New(),
+		KubeVersion: cmp.Or(b.target.KubeVersion, workflow.BuiltInKubernetes), APIVersions: b.target.APIVersions,
+		Progress: func(done, total int) { o.streams.Progress("comparing", done, total) },
+	})
+	if err != nil {
+		return err
+	}
+	r := o.view().Preview(result)
+	incomplete := result.Incomplete() && !result.Differs()
+	r.Failed = r.Failed || incomplete
+	switch err := o.finish(r, result, false, outcome{}); {
+	case err != nil:
+		return err
+	case incomplete:
+		return errors.New("no difference was found, but the change can affect apps that were not compared")
+	case result.Differs():
+		return errFindings
+	}
+	return nil
+}
+
+func (o *diffOptions) openSides(ctx context.Context) (*source.Repo, error) {
+	options := source.Options{
+		Dir: cmp.Or(o.repo.dir, "."), Base: o.base.revision, Map: map[string]string{},
+		Charts: o.charts.dir, Cache: o.charts.cacheDir(), Fetch: o.base.fetch, Helm: o.helm,
+	}
+	for _, entry := range o.base.repos {
+		url, dir, _ := strings.Cut(entry, "=")
+		if url == "" || dir == "" {
+			return nil, fmt.Errorf("--repo-map %s: write it as URL=DIR", argocd.RedactURL(entry))
+		}
+		options.Map[url] = dir
+	}
+	if options.Charts != "" {
+		if err := repotree.CheckFolder("charts", options.Charts); err != nil {
+			return nil, err
+		}
+	}
+	repo, err := source.Open(ctx, options)
+	if err == nil && options.Charts != "" && !o.cmd.Flags().Changed("charts") && !o.sameChartsInput(repo) {
+		repo.Close()
+		return nil, fmt.Errorf("%s: the change sets inputs.charts, which could name any folder of this machine; pass --charts", layout.ConfigFile)
+	}
+	return repo, err
+}
+
+// sameChartsInput reports whether the base has the same inputs.charts in .apl.yaml as the work tree.
+func (o *diffOptions) sameChartsInput(repo *source.Repo) bool {
+	dir, _ := filepath.Abs(o.configDir()) // after any error, the base's file is not found
+	dir, _ = filepath.EvalSymlinks(dir)
+	name, _ := filepath.Rel(repo.Root, filepath.Join(dir, layout.ConfigFile))
+	text, _ := repo.Base.Tree.ReadFile(filepath.ToSlash(name))
+	before, errBefore := config.Parse(layout.ConfigFile, text)
+	after, errAfter := o.readInputs()
+	return errBefore == nil && errAfter == nil && before.Inputs["charts"].Value == after.Inputs["charts"].Value
+}
