@@ -183,6 +183,7 @@ linters:
           files:
             - "${config-path}/{cmd,config,internal,pkg,plugin,webhook}/**"
             - "!${config-path}/{internal/platform/valuesrepo,pkg/config,pkg/secret,pkg/values}/**"
+            - "!${config-path}/internal/argo/appset/functions.go" # toYaml and fromYaml, as Argo CD has them
             - "!$test"
           deny:
             - {pkg: go.yaml.in/yaml, desc: &yaml "YAML is read and written by pkg/values only; pkg/config and pkg/secret read nodes, for places and for embedded documents; internal/platform/valuesrepo reads YAML 1.2"}

@@ -7,15 +7,15 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
-	"path"
 	"regexp"
 	"slices"
-	"strings"
-	"text/template"
 
 	"github.com/Masterminds/sprig/v3"
+	"k8s.io/apimachinery/pkg/util/strategicpatch"
+	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -25,24 +25,40 @@ type object = map[string]any
 // Files returns the files of a git repository at a revision.
 type Files func(ctx context.Context, url, revision string) (fs.FS, error)
 
-// ErrUnsupported reports that a set needs a cluster, a service or a feature that Generate lacks.
+// ErrUnsupported reports that a set needs a cluster, a service or a feature that Generate lacks, or exceeds a limit.
 var ErrUnsupported = errors.New("not supported")
 
-// Generate returns the Applications of an ApplicationSet, sorted by name. An error that wraps neither ErrUnsupported
-// nor an error of files means that the ApplicationSet controller fails too.
+// generation holds the state of one call of Generate.
+type generation struct {
+	*renderer
+	spec  object
+	files Files
+	repos map[[2]string]*repo // by URL and revision
+	merge func(object, ...object) (any, error)
+}
+
+// Generate returns the Applications that the controller of Argo CD 3.2 generates for a set with list, git and matrix
+// generators, sorted by name. An error that wraps neither ErrUnsupported nor an error of files means that the
+// controller fails too. The set may be untrusted. Errors name files and Applications, and quote no other parameter.
 func Generate(ctx context.Context, set map[string]any, files Files) ([]*argocd.Application, error) {
+	spec := kube.NestedMap(set, "spec")
+	g := generation{renderer: newRenderer(ctx, spec), spec: spec, files: files, repos: map[[2]string]*repo{}}
+	g.merge = sprig.TxtFuncMap()["mustMergeOverwrite"].(func(object, ...object) (any, error)) // mergo, as in the controller
+	defer g.timer.Stop()
 	apps := map[string]*argocd.Application{}
-	for i, item := range kube.Nested[[]any](set, "spec", "generators") {
-		generator, _ := item.(object)
-		list, err := parameters(ctx, generator, files)
-		if err != nil {
+	for i, item := range kube.Nested[[]any](spec, "generators") {
+		list, err := g.parameters(item, nil, 0)
+		if err = cmp.Or(err, checkCount(len(apps)+len(list))); err != nil {
 			return nil, fmt.Errorf("spec.generators[%d]: %w", i, err)
 		}
-		for _, item := range list {
-			params, _ := item.(object)
-			a, err := application(set, params)
+		template := kube.NestedMap(spec, "template")
+		for _, generator := range kube.NestedMap(item) {
+			template = fill(kube.NestedMap(generator, "template"), template)
+		}
+		for _, params := range list {
+			a, err := g.application(template, params, kube.NestedString(set, "metadata", "namespace"))
 			if err != nil {
-				return nil, fmt.Errorf("spec.template: %w", err)
+				return nil, err
 			}
 			if apps[a.Name()] != nil {
 				return nil, fmt.Errorf("it generates %s twice", a.Name())
@@ -50,93 +66,95 @@ func Generate(ctx context.Context, set map[string]any, files Files) ([]*argocd.A
 			apps[a.Name()] = a
 		}
 	}
-	return slices.SortedFunc(maps.Values(apps), func(a, b *argocd.Application) int { return cmp.Compare(a.Name(), b.Name()) }), nil
+	byName := func(a, b *argocd.Application) int { return cmp.Compare(a.Name(), b.Name()) }
+	return slices.SortedFunc(maps.Values(apps), byName), nil
 }
 
-func parameters(ctx context.Context, generator object, files Files) (list []any, err error) {
-	supported := []string{"list.elements", "git.repoURL", "git.revision", "git.files", "git.requeueAfterSeconds"}
-	for _, leaf := range values.Leaves(generator, nil) {
-		// The controller writes an empty template into each generator.
-		empty := len(leaf.Path) > 1 && leaf.Path[1].Key == "template" && (leaf.Value == "" || values.Equal(leaf.Value, object{}))
-		if !empty && !slices.Contains(supported, leaf.Path.String()) {
-			return nil, fmt.Errorf("%s is %w, only plain list and git files generators", leaf.Path, ErrUnsupported)
+// fill returns a generator's own template, with its empty fields taken from the set's template.
+func fill(own, base object) object {
+	out := object{}
+	maps.Copy(out, own)
+	for key, value := range base {
+		inner, isMap := own[key].(object)
+		switch {
+		case isMap && key != "valuesObject": // Argo CD holds valuesObject as text, so it is not merged
+			out[key] = fill(inner, kube.NestedMap(value))
+		case slices.Contains([]string{"null", `""`, "false", "0", "[]"}, phrase.JSON(own[key])):
+			out[key] = value
 		}
 	}
-	git := kube.NestedMap(generator, "git")
-	if git == nil {
-		return kube.Nested[[]any](generator, "list", "elements"), nil
+	return out
+}
+
+func (g *generation) application(template, params object, namespace string) (*argocd.Application, error) {
+	app := argocd.Copy(template)
+	if len(params) > 0 { // without parameters, the controller takes the template as it is
+		rendered, err := g.tree(template, params, "spec.template")
+		if err != nil {
+			return nil, err
+		}
+		app = kube.NestedMap(rendered)
+		if len(finalizers(app)) == 0 && !kube.Nested[bool](g.spec, "syncPolicy", "preserveResourcesOnDeletion") {
+			app = values.Merge(app, object{"metadata": object{"finalizers": []any{argocd.ResourcesFinalizer}}})
+		}
+	} else if err := g.spend(size(app)); err != nil {
+		return nil, err
 	}
-	repo, err := files(ctx, kube.NestedString(git, "repoURL"), kube.NestedString(git, "revision"))
+	app, err := g.patch(app, params)
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("spec.templatePatch: %w", err)
 	}
-	for _, item := range kube.Nested[[]any](git, "files") {
-		entry, _ := item.(object)
-		names, err := fs.Glob(repo, kube.NestedString(entry, "path"))
-		if err != nil || entry["exclude"] == true || strings.Contains(kube.NestedString(entry, "path"), "**") {
-			return nil, fmt.Errorf("** and exclude in git.files are %w", ErrUnsupported)
-		}
-		for _, name := range names {
-			text, errRead := fs.ReadFile(repo, name)
-			params, err := values.DecodeObject(name, text)
-			if len(params) == 0 {
-				return nil, cmp.Or(errRead, err, fmt.Errorf("%s is empty", name))
-			}
-			dir := path.Dir(name)
-			params["path"] = object{"path": dir, "basename": path.Base(dir), "filename": path.Base(name), "segments": strings.Split(dir, "/")}
-			list = append(list, params)
-		}
+	if len(validation.IsDNS1123Subdomain(kube.NestedString(app, "metadata", "name"))) > 0 {
+		return nil, errors.New("spec.template.metadata.name: the result is not a valid name; check its parameters")
 	}
-	return list, nil
+	fixed := object{"apiVersion": apiVersion, "kind": argocd.Kind, "metadata": object{"namespace": namespace}}
+	return argocd.New(values.Merge(app, fixed))
 }
 
-// application builds an Application by rendering each string of the set's template and then merging in templatePatch.
-func application(set, params object) (*argocd.Application, error) {
-	spec := kube.NestedMap(set, "spec")
-	var failed error
-	var render func(any) any
-	render = func(value any) any {
-		switch v := value.(type) {
-		case string:
-			text, err := expand(v, params, spec)
-			failed = cmp.Or(failed, err)
-			return text
-		case object:
-			for key := range v {
-				v[key] = render(v[key])
-			}
-		case []any:
-			for i := range v {
-				v[i] = render(v[i])
-			}
-		}
-		return value
+func finalizers(app object) []any { return kube.Nested[[]any](app, "metadata", "finalizers") }
+
+// patch applies templatePatch, a strategic merge patch that cannot change the project.
+func (g *generation) patch(app, params object) (object, error) {
+	text, err := g.expand(kube.NestedString(g.spec, "templatePatch"), params)
+	if err != nil || text == "" {
+		return app, err
 	}
-	tree := values.Merge(argocd.Copy(kube.NestedMap(spec, "template")), object{"apiVersion": apiVersion, "kind": "Application"})
-	render(tree)
-	patch, err := values.DecodeObject("templatePatch", fmt.Append(nil, render(kube.NestedString(spec, "templatePatch"))))
-	if err = cmp.Or(failed, err); err != nil {
+	if _, err := decode[object](text); err != nil {
 		return nil, err
 	}
-	return argocd.New(values.Merge(values.Merge(tree, patch), object{"metadata": object{"namespace": kube.NestedString(set, "metadata", "namespace")}}))
+	patch, err := values.DecodeObject("", []byte(text)) // keeps numbers exact
+	if err != nil || directive.MatchString(phrase.JSON(patch)) {
+		return nil, fmt.Errorf("directives such as $patch, and unusual YAML, are %w", ErrUnsupported)
+	}
+	if added := finalizers(patch); added != nil { // the only list that is merged
+		for _, name := range finalizers(app) {
+			if !slices.ContainsFunc(added, func(other any) bool { return values.Equal(name, other) }) {
+				added = append(added, name)
+			}
+		}
+		kube.NestedMap(patch, "metadata")["finalizers"] = added
+	}
+	project := object{"spec": object{"project": kube.NestedString(app, "spec", "project")}}
+	if app, err = strategicpatch.StrategicMergeMapPatchUsingLookupPatchMeta(app, patch, field("")); err != nil {
+		return nil, errors.New("the controller cannot merge a map or list of valuesObject; set it in one place only")
+	}
+	return values.Merge(app, project), nil
 }
 
-var placeholder = regexp.MustCompile(`\{\{[^{}]*\}\}`)
+var directive = regexp.MustCompile(`"\$(patch"|retainKeys"|setElementOrder/|deleteFromPrimitiveList/)`)
 
-func expand(text string, params, spec object) (string, error) {
-	if spec["goTemplate"] != true || !strings.Contains(text, "{{") {
-		return placeholder.ReplaceAllStringFunc(text, func(match string) string {
-			return cmp.Or(kube.NestedString(params, strings.Split(strings.Trim(match, "{} "), ".")...), match)
-		}), nil
+// field stands in for Argo CD's Go types in a strategic merge. They end at valuesObject, where a merge fails.
+type field string
+
+func (f field) Name() string { return string(f) }
+
+func (f field) LookupPatchMetadataForStruct(key string) (strategicpatch.LookupPatchMeta, strategicpatch.PatchMeta, error) {
+	if f == "valuesObject" {
+		return nil, strategicpatch.PatchMeta{}, errors.ErrUnsupported
 	}
-	t := template.New("").Funcs(sprig.HermeticTxtFuncMap()) // templates cannot read the environment or use DNS
-	if slices.Contains(kube.Nested[[]any](spec, "goTemplateOptions"), "missingkey=error") {
-		t.Option("missingkey=error")
-	}
-	var out strings.Builder
-	_, err := t.Parse(text)
-	if err == nil {
-		err = t.Execute(&out, params)
-	}
-	return out.String(), err
+	return field(key), strategicpatch.PatchMeta{}, nil
+}
+
+func (f field) LookupPatchMetadataForSlice(key string) (strategicpatch.LookupPatchMeta, strategicpatch.PatchMeta, error) {
+	return f.LookupPatchMetadataForStruct(key)
 }

@@ -1,0 +1,185 @@
+package appset
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/validation"
+	sigsjson "sigs.k8s.io/json"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+)
+
+// generator has the supported fields of an item of spec.generators.
+type generator struct {
+	List     *listGenerator        `json:"list"`
+	Git      *gitGenerator         `json:"git"`
+	Matrix   *matrixGenerator      `json:"matrix"`
+	Selector *metav1.LabelSelector `json:"selector"`
+}
+
+type listGenerator struct {
+	Elements     []object `json:"elements"`
+	ElementsYaml string   `json:"elementsYaml"`
+	Template     object   `json:"template"`
+}
+
+type matrixGenerator struct {
+	Generators []any  `json:"generators"`
+	Template   object `json:"template"`
+}
+
+// parameters runs a generator. In a matrix, outer holds the parameters that the first generator gives to the second.
+func (g *generation) parameters(item any, outer object, depth int) (list []object, err error) {
+	original, err := readGenerator(item)
+	gen := original
+	if err == nil && len(outer) > 0 {
+		if item, err = g.tree(item, outer, ""); err == nil {
+			gen, err = readGenerator(item)
+		}
+	}
+	switch {
+	case err != nil:
+	case gen.List != nil && gen.Git == nil && gen.Matrix == nil:
+		list, err = g.list(gen.List)
+	case gen.Git != nil && gen.List == nil && gen.Matrix == nil:
+		list, err = g.git(gen.Git)
+	case gen.Matrix != nil && gen.List == nil && gen.Git == nil && depth < 2:
+		list, err = g.matrix(gen.Matrix.Generators, depth)
+	default:
+		err = fmt.Errorf("anything but one list, git or matrix generator, at most two matrices deep, is %w", ErrUnsupported)
+	}
+	if err == nil && original.Selector != nil {
+		list, err = g.selected(list, original.Selector)
+	}
+	return list, err
+}
+
+func readGenerator(item any) (gen generator, err error) {
+	text, err := json.Marshal(item)
+	if err != nil {
+		return gen, err
+	}
+	unknown, err := sigsjson.UnmarshalStrict(text, &generator{}, sigsjson.DisallowUnknownFields)
+	if field, ok := errors.AsType[sigsjson.FieldError](errors.Join(unknown...)); ok {
+		return gen, fmt.Errorf("%s is %w, only list, git and matrix generators", field.FieldPath(), ErrUnsupported)
+	}
+	return gen, cmp.Or(err, json.Unmarshal(text, &gen)) // templates see numbers as float64
+}
+
+func (g *generation) list(gen *listGenerator) ([]object, error) {
+	for i, element := range gen.Elements {
+		if g.goTemplate {
+			break
+		}
+		if nested, ok := element["values"].(object); ok {
+			delete(element, "values")
+			for key, value := range nested {
+				element["values."+key] = value
+			}
+		}
+		for key, value := range element {
+			if _, ok := value.(string); !ok || key == "values" {
+				return nil, fmt.Errorf("list.elements[%d].%s has a type that needs goTemplate; set that, or quote it", i, key)
+			}
+		}
+	}
+	more, err := decode[[]object](gen.ElementsYaml)
+	if err != nil {
+		return nil, fmt.Errorf("list.elementsYaml: %w", err)
+	}
+	return append(gen.Elements, more...), nil
+}
+
+func (g *generation) matrix(pair []any, depth int) (list []object, err error) {
+	if len(pair) != 2 {
+		return nil, errors.New("a matrix needs exactly two generators")
+	}
+	first, err := g.parameters(pair[0], nil, depth+1)
+	if err != nil {
+		return nil, fmt.Errorf("matrix.generators[0]: %w", err)
+	}
+	for _, a := range first {
+		second, err := g.parameters(pair[1], a, depth+1)
+		if err = cmp.Or(err, checkCount(len(list)+len(second))); err != nil {
+			return nil, fmt.Errorf("matrix.generators[1]: %w", err)
+		}
+		for _, b := range second {
+			params, err := g.combine(a, b)
+			if err = cmp.Or(err, g.spend(size(params))); err != nil {
+				return nil, err
+			}
+			list = append(list, params)
+		}
+	}
+	return list, nil
+}
+
+// combine merges the parameters of a matrix's generators. With goTemplate the first wins; without, they must agree.
+func (g *generation) combine(a, b object) (object, error) {
+	if g.goTemplate {
+		if kube.NestedMap(a, "values") != nil && kube.Nested[map[string]string](b, "values") != nil {
+			return nil, fmt.Errorf("git.values after a parameter named values is %w: the controller crashes on it", ErrUnsupported)
+		}
+		merged, err := g.merge(object{}, b, a)
+		return kube.NestedMap(merged), err
+	}
+	out := object{}
+	for _, params := range []object{a, b} {
+		for key, value := range params {
+			if other, ok := out[key]; ok && other != fmt.Sprint(value) {
+				return nil, fmt.Errorf("both generators of the matrix set %s; rename one, or set pathParamPrefix", key)
+			}
+			out[key] = fmt.Sprint(value)
+		}
+	}
+	return out, nil
+}
+
+// selected applies a label selector to parameters. Unlike labels, their values can be any text.
+func (g *generation) selected(list []object, selector *metav1.LabelSelector) ([]object, error) {
+	rules := selector.MatchExpressions
+	for key, value := range selector.MatchLabels {
+		rules = append(rules, metav1.LabelSelectorRequirement{Key: key, Operator: "In", Values: []string{value}})
+	}
+	for _, rule := range rules {
+		wanted := rule.Operator == "In" || rule.Operator == "Exists"
+		operators := []metav1.LabelSelectorOperator{"Exists", "DoesNotExist"}
+		if len(rule.Values) > 0 {
+			operators = []metav1.LabelSelectorOperator{"In", "NotIn"}
+		}
+		if !slices.Contains(operators, rule.Operator) || len(validation.IsQualifiedName(rule.Key)) > 0 {
+			return nil, errors.New("selector: not a valid label selector")
+		}
+		list = slices.DeleteFunc(list, func(params object) bool {
+			value, found := flatten(object{}, "", params)[rule.Key].(string)
+			return wanted != (found && (len(rule.Values) == 0 || slices.Contains(rule.Values, value)))
+		})
+		if err := g.spend(0); err != nil {
+			return nil, err
+		}
+	}
+	return list, nil
+}
+
+// flatten adds the leaves of value to out as text, under keys such as a.b.0, and returns out.
+func flatten(out object, prefix string, value any) object {
+	switch v := value.(type) {
+	case object:
+		for key, item := range v {
+			flatten(out, prefix+key+".", item)
+		}
+	case []any:
+		for i, item := range v {
+			flatten(out, prefix+strconv.Itoa(i)+".", item)
+		}
+	default:
+		out[prefix[:len(prefix)-1]] = fmt.Sprint(v)
+	}
+	return out
+}

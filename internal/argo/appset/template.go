@@ -1,0 +1,164 @@
+package appset
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+	"text/template"
+	"text/template/parse"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+)
+
+// renderer expands the templates of one set, within a budget.
+type renderer struct {
+	*budget
+	goTemplate bool
+	options    []any
+	funcs      template.FuncMap
+	parsed     map[string]*template.Template // by text
+}
+
+func newRenderer(ctx context.Context, spec object) *renderer {
+	b := newBudget(ctx)
+	return &renderer{budget: b, goTemplate: spec["goTemplate"] == true, options: kube.Nested[[]any](spec, "goTemplateOptions"),
+		funcs: functions(b), parsed: map[string]*template.Template{}}
+}
+
+// tree returns a copy of value with each key and string expanded. Like the controller, it drops keys that are null.
+func (r *renderer) tree(value any, params object, at string) (_ any, err error) {
+	if err := r.spend(nodeSize); err != nil {
+		return nil, err
+	}
+	switch v := value.(type) {
+	case string:
+		if value, err = r.expand(v, params); err != nil {
+			return nil, fmt.Errorf("%s: %w", strings.TrimPrefix(at, "."), err)
+		}
+	case []any:
+		out := make([]any, len(v))
+		for i := 0; i < len(v) && err == nil; i++ {
+			out[i], err = r.tree(v[i], params, fmt.Sprintf("%s[%d]", at, i))
+		}
+		return out, err
+	case object:
+		out := object{}
+		for _, key := range slices.Sorted(maps.Keys(v)) {
+			if v[key] == nil {
+				continue
+			}
+			name, errKey := r.tree(key, params, at)
+			item, err := r.tree(v[key], params, at+"."+key)
+			if err = cmp.Or(errKey, err); err != nil {
+				return nil, err
+			}
+			out[name.(string)] = item
+		}
+		return out, nil
+	}
+	return value, nil
+}
+
+var (
+	placeholder = regexp.MustCompile(`(?s)\{\{.*?\}\}`)
+	oneLine     = regexp.MustCompile(`\{\{.*\}\}`)
+)
+
+func (r *renderer) expand(text string, params object) (string, error) {
+	if r.goTemplate && strings.Contains(text, "{{") {
+		return r.execute(text, params)
+	}
+	err := r.spend(len(text))
+	if err != nil || !oneLine.MatchString(text) {
+		return text, err
+	}
+	if strings.Contains(text[strings.LastIndex(text, "}}"):], "{{") {
+		return "", errors.New("{{ is not closed")
+	}
+	text = placeholder.ReplaceAllStringFunc(text, func(match string) string {
+		value, ok := params[strings.TrimSpace(match[2:len(match)-2])].(string)
+		if err = cmp.Or(err, r.spend(len(value))); !ok || err != nil {
+			return match
+		}
+		return value
+	})
+	return text, err
+}
+
+func (r *renderer) execute(text string, params object) (_ string, err error) {
+	if r.parsed[text] == nil {
+		if r.parsed[text], err = r.parse(text); err != nil {
+			return "", err
+		}
+	}
+	out := &output{budget: r.budget}
+	if err := r.parsed[text].Execute(out, params); err != nil {
+		return "", cmp.Or(r.refused, redacted(err, "the template fails"))
+	}
+	return out.text.String(), nil
+}
+
+func (r *renderer) parse(text string) (*template.Template, error) {
+	if err := r.spend(len(text) + len(r.funcs)*nodeSize); err != nil { // each template has a copy of funcs
+		return nil, err
+	}
+	t, err := template.New("").Funcs(r.funcs).Parse(text)
+	if err != nil {
+		return nil, redacted(err, "the template does not parse")
+	}
+	for _, option := range r.options {
+		known := []any{"missingkey=default", "missingkey=invalid", "missingkey=zero", "missingkey=error"}
+		if !slices.Contains(known, option) {
+			return nil, errors.New("spec.goTemplateOptions has an unknown option")
+		}
+		t.Option(option.(string))
+	}
+	return t, meter(t.Root)
+}
+
+// meter makes each block start with an empty write, so that the output can stop a loop that prints nothing.
+func meter(list *parse.ListNode) error {
+	if list == nil {
+		return nil
+	}
+	for _, node := range list.Nodes {
+		var branch parse.BranchNode
+		switch n := node.(type) {
+		case *parse.IfNode:
+			branch = n.BranchNode
+		case *parse.WithNode:
+			branch = n.BranchNode
+		case *parse.RangeNode:
+			branch = n.BranchNode
+		case *parse.TemplateNode:
+			return fmt.Errorf("the actions template and block are %w", ErrUnsupported)
+		}
+		if err := cmp.Or(meter(branch.List), meter(branch.ElseList)); err != nil {
+			return err
+		}
+	}
+	list.Nodes = slices.Insert(list.Nodes, 0, parse.Node(&parse.TextNode{NodeType: parse.NodeText}))
+	return nil
+}
+
+var (
+	errorLine  = regexp.MustCompile(`^(?:template: :|yaml: line )(\d+)`)
+	errorCause = regexp.MustCompile(`map has no entry for key "\w+"|function "\w+" not defined|error calling \w+|` +
+		`can't evaluate field \w+|nil pointer|wrong type for value|invalid value|range can't iterate|unclosed action`)
+)
+
+// redacted returns the line and the cause of an error of a template or of YAML, whose full text may quote values.
+func redacted(err error, message string) error {
+	if line := errorLine.FindStringSubmatch(err.Error()); line != nil {
+		message += " at line " + line[1]
+	}
+	if cause := errorCause.FindString(err.Error()); cause != "" {
+		message += ": " + cause
+	}
+	return errors.New(message)
+}
