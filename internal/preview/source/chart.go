@@ -36,9 +36,14 @@ type Chart struct {
 func (s *Side) ChartKey(src chart.Source) string {
 	dir := path.Clean(src.Path)
 	if src.Chart == "" && s.Own(src.RepoURL, src.Revision) {
-		return s.Tree.Digest(inputs(s.Tree, dir)...)
+		return s.Tree.chartKey(dir)
 	}
 	return fmt.Sprintf("%q", []string{repoID(src.RepoURL), src.Chart, dir, cmp.Or(src.Revision, "HEAD")})
+}
+
+func (t *Tree) chartKey(dir string) string {
+	key, _ := once(&t.chartKeys, dir, func() (string, error) { return t.Digest(inputs(t, dir)...), nil })
+	return key
 }
 
 // inputs returns the folders of a chart and of its file:// dependencies.
@@ -148,11 +153,10 @@ func (s *Side) inTree(ctx context.Context, t *Tree, dir string) (*Chart, error) 
 	} else if err != nil {
 		return nil, err
 	}
-	folders := inputs(t, dir)
-	key := t.Digest(folders...)
+	key := t.chartKey(dir)
 	return s.load(key, &Chart{Files: t, Dir: dir, Note: t.note}, func() (*chart.Chart, error) {
 		root := filepath.Join(s.repo.temp, key)
-		if err := t.export(ctx, root, folders); err != nil {
+		if err := t.export(ctx, root, inputs(t, dir)); err != nil {
 			return nil, err
 		}
 		found, err := s.repo.store.Locate(ctx, chart.Source{Path: dir, Revision: root})

@@ -24,12 +24,13 @@ var commitID = regexp.MustCompile(`^[0-9a-fA-F]{7,64}$`)
 type clone struct {
 	git     gitcmd.Git
 	blobs   *gitcmd.Blobs
+	work    *os.Root // the work tree; nil for other repos
 	remotes []string
 	names   sync.Map // the repoIDs of this repo
 	refs    func() map[string]bool
 	read    func(name string, e entry) ([]byte, error)
 
-	commits, trees, contents sync.Map // results of once
+	ids, commits, trees, contents sync.Map // results of once
 }
 
 // findGit returns a git that runs no hook or monitor, and does not fetch what a partial clone lacks.
@@ -66,8 +67,8 @@ func openClone(ctx context.Context, git gitcmd.Git) (*clone, error) {
 		}
 		return refs
 	})
-	c.read = func(_ string, e entry) ([]byte, error) {
-		return once(&c.contents, e.id, func() ([]byte, error) { return c.blob(ctx, e.id) })
+	c.read = func(name string, e entry) ([]byte, error) {
+		return once(&c.contents, e.id, func() ([]byte, error) { return c.blob(ctx, name, e.id) })
 	}
 	return c, nil
 }
@@ -88,17 +89,24 @@ func (c *clone) close() {
 	if c != nil {
 		c.blobs.Close()
 	}
+	if c != nil && c.work != nil {
+		_ = c.work.Close() // nothing was written
+	}
 }
 
 // is reports whether the URL names this repo.
 func (c *clone) is(url string) bool {
-	_, ok := c.names.Load(repoID(url))
+	id, _ := once(&c.ids, url, func() (string, error) { return repoID(url), nil })
+	_, ok := c.names.Load(id)
 	return ok
 }
 
-func (c *clone) blob(ctx context.Context, id string) ([]byte, error) {
+func (c *clone) blob(ctx context.Context, name, id string) ([]byte, error) {
 	if id == tooLarge {
 		return nil, errTooLarge
+	}
+	if data := c.checkedOut(name); blobID(data) == id { // several times faster than asking git
+		return data, nil
 	}
 	data, err := c.blobs.Read(ctx, id, maxFile)
 	switch {

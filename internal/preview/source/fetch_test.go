@@ -4,7 +4,10 @@ import (
 	"archive/tar"
 	"bytes"
 	"compress/gzip"
+	"crypto/tls"
+	"crypto/x509"
 	"encoding/base64"
+	"encoding/pem"
 	"errors"
 	"fmt"
 	"net/http"
@@ -12,6 +15,7 @@ import (
 	"os"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
@@ -192,6 +196,35 @@ func TestHelmCredentials(t *testing.T) {
 		server.check(t, true, false)
 	}
 	index.check(t, true, true)
+}
+
+func TestClientCertificateStaysWithTrustedHosts(t *testing.T) {
+	user := home(t)
+	start := func(handler http.HandlerFunc) (*httptest.Server, *atomic.Bool) {
+		var identified atomic.Bool
+		s := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			identified.CompareAndSwap(false, len(r.TLS.PeerCertificates) > 0)
+			handler(w, r)
+		}))
+		s.TLS = &tls.Config{ClientAuth: tls.RequestClientCert}
+		s.StartTLS()
+		t.Cleanup(s.Close)
+		return s, &identified
+	}
+	server, gotServer := start(helmRepository(""))
+	moved, gotMoved := start(redirectTo(server.URL))
+	key := must(x509.MarshalPKCS8PrivateKey(moved.TLS.Certificates[0].PrivateKey))
+	write(t, user, files{
+		"cert":              string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: moved.Certificate().Raw})),
+		"key":               string(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: key})),
+		"repositories.yaml": fmt.Sprintf("repositories: [{name: one, url: %q, caFile: %[2]s/cert, certFile: %[2]s/cert, keyFile: %[2]s/key}]", moved.URL, user),
+	})
+	r := open(t, Options{Dir: newClone(t, ownURL, nil), Fetch: true})
+	r.Trust(moved.URL)
+	must(r.Work.Chart(t.Context(), chart.Source{RepoURL: moved.URL, Chart: "lib", Revision: "1.0.0"}))
+	if !gotMoved.Load() || gotServer.Load() {
+		t.Errorf("the trusted host got the certificate: %v; the other: %v", gotMoved.Load(), gotServer.Load())
+	}
 }
 
 func TestRegistryCredentials(t *testing.T) {

@@ -73,15 +73,23 @@ func (r *Repo) open(ctx context.Context) error {
 	if !git.Found() {
 		return errors.New("comparing with a revision needs git; install it, or add it to PATH")
 	}
-	out, err := git.Line(ctx, "rev-parse", "--show-toplevel", "--path-format=absolute", "--git-path", "objects")
-	root, objects, found := strings.Cut(out, "\n")
-	if err != nil || !found {
+	out, err := git.Line(ctx, "rev-parse", "--show-toplevel", "--git-path", "objects")
+	if err != nil {
 		return fmt.Errorf("%s is not in a git work tree (%w); run the command in a clone, or pass --repo", dir, err)
+	}
+	root, objects, _ := strings.Cut(out, "\n")
+	if !filepath.IsAbs(objects) { // git counts from the real folder; an error leaves a path that has no objects
+		dir, _ = filepath.Abs(dir)
+		dir, _ = filepath.EvalSymlinks(dir)
+		objects = filepath.Join(dir, objects)
 	}
 	r.Root, git.Dir = filepath.FromSlash(root), root
 	// Uncommitted files become blobs in the temporary folder, so that both sides are read in the same way.
 	git = git.WithEnv("GIT_OBJECT_DIRECTORY="+r.temp, "GIT_ALTERNATE_OBJECT_DIRECTORIES="+quote(objects))
 	if r.own, err = openClone(ctx, git); err != nil {
+		return err
+	}
+	if r.own.work, err = os.OpenRoot(root); err != nil {
 		return err
 	}
 	r.Base, r.Work = &Side{repo: r}, &Side{repo: r}

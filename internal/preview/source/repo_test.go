@@ -119,6 +119,7 @@ func TestWorkIsWhatGitWouldCommit(t *testing.T) {
 		"edited": "22", "deleted": gone, "file/f": "2", "new/f": "1", "stale.tgz": "2", "link": link + "edited",
 		"a.txt": "1\r\n2\r\n", "\"odd\\\n\tnäme\r": "2", "-dash": "",
 	})
+	git(t, dir, "add", "--intent-to-add", "new")
 	before := git(t, dir, "count-objects") + git(t, dir, "ls-files", "--stage")
 	r := open(t, Options{Dir: filepath.Join(dir, "new")})
 	if after := git(t, dir, "count-objects") + git(t, dir, "ls-files", "--stage"); after != before || !r.Changed {

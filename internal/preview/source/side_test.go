@@ -143,7 +143,10 @@ func TestCleanClonesHaveNoDifference(t *testing.T) {
 		if _, err := r.Work.Tree.ReadFile("module/f"); !errors.Is(err, ErrUnavailable) {
 			t.Errorf("%s: submodule: %v", name, err)
 		}
-		if _, err := Open(t.Context(), Options{Dir: dir, Base: "HEAD~1"}); name == "shallow" && !strings.Contains(fmt.Sprint(err), "fetch-depth: 0") {
+		if name != "shallow" {
+			continue
+		}
+		if _, err := Open(t.Context(), Options{Dir: dir, Base: "HEAD~1"}); !strings.Contains(fmt.Sprint(err), "fetch-depth: 0") {
 			t.Errorf("%s: %v", name, err)
 		}
 	}

@@ -2,7 +2,6 @@ package source
 
 import (
 	"cmp"
-	"crypto/sha1"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -11,6 +10,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"sync"
 )
 
 const (
@@ -38,11 +38,12 @@ type entry struct {
 // Tree is the files of a repo at one revision. It follows symbolic links only inside the repo, and refuses files over
 // 10 MiB. It implements fs.ReadFileFS, fs.ReadDirFS and fs.StatFS.
 type Tree struct {
-	files   map[string]entry
-	paths   []string
-	folders map[string][]string // the paths in each folder
-	read    func(name string, e entry) ([]byte, error)
-	note    string
+	files     map[string]entry
+	paths     []string
+	folders   map[string][]string // the paths in each folder
+	read      func(name string, e entry) ([]byte, error)
+	note      string
+	chartKeys sync.Map // by folder
 }
 
 func newTree(files map[string]entry, read func(string, entry) ([]byte, error)) *Tree {
@@ -153,7 +154,7 @@ func (t *Tree) Digest(paths ...string) string {
 			if err == nil && e.id == "" {
 				var data []byte
 				data, err = t.read(real, e)
-				e.id = fmt.Sprintf("%x", sha1.Sum(fmt.Appendf(nil, "blob %d\x00%s", len(data), data)))
+				e.id = blobID(data)
 			}
 			fmt.Fprint(sum, name, "\x00", e.id, "\x00", err, "\x00")
 			return nil

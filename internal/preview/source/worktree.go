@@ -2,12 +2,16 @@ package source
 
 import (
 	"context"
+	"crypto/sha1"
+	"encoding/hex"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
+	"syscall"
 )
 
 // workTree returns the files that git add -A would commit. It stores the changed ones as blobs.
@@ -37,16 +41,11 @@ func (c *clone) workTree(ctx context.Context, temp string) (*Tree, error) {
 
 // addChanged updates the entries of the changed paths. git converts their line endings, as it does for a commit.
 func (c *clone) addChanged(ctx context.Context, files map[string]entry, changed map[string]bool, temp string) error {
-	root, err := os.OpenRoot(c.git.Dir)
-	if err != nil {
-		return err
-	}
-	defer root.Close() //nolint:errcheck // nothing was written
 	var names []string
 	var input strings.Builder
 	for name := range changed {
 		delete(files, name)
-		info, err := root.Lstat(name)
+		info, err := c.work.Lstat(name)
 		from := name
 		switch {
 		case errors.Is(err, fs.ErrPermission):
@@ -59,7 +58,7 @@ func (c *clone) addChanged(ctx context.Context, files map[string]entry, changed 
 			}
 			continue
 		case info.Mode().Type() == fs.ModeSymlink: // hash-object would follow it
-			target, err := root.Readlink(name)
+			target, err := c.work.Readlink(name)
 			from = filepath.Join(temp, fmt.Sprint("link-", len(names)))
 			if err := errors.Join(err, os.WriteFile(from, []byte(filepath.ToSlash(target)), 0o600)); err != nil {
 				return err
@@ -82,6 +81,31 @@ func (c *clone) addChanged(ctx context.Context, files map[string]entry, changed 
 		files[names[i]] = entry{files[names[i]].kind, id}
 	}
 	return err
+}
+
+// checkedOut returns the content of a regular file in the work tree, or nil.
+func (c *clone) checkedOut(name string) []byte {
+	if c.work == nil {
+		return nil
+	}
+	f, err := c.work.OpenFile(name, os.O_RDONLY|syscall.O_NONBLOCK, 0) // a pipe must not block
+	if err != nil {
+		return nil
+	}
+	defer f.Close() //nolint:errcheck // nothing was written
+	info, err := f.Stat()
+	if err != nil || !info.Mode().IsRegular() || info.Size() > maxFile {
+		return nil
+	}
+	data := make([]byte, info.Size())
+	n, _ := io.ReadFull(f, data) // the caller checks the content
+	return data[:n]
+}
+
+// blobID returns git's ID of a file in a SHA-1 repo.
+func blobID(data []byte) string {
+	sum := sha1.Sum(append(fmt.Appendf(nil, "blob %d\x00", len(data)), data...))
+	return hex.EncodeToString(sum[:])
 }
 
 // quote quotes a path as git does.
