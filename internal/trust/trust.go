@@ -1,4 +1,4 @@
-// Package trust tells the code that fetches repos and charts which URLs may get the user's credentials.
+// Package trust limits which URLs get the user's credentials when repos and charts are fetched.
 package trust
 
 import "context"

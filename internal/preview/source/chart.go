@@ -27,7 +27,7 @@ type Chart struct {
 	*chart.Chart
 	Files *Tree
 	Dir   string // the chart's folder in Files; value files are relative to it
-	Note  string // tells the user about a stand-in or a cached result
+	Note  string // a warning about a substitute or a cached result
 	Exact bool   // false if the revision was ignored
 }
 

@@ -46,8 +46,8 @@ func (s *Side) Files(ctx context.Context, url, revision string) (*Tree, error) {
 	return t, err
 }
 
-// cloneOf returns the clone to look for a revision in, or nil. --charts stands for any repo whose tag or commit it has,
-// but not for its branch: every repo has a main.
+// cloneOf returns the clone to look for a revision in, or nil. --charts is used for a tag or commit of any repo,
+// but for a branch only if a remote matches: every repo has a main.
 func (r *Repo) cloneOf(url, revision string) *clone {
 	switch mapped := r.mapped[repoID(url)]; {
 	case r.own.is(url):
