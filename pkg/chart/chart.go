@@ -10,11 +10,13 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"helm.sh/helm/v3/pkg/chart"
 	"helm.sh/helm/v3/pkg/chartutil"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/sdk"
 )
 
 // HelmVersion is the version of the Helm 3 library, which is used unless Chart.For selects Helm 4.
@@ -34,6 +36,8 @@ type Chart struct {
 		chart *Chart
 		err   error
 	}
+
+	varied [sdk.Chance + 1]atomic.Bool // which variances its renders have had
 
 	once    sync.Once // initializes the pruning field
 	pruning *pruner

@@ -103,7 +103,7 @@ func (c *Chart) render(in Rendering) ([]Document, error) {
 		}
 	}
 	release := sdk.Release{Name: in.Release, Namespace: in.Namespace, KubeVersion: in.KubeVersion, APIVersions: in.APIVersions}
-	files, err := c.library().Render(own, coalesced, release)
+	files, err := c.execute(own, coalesced, release, in.Values)
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrRender, redactTemplateError(err))
 	}

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/sdk"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -114,13 +115,17 @@ func (c Comparison) Run(ctx context.Context) (Result, error) {
 const rounds = 3
 
 // compare returns the real differences, and separately the noise: fields that change each time a side is rendered.
+// Both sides must have been rendered, because only that tells whether they vary.
 func (c Comparison) compare(ctx context.Context, before, after []manifest.Text, r *Result) (found, noise []manifest.Difference, err error) {
 	renderings := [2][][]manifest.Text{{before}, {after}}
-	for round := 0; ; round++ {
-		found, err = manifest.Compare(before, after, noise...)
-		if all := len(found); c.Ignore != nil {
-			found = slices.DeleteFunc(found, c.Ignore)
-			r.Ignored = all - len(found)
+	for round, compared := 0, []manifest.Difference(nil); ; round++ {
+		if round == 0 || len(noise)+len(compared) > 0 { // without noise, the first result holds
+			found, err = manifest.Compare(before, after, noise...)
+			if all := len(found); c.Ignore != nil {
+				found = slices.DeleteFunc(found, c.Ignore)
+				r.Ignored = all - len(found)
+			}
+			compared = noise
 		}
 		if err != nil || len(found) == 0 || round == rounds {
 			return found, noise, err
@@ -129,18 +134,52 @@ func (c Comparison) compare(ctx context.Context, before, after []manifest.Text, 
 			noise, err = manifest.Noise(before, after)
 			return nil, noise, err
 		}
+		variance := max(c.Before.variance(), c.After.variance())
+		if variance == sdk.Steady || variance == sdk.Fresh && round > 0 && !shareField(found, noise) {
+			return found, noise, nil
+		}
 		for i, s := range []Side{c.Before, c.After} {
-			again, err := s.render(ctx)
+			texts, err := s.renderAgain(ctx, renderings[i][0])
 			if err != nil {
 				return nil, nil, fmt.Errorf("second render: %w", err)
 			}
-			texts, _ := Applied(again, s.Namespace)
 			renderings[i] = append(renderings[i], texts)
 		}
 		if noise, err = manifest.Shared(renderings[0], renderings[1]); err != nil {
 			return nil, nil, fmt.Errorf("second render: %w", err)
 		}
 	}
+}
+
+// variance returns how much the renders of the side can differ.
+func (s Side) variance() (most sdk.Variance) {
+	if s.Chart != nil {
+		most = s.Chart.Variance()
+	}
+	for _, other := range s.More {
+		most = max(most, other.variance())
+	}
+	return most
+}
+
+// renderAgain repeats the render that gave the texts, without checking the same values and documents again.
+func (s Side) renderAgain(ctx context.Context, first []manifest.Text) ([]manifest.Text, error) {
+	s.SkipSchema, s.Known = true, nil
+	for _, text := range first {
+		s.Known = append(s.Known, chart.Document{Source: text.Source, Text: text.Content})
+	}
+	documents, err := s.render(ctx)
+	texts, _ := Applied(documents, s.Namespace)
+	return texts, err
+}
+
+// shareField reports whether a difference is in a field with noise. A line of a new key can repeat, unlike the whole key.
+func shareField(found, noise []manifest.Difference) bool {
+	return slices.ContainsFunc(found, func(d manifest.Difference) bool {
+		return slices.ContainsFunc(noise, func(n manifest.Difference) bool {
+			return d.Object == n.Object && (d.Path.HasPrefix(n.Path) || n.Path.HasPrefix(d.Path))
+		})
+	})
 }
 
 // sameInput reports whether both sides have the same chart, options and effective values. If so, every difference is

@@ -1,0 +1,98 @@
+package proof_test
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+	"testing/fstest"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/sdk"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+)
+
+// configMap returns a chart whose data.real shows a value and the release, and whose data.other is the given template.
+func configMap(t *testing.T, major helm.Major, other, file string) *chart.Chart {
+	t.Helper()
+	dir := t.TempDir()
+	err := os.CopyFS(filepath.Join(dir, "web"), fstest.MapFS{
+		"Chart.yaml": {Data: []byte("{apiVersion: v2, name: web, version: 1.0.0}\n")},
+		"file.txt":   {Data: []byte(file)},
+		"templates/a.yaml": {Data: []byte("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata:\n" +
+			"  real: {{ .Values.real }}-{{ .Release.Name }}\n  other: 'x" + other + "'\n")},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	c, err := chart.NewFolder(dir).Load("web")
+	if err == nil {
+		c, err = c.For(major)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return c
+}
+
+func side(c *chart.Chart, release string, values map[string]any) proof.Side {
+	return proof.Side{Chart: c, Rendering: chart.Rendering{Release: release, KubeVersion: "1.34.0", Values: values}}
+}
+
+func changed(t *testing.T, before, after proof.Side) (paths, random []string) {
+	t.Helper()
+	r, err := proof.Comparison{Before: before, After: after, Detector: secret.New()}.Run(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, d := range r.Differences {
+		paths = append(paths, d.Path)
+	}
+	return paths, r.Random
+}
+
+func TestRandomBesideAChange(t *testing.T) {
+	const call = "{{ randAlpha 20 }}"
+	for name, c := range map[string]struct {
+		template, value, file string
+		want                  sdk.Variance
+	}{
+		"a call":                  {template: call, want: sdk.Chance},
+		"a call in parentheses":   {template: `{{ (now).UnixNano }}`, want: sdk.Chance},
+		"a call in a definition":  {template: `{{ define "d" }}` + call + `{{ end }}{{ include "d" . }}`, want: sdk.Chance},
+		"tpl of a value":          {template: `{{ tpl (index .Values.list 0) . }}`, value: call, want: sdk.Chance},
+		"tpl of a file":           {template: `{{ tpl (.Files.Get "file.txt") . }}`, file: call, want: sdk.Chance},
+		"tpl of a literal":        {template: `{{ tpl "` + call + `" . }}`, want: sdk.Chance},
+		"a key":                   {template: `{{ genPrivateKey "ed25519" | b64enc }}`, want: sdk.Fresh},
+		"values that are changed": {template: `{{ if .Values.seen }}{{ fail "twice" }}{{ end }}{{ $_ := set .Values "seen" 1 }}` + call, want: sdk.Chance},
+		"a call that is skipped":  {template: `{{ if .Values.off }}` + call + `{{ end }}`},
+		"sorted keys":             {template: `{{ keys .Values | sortAlpha }}`},
+		"names that are no calls": {template: `now {{ .Values.now }}{{ "now" }}{{/* now */}}`},
+	} {
+		for _, major := range []helm.Major{helm.V3, helm.V4} {
+			t.Run(name+"/Helm"+string(major), func(t *testing.T) {
+				loaded := configMap(t, major, c.template, c.file)
+				paths, random := changed(t,
+					side(loaded, "web", map[string]any{"real": "a", "list": []any{c.value}}),
+					side(loaded, "web", map[string]any{"real": "b", "list": []any{c.value}}))
+				if diff := cmp.Diff([]string{"data.real"}, paths); diff != "" {
+					t.Errorf("(-want +got)\n%s", diff)
+				}
+				if got := loaded.Variance(); got != c.want || (len(random) > 0) != (c.want != sdk.Steady) {
+					t.Errorf("the variance is %d, want %d; random are %q", got, c.want, random)
+				}
+			})
+		}
+	}
+}
+
+func TestAnotherReleaseNameIsNotRandom(t *testing.T) {
+	loaded, values := configMap(t, helm.V3, "{{ uuidv4 }}", ""), map[string]any{"real": "a"}
+	paths, _ := changed(t, side(loaded, "old", values), side(loaded, "new", values))
+	if diff := cmp.Diff([]string{"data.real"}, paths); diff != "" {
+		t.Errorf("(-want +got)\n%s", diff)
+	}
+}
