@@ -58,6 +58,12 @@ func (r *run) compare(ctx context.Context, p pair) *App {
 	}
 	c := &comparison{run: r, before: newHalf(r.repo.Base, p.before), after: newHalf(r.repo.Work, p.after)}
 	c.App, c.detector = App{Name: d.name, Set: d.setName(), File: d.file, Line: d.line}, r.Detector
+	if d.app != nil {
+		c.Application = d.name
+		if form, moved := d.app.InNewForm(); moved {
+			c.Name = form.ID.String()
+		}
+	}
 	if c.sameInput() {
 		return c.unrendered()
 	}

@@ -17,7 +17,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
@@ -102,8 +101,7 @@ func (r *run) selected(pairs []pair) ([]pair, error) {
 	})
 	for _, name := range r.Apps {
 		if !known[name] || name == "" {
-			next := suggest.Word(name, slices.Sorted(maps.Keys(known)))
-			return nil, errors.New(phrase.Join("; ", fmt.Sprintf("no Application is named %q", name), next))
+			return nil, fmt.Errorf("no Application is named %q%s", name, suggest.Word(name, slices.Sorted(maps.Keys(known))))
 		}
 	}
 	return pairs, nil

@@ -42,11 +42,13 @@ const (
 
 // App is one Application. It can also be an ApplicationSet or a file whose Applications are unknown.
 type App struct {
-	Name   string `json:"name"`
-	Set    string `json:"set,omitempty"` // the ApplicationSet that generates it
-	File   string `json:"file"`
-	Line   int    `json:"line,omitempty"`
-	Result Result `json:"result"`
+	// Name is the name of the Application or, for an app of the platform, namespace/release.
+	Name        string `json:"name"`
+	Application string `json:"application,omitempty"`
+	Set         string `json:"set,omitempty"` // the ApplicationSet that generates it
+	File        string `json:"file"`
+	Line        int    `json:"line,omitempty"`
+	Result      Result `json:"result"`
 	// Reason tells why objects were not compared. Untouched is true if none of the app's inputs changed either.
 	Reason    string `json:"reason,omitempty"`
 	Untouched bool   `json:"untouched,omitempty"`

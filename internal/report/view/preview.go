@@ -40,7 +40,11 @@ func previewVerdict(p *preview.Report) string {
 	if p.Unchanged > 0 {
 		parts = append(parts, fmt.Sprintf("%d unchanged", p.Unchanged))
 	}
-	return finding.Count(len(p.Apps)+p.Unchanged, "app") + ": " + strings.Join(parts, ", ") + "."
+	unknown := ""
+	if names := appNames(p.Apps, func(a preview.App) bool { return a.Reason != "" && a.Result != preview.NotCompared }); names != nil {
+		unknown = fmt.Sprintf(" For %d of those that differ, the objects are unknown.", len(names))
+	}
+	return finding.Count(len(p.Apps)+p.Unchanged, "app") + ": " + strings.Join(parts, ", ") + "." + unknown
 }
 
 func appNames(apps []preview.App, wanted func(preview.App) bool) (names []string) {

@@ -28,7 +28,7 @@ type change struct {
 func (v View) changes(apps []preview.App) (groups []report.Group) {
 	listed := map[string]bool{}
 	for _, a := range apps {
-		listed[a.Name] = true
+		listed[a.Application] = true
 	}
 	var all []change
 	for i, a := range apps {
@@ -88,7 +88,7 @@ func (v View) first(lines []string, most int) []string {
 	return lines
 }
 
-// changesOf lists an app's changes: its own, then added and removed objects, then fields. The changed fields of an
+// changesOf lists an app's changes: its own, added and removed objects, fields, and CRDs. The changed fields of an
 // Application that is listed itself are left out.
 func (v View) changesOf(a preview.App, listed map[string]bool) (out []change) {
 	switch {
@@ -105,7 +105,7 @@ func (v View) changesOf(a preview.App, listed map[string]bool) (out []change) {
 		}
 		out = append(out, change{key: key, place: finding.Finding{File: f.File, Line: f.Line}.Place(), cause: text})
 	}
-	var fields []change
+	var fields, crds []change
 	for _, o := range a.Objects {
 		name := objectName(o)
 		if o.Hook {
@@ -117,8 +117,8 @@ func (v View) changesOf(a preview.App, listed map[string]bool) (out []change) {
 		case o.Change == manifest.Removed:
 			out = append(out, change{key: a.Name + name, effect: []string{"- " + phrase.Join(", but it stays: ", name, o.Kept)}})
 		case o.Kind == "Application" && listed[o.Name] && !slices.ContainsFunc(o.Fields, isMetadata):
-		case o.Kind == "CustomResourceDefinition" && len(o.Fields) > report.Few && !v.Wide:
-			fields = append(fields, change{key: name, place: name, effect: []string{"  its schema changes in many fields (-o wide)"}})
+		case o.Kind == "CustomResourceDefinition" && len(o.Fields) > 0 && !v.Wide:
+			crds = append(crds, change{key: a.Name + o.Kind, place: name, effect: []string{"  the definition changes (-o wide)"}})
 		default:
 			for _, f := range o.Fields {
 				lines := v.fieldLines(f)
@@ -126,7 +126,7 @@ func (v View) changesOf(a preview.App, listed map[string]bool) (out []change) {
 			}
 		}
 	}
-	return append(out, fields...)
+	return slices.Concat(out, fields, crds)
 }
 
 func isMetadata(f preview.Field) bool { return strings.HasPrefix(f.Path, "metadata") }
