@@ -177,7 +177,12 @@ func (c *comparison) render(ctx context.Context) {
 	}
 	delta, errBefore, errAfter := proof.Comparison{Before: side(c.before), After: side(c.after)}.Diff(ctx)
 	c.before.broken, c.after.broken = cmp.Or(c.before.broken, errBefore), cmp.Or(c.after.broken, errAfter)
-	if c.before.broken == nil && c.after.broken == nil {
+	hasChart := slices.ContainsFunc(c.after.loaded, func(l *loaded) bool { return l.Chart != nil })
+	switch {
+	case c.before.broken != nil || c.after.broken != nil:
+	case hasChart && len(delta.Before)+len(delta.After) == 0: // a copy of a chart may lack its templates
+		c.after.broken = unsupportedError("the chart renders nothing on either side")
+	default:
 		c.Objects, c.Random = c.objects(delta), len(delta.Noise)
 	}
 }

@@ -51,7 +51,7 @@ func Run(ctx context.Context, repo *source.Repo, request Request) (*Report, erro
 	if err = cmp.Or(ctx.Err(), err); err != nil {
 		return nil, err
 	}
-	report := &Report{APIVersion: compare.APIVersion, Kind: "ChangeReport", Base: repo.Commit, Apps: []App{}}
+	report := &Report{APIVersion: compare.APIVersion, Kind: "ChangeReport", Base: repo.Commit, Helm: r.Helm.Version(), KubeVersion: r.KubeVersion, Apps: []App{}}
 	var (
 		group errgroup.Group
 		lock  sync.Mutex

@@ -12,7 +12,10 @@ type Report struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`
 	Base       string `json:"base"` // the commit
-	Apps       []App  `json:"apps"`
+	// Helm and KubeVersion are the versions that charts were rendered with and for.
+	Helm        string `json:"helm"`
+	KubeVersion string `json:"kubeVersion"`
+	Apps        []App  `json:"apps"`
 	// Unchanged counts the apps that were not rendered, because Argo CD gets the same input on both sides.
 	Unchanged int `json:"unchanged"`
 }

@@ -25,7 +25,7 @@ func (v View) Preview(p *preview.Report) *report.Report {
 	r.Add(risks...)
 	r.Add(report.Group{Findings: rest}, v.notCompared(p.Apps, false))
 	r.Add(v.changes(p.Apps)...)
-	r.Add(v.notCompared(p.Apps, true), v.counted(p.Apps))
+	r.Add(v.notCompared(p.Apps, true), v.counted(p))
 	return r
 }
 
@@ -150,9 +150,9 @@ func (v View) pick(short, wide string) string {
 	return short
 }
 
-// counted reports the differences that are not listed.
-func (v View) counted(apps []preview.App) (g report.Group) {
-	random, relabelled := 0, 0
+// counted reports the differences that are not listed, and how charts were rendered.
+func (v View) counted(p *preview.Report) (g report.Group) {
+	apps, random, relabelled := p.Apps, 0, 0
 	for _, a := range apps {
 		random += a.Random
 		for _, o := range a.Objects {
@@ -166,6 +166,9 @@ func (v View) counted(apps []preview.App) (g report.Group) {
 	}
 	if names := appNames(apps, func(a preview.App) bool { return a.Random > 0 }); random > 0 {
 		g.Line("Left out as random in each render: %s of %s.", finding.Count(random, "field"), v.list(names))
+	}
+	if slices.ContainsFunc(apps, func(a preview.App) bool { return a.Result != preview.NotCompared }) {
+		g.Line("Rendered with Helm %s for Kubernetes %s.", p.Helm, p.KubeVersion)
 	}
 	return g
 }
