@@ -3,6 +3,7 @@ package manifest
 import (
 	"cmp"
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -65,4 +66,42 @@ func versions(tree map[string]any) (served []string, stored string) {
 		}
 	}
 	return served, stored
+}
+
+// trimEqualSchemas empties the properties that two CustomResourceDefinitions have in common. They are most of a
+// definition, and gitops-engine needs seconds for each megabyte. No default and no difference depends on them.
+func trimEqualSchemas(before, after map[string]any) {
+	x, _, _ := unstructured.NestedFieldNoCopy(before, "spec", "versions")
+	y, _, _ := unstructured.NestedFieldNoCopy(after, "spec", "versions")
+	a, _ := x.([]any)
+	b, _ := y.([]any)
+	if len(a) != len(b) { // the whole list is reported
+		return
+	}
+	for i := range a {
+		trimEqualProperties(child(child(a[i], "schema"), "openAPIV3Schema"), child(child(b[i], "schema"), "openAPIV3Schema"))
+	}
+}
+
+func trimEqualProperties(before, after map[string]any) {
+	if before == nil || after == nil {
+		return
+	}
+	a, b := child(before, "properties"), child(after, "properties")
+	for name := range a {
+		x, y := child(a, name), child(b, name)
+		if x != nil && reflect.DeepEqual(x, y) {
+			clear(x)
+			clear(y)
+		}
+		trimEqualProperties(x, y)
+	}
+	trimEqualProperties(child(before, "items"), child(after, "items"))
+}
+
+// child returns the map at a key of parent, or nil.
+func child(parent any, key string) map[string]any {
+	m, _ := parent.(map[string]any)
+	m, _ = m[key].(map[string]any)
+	return m
 }

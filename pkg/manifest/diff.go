@@ -26,6 +26,9 @@ func (c objectPair) compare(noise []Difference) ([]Difference, error) {
 	fail := func(err error) ([]Difference, error) {
 		return nil, fmt.Errorf("%s: compare %s: %w", c.before.source, c.id, err)
 	}
+	if isCRD(c.id) {
+		trimEqualSchemas(c.before.tree.Object, c.after.tree.Object)
+	}
 	before, err := canonical(c.before.tree)
 	if err != nil {
 		return fail(err)

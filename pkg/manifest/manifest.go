@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/argoproj/gitops-engine/pkg/utils/kube"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -56,7 +57,7 @@ type object struct {
 
 // parse parses a document and expands lists, as Argo CD does. The error never quotes the document.
 func parse(t Text) ([]object, error) {
-	trees, err := kube.SplitYAML([]byte(t.Content))
+	trees, err := split(t.Content)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w: invalid YAML", t.Source, ErrObject)
 	}
@@ -87,6 +88,25 @@ func parse(t Text) ([]object, error) {
 		}
 	}
 	return out, nil
+}
+
+// split is like kube.SplitYAML, which converts each document to JSON and then parses the JSON as YAML again. That
+// second pass changes only JSON that was written by hand, and characters that YAML folds or refuses.
+func split(content string) ([]*unstructured.Unstructured, error) {
+	documents, err := kube.SplitYAMLToString([]byte(content))
+	if err != nil {
+		return nil, err
+	}
+	isJSON := strings.HasPrefix(strings.TrimSpace(content), "{")
+	special := func(r rune) bool { return !unicode.IsGraphic(r) }
+	trees := make([]*unstructured.Unstructured, len(documents))
+	for i, document := range documents {
+		trees[i] = &unstructured.Unstructured{}
+		if isJSON || strings.ContainsFunc(document, special) || trees[i].UnmarshalJSON([]byte(document)) != nil {
+			return kube.SplitYAML([]byte(content))
+		}
+	}
+	return trees, nil
 }
 
 // isNullList reports whether tree is a List with "items: null", which a template renders for an empty list. Argo CD
