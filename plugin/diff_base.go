@@ -47,6 +47,7 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 	if err != nil {
 		return err
 	}
+	tuneGCForSmallHeap(o.env)
 	repo, err := o.openSides(ctx)
 	if err != nil {
 		return err

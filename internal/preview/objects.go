@@ -66,8 +66,7 @@ func index(texts, others []manifest.Text, all bool) map[manifest.ID]manifest.Obj
 	}
 	out := map[manifest.ID]manifest.Object{}
 	for _, t := range texts {
-		onlyCRDs := strings.Count("\n"+t.Content, "\nkind: "+kindCRD) == max(strings.Count("\n"+t.Content, "\nkind:"), 1)
-		if all || !shared[t] && !onlyCRDs {
+		if all || !shared[t] && !onlyCRDs(t.Content) {
 			objects, _ := manifest.Objects([]manifest.Text{t}) // an invalid document is the same on both sides
 			for _, o := range objects {
 				out[o.ID] = o
@@ -75,6 +74,11 @@ func index(texts, others []manifest.Text, all bool) map[manifest.ID]manifest.Obj
 		}
 	}
 	return out
+}
+
+func onlyCRDs(text string) bool {
+	text = "\n" + text
+	return strings.Count(text, "\nkind: "+kindCRD) == max(strings.Count(text, "\nkind:"), 1)
 }
 
 // lookup finds an object, also if only the other side spells out its namespace. A random name is not found.

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"golang.org/x/sync/errgroup"
+
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/sdk"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -138,12 +140,16 @@ func (c Comparison) compare(ctx context.Context, before, after []manifest.Text, 
 		if variance == sdk.Steady || variance == sdk.Fresh && round > 0 && !shareField(found, noise) {
 			return found, noise, nil
 		}
+		var group errgroup.Group // generating keys can take a second
 		for i, s := range []Side{c.Before, c.After} {
-			texts, err := s.renderAgain(ctx, renderings[i][0])
-			if err != nil {
-				return nil, nil, fmt.Errorf("second render: %w", err)
-			}
-			renderings[i] = append(renderings[i], texts)
+			group.Go(func() error {
+				texts, err := s.renderAgain(ctx, renderings[i][0])
+				renderings[i] = append(renderings[i], texts)
+				return err
+			})
+		}
+		if err := group.Wait(); err != nil {
+			return nil, nil, fmt.Errorf("second render: %w", err)
 		}
 		if noise, err = manifest.Shared(renderings[0], renderings[1]); err != nil {
 			return nil, nil, fmt.Errorf("second render: %w", err)
@@ -189,6 +195,12 @@ func (c Comparison) sameInput() bool {
 	if x.Chart == nil || x.Chart != y.Chart || len(x.More)+len(y.More) > 0 || x.Release != y.Release || x.Namespace != y.Namespace ||
 		x.KubeVersion != y.KubeVersion || x.SkipCRDs != y.SkipCRDs || !slices.Equal(x.APIVersions, y.APIVersions) {
 		return false
+	}
+	for _, at := range values.Differences(x.Values, y.Values, 1) { // an edited value saves coalescing, which is slow
+		was, _ := values.Lookup(x.Values, at)
+		if is, _ := values.Lookup(y.Values, at); was != nil && is != nil {
+			return false
+		}
 	}
 	a, errA := c.Before.Chart.Effective(c.Before.Values)
 	b, errB := c.After.Chart.Effective(c.After.Values)
