@@ -143,7 +143,7 @@ func (g *generation) patch(app, params object) (object, error) {
 
 var directive = regexp.MustCompile(`"\$(patch"|retainKeys"|setElementOrder/|deleteFromPrimitiveList/)`)
 
-// field stands in for Argo CD's Go types in a strategic merge. They end at valuesObject, where a merge fails.
+// field replaces Argo CD's Go types in a strategic merge. Those have no fields below valuesObject, so a merge fails there.
 type field string
 
 func (f field) Name() string { return string(f) }

@@ -106,6 +106,29 @@ func TestGenerateQuotesNoValue(t *testing.T) {
 	}
 }
 
+// unreadable is a repo in which the folder apps/module cannot be listed.
+type unreadable struct{ fstest.MapFS }
+
+func (u unreadable) ReadDir(name string) ([]fs.DirEntry, error) {
+	if name == "apps/module" {
+		return nil, fs.ErrPermission
+	}
+	return u.MapFS.ReadDir(name)
+}
+
+func TestGenerateBesideSubmodule(t *testing.T) {
+	repo := unreadable{fstest.MapFS{".gitmodules": {Data: []byte("\tpath = apps/module\n")}, "apps/module/x": {}, "apps/web/x": {}}}
+	set, err := values.DecodeObject("set", []byte(
+		`spec: {generators: [{git: {directories: [{path: "apps/*"}]}}], template: {metadata: {name: "{{path.basename}}"}, spec: {}}}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	apps, err := appset.Generate(t.Context(), set, func(context.Context, string, string) (fs.FS, error) { return repo, nil })
+	if err != nil || len(apps) != 2 || apps[0].Name() != "module" || apps[1].Name() != "web" {
+		t.Errorf("got %d Applications and error %v, want module and web", len(apps), err)
+	}
+}
+
 func TestGenerateKeepsCauses(t *testing.T) {
 	if err := generate(t.Context(), t, `generators: [{matrix: {generators: [{git: {repoURL: other}}, {}]}}]`); !errors.Is(err, errNoRepo) {
 		t.Errorf("got %q, want the error of files", err)

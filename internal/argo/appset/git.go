@@ -32,7 +32,10 @@ type pattern struct {
 type repo struct {
 	fs.FS
 	files, dirs []string // dirs leaves out hidden folders, as Argo CD does by default
+	submodules  []string
 }
+
+var submodulePath = regexp.MustCompile(`(?m)^\s*path\s*=\s*"?([^"\r\n]*[^"\s])`)
 
 func (g *generation) open(url, revision string) (*repo, error) {
 	key := [2]string{url, revision}
@@ -47,17 +50,25 @@ func (g *generation) open(url, revision string) (*repo, error) {
 	g.timer.Reset(maxTime)
 	r := &repo{FS: tree}
 	g.repos[key] = r
+	modules, _ := fs.ReadFile(tree, ".gitmodules") // most repos have none
+	for _, match := range submodulePath.FindAllSubmatch(modules, maxApplications) {
+		r.submodules = append(r.submodules, string(match[1]))
+	}
 	return r, fs.WalkDir(tree, ".", func(name string, entry fs.DirEntry, err error) error {
-		switch {
-		case err != nil:
-		case !entry.IsDir():
+		if err = cmp.Or(err, g.spend(len(name))); err != nil {
+			return err
+		}
+		if !entry.IsDir() {
 			r.files = append(r.files, name)
-		case entry.Name() == ".git" && name != ".":
-			return fs.SkipDir
-		case !strings.Contains("/"+name, "/."):
+			return nil
+		}
+		if !strings.Contains("/"+name, "/.") {
 			r.dirs = append(r.dirs, name)
 		}
-		return cmp.Or(err, g.spend(len(name)))
+		if name == ".git" || slices.Contains(r.submodules, name) {
+			return fs.SkipDir
+		}
+		return nil
 	})
 }
 
@@ -69,7 +80,7 @@ func (g *generation) git(gen *gitGenerator) (list []object, err error) {
 	names, patterns, match := r.files, gen.Files, matchFile
 	if len(gen.Directories) > 0 {
 		names, patterns, match = r.dirs, gen.Directories, matchDirectory
-		if r.inSubmodule(patterns) {
+		if slices.ContainsFunc(patterns, r.inSubmodule) {
 			return nil, fmt.Errorf("git.directories in submodules are %w", ErrUnsupported)
 		}
 	} else if len(patterns) == 0 {
@@ -116,17 +127,13 @@ func matchFile(pattern, name string) (bool, error) {
 	return ok && !strings.HasSuffix(pattern, "/"), nil
 }
 
-var submodulePath = regexp.MustCompile(`(?m)^\s*path\s*=\s*"?([^/"\r\n]+)`)
-
-// inSubmodule reports whether a pattern starts in the same top folder as a submodule, whose folders only Argo CD sees.
-func (r *repo) inSubmodule(patterns []pattern) bool {
-	text, _ := fs.ReadFile(r, ".gitmodules") // most repos have none
-	return slices.ContainsFunc(submodulePath.FindAllSubmatch(text, -1), func(module [][]byte) bool {
-		return slices.ContainsFunc(patterns, func(p pattern) bool {
-			top, _, _ := strings.Cut(p.Path, "/")
-			ok, _ := path.Match(top, string(module[1]))
-			return ok
-		})
+// inSubmodule reports whether a pattern can match a folder inside a submodule, which only Argo CD checks out.
+func (r *repo) inSubmodule(p pattern) bool {
+	segments := strings.Split(p.Path, "/")
+	return !p.Exclude && slices.ContainsFunc(r.submodules, func(module string) bool {
+		depth := strings.Count(module, "/") + 1
+		ok, _ := matchDirectory(strings.Join(segments[:min(depth, len(segments))], "/"), module)
+		return ok && len(segments) > depth
 	})
 }
 
