@@ -32,12 +32,19 @@ type fleet struct {
 
 func startFleet(t *testing.T) *fleet {
 	t.Helper()
-	f := &fleet{platform: &platform{argoCD: startArgoCD(t)}}
-	f.apps = f.Dynamic.Resource(testcluster.Applications()).Namespace("argocd")
-	f.sets = f.Dynamic.Resource(testcluster.Applications().GroupVersion().WithResource("applicationsets")).Namespace("argocd")
+	f := startSets(t)
 	setup, err := filepath.Abs("../../../testdata/environments/setup.sh")
 	f.check(err)
 	f.run(setup + " .")
+	return f
+}
+
+// startSets starts Argo CD with its ApplicationSet controller, and leaves the scratch folder empty.
+func startSets(t *testing.T) *fleet {
+	t.Helper()
+	f := &fleet{platform: &platform{argoCD: startArgoCD(t)}}
+	f.apps = f.Dynamic.Resource(testcluster.Applications()).Namespace("argocd")
+	f.sets = f.Dynamic.Resource(testcluster.Applications().GroupVersion().WithResource("applicationsets")).Namespace("argocd")
 	f.controller = f.serve("env ARGOCD_BINARY_NAME=argocd-applicationset-controller argocd --namespace argocd --repo-server-plaintext" +
 		" --argocd-repo-server " + f.repoServer + " --metrics-addr 127.0.0.1:" + f.freePort() + " --probe-addr 127.0.0.1:" + f.freePort() +
 		" --webhook-addr 127.0.0.1:" + f.freePort())
