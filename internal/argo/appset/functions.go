@@ -18,14 +18,17 @@ import (
 )
 
 // The functions that a template may call, each also with the prefix "must". The cost of the second group is the product
-// of two arguments. Those left out are random, read the clock, change their arguments, or are slow.
+// of two arguments. Those left out are random, read the clock, or can be slow.
 const (
-	linear = `add add1 all any append atoi b64dec b64enc base camelcase cat clean coalesce compact concat contains deepCopy
-		default dict dig dir div empty ext fail first float64 fromJson fromYaml fromYamlArray get has hasKey hasPrefix
-		hasSuffix html initial int int64 js kebabcase keys kindIs kindOf last list lower max min mod mul normalize nospace
-		omit pick pluck prepend print println quote regexQuoteMeta rest reverse semver semverCompare sha1sum sha256sum
-		slice slugify snakecase sortAlpha split splitList squote sub substr ternary title toJson toPrettyJson toRawJson
-		toString toStrings toYaml trim trimPrefix trimSuffix trunc tuple typeIs typeOf upper urlParse urlquery`
+	linear = `abbrev add add1 addf adler32sum all any append atoi b32dec b32enc b64dec b64enc base camelcase cat ceil
+		chunk clean coalesce compact concat contains deepCopy deepEqual default dict dig dir div divf empty ext
+		fail first float64 floor fromJson fromYaml fromYamlArray get has hasKey hasPrefix hasSuffix html initial
+		initials int int64 isAbs js kebabcase keys kindIs kindOf last list lower max merge mergeOverwrite min
+		mod mul mulf normalize nospace omit pick pluck plural prepend print println push quote regexQuoteMeta
+		rest reverse round semver semverCompare set sha1sum sha256sum sha512sum slice slugify snakecase
+		sortAlpha split splitList splitn squote sub subf substr swapcase ternary title toJson toPrettyJson
+		toRawJson toString toStrings toYaml trim trimPrefix trimSuffix trunc tuple typeIs typeOf unset untitle
+		upper urlJoin urlParse urlquery values wrap`
 	multiplying = `indent join nindent printf regexFind regexFindAll regexMatch regexReplaceAll regexReplaceAllLiteral
 		regexSplit repeat replace trimAll until without`
 )
@@ -47,8 +50,9 @@ func functions(b *budget) template.FuncMap {
 		multiplies[name] = slices.Contains(strings.Fields(strings.ToLower(multiplying)), name)
 	}
 	for name, f := range funcs {
-		if product, ok := multiplies[strings.TrimPrefix(strings.ToLower(name), "must")]; ok {
-			funcs[name] = metered(b, reflect.ValueOf(f), product, name == "printf")
+		plain := strings.TrimPrefix(strings.ToLower(name), "must")
+		if product, ok := multiplies[plain]; ok {
+			funcs[name] = metered(b, plain, reflect.ValueOf(f), product)
 		} else {
 			funcs[name] = func(...any) (any, error) { return nil, b.refuse("the function " + name) }
 		}
@@ -56,10 +60,13 @@ func functions(b *budget) template.FuncMap {
 	return funcs
 }
 
-var wideVerb = regexp.MustCompile(`%[^a-zA-Z%]*(\*|\d{3})`)
+var (
+	wideVerb = regexp.MustCompile(`%[^a-zA-Z%]*(\*|\d{3})`)
+	mutating = regexp.MustCompile(`(?i)set\b|merge`) // the functions that change their first argument
+)
 
 // metered wraps f in a function with the same parameters, which checks the size of its arguments and of its result.
-func metered(b *budget, f reflect.Value, product, format bool) any {
+func metered(b *budget, name string, f reflect.Value, product bool) any {
 	t, call := f.Type(), f.Call
 	if t.IsVariadic() {
 		call = f.CallSlice
@@ -68,12 +75,16 @@ func metered(b *budget, f reflect.Value, product, format bool) any {
 	wrapper := reflect.FuncOf(slices.Collect(t.Ins()), results, t.IsVariadic())
 	return reflect.MakeFunc(wrapper, func(args []reflect.Value) []reflect.Value {
 		out, err := []reflect.Value{reflect.Zero(t.Out(0))}, b.fits(cost(args, product))
-		if format && wideVerb.MatchString(args[0].String()) {
+		switch {
+		case err != nil:
+		case name == "printf" && wideVerb.MatchString(args[0].String()):
 			err = b.refuse("a width of * or above 99 in printf")
+		case strings.HasPrefix(name, "merge") && sharesMap(map[uintptr]bool{}, []any{args[0].Interface(), args[1].Interface()}):
+			err = b.refuse("a merge of a map with itself") // it can recurse without end
 		}
 		if err == nil {
 			out = call(args)
-			if err = b.spend(size(out[0].Interface())); len(out) > 1 && !out[1].IsNil() {
+			if err = b.hold(out[0], mutating.MatchString(name)); len(out) > 1 && !out[1].IsNil() {
 				if err = out[1].Interface().(error); errors.Is(err, ErrUnsupported) {
 					b.refused = err
 				}
@@ -81,6 +92,23 @@ func metered(b *budget, f reflect.Value, product, format bool) any {
 		}
 		return []reflect.Value{out[0], reflect.ValueOf(&err).Elem()}
 	}).Interface()
+}
+
+// sharesMap reports whether a merge can reach the same map twice in value.
+func sharesMap(seen map[uintptr]bool, value any) bool {
+	shares := func(item any) bool { return sharesMap(seen, item) }
+	switch v := value.(type) {
+	case []any:
+		return slices.ContainsFunc(v, shares)
+	case []object:
+		return slices.ContainsFunc(v, func(item object) bool { return shares(item) })
+	case object:
+		id := reflect.ValueOf(v).Pointer()
+		again := seen[id] && v != nil
+		seen[id] = true
+		return again || shares(slices.Collect(maps.Values(v)))
+	}
+	return false
 }
 
 // cost returns the size of the largest argument or, for product, that size times the next. A count is its own size.

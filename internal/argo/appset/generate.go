@@ -115,7 +115,7 @@ func finalizers(app object) []any { return kube.Nested[[]any](app, "metadata", "
 
 // patch applies templatePatch, a strategic merge patch that cannot change the project.
 func (g *generation) patch(app, params object) (object, error) {
-	text, err := g.expand(kube.NestedString(g.spec, "templatePatch"), params)
+	text, err := g.expand(g.patchText, params)
 	if err != nil || text == "" {
 		return app, err
 	}

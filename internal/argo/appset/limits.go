@@ -26,6 +26,7 @@ type budget struct {
 	timer   *time.Timer
 	late    atomic.Bool
 	spent   int
+	held    []any // the maps and lists that the running template can reach
 	refused error // once set, all further work fails
 }
 
@@ -59,6 +60,18 @@ func (b *budget) fits(n int) error {
 func (b *budget) spend(n int) error {
 	b.spent += n
 	return b.fits(n)
+}
+
+// hold spends the result of a function. Changing a map also enlarges each value that contains it, and can form a cycle,
+// so all are measured again after a change.
+func (b *budget) hold(result reflect.Value, changed bool) error {
+	if kind := reflect.ValueOf(result.Interface()).Kind(); kind == reflect.Map || kind == reflect.Slice {
+		b.held = append(b.held, result.Interface())
+	}
+	if changed {
+		return b.fits(size(b.held))
+	}
+	return b.spend(size(result.Interface()))
 }
 
 func checkCount(n int) error {

@@ -13,6 +13,7 @@ import (
 	"text/template/parse"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
 // renderer expands the templates of one set, within a budget.
@@ -20,6 +21,7 @@ type renderer struct {
 	*budget
 	goTemplate bool
 	options    []any
+	patchText  string
 	funcs      template.FuncMap
 	parsed     map[string]*template.Template // by text
 }
@@ -27,7 +29,7 @@ type renderer struct {
 func newRenderer(ctx context.Context, spec object) *renderer {
 	b := newBudget(ctx)
 	return &renderer{budget: b, goTemplate: spec["goTemplate"] == true, options: kube.Nested[[]any](spec, "goTemplateOptions"),
-		funcs: functions(b), parsed: map[string]*template.Template{}}
+		patchText: kube.NestedString(spec, "templatePatch"), funcs: functions(b), parsed: map[string]*template.Template{}}
 }
 
 // tree returns a copy of value with each key and string expanded. Like the controller, it drops keys that are null.
@@ -96,9 +98,17 @@ func (r *renderer) execute(text string, params object) (_ string, err error) {
 			return "", err
 		}
 	}
+	before := ""
+	if text != r.patchText && mutating.MatchString(text) { // the patch comes last; the order of the fields is Argo CD's own
+		before = phrase.JSON(params)
+	}
 	out := &output{budget: r.budget}
+	r.held = []any{params}
 	if err := r.parsed[text].Execute(out, params); err != nil {
 		return "", cmp.Or(r.refused, redacted(err, "the template fails"))
+	}
+	if before != "" && before != phrase.JSON(params) {
+		return "", r.refuse("changing a parameter outside templatePatch")
 	}
 	return out.text.String(), nil
 }
