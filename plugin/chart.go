@@ -13,15 +13,17 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
 type chartOptions struct {
 	command
-	inputs environments.Inputs
-	charts chartFlags
-	branch string // if set, commit to this branch instead of the current one
+	inputs    environments.Inputs
+	charts    chartFlags
+	schemaDir string
+	branch    string // if set, commit to this branch instead of the current one
 }
 
 func newCmdChart(streams Streams, env Env, connection *connection) *cobra.Command {
@@ -85,7 +87,7 @@ func (o *chartOptions) readCluster(ctx context.Context) (live environments.Clust
 }
 
 // renderer returns a Renderer configured like the cluster's Argo CD. Without a cluster, it uses the flags.
-func (o *chartOptions) renderer(ctx context.Context, target *objectFlags, store *chart.Store) environments.Renderer {
+func (o *chartOptions) renderer(ctx context.Context, target *objectFlags, store *chart.Store, schemas *schema.Cache) environments.Renderer {
 	served, _ := target.Capabilities(ctx, nil) // cannot fail without a cluster
 	o.withCluster(func(client *cluster.Client) (err error) {
 		if served, err = target.Capabilities(ctx, client); err != nil {
@@ -95,7 +97,7 @@ func (o *chartOptions) renderer(ctx context.Context, target *objectFlags, store 
 	})
 	return environments.Renderer{
 		Charts: &workflow.ChartCache{Store: store, Helm: o.helm}, Repos: store, Detector: secret.New(), Helm: o.helm,
-		KubeVersion: cmp.Or(served.KubeVersion, workflow.BuiltInKubernetes), APIVersions: served.APIVersions,
+		KubeVersion: cmp.Or(served.KubeVersion, workflow.BuiltInKubernetes), APIVersions: served.APIVersions, Schemas: schemas,
 	}
 }
 

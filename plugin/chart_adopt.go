@@ -43,6 +43,7 @@ change, and asks if there are any. Exits 1 if that is not safe.`,
 	f.DurationVar(&given.timeout, "timeout", 2*time.Minute, "how long to wait for each step")
 	f.BoolVarP(&given.yes, "yes", "y", false, "do not ask, even if objects change or were not compared")
 	f.BoolVar(&given.acceptUnread, "accept-unread-values", false, "go on although NEW does not read a value file of OLD")
+	f.schemaDir(&o.schemaDir)
 	o.charts.addCache(f)
 	f.addDryRun("server")
 	f.output(printer.Formats()...)
@@ -66,10 +67,14 @@ func (o *chartOptions) adopt(ctx context.Context, args []string, given adoptFlag
 	if err != nil {
 		return err
 	}
+	schemas, err := schemaCache(o.schemaDir)
+	if err != nil {
+		return err
+	}
 	if in.Client, err = o.connection.client(); err != nil {
 		return err
 	}
-	in.Renderer = o.renderer(ctx, &objectFlags{}, store)
+	in.Renderer = o.renderer(ctx, &objectFlags{}, store, schemas)
 	stop := o.streams.During(ctx, "rendering")
 	plan, err := appset.New(ctx, in)
 	stop()

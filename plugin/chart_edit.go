@@ -149,9 +149,13 @@ func (o *chartOptions) newUpgrade() *cobra.Command {
 		if err = cmp.Or(err, o.excludes("canary", "finish"), target.validate()); err != nil {
 			return err
 		}
+		schemas, err := schemaCache(o.schemaDir)
+		if err != nil {
+			return err
+		}
 		tuneGCForSmallHeap(o.env)
 		return o.edit(ctx, false, func(fleet *environments.Fleet) (*environments.Plan, error) {
-			renderer := o.renderer(ctx, &target, store)
+			renderer := o.renderer(ctx, &target, store, schemas)
 			defer o.streams.During(ctx, "rendering")()
 			return fleet.Upgrade(ctx, renderer, upgrade)
 		})
@@ -174,6 +178,7 @@ differs, and commits. Exits 1 and writes nothing if one cannot be compared.`,
 	f.complete("canary", completeApps(o.candidates).list)
 	f.BoolVar(&upgrade.Finish, "finish", false, "also remove the environments' pins to that revision")
 	target.addTarget(f)
+	f.schemaDir(&o.schemaDir)
 	o.charts.addCache(f)
 	return o.addFlags(f, true)
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -29,7 +30,7 @@ type validateOptions struct {
 	command
 	options                           check.Options
 	charts                            chartFlags
-	skipCharts, staged                bool
+	skipCharts, skipRender, staged    bool
 	schemaDir, releases, changedSince string
 	failOn                            finding.FailOn
 
@@ -46,8 +47,8 @@ func NewCmdValidate(streams Streams, env Env) *cobra.Command {
 	f := o.define(o.run, &cobra.Command{
 		Use:   "validate [PATH...] [--repo DIR] [--charts DIR]",
 		Short: "Check values, secrets and manifests in a values repo",
-		Long: `Checks values against the charts' schemas, searches for secrets, and checks
-Applications, manifests and environments. Works offline; exits 1 on an error.`,
+		Long: `Checks values against the charts' schemas and templates, finds secrets, and
+checks Applications, manifests and environments. Offline; exits 1 on an error.`,
 		Example: `  # Check everything
   kubectl apl validate --repo values --charts apl-core
 
@@ -57,9 +58,10 @@ Applications, manifests and environments. Works offline; exits 1 on an error.`,
 		ValidArgsFunction: cobra.FixedCompletions(nil, cobra.ShellCompDirectiveDefault),
 	})
 	f.BoolVar(&o.skipCharts, "skip-charts", false, "skip the checks that need charts")
+	f.BoolVar(&o.skipRender, "skip-render", false, "do not render the charts")
 	f.StringVar(&o.changedSince, "changed-since", "", "check only what changed since the merge base with this revision")
 	f.BoolVar(&o.staged, "staged", false, "check what git commit would commit, not the work tree")
-	f.BoolVar(&o.options.StrictKeys, "strict-keys", false, "warn about custom keys that the chart does not have")
+	f.BoolVar(&o.options.StrictKeys, "strict-keys", false, "warn about custom keys that the chart does not use")
 	choice(f, &o.failOn, "fail-on", finding.FailOnError, "when to exit 1", finding.FailOns()...)
 	o.charts.add(f, false)
 	f.schemaDir(&o.schemaDir)
@@ -73,8 +75,11 @@ Applications, manifests and environments. Works offline; exits 1 on an error.`,
 }
 
 func (o *validateOptions) run(ctx context.Context, paths []string) error {
-	if err := o.excludes("skip-charts", "charts", "fetch", "schema-dir"); err != nil {
+	if err := cmp.Or(o.excludes("skip-charts", "charts", "fetch", "schema-dir"), o.target.validate()); err != nil {
 		return err
+	}
+	if !o.skipRender {
+		o.options.Render = &chart.Rendering{KubeVersion: o.target.KubeVersion, APIVersions: o.target.APIVersions}
 	}
 	tuneGCForSmallHeap(o.env)
 	// Discard Helm's warnings: the checks also try values that are never installed, such as the defaults alone.
@@ -124,6 +129,9 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 	about := finding.Run{Version: o.env.Version, Rules: check.Rules(), Checked: result.Checked, FailOn: o.failOn}
 	run := finding.NewReport(about, result.Findings)
 	r := view.Validate(run, run.Fails(o.failOn), check.NewExcerpts(read, secret.New()).Line)
+	if run.Summary.Rendered = result.Rendered; run.Summary.Apps > 0 {
+		r.Outcome = fmt.Sprintf("Rendered %d of %s.", result.Rendered, finding.Count(run.Summary.Apps, "app"))
+	}
 	data := printFunc(func(w io.Writer) error { return printer.Validate(w, o.format, printer.Style{}, run, nil) })
 	return o.finish(r, data, r.Failed, outcome{})
 }

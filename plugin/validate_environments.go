@@ -43,11 +43,11 @@ func (o *validateOptions) checkEnvironments(ctx context.Context, in check.Input,
 	remote := o.charts
 	remote.dir = "" // a checkout has only one revision, but environments can pin others
 	store, err := remote.store()
-	if err = cmp.Or(err, o.target.validate()); err != nil {
+	if err != nil {
 		return err
 	}
 	r := environments.Renderer{
-		Repos: store, Detector: in.Detector, Helm: o.helm,
+		Repos: store, Detector: in.Detector, Helm: o.helm, SkipRender: o.skipRender,
 		KubeVersion: cmp.Or(o.target.KubeVersion, workflow.BuiltInKubernetes), APIVersions: o.target.APIVersions,
 	}
 	if !o.skipCharts {
@@ -55,6 +55,7 @@ func (o *validateOptions) checkEnvironments(ctx context.Context, in check.Input,
 	}
 	more, err := fleet.Validate(ctx, r, in.Config, in.Schemas)
 	result.Findings, result.Checked = append(result.Findings, more.Findings...), append(result.Checked, more.Checked...)
+	result.Rendered += more.Rendered
 	o.texts = fleet.Text
 	return err
 }

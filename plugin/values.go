@@ -91,7 +91,7 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 	if len(o.assigned) > 0 {
 		return o.override(ctx, subject)
 	}
-	result, err := cancellable(ctx, func() (*origin.Report, error) { return subject.report(subject.app) })
+	result, err := cancellable(ctx, func() (*origin.Report, error) { return subject.report(ctx, subject.app) })
 	if err != nil {
 		return err
 	}

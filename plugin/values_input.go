@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -137,21 +138,23 @@ func (o *valuesOptions) chart(ctx context.Context, s *valuesSubject) (err error)
 }
 
 // report traces the values of the given app, which is s.app or a pruned copy of it.
-func (s *valuesSubject) report(a inventory.App) (*origin.Report, error) {
+func (s *valuesSubject) report(ctx context.Context, a inventory.App) (*origin.Report, error) {
 	in := origin.Input{App: a, Chart: s.chart, Detector: s.detector, Hidden: s.hidden}
 	if s.chart != nil {
 		in.Folder = cmp.Or(s.source.Path, s.chart.Name())
-		in.Unknown = s.unknown()
+		in.Unknown = s.unknown(ctx)
 	}
 	return origin.New(in)
 }
 
-// unknown returns the keys of the custom file that the chart does not have.
-func (s *valuesSubject) unknown() (keys []origin.Key) {
+// unknown returns the keys of the custom file that the chart neither has nor reads.
+func (s *valuesSubject) unknown(ctx context.Context) (keys []origin.Key) {
 	if s.app.Custom == nil {
 		return nil
 	}
-	for _, f := range s.rules.Unknown(s.chart, s.app.ID, s.app.Managed, s.app.Custom) {
+	release := trial.App{Chart: s.chart, Rendering: live.Rendering(s.app.Application, s.app.ID, s.app.User(), "", nil)}
+	release.SkipSchema = true
+	for _, f := range release.Confirm(ctx, s.rules.Unknown(s.chart, s.app.ID, s.app.Managed, s.app.Custom)) {
 		at, err := values.ParsePath(f.Path)
 		if err != nil {
 			at = nil // the finding's path was too long and is truncated

@@ -101,7 +101,7 @@ func (o *valuesOptions) override(ctx context.Context, s *valuesSubject) error {
 			paths = append(paths, leaf.Path)
 		}
 	}
-	report, err := cancellable(ctx, func() (*origin.Report, error) { return s.reportAt(paths) })
+	report, err := cancellable(ctx, func() (*origin.Report, error) { return s.reportAt(ctx, paths) })
 	if err != nil {
 		return err
 	}

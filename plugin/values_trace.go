@@ -1,6 +1,7 @@
 package plugin
 
 import (
+	"context"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
@@ -22,7 +23,7 @@ func (s *valuesSubject) releaseCustom() {
 
 // reportAt reports the values at the given paths. For a large custom file, it traces only the keys that can affect
 // those paths. It then omits the removable keys, because finding them needs the whole file.
-func (s *valuesSubject) reportAt(paths []values.Path) (*origin.Report, error) {
+func (s *valuesSubject) reportAt(ctx context.Context, paths []values.Path) (*origin.Report, error) {
 	a, part := s.app, *s
 	var secrets mask.Secrets
 	if len(s.custom) > maxTraced {
@@ -37,7 +38,7 @@ func (s *valuesSubject) reportAt(paths []values.Path) (*origin.Report, error) {
 		secrets = mask.Find(s.detector, s.app.User()) // scan all values: a pruned sibling key can mark a secret
 		part.hidden = slices.Concat(s.hidden, s.detector.Texts(s.app.Custom.Values))
 	}
-	report, err := part.report(a)
+	report, err := part.report(ctx, a)
 	if err != nil {
 		return nil, err
 	}

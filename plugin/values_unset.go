@@ -21,7 +21,7 @@ func (o *valuesOptions) removeOverrides(ctx context.Context, s *valuesSubject) e
 		return err
 	}
 	s.app, edit.App.Custom = edit.App, nil
-	report, err := cancellable(ctx, func() (*origin.Report, error) { return s.reportAt(edit.Paths) })
+	report, err := cancellable(ctx, func() (*origin.Report, error) { return s.reportAt(ctx, edit.Paths) })
 	if err != nil {
 		return err
 	}

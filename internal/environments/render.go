@@ -20,6 +20,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -33,6 +34,8 @@ type Renderer struct {
 	Detector    *secret.Detector
 	KubeVersion string
 	APIVersions []string
+	Schemas     *schema.Cache // resolves the remote references of schemas
+	SkipRender  bool          // makes Validate check the values without rendering
 }
 
 type valueFile struct {

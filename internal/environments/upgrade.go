@@ -140,9 +140,10 @@ func (f *Fleet) compare(ctx context.Context, r Renderer, e *Environment, to stri
 	if e.Overrides()[Revision] != "" { // the pin is about to go: the request file no longer has it
 		next = e.request.Chart
 	}
-	result, err := f.prove(ctx, r, e, next.with(Revision, to))
+	warn := func(w finding.Finding) { add(w.Rule, w.Severity, w.Message, w.Next) }
+	result, err := f.prove(ctx, r, e, next.with(Revision, to), warn)
 	if err == nil && e.Pending != nil && e.Pending.Overrides()[Revision] == "" { // the pending chart is upgraded too
-		_, err = f.prove(ctx, r, e, e.Pending.Chart.with(Revision, to))
+		_, err = f.prove(ctx, r, e, e.Pending.Chart.with(Revision, to), warn)
 	}
 	switch out.Differences, out.Random = result.Differences, result.Random; {
 	case err != nil:
@@ -161,10 +162,10 @@ func (f *Fleet) compare(ctx context.Context, r Renderer, e *Environment, to stri
 	for _, text := range result.Immutable {
 		add(ruleBreaking, finding.Warning, "the sync will fail on an immutable field: "+text, "plan to recreate the resource")
 	}
-	return found
+	return slices.Compact(found)
 }
 
-func (f *Fleet) prove(ctx context.Context, r Renderer, e *Environment, next Reference) (proof.Result, error) {
+func (f *Fleet) prove(ctx context.Context, r Renderer, e *Environment, next Reference, warn func(finding.Finding)) (proof.Result, error) {
 	files, err := f.valueFiles(ctx, r, e)
 	if err != nil {
 		return proof.Result{}, err
@@ -191,5 +192,8 @@ func (f *Fleet) prove(ctx context.Context, r Renderer, e *Environment, next Refe
 	rendering := f.rendering(r, e, layers)
 	c.Before = proof.Side{Name: e.Chart[Revision], Chart: before, Rendering: rendering}
 	c.After = proof.Side{Name: next[Revision], Chart: after, Rendering: rendering}
+	if err := cmp.Or(c.Before.Prepare(r.Schemas, warn), c.After.Prepare(r.Schemas, warn)); err != nil {
+		return proof.Result{}, err
+	}
 	return c.Run(ctx)
 }

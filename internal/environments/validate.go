@@ -7,10 +7,12 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmdiff"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -38,7 +40,7 @@ func (f *Fleet) Validate(ctx context.Context, r Renderer, settings *config.Confi
 			Message: fmt.Sprintf("the validator has tag %q, but the default chart is at %s", tag, f.defaults.Chart[Revision]),
 			Next:    "write " + name + ":" + f.defaults.Chart[Revision]}))
 	}
-	g := gate{Fleet: f, Renderer: r, rules: check.NewCustom(settings, r.Detector, schemas)}
+	g := gate{Fleet: f, Renderer: r, rules: check.NewCustom(settings, r.Detector, schemas), rendered: &sync.Map{}}
 	g.strict = !slices.ContainsFunc(settings.Rules, func(set config.Rule) bool { return set.Rule == check.RuleUnknownKey })
 	list := slices.DeleteFunc(slices.Clone(f.all), func(e *Environment) bool { return !e.exists() && e.request == nil })
 	units := make([][]finding.Unit, len(list))
@@ -46,6 +48,9 @@ func (f *Fleet) Validate(ctx context.Context, r Renderer, settings *config.Confi
 	slices.SortFunc(found, finding.Compare)
 	result.Findings = append(result.Findings, slices.Compact(found)...)
 	result.Checked = append(result.Checked, slices.Concat(units...)...)
+	for range g.rendered.Range {
+		result.Rendered++
+	}
 	return result, err
 }
 
@@ -53,8 +58,9 @@ func (f *Fleet) Validate(ctx context.Context, r Renderer, settings *config.Confi
 type gate struct {
 	*Fleet
 	Renderer
-	rules  *check.Custom
-	strict bool // treat a key that the default chart does not know as an error
+	rules    *check.Custom
+	strict   bool      // treat a key that the default chart does not know as an error
+	rendered *sync.Map // the set of environments whose chart was run
 }
 
 func (g gate) environment(ctx context.Context, e *Environment, checked *[]finding.Unit) (found []finding.Finding) {
@@ -146,8 +152,14 @@ func (g gate) checkChart(ctx context.Context, e *Environment, ref Resolved, laye
 	rendering := g.rendering(g.Renderer, e, layers)
 	merged := &values.Document{Name: "the environment's values", Values: rendering.Values}
 	found := g.rules.Chart(ctx, argocd.Made(id, "", "", ""), argocd.Source{}, loaded, id, nil, merged)
-	refused := finding.HasError(found)
-	for _, f := range g.rules.Unknown(loaded, id, &values.Document{Values: g.rendering(g.Renderer, e, nil).Values}, merged) {
+	refused := slices.ContainsFunc(found, func(f finding.Finding) bool { return f.Rule == check.RuleSchema })
+	release := trial.App{Chart: loaded, Rendering: rendering, Below: g.rendering(g.Renderer, e, nil).Values}
+	release.SkipSchema = true // the schema was checked above, where findings get line numbers
+	unknown := g.rules.Unknown(loaded, id, &values.Document{Values: release.Below}, merged)
+	if !g.SkipRender {
+		unknown = release.Confirm(ctx, unknown)
+	}
+	for _, f := range unknown {
 		if g.strict && maps.Equal(ref.Chart, g.defaults.Chart) {
 			f.Severity = finding.Error
 		}
@@ -158,24 +170,31 @@ func (g gate) checkChart(ctx context.Context, e *Environment, ref Resolved, laye
 	for i := range found {
 		locate(&found[i], at, layers)
 	}
-	if refused {
+	if refused || g.SkipRender {
 		return found
 	}
-	rendering.SkipSchema = true // the schema was checked above, where findings get line numbers
-	documents, err := loaded.Render(ctx, rendering)
-	texts, _ := proof.Applied(documents, rendering.Namespace)
-	if objects, invalid := manifest.Objects(texts); len(objects) == 0 || invalid != nil {
-		err = cmp.Or(err, invalid, errors.New("the chart renders no object"))
-		found = append(found, failure(ruleRender, e, ref, err, "correct the values or the chart"))
+	g.rendered.Store(e, true)
+	release, err := release.Try(ctx)
+	texts, _ := proof.Applied(release.Known, rendering.Namespace)
+	objects, invalid := manifest.Objects(texts)
+	if len(objects) > 0 && invalid == nil {
+		return found
 	}
-	return found
+	f := failure(ruleRender, e, ref, cmp.Or(err, invalid, errors.New("the chart renders no object")), "correct the values or the chart")
+	if errors.Is(err, chart.ErrRender) {
+		if key := release.Blame(ctx, release.Values); key != nil {
+			f.Path = g.Detector.MaskPath(key).String()
+			locate(&f, at, layers)
+		}
+	}
+	return append(found, f)
 }
 
 // locate sets the position of a finding. A finding about a value points at the layer that matches the longest part of
 // the value's path; on a tie, the last layer wins. Other findings point at the chart reference.
 func locate(f *finding.Finding, reference Origin, layers []*values.Document) {
 	f.File, f.Line, f.Column = reference.File, reference.Line, 0
-	if f.Rule != check.RuleSchema && f.Rule != check.RuleUnknownKey {
+	if f.Rule != check.RuleSchema && f.Rule != check.RuleUnknownKey && f.Rule != ruleRender {
 		f.Path = ""
 		return
 	}

@@ -7,13 +7,14 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 )
 
 // BuiltInKubernetes is the Kubernetes version to render for without a cluster. Its API types are compiled in.
-const BuiltInKubernetes = "1.36.0"
+const BuiltInKubernetes = trial.Kubernetes
 
 // Target is the cluster that charts are rendered for. Empty fields are read from the cluster, if there is one.
 type Target struct {

@@ -21,13 +21,6 @@ type Part struct {
 // Title returns the name in Chart.yaml.
 func (c *Chart) Title() string { return c.chart.Name() }
 
-// HasTemplates reports whether the chart or a subchart has a template. A chart from FromInterface has none.
-func (c *Chart) HasTemplates() bool { return hasTemplates(c.chart) }
-
-func hasTemplates(c *chart.Chart) bool {
-	return len(c.Templates) > 0 || slices.ContainsFunc(c.Dependencies(), hasTemplates)
-}
-
 // Judged returns the inputs of Helm's schema validation: the coalesced values, with numbers as json.Number, and the
 // chart with its enabled subcharts. It returns the same errors as Effective. The values share memory with the chart's
 // defaults and must not be modified.

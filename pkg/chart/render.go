@@ -10,6 +10,8 @@ import (
 	"strings"
 	"time"
 
+	"helm.sh/helm/v3/pkg/chart"
+
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/sdk"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -105,7 +107,7 @@ func (c *Chart) render(in Rendering) ([]Document, error) {
 	release := sdk.Release{Name: in.Release, Namespace: in.Namespace, KubeVersion: in.KubeVersion, APIVersions: in.APIVersions}
 	files, err := c.execute(own, coalesced, release, in.Values)
 	if err != nil {
-		return nil, fmt.Errorf("%w: %w", ErrRender, redactTemplateError(err))
+		return nil, fmt.Errorf("%w: %w", ErrRender, redactTemplateError(own, err))
 	}
 	return in.documents(own, files)
 }
@@ -118,12 +120,13 @@ var (
 	yamlLine      = regexp.MustCompile(`line (\d+)`)
 	schemaChart   = regexp.MustCompile(`(?m)^([A-Za-z0-9_.-]+):$`)
 	schemaPath    = regexp.MustCompile(`(?m)^- at '([^']*)'`)
+	wrongType     = regexp.MustCompile(`can't evaluate field|wrong type for value|range can't iterate`)
 	function      = regexp.MustCompile(`error calling ([A-Za-z0-9]+)`)
 )
 
-// redactTemplateError reduces a template error to its location and the function that failed. It also drops the messages
-// of `fail` and `required`, which often contain values.
-func redactTemplateError(err error) error {
+// redactTemplateError reduces a template error to its location and the function that failed. It keeps the message of
+// `fail` or `required` only if that is a literal in the chart, because others often contain values.
+func redactTemplateError(c *chart.Chart, err error) error {
 	text := err.Error()
 	where := "a template"
 	if m := templatePlace.FindStringSubmatch(text); m != nil {
@@ -137,7 +140,12 @@ func redactTemplateError(err error) error {
 		what = "function " + m[len(m)-1][1] + " failed"
 	case strings.Contains(text, "nil pointer evaluating"):
 		what = "a referenced value is missing"
+	case wrongType.MatchString(text):
+		what = "a value has the wrong type"
 	case strings.HasPrefix(text, "execution error at"):
+		if _, message, _ := strings.Cut(text, "): "); hasMessage(c, message) {
+			return fmt.Errorf("%s: the chart rejects the values: %q", where, message)
+		}
 		what = "the chart rejects the values (fail or required)"
 	case strings.Contains(text, "parse error"):
 		what = "parse error"

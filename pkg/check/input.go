@@ -46,4 +46,7 @@ type Charts interface {
 type Options struct {
 	// StrictKeys reports custom keys that are in neither the chart's defaults nor its schema.
 	StrictKeys bool
+	// Render, if set, renders each app for its KubeVersion and APIVersions, which may be empty; its other fields are
+	// ignored. StrictKeys then reports only keys whose removal changes no rendered object.
+	Render *chart.Rendering
 }

@@ -26,6 +26,8 @@ const (
 	RuleChart = "chart-missing"
 	// RuleUnknownKey reports a custom key that the chart does not define. It requires Options.StrictKeys.
 	RuleUnknownKey = "unknown-key"
+	// ruleRender reports a chart that fails with the app's values. It requires Options.Render.
+	ruleRender = "values-render"
 	// ruleType reports a custom value whose type differs from the chart's default.
 	ruleType = "values-type"
 	// RuleException reports an unused exception in .apl.yaml.
@@ -113,6 +115,7 @@ func Rules() []finding.Rule {
 		{ID: RuleFileMissing, Severity: e, Summary: "an Application lists a value file that does not exist"},
 		{ID: RuleOrder, Severity: e, Summary: "valueFiles is not exactly the managed file, then the custom file"},
 		{ID: RuleParse, Severity: e, Summary: "Helm cannot parse a value file, or misreads it"},
+		{ID: ruleRender, Severity: e, Summary: "the chart does not render with the values"},
 		{ID: RuleSchema, Severity: e, Summary: "the values do not match the chart's schema"},
 		{ID: RuleSecret, Severity: e, Summary: "a value file contains a plaintext secret"},
 		{ID: ruleType, Severity: i, Summary: "a custom value has another type than the chart's default"},

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
@@ -15,6 +16,7 @@ import (
 type Result struct {
 	Findings []finding.Finding // sorted
 	Checked  []finding.Unit    // every checked file, with its app if it has one
+	Rendered int               // the apps whose chart was run, also if it failed
 }
 
 // Run checks a values repo. It returns an error only if .apl.yaml names an unknown rule or ctx is done. Any file or
@@ -37,7 +39,7 @@ func Run(ctx context.Context, in Input, options Options) (*Result, error) {
 			return nil, err
 		}
 	}
-	return &Result{Findings: severities.apply(r.found), Checked: r.checked}, nil
+	return &Result{Findings: severities.apply(r.found), Checked: r.checked, Rendered: int(r.rendered.Load())}, nil
 }
 
 type run struct {
@@ -47,6 +49,7 @@ type run struct {
 	scanner  *scan.Scanner
 	known    sync.Map // the cached results of knownOf, by chart
 	missing  sync.Map // value files reported as missing; a misspelled copy is then not reported as unused
+	rendered atomic.Int64
 
 	inventory
 	// searchedObjects records which objects were scanned for secrets, by "kind/namespace/name".

@@ -38,9 +38,16 @@ func (c *valueCheck) chart(ctx context.Context, managed, custom *values.Document
 	}
 	j := &schemaCheck{check: c, source: source, loaded: loaded, layers: []*values.Document{managed, custom}}
 	j.validate(ctx)
+	renders := c.run.options.Render != nil
+	if renders {
+		c.render(ctx, source, managed, custom)
+	}
 	c.types(loaded, custom)
 	if c.run.options.StrictKeys && len(custom.Values) > 0 {
 		c.unknownKeys(loaded, managed, custom)
+		if renders {
+			c.findings = c.trial(managed, custom).Confirm(ctx, c.findings)
+		}
 	}
 }
 

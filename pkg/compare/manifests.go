@@ -61,7 +61,7 @@ func (c *Manifests) app(ctx context.Context, repo inventory.App, application *ar
 		return out, ctx.Err()
 	}
 	rendering := live.Rendering(source, repo.ID, repo.User(), c.Capabilities.KubeVersion, c.Capabilities.APIVersions)
-	rendered, random, err := c.render(ctx, loaded, rendering)
+	rendered, random, err := c.render(ctx, loaded, rendering, r.add)
 	if err != nil {
 		r.fail(RuleRender, err.Error(), "fix the values or the chart; see kubectl apl validate")
 		return out, ctx.Err()

@@ -5,9 +5,11 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
@@ -26,7 +28,12 @@ func (c *Manifests) chart(ctx context.Context, a *argocd.Application) (*chart.Ch
 }
 
 // render renders a chart twice. It returns the objects, and the fields that differ between the two renderings.
-func (c *Manifests) render(ctx context.Context, loaded *chart.Chart, in chart.Rendering) (out []manifest.Object, random []manifest.Difference, err error) {
+func (c *Manifests) render(
+	ctx context.Context, loaded *chart.Chart, in chart.Rendering, warn func(finding.Finding),
+) (out []manifest.Object, random []manifest.Difference, err error) {
+	if in, err = (trial.App{Chart: loaded, Rendering: in}).Checked(warn); err != nil {
+		return nil, nil, err
+	}
 	var texts [2][]manifest.Text
 	for i := range texts {
 		documents, err := loaded.Render(ctx, in)

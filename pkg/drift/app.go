@@ -29,7 +29,14 @@ func (c *comparison) app(ctx context.Context, a App) AppReport {
 	u := &appCheck{comparison: c, app: a}
 	if u.read() {
 		u.checkSchemas(ctx)
+		renders := a.Rendering != nil && a.Managed.Data != nil // an app that is not migrated has its values elsewhere
+		if renders {
+			u.render(ctx)
+		}
 		u.effects()
+		if renders {
+			u.confirm(ctx)
+		}
 	} else {
 		c.usage.incomplete = true
 	}

@@ -1,6 +1,6 @@
 // Package drift reports how a chart upgrade affects values: which keys were added, removed or changed, and which value
-// files of a repo break or lose their effect. It works on loaded charts and file contents. It renders nothing, and does
-// not access the disk, the network or a cluster.
+// files of a repo break or lose their effect. It works on loaded charts and file contents. It does not
+// access the disk, the network or a cluster.
 //
 // A chart's interface is its values.schema.json, or its values.yaml if it has no schema, plus the interfaces of its
 // subcharts under their keys. Value files are checked as Helm checks them: they are coalesced with the chart's defaults
@@ -39,6 +39,9 @@ type Source struct {
 type App struct {
 	ID              app.ID
 	Managed, Custom File
+	// Rendering, if set, has the Application's options, with which the app is rendered on both charts. Its Values are
+	// ignored. A key is then reported as unused only if removing it changes no rendered object.
+	Rendering *chart.Rendering
 }
 
 // File is a value file. Data is nil if the file does not exist.

@@ -15,6 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -52,6 +53,7 @@ func Users(repo inventory.Repo, names []string, wanted []app.ID) ([]App, []findi
 			}
 			open = slices.DeleteFunc(open, func(o app.ID) bool { return o == id })
 			one, more := valueFiles(repo, id)
+			one.Rendering = new(live.Rendering(a, id, nil, "", nil))
 			out, unread = append(out, one), append(unread, more...)
 		}
 	}

@@ -47,6 +47,8 @@ type Summary struct {
 	Infos    int `json:"infos"`
 	Apps     int `json:"apps"`
 	Files    int `json:"files"`
+	// Rendered counts the apps whose chart was run, also if it failed.
+	Rendered int `json:"rendered,omitempty"`
 }
 
 // NewReport returns a report with the findings sorted by Compare, deduplicated and counted. It counts the apps and

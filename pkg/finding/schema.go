@@ -24,6 +24,7 @@ func ReportSchema() ([]byte, error) {
 			"warnings": number("Findings of severity warning."),
 			"infos":    number("Findings of severity info."),
 			"apps":     number("Apps that were checked."),
+			"rendered": number("Apps whose chart was run, also if it failed. Absent if there are none."),
 			"files":    number("Files that were checked."),
 		}, "errors", "warnings", "infos", "apps", "files"),
 	}, "apiVersion", "kind", "findings", "summary")

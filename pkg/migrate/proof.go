@@ -56,8 +56,9 @@ type Proof struct {
 	// Left describes anything else that was left out of the comparison.
 	Left string `json:"left,omitempty"`
 
-	breaking  []string // CRD changes that break existing objects
-	immutable []string // changed immutable fields, each with its object
+	breaking  []string          // CRD changes that break existing objects
+	immutable []string          // changed immutable fields, each with its object
+	unchecked []finding.Finding // warnings about schemas that could not be applied
 }
 
 // ProofDifference is one difference that a proof found.
@@ -215,6 +216,9 @@ func (d *decision) allPinned() bool {
 func (d *decision) checkProof() {
 	if d.blocked() {
 		return
+	}
+	for _, f := range d.Proof.unchecked {
+		d.add(f)
 	}
 	accepted := slices.ContainsFunc(d.Introduced, func(i Introduced) bool { return i.Effect == Accepted })
 	if len(d.Proof.breaking) > 0 {

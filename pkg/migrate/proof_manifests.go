@@ -1,8 +1,10 @@
 package migrate
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -18,15 +20,21 @@ func (d *decision) proofByManifests(ctx context.Context) *Proof {
 		return &Proof{Result: Unproven, Reason: "no chart to render"}
 	}
 	written := values.Merge(d.managed.Values, d.custom) // readBack checked that the files hold these values
-	r, err := proof.Comparison{
+	c := proof.Comparison{
 		Before:   proof.Side{Name: "the live values", Chart: d.loaded, Rendering: d.rendering(d.live.Values)},
 		After:    proof.Side{Name: "managed and custom", Chart: d.loaded, Rendering: d.rendering(written)},
 		Detector: d.detector, Layers: []map[string]any{d.managed.Values, d.custom},
-	}.Run(ctx)
+	}
+	var unchecked []finding.Finding
+	warn := func(f finding.Finding) { unchecked = append(unchecked, f) }
+	if err := cmp.Or(c.Before.Prepare(nil, warn), c.After.Prepare(nil, warn)); err != nil {
+		return &Proof{Result: Unproven, Reason: err.Error()}
+	}
+	r, err := c.Run(ctx)
 	if err != nil {
 		return &Proof{Result: Unproven, Reason: err.Error()}
 	}
-	p := &Proof{Objects: r.Objects, Hooks: r.Hooks, Random: r.Random, breaking: r.Breaking, immutable: r.Immutable}
+	p := &Proof{Objects: r.Objects, Hooks: r.Hooks, Random: r.Random, breaking: r.Breaking, immutable: r.Immutable, unchecked: slices.Compact(unchecked)}
 	if r.Tests > 0 {
 		p.Left = finding.Count(r.Tests, "object") + " for helm test, which Argo CD does not run"
 	}

@@ -47,7 +47,7 @@ func (p *Plan) compare(ctx context.Context, now, next *argocd.Application) Compa
 	p.checkValueFiles(ctx, now.Name(), before, after)
 	var result proof.Result
 	if err == nil {
-		result, err = p.prove(ctx, before, after)
+		result, err = p.prove(ctx, now.Name(), before, after)
 	}
 	out := Compared{Application: now.Name(), Result: Equal, Differences: result.Differences, Random: result.Random}
 	if err != nil {
@@ -63,13 +63,21 @@ func (p *Plan) compare(ctx context.Context, now, next *argocd.Application) Compa
 }
 
 // prove compares the rendered objects of all sources at once, because an object can move between sources.
-func (p *Plan) prove(ctx context.Context, before, after []part) (proof.Result, error) {
+func (p *Plan) prove(ctx context.Context, application string, before, after []part) (proof.Result, error) {
+	warn := func(f finding.Finding) {
+		if f.App = application; !slices.Contains(p.Findings, f) {
+			p.Findings = append(p.Findings, f)
+		}
+	}
 	c := proof.Comparison{Detector: p.in.Detector}
 	side := func(set string, parts, others []part) (proof.Side, error) {
 		var charts []proof.Side
 		for _, s := range parts {
 			loaded, err := p.load(ctx, s)
-			if err == nil {
+			if loaded.Name = set; err == nil {
+				if err := loaded.Prepare(p.in.Schemas, warn); err != nil {
+					return loaded, err
+				}
 				charts, c.Layers = append(charts, loaded), append(c.Layers, loaded.Values)
 			} else if !slices.ContainsFunc(others, func(other part) bool { return other.key == s.key }) { // ignore if unchanged
 				return loaded, fmt.Errorf("%s of %s: %w", s.At, set, err)
@@ -78,7 +86,7 @@ func (p *Plan) prove(ctx context.Context, before, after []part) (proof.Result, e
 		if len(charts) == 0 {
 			return proof.Side{}, fmt.Errorf("%s has no chart that can be rendered", set)
 		}
-		charts[0].Name, charts[0].More = set, charts[1:]
+		charts[0].More = charts[1:]
 		return charts[0], nil
 	}
 	var errBefore, errAfter error

@@ -2,6 +2,7 @@ package trial
 
 import (
 	"context"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -25,6 +26,28 @@ func (a App) Culprit(ctx context.Context, keys []values.Path) values.Path {
 		return key
 	}
 	return a.bisect(ctx, switches)
+}
+
+// Blame is like Culprit for all keys of one layer of the values. If no single leaf is at fault, it tries their parents.
+func (a App) Blame(ctx context.Context, layer map[string]any) values.Path {
+	var keys []values.Path
+	depth := 0
+	for _, leaf := range values.Leaves(layer, nil) {
+		keys, depth = append(keys, leaf.Path), max(depth, len(leaf.Path))
+	}
+	for level := keys; depth > 0; depth-- {
+		if key := a.Culprit(ctx, level); key != nil {
+			return key
+		}
+		level = nil
+		for _, key := range keys {
+			if len(key) >= depth {
+				level = append(level, key[:depth-1])
+			}
+		}
+		level = slices.CompactFunc(level, slices.Equal)
+	}
+	return nil
 }
 
 func (a App) bisect(ctx context.Context, keys []values.Path) values.Path {

@@ -1,6 +1,7 @@
 package trial
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
@@ -22,28 +24,36 @@ const (
 // SkipSchema and validates the values itself. The warning names a schema that it could not apply, and the next step.
 // The error wraps chart.ErrRender, and never quotes a value.
 func (a App) Prepare() (r chart.Rendering, warning string, err error) {
-	r = a.Rendering
+	r, err = a.Checked(func(f finding.Finding) { warning = f.Message + "; " + f.Next })
+	return r, warning, err
+}
+
+// Checked is like Prepare, but passes the warning to a function.
+func (a App) Checked(warn func(finding.Finding)) (chart.Rendering, error) {
+	r := a.Rendering
 	if r.SkipSchema || !refersOutside(a.Chart.Whole()) {
-		return r, "", nil
+		return r, nil
 	}
 	r.SkipSchema = true
 	tree, top, err := a.Chart.Judged(r.Values)
 	if err != nil {
-		return r, "", fmt.Errorf("render chart %s: %w: %w", a.Chart.Title(), chart.ErrRender, err)
-	}
-	if a.Schemas == nil {
-		a.Schemas = &schema.Cache{}
+		return r, fmt.Errorf("render chart %s: %w: %w", a.Chart.Title(), chart.ErrRender, err)
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), maxValidateTime)
 	defer cancel()
-	report := a.Schemas.ForChart(ctx, Schemas(top), tree)
+	report := cmp.Or(a.Schemas, &schema.Cache{}).ForChart(ctx, Schemas(top), tree)
 	if len(report.Errors) > 0 {
-		warning = fmt.Sprintf("the values are not validated: %v; %s", report.Errors[0], report.Errors[0].Next)
+		f := finding.Finding{Rule: "schema-unchecked", Severity: finding.Warning,
+			Message: "the values are not validated: " + report.Errors[0].Error(), Next: report.Errors[0].Next}
+		if a.Schemas == nil { // the command has no --schema-dir
+			f.Next = "validate them with kubectl apl validate --schema-dir DIR"
+		}
+		warn(f)
 	}
 	if len(report.Violations) > 0 {
 		err = fmt.Errorf("render chart %s: %w: values.schema.json rejects the values at %s", a.Chart.Title(), chart.ErrRender, places(report.Violations))
 	}
-	return r, warning, err
+	return r, err
 }
 
 func refersOutside(p chart.Part) bool {

@@ -1,5 +1,4 @@
-// Package trial finds out what only rendering can tell about values: which key makes a chart fail, and which keys have
-// no effect.
+// Package trial renders a chart with keys removed, to find the key that makes it fail and the keys without effect.
 package trial
 
 import (

@@ -97,9 +97,19 @@ func TestCulprit(t *testing.T) {
 	}
 }
 
+func TestBlameTriesAMapAsAWhole(t *testing.T) {
+	t.Parallel()
+	const custom = "{a: x, b: {c: {d: x, e: x}, f: x}}"
+	a, _ := newApp(t, `a: x{{ upper (.Values.b.c | default "") }}`, "", "", custom)
+	if got := a.Blame(t.Context(), parse(t, custom)).String(); got != "b.c" {
+		t.Errorf("got %s, want b.c", got)
+	}
+}
+
 func TestPrepareAppliesARemoteSchemaOrWarns(t *testing.T) {
 	t.Parallel()
 	a, _ := newApp(t, "a: x", `{"properties": {"a": {"$ref": "https://schemas.example/a.json"}}}`, "", "a: hunter2")
+	a.Schemas = schema.NewCache(nil)
 	r, warning, err := a.Prepare()
 	if err != nil || !r.SkipSchema || !strings.Contains(warning, "DIR/schemas.example/a.json and pass --schema-dir") {
 		t.Errorf("without a copy: %v, %q, %v", r.SkipSchema, warning, err)

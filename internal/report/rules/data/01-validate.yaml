@@ -357,9 +357,10 @@ rules:
   cause: >-
     The schema refers to a URN, which Helm does not resolve, or the Application sets `helm.skipSchemaValidation`.
     Invalid values can pass both here and in Helm. It is also reported for a chart whose dependencies are neither in
-    `charts/` nor could be fetched.
+    `charts/` nor could be fetched, and by commands that render a chart without a copy of its schema's remote `$ref`.
   fix: >-
-    Ask the chart's maintainers to inline the reference. Remove `skipSchemaValidation` unless the schema is wrong.
+    Pass copies with `--schema-dir`, or ask the chart's maintainers to inline the reference.
+    Remove `skipSchemaValidation` unless the schema is wrong.
   example: |-
     helm:
       skipSchemaValidation: true
@@ -467,14 +468,13 @@ rules:
   meaning: the chart does not define this key
   cause: >-
     With `--strict-keys`: a key in `values.custom.yaml` is not in the defaults or schemas of the chart or its subcharts,
-    enabled or not. Helm silently ignores such typos.
+    enabled or not, and removing it changes no rendered object. Helm silently ignores such typos.
 
 
     Only the top key of an unknown map is reported. Any key is allowed below a default that is an empty map, null, list
     or scalar, and where a schema leaves keys open. A global is known if any chart has a default for it.
   fix: >-
-    Correct the key. If templates read it without a default, the finding is a false positive: turn the rule off in
-    `.apl.yaml`, or drop `--strict-keys`.
+    Correct or remove the key. With `--skip-render`, check first that no template reads it without a default.
   example: |-
     image:
       tga: "1.2"   # should be tag
@@ -543,6 +543,23 @@ rules:
     image: {repository: registry.example.com/web}
     replicas: 2
     image: {tag: "1.2"}   # replaces line 1, so repository is lost
+
+- id: values-render
+  severity: error, warning
+  meaning: the chart does not render with the values
+  cause: >-
+    A template fails, or prints invalid YAML, so Argo CD reports a ComparisonError and does not sync the app. The
+    message has the template's line. If the app renders without one of the custom keys, the finding points at that key.
+    Otherwise it points at the Application.
+
+
+    In `schema diff` it is a warning that the upgrade was not rendered: the app fails on the old chart too, or the new
+    chart lacks its subcharts.
+  fix: >-
+    Correct the value. `helm template` with both value files prints the whole message, which can quote values. If the
+    chart depends on the cluster, pass `--kube-version` and `--api-versions`. `--skip-render` turns the check off.
+  example: |-
+    hosts: [a.example.test]   # the template reads .name of each item
 
 - id: values-schema
   severity: error

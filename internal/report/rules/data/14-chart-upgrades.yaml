@@ -65,15 +65,15 @@ rules:
 - id: custom-breaks
   severity: error
   meaning: the new chart rejects the app's values
-  cause: A custom value that was valid fails with the new chart, or a newly required value is missing.
+  cause: A custom value that was valid fails in the new chart's schema or templates, or a newly required value is missing.
   fix: Update the custom file before you upgrade the chart.
   example: |-
     replicas: 1   # the new schema requires at least 2
 
 - id: managed-breaks
-  severity: warning
+  severity: error, warning
   meaning: the new chart rejects a managed value
-  cause: The managed file was computed for the old chart.
+  cause: The managed file was computed for the old chart. It is an error if a template fails on the value.
   fix: Run `reconcile` with the new platform version to regenerate it.
   example: |-
     kubectl apl reconcile --helmfile ../apl-core
@@ -81,7 +81,7 @@ rules:
 - id: custom-without-effect
   severity: warning
   meaning: an override stops working with the new chart
-  cause: The old chart defines this key and the new one does not.
+  cause: Only the old chart defines or reads this key. With the new one, removing it changes no rendered object.
   fix: Move the value to the key that replaces it, or remove it.
   example: |-
     replicaCount: 3   # the new chart calls it replicas
@@ -107,7 +107,7 @@ rules:
 - id: custom-takes-effect
   severity: info
   meaning: an unused override starts to take effect
-  cause: The new chart defines this key and the old one does not.
+  cause: The new chart defines this key, and the old one neither defines nor reads it.
   fix: Check that you still want the value.
   example: |-
     networkPolicy:
@@ -116,8 +116,8 @@ rules:
 - id: custom-unknown
   severity: info
   meaning: neither chart defines this key
-  cause: The key is in the defaults and schema of neither chart. It may be a typo or a leftover.
-  fix: Correct or remove it, unless templates read it without a default.
+  cause: The key is in the defaults and schema of neither chart, and removing it changes no rendered object.
+  fix: Correct or remove it. It may be a typo or a leftover.
   example: |-
     replcas: 3   # should be replicas
 

@@ -1,0 +1,45 @@
+package chart
+
+import (
+	"bytes"
+	"regexp"
+	"slices"
+	"strconv"
+
+	"helm.sh/helm/v3/pkg/chart"
+)
+
+// HasTemplates reports whether the chart or a subchart has a template. A chart from FromInterface has none.
+func (c *Chart) HasTemplates() bool { return len(templates(c.chart)) > 0 }
+
+var quotedAPIVersion = regexp.MustCompile(`"([a-z0-9.-]+/v\d[a-z0-9]*(?:/[A-Z]\w*)?|v1/[A-Z]\w*)"`)
+
+// APIVersions returns the API versions, such as monitoring.coreos.com/v1, that the templates seem to look for in
+// .Capabilities. It finds only those that are written out.
+func (c *Chart) APIVersions() (out []string) {
+	for _, t := range templates(c.chart) {
+		if bytes.Contains(t.Data, []byte("Versions")) { // .Capabilities.APIVersions, or a helper such as apiVersions.has
+			for _, m := range quotedAPIVersion.FindAllSubmatch(t.Data, -1) {
+				out = append(out, string(m[1]))
+			}
+		}
+	}
+	slices.Sort(out)
+	return slices.Compact(out)
+}
+
+// hasMessage reports whether a template passes the message as a literal to fail or required. It then holds no value.
+func hasMessage(c *chart.Chart, message string) bool {
+	quoted := strconv.Quote(message)
+	return slices.ContainsFunc(templates(c), func(t *chart.File) bool {
+		return bytes.Contains(t.Data, []byte("fail "+quoted)) || bytes.Contains(t.Data, []byte("required "+quoted))
+	})
+}
+
+func templates(c *chart.Chart) []*chart.File {
+	out := slices.Clone(c.Templates)
+	for _, sub := range c.Dependencies() {
+		out = append(out, templates(sub)...)
+	}
+	return out
+}

@@ -1,0 +1,73 @@
+package drift
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// trial returns the app on one of the charts. It skips the schema, which checkSchemas has applied.
+func (u *appCheck) trial(s Source) trial.App {
+	a := trial.App{Chart: s.Chart, Rendering: *u.app.Rendering, Below: u.managed.Values}
+	a.Values, a.SkipSchema = values.Merge(u.managed.Values, u.custom.Values), true
+	a.KubeVersion = cmp.Or(a.KubeVersion, u.in.KubeVersion)
+	return a
+}
+
+// render reports a new chart that fails with the app's values, unless its schema or its Kubernetes range already does.
+func (u *appCheck) render(ctx context.Context) {
+	next := u.in.New.Chart
+	takes, _ := next.Takes(u.in.KubeVersion)
+	rejected := slices.ContainsFunc(u.findings, func(f finding.Finding) bool { return f.Rule == "custom-breaks" || f.Rule == "managed-breaks" })
+	if rejected || u.is.err != nil || !next.HasTemplates() || !takes && u.in.KubeVersion != "" {
+		return
+	}
+	after, err := u.trial(u.in.New).Try(ctx)
+	if err == nil {
+		return
+	}
+	f := finding.Finding{Rule: "custom-breaks", Severity: finding.Error, File: u.app.Custom.Path,
+		Message: "the new chart fails: " + err.Error(), Next: "change the values before upgrading"}
+	_, before := u.trial(u.in.Old).Try(ctx)
+	switch {
+	case next.Incomplete() != nil:
+		f.Rule, f.Severity, f.Next = "values-render", finding.Warning, "vendor the subcharts, so that the app can be rendered"
+	case before != nil && u.in.Old.Chart.Incomplete() == nil:
+		f.Rule, f.Severity, f.Next = "values-render", finding.Warning, "run kubectl apl validate, and fix that first"
+		f.Message = "both charts fail: " + err.Error()
+	case errors.Is(err, chart.ErrRender): // after a timeout, each further render would take as long
+		if key := after.Blame(ctx, u.custom.Values); key != nil {
+			u.refused = append(u.refused, key)
+			u.place(&f, u.custom, key)
+			break
+		}
+		after.Below = nil
+		if key := after.Blame(ctx, u.managed.Values); key != nil {
+			f.Rule, f.Next = "managed-breaks", "run kubectl apl reconcile for the new version, or override the value"
+			u.place(&f, u.managed, key)
+		}
+	}
+	u.add(f)
+}
+
+// confirm drops the findings that call a key unused although a template reads it.
+func (u *appCheck) confirm(ctx context.Context) {
+	u.findings = u.trial(u.in.New).Confirm(ctx, u.findings)
+	old := u.trial(u.in.Old)
+	unusedBefore := old.ConfirmRules(ctx, u.findings, "custom-takes-effect", "custom-unknown")
+	for _, f := range u.findings {
+		if f.Rule == "custom-unknown" && !slices.Contains(unusedBefore, f) {
+			if _, err := old.Try(ctx); err == nil {
+				f.Rule, f.Severity, f.Message = "custom-without-effect", finding.Warning, "no effect: only the old chart reads this key"
+			}
+			unusedBefore = append(unusedBefore, f)
+		}
+	}
+	u.findings = unusedBefore
+}
