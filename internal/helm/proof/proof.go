@@ -117,7 +117,7 @@ func (c Comparison) Run(ctx context.Context) (Result, error) {
 const rounds = 3
 
 // compare returns the real differences, and separately the noise: fields that change each time a side is rendered.
-// Both sides must have been rendered, because only that tells whether they vary.
+// It needs an earlier render of each side, which records the variance of its charts.
 func (c Comparison) compare(ctx context.Context, before, after []manifest.Text, r *Result) (found, noise []manifest.Difference, err error) {
 	renderings := [2][][]manifest.Text{{before}, {after}}
 	for round, compared := 0, []manifest.Difference(nil); ; round++ {

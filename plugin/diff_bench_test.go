@@ -1,0 +1,212 @@
+package plugin_test
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"math"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"sigs.k8s.io/yaml"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/plugin"
+)
+
+const benchKubernetes = "1.34.0"
+
+func aplCore(b *testing.B) string {
+	b.Helper()
+	if os.Getenv("APL_CORE") == "" {
+		b.Skip("APL_CORE names no folder with the charts of apl-core, which are not part of the project")
+	}
+	// Without its git folder, the checkout stands for every revision.
+	dir := b.TempDir()
+	if err := os.CopyFS(filepath.Join(dir, "charts"), os.DirFS(filepath.Join(os.Getenv("APL_CORE"), "charts"))); err != nil {
+		b.Fatal(err)
+	}
+	return dir
+}
+
+// diffBase runs the built program, and returns its time and the number of apps for each result.
+func diffBase(b *testing.B, repo, charts string, major helm.Major) (time.Duration, map[string]int) {
+	b.Helper()
+	cmd := exec.CommandContext(b.Context(), "../bin/kubectl-apl", "diff", "--base", "HEAD", "--repo", repo, "--charts", charts,
+		"--helm", string(major), "--kube-version", benchKubernetes, "-o", "json")
+	cmd.Env = []string{"HOME=" + b.TempDir(), "PATH=" + os.Getenv("PATH")}
+	start := time.Now()
+	out, err := cmd.Output()
+	took := time.Since(start)
+	var report struct{ Apps []struct{ Result string } }
+	if exit, ok := errors.AsType[*exec.ExitError](err); !ok || exit.ExitCode() != plugin.ExitFinding || json.Unmarshal(out, &report) != nil {
+		b.Fatalf("want differences: %v; run make bench\n%.2000s", err, out)
+	}
+	results := map[string]int{}
+	for _, a := range report.Apps {
+		results[a.Result]++
+	}
+	return took, results
+}
+
+func readTree(b *testing.B, name string) (tree map[string]any) {
+	b.Helper()
+	text, err := os.ReadFile(name)
+	if err == nil {
+		err = yaml.Unmarshal(text, &tree)
+	}
+	if err != nil {
+		b.Fatal(err)
+	}
+	return tree
+}
+
+// moreMemory returns values that change every memory limit in a tree.
+func moreMemory(tree map[string]any) map[string]any {
+	out := map[string]any{}
+	for key := range tree {
+		child := kube.NestedMap(tree, key)
+		if key == "limits" && child["memory"] != nil {
+			out[key] = map[string]any{"memory": "7777Mi"}
+		} else if below := moreMemory(child); len(below) > 0 {
+			out[key] = below
+		}
+	}
+	return out
+}
+
+// changeAllApps edits each custom file of a migrated repo. It returns the arguments of helm for both sides of each app.
+func changeAllApps(b *testing.B, r *platformRepo, charts string) (commands [][]string) {
+	b.Helper()
+	files, _ := filepath.Glob(r.path("env/manifests/namespaces/argocd/applications/*.yaml"))
+	for _, file := range files {
+		spec := kube.NestedMap(readTree(b, file), "spec")
+		source := kube.NestedMap(kube.Nested[[]any](spec, "sources")[0])
+		release, namespace := kube.NestedString(source, "helm", "releaseName"), kube.NestedString(spec, "destination", "namespace")
+		dir := r.path(filepath.Join("env/values", namespace, release))
+		managed, custom := filepath.Join(dir, "values.managed.yaml"), filepath.Join(dir, "values.custom.yaml")
+		edit := moreMemory(readTree(b, managed))
+		if len(edit) == 0 {
+			edit["podAnnotations"] = map[string]any{"revision": "2"}
+		}
+		for i, tree := range []map[string]any{readTree(b, custom), values.Merge(readTree(b, custom), edit)} {
+			text, _ := yaml.Marshal(tree)
+			name := []string{filepath.Join(b.TempDir(), "before.yaml"), custom}[i]
+			r.write(b, name, string(text))
+			commands = append(commands, []string{"template", release, filepath.Join(charts, kube.NestedString(source, "path")),
+				"--namespace", namespace, "--include-crds", "--kube-version", benchKubernetes, "--values", managed, "--values", name})
+		}
+	}
+	return commands
+}
+
+// BenchmarkDiffAllApps compares diff --base, after a change to every app of a real platform, with two runs of helm
+// template for each app. The best time of each counts.
+func BenchmarkDiffAllApps(b *testing.B) {
+	charts, r := aplCore(b), migratedCorpus(b)
+	commands := changeAllApps(b, r, charts)
+	for _, major := range []helm.Major{helm.V3, helm.V4} {
+		b.Run("Helm"+string(major), func(b *testing.B) {
+			bin := b.TempDir()
+			install := exec.CommandContext(b.Context(), "go", "install", "helm.sh/helm/v"+string(major)+"/cmd/helm@"+major.Version())
+			install.Env = append(os.Environ(), "GOBIN="+bin)
+			if out, err := install.CombinedOutput(); err != nil {
+				b.Fatalf("build helm: %v\n%s", err, out)
+			}
+			ours, rival := time.Duration(math.MaxInt64), time.Duration(math.MaxInt64)
+			for b.Loop() {
+				for range 3 {
+					took, results := diffBase(b, r.dir, charts, major)
+					if results["changed"]+results["same"] != len(commands)/2 || results["same"] > 5 {
+						b.Fatalf("%d apps were edited, and the results are %v", len(commands)/2, results)
+					}
+					start := time.Now()
+					for _, args := range commands {
+						if out, err := exec.CommandContext(b.Context(), filepath.Join(bin, "helm"), args...).Output(); err != nil || len(out) == 0 {
+							b.Fatalf("helm %v: %v", args, err)
+						}
+					}
+					ours, rival = min(ours, took), min(rival, time.Since(start))
+				}
+			}
+			faster := float64(rival) / float64(ours)
+			b.ReportMetric(ours.Seconds(), "s/diff")
+			if b.ReportMetric(faster, "x-faster-than-helm"); faster < 7 {
+				b.Errorf("%.1f times as fast as helm template, want 7", faster)
+			}
+		})
+	}
+}
+
+// oneChangedApp returns a repo of n Applications of cert-manager's chart, each with a value file. One of those is edited.
+func oneChangedApp(b *testing.B, n int) string {
+	b.Helper()
+	const application = `apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata:
+  name: app-%[1]d
+  namespace: argocd
+spec:
+  project: default
+  destination:
+    server: https://kubernetes.default.svc
+    namespace: app-%[1]d
+  syncPolicy:
+    automated:
+      prune: true
+  sources:
+  - repoURL: https://git.example.test/apl-core.git
+    path: charts/cert-manager
+    targetRevision: v1.0.0
+    helm:
+      valueFiles:
+      - $values/values/app-%[1]d.yaml
+  - repoURL: https://git.example.test/apps.git
+    targetRevision: HEAD
+    ref: values
+`
+	managed, err := os.ReadFile(filepath.Join(corpus(b), "managed", "cert-manager-cert-manager.yaml"))
+	if err != nil {
+		b.Fatal(err)
+	}
+	r := &platformRepo{dir: b.TempDir()}
+	for i := range n {
+		r.write(b, r.path(fmt.Sprintf("apps/app-%d.yaml", i)), fmt.Sprintf(application, i))
+		r.write(b, r.path(fmt.Sprintf("values/app-%d.yaml", i)), fmt.Sprintf("%s\npodLabels: {revision: r%d}\n", managed, i+1))
+	}
+	commitAll(b, r.dir)
+	if out, err := exec.CommandContext(b.Context(), "git", "-C", r.dir, "remote", "add", "origin", "https://git.example.test/apps.git").CombinedOutput(); err != nil {
+		b.Fatalf("%v: %s", err, out)
+	}
+	r.write(b, r.path("values/app-7.yaml"), fmt.Sprintf("%s\npodLabels: {revision: new}\n", managed))
+	return r.dir
+}
+
+// BenchmarkDiffOneApp compares diff --base for one changed app among 1,000 and among 10. The best time of each counts.
+func BenchmarkDiffOneApp(b *testing.B) {
+	charts, repos := aplCore(b), []string{oneChangedApp(b, 10), oneChangedApp(b, 1000)}
+	for _, major := range []helm.Major{helm.V3, helm.V4} {
+		b.Run("Helm"+string(major), func(b *testing.B) {
+			best := []time.Duration{math.MaxInt64, math.MaxInt64}
+			for b.Loop() {
+				for i := range 10 {
+					took, results := diffBase(b, repos[i%2], charts, major)
+					if len(results) != 1 || results["changed"] != 1 {
+						b.Fatalf("one app was edited, and the results are %v", results)
+					}
+					best[i%2] = min(best[i%2], took)
+				}
+			}
+			growth := float64(best[1]) / float64(best[0])
+			b.ReportMetric(best[1].Seconds(), "s/1000-apps")
+			if b.ReportMetric(growth, "x-of-10-apps"); growth > 3 {
+				b.Errorf("1,000 apps take %.1f times as long as 10, want at most 3", growth)
+			}
+		})
+	}
+}
