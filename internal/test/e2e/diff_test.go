@@ -41,6 +41,7 @@ func TestDiff(t *testing.T) {
 	f.Namespace(t, "teams")
 	f.Install(t, f.read(repo+"/root.yaml"))
 	f.settle()
+	before := f.snapshot()
 
 	for _, step := range []struct{ name, change, want string }{
 		{"Values", `echo '{image: "app:2", service: true, unused: 1}' > values/web.yaml; echo 'greeting: hi' >> values/cache.yaml`, `
@@ -101,12 +102,13 @@ func TestDiff(t *testing.T) {
 			removed ConfigMap shop/legacy-no-prune`},
 	} {
 		f.stage(step.name, func(*platform) {
-			before := f.snapshot()
 			f.run("cd repo; " + step.change)
 			predicted := f.predict()
 			f.run("cd repo; git add -A; git commit -qm Change; git push -q")
 			f.settle()
-			actual := changes(before, f.snapshot())
+			after := f.snapshot()
+			actual := changes(before, after)
+			before = after
 			if diff := cmp.Diff(strings.Split(step.want, "\n\t\t\t")[1:], actual); diff != "" {
 				f.t.Errorf("-want +Argo CD\n%s", diff)
 			}
