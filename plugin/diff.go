@@ -47,6 +47,7 @@ a cluster. Exits 1 if there are differences.`,
 	f.BoolVar(&o.server, "server-side", false, "with --manifests, use a dry run on the API server")
 	o.base.add(f)
 	f.liveFiles(&o.filenames)
+	f.Lookup("filename").Usage += "; with --base, those that are not in git"
 	o.charts.add(f, true)
 	f.readsRepo()
 	f.output(append(printer.DiffFormats(), "wide", "markdown", "html")...)

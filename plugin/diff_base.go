@@ -39,7 +39,7 @@ func (b *baseFlags) add(f flags) {
 // runBase compares the work tree with a revision.
 func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 	b := &o.base
-	err := cmp.Or(o.excludes("base", "manifests", "server-side", "filename"), o.excludes("fetch", "offline"), b.target.validate(), o.resolveHelm(ctx, nil))
+	err := cmp.Or(o.excludes("base", "manifests", "server-side"), o.excludes("fetch", "offline"), b.target.validate(), o.resolveHelm(ctx, nil))
 	if err != nil {
 		return err
 	}
@@ -48,13 +48,19 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 		return err
 	}
 	tuneGCForSmallHeap(o.env)
+	outside := map[string][]*argocd.Application{}
+	for _, file := range o.filenames {
+		if outside[file], err = o.readApplications(ctx, []string{file}); err != nil {
+			return err
+		}
+	}
 	repo, err := o.openSides(ctx)
 	if err != nil {
 		return err
 	}
 	defer repo.Close()
 	result, err := preview.Run(ctx, repo, preview.Request{
-		Apps: names, Helm: o.helm, Schemas: schemas, Detector: secret.New(),
+		Apps: names, Outside: outside, Helm: o.helm, Schemas: schemas, Detector: secret.New(),
 		KubeVersion: cmp.Or(b.target.KubeVersion, workflow.BuiltInKubernetes), APIVersions: b.target.APIVersions,
 		Progress: func(done, total int) { o.streams.Progress("comparing", done, total) },
 	})

@@ -74,6 +74,9 @@ func (r *run) compare(ctx context.Context, p pair) *App {
 			c.after.broken = unsupportedError("the revision changes, and --charts is no clone that has both revisions")
 		}
 	})
+	if was, is := branches(r.repo.Base, p.before), branches(r.repo.Work, p.after); len(was) > 0 && len(is) > 0 && !maps.Equal(was, is) {
+		c.after.broken = unsupportedError("it moves to another branch of this repo; check that branch out, and pass the old one to --base")
+	}
 	var trees []object
 	for _, l := range slices.Concat(c.before.loaded, c.after.loaded) {
 		trees = append(trees, values.Merge(merged(l.defaults), l.Values))
@@ -82,12 +85,28 @@ func (r *run) compare(ctx context.Context, p pair) *App {
 	if c.before.broken == nil || c.after.broken == nil {
 		c.render(ctx)
 	}
+	c.blind = c.before.broken != nil || c.after.broken != nil
 	c.pairCharts(func(before, after *loaded) {
 		c.Values = append(c.Values, c.changedValues(before, after)...)
 		c.checkUpgrade(ctx, before, after)
 	})
 	c.conclude(ctx)
 	return &c.App
+}
+
+// branches returns the branches of this repo that an app follows. A side reads all of them from its one tree.
+func branches(side *source.Side, d *declared) map[string]bool {
+	if d == nil || d.app == nil {
+		return nil
+	}
+	out := map[string]bool{}
+	sources, _, _ := d.app.Sources() // invalid sources fail the render
+	for _, s := range sources {
+		if s.Chart == "" && side.Own(s.RepoURL, s.TargetRevision) {
+			out[cmp.Or(s.TargetRevision, "HEAD")] = true
+		}
+	}
+	return out
 }
 
 // sameInput reports whether the change leaves an app's declaration and its files alone.
@@ -223,7 +242,10 @@ func (c *comparison) conclude(ctx context.Context) {
 // settings returns the fields of an Application that matter, apart from its values.
 func settings(d *declared) object {
 	tree := policy(d)
-	sources, _, _ := d.app.Sources() // invalid sources fail the render
+	sources, _, err := d.app.Sources()
+	if err != nil {
+		return tree // the app fails
+	}
 	for _, s := range sources {
 		at, _ := values.ParsePath(s.At)
 		options := maps.Clone(s.Helm())

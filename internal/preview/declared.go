@@ -11,7 +11,7 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/stream"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -26,11 +26,33 @@ type declared struct {
 	app        *argocd.Application // nil for a set or an error
 	set        object              // also set for the Applications that it generates
 	err        error
+	parent     *declared // the Application whose chart renders this one
 	// locate returns the line of a field of the Application. It is nil if the Application is generated.
 	locate func(values.Path) int
 }
 
 func (d *declared) setName() string { return kube.NestedString(d.set, "metadata", "name") }
+
+// descendsFrom reports whether d, or an Application that renders it, has a name.
+func (d *declared) descendsFrom(name string) bool {
+	return d != nil && (d.name == name || d.parent.descendsFrom(name))
+}
+
+// root returns the name of the set or Application in the file that leads to d. It is empty if d is in the file itself.
+func (d *declared) root() string {
+	if d.parent == nil {
+		return d.setName()
+	}
+	return cmp.Or(d.parent.root(), d.parent.name)
+}
+
+// spec returns a field of the Application's spec as JSON.
+func (d *declared) spec(field ...string) string {
+	if d.app == nil {
+		return ""
+	}
+	return phrase.JSON(kube.NestedMap(d.app.Object()["spec"], field...))
+}
 
 // names returns the names by which a user can select the app. d may be nil.
 func (d *declared) names() []string {
@@ -52,16 +74,20 @@ func (d *declared) lineOf(path values.Path) int {
 	return d.locate(path)
 }
 
-var kindLine = regexp.MustCompile(`(?m)^(?:\x{feff}|- )?["']?kind["']?\s*:\s*["']?Application(Set)?["']?\s*(#.*)?$`)
+const kindField = `["']?kind["']?\s*:\s*["']?Application(Set)?\b`
+
+// In a valid template, an indented kind refers to another object. In a broken file, the indentation may be the mistake.
+var topKind, anyKind = regexp.MustCompile(`(?m)^(?:\x{feff}|- )?` + kindField), regexp.MustCompile(kindField)
 
 // declares reports whether text that may be invalid YAML seems to declare an Application or an ApplicationSet.
-func declares(text []byte) bool {
-	return bytes.Contains(text, []byte("argoproj.io/")) && kindLine.Match(text)
+func declares(text []byte, kind *regexp.Regexp) bool {
+	return bytes.Contains(text, []byte("argoproj.io/")) && kind.Match(text)
 }
 
 // parse returns the declarations in a file. It passes over everything else, even if that is invalid.
 func parse(file string, text []byte) (out []declared) {
-	if !charset.IsUTF16(text) && (!bytes.Contains(text, []byte("argoproj.io/")) || !bytes.Contains(text, []byte("Application"))) {
+	text = asUTF8(text)
+	if !bytes.Contains(text, []byte("argoproj.io/")) || !bytes.Contains(text, []byte("Application")) {
 		return nil
 	}
 	documents := stream.New(file, bytes.NewReader(text), 2*len(text)+1)
@@ -70,13 +96,13 @@ func parse(file string, text []byte) (out []declared) {
 		switch {
 		case errors.Is(err, io.EOF):
 			return out
-		case err != nil && declares(text):
+		case err != nil && declares(text, anyKind):
 			return append(out, declared{name: file, file: file, err: err})
 		case err != nil:
 			return out
 		}
 		tree, err := doc.Decode()
-		if err != nil && declares(doc.Text) {
+		if err != nil && declares(doc.Text, anyKind) {
 			if bytes.Contains(doc.Text, []byte("{{")) || bytes.Contains(doc.Text, []byte("{%")) {
 				err = unsupportedError("the file is a template of another program")
 			}
@@ -130,9 +156,12 @@ func declare(tree object, file string, line int) (declared, bool) {
 type pair struct{ before, after *declared }
 
 // pairUp matches the declarations of both sides: by file and name, then by name alone, which follows a moved file.
+// Clusters often share a name, so an equal destination or spec is preferred.
 func pairUp(before, after []*declared) (pairs []pair) {
 	hidden := [2]map[string]*declared{hiding(before), hiding(after)}
 	for _, key := range []func(*declared) string{
+		func(d *declared) string { return d.file + "\n" + d.root() + "\n" + d.name + d.spec("destination") },
+		func(d *declared) string { return d.name + d.spec() },
 		func(d *declared) string { return d.file + "\n" + d.name },
 		func(d *declared) string { return d.name },
 	} {
@@ -150,10 +179,10 @@ func pairUp(before, after []*declared) (pairs []pair) {
 		})
 		before = slices.DeleteFunc(before, func(d *declared) bool { return taken[d] })
 	}
-	// An app is not added or removed if the other side's file or set cannot be read: it is paired with that error.
+	// An app is not added or removed if the other side's file, set or parent cannot be read: it is paired with that error.
 	used := map[*declared]bool{}
 	partner := func(d *declared, among map[string]*declared) *declared {
-		other := cmp.Or(among[d.file+"\n"+d.setName()], among[d.file+"\n"])
+		other := cmp.Or(among[d.file+"\n"+d.root()], among[d.file+"\n"])
 		used[other] = true
 		return other
 	}
@@ -180,12 +209,12 @@ func pairUp(before, after []*declared) (pairs []pair) {
 	return pairs
 }
 
-// hiding returns the errors that hide Applications, by file and set.
+// hiding returns the errors that hide Applications, by file and root.
 func hiding(list []*declared) map[string]*declared {
 	out := map[string]*declared{}
 	for _, d := range list {
-		if d.err != nil && (d.set != nil || d.name == d.file) {
-			out[d.file+"\n"+d.setName()] = d
+		if d.err != nil && (d.root() != "" || d.name == d.file) {
+			out[d.file+"\n"+d.root()] = d
 		}
 	}
 	return out

@@ -1,10 +1,12 @@
 package preview
 
 import (
+	"cmp"
 	"context"
 	"io/fs"
 	"maps"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -21,11 +23,11 @@ type finder struct {
 	*run
 	side  *source.Side
 	found []*declared
-	// parents maps the folder of each chart whose templates declare Applications to true once an app has rendered it.
+	// parents maps the folder of each chart whose templates declare Applications to true once an app uses it.
 	parents map[string]bool
 }
 
-// maxDepth limits the levels of charts that render Applications, because a chart can render its own Application.
+// maxDepth limits the levels of charts that render Applications, because a chart can render itself under new names.
 const maxDepth = 3
 
 // find returns the Applications of a side: those in files, those that sets generate, and those that charts render.
@@ -36,38 +38,47 @@ func (r *run) find(ctx context.Context, side *source.Side) []*declared {
 		list = append(list, f.read(name)...)
 	}
 	list = append(list, f.folderApps(list)...)
-	known := map[string]bool{}
+	for _, file := range slices.Sorted(maps.Keys(r.Outside)) {
+		for _, a := range r.Outside[file] {
+			list = append(list, declared{name: a.Name(), file: file, app: a})
+		}
+	}
 	for depth := 0; len(list) > 0; depth++ {
 		from := len(f.found)
 		for _, d := range list {
 			f.add(ctx, d)
-			known[d.name] = true
 		}
 		list = nil
 		for _, d := range f.found[from:] {
-			if depth < maxDepth {
-				list = append(list, slices.DeleteFunc(f.children(ctx, d), func(c declared) bool { return known[c.name] })...)
-			}
+			list = append(list, f.children(ctx, d, depth)...)
 		}
 	}
 	for _, dir := range slices.Sorted(maps.Keys(f.parents)) {
 		if !f.parents[dir] {
-			const reason = "the chart renders Applications, and no Application here could render the chart"
+			const reason = "the chart renders Applications, but its own Application is not in git; pass that with -f"
 			f.found = append(f.found, &declared{name: dir, file: dir, err: unsupportedError(reason)})
 		}
 	}
 	return f.found
 }
 
+// wrapsApps matches a Chart.yaml that names Argo's chart for Applications.
+var wrapsApps = regexp.MustCompile(`name: *["']?argocd-apps\b`)
+
 // read returns the declarations in a file. It only notes those in a chart's templates.
 func (f *finder) read(name string) []declared {
-	if ext := path.Ext(name); ext != ".yaml" && ext != ".yml" && ext != ".json" {
-		return nil
-	}
 	if dir, _, ok := strings.Cut("/"+name, "/templates/"); ok && has(f.side.Tree, path.Join(".", dir, "Chart.yaml")) {
-		if text, _ := f.side.Tree.ReadFile(name); declares(text) {
+		if text, _ := f.side.Tree.ReadFile(name); declares(text, topKind) {
 			f.parents[path.Join(".", dir)] = false
 		}
+		return nil
+	}
+	if path.Base(name) == "Chart.yaml" {
+		if text, _ := f.side.Tree.ReadFile(name); wrapsApps.Match(text) {
+			f.parents[path.Dir(name)] = false
+		}
+	}
+	if ext := path.Ext(name); ext != ".yaml" && ext != ".yml" && ext != ".json" {
 		return nil
 	}
 	key := name + "\n" + f.side.Tree.Digest(name)
@@ -138,35 +149,57 @@ func (f *finder) folderApps(list []declared) (out []declared) {
 	return out
 }
 
-// children returns the declarations that an app's charts render. Only charts that are known to have some are rendered:
-// those of this repo, and Argo's own argocd-apps. The comparison of the app reports any failure.
-func (f *finder) children(ctx context.Context, d *declared) (out []declared) {
+// children returns the declarations that an app's charts render. If a chart does not render, an error replaces its
+// Applications, so that they count neither as removed nor as unchanged.
+func (f *finder) children(ctx context.Context, d *declared, depth int) (out []declared) {
 	if d.app == nil {
 		return nil
 	}
 	parts, _ := split(f.side, d)
 	for _, p := range parts {
-		dir := path.Clean(p.Path)
-		if _, parent := f.parents[dir]; (!parent || !p.own) && path.Base(p.Chart) != "argocd-apps" {
+		if !f.isParent(p) {
 			continue
 		}
-		loaded, err := f.load(ctx, p)
-		if err != nil || loaded.Chart == nil {
-			continue
+		objects, err := f.rendered(ctx, p)
+		if depth == maxDepth {
+			objects, err = nil, unsupportedError("it is nested too deeply")
 		}
-		documents, err := loaded.Chart.Render(ctx, loaded.Rendering)
-		texts, _ := proof.Applied(documents, "")
-		objects, _ := manifest.Objects(texts)
-		if p.own && err == nil {
-			f.parents[dir] = true
+		if err != nil {
+			reason := "the chart that declares them does not render" // the app's own result has the masked cause
+			if skipped(err) {
+				reason = err.Error()
+			}
+			out = append(out, declared{name: "the apps of " + d.name, file: d.file, line: d.line, parent: d, err: unsupportedError(reason)})
 		}
 		for _, o := range objects {
-			if child, ok := declare(o.Tree, d.file, d.line); ok {
+			if child, ok := declare(o.Tree, d.file, d.line); ok && !d.descendsFrom(child.name) {
+				child.parent = d
 				out = append(out, child)
 			}
 		}
 	}
 	return out
+}
+
+// isParent reports whether a part's chart or one of its subcharts is known to render Applications, and marks those as used.
+func (f *finder) isParent(p part) (found bool) {
+	for dir := range f.parents {
+		if p.own && (dir == p.dir() || strings.HasPrefix(dir, path.Join(p.dir(), "charts")+"/")) && p.tool(f.side.Tree) == toolHelm {
+			f.parents[dir], found = true, true
+		}
+	}
+	return found || path.Base(p.Chart) == "argocd-apps"
+}
+
+func (f *finder) rendered(ctx context.Context, p part) ([]manifest.Object, error) {
+	l, err := f.load(ctx, p)
+	if err != nil || l.Chart == nil {
+		return nil, err
+	}
+	documents, errRender := l.Chart.Render(ctx, l.Rendering)
+	texts, _ := proof.Applied(documents, "")
+	objects, err := manifest.Objects(texts)
+	return objects, cmp.Or(errRender, err)
 }
 
 func has(files fs.FS, name string) bool {

@@ -33,6 +33,8 @@ type loaded struct {
 	warnings []string
 }
 
+const errOverride = unsupportedError("an .argocd-source file sets more than Helm options")
+
 func (r *run) load(ctx context.Context, p part) (*loaded, error) {
 	l, tool := &loaded{part: p}, p.OtherTool()
 	if err := refusal(tool); err != nil {
@@ -60,6 +62,9 @@ func (r *run) load(ctx context.Context, p part) (*loaded, error) {
 			patch, err := values.DecodeObject(path.Join(found.Dir, name), text)
 			if err != nil {
 				return nil, err
+			}
+			if len(patch) > 1 || len(patch) == 1 && patch[toolHelm] == nil {
+				return nil, errOverride
 			}
 			source = values.Merge(source, object{toolHelm: values.Merge(nil, asObject(patch[toolHelm]))})
 		}
@@ -104,6 +109,12 @@ func (l *loaded) alone(source object) (*argocd.Application, error) {
 	return argocd.New(object{"apiVersion": argocd.APIVersion, "kind": argocd.Kind, "metadata": object{"name": a.Name()}, "spec": spec})
 }
 
+// asUTF8 decodes a file by its byte order mark, as Argo CD does.
+func asUTF8(text []byte) []byte {
+	text, _, _ = transform.Bytes(unicode.BOMOverride(transform.Nop), text) // it replaces what it cannot decode
+	return text
+}
+
 // readDirectory reads the manifests of a folder as Argo CD's repo server does.
 func (l *loaded) readDirectory(files fs.FS) error {
 	alone, err := l.alone(values.Merge(l.part.tree(), object{"path": l.part.dir()}))
@@ -123,6 +134,8 @@ func (l *loaded) readDirectory(files fs.FS) error {
 			return fs.SkipDir
 		case entry.IsDir() || !folders[0].Takes(name):
 			return nil
+		case strings.HasPrefix(entry.Name(), ".argocd-source"):
+			return errOverride
 		case strings.HasSuffix(name, ".jsonnet"):
 			return unsupportedError("Jsonnet is not supported")
 		}
@@ -130,7 +143,7 @@ func (l *loaded) readDirectory(files fs.FS) error {
 		if errors.Is(err, fs.ErrNotExist) {
 			return nil // a dangling symlink
 		}
-		text, _, _ = transform.Bytes(unicode.BOMOverride(transform.Nop), text) // it replaces what it cannot decode
+		text = asUTF8(text)
 		isManifest := path.Ext(name) == ".json" || bytes.Contains(text, []byte("apiVersion")) && bytes.Contains(text, []byte("kind"))
 		if isManifest && !bytes.Contains(text, []byte("+argocd:skip-file-rendering")) {
 			l.Static = append(l.Static, chart.Document{Source: name, Text: string(text)})

@@ -23,6 +23,8 @@ type masker struct {
 	values   mask.Secrets // found in the values of both sides
 	// sealed holds the data of the Secrets that change. A value that ends up there is a secret, whatever its key.
 	sealed strings.Builder
+	// blind is true if the app did not render, so that any text may be meant for a Secret.
+	blind bool
 }
 
 // seal records the data of a Secret, or of the Secret templates in another object.
@@ -46,7 +48,7 @@ func (m *masker) isSealed(value any) bool {
 	}
 	const shortest = 4 // shorter texts would match everywhere
 	text := strings.TrimSpace(fmt.Sprint(value))
-	return len(text) >= shortest && strings.Contains(m.sealed.String(), text)
+	return len(text) >= shortest && (m.blind || strings.Contains(m.sealed.String(), text))
 }
 
 // value describes a difference between two trees of values.

@@ -3,6 +3,7 @@ package preview
 import (
 	"cmp"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -123,6 +124,10 @@ func (c *comparison) added(id manifest.ID, o manifest.Object) Object {
 	return Object{ID: id, Change: manifest.Added, Hook: o.Hook}
 }
 
+// inlineValues matches the path or the JSON of an Application's values. Only its own render shows which of them end up
+// in a Secret, so they are shown there, and not by the app that applies it.
+var inlineValues = regexp.MustCompile(`helm\.(values|valuesObject|parameters)\b|"(values|valuesObject|parameters)":`)
+
 func (c *comparison) changed(id manifest.ID, before, after manifest.Object, differences []manifest.Difference) Object {
 	out := Object{ID: id, Change: manifest.Changed, Hook: after.Hook}
 	if differences = slices.DeleteFunc(differences, func(d manifest.Difference) bool { return versionLabel(d.Path) }); len(differences) == 0 {
@@ -135,7 +140,8 @@ func (c *comparison) changed(id manifest.ID, before, after manifest.Object, diff
 		if d.Secret {
 			d.Before, d.After = true, true // the values are withheld, so show both masks
 		}
-		out.Fields = append(out.Fields, c.field(d.Path, d.Before, d.After, found, d.Secret))
+		inline := id.Group == "argoproj.io" && strings.HasPrefix(id.Kind, "Application") && inlineValues.MatchString(d.Path.String()+phrase.JSON([]any{d.Before, d.After}))
+		out.Fields = append(out.Fields, c.field(d.Path, d.Before, d.After, found, d.Secret || inline))
 	}
 	out.Risks = c.risks(out, before.Tree, after.Tree, differences)
 	for i, r := range out.Risks {

@@ -35,7 +35,7 @@ func split(side *source.Side, d *declared) (parts []part, err error) {
 		return nil, unsupportedError("the source hydrator is not supported")
 	}
 	sources, _, err := d.app.Sources()
-	if len(sources) == 0 {
+	if err != nil || len(sources) == 0 {
 		return nil, cmp.Or(err, errors.New("the Application has no source"))
 	}
 	for _, s := range sources {

@@ -18,6 +18,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
@@ -25,10 +26,12 @@ import (
 
 type object = map[string]any
 
-// Request selects the apps and tells how to render them.
+// Request selects the apps and the options for rendering them.
 type Request struct {
 	// Apps holds names of Applications, ApplicationSets or releases. If it is empty, all apps are compared.
-	Apps        []string
+	Apps []string
+	// Outside holds Applications that are not in git, by the file that has them. They count for both sides.
+	Outside     map[string][]*argocd.Application
 	Helm        helm.Major
 	KubeVersion string
 	APIVersions []string
@@ -107,7 +110,7 @@ func (r *run) selected(pairs []pair) ([]pair, error) {
 	return pairs, nil
 }
 
-// unsupportedError tells why we cannot render something that Argo CD can.
+// unsupportedError is the reason why we cannot render something that Argo CD can.
 type unsupportedError string
 
 func (e unsupportedError) Error() string { return string(e) }

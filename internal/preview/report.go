@@ -52,7 +52,7 @@ type App struct {
 	File        string `json:"file"`
 	Line        int    `json:"line,omitempty"`
 	Result      Result `json:"result"`
-	// Reason tells why objects were not compared. Untouched is true if none of the app's inputs changed either.
+	// Reason explains why objects were not compared. Untouched is true if none of the app's inputs changed either.
 	Reason    string `json:"reason,omitempty"`
 	Untouched bool   `json:"untouched,omitempty"`
 	// Settings lists the changed fields of the Application itself, apart from its values.
@@ -68,7 +68,7 @@ type Object struct {
 	manifest.ID
 	Change manifest.Change `json:"change"`
 	Hook   bool            `json:"hook,omitempty"`
-	// Kept tells why a removed object stays in the cluster.
+	// Kept explains why a removed object stays in the cluster.
 	Kept string `json:"kept,omitempty"`
 	// Fields omits the labels that hold the chart's version. It is empty if only those changed.
 	Fields []Field `json:"fields,omitempty"`

@@ -11,6 +11,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
+const ruleTakesEffect = "custom-takes-effect"
+
 // overrides returns the values that the platform sets, and those that the user sets on top of them.
 func (l *loaded) overrides() (managed, custom object) {
 	return merged(l.layers[:l.managed()]), merged(l.layers[l.managed():])
@@ -31,6 +33,9 @@ func (c *comparison) checkUpgrade(ctx context.Context, before, after *loaded) {
 	for _, f := range app.Confirm(ctx, findings) {
 		f.App, f.File, f.Line, f.Column = c.Name, c.after.file, c.after.line, 0
 		if at, err := values.ParsePath(f.Path); err == nil {
+			if f.Rule == ruleTakesEffect && origin(before.layers, at) < 0 {
+				continue // the same change adds the override
+			}
 			c.place(&f, after, at)
 		}
 		c.Findings = append(c.Findings, f)
@@ -55,7 +60,7 @@ func (c *comparison) drift(ctx context.Context, before, after *chart.Chart, mana
 		return nil, err
 	}
 	for _, f := range report.Apps[0].Findings {
-		if f.Severity != finding.Info || f.Rule == "custom-takes-effect" {
+		if f.Severity != finding.Info || f.Rule == ruleTakesEffect {
 			out = append(out, f)
 		}
 	}

@@ -11,6 +11,7 @@ var (
 	webURL      = regexp.MustCompile(`^(https?|oci)://(?:[\w.~%+:=!$&*,;-]*@)?(\w[\w.-]*|\[[0-9a-f:]+\])(:\d+)?(/.*)?$`)
 	sshURL      = regexp.MustCompile(`^(ssh|git)://(?:\w[\w.-]*@)?(\w[\w.-]*)(:\d+)?(/[^\[]*)?$`)
 	registryURL = regexp.MustCompile(`^()(\w[\w.-]*)(:\d+)(/.*)?$`) // looks like scpURL
+	noColon     = regexp.MustCompile(`^\w[\w.-]*@\w[\w.-]*/`)       // git takes it for a folder, but Argo CD for an SSH address
 	scpURL      = regexp.MustCompile(`^()(?:\w[\w.-]*@)?(\w[\w.-]+)():((?:/?[^/:\[])[^\[]*)$`)
 )
 
@@ -27,7 +28,7 @@ func parseURL(url string) (scheme, host, folder string) {
 
 // repoID returns the same text for all forms of a repo's URL.
 func repoID(url string) string {
-	_, host, folder := parseURL(strings.TrimSpace(url))
+	_, host, folder := parseURL(noColon.ReplaceAllString(strings.TrimSpace(url), "ssh://$0"))
 	if host != "" {
 		folder = "/" + folder
 	}

@@ -88,8 +88,8 @@ func (v View) first(lines []string, most int) []string {
 	return lines
 }
 
-// changesOf lists an app's changes: its own, added and removed objects, fields, and CRDs. The changed fields of an
-// Application that is listed itself are left out.
+// changesOf lists an app's changes: its own, added and removed objects, fields, and CRDs. The spec of another
+// Application that is listed itself is left out.
 func (v View) changesOf(a preview.App, listed map[string]bool) (out []change) {
 	switch {
 	case a.Result == preview.Added || a.Result == preview.Removed:
@@ -116,11 +116,13 @@ func (v View) changesOf(a preview.App, listed map[string]bool) (out []change) {
 			out = append(out, change{key: a.Name + name, effect: []string{"+ " + name}})
 		case o.Change == manifest.Removed:
 			out = append(out, change{key: a.Name + name, effect: []string{"- " + phrase.Join(", but it stays: ", name, o.Kept)}})
-		case o.Kind == "Application" && listed[o.Name] && !slices.ContainsFunc(o.Fields, isMetadata):
 		case o.Kind == "CustomResourceDefinition" && len(o.Fields) > 0 && !v.Wide:
 			crds = append(crds, change{key: a.Name + o.Kind, place: name, effect: []string{"  the definition changes (-o wide)"}})
 		default:
 			for _, f := range o.Fields {
+				if o.Kind == "Application" && listed[o.Name] && o.Name != a.Application && !strings.HasPrefix(f.Path, "metadata") {
+					continue
+				}
 				lines := v.fieldLines(f)
 				fields = append(fields, change{key: strings.Join(lines, "\n"), place: name, effect: lines})
 			}
@@ -128,8 +130,6 @@ func (v View) changesOf(a preview.App, listed map[string]bool) (out []change) {
 	}
 	return slices.Concat(out, fields, crds)
 }
-
-func isMetadata(f preview.Field) bool { return strings.HasPrefix(f.Path, "metadata") }
 
 func (v View) fieldLines(f preview.Field) (lines []string) {
 	if f.Lines != nil {

@@ -1,0 +1,18 @@
+package preview
+
+import (
+	"testing"
+
+	"golang.org/x/text/encoding/unicode"
+)
+
+func TestApplicationInUTF16(t *testing.T) {
+	const app = "apiVersion: argoproj.io/v1alpha1\r\nkind: Application\r\nmetadata: {name: web}\r\nspec: {destination: {namespace: a}}\r\n"
+	text, err := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().Bytes([]byte(app))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := parse("web.yaml", text); len(got) != 1 || got[0].name != "web" || got[0].err != nil {
+		t.Errorf("got %+v", got)
+	}
+}
