@@ -123,7 +123,7 @@ func looksLikeDocument(s string) bool {
 	start := strings.TrimSpace(s)
 	isMap := (startsWithAny(start, "{") || strings.Contains(s, "\n")) && strings.Contains(s, ":")
 	return len(s) <= maxDocument && (isMap || startsWithAny(start, "[")) &&
-		(containsOneOf(s, "://", `"kty"`) || hasNameStem(s))
+		(containsOneOf(s, "://", `"kty"`, "eaders", "EADERS") || hasNameStem(s))
 }
 
 // parseDocuments returns the documents of a YAML or JSON text as trees, and the text of the YAML's comments.

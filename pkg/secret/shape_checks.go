@@ -31,8 +31,14 @@ var (
 )
 
 func always(match) verdict     { return literal }
-func byName(m match) verdict   { return checkText(m.name, m.value) }
 func ifRandom(m match) verdict { return literal.when(isRandom(m.value, minToken)) }
+
+// byName checks a value by its name. It ignores the name of a Secret in a script, and a task such as tokens:renew_all.
+func byName(m match) verdict {
+	isObject := m.walker.inScript && tierOf(m.name) == secretOrName && m.value != "" && isObjectName(m.value)
+	isTask := strings.HasSuffix(m.name, "tokens") && strings.HasSuffix(m.lead, ":") && strings.Contains(m.value, "_") && consistsOf(m.value, lowerCase+"_")
+	return checkText(m.name, m.value).when(!isObject && !isTask)
+}
 
 func ofValue(check func(string) verdict) func(match) verdict {
 	return func(m match) verdict { return check(m.value) }

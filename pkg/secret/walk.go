@@ -35,6 +35,7 @@ type walker struct {
 	embedded  bool
 	level     int
 	inComment bool
+	inScript  bool // the text passes a variable to kubectl as the name of a Secret
 	hits      []Hit
 
 	inParameters bool // the tree is the result of applying Helm parameters
@@ -151,8 +152,7 @@ func (w *walker) keyAbove(n int) string {
 func (w *walker) tierBelow(outer tier, name string) tier {
 	t := w.tier(name)
 	inSecret := isOneOf(outer, secretOrName, objectName) || w.keyAbove(1) == "data" && w.keyAbove(2) == "template"
-	if t == plain && inSecret && !isMetadataKey(name, "user", "username", "login", "email", "account", "id", "key",
-		"keys", "realm", "tenant", "domain", "region", "bucket") {
+	if t == plain && inSecret && !isPublicField(name) {
 		return hinted
 	}
 	return t
@@ -181,12 +181,15 @@ func (w *walker) entry(rule string, t tier, v any, siblings map[string]any, dept
 	switch v := v.(type) {
 	case string:
 		named := t.check(v, siblings)
-		isScript := w.embedded && strings.Contains(w.keyAbove(0), " ") && isTextReference(v) // as in echo "password: $PW"
-		if named == literal && (isScript || w.namesKey(v) || isOneOf(t, secretOrName, objectName) && holdsOnlyNames(v)) {
+		inScript := w.embedded && strings.Contains(w.keyAbove(0), " ") && isTextReference(v) // as in echo "password: $PW"
+		if named == literal && (inScript || w.namesKey(v) || w.isName(t, v, siblings) || isScript(v) ||
+			isOneOf(t, secretOrName, objectName) && holdsOnlyNames(v)) {
 			named = clean
 		}
+		// These are checked last, so that a more specific rule keeps its ID, which exceptions refer to.
+		byContext := named == clean && (w.isHeaderToken(v) || t == plain && w.isVendorSecret(v))
 		if w.text(v, named != clean) < wellKnown { // a PEM key under "password" is one hit, not two
-			w.report(rule, named)
+			w.report(rule, max(named, literal.when(byContext)))
 		}
 	case json.Number, float64, int64, int, uint64:
 		// A numeric password is a secret; max_tokens: 4096 is not.
@@ -201,17 +204,6 @@ func (w *walker) entry(rule string, t tier, v any, siblings map[string]any, dept
 			w.helmParameters(v, w.hits[before:], depth+1)
 		}
 	}
-}
-
-// namesKey reports whether s names a key of a Secret, as in existingSecretKeys: {password: smtp-password}. It returns
-// false for a value that looks like a password.
-func (w *walker) namesKey(s string) bool {
-	above := w.keyAbove(2)[max(0, len(w.keyAbove(2))-maxName):] + "." + w.keyAbove(1)[:min(len(w.keyAbove(1)), maxName)]
-	if w.keyAbove(0) == "" || !isKeyName(s) || !keyMapForm().MatchString(above) {
-		return false
-	}
-	mentionsKeys := strings.Contains(strings.ToLower(above), "key") // a bare existingSecret map may hold a password
-	return strings.ContainsAny(s, "-_.") && tierOf(s) != plain || s == w.keyAbove(0) || mentionsKeys && !looksSecret(s)
 }
 
 // list scans the items of a list. They inherit tier t from the parent key, as in passwords: [a, b].
