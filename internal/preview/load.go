@@ -144,7 +144,8 @@ func (l *loaded) readDirectory(files fs.FS) error {
 			return nil // a dangling symlink
 		}
 		text = asUTF8(text)
-		isManifest := path.Ext(name) == ".json" || bytes.Contains(text, []byte("apiVersion")) && bytes.Contains(text, []byte("kind"))
+		isManifest := path.Ext(name) == ".json" || bytes.Contains(text, []byte("kind")) &&
+			(bytes.Contains(text, []byte("apiVersion")) || bytes.Contains(text, []byte("metadata:")))
 		if isManifest && !bytes.Contains(text, []byte("+argocd:skip-file-rendering")) {
 			l.Static = append(l.Static, chart.Document{Source: name, Text: string(text)})
 		}

@@ -114,7 +114,8 @@ func (p part) input() (in input) {
 		case s.Chart != "":
 		case p.side.Own(s.RepoURL, s.TargetRevision):
 			key = append(key, tree.Digest(name))
-		case name != "." && !p.side.Own(s.RepoURL, "") && has(tree, name):
+		case name == "." && !has(tree, "Chart.yaml") && !p.side.Resembles(s.RepoURL): // every repo has a root
+		case !p.side.Own(s.RepoURL, "") && has(tree, name):
 			in.elsewhere, in.url = in.elsewhere+tree.Digest(name), s.RepoURL
 		}
 	}

@@ -4,6 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path"
+	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
@@ -25,6 +28,12 @@ func (s *Side) Own(url, revision string) bool {
 	}
 	_, isBranch := s.repo.own.resolve(revision)
 	return isBranch
+}
+
+// Resembles reports whether a URL ends in the name of the clone's folder or of a remote, as that of a mirror or fork does.
+func (s *Side) Resembles(url string) bool {
+	same := func(other string) bool { return path.Base(repoID(other)) == path.Base(repoID(url)) }
+	return same(filepath.ToSlash(s.repo.Root)) || slices.ContainsFunc(s.repo.own.remotes, same)
 }
 
 // Files returns a repo at a revision: s.Tree, a commit of a clone on this machine, or a tree in the cache.
