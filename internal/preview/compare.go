@@ -226,8 +226,9 @@ func (c *comparison) conclude(ctx context.Context) {
 	}
 	switch before, after := c.before.broken, c.after.broken; {
 	case after != nil && !skipped(after):
-		c.Result = Failed
-		c.Findings = append(c.Findings, c.failure(ctx, after))
+		if c.Result = Failed; !finding.HasError(c.Findings) { // otherwise checkUpgrade has named the cause
+			c.Findings = append(c.Findings, c.failure(ctx, after))
+		}
 	case after != nil || skipped(before):
 		if c.Reason = c.values.Hide(cmp.Or(after, before).Error()); c.Result == Same {
 			c.Result = NotCompared

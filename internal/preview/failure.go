@@ -38,22 +38,12 @@ func (c *comparison) failure(ctx context.Context, err error) finding.Finding {
 		f.Message += " (it fails in the base too)"
 		return f
 	}
-	if !errors.Is(err, chart.ErrRender) || len(c.after.loaded) != 1 {
-		return f
-	}
-	// With the same chart, the cause is a value whose old state renders. With another, it is an override.
-	l := c.after.loaded[0]
-	app := c.trial(l)
-	var suspects []values.Path
-	if old := c.before.loaded; len(old) == 1 && old[0].Chart == l.Chart {
-		app.Below, suspects = old[0].Values, values.Differences(old[0].Values, l.Values, maxValues)
-	} else {
-		var custom object
-		app.Below, custom = l.overrides()
-		suspects = values.Differences(nil, custom, maxValues)
-	}
-	if at := app.Culprit(ctx, suspects); at != nil {
-		c.place(&f, l, at)
+	if was, is := c.before.loaded, c.after.loaded; errors.Is(err, chart.ErrRender) && len(was) == 1 && len(is) == 1 {
+		app := c.trial(is[0]) // the cause is a value whose old state renders
+		app.Below = was[0].Values
+		if at := app.Culprit(ctx, values.Differences(app.Below, app.Values, maxValues)); at != nil {
+			c.place(&f, is[0], at)
+		}
 	}
 	return f
 }

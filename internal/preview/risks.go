@@ -30,8 +30,6 @@ func (c *comparison) removed(id manifest.ID, o manifest.Object) Object {
 	switch {
 	case id.Kind == "StatefulSet" && kube.Nested[[]any](o.Tree, "spec", "volumeClaimTemplates") != nil:
 		risk.Detail = "a StatefulSet with another name does not get its volumes"
-	case id.Kind == kindCRD:
-		risk.Detail = "all objects of its kind go with it"
 	case !artifact.GroupKind{Group: id.Group, Kind: id.Kind}.HoldsData():
 		risk.Kind = Prune
 	}

@@ -4,13 +4,10 @@ import (
 	"cmp"
 	"context"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/drift"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
-
-const ruleTakesEffect = "custom-takes-effect"
 
 // overrides returns the values that the platform sets, and those that the user sets on top of them.
 func (l *loaded) overrides() (managed, custom object) {
@@ -19,49 +16,44 @@ func (l *loaded) overrides() (managed, custom object) {
 
 // checkUpgrade reports the overrides that a new chart rejects, or that stop having an effect.
 func (c *comparison) checkUpgrade(ctx context.Context, before, after *loaded) {
-	managed, custom := after.overrides()
-	if before.Chart == after.Chart || len(custom) == 0 {
+	if _, custom := after.overrides(); before.Chart == after.Chart || len(custom) == 0 {
 		return
 	}
-	findings, err := c.drift(ctx, before.Chart, after.Chart, managed, custom)
+	findings, err := c.drift(ctx, before, after)
 	if err != nil {
 		c.warn("the overrides were not checked against the new chart: " + c.values.Hide(err.Error()))
 	}
-	app := c.trial(after)
-	app.Below = managed
-	for _, f := range app.Confirm(ctx, findings) {
+	for _, f := range findings {
 		f.App, f.File, f.Line, f.Column = c.Name, c.after.file, c.after.line, 0
-		if at, err := values.ParsePath(f.Path); err == nil {
-			if f.Rule == ruleTakesEffect && origin(before.layers, at) < 0 {
-				continue // the same change adds the override
-			}
+		at, err := values.ParsePath(f.Path)
+		if err == nil && len(at) > 0 {
 			c.place(&f, after, at)
 		}
-		c.Findings = append(c.Findings, f)
+		switch {
+		case f.Severity == finding.Error && c.after.broken == nil: // the Application skips the schema
+		case f.Severity == finding.Info && f.Rule != "custom-takes-effect": // the upgrade is not the cause
+		case f.Severity == finding.Info && origin(before.layers, at) < 0: // the same change adds the override
+		default:
+			c.Findings = append(c.Findings, f)
+		}
 	}
 }
 
-// drift returns what "schema diff" reports about the custom values, without the notes that the upgrade does not cause.
-func (c *comparison) drift(ctx context.Context, before, after *chart.Chart, managed, custom object) (out []finding.Finding, err error) {
-	// The copies have no templates and no CRDs, which are compared as objects.
-	oldChart, errOld := chart.FromInterface(before.Interface())
-	newChart, errNew := chart.FromInterface(after.Interface())
+// drift returns what "schema diff" reports about the new values. Its positions are not those of any file.
+func (c *comparison) drift(ctx context.Context, before, after *loaded) ([]finding.Finding, error) {
+	managed, custom := after.overrides()
 	below, errBelow := values.Marshal(values.Merge(object{}, managed))
 	above, errAbove := values.Marshal(custom)
-	if err := cmp.Or(errOld, errNew, errBelow, errAbove); err != nil {
+	if err := cmp.Or(errBelow, errAbove); err != nil {
 		return nil, err
 	}
 	report, err := drift.Compare(ctx, drift.Input{
-		Old: drift.Source{Chart: oldChart, Origin: before.Name()}, New: drift.Source{Chart: newChart, Origin: after.Name()},
-		Apps: []drift.App{{Managed: drift.File{Data: below}, Custom: drift.File{Data: above}}}, Schemas: c.Schemas, Secrets: c.Detector,
+		Old: drift.Source{Chart: before.Chart, Origin: before.Chart.Name()}, New: drift.Source{Chart: after.Chart, Origin: after.Chart.Name()},
+		Apps:    []drift.App{{Managed: drift.File{Data: below}, Custom: drift.File{Data: above}, Rendering: &after.Rendering}},
+		Schemas: c.Schemas, Secrets: c.Detector,
 	})
 	if err != nil {
 		return nil, err
 	}
-	for _, f := range report.Apps[0].Findings {
-		if f.Severity != finding.Info || f.Rule == ruleTakesEffect {
-			out = append(out, f)
-		}
-	}
-	return out, nil
+	return report.Apps[0].Findings, nil
 }

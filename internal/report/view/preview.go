@@ -63,7 +63,7 @@ func (v View) risks(apps []preview.App) (summary string, tables []report.Group, 
 	for _, a := range apps {
 		for _, o := range a.Objects {
 			for _, r := range o.Risks {
-				found[r.Kind] = append(found[r.Kind], risk{a.Name, objectName(o), r.Detail})
+				found[r.Kind] = append(found[r.Kind], risk{a.Name, shortName(o, r.Kind), r.Detail})
 			}
 		}
 	}
@@ -93,9 +93,11 @@ func (v View) risks(apps []preview.App) (summary string, tables []report.Group, 
 			case kind.RiskKind == preview.Image:
 				table.Row(where, shortImages(same[0].detail))
 			case kind.most == 0:
-				table.Row(where, phrase.Join(": ", strings.Join(objects, ", "), same[0].detail))
+				for _, name := range objects {
+					table.Row(where, phrase.Join(": ", name, same[0].detail))
+				}
 			default:
-				table.Row(where, phrase.Join(": ", v.list(objects), same[0].detail))
+				table.Row(where, phrase.Join(": ", v.pick(phrase.List(objects, 2), v.list(objects)), same[0].detail))
 			}
 		}
 		if more := len(table.Rows) - kind.most; kind.most > 0 && more > 1 && !v.Wide {
@@ -120,6 +122,19 @@ func shortImages(change string) string {
 		after = strings.TrimPrefix(after, name[:colon+1])
 	}
 	return phrase.Join(" → ", before, after)
+}
+
+// shortName names an object in a table of risks, whose rows must fit a screen. The changes below have its full name.
+func shortName(o preview.Object, kind preview.RiskKind) string {
+	switch {
+	case kind == preview.Restart:
+		return o.Name
+	case o.Kind == "CustomResourceDefinition":
+		return "CRD " + o.Name
+	case kind == preview.Prune:
+		return o.Kind + " " + o.Name
+	}
+	return objectName(o)
 }
 
 func objectName(o preview.Object) string { return o.Kind + " " + phrase.Join("/", o.Namespace, o.Name) }
