@@ -53,7 +53,7 @@ func (c *chartFlags) store() (*chart.Store, error) {
 	return chart.NewStore(options...), nil
 }
 
-// cacheDir returns the chart cache. Without a home folder there is none, which is an error only when a chart is fetched.
+// cacheDir returns the chart cache, or "" without a home folder. That is an error only when a chart is fetched.
 func (c *chartFlags) cacheDir() string {
 	home, err := os.UserCacheDir()
 	if err != nil {

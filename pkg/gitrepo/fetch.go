@@ -117,7 +117,7 @@ func (f *Remotes) connect(ctx context.Context, address, gitDir string, do func(c
 	if err := r.loadConfig(ctx, ""); err != nil {
 		return err
 	}
-	// After a redirect, git would send the user's headers and credentials to a host that nobody has checked.
+	// After a redirect, git would send the user's headers and credentials to an unchecked host.
 	pinned := trust.Limited(ctx) && trust.Allows(ctx, address)
 	if pinned {
 		r.git = r.git.WithConfig("http.followRedirects=false")

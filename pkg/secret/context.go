@@ -5,8 +5,6 @@ import (
 	"strings"
 )
 
-// The functions in this file judge a value by the keys around it, where its own key does not tell.
-
 //nolint:gochecknoglobals // an expression, compiled on first use
 var vendorKeyForm = lazy(`(?i)(routing|integration|user|write|insert|subscription|app|application|agent|enrollment)[_.-]?key$`)
 
@@ -49,7 +47,7 @@ func (w *walker) isName(t tier, s string, siblings map[string]any) bool {
 	case own == "secret" && isObjectName(s): // {secret: db, key: password}
 		return tierOf(text("key")) != plain || siblings["mountPath"] != nil || siblings["hosts"] != nil
 	}
-	// Beside the name of a Secret, a value that repeats its own key is a key of that Secret: secretKey: secret-key.
+	// Next to the name of a Secret, a value such as secretKey: secret-key names a key of that Secret.
 	// That does not hold for a password, from which a chart may create the Secret.
 	_, repeated := nameWords(s)
 	named := t == keyName && (text("secretName")+text("existingSecret") != "" || w.keyAbove(1) == "secret" && text("name") != "")
