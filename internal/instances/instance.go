@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"maps"
 	"net/url"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/Masterminds/semver/v3"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/validation"
 
@@ -111,7 +113,7 @@ func Tree(raw *runtime.RawExtension) (tree map[string]any) {
 	return tree
 }
 
-// CheckInstanceUpdate refuses the changes that would orphan a release.
+// CheckInstanceUpdate refuses the changes that would orphan or uninstall a release.
 func CheckInstanceUpdate(old, updated *apps.ApplicationInstance) (p Problems) {
 	const recreate = "delete the instance, which uninstalls the release, and create it again"
 	switch was := old.Spec.Release; {
@@ -123,6 +125,33 @@ func CheckInstanceUpdate(old, updated *apps.ApplicationInstance) (p Problems) {
 		p.Refuse(owns, "spec.mode", "cannot change from managed to placeholder while it may own a release", recreate)
 	case was != nil && updated.Spec.Release != nil:
 		p.Refuse(*was != *updated.Spec.Release, "spec.release", "cannot be changed", recreate)
+		p.checkChartName(old, updated.Spec.Chart, recreate)
 	}
+	return p
+}
+
+// checkChartName refuses another chart for a release that may be installed: Flux would uninstall it, and Argo CD would
+// prune each object that is named after the chart. A chart may move to another repository or folder.
+func (p *Problems) checkChartName(old *apps.ApplicationInstance, c *apps.Chart, next string) {
+	same := func(was *apps.Chart) bool { return was != nil && path.Base(was.Name) == path.Base(c.Name) }
+	if c == nil || old.Spec.Chart == nil || same(old.Spec.Chart) || same(old.Status.LastAppliedChart) {
+		return
+	}
+	ready := meta.FindStatusCondition(old.Status.Conditions, "Ready")
+	notFetched := old.Status.HelmReleaseRef == nil || ready != nil && ready.Reason == "ChartUnreachable"
+	if old.Status.LastAppliedChart == nil && notFetched { // a misspelled name can be corrected
+		p.add(finding.Warning, "spec.chart.name", "another chart deletes whatever the old one has installed", "")
+		return
+	}
+	p.Refuse(true, "spec.chart.name", "cannot be changed: the release would lose its objects and their data", next)
+}
+
+// WarnOfArgoCD returns the ways in which a release on Argo CD can lose data that Helm would keep. Whether a chart is
+// affected is unknown, because admission does not fetch it.
+func WarnOfArgoCD(path string) (p Problems) {
+	p.add(finding.Warning, path, "on Argo CD, lookup finds nothing, so a password that the chart generates changes with each upgrade",
+		"use the chart's option for an existing Secret")
+	p.add(finding.Warning, path, "Argo CD prunes an object that the chart no longer renders, despite helm.sh/resource-policy: keep",
+		"annotate it with argocd.argoproj.io/sync-options: Prune=false")
 	return p
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 const ruleInvalid = "instance-invalid"
@@ -70,12 +71,18 @@ func (p *Problems) decode(data []byte, prefix string, into any) (unknown []strin
 	return unknown
 }
 
-// Secrets reports the literal secrets in tree. path is the prefix for the findings' paths.
-func Secrets(detector *secret.Detector, path string, tree map[string]any) (p Problems) {
+// Secrets reports the literal secrets in tree. path is the prefix for the findings' paths. A secret that stored already
+// has is only a warning, because an earlier version may have admitted it.
+func Secrets(detector *secret.Detector, path string, tree, stored map[string]any) (p Problems) {
 	for _, hit := range detector.Scan(tree) {
-		if hit.Severity != finding.Info {
-			p.add(hit.Severity, path+"."+hit.Path.String(), hit.Finding().Message, "keep it in a Secret, and refer to that")
+		if hit.Severity == finding.Info {
+			continue
 		}
+		value, _ := values.Lookup(tree, hit.Path)
+		if was, found := values.Lookup(stored, hit.Path); found && values.Equal(was, value) {
+			hit.Severity = finding.Warning
+		}
+		p.add(hit.Severity, path+"."+hit.Path.String(), hit.Finding().Message, "keep it in a Secret, and refer to that")
 	}
 	return p
 }

@@ -58,27 +58,41 @@ func webhook[T any](review func(ctx context.Context, request admission.Request, 
 	})}
 }
 
-// checkInstance applies the rules that admission and the reconciler share.
-func (k *apiClient) checkInstance(i *apps.ApplicationInstance) instances.Problems {
-	return append(instances.CheckInstance(i), k.secrets("spec.values.inline", instances.Inline(i.Spec.Values))...)
+// checkInstance applies the rules that admission and the reconciler share. stored has the values admitted earlier.
+func (k *apiClient) checkInstance(i *apps.ApplicationInstance, stored *apps.Values) instances.Problems {
+	return append(instances.CheckInstance(i), k.secrets("spec.values.inline", instances.Inline(i.Spec.Values), instances.Inline(stored))...)
 }
 
 // secrets reports literal secrets in values. It refuses oversized values, since any instance author can start a scan.
-func (k *apiClient) secrets(path string, values tree) instances.Problems {
+func (k *apiClient) secrets(path string, values, stored tree) instances.Problems {
 	if len(values) == 0 {
 		return nil
 	}
-	return instances.Secrets(k.Detector.Limited(4<<20), path, values)
+	return instances.Secrets(k.Detector.Limited(4<<20), path, values, stored)
 }
 
 func (a *Admission) instance(ctx context.Context, _ admission.Request, old, i *apps.ApplicationInstance) (p instances.Problems, _ error) {
+	var stored *apps.Values
 	if old != nil {
-		p = instances.CheckInstanceUpdate(old, i)
+		p, stored = instances.CheckInstanceUpdate(old, i), old.Spec.Values
 	}
-	if p = append(p, a.apiClient.checkInstance(i)...); p.Errors() == "" && i.Spec.Values != nil && i.Spec.Values.Inline != nil {
+	if p = append(p, a.apiClient.checkInstance(i, stored)...); p.Errors() == "" && i.Spec.Values != nil && i.Spec.Values.Inline != nil {
 		p = append(p, a.vendorSchema(ctx, i)...)
 	}
+	if p.Errors() == "" && a.onArgoCD(ctx, i) {
+		p = append(p, instances.WarnOfArgoCD("spec.chart")...)
+	}
 	return p, nil
+}
+
+// onArgoCD reports whether Argo CD has an instance's release, or will get it.
+func (a *Admission) onArgoCD(ctx context.Context, i *apps.ApplicationInstance) bool {
+	if i.Placeholder() || i.Spec.Release == nil {
+		return false
+	}
+	e, _ := instanceReconciler{a.apiClient}.engineOf(ctx, i) // the reconciler reports a missing engine
+	_, is := e.(argo)
+	return is
 }
 
 // vendorSchema validates inline values if the catalog has a schema for this exact chart. Helm checks them again later.
@@ -104,14 +118,19 @@ func (a *Admission) vendorSchema(ctx context.Context, i *apps.ApplicationInstanc
 
 func (a *Admission) operation(ctx context.Context, request admission.Request, old, o *ops.Operation) (instances.Problems, error) {
 	params, p := instances.CheckOperation(o)
-	p = append(p, a.apiClient.secrets("spec.parameters.valuesPatch", instances.Tree(params.ValuesPatch))...)
+	p = append(p, a.apiClient.secrets("spec.parameters.valuesPatch", instances.Tree(params.ValuesPatch), nil)...)
 	var failed error
 	if old != nil {
+		if instances.SameParameters(old, o) { // they were admitted, perhaps under earlier rules
+			p = nil
+		}
 		p = append(p, instances.CheckOperationUpdate(old, o)...)
 	} else if p.Errors() == "" {
 		var target *apps.ApplicationInstance
 		target, failed = a.apiClient.target(ctx, o)
-		p = append(p, instances.CheckTarget(o, target)...)
+		if p = append(p, instances.CheckTarget(o, target)...); p.Errors() == "" && o.Spec.Type == ops.Upgrade && a.onArgoCD(ctx, target) {
+			p = append(p, instances.WarnOfArgoCD("spec.targetRef")...)
+		}
 	}
 	user := request.UserInfo
 	may := func(verb, group, resource, name string) bool {

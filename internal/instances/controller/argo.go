@@ -33,11 +33,15 @@ func (argo) objects(r apps.Release) []*object {
 
 func (a argo) ensure(ctx context.Context, i *apps.ApplicationInstance) (application, project *object, err error) {
 	const server = "https://kubernetes.default.svc"
-	text, err := a.values(ctx, i)
+	all, c := a.objects(*i.Spec.Release), i.Spec.Chart
+	live, err := a.owned(ctx, i, all[0])
 	if err != nil {
 		return nil, nil, err
 	}
-	all, c := a.objects(*i.Spec.Release), i.Spec.Chart
+	text, err := a.values(ctx, i, live)
+	if err != nil {
+		return nil, nil, err
+	}
 	url := strings.TrimPrefix(c.URL, "oci://") // Argo CD expects OCI registries without a scheme
 	limits := tree{
 		"sourceRepos": []string{url}, "destinations": []tree{{"server": server, "namespace": i.Namespace}},
@@ -56,9 +60,7 @@ func (a argo) ensure(ctx context.Context, i *apps.ApplicationInstance) (applicat
 	// Values are passed as text, because Argo CD's status patches would drop the nulls in a valuesObject.
 	source := tree{"repoURL": url, "chart": c.Name, "targetRevision": c.Version, "helm": tree{"releaseName": i.Spec.Release.Name, "values": text}}
 	policy := tree{"syncOptions": []string{"FailOnSharedResource=true"}, "retry": tree{"limit": 2}} // a corrected spec waits until the retries end
-	switch live, err := a.owned(ctx, i, all[0]); {
-	case err != nil:
-		return nil, nil, err
+	switch {
 	case live == nil || !cleared(live):
 	case equality.Semantic.DeepDerivative(source, field[tree](live, "spec", "source")):
 		policy["automated"] = autoSync()
@@ -74,8 +76,9 @@ func (a argo) ensure(ctx context.Context, i *apps.ApplicationInstance) (applicat
 	return application, project, err
 }
 
-// values returns the values as YAML. Anyone who may read Applications will see them.
-func (a argo) values(ctx context.Context, i *apps.ApplicationInstance) (string, error) {
+// values returns the values as YAML. Anyone who may read Applications will see them. application is nil for a new
+// release.
+func (a argo) values(ctx context.Context, i *apps.ApplicationInstance, application *object) (string, error) {
 	v := i.Spec.Values
 	plain := instances.Inline(v)
 	if v.SecretRef != nil {
@@ -96,7 +99,13 @@ func (a argo) values(ctx context.Context, i *apps.ApplicationInstance) (string, 
 		if plain = doc.Values; doc.MoreDocuments {
 			return "", blocked("InvalidValues", "ConfigMap %s: %s has more than one YAML document; merge them", ref.Name, ref.Key)
 		}
-		if invalid := a.secrets(ref.Key, plain).Errors(); invalid != "" {
+		var stored tree
+		if application != nil {
+			if doc, err := values.Parse(ref.Key, []byte(field[string](application, "spec", "source", "helm", "values"))); err == nil {
+				stored = doc.Values
+			}
+		}
+		if invalid := a.secrets(ref.Key, plain, stored).Errors(); invalid != "" {
 			return "", blocked("InvalidValues", "ConfigMap %s: %s", ref.Name, invalid)
 		}
 	}
@@ -115,7 +124,12 @@ func (argo) observe(i *apps.ApplicationInstance, application, _ *object) (reason
 	current := func(keys ...string) bool {
 		return values.Equal(field[tree](application, "spec", "source"), field[tree](application, append([]string{"status"}, keys...)...))
 	}
-	phase, synced := status("operationState", "phase"), status("sync", "status") == "Synced"
+	phase, health, synced := status("operationState", "phase"), status("health", "status"), status("sync", "status") == "Synced"
+	// Some releases are never Synced: one with an object that must not be pruned, or that a webhook changes. Argo CD
+	// heals only after a successful sync, so repeated healing shows that the release is applied.
+	healing := max(field[int64](application, "operation", "sync", "autoHealAttemptsCount"),
+		field[int64](application, "status", "operationState", "operation", "sync", "autoHealAttemptsCount")) > 1
+	done := healing || synced && phase != "Running" && application.Object["operation"] == nil
 	switch invalid, comparison := condition(application, "InvalidSpecError").Message, condition(application, "ComparisonError").Message; {
 	case !current("sync", "comparedTo", "source"):
 		return "", invalid
@@ -127,17 +141,21 @@ func (argo) observe(i *apps.ApplicationInstance, application, _ *object) (reason
 		return releaseFailed, status("operationState", "message")
 	case len(foreign(application)) > 0:
 		return objectExists, existsMessage(foreign(application)...)
-	case !cleared(application):
-		// Keep the last result while the ownership check runs again.
+	case !cleared(application), field[string](application, "operation", "initiatedBy", "username") == initiator:
+		// Keep the last result while the ownership check or a failed sync runs again.
 		last := meta.FindStatusCondition(i.Status.Conditions, ready)
 		if last != nil && last.ObservedGeneration == i.Generation && (last.Reason == objectExists || last.Reason == releaseFailed) {
 			return last.Reason, last.Message
 		}
 		return "", status("operationState", "message")
-	case synced && status("health", "status") == "Degraded":
+	case strings.Contains(condition(application, "SyncError").Message, "wipe out all resources"):
+		return releaseFailed, "the chart renders no objects, and Argo CD does not prune a whole release"
+	case (synced || healing) && health == "Degraded":
 		return releaseFailed, "a resource of the release is degraded"
-	case synced && status("health", "status") == "Healthy" && phase != "Running" && application.Object["operation"] == nil:
-		return releaseReady, "synced and healthy"
+	case done && (health == "Healthy" || health == "Suspended"): // Suspended: healthy, but for a paused Job or the like
+		return releaseReady, "synced and " + strings.ToLower(health)
+	case phase == "Running":
+		return "", status("operationState", "message")
 	}
 	return "", ""
 }

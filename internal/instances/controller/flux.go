@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"regexp"
+	"slices"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -81,6 +82,9 @@ var pullFailed = regexp.MustCompile(`is not ready: .*(failed|error|invalid|found
 // notOwned matches Helm's refusal to take over an existing object, and captures the kind, name and namespace.
 var notOwned = regexp.MustCompile(`(\w+) "([^"]+)" in namespace "([^"]*)" exists and cannot be imported into the current release`)
 
+// wrongTag matches the error for a chart whose version differs from its OCI tag, and captures the tag.
+var wrongTag = regexp.MustCompile(`artifact revision ([^\s_]+)\S* does not match`)
+
 func (flux) observe(i *apps.ApplicationInstance, release, source *object) (reason, message string) {
 	if c := currentReady(source); c.Status == metav1.ConditionFalse {
 		return chartUnreachable, c.Message
@@ -88,7 +92,14 @@ func (flux) observe(i *apps.ApplicationInstance, release, source *object) (reaso
 	// A new OCI tag changes only the source, so a current HelmRelease can still report the old version.
 	core := func(version string) string { return strings.TrimPrefix(strings.Split(version, "+")[0], "v") }
 	attempted := field[string](release, "status", "lastAttemptedRevision")
-	switch c := currentReady(release); {
+	c := currentReady(release)
+	if slices.Contains([]string{"ValuesError", "ChartMutateError", "RESTClientError", "AccessDenied"}, c.Reason) {
+		attempted = "" // Flux stops at these before it records an attempt
+		if found := wrongTag.FindStringSubmatch(c.Message); found != nil {
+			attempted = found[1]
+		}
+	}
+	switch {
 	case c.Reason == "ArtifactFailed", c.Reason == "SourceNotReady" && pullFailed.MatchString(c.Message):
 		return chartUnreachable, c.Message
 	case c.Reason == "SourceNotReady", c.Reason == "Progressing":

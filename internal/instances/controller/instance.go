@@ -4,12 +4,14 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/instances"
 	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/apps"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
 // The condition types of an instance. Only one is true at a time.
@@ -58,13 +60,16 @@ func (r instanceReconciler) Reconcile(ctx context.Context, request reconcile.Req
 	if err != nil {
 		return result(false, err)
 	}
-	before, s := i.DeepCopy(), state{deleting, deleting, "waiting until the release is uninstalled"}
+	var s state
+	before := i.DeepCopy()
 	if i.DeletionTimestamp == nil {
 		s, err = r.install(ctx, i)
-	} else if gone, err := r.uninstall(ctx, i); err != nil {
+	} else if left, err := r.uninstall(ctx, i); err != nil {
 		return result(false, err)
-	} else if gone {
+	} else if left == nil {
 		return result(false, r.setFinalizer(ctx, i, apps.Finalizer, false))
+	} else {
+		s = state{deleting, deleting, deletingMessage(i, left)}
 	}
 	switch wait, waits := errors.AsType[*blockedError](err); {
 	case waits:
@@ -76,7 +81,7 @@ func (r instanceReconciler) Reconcile(ctx context.Context, request reconcile.Req
 	}
 	i.Status.ObservedGeneration = i.Generation
 	r.setConditions(&i.Status.Conditions, i.Generation, []string{ready, reconciling, degraded, isBlocked, deleting}, s.reason, s.message, s.condition)
-	poll := s.condition == isBlocked || s.reason == releaseFailed || s.condition == deleting || i.Spec.Values != nil && i.Spec.Values.ConfigMapRef != nil
+	poll := s.condition != ready || i.Spec.Values != nil && i.Spec.Values.ConfigMapRef != nil
 	return result(poll, r.saveStatus(ctx, before, i))
 }
 
@@ -84,7 +89,11 @@ func (r instanceReconciler) install(ctx context.Context, i *apps.ApplicationInst
 	if i.Placeholder() {
 		i.Status.HelmReleaseRef, i.Status.LastAppliedChart = nil, nil
 	}
-	switch invalid := r.checkInstance(i).Errors(); {
+	var admitted *apps.Values
+	if i.Status.HelmReleaseRef != nil { // a new secret rule must not block a release that runs
+		admitted = i.Spec.Values
+	}
+	switch invalid := r.checkInstance(i, admitted).Errors(); {
 	case invalid != "" && i.Spec.Chart == nil && !i.Placeholder():
 		return state{isBlocked, "MissingChartSource", invalid}, nil
 	case invalid != "":
@@ -97,6 +106,9 @@ func (r instanceReconciler) install(ctx context.Context, i *apps.ApplicationInst
 		return state{}, err
 	}
 	release, base, err := e.ensure(ctx, i)
+	if err == nil {
+		err = r.resume(ctx, i, release)
+	}
 	if err != nil {
 		return state{}, err
 	}
@@ -112,6 +124,9 @@ func (r instanceReconciler) install(ctx context.Context, i *apps.ApplicationInst
 	case reason == releaseReady:
 		i.Status.LastAppliedChart = i.Spec.Chart.DeepCopy()
 		return state{ready, reason, message}, nil
+	case reason == releaseFailed:
+		return state{degraded, reason, fmt.Sprintf("%s; correct the spec, or try again: kubectl annotate appinst %s -n %s --overwrite %s=$(date +%%s)",
+			phrase.Cut(message, 1500), i.Name, i.Namespace, retryAnnotation)}, nil
 	case reason != "":
 		return state{degraded, reason, message}, nil
 	case i.Status.LastAppliedChart == nil:
@@ -149,17 +164,22 @@ func Engines() []string { return []string{"flux", "argocd"} }
 
 func (r instanceReconciler) engines() []engine { return []engine{flux(r), argo(r)} }
 
-// uninstall deletes the objects in order. It waits for each to be gone before deleting the next.
-func (r instanceReconciler) uninstall(ctx context.Context, i *apps.ApplicationInstance) (gone bool, err error) {
+// uninstall deletes the objects in order. It returns the one that it waits for, or nil once all are gone.
+func (r instanceReconciler) uninstall(ctx context.Context, i *apps.ApplicationInstance) (left *object, err error) {
 	if i.Placeholder() || i.Spec.Release == nil || len(instances.CheckRelease(i)) > 0 { // never installed
-		return true, nil
+		return nil, nil
 	}
 	for _, e := range r.engines() {
 		for _, ref := range e.objects(*i.Spec.Release) {
-			if live, err := r.owned(ctx, i, ref); live != nil || err != nil {
-				return false, cmp.Or(err, r.remove(ctx, live))
+			switch live, err := r.owned(ctx, i, ref); {
+			case err != nil:
+				return nil, err
+			case live != nil && unblockDeletion(live):
+				return live, r.Update(ctx, live)
+			case live != nil:
+				return live, r.remove(ctx, live)
 			}
 		}
 	}
-	return true, nil
+	return nil, nil
 }

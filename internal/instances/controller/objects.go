@@ -120,10 +120,31 @@ func (k *apiClient) find(ctx context.Context, ref *object) (*object, error) {
 	return live, nil
 }
 
+// owns reports whether an object was created for owner, or for an earlier owner of the same namespace and name. An
+// instance that is restored from a backup has a new UID.
+func owns(owner client.Object, live *object) bool {
+	uid := live.GetLabels()[apps.OwnerLabel]
+	return uid == string(owner.GetUID()) || uid != "" && live.GetAnnotations()[ownerAnnotation] == client.ObjectKeyFromObject(owner).String()
+}
+
+// claim marks an object as the owner's.
+func (k *apiClient) claim(owner client.Object, o *object) error {
+	o.SetLabels(labels.Merge(o.GetLabels(), labels.Set{apps.OwnerLabel: string(owner.GetUID())}))
+	if o.GetNamespace() != owner.GetNamespace() {
+		return nil
+	}
+	o.SetLabels(labels.Merge(o.GetLabels(), noBackup()))
+	return controllerutil.SetControllerReference(owner, o, k.Scheme(), controllerutil.WithBlockOwnerDeletion(false))
+}
+
+func annotate(o *object, annotations labels.Set) {
+	o.SetAnnotations(labels.Merge(o.GetAnnotations(), annotations))
+}
+
 // owned is like the find method, but returns nil unless the object was created for the given owner.
 func (k *apiClient) owned(ctx context.Context, owner client.Object, ref *object) (*object, error) {
 	live, err := k.find(ctx, ref)
-	if live == nil || live.GetLabels()[apps.OwnerLabel] != string(owner.GetUID()) {
+	if live == nil || !owns(owner, live) {
 		return nil, err
 	}
 	return live, k.watch(ref.GroupVersionKind())
@@ -139,21 +160,22 @@ func (k *apiClient) ensure(ctx context.Context, owner client.Object, want *objec
 	marks := labels.Set{ownerAnnotation: client.ObjectKeyFromObject(owner).String(), specAnnotation: digest(phrase.JSON(want.Object["spec"]))}
 	switch {
 	case live == nil:
-		want.SetLabels(labels.Merge(want.GetLabels(), labels.Set{apps.OwnerLabel: string(owner.GetUID())}))
-		want.SetAnnotations(labels.Merge(want.GetAnnotations(), marks))
-		if want.GetNamespace() == owner.GetNamespace() {
-			want.SetLabels(labels.Merge(want.GetLabels(), noBackup()))
-			if err := controllerutil.SetControllerReference(owner, want, k.Scheme(), controllerutil.WithBlockOwnerDeletion(false)); err != nil {
-				return nil, err
-			}
+		annotate(want, marks)
+		if err := k.claim(owner, want); err != nil {
+			return nil, err
 		}
 		return want, k.Create(ctx, want)
+	case !owns(owner, live):
+		return nil, blocked("NameConflict", "%s %s belongs to %s; delete this instance, and create it with another spec.release.name",
+			live.GetKind(), client.ObjectKeyFromObject(live), cmp.Or(live.GetAnnotations()[ownerAnnotation], "something else"))
 	case live.GetLabels()[apps.OwnerLabel] != string(owner.GetUID()):
-		return nil, blocked("NameConflict", "%s %s exists and belongs to something else; choose another name", live.GetKind(), client.ObjectKeyFromObject(live))
+		if err := k.claim(owner, live); err != nil {
+			return nil, err
+		}
 	case live.GetAnnotations()[specAnnotation] == marks[specAnnotation] && equality.Semantic.DeepDerivative(want.Object["spec"], live.Object["spec"]):
 		return live, nil
 	}
-	live.SetAnnotations(labels.Merge(live.GetAnnotations(), labels.Merge(want.GetAnnotations(), marks)))
+	annotate(live, labels.Merge(want.GetAnnotations(), marks))
 	live.Object["spec"] = want.Object["spec"]
 	return live, k.Update(ctx, live)
 }

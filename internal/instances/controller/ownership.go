@@ -23,6 +23,7 @@ const (
 	askTracked  = "tracked"  // dry-run a placeholder, so that the Application's own objects show up as prunable
 	askExisting = "existing" // dry-run the remaining objects, to see which of them do not exist yet
 	checkName   = "ownership check"
+	initiator   = "apl-webhook" // of the syncs that the controller requests
 
 	refreshAnnotation = "argocd.argoproj.io/refresh"
 	// appliedAnnotation lists the objects that were synced when the source last changed. They need no check.
@@ -134,7 +135,7 @@ func (a argo) checkOwnership(ctx context.Context, application *object) error {
 	case a.Now().Sub(last.finished) < recheck: // after a conflict or a failure, wait before checking again
 		return nil
 	default: // start over; refresh, because Argo CD may have compared against the dry run's manifests
-		application.SetAnnotations(labels.Merge(application.GetAnnotations(), labels.Set{refreshAnnotation: "normal"}))
+		annotate(application, labels.Set{refreshAnnotation: "normal"})
 	}
 	// Auto-sync would mistake a dry run for a sync of this source, and then skip the hooks.
 	unstructured.RemoveNestedField(application.Object, "status", "operationState")
@@ -156,7 +157,7 @@ func requestDryRun(application *object, question string, objects []resource) {
 		sync["manifests"] = []any{phrase.JSON(named("v1", "ConfigMap", "", application.GetName()).Object)}
 	}
 	application.Object["operation"] = tree{
-		"sync": sync, "initiatedBy": tree{"username": "apl-webhook"},
+		"sync": sync, "initiatedBy": tree{"username": initiator},
 		"info": []any{tree{"name": checkName, "value": question + " " + sourceDigest(application)}},
 	}
 }

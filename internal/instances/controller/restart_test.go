@@ -135,10 +135,20 @@ func testUnchecked(w world) {
 		w.create(w.managed(`{metadata: {name: unnamed}, spec: {release: {name: "", namespace: ""}}}`)),
 		w.create(w.operation("RunCommand", "")),
 	}
+	const withSecret = `spec: {values: {inline: {password: ` + password + `}}}`
+	running := w.create(w.managed(withSecret, `metadata: {name: running}`))
+	w.report(running, leftover)
+	waiting := w.create(w.operation("Upgrade", "valuesPatch: {token: "+password+"}", needsApproval, `spec: {targetRef: {name: running}}`))
 	w.serve("", false)
 	for _, o := range invalid {
 		w.gone(w.delete(w.becomes(o, "Blocked/InvalidSpec")))
 	}
+	// What an object already has is no reason to stop it, or to refuse an update.
+	w.becomes(running, upgrading)
+	w.answers(w.tryPatch(running, `spec: {chart: {version: 2.0.0}}`), "")
+	w.answers(w.tryPatch(running, `spec: {values: {inline: {password: x`+password+`}}}`), "spec.values.inline.password:")
+	w.answers(w.tryPatch(waiting, `spec: {approvals: {claim: ticket-8}}`), "")
+
 	w.answers(w.tryPatch(owner, toPlaceholder), "may own a release")
 	w.patch(w.becomes(empty, "Blocked/MissingChartSource"), toPlaceholder)
 	for _, i := range []*object{empty, former} {

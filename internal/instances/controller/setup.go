@@ -95,7 +95,7 @@ func Setup(m manager.Manager, o Options) (*Admission, error) {
 	for _, kind := range []client.Object{&apps.ApplicationInstance{}, &ops.Operation{}} {
 		err = errors.Join(err, op.controller.Watch(source.Kind(op.cache, kind, handler.EnqueueRequestsFromMapFunc(op.waitingFor))))
 	}
-	return &Admission{newClient()}, err
+	return &Admission{i.apiClient}, errors.Join(err, m.Add(manager.RunnableFunc(op.releaseOrphans)))
 }
 
 func (k *apiClient) start(m manager.Manager, name string, r reconcile.Reconciler, workers int, kind client.Object) (err error) {

@@ -43,7 +43,7 @@ func startInstances(t *testing.T) (*platform, string) {
 	p.Webhooks(t, manifests, "https://localhost:"+port, nil)
 	p.serve("env KUBECONFIG=webhook.kubeconfig apl-webhook --instances --host localhost --trust-delay 1s --webhook-port " + port +
 		" --namespace apl-webhook --health-address 127.0.0.1:" + health + " --metrics-address 127.0.0.1:" + p.freePort())
-	p.serve(`kube-controller-manager --kubeconfig "$KUBECONFIG" --leader-elect=false --secure-port 0 --controllers deployment-controller,replicaset-controller`)
+	p.serve(`kube-controller-manager --kubeconfig "$KUBECONFIG" --leader-elect=false --secure-port 0 --controllers deployment-controller,replicaset-controller,job-controller`)
 	p.Namespace(t, "ops")
 	p.eventually(func() error {
 		out, _ := p.command("kubectl-apl run nothing -n ops --image x --dry-run=server").CombinedOutput() // always refused
@@ -60,11 +60,15 @@ type instance struct {
 }
 
 func newInstance(p *platform, url, name, values string) instance {
+	return newInstanceIn(p, "ops", url, name, values)
+}
+
+func newInstanceIn(p *platform, namespace, url, name, values string) instance {
 	manifest := regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllStringSubmatch(string(p.read("../../../docs/guide/instances.md")), -1)[1][1]
 	p.Install(p.t, []byte(strings.NewReplacer("https://charts.example.test", url, "  name: web", "  name: "+name,
-		"release: {name: web", "release: {name: "+name, "{greeting: hello}", values).Replace(manifest)))
+		"release: {name: web", "release: {name: "+name, "namespace: ops", "namespace: "+namespace, "{greeting: hello}", values).Replace(manifest)))
 	kind := schema.GroupVersionResource{Group: "apps.vworkspace.io", Version: "v1alpha1", Resource: "applicationinstances"}
-	return instance{p, p.Dynamic.Resource(kind).Namespace("ops"), name}
+	return instance{p, p.Dynamic.Resource(kind).Namespace(namespace), name}
 }
 
 // becomes patches the spec, and waits for a condition about the result.
@@ -92,9 +96,10 @@ func (i instance) delete() {
 // TestManagedInstance runs instances on Argo CD.
 func TestManagedInstance(t *testing.T) {
 	p, url := startInstances(t)
-	// Each function ends with no Application left.
+	// The first two end with no Application left.
 	testExistingObjects(p, url)
 	testInstanceLife(p, url)
+	testWaysOut(t, p, url)
 }
 
 // testExistingObjects gives charts the names of objects that are not theirs.

@@ -1,3 +1,4 @@
+{{- if not .Values.empty }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -13,6 +14,7 @@ spec:
       labels: {app: web}
     spec:
       containers: [{name: web, image: web}]
+{{- end }}
 {{- if eq (toString .Values.reach) "cluster" }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -25,6 +27,15 @@ subjects: [{kind: ServiceAccount, name: default, namespace: {{ .Release.Namespac
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: web, namespace: default}
+{{- end }}
+{{- if .Values.generate }}
+{{- $old := lookup "v1" "Secret" .Release.Namespace "generated" }}
+---
+apiVersion: v1
+kind: Secret
+metadata: {name: generated}
+data:
+  password: {{ if $old }}{{ $old.data.password }}{{ else }}{{ randAlphaNum 12 | b64enc }}{{ end }}
 {{- end }}
 {{- range .Values.extra }}
 ---
