@@ -68,14 +68,23 @@ func describe(operationType string) (engine string, parameters []string) {
 		ops.Runbook:    {"workflow", "workflowTemplate template workflowTemplateParameters serviceAccountName"},
 		ops.Backup:     {"velero", "retention ttl storageLocation snapshotVolumes snapshotClassName csiSnapshotClassName" + filters},
 		ops.Restore:    {"velero", "backupName restorePVs existingResourcePolicy namespaceMapping" + filters},
-		ops.Upgrade:    {"helm", "targetVersion valuesPatch"},
+		ops.Upgrade:    {"helm", "targetVersion valuesPatch activeDeadlineSeconds"},
 	}[operationType]
 	return row[0], strings.Fields(row[1])
 }
 
-// Exclusive reports whether an Operation must wait for other exclusive Operations on its target.
+// Exclusive reports whether an Operation may have to wait for others, or they for it.
 func Exclusive(o *ops.Operation) bool {
-	return o.Spec.Type == ops.Migration || o.Spec.Type == ops.Upgrade || o.Spec.Type == ops.Restore
+	return o.Spec.Type != ops.RunCommand && o.Spec.Type != ops.Runbook
+}
+
+// Conflict reports whether two Operations of one namespace must not run at the same time. A Backup and a Restore
+// conflict whatever their targets, because both cover the whole namespace.
+func Conflict(a, b *ops.Operation) bool {
+	if a.Spec.Type == ops.Backup || b.Spec.Type == ops.Backup {
+		return a.Spec.Type == ops.Restore || b.Spec.Type == ops.Restore
+	}
+	return Exclusive(a) && Exclusive(b) && a.Spec.TargetRef == b.Spec.TargetRef
 }
 
 const inParameters = "spec.parameters."
@@ -123,6 +132,7 @@ func (p *Problems) checkParameters(o *ops.Operation, params Parameters) {
 		refuse(len(validation.IsDNS1123Subdomain(value)) > 0, name, "missing or invalid name", "use lower-case letters, digits and -")
 	}
 	objectName("serviceAccountName", params.ServiceAccountName)
+	refuse(params.ActiveDeadlineSeconds != nil && *params.ActiveDeadlineSeconds < 1, "activeDeadlineSeconds", "must be greater than 0", "")
 	switch o.Spec.Type {
 	case ops.RunCommand, ops.Migration:
 		refuse(strings.TrimSpace(params.Image) == "", "image", "required", "name the container image")
@@ -130,7 +140,6 @@ func (p *Problems) checkParameters(o *ops.Operation, params Parameters) {
 			"hookName", "missing or invalid name", "use up to 63 letters, digits and -")
 		refuse(params.BackoffLimit < 0, "backoffLimit", "must not be negative", "")
 		refuse(*cmp.Or(params.TTLSecondsAfterFinished, new(int32)) < 0, "ttlSecondsAfterFinished", "must not be negative", "")
-		refuse(params.ActiveDeadlineSeconds != nil && *params.ActiveDeadlineSeconds < 1, "activeDeadlineSeconds", "must be greater than 0", "")
 	case ops.Runbook:
 		objectName("workflowTemplate", params.WorkflowTemplate)
 	case ops.Backup:

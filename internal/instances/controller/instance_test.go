@@ -17,13 +17,26 @@ func TestWithEngines(t *testing.T) {
 	w.installCRDs(fluxCRDs, engineCRDs, "testdata")
 	w.cluster.Namespace(t, "velero")
 	w.run("default", func(w world) {
+		// A Backup as earlier versions have put it into the bucket, in a cluster that has no Operation.
+		synced := w.delete(w.create(w.object(phrase.JSON(w.ref("Backup", "velero", "synced").Object), `{spec: {}, metadata: {
+  finalizers: [ops.vworkspace.io/finalizer], labels: {kubectl-apl/owner-uid: gone}, annotations: {kubectl-apl/owner: shop/nightly}}}`)))
 		w.serve("", false)
+		w.gone(synced)
 		w.run("Flux objects", testFluxObjects)
 		w.run("Flux status", testFluxStatus)
 		w.run("foreign objects", testForeignObjects)
 		w.run("job specs", testJobSpecs)
 		w.run("job results", testJobResults)
 		w.run("restore", testRestore)
+		w.run("restore by name", testRestoreByName)
+		w.run("Backup from the bucket", testBackupFromBucket)
+		w.run("restored Operation", testRestoredOperation)
+		w.run("template restrictions", testTemplateRestrictions)
+		w.run("Flux stops early", testFluxStopsEarly)
+		w.run("Flux gives up", testFluxGivesUp)
+		w.run("restored instance", testRestoredOnFlux)
+		w.run("chart name", testChartName)
+		w.run("deadline", testUpgradeDeadline)
 		w.run("deletion", testOperationDeletion)
 		w.run("conflicts", testConflicts)
 		w.run("upgrade", testUpgrade)
@@ -34,6 +47,8 @@ func TestWithEngines(t *testing.T) {
 		w.run("status", testArgoStatus)
 		w.run("names", testArgoNames)
 		w.run("ownership", testArgoOwnership)
+		w.run("warnings", testArgoWarnings)
+		w.run("stored values", testStoredConfigMap)
 
 		// A release stays with its engine, and --cluster-releases lifts the limits of both.
 		i := w.create(w.managed())

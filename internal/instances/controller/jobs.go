@@ -13,9 +13,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/instances"
+	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/apps"
 	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/ops"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 const veleroNamespace = "velero"
@@ -34,7 +34,7 @@ func jobRef(o *ops.Operation) *object {
 	return named("batch/v1", "Job", o.Namespace, name)
 }
 
-func (r operationReconciler) buildJob(ctx context.Context, o *ops.Operation, p instances.Parameters) (*object, error) {
+func (r operationReconciler) buildJob(ctx context.Context, o *ops.Operation, target *apps.ApplicationInstance, p instances.Parameters) (*object, error) {
 	job := jobRef(o)
 	if installed, err := r.serves(job); !installed {
 		return nil, cmp.Or(err, blocked("DependencyMissing", "%s %s is not installed in this cluster", job.GetAPIVersion(), job.GetKind()))
@@ -46,13 +46,14 @@ func (r operationReconciler) buildJob(ctx context.Context, o *ops.Operation, p i
 	}
 	switch o.Spec.Type {
 	case ops.Runbook:
-		return withSpec(job, workflowSpec(p)), nil
+		return withSpec(job, workflowSpec(p, target)), nil
 	case ops.Backup:
 		velero["ttl"], velero["storageLocation"], velero["snapshotVolumes"] = p.Retention, cmp.Or(p.StorageLocation, "default"), p.SnapshotVolumes
 		return withSpec(job, velero), r.setSnapshotClass(ctx, job, p.SnapshotClassName)
 	case ops.Restore:
-		velero["backupName"], velero["restorePVs"], velero["existingResourcePolicy"] = p.BackupName, p.RestorePVs, p.ExistingResourcePolicy
-		return withSpec(job, velero), r.checkBackup(ctx, o.Namespace, p.BackupName)
+		backup, err := r.finishedBackup(ctx, o.Namespace, p.BackupName)
+		velero["backupName"], velero["restorePVs"], velero["existingResourcePolicy"] = backup, p.RestorePVs, p.ExistingResourcePolicy
+		return withSpec(job, velero), err
 	case ops.Migration:
 		job.SetLabels(map[string]string{ops.Group + "/hook-name": p.HookName})
 	}
@@ -74,7 +75,11 @@ func jobSpec(p instances.Parameters) batchv1.JobSpec {
 	}
 }
 
-func workflowSpec(p instances.Parameters) tree {
+// templateAnnotation, set to "true" on an instance, leaves the account and the pods' labels of its Runbooks to their
+// templates. Under templateReferencing, Argo Workflows refuses a Workflow that sets either.
+const templateAnnotation = "kubectl-apl/template-account"
+
+func workflowSpec(p instances.Parameters, target *apps.ApplicationInstance) tree {
 	parameters := []tree{}
 	for _, name := range slices.Sorted(maps.Keys(p.WorkflowTemplateParameters)) {
 		value, isString := p.WorkflowTemplateParameters[name].(string)
@@ -83,10 +88,11 @@ func workflowSpec(p instances.Parameters) tree {
 		}
 		parameters = append(parameters, tree{"name": name, "value": value})
 	}
-	return tree{
-		"workflowTemplateRef": tree{"name": p.WorkflowTemplate}, "serviceAccountName": p.ServiceAccountName,
-		"arguments": tree{"parameters": parameters}, "podMetadata": tree{"labels": noBackup()},
+	spec := tree{"workflowTemplateRef": tree{"name": p.WorkflowTemplate}, "arguments": tree{"parameters": parameters}}
+	if target.Annotations[templateAnnotation] != "true" || p.ServiceAccountName != instances.DefaultServiceAccount {
+		spec["serviceAccountName"], spec["podMetadata"] = p.ServiceAccountName, tree{"labels": noBackup()}
 	}
+	return spec
 }
 
 // setSnapshotClass sets the Backup annotation from which Velero reads the snapshot class for a CSI driver.
@@ -99,15 +105,6 @@ func (r operationReconciler) setSnapshotClass(ctx context.Context, backup *objec
 		return cmp.Or(err, blocked("DependencyMissing", "VolumeSnapshotClass %s not found", name))
 	}
 	backup.SetAnnotations(map[string]string{"velero.io/csi-volumesnapshot-class_" + strings.ToLower(field[string](class, "driver")): name})
-	return nil
-}
-
-// checkBackup returns the same error for a missing Backup as for another tenant's Backup, so that names do not leak.
-func (r operationReconciler) checkBackup(ctx context.Context, namespace, name string) error {
-	backup, err := r.find(ctx, named("velero.io/v1", ops.Backup, veleroNamespace, name))
-	if backup == nil || !values.Equal(field[[]any](backup, "spec", "includedNamespaces"), []any{namespace}) {
-		return cmp.Or(err, blocked("BackupNotFound", "there is no Backup %s of only namespace %s; use status.outputs.backupName of a Backup Operation", name, namespace))
-	}
 	return nil
 }
 
@@ -124,6 +121,9 @@ func observeJob(job *object) progress {
 	}
 	for _, item := range field[[]any](job, "status", "validationErrors") {
 		message = phrase.Join("; ", message, fmt.Sprint(item))
+	}
+	if strings.Contains(message, "templateReferencing restriction") {
+		message += "; have the instance's owner annotate it with " + templateAnnotation + "=true, and name no service account"
 	}
 	message = phrase.Join(": ", job.GetKind()+" "+job.GetName(), phase, message)
 	switch phase {

@@ -42,7 +42,7 @@ func (r operationReconciler) Reconcile(ctx context.Context, request reconcile.Re
 			return result(false, err)
 		}
 		if err := r.record(ctx, o, p); err != nil || !o.Finished() {
-			return result(p.phase == ops.Pending, err)
+			return result(true, err) // a deadline has no event, and a new watch misses what is already deleted
 		}
 	}
 	job, err := r.job(ctx, o)
@@ -74,6 +74,8 @@ func (r operationReconciler) advance(ctx context.Context, o *ops.Operation) (pro
 		return progress{ops.Cancelled, ops.Cancelled, "the Operation was deleted"}, r.remove(ctx, job)
 	case job != nil && job.GetDeletionTimestamp() == nil:
 		return observeJob(job), nil
+	case job == nil && o.Status.StartedAt == nil && o.Labels["velero.io/restore-name"] != "": // Velero drops the status
+		return progress{ops.Cancelled, "Restored", "restored from a backup, and may have run before; create a new Operation"}, nil
 	case job == nil && o.Status.StartedAt == nil:
 		return r.begin(ctx, o)
 	case o.Spec.Type == ops.Upgrade:
@@ -87,7 +89,7 @@ func (r operationReconciler) begin(ctx context.Context, o *ops.Operation) (progr
 	params, target, err := r.admit(ctx, o)
 	var job *object
 	if err == nil && o.Spec.Type != ops.Upgrade {
-		job, err = r.buildJob(ctx, o, params)
+		job, err = r.buildJob(ctx, o, target, params)
 	}
 	if _, waits := errors.AsType[*blockedError](err); waits || err == nil { // a blocked Operation releases its claim
 		err = cmp.Or(r.setFinalizer(ctx, o, ops.Finalizer, !waits), err)
@@ -96,7 +98,9 @@ func (r operationReconciler) begin(ctx context.Context, o *ops.Operation) (progr
 		return progress{}, err
 	}
 	if job != nil {
-		job.SetFinalizers([]string{ops.Finalizer})
+		if o.Spec.Type != ops.Backup { // Velero copies a Backup's finalizers to every cluster that shares the bucket
+			job.SetFinalizers([]string{ops.Finalizer})
+		}
 		_, err = r.ensure(ctx, o, job)
 	} else if !isUpgraded(target, params) {
 		if err = upgrade(target, params); err == nil {
@@ -131,8 +135,8 @@ func (r operationReconciler) admit(ctx context.Context, o *ops.Operation) (insta
 		var list ops.OperationList
 		err = r.List(ctx, &list, client.InNamespace(o.Namespace))
 		for _, other := range list.Items {
-			if other.UID != o.UID && other.Spec.TargetRef == o.Spec.TargetRef && instances.Exclusive(&other) && other.Started() && !other.Finished() {
-				err = blocked("ConflictingOperation", "waiting for the %s %s", other.Spec.Type, other.Name)
+			if other.UID != o.UID && instances.Conflict(o, &other) && other.Started() && !other.Finished() {
+				err = blocked("ConflictingOperation", "waiting until the %s %s ends or is deleted", other.Spec.Type, other.Name)
 			}
 		}
 	}
@@ -170,17 +174,15 @@ func (r operationReconciler) record(ctx context.Context, o *ops.Operation, p pro
 
 // waitingFor returns the unfinished Operations that may be unblocked by a change to an instance or another Operation.
 func (r operationReconciler) waitingFor(ctx context.Context, changed client.Object) (requests []reconcile.Request) {
-	target := changed.GetName()
-	if o, ok := changed.(*ops.Operation); ok {
-		if target = o.Spec.TargetRef.Name; !instances.Exclusive(o) || !o.Finished() {
-			return nil
-		}
+	other, isOperation := changed.(*ops.Operation)
+	if isOperation && (!instances.Exclusive(other) || !other.Finished()) {
+		return nil
 	}
 	var list ops.OperationList
 	_ = r.cache.List(ctx, &list, client.InNamespace(changed.GetNamespace()), client.UnsafeDisableDeepCopy) // fails only at shutdown
 	slices.SortFunc(list.Items, func(a, b ops.Operation) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
 	for _, o := range list.Items {
-		if o.Spec.TargetRef.Name == target && !o.Finished() {
+		if !o.Finished() && (isOperation && instances.Conflict(&o, other) || !isOperation && o.Spec.TargetRef.Name == changed.GetName()) {
 			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&o)})
 		}
 	}

@@ -68,10 +68,10 @@ func testJobResults(w world) {
 
 func testRestore(w world) {
 	w.create(w.placeholder())
-	name := w.job(w.create(w.operation("Backup", "", `metadata: {name: nightly}`))).GetName()
+	name := w.backUp("nightly", "Completed").GetName()
 	w.run("another tenant", func(w world) {
 		w.create(w.placeholder())
-		w.job(w.create(w.operation("Backup", "", `metadata: {name: nightly}`)))
+		w.backUp("nightly", "Completed")
 		w.create(w.object(`{apiVersion: velero.io/v1, kind: Backup, metadata: {name: wide, namespace: velero}, spec: {includedNamespaces: [$NS, other]}}`))
 		for _, backup := range []string{name, "wide", "none"} {
 			w.becomes(w.create(w.operation("Restore", "backupName: "+backup)), "Blocked/BackupNotFound")
@@ -93,7 +93,7 @@ func testOperationDeletion(w world) {
 		job := w.job(o)
 		w.delete(o)
 		w.gone(job)
-		w.has(o, "status.phase", "Cancelled")
+		w.await(func() error { w.check(w.read(o)); return contains(at(o, "status.phase"), "Cancelled") })
 
 		// What has started never starts again.
 		o = w.create(w.operation(kind, parameters))
@@ -110,7 +110,7 @@ func testConflicts(w world) {
 	w.becomes(w.create(w.operation("Migration", migration, needsApproval)), "Blocked/AwaitingApproval") // holds up nobody
 	first := w.job(w.create(w.operation("Migration", migration)))
 	w.job(w.create(w.operation("Migration", migration, `spec: {targetRef: {name: other}}`)))
-	backup := w.job(w.create(w.operation("Backup", "")))
+	backup := w.backUp("nightly", "Completed")
 
 	restore := w.becomes(w.create(w.operation("Restore", "backupName: "+backup.GetName())), waits)
 	w.report(first, jobFailed)

@@ -3,6 +3,7 @@ package controller
 import (
 	"cmp"
 	"context"
+	"fmt"
 
 	jsonpatch "github.com/evanphx/json-patch/v5"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -47,6 +48,11 @@ func (r operationReconciler) observeUpgrade(ctx context.Context, o *ops.Operatio
 		if phase != "" && c.Status == metav1.ConditionTrue && c.ObservedGeneration == i.Generation {
 			return progress{phase, c.Reason, c.Message}, nil
 		}
+	}
+	// Argo CD has no timeout: it waits forever for a StatefulSet whose pods never start.
+	if limit := *cmp.Or(params.ActiveDeadlineSeconds, new(int64(3600))); int64(r.Now().Sub(o.Status.StartedAt.Time).Seconds()) >= limit {
+		message := fmt.Sprintf("the instance is not Ready after %d seconds, and keeps its new spec; see kubectl describe appinst %s", limit, i.Name)
+		return progress{ops.Failed, "DeadlineExceeded", message}, nil
 	}
 	return progress{ops.Running, ops.Running, ""}, nil
 }
