@@ -1,11 +1,16 @@
 package webhook
 
 import (
+	"crypto/rand"
 	"crypto/rsa"
 	"crypto/tls"
 	"crypto/x509"
+	"crypto/x509/pkix"
+	"encoding/pem"
 	"errors"
 	"fmt"
+	"net"
+	"strings"
 	"time"
 
 	"github.com/open-policy-agent/cert-controller/pkg/rotator"
@@ -34,10 +39,11 @@ type issuer struct {
 
 func newIssuer(hosts []string) *issuer {
 	const name = "apl-webhook-ca"
-	return &issuer{hosts: hosts, maker: &rotator.CertRotator{
-		CAName: name, CAOrganization: "apl-webhook", DNSName: hosts[0], ExtraDNSNames: hosts[1:], ExtKeyUsages: serverUsages(),
-	}}
+	return &issuer{hosts: hosts, maker: &rotator.CertRotator{CAName: name, CAOrganization: "apl-webhook"}}
 }
+
+// addressOf returns the IP address that a host is, or nil for a name. An IPv6 address can be in brackets.
+func addressOf(host string) net.IP { return net.ParseIP(strings.Trim(host, "[]")) }
 
 func serverUsages() *[]x509.ExtKeyUsage { return &[]x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth} }
 
@@ -80,13 +86,35 @@ func (i *issuer) issue(data map[string][]byte, newAuthority bool, now time.Time)
 	if end.After(authority.Cert.NotAfter) {
 		end = authority.Cert.NotAfter
 	}
-	cert, key, err := i.maker.CreateCertPEM(authority, begin, end)
+	cert, key, err := i.sign(authority, begin, end)
 	if err != nil {
 		return nil, fmt.Errorf("create the serving certificate: %w", err)
 	}
 	return map[string][]byte{
 		corev1.TLSCertKey: cert, corev1.TLSPrivateKeyKey: key, authorityCert: authority.CertPEM, authorityKey: authority.KeyPEM,
 	}, nil
+}
+
+// sign returns a server certificate and its key as PEM. The rotator's CreateCertPEM cannot name IP addresses.
+func (i *issuer) sign(authority *rotator.KeyPairArtifacts, begin, end time.Time) (cert, key []byte, err error) {
+	template := &x509.Certificate{
+		Subject: pkix.Name{CommonName: i.hosts[0]}, NotBefore: begin, NotAfter: end, BasicConstraintsValid: true,
+		KeyUsage: x509.KeyUsageDigitalSignature | x509.KeyUsageKeyEncipherment, ExtKeyUsage: *serverUsages(),
+	}
+	for _, host := range i.hosts {
+		if address := addressOf(host); address != nil {
+			template.IPAddresses = append(template.IPAddresses, address)
+		} else {
+			template.DNSNames = append(template.DNSNames, host)
+		}
+	}
+	private, err := rsa.GenerateKey(rand.Reader, 2048)
+	if err != nil {
+		return nil, nil, err
+	}
+	der, err := x509.CreateCertificate(rand.Reader, template, authority.Cert, private.Public(), authority.Key)
+	return pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}),
+		pem.EncodeToMemory(&pem.Block{Type: "RSA PRIVATE KEY", Bytes: x509.MarshalPKCS1PrivateKey(private)}), err
 }
 
 func authorityOf(data map[string][]byte) (*rotator.KeyPairArtifacts, error) {

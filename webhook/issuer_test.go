@@ -2,16 +2,28 @@ package webhook
 
 import (
 	"bytes"
+	"io"
 	"maps"
 	"testing"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/client-go/rest"
 )
+
+func TestHostWithPort(t *testing.T) {
+	for host, valid := range map[string]bool{"::1": true, "127.0.0.1:9443": false, "https://localhost": false} {
+		options := DefaultOptions()
+		options.Config, options.Now, options.Log, options.Hosts = &rest.Config{}, time.Now, NewLog(io.Discard), []string{host}
+		if err := options.complete(); (err == nil) != valid {
+			t.Errorf("%s: got %v", host, err)
+		}
+	}
+}
 
 func TestIssuer(t *testing.T) {
 	now := time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
-	i := newIssuer([]string{testHost, "localhost"})
+	i := newIssuer([]string{testHost, "localhost", "10.0.0.7", "[::1]"})
 	first, err := i.issue(nil, true, now)
 	if err != nil {
 		t.Fatal(err)

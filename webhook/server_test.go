@@ -81,7 +81,7 @@ func start(t testing.TB, cluster *testcluster.Cluster, edit func(*Options)) *run
 	t.Helper()
 	options := DefaultOptions()
 	options.Config, options.Now, options.Log = account(cluster), time.Now, slog.New(slog.NewJSONHandler(&everything, nil))
-	options.Hosts = []string{"localhost"}
+	options.Hosts = []string{"localhost", "127.0.0.1"}
 	options.TrustDelay, options.ShutdownDelay = 2*time.Second, 2*time.Second
 	options.Port = testcluster.FreePort(t)
 	options.HealthAddress, options.MetricsAddress = fmt.Sprintf("localhost:%d", testcluster.FreePort(t)), fmt.Sprintf("localhost:%d", testcluster.FreePort(t))
@@ -145,10 +145,10 @@ func manifests(t testing.TB) []byte {
 	return bytes.ReplaceAll(text, []byte("timeoutSeconds: 3\n"), []byte("timeoutSeconds: 30\n"))
 }
 
-// configure has the API server ask at a port of localhost, and returns once it trusts who answers there.
+// configure has the API server ask at a port of 127.0.0.1, and returns once it trusts who answers there.
 func configure(t testing.TB, cluster *testcluster.Cluster, port int) {
 	t.Helper()
-	cluster.Webhooks(t, manifests(t), fmt.Sprintf("https://localhost:%d", port), nil)
+	cluster.Webhooks(t, manifests(t), fmt.Sprintf("https://127.0.0.1:%d", port), nil)
 	await(t, "the API server trusts the webhook", func() error { return answered(ask(t.Context(), cluster)) })
 }
 

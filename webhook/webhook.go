@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"log/slog"
 	"slices"
+	"strings"
 	"time"
 
 	admissionv1 "k8s.io/api/admission/v1"
@@ -54,7 +55,7 @@ type Options struct {
 	Namespace string // the namespace of the server, its catalog and its certificate
 
 	Certificates  Certificates
-	Hosts         []string // the certificate's DNS names; defaults to apl-webhook.<Namespace>.svc
+	Hosts         []string // the certificate's DNS names and IP addresses; defaults to apl-webhook.<Namespace>.svc
 	Configuration string   // the ValidatingWebhookConfiguration whose caBundle is updated
 	// TrustDelay is the time that API servers get to load a new CA before a certificate signed by it is served.
 	TrustDelay time.Duration
@@ -109,6 +110,11 @@ func (o *Options) complete() error {
 		return fmt.Errorf("invalid port %d", o.Port)
 	case o.Namespace == "" || o.Configuration == "":
 		return errors.New("namespace and configuration must not be empty")
+	}
+	for _, host := range o.Hosts {
+		if addressOf(host) == nil && strings.ContainsAny(host, ":/") {
+			return fmt.Errorf("invalid host %q: use a DNS name or an IP address, without scheme and port", host)
+		}
 	}
 	if len(o.Hosts) == 0 {
 		o.Hosts = []string{"apl-webhook." + o.Namespace + ".svc"}

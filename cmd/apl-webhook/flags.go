@@ -17,7 +17,7 @@ func newFlagSet(o *webhook.Options) (flags *pflag.FlagSet, showVersion *bool) {
 	stringVar(flags, &o.Certificates, "certificates", "certificate source: own (issue and rotate it) or provided (e.g. by cert-manager)")
 	flags.StringVar(&o.Namespace, "namespace", o.Namespace, "namespace of the server, its certificate and the catalog")
 	flags.StringVar(&o.Configuration, "configuration", o.Configuration, "ValidatingWebhookConfiguration to inject the CA into")
-	flags.StringSliceVar(&o.Hosts, "host", o.Hosts, "host names for the serving certificate (default apl-webhook.NAMESPACE.svc)")
+	flags.StringSliceVar(&o.Hosts, "host", o.Hosts, "names or IP addresses for the certificate (default apl-webhook.NAMESPACE.svc)")
 	flags.IntVar(&o.Port, "webhook-port", o.Port, "port of the webhook")
 	flags.StringVar(&o.HealthAddress, "health-address", o.HealthAddress, "address of /healthz and /readyz")
 	flags.StringVar(&o.MetricsAddress, "metrics-address", o.MetricsAddress, "address of /metrics")
