@@ -88,9 +88,9 @@ func (o *chartOptions) readCluster(ctx context.Context) (live environments.Clust
 
 // renderer returns a Renderer configured like the cluster's Argo CD. Without a cluster, it uses the flags.
 func (o *chartOptions) renderer(ctx context.Context, target *objectFlags, store *chart.Store, schemas *schema.Cache) environments.Renderer {
-	served, _ := target.Capabilities(ctx, nil) // cannot fail without a cluster
+	served, _ := target.Capabilities(ctx, nil, "") // cannot fail without a cluster
 	o.withCluster(func(client *cluster.Client) (err error) {
-		if served, err = target.Capabilities(ctx, client); err != nil {
+		if served, err = target.Capabilities(ctx, client, o.connection.namespace()); err != nil {
 			return err
 		}
 		return o.resolveHelm(ctx, client)

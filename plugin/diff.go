@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
@@ -144,9 +145,11 @@ func (o *diffOptions) readSettings(ctx context.Context, client *cluster.Client, 
 	if m.Kinds, err = client.Kinds(ctx); err != nil {
 		return err
 	}
-	if m.Capabilities, err = client.Capabilities(ctx); err != nil {
+	passed, err := workflow.Target{}.Capabilities(ctx, client, o.connection.namespace())
+	if err != nil {
 		return err
 	}
+	m.Capabilities = cluster.Capabilities{KubeVersion: passed.KubeVersion, APIVersions: passed.APIVersions}
 	m.InstanceLabel, m.Ignored, err = client.Comparing(ctx, o.connection.namespace())
 	if errors.Is(err, cluster.ErrForbidden) || errors.Is(err, cluster.ErrNotFound) {
 		o.warn("%v; differences that Argo CD ignores are shown too", err)

@@ -85,7 +85,7 @@ func (p *objectPlanner) readReleases(ctx context.Context, in *publish.Input, nam
 		checkLiveArtifacts(ctx, in, p.live, nil)
 		return err
 	}
-	target, err := p.Capabilities(ctx, p.client)
+	target, err := p.Capabilities(ctx, p.client, p.Namespace)
 	if err = cmp.Or(repotree.CheckFolder("charts", p.Checkout), err); err != nil {
 		return err
 	}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -22,14 +23,19 @@ type Target struct {
 	APIVersions []string
 }
 
-// Capabilities returns the target with its empty fields read from the cluster. client can be nil.
-func (t Target) Capabilities(ctx context.Context, client *cluster.Client) (*migrate.Capabilities, error) {
+// Capabilities returns the target with its empty fields read from the cluster, as the Argo CD in a namespace passes them
+// to Helm. client can be nil.
+func (t Target) Capabilities(ctx context.Context, client *cluster.Client, namespace string) (*migrate.Capabilities, error) {
 	out := &migrate.Capabilities{KubeVersion: t.KubeVersion, APIVersions: t.APIVersions, Source: "flags"}
 	if client == nil || t.KubeVersion != "" && len(t.APIVersions) > 0 {
 		return out, nil
 	}
 	served, err := client.Capabilities(ctx)
-	out.KubeVersion, out.Source = cmp.Or(t.KubeVersion, served.KubeVersion), "flags and the cluster"
+	if err != nil {
+		return out, err
+	}
+	argoCD, err := argoCDVersion(ctx, client, namespace)
+	out.KubeVersion, out.Source = cmp.Or(t.KubeVersion, argo.KubeVersion(argoCD, served.KubeVersion)), "flags and the cluster"
 	if len(t.APIVersions) == 0 {
 		if out.APIVersions = served.APIVersions; t.KubeVersion == "" {
 			out.Source = "the cluster"

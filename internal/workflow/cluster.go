@@ -29,19 +29,30 @@ func helmOf(major helm.Major, argoCD string) helm.Major {
 }
 
 // ResolveHelm replaces AutoHelm by the Helm version that Argo CD runs. It takes Argo CD's version from the recording,
-// or else from the cluster. The recording and the client can be nil.
+// or else from the cluster. It warns if that does not show the version. The recording and the client can be nil.
 func (d Deps) ResolveHelm(ctx context.Context, major helm.Major, recorded *recording.Cluster, client *cluster.Client) (_ helm.Major, err error) {
 	version := ""
-	if recorded != nil {
+	switch {
+	case major != AutoHelm || recorded == nil && client == nil:
+		return helmOf(major, version), nil
+	case recorded != nil:
 		version = recorded.Facts.ArgoCD.Version
-	} else if client != nil && major == AutoHelm {
-		version, err = client.ArgoCDVersion(ctx, d.Namespace)
+	default:
+		version, err = argoCDVersion(ctx, client, d.Namespace)
 	}
-	if errors.Is(err, cluster.ErrForbidden) || errors.Is(err, cluster.ErrNotFound) {
+	if _, known := argocd.AtLeast(version, 0, 0); !known && err == nil {
 		d.Warn("cannot read the version of Argo CD, so Helm 3 is assumed; set --helm")
-		err = nil
 	}
 	return helmOf(major, version), err
+}
+
+// argoCDVersion returns the version of Argo CD, or "" if its Deployments do not show it or may not be listed.
+func argoCDVersion(ctx context.Context, client *cluster.Client, namespace string) (string, error) {
+	version, err := client.ArgoCDVersion(ctx, namespace)
+	if errors.Is(err, cluster.ErrForbidden) || errors.Is(err, cluster.ErrNotFound) {
+		return "", nil
+	}
+	return version, err
 }
 
 // Reading reports progress: the number of Applications listed so far.

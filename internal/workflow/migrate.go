@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -137,7 +138,7 @@ func (m *migration) readLive(ctx context.Context, in *migrate.Input) (err error)
 	}
 	in.Releases, in.ArgoCD = m.client, in.Cluster.ArgoCD.Version
 	if m.request.Options.Verify == migrate.VerifyManifests {
-		in.Capabilities, err = m.Capabilities(ctx, m.client)
+		in.Capabilities, err = m.Capabilities(ctx, m.client, m.Namespace)
 	}
 	return err
 }
@@ -153,9 +154,11 @@ func (m *migration) readSnapshot(ctx context.Context, in *migrate.Input) error {
 		in.ArgoCD, m.kinds = recorded.Facts.ArgoCD.Version, recorded.Kinds
 		if !m.write.Push { // for a push, ignore the recorded facts: the operator may have resumed since
 			in.Cluster = &recorded.Facts
+		} else if _, err := m.ResolveHelm(ctx, m.request.Helm, recorded, nil); err != nil { // warns in place of the preflight
+			return err
 		}
 		if m.KubeVersion == "" {
-			m.KubeVersion, source = recorded.Capabilities.KubeVersion, "the recording"
+			m.KubeVersion, source = argo.KubeVersion(in.ArgoCD, recorded.Capabilities.KubeVersion), "the recording"
 		}
 		if len(m.APIVersions) == 0 {
 			m.APIVersions = recorded.Capabilities.APIVersions

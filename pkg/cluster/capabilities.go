@@ -4,7 +4,6 @@ import (
 	"context"
 	"net/http"
 	"slices"
-	"strings"
 
 	"k8s.io/client-go/discovery"
 	"k8s.io/client-go/rest"
@@ -12,10 +11,10 @@ import (
 
 // Capabilities holds the cluster information that Argo CD passes to Helm.
 type Capabilities struct {
-	// KubeVersion is the server version, such as v1.36.4.
+	// KubeVersion is the server version, such as v1.36.4. Argo CD passes no suffix, and before 3.3.3 no patch number.
 	KubeVersion string
-	// APIVersions lists each served group/version and group/version/Kind, sorted, as Argo CD's GetAPIVersions collects
-	// them for helm template --api-versions.
+	// APIVersions lists the group/version and group/version/Kind of each kind that can be listed and watched, sorted, as
+	// Argo CD collects them for helm template --api-versions.
 	APIVersions []string
 }
 
@@ -36,10 +35,9 @@ func (c *Client) Capabilities(ctx context.Context) (Capabilities, error) {
 		return Capabilities{}, c.explain(ctx, call{verb: "get", resource: "/apis"}, err)
 	}
 	for _, list := range lists {
-		out.APIVersions = append(out.APIVersions, list.GroupVersion)
 		for _, resource := range list.APIResources {
-			if !strings.Contains(resource.Name, "/") { // skip subresources
-				out.APIVersions = append(out.APIVersions, list.GroupVersion+"/"+resource.Kind)
+			if slices.Contains(resource.Verbs, "list") && slices.Contains(resource.Verbs, "watch") {
+				out.APIVersions = append(out.APIVersions, list.GroupVersion, list.GroupVersion+"/"+resource.Kind)
 			}
 		}
 	}

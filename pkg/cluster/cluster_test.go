@@ -486,8 +486,10 @@ func testCapabilities(t *testing.T, c *testcluster.Cluster) {
 			t.Errorf("%s is missing", want)
 		}
 	}
-	if i := slices.IndexFunc(got.APIVersions, func(v string) bool { return strings.HasSuffix(v, "/status") }); i >= 0 {
-		t.Errorf("%s is a subresource", got.APIVersions[i])
+	for _, unwatched := range []string{"apps/v1/Scale", "v1/ComponentStatus", "authorization.k8s.io/v1/SubjectAccessReview"} {
+		if slices.Contains(got.APIVersions, unwatched) {
+			t.Errorf("%s cannot be watched", unwatched)
+		}
 	}
 }
 

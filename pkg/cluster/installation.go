@@ -3,6 +3,7 @@ package cluster
 import (
 	"context"
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -97,7 +98,7 @@ func (c *Client) argoVersion(ctx context.Context, namespace string, out *ArgoCD)
 	what := call{verb: "list", resource: "deployments.apps", namespace: namespace}
 	ctx, cancel := c.request(ctx)
 	defer cancel()
-	const selector = "app.kubernetes.io/name in (argocd-repo-server,argocd-server)"
+	const selector = "app.kubernetes.io/name in (argocd-repo-server,argocd-server,argo-cd)"
 	list, err := c.kubernetes.AppsV1().Deployments(namespace).List(ctx, metav1.ListOptions{LabelSelector: selector, Limit: defaultChunk})
 	if err != nil {
 		return c.explain(ctx, what, err)
@@ -115,14 +116,22 @@ func (c *Client) argoVersion(ctx context.Context, namespace string, out *ArgoCD)
 	return nil
 }
 
-// imageVersion returns the version tag of the Argo CD container, or "".
+// versionedImage matches an image of Argo CD and captures its version. Repackaged images drop the "v". Such a tag must
+// start with 2 to 9, because images with added tools often count their own versions from 0 or 1, or by date.
+var versionedImage = regexp.MustCompile(`argo-?cd[^/:]*:(?:v([^/]+)|([2-9]\.\d[^/]*))$`)
+
+// imageVersion returns the version of the Argo CD container, with a leading "v", or "".
 func imageVersion(containers []corev1.Container) string {
+	isServer := func(c corev1.Container) bool {
+		return slices.Contains([]string{"repo-server", "server"}, strings.TrimPrefix(c.Name, "argocd-"))
+	}
+	if i := slices.IndexFunc(containers, isServer); i >= 0 { // a sidecar, such as argocd-vault-plugin, has its own versions
+		containers = containers[i : i+1]
+	}
 	for _, container := range containers {
 		image, _, _ := strings.Cut(container.Image, "@")
-		slash := strings.LastIndexByte(image, '/')
-		name, tag, tagged := strings.Cut(image[slash+1:], ":")
-		if tagged && strings.Contains(name, "argocd") && strings.HasPrefix(tag, "v") {
-			return tag
+		if m := versionedImage.FindStringSubmatch(image); m != nil {
+			return "v" + m[1] + m[2]
 		}
 	}
 	return ""

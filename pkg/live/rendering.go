@@ -1,6 +1,7 @@
 package live
 
 import (
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -19,7 +20,7 @@ func Rendering(a *argocd.Application, id app.ID, user map[string]any, kubeVersio
 		out.Namespace = options.Namespace
 	}
 	if options.KubeVersion != "" {
-		out.KubeVersion = options.KubeVersion
+		out.KubeVersion = argo.KubeVersion("", options.KubeVersion)
 	}
 	if len(options.APIVersions) > 0 {
 		out.APIVersions = options.APIVersions
