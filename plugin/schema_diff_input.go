@@ -63,7 +63,7 @@ func (o *schemaDiffOptions) locate(ctx context.Context, store *chart.Store, arg 
 	case versioned && (name == "" || version == ""):
 		return nil, "", fmt.Errorf("chart %q: expected NAME@VERSION", argocd.RedactURL(arg))
 	case versioned && o.chartRepo != "":
-		located, err := store.Locate(ctx, chart.Source{RepoURL: o.chartRepo, Chart: name, Revision: version})
+		located, err := store.Locate(ctx, inRepository(o.chartRepo, name, version))
 		return located, path.Base(name), err
 	case versioned && o.charts.dir != "":
 		located, err := store.AtHand(ctx, chart.Source{Chart: name, Revision: version})
@@ -84,7 +84,15 @@ func ociSource(rest string) (chart.Source, error) {
 	if slash <= 0 || at < slash+2 || at == len(rest)-1 {
 		return chart.Source{}, fmt.Errorf("chart %s: expected %sHOST/PATH/NAME@VERSION", argocd.RedactURL(ociScheme+rest), ociScheme)
 	}
-	return chart.Source{RepoURL: ociScheme + rest[:slash], Chart: rest[slash+1 : at], Revision: rest[at+1:]}, nil
+	return inRepository(ociScheme+rest[:slash], rest[slash+1:at], rest[at+1:]), nil
+}
+
+// inRepository returns the source of a chart in a repository or registry, whose URL is written as for Helm.
+func inRepository(url, name, version string) chart.Source {
+	if strings.HasPrefix(url, ociScheme) {
+		url = strings.TrimSuffix(url, "/") + "/" + name
+	}
+	return chart.Source{RepoURL: url, Chart: name, Revision: version}
 }
 
 // folderName returns the base name of a chart's folder, to match against source.path. It returns "" for a .tgz.

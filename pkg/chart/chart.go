@@ -29,7 +29,8 @@ var ErrNotFound = errors.New("no chart")
 type Chart struct {
 	chart   *chart.Chart
 	major   helm.Major
-	missing error // the error from fetching dependencies that are not in charts/
+	missing error  // the error from fetching dependencies that are not in charts/
+	caveat  string // why Argo CD cannot fetch them
 
 	other struct { // the same chart for the other Helm major version
 		sync.Once

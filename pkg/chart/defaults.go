@@ -42,21 +42,29 @@ func (d *Defaults) subchart(parent, sub *chart.Chart) *Defaults {
 
 // folderOf returns the folder or package in charts/ that sub was loaded from, by comparing Chart.yaml files.
 func folderOf(parent, sub *chart.Chart) string {
-	own := raw(sub, chartutil.ChartfileName)
+	if folder := unpackedIn(parent, sub); folder != "" {
+		return folder
+	}
 	for _, f := range parent.Raw {
-		name, ok := strings.CutPrefix(f.Name, chartutil.ChartsDir+"/")
-		folder, rest, inside := strings.Cut(name, "/")
-		switch {
-		case !ok || own == nil:
-		case inside && rest == chartutil.ChartfileName && bytes.Equal(f.Data, own):
-			return folder
-		case !inside && strings.HasSuffix(name, packageSuffix) && strings.HasPrefix(name, sub.Name()):
-			if files, err := loader.LoadArchiveFiles(bytes.NewReader(f.Data)); err == nil && hasChartfile(files, own) {
+		if folder, name := path.Split(f.Name); folder == "charts/" && strings.HasSuffix(name, packageSuffix) && strings.HasPrefix(name, sub.Name()) {
+			if files, err := loader.LoadArchiveFiles(bytes.NewReader(f.Data)); err == nil && hasChartfile(files, raw(sub, chartutil.ChartfileName)) {
 				return name
 			}
 		}
 	}
 	return sub.Name()
+}
+
+// unpackedIn returns the folder in charts/ that sub was loaded from, or "" if sub is a package.
+func unpackedIn(parent, sub *chart.Chart) string {
+	own := raw(sub, chartutil.ChartfileName)
+	for _, f := range parent.Raw {
+		name, ok := strings.CutPrefix(f.Name, chartutil.ChartsDir+"/")
+		if folder, rest, _ := strings.Cut(name, "/"); ok && rest == chartutil.ChartfileName && bytes.Equal(f.Data, own) {
+			return folder
+		}
+	}
+	return ""
 }
 
 func hasChartfile(files []*loader.BufferedFile, chartfile []byte) bool {

@@ -5,11 +5,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"helm.sh/helm/v3/pkg/chart"
+	"helm.sh/helm/v3/pkg/ignore"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/trust"
 )
@@ -30,6 +33,23 @@ func (c *Chart) Incomplete() error {
 	return fmt.Errorf("charts/ is missing %s; %w", strings.Join(names, ", "), why)
 }
 
+// Caveat returns a reason why Argo CD may not render the dependencies as this Chart has them, or "".
+func (c *Chart) Caveat() string {
+	for _, d := range c.chart.Metadata.Dependencies {
+		fitting := map[string]bool{}
+		for _, sub := range c.chart.Dependencies() {
+			if sub.Name() == d.Name && satisfies(sub.Metadata.Version, d.Version) {
+				fitting[sub.Metadata.Version] = true
+			}
+		}
+		if len(fitting) > 1 {
+			return fmt.Sprintf("Helm picks one of %s for dependency %s at random; narrow its version range",
+				strings.Join(slices.Sorted(maps.Keys(fitting)), ", "), cmp.Or(d.Alias, d.Name))
+		}
+	}
+	return c.caveat
+}
+
 func named(name string) func(*chart.Chart) bool {
 	return func(c *chart.Chart) bool { return c.Name() == name }
 }
@@ -45,32 +65,44 @@ func (s *Store) withDependencies(ctx context.Context, l *Located, err error) (*L
 // build does in memory what `helm dependency build` does. Argo CD runs that command when a dependency is missing. All
 // dependencies are fetched again, at the versions in Chart.lock if there is one.
 func (s *Store) build(ctx context.Context, l *Located, c *chart.Chart) error {
-	kept, fetched := slices.Clone(c.Dependencies()), []*chart.Chart{}
-	for _, d := range c.Metadata.Dependencies {
+	versions, err := wantedVersions(c)
+	if err != nil {
+		return err
+	}
+	// Helm deletes the packages in charts/, and keeps the folders.
+	subcharts := slices.DeleteFunc(slices.Clone(c.Dependencies()), func(sub *chart.Chart) bool { return unpackedIn(c, sub) == "" })
+	packages := map[string]*chart.Chart{}
+	for i, d := range c.Metadata.Dependencies {
 		if d.Repository == "" {
+			inPlace := func(sub *chart.Chart) bool {
+				return unpackedIn(c, sub) == d.Name && satisfies(sub.Metadata.Version, versions[i])
+			}
+			if !slices.ContainsFunc(subcharts, inPlace) {
+				return fmt.Errorf("%[1]s has no repository, so it must be the folder charts/%[1]s at version %s", d.Name, versions[i])
+			}
 			continue
 		}
-		source := Source{RepoURL: d.Repository, Chart: d.Name, Revision: d.Version}
-		if c.Lock != nil {
-			i := slices.IndexFunc(c.Lock.Dependencies, func(locked *chart.Dependency) bool {
-				return locked != nil && locked.Name == d.Name && satisfies(locked.Version, d.Version)
-			})
-			if i < 0 {
-				return errors.New("the lock file is out of sync with the dependencies; run helm dependency update")
-			}
-			source.Revision = c.Lock.Dependencies[i].Version
-		}
-		sub, err := s.dependency(ctx, l, source)
+		sub, err := s.dependency(ctx, l, Source{RepoURL: d.Repository, Chart: d.Name, Revision: versions[i]})
 		if err != nil {
 			return fmt.Errorf("%w; run helm dependency build", err)
 		}
-		kept = slices.DeleteFunc(kept, named(d.Name))
-		if !slices.ContainsFunc(fetched, func(c *chart.Chart) bool { return (&Chart{chart: c}).Name() == sub.Name() }) {
-			fetched = append(fetched, sub.chart)
+		name := packageName(sub.chart)
+		if hidesPackage(l.Dir(), name) {
+			return fmt.Errorf("%w: .helmignore hides charts/%s; remove that pattern", ErrUnfit, name)
 		}
+		packages[name] = sub.chart
 	}
-	c.SetDependencies(append(kept, fetched...)...)
+	c.SetDependencies(slices.AppendSeq(subcharts, maps.Values(packages))...)
+	sortSubcharts(c)
 	return nil
+}
+
+// hidesPackage reports whether the .helmignore of the chart in dir would hide a package in charts/ from Helm.
+func hidesPackage(dir, name string) bool {
+	rules, err := ignore.ParseFile(filepath.Join(dir, ignore.HelmIgnore))
+	folder, folderErr := os.Stat(dir) // the rules ask only whether a path is a folder
+	file, fileErr := os.Stat(filepath.Join(dir, ignore.HelmIgnore))
+	return cmp.Or(err, folderErr, fileErr) == nil && (rules.Ignore("charts", folder) || rules.Ignore("charts/"+name, file))
 }
 
 // dependency loads one subchart. As in Helm, the subchart's own dependencies are not fetched.
@@ -85,7 +117,7 @@ func (s *Store) dependency(ctx context.Context, parent *Located, source Source) 
 			ctx = trust.Only(ctx, func(other string) bool { return other == url || trust.Allows(outer, other) })
 		}
 		source.RepoURL = url
-		found, err := s.fetch(ctx, source)
+		found, err := s.fetch(ctx, reference{Source: source, byHelm: true})
 		if err != nil {
 			return nil, err
 		}
@@ -96,7 +128,7 @@ func (s *Store) dependency(ctx context.Context, parent *Located, source Source) 
 	}
 	sub, err := load(filepath.Join(parent.Dir(), path), source.RepoURL)
 	if err == nil && !satisfies(sub.Version(), source.Revision) {
-		err = fmt.Errorf("dependency %s has version %s, not %s", source.RepoURL, sub.Version(), source.Revision)
+		err = fmt.Errorf("%w: dependency %s has version %s, not %s", ErrUnfit, source.RepoURL, sub.Version(), source.Revision)
 	}
 	return sub, err
 }

@@ -18,18 +18,18 @@ func TestDependencies(t *testing.T) {
 	r, registry := newHelmRepo(t), newRegistry(t)
 	r.publish(t, true, "db", "1.0.0", "1.1.0", "2.0.0")
 	r.want = "ann:warm-kettle-19"
-	registry.push(t, "charts/db", "v1.5.0", chartLayer, packed(t, "db", "v1.5.0"))
+	registry.push(t, "charts/db", "1.5.0", chartLayer, packed(t, "db", "1.5.0"))
 	config := withRepository(t, "url: "+r.URL+", username: ann, password: warm-kettle-19")
 	for name, tc := range map[string]struct{ repository, locked, version, problem string }{
 		"the highest of a range": {repository: r.URL, version: "1.1.0"},
 		"the locked version":     {repository: r.URL, locked: "1.0.0", version: "1.0.0"},
 		"a repository by name":   {repository: "@ours", version: "1.1.0"},
-		"a registry":             {repository: "oci://" + registry.host + "/charts", version: "v1.5.0"},
+		"a registry":             {repository: "oci://" + registry.host + "/charts", version: "1.5.0"},
 		"a folder":               {repository: "file://../db", version: "1.9.0"},
 		"a stale lock":           {repository: r.URL, locked: "2.0.0", problem: "out of sync"},
 		"an unknown name":        {repository: "@theirs", problem: "helm repo add"},
 		"outside the repo":       {repository: "file://../../db", problem: "outside"},
-		"no repository":          {problem: "charts/ is missing db; run helm dependency build"},
+		"no repository":          {problem: "must be the folder charts/db"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			const list = "dependencies:\n- {name: db, version: %q, repository: %q}\n"
@@ -38,7 +38,8 @@ func TestDependencies(t *testing.T) {
 				"db/Chart.yaml":  chartYAML("db", "1.9.0"), "db/templates/object.yaml": "kind: ConfigMap\n",
 			}
 			if tc.locked != "" {
-				files["web/Chart.lock"] = fmt.Sprintf(list, tc.locked, tc.repository)
+				files["web/Chart.lock"] = fmt.Sprintf(list, tc.locked, tc.repository) + "digest: sha256:" + sum(fmt.Appendf(nil,
+					`[[{"name":"db","version":"1.x","repository":%[1]q}],[{"name":"db","version":"1.0.0","repository":%[1]q}]]`, tc.repository))
 			}
 			dir, cache := writeFiles(t, files), t.TempDir()
 			online := []chart.Option{config, chart.WithFolder(dir)}

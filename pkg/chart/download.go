@@ -63,12 +63,14 @@ func bounded(ctx context.Context, client *http.Client, limit int64) transport {
 }
 
 // get downloads a file from a Helm repository. It uses Helm's getter, which decides which hosts get the credentials.
-func (s *Store) get(ctx context.Context, entry *repo.Entry, address string, limit int64) ([]byte, error) {
+func (s *Store) get(ctx context.Context, entry *repo.Entry, address, accept string, limit int64) ([]byte, error) {
 	client, err := withTLS(ctx, s.http, entry)
 	if err != nil {
 		return nil, fmt.Errorf("%w: TLS files of Helm repository %q: %w", ErrUnreachable, entry.Name, err)
 	}
 	send := transport(func(request *http.Request) (*http.Response, error) {
+		// Some servers send a .tgz with Content-Encoding: gzip. Helm does not decode it, but Go's default transport would.
+		request.Header.Set("Accept-Encoding", "identity")
 		response, err := bounded(ctx, client, limit)(request)
 		if err == nil && response.StatusCode != http.StatusOK { // the getter reports a status only as text
 			return nil, errors.Join(&errcode.ErrorResponse{StatusCode: response.StatusCode}, response.Body.Close())
@@ -80,7 +82,7 @@ func (s *Store) get(ctx context.Context, entry *repo.Entry, address string, limi
 	via.RegisterProtocol("http", send)
 	via.RegisterProtocol("https", send)
 	data, err := (&getter.HTTPGetter{}).Get(address, getter.WithTransport(via), getter.WithURL(entry.URL),
-		getter.WithBasicAuth(entry.Username, entry.Password),
+		getter.WithBasicAuth(entry.Username, entry.Password), getter.WithAcceptHeader(accept),
 		getter.WithPassCredentialsAll(entry.PassCredentialsAll && trust.Allows(ctx, address)))
 	if err != nil {
 		return nil, fmt.Errorf("get %s: %w", redacted(address), downloadError(err, "helm repo add"))

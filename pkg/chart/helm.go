@@ -20,7 +20,7 @@ func (c *Chart) For(major helm.Major) (*Chart, error) {
 		return c, nil
 	}
 	c.other.Do(func() {
-		other := &Chart{chart: clone(c.chart), missing: c.missing}
+		other := &Chart{chart: clone(c.chart), missing: c.missing, caveat: c.caveat}
 		if major.Is4() {
 			other.major = helm.V4
 		}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"path"
+	"slices"
 	"strings"
 
 	"helm.sh/helm/v3/pkg/repo"
@@ -17,7 +18,7 @@ const maxIndex = 64 << 20
 
 // fromHelm resolves and downloads a chart from a Helm repository. It picks the version as Helm does under Argo CD: an
 // exact match if there is one, or else the highest version in the range. So "1.2" can be a version or a range.
-func (s *Store) fromHelm(ctx context.Context, source Source) (resolved, error) {
+func (s *Store) fromHelm(ctx context.Context, source reference) (resolved, error) {
 	plain, login := withoutUser(source.RepoURL)
 	if !strings.HasPrefix(plain, "https://") && !strings.HasPrefix(plain, "http://") {
 		return resolved{}, fmt.Errorf("%w: a Helm repository URL must use https, http or oci", ErrUnreachable)
@@ -40,6 +41,11 @@ func (s *Store) fromHelm(ctx context.Context, source Source) (resolved, error) {
 	if err != nil {
 		return resolved{}, err
 	}
+	if source.byHelm { // the dependency manager skips versions without a package
+		withoutURL := func(v *repo.ChartVersion) bool { return len(v.URLs) == 0 }
+		usable := slices.DeleteFunc(slices.Clone(index.Entries[source.Chart]), withoutURL)
+		index = &repo.IndexFile{Entries: map[string]repo.ChartVersions{source.Chart: usable}}
+	}
 	version, err := index.Get(source.Chart, source.Revision)
 	if err != nil {
 		return resolved{}, fmt.Errorf("%w: the repository's index has no such chart or version", ErrNotFound)
@@ -48,30 +54,31 @@ func (s *Store) fromHelm(ctx context.Context, source Source) (resolved, error) {
 		return resolved{}, fmt.Errorf("%w: the repository's index has no URL for version %s", ErrNotFound, version.Version)
 	}
 	if address := version.URLs[0]; strings.HasPrefix(address, ociScheme) {
-		registry, reference := path.Split(address)
-		name, tag, _ := strings.Cut(reference, ":")
-		return s.fromRegistry(ctx, Source{RepoURL: registry, Chart: name, Revision: cmp.Or(tag, version.Version)})
+		registry, tagged := path.Split(address)
+		name, tag, _ := strings.Cut(tagged, ":")
+		pulled := Source{RepoURL: strings.TrimSuffix(registry, "/"), Chart: name, Revision: cmp.Or(tag, version.Version)}
+		return s.fromRegistry(ctx, reference{Source: pulled, byHelm: true})
 	}
 	answer := func(digest string) resolved {
 		return resolved{Tree: packageTree(digest), Origin: fmt.Sprintf("%s-%s of %s, sha256:%.12s", source.Chart, version.Version, redacted(plain), digest)}
 	}
-	// The digest in the index is a safe cache key, because a package that does not match it is rejected below.
-	want := strings.ToLower(strings.TrimPrefix(version.Digest, "sha256:"))
-	if s.cache.has(packageTree(want)) {
-		return answer(want), nil
+	// Helm does not check the index's digest, so it may be wrong. It saves the download only if the last one matched it.
+	listed := answer(strings.ToLower(strings.TrimPrefix(version.Digest, "sha256:")))
+	if last, _, _ := s.cache.loadRef(s.key(source)); last == listed && s.cache.has(last.Tree) {
+		return last, nil
 	}
 	address, err := repo.ResolveReferenceURL(entry.URL, version.URLs[0])
 	if err != nil {
 		return resolved{}, fmt.Errorf("%w: the index has an invalid URL for version %s", ErrUnreachable, version.Version)
 	}
-	data, err := s.get(ctx, entry, address, maxDownload)
+	data, err := s.get(ctx, entry, address, "application/gzip,application/octet-stream", maxDownload)
+	if err == nil {
+		err = source.checkFolder(data)
+	}
 	if err != nil {
 		return resolved{}, err
 	}
 	digest := digestOf(data)
-	if want != "" && digest != want {
-		return resolved{}, fmt.Errorf("%w: the digest of %s does not match the index", ErrUnfit, redacted(address))
-	}
 	return answer(digest), s.cache.unpack(data, packageTree(digest), true)
 }
 
@@ -80,7 +87,7 @@ func (s *Store) readIndex(ctx context.Context, entry *repo.Entry) (index *repo.I
 	if err != nil {
 		return nil, fmt.Errorf("%w: invalid repository URL", ErrUnreachable)
 	}
-	data, err := s.get(ctx, entry, address, maxIndex)
+	data, err := s.get(ctx, entry, address, "", maxIndex)
 	if err != nil {
 		return nil, err
 	}

@@ -1,10 +1,13 @@
 package chart
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 
+	"helm.sh/helm/v3/pkg/chart"
 	"helm.sh/helm/v3/pkg/chart/loader"
 )
 
@@ -17,8 +20,22 @@ func load(dir, origin string) (*Chart, error) {
 	if err != nil {
 		return nil, fmt.Errorf("load chart %s: %w", origin, err)
 	}
+	sortSubcharts(loaded)
 	return &Chart{chart: loaded}, nil
 }
+
+// sortSubcharts puts the subcharts at every depth in the order of their names in charts/. A dependency gets the first
+// subchart in its range. Helm's loader ranges over a map, which most often gives this order.
+func sortSubcharts(c *chart.Chart) {
+	names := map[*chart.Chart]string{}
+	for _, sub := range c.Dependencies() {
+		names[sub] = cmp.Or(unpackedIn(c, sub), packageName(sub))
+		sortSubcharts(sub)
+	}
+	slices.SortFunc(c.Dependencies(), func(a, b *chart.Chart) int { return cmp.Compare(names[a], names[b]) })
+}
+
+func packageName(c *chart.Chart) string { return c.Name() + "-" + c.Metadata.Version + packageSuffix }
 
 // checkSymlinks rejects a folder whose symlinks expand to more than maxFiles files. Helm's loader follows every link
 // and keeps all files in memory, so two links in each of 30 folders would make it read a billion files.

@@ -27,8 +27,8 @@ func (s *Store) inFolder(ctx context.Context, folder Folder, source Source) (*Lo
 		}
 		return nil, err
 	}
-	if source.Chart == "" {
-		return nil, nil //nolint:nilnil // OCI artifacts are never read from the folder
+	if source.Chart == "" || source.misnamed() || source.kind() == kindArtifact && filepath.Clean(source.Path) != "." {
+		return nil, nil //nolint:nilnil // only the registry knows the content of such an artifact
 	}
 	name := filepath.Base(filepath.FromSlash(source.Chart))
 	for _, dir := range []string{filepath.Join(folder.dir, name), filepath.Join(folder.dir, "charts", name)} {

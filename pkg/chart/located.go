@@ -51,7 +51,7 @@ func (l *Located) LoadFor(major helm.Major) (*Chart, error) {
 		return nil, err
 	}
 	if l.build != nil && c.Incomplete() != nil {
-		c.missing = (*l.build)(c.chart)
+		c.missing, c.caveat = (*l.build)(c.chart), lockCaveat(c.chart)
 	}
 	return c.For(major)
 }

@@ -7,7 +7,6 @@ import (
 	"net/http"
 	"net/url"
 	"os"
-	"path"
 	"strings"
 	"sync/atomic"
 
@@ -23,13 +22,16 @@ const maxTags = 100_000
 
 // fromRegistry resolves and pulls a chart or an artifact from an OCI registry. As in Argo CD, the oras library resolves
 // the revision, because Helm's client skips tags such as v1.2.3. Helm's client does the pull.
-func (s *Store) fromRegistry(ctx context.Context, source Source) (resolved, error) {
+func (s *Store) fromRegistry(ctx context.Context, source reference) (resolved, error) {
 	const login = "helm registry login"
 	plain, user := withoutUser(ociScheme + strings.TrimPrefix(source.RepoURL, ociScheme))
-	name := path.Join(strings.TrimPrefix(plain, ociScheme), source.Chart)
+	name := strings.TrimPrefix(plain, ociScheme)
+	if source.kind() == kindOCI {
+		name += "/" + source.Chart
+	}
 	repository, err := remote.NewRepository(name)
 	if err != nil {
-		return resolved{}, fmt.Errorf("%w: invalid registry address", ErrUnreachable)
+		return resolved{}, fmt.Errorf("%w: invalid registry address; write HOST/PATH in lower case, without a final slash", ErrUnreachable)
 	}
 	client := &auth.Client{Client: &http.Client{Transport: bounded(ctx, s.http, maxDownload)}, Cache: auth.NewCache()}
 	if client.Credential, err = s.helm.registryLogin(ctx, repository.Reference.Registry, user); err != nil {
@@ -54,6 +56,9 @@ func (s *Store) fromRegistry(ctx context.Context, source Source) (resolved, erro
 		return answer, nil
 	}
 	data, isChart, err := pull(name+"@"+digest, options)
+	if err == nil {
+		err = source.checkFolder(data)
+	}
 	if err != nil {
 		return resolved{}, downloadError(err, login)
 	}
@@ -61,7 +66,7 @@ func (s *Store) fromRegistry(ctx context.Context, source Source) (resolved, erro
 }
 
 // pull returns the single content layer, and reports whether it is a Helm chart package.
-func pull(reference string, options []registry.ClientOption) (data []byte, isChart bool, err error) {
+func pull(address string, options []registry.ClientOption) (data []byte, isChart bool, err error) {
 	client, err := registry.NewClient(options...)
 	if err != nil {
 		return nil, false, err
@@ -76,7 +81,7 @@ func pull(reference string, options []registry.ClientOption) (data []byte, isCha
 		}
 		return nil
 	}
-	pulled, err := client.Generic().PullGeneric(reference, registry.GenericPullOptions{PreCopy: limit})
+	pulled, err := client.Generic().PullGeneric(address, registry.GenericPullOptions{PreCopy: limit})
 	if err != nil {
 		return nil, false, err
 	}
@@ -91,22 +96,25 @@ func pull(reference string, options []registry.ClientOption) (data []byte, isCha
 
 // findTag resolves a revision like Argo CD's ResolveRevision. A chart's revision is a version or a range. An artifact's
 // revision is tried as a tag or digest first, then as a range. Tags use "_" in place of "+".
-func findTag(ctx context.Context, repository *remote.Repository, source Source) (oci.Descriptor, error) {
+func findTag(ctx context.Context, repository *remote.Repository, source reference) (oci.Descriptor, error) {
 	resolve := func(revision string) (oci.Descriptor, error) {
 		return repository.Resolve(ctx, strings.ReplaceAll(revision, "+", "_"))
 	}
 	_, notVersion := semver.NewVersion(source.Revision)
 	_, notRange := semver.NewConstraint(source.Revision)
-	if source.Chart == "" || notVersion == nil || notRange != nil {
+	if source.kind() == kindArtifact || notVersion == nil {
 		found, err := resolve(source.Revision)
-		if err == nil || source.Chart != "" || notVersion == nil || notRange != nil || !isNotFound(err) {
+		if err == nil || notVersion == nil || notRange != nil || !isNotFound(err) {
 			return found, err
 		}
 	}
 	var tags []string
 	err := repository.Tags(ctx, "", func(page []string) error {
 		for _, tag := range page {
-			tags = append(tags, strings.ReplaceAll(tag, "_", "+"))
+			version := strings.ReplaceAll(tag, "_", "+")
+			if _, err := semver.StrictNewVersion(version); err == nil || !source.byHelm { // Helm skips tags such as v1.2.3
+				tags = append(tags, version)
+			}
 		}
 		if len(tags) > maxTags {
 			return fmt.Errorf("%w: more than %d tags", ErrUnfit, maxTags)

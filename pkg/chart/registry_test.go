@@ -133,11 +133,13 @@ func TestRegistry(t *testing.T) {
 		err    error
 	}{
 		"Exact":          {reason: "a version is a tag", source: chart.Source{RepoURL: r.host + "/charts", Chart: "web", Revision: "1.2.0"}, want: "web-1.2.0"},
-		"Scheme":         {reason: "oci:// says the same", source: chart.Source{RepoURL: "oci://" + r.host + "/charts", Chart: "web", Revision: "1.2.0"}, want: "web-1.2.0"},
+		"Scheme":         {reason: "beside oci://, Argo CD ignores the chart's name", source: chart.Source{RepoURL: "oci://" + r.host + "/charts", Chart: "web", Revision: "1.2.0"}, err: chart.ErrNotFound},
+		"SchemeAndName":  {reason: "oci:// names the artifact itself", source: chart.Source{RepoURL: "oci://" + r.host + "/charts/web", Chart: "any", Revision: "latest"}, want: "web-1.10.0"},
+		"SchemeAndPath":  {reason: "the path still counts", source: chart.Source{RepoURL: "oci://" + r.host + "/artifacts/web", Chart: "top", Path: "deploy/web", Revision: "4.0.0"}, want: "web-4.0.0"},
 		"Nested":         {reason: "a chart's name can hold a path", source: chart.Source{RepoURL: r.host, Chart: "charts/web", Revision: "1.2.0"}, want: "web-1.2.0"},
 		"Plus":           {reason: "+ is _ in a tag", source: chart.Source{RepoURL: r.host + "/charts", Chart: "web", Revision: "1.3.0+build.7"}, want: "web-1.3.0+build.7"},
 		"Range":          {reason: "the highest in the range", source: chart.Source{RepoURL: r.host + "/charts", Chart: "web", Revision: "1.x"}, want: "web-1.10.0"},
-		"Tag":            {reason: "a tag that is no version", source: chart.Source{RepoURL: r.host + "/charts", Chart: "web", Revision: "latest"}, want: "web-1.10.0"},
+		"Tag":            {reason: "helm pull takes no tag that is no version", source: chart.Source{RepoURL: r.host + "/charts", Chart: "web", Revision: "latest"}, err: chart.ErrNotFound},
 		"NoVersion":      {reason: "no such tag", source: chart.Source{RepoURL: r.host + "/charts", Chart: "web", Revision: "9.0.0"}, err: chart.ErrNotFound},
 		"NoRange":        {reason: "nothing in the range", source: chart.Source{RepoURL: r.host + "/charts", Chart: "web", Revision: "9.x"}, err: chart.ErrNotFound},
 		"NoChart":        {reason: "no such repository", source: chart.Source{RepoURL: r.host + "/charts", Chart: "none", Revision: "1.0.0"}, err: chart.ErrNotFound},
@@ -194,9 +196,9 @@ func TestRegistryCredentials(t *testing.T) {
 		t.Fatal(err)
 	}
 	locate(t, store(t, t.TempDir(), chart.WithHelmConfig("none", config)), source)
-	source.RepoURL = "oci://" + login + "@" + r.host + "/charts"
+	source.RepoURL = "oci://" + login + "@" + r.host + "/charts/web"
 	locate(t, store(t, t.TempDir()), source)
-	source.RepoURL = "oci://ann:cold-kettle-20@" + r.host + "/charts"
+	source.RepoURL = "oci://ann:cold-kettle-20@" + r.host + "/charts/web"
 	if _, err := store(t, t.TempDir()).Locate(t.Context(), source); !errors.Is(err, chart.ErrUnreachable) || strings.Contains(err.Error(), "kettle") {
 		t.Errorf("with a wrong login: %v", err)
 	}

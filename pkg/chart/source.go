@@ -3,6 +3,7 @@ package chart
 import (
 	"errors"
 	"net/url"
+	"path"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
@@ -22,7 +23,8 @@ var (
 type Source struct {
 	// RepoURL can contain credentials. Use String for display.
 	RepoURL string
-	// Path is the chart's folder in a git repo or OCI artifact. Chart is its name in a Helm repository. Set only one.
+	// Path is the chart's folder in a git repo or OCI artifact. Chart is its name in a Helm repository or in a
+	// registry without a scheme. As in Argo CD, an oci:// URL names the artifact itself, and Chart is then ignored.
 	Path, Chart string
 	// Revision is a branch, tag, commit, version or range of versions.
 	Revision string
@@ -48,23 +50,41 @@ const (
 	kindGit      kind = iota
 	kindHelm          // a Helm repository: an index over HTTP
 	kindOCI           // a chart in an OCI registry
-	kindArtifact      // a folder in an OCI artifact: in Argo CD, an oci:// URL with no chart field
+	kindArtifact      // a folder in an OCI artifact: in Argo CD, any oci:// URL
 )
 
 const ociScheme = "oci://"
 
-// kind classifies the source like Argo CD's IsHelmOciRepo: a registry URL has no scheme, or starts with oci://.
+// kind classifies the source like Argo CD's repo server, which tests for oci:// before it looks at the chart field.
 func (s Source) kind() kind {
-	oci := strings.HasPrefix(s.RepoURL, ociScheme)
 	switch {
-	case s.Chart != "" && (oci || !strings.Contains(s.RepoURL, "://")):
-		return kindOCI
-	case s.Chart != "":
-		return kindHelm
-	case oci:
+	case strings.HasPrefix(s.RepoURL, ociScheme):
 		return kindArtifact
+	case s.Chart == "":
+		return kindGit
+	case strings.Contains(s.RepoURL, "://"):
+		return kindHelm
 	}
-	return kindGit
+	return kindOCI
+}
+
+// misnamed reports whether the source has a chart name that its oci:// URL does not end in.
+func (s Source) misnamed() bool {
+	return s.kind() == kindArtifact && s.Chart != "" && path.Base(s.RepoURL) != path.Base(s.Chart)
+}
+
+// reference is a source and who resolves it.
+type reference struct {
+	Source
+	byHelm bool // a dependency or a URL of an index, which Argo CD leaves to Helm
+}
+
+// kind classifies the reference. To Helm, an oci:// URL is a registry, and the chart's name is appended to it.
+func (r reference) kind() kind {
+	if r.byHelm && r.Source.kind() == kindArtifact {
+		return kindOCI
+	}
+	return r.Source.kind()
 }
 
 // redacted removes the user, password, query and fragment from a URL. If the URL does not parse, it masks them.

@@ -104,26 +104,29 @@ func (s *Store) Locate(ctx context.Context, source Source) (found *Located, err 
 		found, err = s.inFolder(ctx, *s.folder, source)
 	}
 	if found == nil && err == nil {
-		found, err = s.fetch(ctx, source)
+		found, err = s.fetch(ctx, reference{Source: source})
+	}
+	if err != nil && source.misnamed() {
+		err = fmt.Errorf("%w; Argo CD ignores chart beside oci://, so remove oci:// from repoURL or append /%s", err, source.Chart)
 	}
 	return s.withDependencies(ctx, found, err)
 }
 
 // fetch is like Locate, but ignores the local folder.
-func (s *Store) fetch(ctx context.Context, source Source) (*Located, error) {
+func (s *Store) fetch(ctx context.Context, source reference) (*Located, error) {
 	t, err := s.tree(ctx, source)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", source, err)
 	}
 	inside := path.Clean(source.Path)
-	if source.Chart != "" {
+	if source.kind() == kindHelm || source.kind() == kindOCI {
 		inside = "."
 	}
 	if !filepath.IsLocal(filepath.FromSlash(inside)) {
 		return nil, fmt.Errorf("%w: %s is outside its repo", ErrUnfit, source)
 	}
 	out := &Located{root: t.dir, dir: inside, origin: t.origin, note: t.note}
-	if source.Chart == "" && inside != "." {
+	if inside != "." {
 		out.origin = inside + " of " + t.origin
 	}
 	if err := hasChart(out.root, inside); err != nil {
@@ -153,10 +156,11 @@ func hasChart(root, inside string) error {
 type tree struct{ dir, origin, note string }
 
 // tree returns the tree that holds the source's chart. Charts of the same repo and revision share a tree.
-func (s *Store) tree(ctx context.Context, source Source) (*tree, error) {
+func (s *Store) tree(ctx context.Context, source reference) (*tree, error) {
 	key := s.key(source)
 	// A lookup that failed without credentials can succeed once the URL is trusted.
-	return once(&s.trees, fmt.Sprint(key, trust.Allows(ctx, source.RepoURL)), func() (*tree, error) { return s.lookUp(ctx, source, key) })
+	attempt := fmt.Sprint(key, source.byHelm, trust.Allows(ctx, source.RepoURL))
+	return once(&s.trees, attempt, func() (*tree, error) { return s.lookUp(ctx, source, key) })
 }
 
 // once calls compute for the first caller with a given key, and returns the same result to all later callers.
@@ -166,12 +170,12 @@ func once[T any](results *sync.Map, key string, compute func() (T, error)) (T, e
 }
 
 // key returns the cache key of a source. It omits the path, so charts of one repo share a checkout.
-func (s *Store) key(source Source) string {
+func (s *Store) key(source reference) string {
 	plain, _ := withoutUser(source.RepoURL)
 	return digestOf(fmt.Appendf(nil, "%d\n%s\n%s\n%s", source.kind(), plain, source.Chart, source.Revision))
 }
 
-func (s *Store) lookUp(ctx context.Context, source Source, key string) (*tree, error) {
+func (s *Store) lookUp(ctx context.Context, source reference, key string) (*tree, error) {
 	if s.cache.dir == "" {
 		return nil, fmt.Errorf("%w: no cache folder to download into", ErrUnreachable)
 	}
@@ -190,7 +194,7 @@ func (s *Store) lookUp(ctx context.Context, source Source, key string) (*tree, e
 	case kindOCI, kindArtifact:
 		r, err = s.fromRegistry(ctx, source)
 	default:
-		r, err = s.fromGit(ctx, source)
+		r, err = s.fromGit(ctx, source.Source)
 	}
 	if err != nil {
 		return nil, err
@@ -202,13 +206,13 @@ func (s *Store) lookUp(ctx context.Context, source Source, key string) (*tree, e
 }
 
 // fromCache returns the tree that the source last resolved to, or ErrOffline.
-func (s *Store) fromCache(source Source, key string) (*tree, error) {
+func (s *Store) fromCache(source reference, key string) (*tree, error) {
 	r, ok, err := s.cache.loadRef(key)
 	if err != nil {
 		return nil, err
 	}
 	if !ok && source.kind() == kindGit && isCommit(source.Revision) {
-		r, ok = resolved{Tree: gitTree(source.Revision), Origin: gitOrigin(source, source.Revision), Fixed: true}, true
+		r, ok = resolved{Tree: gitTree(source.Revision), Origin: gitOrigin(source.Source, source.Revision), Fixed: true}, true
 	}
 	if !ok || !s.cache.has(r.Tree) {
 		return nil, ErrOffline

@@ -245,6 +245,19 @@ func TestHelmRepositoryWithoutDigests(t *testing.T) {
 	}
 }
 
+// TestCopiedDigest shows that a wrong digest in the index never selects another package from the cache.
+func TestCopiedDigest(t *testing.T) {
+	r, cache := newHelmRepo(t), t.TempDir()
+	source := chart.Source{RepoURL: r.URL, Chart: "web", Revision: "1.x"}
+	r.publish(t, true, "web", "1.2.0")
+	locate(t, store(t, cache), source)
+	r.publish(t, false, "web", "1.3.0")
+	r.files["/index.yaml"] = append(r.files["/index.yaml"], "    digest: "+sum(r.files["/web-1.2.0.tgz"])...)
+	if got := locate(t, store(t, cache), source).Name(); got != "web-1.3.0" {
+		t.Errorf("got %s", got)
+	}
+}
+
 func TestHelmRepositoryRefuses(t *testing.T) {
 	cases := map[string]struct {
 		reason string
@@ -255,7 +268,7 @@ func TestHelmRepositoryRefuses(t *testing.T) {
 		"NoIndex":      {reason: "a page that is there and is no index", change: func(r *helmRepo) { r.files["/index.yaml"] = []byte("<html>") }, err: chart.ErrUnreachable},
 		"NoSuchRepo":   {reason: "nothing there", change: func(r *helmRepo) { delete(r.files, "/index.yaml") }, err: chart.ErrNotFound},
 		"NoPackage":    {reason: "the index says more than there is", change: func(r *helmRepo) { delete(r.files, "/web-1.2.0.tgz") }, err: chart.ErrNotFound},
-		"OtherPackage": {reason: "a package that is not the one of the digest", change: func(r *helmRepo) { r.files["/web-1.2.0.tgz"] = []byte("other") }, err: chart.ErrUnfit},
+		"OtherPackage": {reason: "a package that is no archive", change: func(r *helmRepo) { r.files["/web-1.2.0.tgz"] = []byte("other") }, err: chart.ErrUnfit},
 		"Login":        {reason: "a login is wanted, and nobody has one", change: func(r *helmRepo) { r.want = "ann:warm-kettle-19" }, err: chart.ErrUnreachable},
 		"NoServer": {reason: "nobody answers", source: func(string) chart.Source {
 			return chart.Source{RepoURL: "http://127.0.0.1:1/charts", Chart: "web", Revision: "1.2.0"}
@@ -600,7 +613,7 @@ func TestBadArchives(t *testing.T) {
 		"LinkThrough":  {reason: "a file behind a link", data: archive(t, chartFile, member{name: "web/a", link: "/tmp", kind: tar.TypeSymlink}, member{name: "web/a/evil", data: "x"}), err: chart.ErrUnfit},
 		"HardLink":     {reason: "a hard link", data: archive(t, chartFile, member{name: "web/a", link: "/etc/passwd", kind: tar.TypeLink}), err: chart.ErrUnfit},
 		"Device":       {reason: "a device", data: archive(t, chartFile, member{name: "web/a", kind: tar.TypeChar}), err: chart.ErrUnfit},
-		"Twice":        {reason: "one path twice", data: archive(t, chartFile, chartFile), err: chart.ErrUnfit},
+		"Twice":        {reason: "the last of one path wins", data: archive(t, member{name: chartFile.name, data: "["}, chartFile)},
 		"Many":         {reason: "more files than any chart", data: archive(t, many...), err: chart.ErrUnfit},
 		"Bomb":         {reason: "120 MB of nothing", data: archive(t, chartFile, member{name: "web/1", data: zeros}, member{name: "web/2", data: zeros}, member{name: "web/3", data: zeros}, member{name: "web/4", data: zeros}), err: chart.ErrUnfit},
 	}

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"os"
 	"path"
 	"path/filepath"
@@ -36,8 +35,26 @@ func (c cache) unpack(data []byte, tree string, isChart bool) error {
 	})
 }
 
-// untar extracts an archive. It returns ErrUnfit for a path or link that escapes the folder, a device, a duplicate
-// path, or too many or too large files. Helm's reader checks only paths and sizes, and cannot read OCI artifacts.
+// checkFolder refuses a package whose folder is not named after the chart, because Argo CD looks for it there.
+func (r reference) checkFolder(data []byte) error {
+	zipped, err := gzip.NewReader(bytes.NewReader(data))
+	if err != nil || r.byHelm || r.kind() == kindArtifact {
+		return nil //nolint:nilerr // unpack reports it
+	}
+	archive, want := tar.NewReader(io.LimitReader(zipped, maxUnpacked)), path.Base(r.Chart)
+	for header, err := archive.Next(); err == nil; header, err = archive.Next() {
+		if folder, file, _ := strings.Cut(path.Clean(header.Name), "/"); file == "Chart.yaml" && folder != want {
+			return fmt.Errorf("%w: the package holds the folder %q, but Argo CD expects %q", ErrUnfit, folder, want)
+		} else if file == "Chart.yaml" {
+			break
+		}
+	}
+	return nil
+}
+
+// untar extracts an archive. It returns ErrUnfit for a path or link that escapes the folder, a device, or too many
+// or too large files. Helm's reader checks only paths and sizes, and cannot read OCI artifacts. As in Argo CD, the last
+// of several entries with one path wins.
 func untar(from io.Reader, to string, strip bool) error {
 	root, err := os.OpenRoot(to)
 	if err != nil {
@@ -58,6 +75,8 @@ func untar(from io.Reader, to string, strip bool) error {
 			return fmt.Errorf("%w: more than %d files", ErrUnfit, maxFiles)
 		case header.Typeflag == tar.TypeXGlobalHeader || header.Typeflag == tar.TypeDir:
 			continue // empty folders do not matter in a chart
+		case strip && strings.HasPrefix(path.Base(header.Name), "._") && path.Dir(header.Name) == ".":
+			continue // metadata from tar on macOS
 		}
 		name, err := entryPath(header.Name, strip)
 		if err != nil {
@@ -89,7 +108,7 @@ func entryPath(text string, strip bool) (string, error) {
 		}
 		name = rest
 	}
-	if clean := path.Clean(name); clean != "." && filepath.IsLocal(filepath.FromSlash(clean)) && !strings.Contains(name, "..") && !strings.Contains(name, ":") {
+	if clean := path.Clean(name); clean != "." && filepath.IsLocal(filepath.FromSlash(clean)) && !strings.HasPrefix(clean[1:], ":/") {
 		return clean, nil
 	}
 	return "", fmt.Errorf("%w: entry %q escapes the chart's folder", ErrUnfit, text)
@@ -101,10 +120,7 @@ func writeFile(root *os.Root, name string, from io.Reader, left int64) (int64, e
 			return 0, fmt.Errorf("%w: cannot create a folder for %q", ErrUnfit, name)
 		}
 	}
-	file, err := root.OpenFile(filepath.FromSlash(name), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
-	if errors.Is(err, fs.ErrExist) {
-		return 0, fmt.Errorf("%w: duplicate entry %q", ErrUnfit, name)
-	}
+	file, err := root.OpenFile(filepath.FromSlash(name), os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
 	if err != nil {
 		return 0, fmt.Errorf("write %q to the chart cache: %w", name, err)
 	}

@@ -24,6 +24,8 @@ const (
 	RuleSchemaMissing = "schema-missing"
 	// RuleChart reports a chart that is not available.
 	RuleChart = "chart-missing"
+	// ruleDependencies reports dependencies that Argo CD cannot build, or resolves at random.
+	ruleDependencies = "chart-dependencies"
 	// RuleUnknownKey reports a custom key that the chart does not define. It requires Options.StrictKeys.
 	RuleUnknownKey = "unknown-key"
 	// ruleRender reports a chart that fails with the app's values. It requires Options.Render.
@@ -91,6 +93,7 @@ func Rules() []finding.Rule {
 		{ID: RulePath, Severity: e, Summary: "a resource is in the wrong file"},
 		{ID: RuleArtifactSecret, Severity: e, Summary: "a manifest contains a plaintext secret"},
 		{ID: RuleChart, Severity: e, Summary: "the chart is not available, so values are not validated"},
+		{ID: ruleDependencies, Severity: e, Summary: "Argo CD cannot build the chart's dependencies, or picks them at random"},
 		{ID: RuleDuplicate, Severity: e, Summary: "a resource is defined twice"},
 		{ID: RuleException, Severity: w, Summary: "an exception in .apl.yaml is unused"},
 		{ID: RuleCase, Severity: e, Summary: "two paths differ only in case"},

@@ -3,6 +3,7 @@ package check
 import (
 	"context"
 	"errors"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -28,11 +29,8 @@ func (c *valueCheck) chart(ctx context.Context, managed, custom *values.Document
 		}
 		return
 	}
-	if c.loaded = loaded; loaded.Incomplete() != nil {
-		f := c.atChart(source)
-		f.Message, f.Next = "subcharts are not validated: "+loaded.Incomplete().Error(), "vendor them, or pass --fetch"
-		c.add(RuleSchemaUnchecked, finding.Warning, f)
-	}
+	c.loaded = loaded
+	c.dependencies(source)
 	if !c.unit.managed || !c.unit.custom {
 		return // a missing value file fails the sync anyway; validating only the other file would mislead
 	}
@@ -48,6 +46,22 @@ func (c *valueCheck) chart(ctx context.Context, managed, custom *values.Document
 		if renders {
 			c.findings = c.trial(managed, custom).Confirm(ctx, c.findings)
 		}
+	}
+}
+
+// dependencies reports subcharts that are not available, or that Argo CD would not get.
+func (c *valueCheck) dependencies(source argocd.Source) {
+	f, missing, caveat := c.atChart(source), c.loaded.Incomplete(), c.loaded.Caveat()
+	if caveat != "" {
+		f.Message, f.Next, _ = strings.Cut(caveat, "; ")
+		c.add(ruleDependencies, finding.Warning, f)
+	}
+	if errors.Is(missing, chart.ErrUnfit) {
+		f.Message, f.Next = missing.Error(), "fix the chart"
+		c.add(ruleDependencies, finding.Error, f)
+	} else if missing != nil {
+		f.Message, f.Next = "subcharts are not validated: "+missing.Error(), "vendor them, or pass --fetch"
+		c.add(RuleSchemaUnchecked, finding.Warning, f)
 	}
 }
 

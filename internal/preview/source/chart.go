@@ -175,7 +175,9 @@ func (s *Side) load(key string, c *Chart, read func() (*chart.Chart, error)) (_ 
 	}
 	c.Exact = true
 	if c.Chart, err = once(&r.loaded, key, read); err == nil && c.Incomplete() != nil {
-		err = fmt.Errorf("a dependency is %w: %w", ErrUnavailable, c.Incomplete())
+		if err = c.Incomplete(); !errors.Is(err, chart.ErrUnfit) { // Argo CD cannot build an invalid chart either
+			err = fmt.Errorf("a dependency is %w: %w", ErrUnavailable, err)
+		}
 		if errors.Is(err, chart.ErrOffline) { // helm dependency build would not help: its output is usually ignored
 			cause, _, _ := strings.Cut(c.Incomplete().Error(), ";")
 			err = fmt.Errorf("a dependency is %w: %s; pass --fetch", ErrUnavailable, cause)
@@ -184,6 +186,7 @@ func (s *Side) load(key string, c *Chart, read func() (*chart.Chart, error)) (_ 
 	if err != nil {
 		return nil, &shortened{err, filepath.Join(r.temp, key) + string(filepath.Separator)}
 	}
+	c.Note = cmp.Or(c.Caveat(), c.Note)
 	return c, nil
 }
 

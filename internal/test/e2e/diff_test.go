@@ -118,6 +118,7 @@ func TestDiff(t *testing.T) {
 		})
 	}
 	f.stage("Generators", func(*platform) { f.generators() })
+	f.stage("Charts", func(*platform) { f.charts(charts.URL) })
 }
 
 // predict runs the command on the work tree, and returns its result in the form of changes.

@@ -116,6 +116,17 @@ rules:
       rule: secret-named-key
       reason: the relay accepts any password
 
+- id: chart-dependencies
+  severity: error, warning
+  meaning: dependencies may differ or fail in Argo CD
+  cause: >-
+    `helm dependency build` fails as Argo CD runs it: the lock file is out of sync, `.helmignore` hides the packages,
+    or a lock file is used with `http://` or `requirements.yaml`. Or two subcharts fit one dependency's range, and
+    Helm picks one at random.
+  fix: >-
+    Run `helm dependency update` and commit the lock file. Give aliases of one chart ranges that do not overlap.
+  example: |-
+    kubectl apl validate --fetch
 - id: chart-missing
   severity: error, warning
   meaning: chart not found
