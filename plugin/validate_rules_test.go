@@ -101,6 +101,22 @@ func TestEachRule(t *testing.T) {
 			edit:   swap(wikiApp, "path: charts/wiki", "path: charts/wicki"),
 			rule:   check.RuleChart, want: finding.Error, file: wikiApp, at: "path: charts/wicki",
 		},
+		"chart-dependencies": {
+			reason: "the lock file is not the one of the dependencies",
+			edit: func(t *testing.T, r *platformRepo) {
+				r.write(t, filepath.Join(r.charts, "charts/wiki/requirements.yaml"), "dependencies: [{name: db, version: 1.x}]\n")
+				r.write(t, filepath.Join(r.charts, "charts/wiki/Chart.lock"), "digest: sha256:0\n")
+			},
+			rule: "chart-dependencies", want: finding.Error, file: wikiApp, at: "path: charts/wiki",
+		},
+		"values-render": {
+			reason: "a template fails",
+			edit: func(t *testing.T, r *platformRepo) {
+				r.write(t, filepath.Join(r.charts, "charts/wiki/templates/fail.yaml"), `{{ if .Values.broken }}{{ fail "no" }}{{ end }}`)
+				r.write(t, r.path(wikiCustom), "broken: true\n")
+			},
+			rule: "values-render", want: finding.Error, file: wikiCustom,
+		},
 		"unknown-key": {
 			reason: "a key that the chart does not know, when asked for",
 			edit:   put(wikiCustom, "image:\n  tga: 2.0.0\n"),
