@@ -1,4 +1,4 @@
 apiVersion: v2
 name: flight
 description: The ApplicationSet for the Flight environments of one cluster
-version: 1.1.0
+version: 1.2.0

@@ -1,8 +1,9 @@
 # From the app's cicd.yaml, the first value file.
-platformIdentity: {}
 deploy: {}
+# From tenants/<app>/identity.yaml, the second, or from cicd.yaml.
+platformIdentity: {}
 
-# From cluster-defaults.yaml, the second. Set every key there that an app must not choose.
+# From cluster-defaults.yaml, the last. Set every key there that an app must not choose.
 defaultChart: {}
 clusterName: ""
 # Pass appName, envName and cluster to each environment's chart.

@@ -1,10 +1,11 @@
 {{- $_ := required "defaultChart is missing; pass cluster-defaults.yaml" .Values.defaultChart.repoURL }}
-{{- $_ := required "clusterName is missing in cluster-defaults.yaml" .Values.clusterName }}
 {{- if .Values.deployRBAC.enabled }}
   {{- $_ := required "set deployRBAC.source, or deployRBAC.enabled: false" .Values.deployRBAC.source.repoURL }}
 {{- end }}
 {{- $app := "{{ index .path.segments 1 }}" }}
-{{- $set := pick .Values "tenants" "defaultChart" "clusterName" "identityValues" "deployRBAC" }}
+{{- $set := pick .Values "tenants" "defaultChart" "deployRBAC" }}
+{{- $_ := set $set "clusterName" .Values.clusterName }}
+{{- $_ := set $set "identityValues" .Values.identityValues }}
 apiVersion: argoproj.io/v1alpha1
 kind: ApplicationSet
 metadata:
@@ -23,6 +24,9 @@ spec:
         revision: {{ quote .Values.tenants.revision }}
         files:
           - path: tenants/*/*/identity.yaml
+          # Here * also matches a slash.
+          - path: tenants/*/*/*/identity.yaml
+            exclude: true
   template:
     metadata:
       name: {{ printf "%s-{{ .path.basename }}" $app | quote }}

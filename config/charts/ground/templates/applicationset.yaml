@@ -2,7 +2,7 @@
 Helm reads cicd.yaml, and no generator does: a broken file then fails this render and changes nothing, where a generator
 would yield no elements.
 */}}
-{{- $app := required "platformIdentity.appName is missing in cicd.yaml" .Values.platformIdentity.appName }}
+{{- $app := required "platformIdentity.appName is missing; pass tenants/APP/identity.yaml" .Values.platformIdentity.appName }}
 {{- $deploy := .Values.deploy | default dict }}
 {{- $_ := required "defaultChart is missing; pass cluster-defaults.yaml" .Values.defaultChart.repoURL }}
 {{- if or (hasKey $deploy "lowerEnvironments") (hasKey $deploy "upperEnvironments") }}
@@ -53,7 +53,7 @@ spec:
                   valuesObject: {{ dict "appName" $app "envName" .name "cluster" $.Values.clusterName | toJson }}
                   {{- end }}
               - ref: app
-                repoURL: {{ required "platformIdentity.appRepoUrl is missing in cicd.yaml" $.Values.platformIdentity.appRepoUrl | quote }}
+                repoURL: {{ required "platformIdentity.appRepoUrl is missing; pass tenants/APP/identity.yaml" $.Values.platformIdentity.appRepoUrl | quote }}
                 targetRevision: HEAD
               {{- with $.Values.deployRBAC }}
               {{- if .enabled }}
