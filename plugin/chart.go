@@ -4,10 +4,15 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"path/filepath"
+	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/environments"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -32,9 +37,40 @@ func newCmdChart(streams Streams, env Env, connection *connection) *cobra.Comman
 		options().newList(), options().newSet(), options().newUpgrade(), options().newSync(), options().newAdopt())
 }
 
+// dirList is a string flag that can be repeated. An empty value clears it.
+type dirList []string
+
+func (l *dirList) Type() string   { return "string" }
+func (l *dirList) String() string { return strings.Join(*l, ",") }
+
+func (l *dirList) Set(dir string) error {
+	if dir == "" {
+		*l = nil
+	} else if !slices.ContainsFunc(*l, func(other string) bool { return filepath.Clean(other) == filepath.Clean(dir) }) {
+		*l = append(*l, dir)
+	}
+	return nil
+}
+
+// inputArgs returns the input flags that the user typed, for a command that is printed as the next step.
+func (o *chartOptions) inputArgs() (args string) {
+	given := map[string][]string{"repo": {o.repo.dir}, "apps": {o.inputs.Apps}, "tenants": o.inputs.Tenants, "defaults": {o.inputs.Defaults}}
+	o.cmd.Flags().Visit(func(f *pflag.Flag) {
+		dirs, isInput := given[f.Name]
+		if isInput && len(dirs) == 0 { // an empty flag turns off the input of .apl.yaml
+			dirs = []string{""}
+		}
+		for _, dir := range dirs {
+			args += " --" + f.Name + " " + phrase.ShellQuote(dir)
+		}
+	})
+	return args
+}
+
 func (f flags) environments(in *environments.Inputs) {
 	f.dir(&in.Apps, "apps", "an app's repo with cicd.yaml, or a folder of them")
-	f.dir(&in.Tenants, "tenants", "the tenants repo, for Flight environments")
+	f.Var((*dirList)(&in.Tenants), "tenants", "a tenants repo, for Flight environments; repeat it for more")
+	_ = f.cmd.MarkFlagDirname("tenants")
 	f.StringVar(&in.Defaults, "defaults", "", "the cluster's cluster-defaults.yaml")
 	f.mark(fromInputs, "apps", "tenants", "defaults")
 }
@@ -54,7 +90,7 @@ func (o *chartOptions) addFlags(f flags, edits bool) *cobra.Command {
 }
 
 func readFleet(in environments.Inputs) (*environments.Fleet, error) {
-	if in.Defaults == "" || in.Apps+in.Tenants == "" {
+	if in.Defaults == "" || in.Apps == "" && len(in.Tenants) == 0 {
 		return nil, errors.New("environments need --defaults, and --apps or --tenants; pass them, or set inputs: in .apl.yaml")
 	}
 	return environments.Read(in)

@@ -22,6 +22,7 @@ type chartPlanner func(*environments.Fleet) (*environments.Plan, error)
 
 // edit plans a change to the environments and commits it. With --check, it exits with code 1 instead of writing.
 func (o *chartOptions) edit(ctx context.Context, check bool, makePlan chartPlanner) error {
+	o.inputs.Args = o.inputArgs()
 	fleet, err := readFleet(o.inputs)
 	if err != nil {
 		return err
@@ -42,7 +43,7 @@ func (o *chartOptions) edit(ctx context.Context, check bool, makePlan chartPlann
 		did = o.commitPlan(ctx, plan, r)
 	}
 	if o.cmd.Name() == "set" && len(plan.Commits) > 0 { // chart set does not check that the revision exists
-		r.Next = slices.Insert(r.Next, 0, "check the chart: kubectl apl validate --fetch")
+		r.Next = slices.Insert(r.Next, 0, "check the chart: kubectl apl validate --fetch"+o.inputs.Args)
 	}
 	if o.format == printer.Markdown && did.err == nil && !plan.Refused() { // the Markdown becomes a pull request's text
 		o.printStderr(&report.Report{Outcome: did.text, Next: r.Next, Undo: r.Undo})
@@ -100,7 +101,7 @@ Exits 1 and writes nothing if the result is invalid, or its repo is not allowed.
 func (o *chartOptions) newSync() *cobra.Command {
 	var prune, check bool
 	run := func(ctx context.Context, _ []string) error {
-		if err := o.excludes("no-commit", "check", "branch"); err != nil || o.inputs.Apps == "" || o.inputs.Tenants == "" {
+		if err := o.excludes("no-commit", "check", "branch"); err != nil || o.inputs.Apps == "" || len(o.inputs.Tenants) == 0 {
 			return cmp.Or(err, errors.New("chart sync needs both --apps and --tenants"))
 		}
 		return o.edit(ctx, check, func(fleet *environments.Fleet) (*environments.Plan, error) {
@@ -156,6 +157,10 @@ func (o *chartOptions) newUpgrade() *cobra.Command {
 		tuneGCForSmallHeap(o.env)
 		return o.edit(ctx, false, func(fleet *environments.Fleet) (*environments.Plan, error) {
 			renderer := o.renderer(ctx, &target, store, schemas)
+			if upgrade.Finish {
+				live, _ := o.readCluster(ctx)
+				upgrade.Live = live.Applications
+			}
 			defer o.streams.During(ctx, "rendering")()
 			return fleet.Upgrade(ctx, renderer, upgrade)
 		})

@@ -58,14 +58,16 @@ func (c *command) applyInputs() error {
 		if err != nil {
 			return err
 		}
-		input := file.Inputs[in.key]
-		if isPath := in.key == in.flag; isPath && input.Value != "" {
-			if input.Value, err = c.inputPath(input.Value); err != nil {
-				return fmt.Errorf("%s:%d:%d: inputs.%s: %w; correct it, or pass --%s",
-					layout.ConfigFile, input.Line, input.Column, in.key, err, in.flag)
+		for i, key := 1, in.key; file.Inputs[key].Value != ""; i, key = i+1, fmt.Sprintf("%s[%d]", in.key, i) {
+			input := file.Inputs[key]
+			if isPath := in.key == in.flag; isPath {
+				if input.Value, err = c.inputPath(input.Value); err != nil {
+					return fmt.Errorf("%s:%d:%d: inputs.%s: %w; correct it, or pass --%s",
+						layout.ConfigFile, input.Line, input.Column, in.key, err, in.flag)
+				}
 			}
+			_ = f.Value.Set(input.Value) // a string flag takes any text
 		}
-		_ = f.Value.Set(input.Value) // a string flag takes any text
 	}
 	return nil
 }

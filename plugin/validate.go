@@ -94,7 +94,7 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 		return err
 	}
 	defer tree.Close()
-	if o.staged && o.inputs != (environments.Inputs{}) {
+	if o.staged && !o.inputs.Empty() {
 		o.warn("--staged: environments are checked as they are on disk")
 	}
 	if o.skipCharts {
@@ -107,7 +107,7 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 		if err == nil && platform {
 			result, err = o.checkPlatform(ctx, in, tree, paths)
 		}
-		if err == nil && o.inputs != (environments.Inputs{}) {
+		if err == nil && !o.inputs.Empty() {
 			err = o.checkEnvironments(ctx, in, result)
 		}
 		return result, err

@@ -25,12 +25,12 @@ func (o *validateOptions) findRepos(paths []string) (dir string, platform bool) 
 			o.inputs.Apps = cmp.Or(o.inputs.Apps, here)
 			return o.configDir(), false // env/ in an app's repo is not the platform's
 		}
-		if o.inputs.Tenants == "" && repotree.CheckFolder("", filepath.Join(here, environments.TenantsDir)) == nil &&
+		if len(o.inputs.Tenants) == 0 && repotree.CheckFolder("", filepath.Join(here, environments.TenantsDir)) == nil &&
 			repotree.CheckFolder("", filepath.Join(here, environments.TenantsDir, environments.TenantsDir)) != nil {
-			o.inputs.Tenants = here
+			o.inputs.Tenants = []string{here}
 		}
 	}
-	return o.configDir(), o.inputs == environments.Inputs{} || isValuesRepo(o.configDir())
+	return o.configDir(), o.inputs.Empty() || isValuesRepo(o.configDir())
 }
 
 // checkEnvironments adds the findings of all environments. It ignores PATH and --changed-since, because a change in

@@ -113,8 +113,9 @@ func (p *Plan) setBlock(of string, b *block, want Reference) {
 			p.set(b.child(field), nil)
 		}
 	}
-	if len(want) == 0 {
+	if len(want) == 0 && p.err == nil {
 		p.set(b.node, nil)
+		p.err = nil // braces that hold a comment stay, and mean the same as no block
 	}
 }
 
@@ -124,16 +125,37 @@ func (p *Plan) set(n node, value any) {
 	if _, begun := p.texts[name]; !begun {
 		p.texts[name], p.Changes = n.file.text, append(p.Changes, Change{File: name, Before: n.file.text})
 	}
-	doc, err := values.Parse(name, p.texts[name])
-	if p.err = cmp.Or(p.err, err); p.err != nil {
-		return
+	d := documentAt(p.texts[name], n.file.index)
+	text, err := edited(name, d.padded(), n.path, value)
+	if p.err = cmp.Or(p.err, err); p.err == nil {
+		p.texts[name] = d.file(text)
 	}
-	if _, has := values.Lookup(doc.Values, n.path); value != nil {
-		want, _ := replaced(doc.Values, n.path, value).(map[string]any)
-		p.texts[name], p.err = values.Revise(name, p.texts[name], want)
-	} else if has {
-		p.texts[name], p.err = removeKey(doc, p.texts[name], n.path)
+}
+
+func edited(name string, text []byte, path values.Path, value any) ([]byte, error) {
+	doc, err := values.Parse(name, text)
+	if err != nil {
+		return nil, err
 	}
+	if value != nil {
+		want, _ := replaced(doc.Values, path, value).(map[string]any)
+		return values.Revise(name, text, want)
+	}
+	if _, has := values.Lookup(doc.Values, path); !has {
+		return text, nil
+	}
+	out, refusal := removeKey(doc, text, path)
+	if refusal == nil {
+		return out, nil
+	}
+	// The value may be folded or span lines. Replace it with a short one in quotes, and remove that.
+	if text, err = edited(name, text, path, "0"); err == nil {
+		doc, err = values.Parse(name, text)
+	}
+	if err != nil {
+		return nil, refusal
+	}
+	return removeKey(doc, text, path)
 }
 
 // replaced returns a copy of the tree with the value set at the given path. A nil value removes the key.
@@ -155,8 +177,9 @@ func replaced(tree any, path values.Path, value any) any {
 	return out
 }
 
-// entry matches a key and its value, if that is a scalar or {} on the same line. It includes any comma that follows.
-var entry = regexp.MustCompile(`^["']?\w+["']? *:[ \t]*("[^"]*"|'[^']*'|\{ *\}|[^\s#,}]*( +[^\s#,}]+)*)([ \t]*,[ \t]*)?`)
+// entry matches a key and its value, if that is quoted, {}, or plain and on the same line. It includes any comma that
+// follows.
+var entry = regexp.MustCompile(`^["']?\w+["']? *:(\s*("[^"]*"|'[^']*'|\{\s*\})|[ \t]*[^\s#,}]*( +[^\s#,}]+)*)(\s*,[ \t]*)?`)
 
 // removeKey deletes a key and its value, but keeps any comment on that line. It parses the result to verify the edit.
 func removeKey(doc *values.Document, text []byte, path values.Path) ([]byte, error) {
@@ -170,7 +193,9 @@ func removeKey(doc *values.Document, text []byte, path values.Path) ([]byte, err
 	if runes[0] == '\ufeff' {
 		column++
 	}
-	head, tail := string(runes[:column-1]), entry.ReplaceAllString(string(runes[column-1:]), "")
+	below := entry.ReplaceAllString(string(runes[column-1:])+strings.Join(lines[line:], ""), "")
+	lines = append(lines[:line-1], strings.SplitAfter(below, "\n")...)
+	head, tail := string(runes[:column-1]), lines[line-1]
 	switch rest := strings.TrimSpace(tail); {
 	case strings.TrimSpace(head)+rest == "":
 		head, tail = "", ""

@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -14,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -54,30 +56,37 @@ func misnamed(dir, name string) string {
 // file is a parsed file of a Fleet. doc.Name is the path as the user gave it.
 type file struct {
 	fleet  *Fleet
-	text   []byte
+	text   []byte // of the whole file
+	index  int    // which of its YAML documents doc is, or wholeFile
 	doc    *values.Document
 	broken bool
 }
 
 // open returns the root node of a file. ok is false if the file is missing or invalid. An invalid file adds a finding.
 func (f *Fleet) open(dir, name string) (root node, ok bool) {
+	return f.openDocument(dir, name, wholeFile)
+}
+
+// openDocument is like open, for one YAML document of the file.
+func (f *Fleet) openDocument(dir, name string, index int) (root node, ok bool) {
 	shown := filepath.Join(dir, name)
 	text, err := readFile(dir, name)
 	if edited, has := f.edited[shown]; has {
 		text = edited
 	}
-	root.file = &file{fleet: f, text: text, doc: &values.Document{Name: shown}}
+	root.file = &file{fleet: f, text: text, index: index, doc: &values.Document{Name: shown}}
 	if errors.Is(err, fs.ErrNotExist) {
 		if root.file.doc.Name = misnamed(dir, name); root.file.doc.Name != "" {
 			root.fail("Argo CD does not find the file by this name", "rename it to "+filepath.Base(name))
 		}
 		return root, false
 	}
-	f.Files = append(f.Files, shown)
-	f.texts.Store(shown, text)
+	if _, again := f.texts.LoadOrStore(shown, text); !again {
+		f.Files = append(f.Files, shown)
+	}
 	var doc *values.Document
 	if err == nil {
-		doc, err = valuesinput.Parse(shown, text)
+		doc, err = valuesinput.Parse(shown, documentAt(text, index).padded())
 	}
 	if err != nil {
 		at, _ := errors.AsType[*values.Error](err)
@@ -118,6 +127,12 @@ func (n node) has(key string) bool {
 	return has
 }
 
+// isNull reports whether the key exists with a null value.
+func (n node) isNull() bool {
+	v, has := values.Lookup(n.file.doc.Values, n.path)
+	return has && v == nil
+}
+
 // chart returns the node of the chart block. It reports chart fields placed outside the block, which have no effect.
 func (n node) chart() node {
 	for _, field := range []string{RepoURL, Path, Revision} {
@@ -126,6 +141,15 @@ func (n node) chart() node {
 		}
 	}
 	return n.key("chart")
+}
+
+// refuse reports each of the keys that n has.
+func (n node) refuse(message, next string, keys ...string) {
+	for _, key := range keys {
+		if n.has(key) {
+			n.child(key).fail(message, next)
+		}
+	}
 }
 
 func (n node) child(key string) node { return node{n.file, n.path.Key(key)} }
@@ -162,13 +186,53 @@ func (n node) text() string {
 	return text
 }
 
+// boolean reads true or false. To a template, the string "false" is true.
+func (n node) boolean() bool {
+	value, ok := n.value().(bool)
+	if !ok && n.value() != nil {
+		n.fail("expected a boolean", "write true or false, without quotes")
+	}
+	return value
+}
+
+// userName matches the start of a clone URL of Azure DevOps or Bitbucket. A token in that place is longer.
+var userName = regexp.MustCompile(`^(https?://)[\w.-]{1,24}@`)
+
+// checkURLs reports credentials in each value of the map whose key ends in URL.
+func (n node) checkURLs() {
+	m, _ := n.value().(map[string]any)
+	for key, value := range m {
+		url, _ := value.(string)
+		if url = userName.ReplaceAllString(url, "$1"); strings.HasSuffix(strings.ToLower(key), "url") && url != redact.URL(url) {
+			n.child(key).failCredentials()
+		}
+	}
+}
+
+// failCredentials also masks the file's URLs for excerpts, which would show a token of no known shape.
+func (n node) failCredentials() {
+	n.fail("the URL holds credentials", "move them to a repository Secret of Argo CD")
+	n.file.fleet.texts.Store(n.file.doc.Name, []byte(redact.Text(string(n.file.text))))
+}
+
 // name reads the name of an app or environment, which becomes part of a namespace and of file paths.
 func (n node) name() string {
 	name := n.text()
-	if name != "?" && len(validation.IsDNS1123Label(name)) > 0 || n.value() == "?" {
-		n.fail("missing or invalid name", "use lower-case letters, digits and -")
+	if name != "?" && !isName(name) || n.value() == "?" {
+		n.fail("missing or invalid name", "use "+nameForm)
 	}
 	return name
+}
+
+const nameForm = "lower-case letters, digits and -"
+
+func isName(name string) bool { return len(validation.IsDNS1123Label(name)) == 0 }
+
+// warn adds a warning that only Validate reports.
+func (n node) warn(message, next string) {
+	f := n.finding(finding.Finding{Rule: ruleInvalid, Severity: finding.Warning, Message: message, Next: next})
+	f.Line = max(f.Line, 1)
+	n.file.fleet.warnings = append(n.file.fleet.warnings, f)
 }
 
 func (n node) fail(message, next string) {

@@ -28,7 +28,14 @@ const (
 )
 
 // Inputs are paths as the user gave them. Apps is one app repo or a folder of repos. Apps or Tenants may be empty.
-type Inputs struct{ Apps, Tenants, Defaults string }
+type Inputs struct {
+	Apps, Defaults string
+	Tenants        []string
+	Args           string // the flags that give another command the same inputs, each after a space
+}
+
+// Empty reports whether no path is set.
+func (in Inputs) Empty() bool { return in.Apps+in.Defaults == "" && len(in.Tenants) == 0 }
 
 // Environment is one Helm release of an app.
 type Environment struct {
@@ -43,6 +50,7 @@ type Environment struct {
 	Live Reference `json:"live,omitempty"`
 
 	declared, request, identity *block // chart blocks of cicd.yaml, the request and identity.yaml; may be nil
+	tenantsRepo                 string // the one that has identity.yaml
 }
 
 // ID returns app/environment.
@@ -52,6 +60,14 @@ func (e *Environment) ID() string { return e.App + "/" + e.Name }
 func (e *Environment) Application() string { return e.App + "-" + e.Name }
 
 func (e *Environment) exists() bool { return e.Tier == ground || e.identity != nil }
+
+// identityValue returns the value of a top-level key in the environment's identity.yaml, or nil.
+func (e *Environment) identityValue(key string) any {
+	if e.identity == nil {
+		return nil
+	}
+	return e.identity.file.doc.Values[key]
+}
 
 // editable returns the block in which users set the chart. It is nil for a Flight environment without a request.
 func (e *Environment) editable() *block {
@@ -72,6 +88,8 @@ type Fleet struct {
 	cluster        string
 	identityValues bool
 	apps           map[string]*block // deploy.chart of each app
+	appIdentities  map[string]node   // platformIdentity of tenants/APP/identity.yaml, by APP
+	warnings       []finding.Finding // only Validate reports these
 	byID           map[string]*Environment
 	all            []*Environment    // sorted; includes Flight environments that do not exist yet
 	texts          sync.Map          // file contents by name, for excerpts
@@ -86,22 +104,28 @@ func (f *Fleet) With(texts map[string][]byte) (*Fleet, error) { return read(f.In
 
 func read(in Inputs, edited map[string][]byte) (*Fleet, error) {
 	f := &Fleet{Inputs: in, apps: map[string]*block{}, byID: map[string]*Environment{}, edited: edited}
+	f.appIdentities = map[string]node{}
 	root, ok := f.open(filepath.Dir(in.Defaults), filepath.Base(in.Defaults))
 	if !ok && !root.file.broken {
 		return nil, fmt.Errorf("--defaults %s: file not found", in.Defaults)
 	}
 	if ok {
 		root.file.doc.Name = in.Defaults
-		f.defaults, f.validator = readBlock(root.key("defaultChart"), levelDefault, Resolved{}), root.key("valuesValidatorImage")
-		f.cluster, f.identityValues = root.key("clusterName").text(), root.key("identityValues").value() == true
-		f.validator.text()
+		f.readDefaults(root)
 	}
+	defer f.sortFindings()
 	if root.file.broken { // every environment depends on the defaults file
 		return f, nil
 	}
-	if err := cmp.Or(f.readApps(), f.readTenants()); err != nil {
+	folders, err := f.tenantFolders()
+	if err != nil {
 		return nil, err
 	}
+	f.readAppIdentities(folders)
+	if err := f.readApps(); err != nil {
+		return nil, err
+	}
+	f.readFlight(folders)
 	applications := map[string]string{}
 	for _, id := range slices.Sorted(maps.Keys(f.byID)) {
 		e := f.byID[id]
@@ -114,15 +138,21 @@ func read(in Inputs, edited map[string][]byte) (*Fleet, error) {
 			f.all = append(f.all, e)
 		}
 	}
+	return f, nil
+}
+
+func (f *Fleet) sortFindings() {
 	slices.SortFunc(f.Findings, finding.Compare)
 	f.Findings = slices.CompactFunc(f.Findings, func(a, b finding.Finding) bool { return finding.Compare(a, b) == 0 })
-	return f, nil
 }
 
 func (f *Fleet) resolve(e *Environment) {
 	e.Cluster, e.Resolved = cmp.Or(e.Cluster, f.cluster), cmp.Or(e.identity, e.request, e.declared).Resolved
 	if e.identity == nil {
 		return
+	}
+	if f.identityValues && f.clusterOf(e) == "" {
+		e.identity.warn("identityValues needs the cluster's name", "set clusterName in "+f.Defaults)
 	}
 	asked := cmp.Or(e.request, e.identity)
 	if maps.Equal(asked.Chart, e.Chart) && !maps.Equal(e.wanted(asked.own, false), asked.own) { // request is stale
@@ -160,11 +190,11 @@ func (f *Fleet) Existing() []*Environment {
 func (f *Fleet) find(id string) (*Environment, error) {
 	switch e := f.byID[id]; {
 	case e == nil:
-		next := cmp.Or(suggest.Word(id, slices.Sorted(maps.Keys(f.byID))), "; kubectl apl chart list shows each APP/ENV")
+		next := cmp.Or(suggest.Word(id, slices.Sorted(maps.Keys(f.byID))), "; for each APP/ENV, run kubectl apl chart list"+f.Args)
 		return nil, fmt.Errorf("environment %q not found%s", id, next)
 	case e.editable() == nil:
 		return nil, fmt.Errorf("%s is a Flight environment, and its ApplicationEnvironment was not found in "+
-			"tenants/%s/xr-requests; pass the repo that has it as --tenants", id, e.App)
+			"tenants/%s/xr-requests; add the repo that has it with --tenants", id, e.App)
 	default:
 		return e, nil
 	}

@@ -47,7 +47,7 @@ func (f *Fleet) List(live []*argocd.Application, pinned bool) *List {
 	}
 	for _, a := range live {
 		// Report a leftover Application only if the files of its tier were read without errors.
-		wasRead := a.Label(tierLabel) == flight && f.Tenants != "" || a.Label(tierLabel) == ground && f.apps[a.Label(appLabel)] != nil
+		wasRead := a.Label(tierLabel) == flight && len(f.Tenants) > 0 || a.Label(tierLabel) == ground && f.apps[a.Label(appLabel)] != nil
 		if e := known[a.Name()]; e != nil {
 			e.Live = liveChart(a)
 		} else if wasRead && len(f.Findings) == 0 {

@@ -127,7 +127,7 @@ func readBlock(n node, level string, base Resolved) *block {
 	}
 	if url := b.own[RepoURL]; url != argocd.RedactURL(url) {
 		b.own[RepoURL] = argocd.RedactURL(url)
-		n.child(RepoURL).fail("the URL holds credentials", "move them to a repository Secret of Argo CD")
+		n.child(RepoURL).failCredentials()
 	}
 	b.Chart, b.From = b.own.over(base.Chart), map[string]Origin{}
 	for field := range b.Chart {

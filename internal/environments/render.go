@@ -53,36 +53,48 @@ func (f *Fleet) valueFiles(ctx context.Context, r Renderer, e *Environment) ([]v
 	if e.gitopsRepo() != "" {
 		return f.gitopsValues(ctx, r, e)
 	}
-	return readOptional(f.Tenants, "", path.Join(TenantsDir, e.App, e.Name, "values.yaml"))
+	return readOptional(e.tenantsRepo, "", path.Join(TenantsDir, e.App, e.Name, "values.yaml"))
 }
 
 // gitopsRepo returns the URL of the repo that holds the values of a Flight environment, or "".
 func (e *Environment) gitopsRepo() string {
-	if e.identity == nil {
-		return ""
-	}
-	url, _ := e.identity.file.doc.Values["gitopsRepoUrl"].(string)
+	url, _ := e.identityValue("gitopsRepoUrl").(string)
 	return url
+}
+
+// clusterOf returns the cluster's name as the environment's ApplicationSet has it. If neither the defaults nor
+// identity.yaml give it, the flight chart gets it from its Application, and the request says what it is.
+func (f *Fleet) clusterOf(e *Environment) string {
+	if e.Tier == ground {
+		return f.cluster
+	}
+	own, _ := e.identityValue("cluster").(string)
+	return cmp.Or(f.cluster, own, e.Cluster)
 }
 
 // gitopsValues reads the value files in an app's gitops repo. It uses a clone below f.Apps, or else fetches the repo.
 func (f *Fleet) gitopsValues(ctx context.Context, r Renderer, e *Environment) ([]valueFile, error) {
-	if e.Cluster == "" {
-		return nil, errors.New("the cluster's name is unknown; set clusterName in " + f.Defaults)
+	cluster, url := f.clusterOf(e), e.gitopsRepo()
+	if cluster == "" {
+		return nil, errors.New("the cluster's name is unknown; add the repo with the request by --tenants, or set clusterName in " + f.Defaults)
 	}
-	cluster, url := cmp.Or(f.cluster, e.Cluster), e.gitopsRepo()
-	names := []string{path.Join(cluster, "base.yaml"), path.Join(cluster, e.Name, "values.yaml"), path.Join(cluster, e.Name, "release.yaml")}
-	repo := strings.TrimSuffix(path.Base(url), ".git")
-	if _, err := os.Stat(filepath.Join(f.Apps, repo, ".git")); err == nil && f.Apps != "" && filepath.IsLocal(repo) {
-		return readOptional(filepath.Join(f.Apps, repo), "", names...)
+	dir, shown, cached := filepath.Join(f.Apps, repoName(url)), "", false
+	if _, err := os.Stat(filepath.Join(dir, ".git")); err != nil || f.Apps == "" || !filepath.IsLocal(repoName(url)) {
+		located, err := r.Repos.Repo(ctx, chart.Source{RepoURL: url, Revision: "HEAD"})
+		if err != nil {
+			return nil, err
+		}
+		dir, shown, cached = located.Dir(), argocd.RedactURL(url), located.Note() != ""
 	}
-	located, err := r.Repos.Repo(ctx, chart.Source{RepoURL: url, Revision: "HEAD"})
-	if err != nil {
-		return nil, err
+	if folder := path.Join(cluster, e.Name, "configmap"); e.identityValue("configMapGenerator") == true {
+		if entries, _ := fs.ReadDir(os.DirFS(dir), folder); len(entries) == 0 { // git has no empty folders
+			return nil, fmt.Errorf("configMapGenerator is true, but %s has no folder %s", argocd.RedactURL(url), folder)
+		}
 	}
-	files, err := readOptional(located.Dir(), argocd.RedactURL(url), names...)
+	files, err := readOptional(dir, shown,
+		path.Join(cluster, "base.yaml"), path.Join(cluster, e.Name, "values.yaml"), path.Join(cluster, e.Name, "release.yaml"))
 	for i := range files {
-		files[i].cached = located.Note() != ""
+		files[i].cached = cached
 	}
 	return files, err
 }
@@ -114,7 +126,7 @@ func (f *Fleet) rendering(r Renderer, e *Environment, layers []*values.Document)
 		out.Values = values.Merge(out.Values, doc.Values)
 	}
 	if f.identityValues {
-		out.Values = values.Merge(out.Values, map[string]any{"appName": e.App, "envName": e.Name, "cluster": f.cluster})
+		out.Values = values.Merge(out.Values, map[string]any{"appName": e.App, "envName": e.Name, "cluster": f.clusterOf(e)})
 	}
 	return out
 }

@@ -1,14 +1,13 @@
 package environments
 
 import (
-	"bytes"
 	"cmp"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
-
-	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 )
 
 const (
@@ -37,20 +36,62 @@ func (f *Fleet) readApps() error {
 	if misnamed(f.Apps, AppFile) != "" {
 		repos = []string{"."}
 	}
+	earlier := len(f.Findings)
 	for _, repo := range repos {
 		if root, ok := f.open(filepath.Join(f.Apps, repo), AppFile); ok {
 			f.readApp(root)
 		}
 	}
-	if len(f.apps)+len(f.Findings) == 0 {
+	if len(f.apps) == 0 && len(f.Findings) == earlier {
 		return fmt.Errorf("--apps %s: no %s here or one folder below; pass an app's repo, or a folder of them", f.Apps, AppFile)
 	}
 	return nil
 }
 
+// appName returns the name of the app whose cicd.yaml has the given place for it. If that is empty, the repo's folder
+// selects a tenants/APP/identity.yaml, by APP or else by its appRepoUrl. Without one, the folder is the name.
+func (f *Fleet) appName(at node) string {
+	if at.value() != nil {
+		return at.name()
+	}
+	dir, _ := filepath.Abs(filepath.Dir(at.file.doc.Name)) // on an error, the name is invalid
+	app := filepath.Base(dir)
+	if _, has := f.appIdentities[app]; !has {
+		for _, tenant := range slices.Sorted(maps.Keys(f.appIdentities)) {
+			if repoName(f.appIdentities[tenant].child("appRepoUrl").text()) == filepath.Base(dir) {
+				app = tenant
+			}
+		}
+	}
+	if identity, has := f.appIdentities[app]; has && identity.child("appName").value() != nil {
+		return identity.child("appName").name()
+	}
+	if !isName(app) {
+		at.fail("the app is named after its folder, which is not a valid name",
+			"clone it to a folder with the app's name, or pass the --tenants whose identity.yaml has its appRepoUrl")
+	}
+	return app
+}
+
+// checkIdentity warns of a key that no file gives the ground chart. The chart's Application may still set it.
+func (f *Fleet) checkIdentity(app string, own node) {
+	if own.value() == nil && len(f.Tenants) == 0 { // the identity is in a repo that was not passed
+		return
+	}
+	other, has := f.appIdentities[app]
+	for _, key := range []string{"appName", "appRepoUrl"} {
+		if own.child(key).text() == "" && (!has || other.child(key).text() == "") {
+			own.warn("platformIdentity."+key+" is missing, and the ground chart fails without it",
+				"set it in tenants/"+app+"/identity.yaml or in "+AppFile)
+			return
+		}
+	}
+}
+
 func (f *Fleet) readApp(root node) {
-	name, deploy := root.key("platformIdentity").key("appName"), root.key("deploy")
-	app := name.name()
+	identity, deploy := readPlatformIdentity(root), root.key("deploy")
+	name := identity.key("appName")
+	app := f.appName(name)
 	if other := f.apps[app]; other != nil && app != "" {
 		name.fail("the app is also in "+other.file.doc.Name, "keep one clone of each app in --apps")
 		return
@@ -65,11 +106,8 @@ func (f *Fleet) readApp(root node) {
 			root.child(key).fail("this key is outside the deploy block, and is not read", "indent it under deploy:")
 		}
 	}
-	for _, key := range []string{"defaultChart", "clusterName", "identityValues", "applications", "deployRBAC"} {
-		if root.has(key) { // in cicd.yaml, this key would override the cluster's defaults
-			root.child(key).fail("this key belongs to the cluster's defaults", "remove it; deploy.chart sets an app's chart")
-		}
-	}
+	root.refuse("this key is outside the chart block, and is not read", "indent it under deploy.chart", Revision)
+	refuseClusterKeys(root)
 	target := cmp.Or(deploy.key("target").text(), rolloutTarget)
 	hasChart := target == rolloutTarget
 	if !hasChart && (strings.EqualFold(target, rolloutTarget) || isTypo(target, rolloutTarget)) {
@@ -106,6 +144,15 @@ func (f *Fleet) readApp(root node) {
 		if e.declared, seen[e.Name] = chartAt(item, levelEnvironment, f.apps[app].Resolved), true; hasChart {
 			f.byID[e.ID()] = e
 		}
+		if hasChart && e.Tier == ground {
+			f.checkIdentity(app, identity)
+		}
+	}
+}
+
+func checkLength(at node, e *Environment) {
+	if len(e.Application()) > 53 {
+		at.fail("APP-ENV is longer than the 53 characters of a Helm release name", "use a shorter name")
 	}
 }
 
@@ -113,81 +160,11 @@ func checkEnvironment(item node, e *Environment, twice bool) {
 	if twice {
 		item.child("name").fail("the environment is listed twice", "give each environment its own name")
 	}
-	if len(e.Application()) > 53 {
-		item.child("name").fail("APP-ENV is longer than the 53 characters of a Helm release name", "use a shorter name")
-	}
+	checkLength(item.child("name"), e)
 	switch production := item.key("production"); {
 	case e.Tier != ground && e.Tier != flight:
 		item.child("tier").fail("missing or unknown tier", "write tier: ground or tier: flight")
 	case e.Tier == ground && production.value() != nil && production.value() != false:
 		production.fail("a Ground environment cannot be production", "write tier: flight, or remove production")
 	}
-}
-
-func (f *Fleet) readTenants() error {
-	if f.Tenants == "" {
-		return nil
-	}
-	apps, err := folders(filepath.Join(f.Tenants, TenantsDir))
-	if err != nil {
-		return fmt.Errorf("--tenants: %w; pass the root of the tenants repo", err)
-	}
-	for _, app := range apps {
-		dir := filepath.Join(TenantsDir, app)
-		names, err := folders(filepath.Join(f.Tenants, dir))
-		if err != nil {
-			return fmt.Errorf("--tenants: %w", err)
-		}
-		for _, name := range names {
-			if root, ok := f.open(f.Tenants, filepath.Join(dir, name, "identity.yaml")); ok {
-				f.readIdentity(root, f.flight(root, app, name))
-			} else if root.file.broken {
-				f.flight(root, app, name).identity = &block{node: root}
-			}
-		}
-		requests, _ := os.ReadDir(filepath.Join(f.Tenants, dir, "xr-requests")) // the folder is optional
-		for _, entry := range requests {
-			if ext := filepath.Ext(entry.Name()); ext == ".yaml" || ext == ".yml" {
-				f.readRequest(filepath.Join(dir, "xr-requests", entry.Name()))
-			}
-		}
-	}
-	return nil
-}
-
-// flight finds or adds the Flight environment app/name. A clash with a Ground environment adds a finding.
-func (f *Fleet) flight(at node, app, name string) *Environment {
-	e := cmp.Or(f.byID[app+"/"+name], &Environment{App: app, Name: name, Tier: flight})
-	if f.byID[e.ID()] = e; e.Tier == ground {
-		at.fail(e.ID()+" is a Ground environment in "+e.declared.file.doc.Name, "write tier: flight there, or rename it")
-	}
-	return e
-}
-
-func (f *Fleet) readIdentity(root node, e *Environment) {
-	if len(root.file.doc.Values) == 0 {
-		root.fail("the file is empty", "restore it from git; its controller writes appName and env")
-	}
-	e.identity = readBlock(root.key("chart"), levelEnvironment, f.defaults.Resolved)
-	e.Cluster = cmp.Or(e.Cluster, root.key("cluster").text())
-	root.key("gitopsRepoUrl").text()
-}
-
-func (f *Fleet) readRequest(name string) {
-	const kind = "ApplicationEnvironment"
-	text, err := readFile(f.Tenants, name)
-	if err == nil && !charset.IsUTF16(text) && !bytes.Contains(text, []byte(kind)) {
-		return // requests of other kinds are not checked
-	}
-	root, ok := f.open(f.Tenants, name)
-	if !ok || root.key("kind").value() != kind {
-		return
-	}
-	spec := root.key("spec")
-	e := f.flight(spec, spec.key("appName").name(), spec.key("env").name())
-	if e.request != nil {
-		spec.child("env").fail("the environment is also requested in "+e.request.file.doc.Name, "keep one request")
-	}
-	e.request = readBlock(spec.chart(), levelEnvironment, f.defaults.Resolved)
-	e.Cluster = cmp.Or(spec.key("cluster").text(), e.Cluster)
 }

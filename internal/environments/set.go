@@ -64,7 +64,7 @@ func (f *Fleet) Set(target string, fields Reference, live Cluster) (*Plan, error
 			case b == e.request && !maps.Equal(e.wanted(want, false), want):
 				p.warn(e, e.declared.node, "cicd.yaml names another chart, so chart sync will undo this", "change it there too")
 			case e.Tier == flight && b != e.request && e.declared != nil && !maps.Equal(want, b.own):
-				p.warn(e, b.node, "a Flight environment changes only through its request", "run kubectl apl chart sync, with --prune to drop a pin")
+				p.warn(e, b.node, "a Flight environment changes only through its request", "run kubectl apl chart sync"+f.Args+", with --prune to drop a pin")
 			}
 		}
 		p.setBlock(target, b, want)
@@ -130,13 +130,20 @@ func (p *Plan) checkRepo(e *Environment, url string, live Cluster, inRepo func()
 	p.Findings = append(p.Findings, f)
 }
 
-// projectFiles reads the AppProjects that the tenants repo holds as plain manifests. It skips what it cannot read.
+// projectFiles reads the AppProjects that the tenants repos hold as plain manifests. It skips what it cannot read.
 func (f *Fleet) projectFiles() (projects []argocd.Project) {
-	_ = fs.WalkDir(os.DirFS(f.Tenants), ".", func(name string, _ fs.DirEntry, _ error) error {
+	for _, repo := range f.Tenants {
+		projects = append(projects, projectsIn(repo)...)
+	}
+	return projects
+}
+
+func projectsIn(repo string) (projects []argocd.Project) {
+	_ = fs.WalkDir(os.DirFS(repo), ".", func(name string, _ fs.DirEntry, _ error) error {
 		if ext := filepath.Ext(name); ext != ".yaml" && ext != ".yml" {
 			return nil
 		}
-		text, _ := readFile(f.Tenants, name)
+		text, _ := readFile(repo, name)
 		read, _ := artifact.Read(bytes.NewReader(text))
 		for _, o := range cmp.Or(read, &artifact.Stream{}).Objects {
 			if o.ID.Kind == "AppProject" {

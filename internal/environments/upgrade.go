@@ -10,6 +10,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -26,6 +27,8 @@ type Upgrade struct {
 	To       string
 	Canaries []string // pin these environments to the revision, and leave the default unchanged
 	Finish   bool     // also remove the pins that equal the new default
+	// Live holds the Applications of the cluster, to check that each canary ran. It may be nil.
+	Live []*argocd.Application
 }
 
 // Compared describes how an upgrade changes one environment.
@@ -118,18 +121,34 @@ func (p *Plan) moveDefault(u Upgrade) {
 		p.Edits = append(p.Edits, Edit{Of: "validator image", File: f.Defaults, Before: tag, After: u.To})
 		p.set(f.validator, name+":"+u.To)
 	}
-	if f.Apps == "" || f.Tenants == "" {
+	if f.Apps == "" || len(f.Tenants) == 0 {
 		p.Findings = append(p.Findings, finding.Finding{Rule: ruleUnproven, Severity: finding.Warning,
 			Message: "only one tier was compared, but the default applies to both", Next: "pass both --apps and --tenants"})
 	}
 	for _, e := range f.all {
 		if b := e.editable(); u.Finish && b != nil && b.own[Revision] == u.To && b.own[RepoURL] == "" {
+			p.checkCanary(e, u)
 			// Remove a canary's pin only if the canary would then inherit the default revision, not its app's pin.
 			if e.Tier == ground && f.apps[e.App].own[Revision] == "" || e.Tier == flight && e.wanted(nil, false)[Revision] == "" {
 				p.setBlock(e.ID(), b, b.own.with(Revision, ""))
 			}
 		}
 	}
+}
+
+// checkCanary warns if a canary's pin has not reached its identity.yaml, or its Application.
+func (p *Plan) checkCanary(e *Environment, u Upgrade) {
+	a, isLive := argocd.Find(u.Live, e.Application())
+	f := finding.Finding{Rule: ruleUnproven, Severity: finding.Warning, App: e.ID(), Next: "push or merge its pin, and watch it run before you push this"}
+	switch {
+	case !e.exists() || e.Chart[Revision] != u.To:
+		f.Message = "the canary never ran: its identity.yaml does not have " + u.To
+	case isLive && liveChart(a)[Revision] != u.To:
+		f.Message = "the canary never ran: its Application is not at " + u.To
+	default:
+		return
+	}
+	p.Findings = append(p.Findings, e.editable().child(Revision).finding(f))
 }
 
 func (f *Fleet) compare(ctx context.Context, r Renderer, e *Environment, to string, out *Compared) (found []finding.Finding) {

@@ -28,7 +28,7 @@ const ruleRender = "environment-render"
 
 // Validate checks each environment's values against its current chart, and against its pending chart if any.
 func (f *Fleet) Validate(ctx context.Context, r Renderer, settings *config.Config, schemas *schema.Cache) (*check.Result, error) {
-	result := &check.Result{Findings: slices.Clone(f.Findings)}
+	result := &check.Result{Findings: slices.Compact(slices.Concat(f.Findings, f.warnings))}
 	for _, name := range f.Files {
 		result.Checked = append(result.Checked, finding.Unit{File: name})
 	}
@@ -77,7 +77,7 @@ func (g gate) environment(ctx context.Context, e *Environment, checked *[]findin
 	if err == nil && len(files) == 0 && e.gitopsRepo() != "" { // Argo CD silently ignores a wrong folder
 		found = append(found, finding.Finding{Rule: ruleRender, Severity: finding.Warning, App: e.ID(), File: e.identity.file.doc.Name,
 			Message: "the gitops repo has no value file for this environment, so the chart's defaults apply",
-			Next:    "add " + cmp.Or(g.cluster, e.Cluster) + "/" + e.Name + "/values.yaml there, or correct clusterName"})
+			Next:    "add " + g.clusterOf(e) + "/" + e.Name + "/values.yaml there, or correct clusterName"})
 	}
 	var layers []*values.Document
 	var texts []helmdiff.File

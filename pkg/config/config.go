@@ -17,7 +17,7 @@ type Config struct {
 	Exclude []Exclusion // in file order
 	Secrets []Exception // in file order
 	Rules   []Rule      // in file order
-	// Inputs are the defaults for flags, by their key under inputs.
+	// Inputs are the defaults for flags, by their key under inputs. Further tenants repos are tenants[1] and so on.
 	Inputs map[string]Input
 	// Helm is the major version of Helm that reads values and renders charts: "3" or "4". The default, "", acts as "3".
 	Helm helm.Major

@@ -79,9 +79,18 @@ func (r *reader) inputs(n *yaml.Node) {
 	r.config.Inputs = map[string]Input{}
 	fields := r.mapping(n, "inputs", keysOfInputs)
 	for key := range strings.SplitSeq(keysOfInputs, ", ") {
-		if at := fields[key]; at != nil {
-			value := r.text(n, fields, key, "set it to a string, or remove the key")
-			r.config.Inputs[key] = Input{Value: value, Line: at.Line, Column: at.Column}
+		items := []*yaml.Node{fields[key]}
+		if items[0] == nil {
+			continue
+		}
+		if key == "tenants" && items[0].Kind == yaml.SequenceNode {
+			items = r.list(items[0], key)
+		}
+		name := key
+		for i, at := range items {
+			value := r.text(n, map[string]*yaml.Node{key: at}, key, "set it to a string, or remove the key")
+			r.config.Inputs[name] = Input{Value: value, Line: at.Line, Column: at.Column}
+			name = fmt.Sprintf("%s[%d]", key, i+1)
 		}
 	}
 }

@@ -70,6 +70,17 @@ spec:
 `, strings.Trim(chart+"-"+app, "-"), f.dir, chart, files, source))
 }
 
+// installAsTheManualSays installs the Applications flight and ground-shop.
+func (f *fleet) installAsTheManualSays() {
+	page, err := os.ReadFile("../../../docs/guide/environments.md")
+	f.check(err)
+	_, text, _ := strings.Cut(string(page), "```yaml\n")
+	text, _, _ = strings.Cut(text, "```")
+	for application := range strings.SplitSeq(strings.ReplaceAll(text, "https://git.example.test", "file://"+f.dir), "---\n") {
+		f.Install(f.t, []byte(application))
+	}
+}
+
 // refresh saves the three minutes until Argo CD polls for the sets.
 func (f *fleet) refresh(parents ...string) {
 	for _, name := range parents {
@@ -150,15 +161,21 @@ func TestEnvironments(t *testing.T) {
 	// shop/prod has all three value files, and shop/staging only the first.
 	f.run(`cd gitops-shop/east; rm staging/values.yaml
 		echo '{image: {name: base, tag: base}, replicas: 2, env: {FROM: base}}' > base.yaml
-		echo '{image: {tag: 4.2.0}, replicas: 4}' > prod/release.yaml; git add -A; git commit -qm Release`)
-	f.installSet("flight", "")
-	for _, app := range []string{"shop", "billing", "blog"} {
+		echo '{image: {tag: 4.2.0}, replicas: 4}' > prod/release.yaml
+		mkdir prod/configmap; echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: files}, data: {from: folder}}' > prod/configmap/files.yaml
+		git add -A; git commit -qm Release`)
+	// Only the tenants repo names shop. A deeper copy of shop/prod must not count as a second one.
+	f.run(`sed -i 1,4d apps/shop/cicd.yaml; git -C apps/shop commit -qam Unname; cd tenants/tenants/shop
+		echo 'configMapGenerator: true' >> prod/identity.yaml; mkdir archive; cp -R prod archive; git add -A; git commit -qm Archive`)
+	f.installAsTheManualSays()
+	for _, app := range []string{"billing", "blog"} {
 		f.installSet("ground", app)
 	}
 	f.agree(9)
 	f.waitUntilSynced()
 	objects := f.objects()
 	f.check(contains(field(objects["Deployment app-shop-dev/shop-dev"], "spec"), "image:shop:42"))
+	f.check(contains(field(f.app("shop-prod"), "status", "resources"), "name:files"))
 	for name, wants := range map[string][]string{
 		"shop-prod": {"value:base", "image:shop:4.2.0", "replicas:4"}, "shop-staging": {"image:base:base"},
 		"billing-prod": {"replicas:3"}, // from the tenants repo

@@ -1,11 +1,12 @@
 topic: Environments
 rules:
 - id: environment-invalid
-  severity: error
+  severity: error, warning
   meaning: a file that defines environments is invalid
   cause: >-
     `cicd.yaml`, `cluster-defaults.yaml`, a request or an `identity.yaml` does not parse, or does not give each environment one
-    name, one tier and one chart. No command edits any file while one is invalid.
+    name, one tier and one chart. No command edits any file while one is invalid. `validate` also warns of a file that is not deployed,
+    and of a missing key that the Application of an ApplicationSet chart may still set.
   fix: Correct the line that the finding names. For `identity.yaml`, correct the request that it is written from.
   example: |-
     deploy:
@@ -64,7 +65,7 @@ rules:
   meaning: the old and the new chart were not compared
   cause: >-
     One side fails to render, or renders no object; two empty renders prove nothing. It is a warning where `--apps` or `--tenants`
-    is missing, so that a whole tier was not read.
+    is missing, so that a whole tier was not read, and where `--finish` finds a canary that never ran.
   fix: Correct the values or the chart, or pin the environment so that the upgrade leaves it alone.
   example: |-
     kubectl apl chart set shop/dev --revision v1.0.0

@@ -1,0 +1,4 @@
+platformIdentity:
+  type: app
+  appName: shop
+  appRepoUrl: https://git.example.test/apps/shop
