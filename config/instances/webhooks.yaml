@@ -15,7 +15,9 @@ webhooks:
       - {apiGroups: [apps.vworkspace.io], apiVersions: [v1alpha1], resources: [applicationinstances], operations: [CREATE, UPDATE]}
     matchConditions:
       - name: spec-changes # a finalizer can be removed while the webhook is down
-        expression: oldObject == null || object.spec != oldObject.spec
+        expression: >-
+          oldObject == null || object.spec != oldObject.spec ||
+          object.metadata.?annotations[?'kubectl-apl/template-account'].orValue('') != oldObject.metadata.?annotations[?'kubectl-apl/template-account'].orValue('')
   - name: operations.apl.io
     admissionReviewVersions: [v1]
     sideEffects: None

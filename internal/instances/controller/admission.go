@@ -16,6 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/instances"
 	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/apps"
 	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/ops"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -32,14 +33,16 @@ func (a *Admission) Register(mux *http.ServeMux) {
 	mux.Handle("/operations", webhook(a.operation))
 }
 
-// webhook returns a handler that calls the review function on each create or spec update. On a create, old is nil.
+// webhook returns a handler that calls the review function on each create, and on each update of the spec or of
+// templateAnnotation. On a create, old is nil.
 func webhook[T any](review func(ctx context.Context, request admission.Request, old, updated *T) (instances.Problems, error)) http.Handler {
 	return &admission.Webhook{Handler: admission.HandlerFunc(func(ctx context.Context, request admission.Request) admission.Response {
 		var old *T
 		updated := new(T)
 		err := utiljson.Unmarshal(request.Object.Raw, updated)
 		if len(request.OldObject.Raw) > 0 {
-			if values.Equal(instances.Tree(&request.OldObject)["spec"], instances.Tree(&request.Object)["spec"]) {
+			was, is := instances.Tree(&request.OldObject), instances.Tree(&request.Object)
+			if values.Equal(was["spec"], is["spec"]) && (usesTemplates(was) || !usesTemplates(is)) {
 				return admission.Allowed("")
 			}
 			err = cmp.Or(err, utiljson.Unmarshal(request.OldObject.Raw, &old))
@@ -58,6 +61,24 @@ func webhook[T any](review func(ctx context.Context, request admission.Request, 
 	})}
 }
 
+func usesTemplates(object tree) bool {
+	return kube.NestedString(object, "metadata", "annotations", templateAnnotation) == "true"
+}
+
+// may reports whether the author of a request has a permission in its namespace.
+func (a *Admission) may(ctx context.Context, request admission.Request, verb, group, resource, name string) (bool, error) {
+	user := request.UserInfo
+	review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{
+		ResourceAttributes: &authorizationv1.ResourceAttributes{Namespace: request.Namespace, Verb: verb, Group: group, Resource: resource, Name: name},
+		User:               user.Username, Groups: user.Groups, UID: user.UID, Extra: map[string]authorizationv1.ExtraValue{},
+	}}
+	for key, value := range user.Extra {
+		review.Spec.Extra[key] = authorizationv1.ExtraValue(value)
+	}
+	err := a.apiClient.Create(ctx, review)
+	return review.Status.Allowed, err
+}
+
 // checkInstance applies the rules that admission and the reconciler share. stored has the values admitted earlier.
 func (k *apiClient) checkInstance(i *apps.ApplicationInstance, stored *apps.Values) instances.Problems {
 	return append(instances.CheckInstance(i), k.secrets("spec.values.inline", instances.Inline(i.Spec.Values), instances.Inline(stored))...)
@@ -71,10 +92,18 @@ func (k *apiClient) secrets(path string, values, stored tree) instances.Problems
 	return instances.Secrets(k.Detector.Limited(4<<20), path, values, stored)
 }
 
-func (a *Admission) instance(ctx context.Context, _ admission.Request, old, i *apps.ApplicationInstance) (p instances.Problems, _ error) {
+func (a *Admission) instance(ctx context.Context, request admission.Request, old, i *apps.ApplicationInstance) (p instances.Problems, _ error) {
 	var stored *apps.Values
 	if old != nil {
 		p, stored = instances.CheckInstanceUpdate(old, i), old.Spec.Values
+	}
+	if i.Annotations[templateAnnotation] == "true" && (old == nil || old.Annotations[templateAnnotation] != "true") {
+		allowed, err := a.may(ctx, request, "create", "batch", "jobs", "")
+		if err != nil {
+			return nil, err
+		}
+		p.Refuse(!allowed, "metadata.annotations."+templateAnnotation,
+			"only someone who may create Jobs in namespace "+request.Namespace+" can let templates choose a service account", "remove it")
 	}
 	if p = append(p, a.apiClient.checkInstance(i, stored)...); p.Errors() == "" && i.Spec.Values != nil && i.Spec.Values.Inline != nil {
 		p = append(p, a.vendorSchema(ctx, i)...)
@@ -134,15 +163,9 @@ func (a *Admission) operation(ctx context.Context, request admission.Request, ol
 	}
 	user := request.UserInfo
 	may := func(verb, group, resource, name string) bool {
-		review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{
-			ResourceAttributes: &authorizationv1.ResourceAttributes{Namespace: o.Namespace, Verb: verb, Group: group, Resource: resource, Name: name},
-			User:               user.Username, Groups: user.Groups, UID: user.UID, Extra: map[string]authorizationv1.ExtraValue{},
-		}}
-		for key, value := range user.Extra {
-			review.Spec.Extra[key] = authorizationv1.ExtraValue(value)
-		}
-		failed = cmp.Or(failed, a.apiClient.Create(ctx, review))
-		return review.Status.Allowed
+		allowed, err := a.may(ctx, request, verb, group, resource, name)
+		failed = cmp.Or(failed, err)
+		return allowed
 	}
 	// The permission to create Jobs is needed both to choose a service account and to change what runs under it.
 	if params.ServiceAccountName != instances.DefaultServiceAccount && (old == nil || !instances.SameParameters(old, o)) {

@@ -224,6 +224,17 @@ func testServiceAccounts(w world) {
 		w.answers(user.try(w.operation(kind, parameters+", serviceAccountName: db")), refusal)
 		w.answers(editor.try(w.operation(kind, parameters+", serviceAccountName: db")), "")
 	}
+	// A template can name any account, so leaving the choice to it takes the same right.
+	writesInstances := w.ns + "-instances"
+	w.create(w.object(`{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: ` + writesInstances + `},
+  rules: [{apiGroups: [apps.vworkspace.io], resources: [applicationinstances], verbs: [create, patch]}]}`))
+	const byTemplate = `metadata: {annotations: {kubectl-apl/template-account: "true"}}`
+	owner, admin := w.user("oli", writesInstances), w.user("ada", writesInstances, makesJobs)
+	w.answers(owner.tryPatch(w.placeholder(), `metadata: {annotations: {a: b}}`), "")
+	w.answers(owner.tryPatch(w.placeholder(), byTemplate), refusal)
+	w.answers(owner.try(w.placeholder(`metadata: {name: other}`, byTemplate)), refusal)
+	w.answers(admin.tryPatch(w.placeholder(), byTemplate), "")
+
 	o := user.create(w.operation("RunCommand", "image: x", needsApproval))
 	const other = `spec: {parameters: {serviceAccountName: db}}`
 	w.answers(user.tryPatch(o, other), refusal)
