@@ -9,6 +9,7 @@ rules:
   - {apiGroups: [ops.vworkspace.io], resources: [operations], verbs: [get, list, watch, patch]}
   - {apiGroups: [ops.vworkspace.io], resources: [operations/status], verbs: [patch]}
   - {apiGroups: [batch], resources: [jobs], verbs: [get, list, watch, create, patch, delete]}
+  - {apiGroups: [""], resources: [pods], verbs: [list, watch, create, patch]} # it creates them only as dry runs
   - {apiGroups: [argoproj.io], resources: [workflows], verbs: [get, list, watch, create, patch, delete]}
   - {apiGroups: [velero.io], resources: [backups, restores], verbs: [get, list, watch, create, patch, delete]}
   - {apiGroups: [snapshot.storage.k8s.io], resources: [volumesnapshotclasses], verbs: [get]}

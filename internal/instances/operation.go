@@ -31,6 +31,7 @@ type Parameters struct {
 	Args                    []string          `json:"args"`
 	Env                     map[string]string `json:"env"`
 	ServiceAccountName      string            `json:"serviceAccountName"`
+	RunAsUser               *int64            `json:"runAsUser"`
 	BackoffLimit            int32             `json:"backoffLimit"`
 	ActiveDeadlineSeconds   *int64            `json:"activeDeadlineSeconds"`
 	TTLSecondsAfterFinished *int32            `json:"ttlSecondsAfterFinished"`
@@ -60,7 +61,7 @@ type Parameters struct {
 
 // describe returns the engine of a type, and the parameters that it takes.
 func describe(operationType string) (engine string, parameters []string) {
-	const job = "image command args env serviceAccountName backoffLimit activeDeadlineSeconds ttlSecondsAfterFinished"
+	const job = "image command args env serviceAccountName runAsUser backoffLimit activeDeadlineSeconds ttlSecondsAfterFinished"
 	const filters = " includedResources excludedResources"
 	row := map[string][2]string{
 		ops.RunCommand: {"job", job},
@@ -138,6 +139,7 @@ func (p *Problems) checkParameters(o *ops.Operation, params Parameters) {
 		refuse(strings.TrimSpace(params.Image) == "", "image", "required", "name the container image")
 		refuse(o.Spec.Type == ops.Migration && (params.HookName == "" || len(validation.IsValidLabelValue(params.HookName)) > 0),
 			"hookName", "missing or invalid name", "use up to 63 letters, digits and -")
+		refuse(params.RunAsUser != nil && len(validation.IsValidUserID(*params.RunAsUser)) > 0, "runAsUser", "not a user ID", "write a number like 1000")
 		refuse(params.BackoffLimit < 0, "backoffLimit", "must not be negative", "")
 		refuse(*cmp.Or(params.TTLSecondsAfterFinished, new(int32)) < 0, "ttlSecondsAfterFinished", "must not be negative", "")
 	case ops.Runbook:

@@ -8,8 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	batchv1 "k8s.io/api/batch/v1"
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/instances"
@@ -57,22 +55,8 @@ func (r operationReconciler) buildJob(ctx context.Context, o *ops.Operation, tar
 	case ops.Migration:
 		job.SetLabels(map[string]string{ops.Group + "/hook-name": p.HookName})
 	}
-	return withSpec(job, jobSpec(p)), nil
-}
-
-func jobSpec(p instances.Parameters) batchv1.JobSpec {
-	container := corev1.Container{Name: "main", Image: p.Image, Command: p.Command, Args: p.Args}
-	for _, name := range slices.Sorted(maps.Keys(p.Env)) {
-		container.Env = append(container.Env, corev1.EnvVar{Name: name, Value: p.Env[name]})
-	}
-	return batchv1.JobSpec{
-		BackoffLimit:            &p.BackoffLimit, // 0 by default: a command may not be safe to repeat
-		ActiveDeadlineSeconds:   p.ActiveDeadlineSeconds,
-		TTLSecondsAfterFinished: cmp.Or(p.TTLSecondsAfterFinished, new(int32(86400))),
-		Template: corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: noBackup()}, Spec: corev1.PodSpec{
-			RestartPolicy: corev1.RestartPolicyNever, ServiceAccountName: p.ServiceAccountName, Containers: []corev1.Container{container},
-		}},
-	}
+	spec, err := r.jobSpec(ctx, o, p)
+	return withSpec(job, spec), err
 }
 
 // templateAnnotation, set to "true" on an instance, leaves the account and the pods' labels of its Runbooks to their

@@ -69,11 +69,11 @@ func (r operationReconciler) advance(ctx context.Context, o *ops.Operation) (pro
 	case err != nil:
 		return progress{}, err
 	case job != nil && observeJob(job).phase != ops.Running:
-		return observeJob(job), nil
+		return r.observePods(ctx, job, observeJob(job))
 	case o.DeletionTimestamp != nil:
 		return progress{ops.Cancelled, ops.Cancelled, "the Operation was deleted"}, r.remove(ctx, job)
 	case job != nil && job.GetDeletionTimestamp() == nil:
-		return observeJob(job), nil
+		return r.observePods(ctx, job, observeJob(job))
 	case job == nil && o.Status.StartedAt == nil && o.Labels["velero.io/restore-name"] != "": // Velero drops the status
 		return progress{ops.Cancelled, "Restored", "restored from a backup, and may have run before; create a new Operation"}, nil
 	case job == nil && o.Status.StartedAt == nil:

@@ -41,7 +41,7 @@ func (w world) untilWrite(engine string, arrives bool, created map[string]int) {
 	config := w.config(account)
 	config.Wrap(func(next http.RoundTripper) http.RoundTripper {
 		return roundTripper(func(r *http.Request) (*http.Response, error) {
-			if r.Method == http.MethodGet {
+			if r.Method == http.MethodGet || r.URL.Query().Has("dryRun") {
 				return next.RoundTrip(r)
 			} else if wrote.Swap(true) {
 				return nil, context.Canceled
