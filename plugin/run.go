@@ -39,6 +39,7 @@ type runOptions struct {
 	command
 	image, runbook, account string
 	variables, parameters   []string
+	user                    int64
 	timeout, startTimeout   time.Duration
 }
 
@@ -58,6 +59,7 @@ and exits with its code. Ctrl-C stops it; no shell sees the arguments.`,
 	})
 	f.StringVar(&o.image, "image", "", "container image of the command")
 	f.StringArrayVar(&o.variables, "env", nil, "NAME=VALUE; it is stored in the Operation")
+	f.Int64Var(&o.user, "run-as-user", 0, "user ID; else the image's, or 65532 if restricted")
 	f.DurationVar(&o.timeout, "timeout", 0, "stop the command after this long; 0 never does")
 	f.StringVar(&o.runbook, "runbook", "", "WorkflowTemplate to run")
 	f.StringArrayVar(&o.parameters, "param", nil, "NAME=VALUE for the runbook")
@@ -113,6 +115,9 @@ func (o *runOptions) operation(instance string, command []string) (*ops.Operatio
 	if len(command) > 0 {
 		parameters["command"] = command
 	}
+	if o.cmd.Flags().Changed("run-as-user") {
+		parameters["runAsUser"] = o.user
+	}
 	if o.timeout != 0 {
 		parameters["activeDeadlineSeconds"] = int64(math.Ceil(o.timeout.Seconds()))
 	}
@@ -145,10 +150,10 @@ func (o *runOptions) run(ctx context.Context, args []string) error {
 		return errors.New("--start-timeout must be greater than 0")
 	}
 	operation, err := o.operation(args[0], args[1:])
-	if err = cmp.Or(o.excludes("runbook", "image", "env", "timeout"), o.onlyWith("runbook", "param"), err); err != nil {
+	if err = cmp.Or(o.excludes("runbook", "image", "env", "timeout", "run-as-user"), o.onlyWith("runbook", "param"), err); err != nil {
 		return err
 	}
-	runner := &run.Runner{Log: o.streams.Out, Say: func(text string) { o.logStep(text) }, StartTimeout: o.startTimeout}
+	runner := &run.Runner{Now: o.env.Now, Log: o.streams.Out, Say: func(text string) { o.logStep(text) }, StartTimeout: o.startTimeout}
 	if o.dryRun != cluster.DryRunClient {
 		config, err := o.connection.config()
 		if err != nil {

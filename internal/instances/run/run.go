@@ -18,6 +18,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/instances"
 	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/ops"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
@@ -25,21 +26,20 @@ import (
 const (
 	poll        = 500 * time.Millisecond
 	requestTime = 30 * time.Second
-	// container is the name of the working container, both in our Jobs and in Argo Workflows.
-	container = "main"
 )
 
 // Runner runs one Operation.
 type Runner struct {
 	Client         kubernetes.Interface
+	Now            func() time.Time
 	Log            io.Writer         // receives the pods' logs
 	Say            func(text string) // progress and warnings
 	StartTimeout   time.Duration     // how long to wait for a Job's pod to run, or a Workflow to be created
 	RequestTimeout time.Duration     // for each request except the log stream; 0 means 30 seconds
 
 	operation *ops.Operation
-	followed  map[string]bool // pods whose log was copied
-	printed   map[string]bool // the reasons for waiting that have already been printed
+	followed  map[string]*position // by pod
+	printed   map[string]bool      // the warnings and reasons for waiting that have already been printed
 	exitCode  int
 	waiting   string
 }
@@ -65,7 +65,7 @@ func (r *Runner) request(ctx context.Context, verb, name string, body []byte, dr
 // Create creates the Operation. The Runner keeps o and updates it in later calls. Cancelling ctx does not abort the
 // request, because the Operation could then run without the user learning its name.
 func (r *Runner) Create(ctx context.Context, o *ops.Operation, dryRun bool) error {
-	r.operation, r.followed, r.printed = o, map[string]bool{}, map[string]bool{}
+	r.operation, r.followed, r.printed = o, map[string]*position{}, map[string]bool{}
 	err := r.request(context.WithoutCancel(ctx), "POST", "", []byte(phrase.JSON(o)), dryRun)
 	if apierrors.IsNotFound(err) {
 		return fmt.Errorf("%w; check -n, and that kubectl apl webhook manifests --instances is applied", err)
@@ -77,7 +77,8 @@ func (r *Runner) Create(ctx context.Context, o *ops.Operation, dryRun bool) erro
 }
 
 // Follow waits for the Operation to finish. It returns 0 on success, and otherwise the exit code of the last failed
-// pod, or 1. If ctx is cancelled or nothing starts in time, it deletes the Operation, which stops it.
+// pod, or 1. If ctx is cancelled, the service account is missing or nothing starts in time, it deletes the Operation,
+// which stops it.
 func (r *Runner) Follow(ctx context.Context) (exitCode int, err error) {
 	o, late := r.operation, time.After(r.StartTimeout)
 	for {
@@ -97,10 +98,16 @@ func (r *Runner) Follow(ctx context.Context) (exitCode int, err error) {
 		case o.Finished():
 			return cmp.Or(r.exitCode, 1), nil
 		}
+		if c := meta.FindStatusCondition(o.Status.Conditions, "Blocked"); c != nil && c.Status == metav1.ConditionTrue {
+			if c.Reason == instances.NoServiceAccount {
+				return 0, r.stop(ctx, c.Message)
+			}
+			r.waitsFor(c.Message)
+		}
 		select {
 		case <-late:
 			if len(r.followed) == 0 && (o.Spec.Type != ops.Runbook || o.Status.StartedAt == nil) { // a Workflow may be suspended
-				why := cmp.Or(r.waiting, "check that its service account exists, and kubectl get events -n "+o.Namespace)
+				why := cmp.Or(r.waiting, "see kubectl get events -n "+o.Namespace)
 				return 0, r.stop(ctx, fmt.Sprintf("nothing started within %s (%s)", r.StartTimeout, why))
 			}
 		case <-ctx.Done():
@@ -118,54 +125,63 @@ func (r *Runner) stop(ctx context.Context, why string) error {
 }
 
 func (r *Runner) waitsFor(reason string) {
-	if r.waiting = reason; !r.printed[reason] {
-		r.printed[reason] = true
-		r.Say("waiting: " + reason)
+	r.waiting = reason
+	r.sayOnce("waiting: " + reason)
+}
+
+func (r *Runner) sayOnce(text string) {
+	if !r.printed[text] {
+		r.printed[text] = true
+		r.Say(text)
 	}
 }
 
-// copyLogs copies the whole log of each pod that has started, oldest pod first.
+// copyLogs copies the logs of the pods that have started, oldest pod first, and each to its end before the next.
 func (r *Runner) copyLogs(ctx context.Context) error {
 	ref := r.operation.Status.LogsRef
-	if c := meta.FindStatusCondition(r.operation.Status.Conditions, "Blocked"); c != nil && c.Status == metav1.ConditionTrue {
-		r.waitsFor(c.Message)
-	}
 	if ref == nil {
 		return nil
 	}
 	label := map[string]string{"Job": batchv1.JobNameLabel, "Workflow": "workflows.argoproj.io/workflow"}[ref.Kind]
-	pods := r.Client.CoreV1().Pods(ref.Namespace)
 	bounded, cancel := context.WithTimeout(ctx, cmp.Or(r.RequestTimeout, requestTime))
 	defer cancel()
-	list, err := pods.List(bounded, metav1.ListOptions{LabelSelector: label + "=" + ref.Name})
+	list, err := r.Client.CoreV1().Pods(ref.Namespace).List(bounded, metav1.ListOptions{LabelSelector: label + "=" + ref.Name})
 	if err != nil {
 		return err
 	}
 	slices.SortStableFunc(list.Items, func(a, b corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
 	for _, pod := range list.Items {
-		i := slices.IndexFunc(pod.Status.ContainerStatuses, func(s corev1.ContainerStatus) bool { return s.Name == container })
-		if i < 0 {
-			r.waitsFor("its pod is pending")
-			continue
-		}
-		state := pod.Status.ContainerStatuses[i].State
-		if state.Terminated != nil {
+		switch state := instances.CommandState(&pod); {
+		case state.Terminated != nil:
 			r.exitCode = cmp.Or(int(state.Terminated.ExitCode), r.exitCode)
-		}
-		if state.Waiting != nil {
-			r.waitsFor(state.Waiting.Reason)
-		} else if !r.followed[pod.Name] {
-			r.followed[pod.Name] = true
-			// No timeout: the log lasts as long as the job, which --timeout bounds.
-			log, err := pods.GetLogs(pod.Name, &corev1.PodLogOptions{Container: container, Follow: true}).Stream(ctx)
-			if err == nil {
-				_, err = io.Copy(r.Log, log)
-				err = cmp.Or(err, log.Close())
+			r.followPod(ctx, &pod, false)
+		case state.Running != nil:
+			// A stream can end early, so the log is read once more after the command has ended.
+			if done := r.followPod(ctx, &pod, pod.Status.Phase != corev1.PodFailed); !done && !r.operation.Finished() {
+				return nil
 			}
-			if err != nil && ctx.Err() == nil {
-				r.Say(fmt.Sprintf("warning: the log of pod %s is incomplete: %v", pod.Name, err))
-			}
+		case state.Waiting != nil:
+			r.waitsFor(cmp.Or(instances.PodProblem(&pod), state.Waiting.Reason))
+		default:
+			r.waitsFor(cmp.Or(instances.PodProblem(&pod), "its pod is pending"))
 		}
 	}
 	return nil
+}
+
+// followPod copies a pod's log until its stream ends, and reports whether there is no more to read.
+func (r *Runner) followPod(ctx context.Context, pod *corev1.Pod, running bool) bool {
+	at := cmp.Or(r.followed[pod.Name], &position{})
+	if r.followed[pod.Name] = at; at.done {
+		return true
+	}
+	err := r.copyLog(ctx, pod, at, running)
+	for running && errors.Is(err, errQuiet) {
+		err = r.copyLog(ctx, pod, at, running)
+	}
+	if err != nil && ctx.Err() == nil {
+		r.warn(pod, err.Error())
+	}
+	at.done = !running || apierrors.IsForbidden(err)
+	return at.done
 }
