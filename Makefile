@@ -172,16 +172,17 @@ test-e2e: build controlplane $(ARGOCD)/argocd ## Move the test platform on a rea
 	HELM='$(CURDIR)/$(ARGOCD)/helm' $(GO) test -tags e2e -count 1 -run '^TestHelmProgram' ./pkg/chart
 
 # PODS_LOAD is a command that loads an image archive into the cluster. PODS_RUN is a command that starts a cluster and runs
-# its arguments, perhaps without a network, so everything is built before.
+# its arguments, perhaps without a network, so everything is built before. PODS_BUSYBOX is the image of the commands that it runs.
+PODS_BUSYBOX ?= busybox:1.37
 PODS_IMAGE := localhost/apl-webhook:test-$(shell date +%s)
 
 .PHONY: test-pods
-test-pods: build image-binary $(KUBECTL) ## Build the image, and run webhook and controller on the empty cluster of KUBECONFIG
+test-pods: build image-binary $(KUBECTL) ## Build the image, and run webhook, controller and commands on the empty cluster of KUBECONFIG
 	@mkdir -p bin/pods && ln -sf '$(CURDIR)/$(KUBECTL)' bin/pods/kubectl
 	hack/pods/image.sh $(PODS_IMAGE) $(firstword $(IMAGE_ARCH)) bin/pods/image.tar
 	$(GO) test -tags e2e -c -o bin/pods/pods.test ./hack/pods
 	$(if $(PODS_LOAD),$(PODS_LOAD) bin/pods/image.tar)
-	IMAGE=$(PODS_IMAGE) PATH='$(CURDIR)/bin:$(CURDIR)/bin/pods':"$$PATH" $(PODS_RUN) sh -c 'cd hack/pods && exec pods.test -test.v -test.timeout 15m'
+	IMAGE=$(PODS_IMAGE) BUSYBOX=$(PODS_BUSYBOX) PATH='$(CURDIR)/bin:$(CURDIR)/bin/pods':"$$PATH" $(PODS_RUN) sh -c 'cd hack/pods && exec pods.test -test.v -test.parallel 10 -test.timeout 15m'
 
 .PHONY: bench
 bench: build controlplane $(KUBECONFORM) $(KUBECTL) $(ARGOCD)/argocd ## Run all benchmarks, one package after the other (BENCH=regexp)

@@ -79,6 +79,8 @@ func TestPods(t *testing.T) {
 	p.run("", `test -z "$(kubectl get pods -A -l app.kubernetes.io/part-of=kubectl-apl \
 		-o jsonpath='{.items[*].status.containerStatuses[?(@.restartCount>0)].name}')"`)
 
+	t.Run("run", func(t *testing.T) { testRun(p.in(t)) })
+
 	t.Log("uninstalling it deletes no other namespace")
 	p.run("", p.manual("controller.md", `controller manifests .*\| kubectl delete`))
 	p.run("", `test "$(kubectl get namespace argocd otomi apl-operator apl-secrets apl-webhook apl-submissions | grep -c Active)" = 6
@@ -88,7 +90,7 @@ func TestPods(t *testing.T) {
 // platform is the cluster of KUBECONFIG, with git servers for the values and the charts.
 type platform struct {
 	t              *testing.T
-	dir            string
+	dir, host      string
 	env            []string
 	values, charts *gitserver.Server
 }
@@ -111,6 +113,7 @@ func startPlatform(t *testing.T) *platform {
 	}
 
 	host := cmp.Or(os.Getenv("GIT_HOST"), p.run("", `kubectl get nodes -o jsonpath='{.items[0].status.addresses[?(@.type=="InternalIP")].address}'`))
+	p.host = host
 	address := net.JoinHostPort(host, "0")
 	p.values = gitserver.Start(t, gitserver.Options{Address: address, User: "otomi-admin", Password: password})
 	p.values.Commit(t, "Start", map[string]string{"env/settings/otomi.yaml": fmt.Sprintf(settings, p.values.URL)})
@@ -126,7 +129,7 @@ func startPlatform(t *testing.T) *platform {
 			out, _ := p.try("", "kubectl get pods -A; kubectl logs -n apl-controller deployment/apl-controller; kubectl apl status")
 			t.Log(out)
 		}
-		p.run("", `kubectl apl webhook manifests | kubectl delete --ignore-not-found --wait=false -f -
+		p.run("", `kubectl apl webhook manifests --instances | kubectl delete --ignore-not-found --wait=false -f -
 			kubectl delete --ignore-not-found clusterrole,clusterrolebinding apl-controller
 			kubectl delete --ignore-not-found --wait=false -f "$REPO/testdata/crds/argoproj.yaml"
 			kubectl delete --ignore-not-found --wait=false namespace `+namespaces)
@@ -137,6 +140,13 @@ func startPlatform(t *testing.T) *platform {
 	p.await("kubectl get applications.argoproj.io,appprojects.argoproj.io")
 	p.run(fmt.Sprintf(rootApp, p.values.URL), "kubectl apply -f -")
 	return p
+}
+
+// in returns the platform for a subtest.
+func (p *platform) in(t *testing.T) *platform {
+	sub := *p
+	sub.t = t
+	return &sub
 }
 
 // manual returns the first command on a page of the manual that matches a pattern, with the image under test.
