@@ -35,7 +35,7 @@ func TestPlain(t *testing.T) {
 			}
 		}
 	})
-	if plainOnes == 0 {
+	if plainOnes == 0 && !testing.Short() { // the few draws of a short run can all miss
 		t.Error("no text was plain: nothing was tested")
 	}
 }
