@@ -39,9 +39,10 @@ func TestAdopt(t *testing.T) {
 	f.check(errors.Join(contains(out, `"shop:4.2.0" -> "shop:latest"`), contains(out, "does not read the value file east/prod/release.yaml")))
 
 	// A live set, and a file. No warning also shows that our rendering of a set is the controller's.
+	// This Argo CD has no Deployment to show its version, which would be a warning without --helm.
 	install("ground-2")
 	for _, sets := range []string{"ground-1 ground-2", "flight-1 flight-2.yaml"} {
-		if out := f.run("kubectl-apl chart adopt " + sets); strings.Contains(out, "warning") {
+		if out := f.run("kubectl-apl chart adopt --helm 3 " + sets); strings.Contains(out, "warning") {
 			t.Errorf("the sets are the same, but: %s", out)
 		}
 		f.check(contains(f.run("kubectl-apl chart adopt "+sets), "Nothing to do"))
