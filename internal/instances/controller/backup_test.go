@@ -46,7 +46,7 @@ func testRestoreByName(w world) {
 	w.job(next)
 	w.gone(w.delete(next))
 
-	// The name outlives its Operation, until it is no longer unique.
+	// A Restore finds a Backup by the name of a deleted Operation. If two Backups have that name, it is Blocked.
 	w.gone(w.delete(nightly))
 	restores(w.create(w.operation("Restore", "backupName: nightly")), first)
 	second := w.backUp("nightly", "PartiallyFailed")
