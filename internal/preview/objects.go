@@ -130,7 +130,7 @@ var inlineValues = regexp.MustCompile(`helm\.(values|valuesObject|parameters)\b|
 
 func (c *comparison) changed(id manifest.ID, before, after manifest.Object, differences []manifest.Difference) Object {
 	out := Object{ID: id, Change: manifest.Changed, Hook: after.Hook}
-	if differences = slices.DeleteFunc(differences, func(d manifest.Difference) bool { return versionLabel(d.Path) }); len(differences) == 0 {
+	if differences = slices.DeleteFunc(differences, func(d manifest.Difference) bool { return proof.VersionLabel(d.Path) }); len(differences) == 0 {
 		return out
 	}
 	c.seal(before.Tree)
@@ -148,10 +148,4 @@ func (c *comparison) changed(id manifest.ID, before, after manifest.Object, diff
 		out.Risks[i].Detail = found.Hide(c.values.Hide(r.Detail))
 	}
 	return out
-}
-
-// versionLabel reports whether a path is an object's own label for the version of its chart or app.
-func versionLabel(at values.Path) bool {
-	return len(at) == 3 && at[0].Key == "metadata" && at[1].Key == "labels" &&
-		slices.Contains([]string{"helm.sh/chart", "app.kubernetes.io/version", "chart"}, at[2].Key)
 }

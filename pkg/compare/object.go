@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
@@ -59,7 +60,7 @@ func (c *Comparer) object(id manifest.ID, live, repo map[string]any, known secre
 // most objects do after an upgrade. Pod template labels do not qualify, because changing them restarts the pods.
 func (o *Object) Relabelled() bool {
 	return o.Change == Changed && !slices.ContainsFunc(o.Differences, func(d Difference) bool {
-		return len(d.At) != 3 || d.At[0].Key != "metadata" || d.At[1].Key != "labels" || !slices.Contains([]string{"helm.sh/chart", "app.kubernetes.io/version", "chart"}, d.At[2].Key)
+		return !proof.VersionLabel(d.At)
 	})
 }
 

@@ -2,8 +2,10 @@ package proof
 
 import (
 	"context"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // Delta is the full result of a comparison. Nothing in it is masked.
@@ -31,4 +33,10 @@ func (c Comparison) Diff(ctx context.Context) (d Delta, errBefore, errAfter erro
 		errAfter = err
 	}
 	return d, errBefore, errAfter
+}
+
+// VersionLabel reports whether a path is an object's own label for the version of its chart or app.
+func VersionLabel(at values.Path) bool {
+	return len(at) == 3 && at[0].Key == "metadata" && at[1].Key == "labels" &&
+		slices.Contains([]string{"helm.sh/chart", "app.kubernetes.io/version", "chart"}, at[2].Key)
 }
