@@ -1,4 +1,8 @@
-# What a machine needs: Go, git and make, and redis-server and Chromium for test-e2e. Everything else is fetched as Go modules, on the first use of a target.
+# What a machine needs: Go, git and make, and redis-server and Chromium for test-e2e. The targets of a release need the programs of hack/tools.sh.
+# Everything else is fetched as Go modules, on the first use of a target.
+
+include release.env
+export REPOSITORY REGISTRY
 
 GO ?= go
 BIN := bin/kubectl-apl
@@ -13,6 +17,13 @@ export CGO_ENABLED := 0
 # .cache links to a folder that all clones share. Each tool's name holds its version, so clones cannot disagree on one.
 TOOLS ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/kubectl-apl-tools
 $(shell test -e .cache || { rm -f .cache; mkdir -p '$(TOOLS)' 2>/dev/null && ln -s '$(TOOLS)' .cache; })
+
+# Where hack/tools.sh links the programs that it installs.
+export PATH := $(PATH):$(CURDIR)/bin/tools
+SNAPSHOT := --snapshot --clean --parallelism 2 --timeout 80m
+RELEASE_SKIP ?= sign
+CHART_DIR ?= bin/chart
+comma := ,
 
 # The one place that names the version of golangci-lint.
 GOLANGCI_VERSION := v2.15.0
@@ -83,24 +94,48 @@ image-binary: ## Build apl-webhook and apl-controller for the Dockerfile (IMAGE_
 			-o "bin/image/linux/$$arch/" ./cmd/apl-webhook ./cmd/apl-controller || exit 1; \
 	done
 
-# The binaries say themselves which commit they are of, so that their version is that of the tag, as with go install.
+# The nodes' architecture is seldom that of a laptop.
+.PHONY: image
+image: IMAGE_ARCH = amd64
+image: ## Build the image and push it (IMAGE=registry.example.com/apl-webhook:v1, IMAGE_ARCH=amd64)
+	@test -n '$(IMAGE)' || { echo 'name the image, with registry and tag: make image IMAGE=registry.example.com/apl-webhook:v1' >&2; exit 2; }
+	@test $(words $(IMAGE_ARCH)) -eq 1 || { echo 'make image takes one IMAGE_ARCH; a release has an image for both' >&2; exit 2; }
+	@$(MAKE) --no-print-directory image-binary IMAGE_ARCH=$(IMAGE_ARCH)
+	hack/image.sh '$(IMAGE)' $(IMAGE_ARCH)
+
+## Release
+
+.PHONY: release-snapshot
+release-snapshot: ## Build all that a tag publishes into dist/, without signatures (RELEASE_SKIP=sign,docker without Docker)
+	@hack/tools.sh goreleaser syft
+	DESCRIBED=$(VERSION) goreleaser release $(SNAPSHOT) --skip $(RELEASE_SKIP)
+	@cp dist/krew/apl.yaml dist/
+	@$(MAKE) --no-print-directory chart CHART_DIR=dist RELEASE=$$(sed -n 's/^  version: //p' dist/apl.yaml)
+
+.PHONY: chart
+chart: ## Package the Helm chart of a release, which names that release's image (RELEASE=v1.2.3, CHART_DIR=bin/chart)
+	@test -n '$(RELEASE)' || { echo 'name the release: make chart RELEASE=v1.2.3' >&2; exit 2; }
+	@hack/tools.sh helm
+	@dir=$$(mktemp -d) && trap 'rm -rf "$$dir"' EXIT && cp -R config/charts/apl "$$dir" && \
+		sed 's|^  repository: ""|  repository: $(REGISTRY)/apl-webhook|' config/charts/apl/values.yaml >"$$dir/apl/values.yaml" && \
+		helm package "$$dir/apl" --version '$(RELEASE:v%=%)' --app-version '$(RELEASE)' --destination '$(CHART_DIR)'
+
 .PHONY: krew-archives
 krew-archives: ## Build what krew installs into dist/: archives, checksums, manifest (KREW_PLATFORMS="linux/amd64")
-	@rm -rf bin/krew dist
-	@for platform in $(KREW_PLATFORMS); do \
-		echo "building for $$platform"; \
-		CGO_ENABLED=0 GOOS=$${platform%/*} GOARCH=$${platform#*/} $(GO) build -trimpath -buildvcs=true -ldflags '-s -w' \
-			-o "bin/krew/$$platform/" ./cmd/kubectl-apl || exit 1; \
-	done
-	$(GO) run ./hack/krew bin/krew dist
+	@hack/tools.sh goreleaser
+	sed '/# KREW_PLATFORMS$$/s/\[.*\]/[$(addsuffix $(comma),$(subst /,_,$(KREW_PLATFORMS)))]/' .goreleaser.yaml | \
+		DESCRIBED=$(VERSION) PLUGIN_ONLY=1 goreleaser release --config - $(SNAPSHOT) --skip docker,sbom,sign
+	@cp dist/krew/apl.yaml dist/
 
 .PHONY: krew
 krew: krew-archives $(KREW) $(KUBECTL) ## Build what krew installs, install it with krew, and run it through kubectl, all in a scratch folder
-	KREW='$(CURDIR)/$(KREW)' KUBECTL='$(CURDIR)/$(KUBECTL)' hack/krew/try.sh dist $(HOST_PLATFORM)
+	KREW='$(CURDIR)/$(KREW)' KUBECTL='$(CURDIR)/$(KUBECTL)' krew/try.sh dist $(HOST_PLATFORM)
 
 .PHONY: check-krew
 check-krew: ## Do what krew does, for this machine's platform alone
 	@$(MAKE) --no-print-directory krew KREW_PLATFORMS=$(HOST_PLATFORM)
+
+## Development
 
 .PHONY: demo
 demo: build ## Migrate the recorded platform of testdata/ in a scratch folder, and show every step
@@ -171,6 +206,11 @@ test-e2e: build controlplane $(ARGOCD)/argocd ## Move the test platform on a rea
 	$(ASSETS) ARGOCD_ASSETS='$(CURDIR)/$(ARGOCD)' PATH='$(CURDIR)/bin':"$$PATH" $(GO) test -tags e2e -count 1 -timeout 20m ./internal/test/e2e
 	HELM='$(CURDIR)/$(ARGOCD)/helm' $(GO) test -tags e2e -count 1 -run '^TestHelmProgram' ./pkg/chart
 
+.PHONY: test-release
+test-release: build ## Check the workflows, the chart, its alerts and the CI parts with the programs that read them
+	@hack/tools.sh actionlint shellcheck helm promtool pre-commit
+	env actionlint # env, because make before 4.4 looks up a plain command in the PATH that it started with
+
 # PODS_LOAD is a command that loads an image archive into the cluster. PODS_RUN is a command that starts a cluster and runs
 # its arguments, perhaps without a network, so everything is built before. PODS_BUSYBOX is the image of the commands that it runs.
 PODS_BUSYBOX ?= busybox:1.37
@@ -179,7 +219,7 @@ PODS_IMAGE := localhost/apl-webhook:test-$(shell date +%s)
 .PHONY: test-pods
 test-pods: build image-binary $(KUBECTL) ## Build the image, and run webhook, controller and commands on the empty cluster of KUBECONFIG
 	@mkdir -p bin/pods && ln -sf '$(CURDIR)/$(KUBECTL)' bin/pods/kubectl
-	hack/pods/image.sh $(PODS_IMAGE) $(firstword $(IMAGE_ARCH)) bin/pods/image.tar
+	hack/image.sh $(PODS_IMAGE) $(firstword $(IMAGE_ARCH)) bin/pods/image.tar
 	$(GO) test -tags e2e -c -o bin/pods/pods.test ./hack/pods
 	$(if $(PODS_LOAD),$(PODS_LOAD) bin/pods/image.tar)
 	IMAGE=$(PODS_IMAGE) BUSYBOX=$(PODS_BUSYBOX) PATH='$(CURDIR)/bin:$(CURDIR)/bin/pods':"$$PATH" $(PODS_RUN) sh -c 'cd hack/pods && exec pods.test -test.v -test.parallel 10 -test.timeout 15m'
@@ -249,7 +289,7 @@ check-generated: ## Fail when a generated file is not current
 CHECKS := check-fmt check-mod lint vet check-generated check-api
 
 # Cheap steps come first. check-readme runs the demo.
-CI_STEPS := $(CHECKS) check-readme check-krew test test-long test-race test-e2e
+CI_STEPS := $(CHECKS) check-readme check-krew test-release test test-long test-race test-e2e
 
 # Makes the targets $1 in turn, stops at the first that fails, and ends with the time of each.
 define steps
@@ -273,8 +313,13 @@ ci: export RAPID_SEED ?= 1
 ci: export GATE := 1
 
 .PHONY: ci
-ci: ## Run everything that the project's gate runs, in its order
-	+$(call steps,$(CI_STEPS))
+ci: ## Run everything that the project's gate runs, in its order (SKIP="STEP...")
+	+$(call steps,$(filter-out $(SKIP),$(CI_STEPS)))
+
+# .github/workflows/ci.yaml runs each of these as a job.
+.PHONY: ci-jobs
+ci-jobs:
+	@echo check $(filter-out $(CHECKS),$(CI_STEPS))
 
 # The exported names of a release. hack/ has only programs, which cannot be imported.
 $(RELEASED_APIS): | $(APIDIFF)

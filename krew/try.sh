@@ -3,10 +3,10 @@
 # tells its version, completes, and migrates the recorded platform of testdata/. It needs git and a POSIX shell, and no cluster, no
 # plugin index and no network. It touches nothing outside a folder of its own, which it removes at its end.
 #
-# Usage: KREW=path KUBECTL=path hack/krew/try.sh DIR OS/ARCH, where OS/ARCH is this machine's platform
+# Usage: KREW=path KUBECTL=path krew/try.sh DIR OS/ARCH, where OS/ARCH is this machine's platform
 set -eu
 [ $# -eq 2 ] || { echo "usage: $0 DIR OS/ARCH" >&2; exit 2; }
-root=$(CDPATH='' cd -- "$(dirname -- "$0")/../.." && pwd)
+root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd)
 dist=$(CDPATH='' cd -- "$1" && pwd)
 host=$(echo "$2" | tr / _)
 

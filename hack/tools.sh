@@ -1,0 +1,50 @@
+#!/bin/sh
+# Provides the programs that a release and its tests need. One that is not on the PATH is installed into .cache, once,
+# and linked into bin/tools, which make adds to the PATH. Usage, through make: hack/tools.sh PROGRAM...
+set -eu
+cache=$(cd .cache && pwd -P)
+
+# The one place that names the versions of these programs, as packages of conda-forge.
+package() {
+	case $1 in
+	actionlint) echo actionlint=1.7.12 ;;
+	cosign) echo cosign=3.0.4 ;;
+	goreleaser) echo goreleaser=2.11.2 ;;
+	helm) echo kubernetes-helm=4.2.0 ;;
+	pre-commit) echo pre-commit=4.7.0 ;;
+	shellcheck) echo shellcheck=0.11.0 ;;
+	syft) echo syft=1.44.0 ;;
+	esac
+}
+
+missing() {
+	echo "$1 is not on the PATH; install it$2" >&2
+	exit 2
+}
+
+# conda-forge has no promtool. Debian's package is unpacked, because installing it would start a Prometheus server.
+unpack_promtool() (
+	command -v apt-get >/dev/null || missing promtool ', from a release of Prometheus'
+	mkdir -p "$1" && cd "$1"
+	apt-get download -q promtool 2>/dev/null || apt-get download -q prometheus || missing promtool ', or run apt-get update'
+	dpkg --extract ./*.deb . && mv usr/bin bin
+)
+
+for program; do
+	command -v "$program" >/dev/null && continue
+	spec=$(package "$program")
+	dir=$cache/programs/$(echo "${spec:-$program}" | tr '=' -)
+	if [ ! -e "$dir/.complete" ]; then
+		echo "installing ${spec:-$program}, once"
+		rm -rf "$dir"
+		if [ "$program" = promtool ]; then
+			unpack_promtool "$dir"
+		else
+			command -v micromamba >/dev/null || missing "$program" " (tested with $spec), or install micromamba, with which make gets it"
+			micromamba create --yes --quiet --prefix "$dir" --override-channels --channel conda-forge "$spec"
+		fi
+		touch "$dir/.complete"
+	fi
+	mkdir -p bin/tools
+	ln -sf "$dir/bin/$program" bin/tools/
+done
