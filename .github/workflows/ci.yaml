@@ -1,0 +1,76 @@
+# The steps of make ci as parallel jobs, and make test-pods on kind.
+name: ci
+on:
+  pull_request:
+  push:
+    branches: [main]
+  workflow_call:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ci-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  list:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    outputs:
+      steps: ${{ steps.list.outputs.steps }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - id: list
+        run: make --silent ci-jobs | jq -Rr '"steps=" + (split(" ") | tojson)' >> "$GITHUB_OUTPUT"
+
+  gate:
+    name: ${{ matrix.step }}
+    needs: list
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        step: ${{ fromJSON(needs.list.outputs.steps) }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # check-api builds the released commits
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+        with:
+          job: ${{ matrix.step }}
+      - if: matrix.step == 'test-release' || matrix.step == 'test-e2e'
+        run: sudo apt-get update -q
+      - if: matrix.step == 'test-e2e'
+        run: sudo apt-get install -qy --no-install-recommends redis-server
+      - run: make ci CI_STEPS="$STEP"
+        env:
+          STEP: ${{ matrix.step }}
+
+  test-pods:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    env:
+      KUBECONFIG: ${{ github.workspace }}/bin/kubeconfig
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+        with:
+          job: test-pods
+      - uses: helm/kind-action@v1
+        with:
+          cluster_name: kind
+          kubeconfig: ${{ env.KUBECONFIG }}
+      - run: |
+          gateway=$(docker inspect -f '{{.NetworkSettings.Networks.kind.Gateway}}' kind-control-plane)
+          make test-pods BUILDER=docker PODS_LOAD='kind load image-archive' GIT_HOST="$gateway"
