@@ -5,12 +5,17 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/labels"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
@@ -18,6 +23,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/handover"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
@@ -171,13 +177,31 @@ func (o *migrateOptions) run(ctx context.Context, apps []string) error {
 	if result.Plan == nil {
 		return err
 	}
-	plan, did, build := result.Plan, o.describe(result, err), o.view().Migrate
+	plan, did := result.Plan, o.describe(result, err)
+	r := o.view().Migrate(plan)
 	if o.options.ListOverrides {
-		build = view.Approval
+		made := "Made on " + o.env.Now().Format("2 January 2006, 15:04 UTC-07:00")
+		if len(o.filenames) > 0 {
+			made += ", from saved files of unknown age, not from the live cluster"
+		}
+		r = view.Approval(plan, o.clusterName(), made+".", o.dry(), err)
 	}
-	r := build(plan)
 	r.Undo = o.undoSteps(plan, did)
 	return o.finish(r, plan, plan.Blocked() || plan.Refused(), did)
+}
+
+// clusterName returns the platform's name and domain, or else the name in the kubeconfig if the Applications were read
+// from there. It returns "" if neither is known.
+func (o *migrateOptions) clusterName() string {
+	dir, _ := findRepo(o.repo.dir)                                   // the plan has read the repo
+	text, _ := os.ReadFile(filepath.Join(dir, platform.ClusterFile)) // the file is optional
+	file, _ := values.DecodeObject("", text)                         // kubectl apl validate reports a bad file
+	name := phrase.Join(" at ", kube.NestedString(file, "spec", "name"), kube.NestedString(file, "spec", "domainSuffix"))
+	if f := o.connection.flags; name == "" && len(o.filenames) == 0 && *f.APIServer == "" {
+		config, _ := f.ToRawKubeConfigLoader().RawConfig() // the plan has used it
+		name = cmp.Or(*f.ClusterName, *f.Context, config.CurrentContext)
+	}
+	return redact.Text(name)
 }
 
 // undoSteps lists the ways to undo the migration. It suggests git revert only if this run's commit is not pushed.

@@ -35,6 +35,16 @@ func Markdown(r *Report) string {
 		steps += "\n**" + step.Label + ":** " + prose(step.Text) + "\n"
 	}
 	m := &markdown{room: maxComment - len(steps)}
+	if preface := r.Preface; preface.Title != "" {
+		m.room -= maxComment / 4 // reserved for what follows the preface
+		m.write("## " + prose(preface.Title) + "\n")
+		preface.Title = ""
+		if m.groups(r, []Group{preface}); m.omitted > 0 {
+			m.out.WriteString("\n… the rest does not fit: `-o html` shows every app.\n")
+		}
+		m.room, m.omitted = max(m.room, 0)+maxComment/4, 0
+		m.write("\n## For the platform team\n\n")
+	}
 	m.write(phrase.Join("\n\n", "### "+mark+" "+prose(r.Verdict), prose(r.Outcome)) + "\n")
 	m.groups(r, r.Groups)
 	if m.omitted > 0 {
@@ -58,7 +68,7 @@ func (m *markdown) groups(r *Report, groups []Group) {
 		folded := false
 		switch {
 		case g.Folded: // <summary> holds HTML, in which Markdown's escapes do not work
-			title := html.EscapeString(phrase.Cut(oneLine(phrase.Join(": ", g.Title, g.Badge)), maxCode))
+			title := html.EscapeString(phrase.Cut(oneLine(phrase.Join(": ", g.Title, strings.Join(g.Badges, ", "))), maxCode))
 			folded = m.write("\n<details>\n<summary><code>" + title + "</code></summary>\n")
 		case g.Title != "":
 			m.write("\n#### " + prose(g.Title) + "\n")

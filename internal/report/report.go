@@ -15,6 +15,7 @@ import (
 
 // Report is a verdict, the groups that explain it, and the next steps.
 type Report struct {
+	Preface Group // if it has a title, it opens Markdown and HTML; its rows are alerts, each a state and a text
 	Verdict string
 	Failed  bool   // marks the verdict as a failure
 	Outcome string // what was written, and where
@@ -29,7 +30,7 @@ type Report struct {
 // Group is a section of a report. Its parts are shown in the order of the fields.
 type Group struct {
 	Title    string
-	Badge    string // a one-word state, shown after the title of a folded group
+	Badges   []string // short states, shown after the title of a folded group
 	Lines    []string
 	Diff     []string // lines that keep their spacing, and are never cut
 	Header   []string
@@ -118,7 +119,7 @@ func tone(word string) string {
 	switch word {
 	case "error", "blocked", "refused", "conflict", "differs":
 		return "bad"
-	case "warning", "remove", "orphan", "unproven", "waiting", "managed", "leftover source":
+	case "warning", "remove", "orphan", "unproven", "waiting", "managed", "leftover source", "changing", "not checked":
 		return "warn"
 	case "migrate", "add", "create", "change", "update", "take", "restore", "equal", "custom", "handed off":
 		return "good"

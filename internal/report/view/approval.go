@@ -6,29 +6,91 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
 )
 
-// Approval returns a migration plan as a report for approvers: the steps, how to undo them, and a section for each app.
-// The plan must be made with ListOverrides.
-func Approval(plan *migrate.Plan) *report.Report {
+// Approval returns a migration plan as a report for approvers: a preface for the owners of apps, then the steps and how
+// to undo them. The plan must be made with ListOverrides. The sentence made says when, and err is the run's error.
+func Approval(plan *migrate.Plan, cluster, made string, dry bool, err error) *report.Report {
 	v := View{Wide: true}
 	r, warnings := v.planHead(plan)
 	r.Groups = slices.Insert(r.Groups, 0, approvalSteps(plan))
 	warnings.Findings = slices.DeleteFunc(warnings.Findings, func(f finding.Finding) bool {
 		return f.Severity == finding.Info && f.App != "" // shown in the app's card
 	})
-	apps := report.Table("APPS")
-	for _, a := range byUrgency(plan.Apps) {
-		apps.Groups = append(apps.Groups, appCard(a, plan.RootApp.Name))
+	apps, names := report.Table("APPS"), map[string][]string{}
+	order := []string{blocked, changing, notChecked, moves, inGit, skipped}
+	for _, a := range slices.SortedStableFunc(slices.Values(plan.Apps), func(a, b migrate.App) int {
+		overrides := min(len(b.Custom), 1) - min(len(a.Custom), 1)
+		return cmp.Or(overrides, slices.Index(order, appState(a))-slices.Index(order, appState(b)))
+	}) {
+		apps.Groups, names[appState(a)] = append(apps.Groups, appCard(a)), append(names[appState(a)], Name(a))
 	}
-	r.Add(warnings, apps)
+	r.Preface = report.Table("Moving app settings to git: cluster "+cmp.Or(cluster, "(name unknown)"), "⚠️", "APPS")
+	for _, state := range []string{blocked, changing, notChecked} {
+		if len(names[state]) > 0 {
+			r.Preface.Row(state, phrase.List(names[state], 10))
+		}
+	}
+	ask := request(plan, len(names[moves]), len(names[changing])+len(names[notChecked]), dry, err)
+	r.Preface.Lines, r.Preface.Groups = []string{made, ask}, report.NonEmpty(apps)
+	r.Add(warnings)
 	r.Add(v.parts(plan)...)
 	r.Add(planFacts(plan))
 	return r
+}
+
+// The states of an app, as its owner reads them.
+const (
+	blocked, changing, notChecked = "blocked", "changing", "not checked"
+	moves, inGit, skipped         = "moves", "already in git", "skipped"
+)
+
+func appState(a migrate.App) string {
+	switch {
+	case a.Action == migrate.Skipped:
+		return skipped
+	case a.Action == migrate.Blocked:
+		return blocked
+	case a.Proof == nil: // an unchanged app with a proof has its files, but the cluster does not read them yet
+		return inGit
+	case a.Proof.Result == migrate.Equal:
+		return moves
+	case slices.ContainsFunc(a.Introduced, func(i migrate.Introduced) bool { return i.Effect == migrate.Accepted }):
+		return changing
+	}
+	return notChecked
+}
+
+// request says what happens, and what is asked of an owner. It takes the numbers of moving apps that are proven to stay
+// the same, and that are not.
+func request(plan *migrate.Plan, same, other int, dry bool, err error) string {
+	state, answer := "; they take effect once the platform team pushes them", "if anything is wrong"
+	switch {
+	case same+other == 0 && plan.Summary.Blocked == 0:
+		return "No app moves in this plan. Nothing is asked of you."
+	case same+other == 0:
+		return "No app can move yet. If yours is blocked, read why below, and solve it with the platform team."
+	case err != nil:
+		state = ", but the run stopped with an error"
+	case plan.Held():
+		state, answer = ", but it is on hold until the problems below are solved", "whether you agree"
+	case dry:
+		state, answer = "; it has not been carried out yet", "whether you agree"
+	case plan.Pushed != nil:
+		state = "; they have been pushed"
+	}
+	effect := "A comparison found no change for these apps."
+	if other > 0 {
+		effect = finding.Count(other, "app") + ", marked below, may run differently afterwards."
+	}
+	return fmt.Sprintf("This plan moves the settings of %s from the cluster to files in git%s. %s Find your app below, "+
+		"check its overrides (its own settings, which win over the platform's), and tell the platform team %s.",
+		finding.Count(same+other, "app"), state, effect, answer)
 }
 
 // approvalSteps lists the steps of docs/guide/runbook.md, or of artifacts-handover.md if the plan includes artifacts.
@@ -57,22 +119,25 @@ func approvalSteps(plan *migrate.Plan) report.Group {
 	return g
 }
 
-func appCard(a migrate.App, rootApp string) report.Group {
-	card := report.Table(Name(a), "NOW", "AFTER THE PUSH")
-	card.Folded, card.Badge = true, string(a.Action)
-	pushed := rootApp + " syncs its Application, which reads both value files from git. Its owners edit values.custom.yaml."
-	switch a.Action {
-	case migrate.Migrate:
-		card.Row("Its values are set in the cluster, outside git.", pushed)
-	case migrate.Unchanged:
-		card.Row("Already in git: "+a.Reason+".", pushed)
-	case migrate.Blocked:
-		card.Row("Blocked: "+a.Reason+".", "Stays as it is.")
-	case migrate.Skipped:
-		card.Line("No value files are written for it: %s.", a.Reason)
-		return card
+func appCard(a migrate.App) report.Group {
+	card := report.Table(Name(a), "BEFORE", "AFTER")
+	if len(a.Custom) > 0 {
+		card.Badges = []string{finding.Count(len(a.Custom), "override")}
 	}
-	overrides := report.Table("Overrides", "KEY", "MANAGED (THE PLATFORM'S)", "CUSTOM (WINS)")
+	card.Folded, card.Badges = true, append(card.Badges, appState(a))
+	const after = "Changes to its settings take effect once they are in git. Its overrides go in values.custom.yaml."
+	switch appState(a) {
+	case skipped:
+		card.Line("Its settings do not move (%s).", a.Reason)
+		return card
+	case inGit:
+		card.Line(after)
+	case blocked:
+		card.Line("It stays as it is until this is solved: %s.", a.Reason)
+	default:
+		card.Row("Its settings are kept in the cluster.", after)
+	}
+	overrides := report.Table("Overrides", "KEY", "THE PLATFORM'S VALUE", "THE OVERRIDE, WHICH WINS")
 	for _, o := range a.Overrides {
 		overrides.Row(o.Path, cmp.Or(o.Managed, "not set"), o.Custom)
 	}
@@ -94,6 +159,6 @@ func appCard(a migrate.App, rootApp string) report.Group {
 	if a.Proof != nil {
 		proof.Lines = append([]string{string(a.Proof.Result) + ": " + a.Proof.Reason}, proofLines(a.Proof)...)
 	}
-	card.Groups = report.NonEmpty(open, overrides, introduced, accepted, proof)
+	card.Groups = report.NonEmpty(open, introduced, overrides, accepted, proof)
 	return card
 }

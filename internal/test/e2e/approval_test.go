@@ -46,6 +46,7 @@ func TestApprovalPage(t *testing.T) {
 				requests = append(requests, e.Request.URL)
 			})()
 			page.MustSetViewport(1200, 1500, 1, false).MustNavigate(url).MustWaitLoad()
+			checkOrder(t, page)
 			checkSearch(t, page, apps)
 			checkMedia(t, page, apps)
 
@@ -55,6 +56,20 @@ func TestApprovalPage(t *testing.T) {
 				t.Errorf("requests: %q, want only the page", requests)
 			}
 		})
+	}
+}
+
+// checkOrder reads the page from the top, as the owner of an app does.
+func checkOrder(t *testing.T, page *rod.Page) {
+	rest := strings.Join(strings.Fields(page.MustElement("body").MustText()), " ")
+	for _, want := range []string{
+		"cluster shop at shop.example.test", "Made on", "whether you agree", "BLOCKED shop-0001/web",
+		"shop-0001/web 3 overrides blocked", "shop-0042/web 2 overrides moves", "shop-0010/web moves", "For the platform team", "STEPS",
+	} {
+		var found bool
+		if _, rest, found = strings.Cut(rest, want); !found {
+			t.Fatalf("%q is missing, or comes too early", want)
+		}
 	}
 }
 
@@ -121,7 +136,8 @@ func checkMedia(t *testing.T, page *rod.Page, apps int) {
 	keep("print.pdf", pdf)
 }
 
-// approvalPage plans a platform in which the second app is blocked, and returns the file of its page.
+// approvalPage plans a platform in which the second app is blocked and shop-0010 has no overrides, and
+// returns the file of its page.
 func approvalPage(t *testing.T, apps int) string {
 	dir := t.TempDir()
 	var live, releases []string
@@ -129,6 +145,9 @@ func approvalPage(t *testing.T, apps int) string {
 		namespace := fmt.Sprintf("shop-%04d", i)
 		values := fmt.Sprintf("replicas: 3\nstorage: {size: %dGi}\n", i) +
 			map[int]string{0: "banner: " + markup, 1: "password: velvet-anchor-57"}[i]
+		if i == 10 {
+			values = "replicas: 1\nstorage: {size: 10Gi}\n"
+		}
 		quoted, _ := json.Marshal(values) // a string always encodes
 		live = append(live, fmt.Sprintf(`apiVersion: argoproj.io/v1alpha1
 kind: Application
@@ -143,7 +162,8 @@ spec:
 	}
 	writeFile(t, filepath.Join(dir, "live.yaml"), strings.Join(live, "---\n"))
 	writeFile(t, filepath.Join(dir, "releases.json"), "["+strings.Join(releases, ",")+"]")
-	cmd := exec.CommandContext(t.Context(), "sh", "-c", `git init -qb main values && mkdir values/env &&
+	writeFile(t, filepath.Join(dir, "values/env/settings/cluster.yaml"), "spec: {name: shop, domainSuffix: shop.example.test}\n")
+	cmd := exec.CommandContext(t.Context(), "sh", "-c", `git init -qb main values &&
 		kubectl-apl migrate -f live.yaml --releases releases.json --managed managed --repo values --offline \
 		--values-repo-url https://git.example.test/values.git --values-revision main --dry-run -o html > plan.html`)
 	cmd.Dir = dir

@@ -1,0 +1,31 @@
+package report
+
+import (
+	"strings"
+	"testing"
+	"unicode/utf16"
+)
+
+// However many apps a preface has, the comment fits, and the verdict and the steps stay in it.
+func TestPrefaceLeavesRoom(t *testing.T) {
+	many := make([]Group, 2000)
+	for i := range many {
+		many[i] = Group{Title: "shop/web", Folded: true, Lines: []string{strings.Repeat("word ", 20)}}
+	}
+	got := Markdown(&Report{
+		Preface: Group{Title: "Moving", Rows: [][]string{{"blocked", "docs/wiki"}}, Groups: many},
+		Verdict: "1 blocked", Groups: append([]Group{{Title: "STEPS"}}, many...), Next: []string{"fix it"},
+	})
+	if size := len(utf16.Encode([]rune(got))); size > 65536 {
+		t.Errorf("the comment has %d characters, more than GitHub takes", size)
+	}
+	if opened, closed := strings.Count(got, "<details>"), strings.Count(got, "</details>"); opened != closed {
+		t.Errorf("%d sections are opened, and %d closed", opened, closed)
+	}
+	for _, want := range []string{"| blocked | docs/wiki |", "`-o html` shows every app", "1 blocked", "STEPS", "more lines", "fix it"} {
+		var found bool
+		if _, got, found = strings.Cut(got, want); !found {
+			t.Fatalf("%q is missing, or comes too early", want)
+		}
+	}
+}
