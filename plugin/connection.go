@@ -1,18 +1,25 @@
 package plugin
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
+	"maps"
+	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	_ "k8s.io/client-go/plugin/pkg/client/auth" // the auth-provider entries of a kubeconfig that kubectl knows
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
+	"k8s.io/client-go/tools/clientcmd/api"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -50,6 +57,40 @@ func (c *connection) config() (*rest.Config, error) {
 		return nil, fmt.Errorf("read the kubeconfig: %w", err)
 	}
 	return config, nil
+}
+
+// contexts returns the kubeconfig, and either the named contexts in their order or all contexts sorted.
+func (c *connection) contexts(names []string, all bool) (api.Config, []string, error) {
+	config, err := c.flags.ToRawKubeConfigLoader().RawConfig()
+	known := slices.Sorted(maps.Keys(config.Contexts))
+	switch names = report.Distinct(names, strings.TrimSpace); {
+	case err != nil:
+		return config, nil, fmt.Errorf("read the kubeconfig: %w", err)
+	case len(known) == 0:
+		return config, nil, workflow.ErrNoCluster
+	case all:
+		return config, known, nil
+	case len(names) == 0:
+		return config, nil, errors.New("--contexts is empty; name contexts as A,B, or use --all-contexts")
+	}
+	for _, name := range names {
+		if config.Contexts[name] == nil {
+			next := cmp.Or(suggest.Word(name, known), "; see kubectl config get-contexts")
+			return config, nil, fmt.Errorf("the kubeconfig has no context %q%s", name, next)
+		}
+	}
+	return config, names, nil
+}
+
+// forContext returns a connection to another context of the same kubeconfig. It never prompts or waits for a login. Its
+// timeout is for each request, so a cluster that keeps answering is not cut off.
+func (c *connection) forContext(name string) *connection {
+	flags := genericclioptions.NewConfigFlags(true)
+	flags.KubeConfig, flags.Timeout, flags.Context = c.flags.KubeConfig, c.flags.Timeout, &name
+	return &connection{flags.WithWrapConfigFn(func(config *rest.Config) *rest.Config {
+		config.Timeout = cmp.Or(config.Timeout, 30*time.Second)
+		return withoutStdin(config)
+	})}
 }
 
 // isFallback reports whether no cluster is configured and config has kubectl's default host, http://localhost:8080.

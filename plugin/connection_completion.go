@@ -6,8 +6,10 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd/api"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
 
@@ -37,11 +39,25 @@ func (c *connection) nonInteractiveClient() (*cluster.Client, error) {
 	if err != nil {
 		return nil, err
 	}
+	return cluster.New(withoutStdin(config))
+}
+
+// withoutStdin keeps the credential plugin of config from prompting.
+func withoutStdin(config *rest.Config) *rest.Config {
 	if config.ExecProvider != nil {
 		config.ExecProvider = config.ExecProvider.DeepCopy()
 		config.ExecProvider.StdinUnavailable = true
 	}
-	return cluster.New(config)
+	return config
+}
+
+// completeContexts completes the last name of A,B. It omits the contexts that are already typed.
+func (c *connection) completeContexts(_ *cobra.Command, _ []string, word string) ([]string, cobra.ShellCompDirective) {
+	_, names, _ := c.contexts(nil, true) // none on an error
+	typed := word[:strings.LastIndex(word, ",")+1]
+	names = slices.DeleteFunc(names, func(name string) bool { return slices.Contains(strings.Split(typed, ","), name) })
+	names = report.Distinct(names, func(name string) string { return typed + name })
+	return withPrefix(names, word), cobra.ShellCompDirectiveNoFileComp
 }
 
 // withPrefix returns the names that start with the given word, sorted. It modifies the slice that it is given.

@@ -21,16 +21,16 @@ import (
 
 type statusOptions struct {
 	command
-	in        appstatus.Input
-	filenames []string
-	watch     bool
+	in                  appstatus.Input
+	filenames, contexts []string
+	watch, allContexts  bool
 }
 
 // NewCmdStatus returns the command kubectl apl status.
 func NewCmdStatus(streams Streams, env Env, connection *connection) *cobra.Command {
 	o := &statusOptions{command: newCommand(streams, env, connection)}
 	f := o.define(o.run, &cobra.Command{
-		Use:   "status [APP...] [--repo DIR] [--watch | -f FILE]",
+		Use:   "status [APP...] [--repo DIR] [--watch | -f FILE]\n  kubectl apl status [APP...] --contexts A,B | --all-contexts",
 		Short: "Show each app's stage in the move, and the next step",
 		Long: `Shows each app's stage, its managed/custom keys, its drift from the repo, its
 sync and health, and the state of apl-controller. Exits 1 if action is needed.`,
@@ -42,6 +42,9 @@ sync and health, and the state of apl-controller. Exits 1 if action is needed.`,
 		ValidArgsFunction: completeApps(clusterApps(connection), repoApps(&o.repo.dir)).apps,
 	})
 	f.BoolVarP(&o.watch, "watch", "w", false, "keep printing the apps that change")
+	f.StringSliceVar(&o.contexts, "contexts", nil, "show one row for each of these contexts: A,B")
+	f.complete("contexts", connection.completeContexts)
+	f.BoolVar(&o.allContexts, "all-contexts", false, "show one row for each context of the kubeconfig")
 	f.liveFiles(&o.filenames)
 	f.rootApp(&o.in.RootApp)
 	f.readsRepo()
@@ -55,6 +58,9 @@ func (o *statusOptions) run(ctx context.Context, names []string) error {
 	}
 	o.in.Names, o.in.Namespace, o.in.ClusterFlags = names, o.connection.namespace(), o.connection.args()
 	o.in.Detector, o.in.Progress = secret.New(), func(done, total int) { o.streams.Progress("checking apps", done, total) }
+	if o.allContexts || o.cmd.Flags().Changed("contexts") {
+		return o.runFleet(ctx)
+	}
 	tree, err := openTree(o.repo.dir)
 	if err == nil {
 		defer tree.Close()

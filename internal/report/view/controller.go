@@ -44,8 +44,9 @@ func heldBack(s *status.Report, waiting []status.App) (held report.Group, others
 
 // needsController reports whether an app is migrated but apl-controller, which updates its files, is absent or stopped.
 func needsController(s *status.Report) bool {
-	moved := slices.ContainsFunc(s.Apps, func(a status.App) bool {
-		return a.Stage == status.Adopted || a.Stage == status.Leftover || a.Stage == status.HandedOff
-	})
-	return moved && (s.Controller.Is(state.Absent) || s.Controller.Is(state.Stopped))
+	return slices.ContainsFunc(s.Apps, isMoved) && (s.Controller.Is(state.Absent) || s.Controller.Is(state.Stopped))
+}
+
+func isMoved(a status.App) bool {
+	return a.Stage == status.Adopted || a.Stage == status.Leftover || a.Stage == status.HandedOff
 }
