@@ -18,7 +18,7 @@ func newCmdControllerManifests(streams Streams) *cobra.Command {
 	c := newCommand(streams, Env{}, nil)
 	run := func(context.Context, []string) error {
 		if options.Image == "" {
-			return errors.New("--image is required: build it with make image-binary and the Dockerfile, and push it to your registry")
+			return errors.New("--image is required: " + buildImage)
 		}
 		out, err := manifests.Render(options)
 		if err == nil {

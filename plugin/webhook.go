@@ -10,6 +10,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/config"
 )
 
+const buildImage = "build and push one with make image IMAGE=registry.example.com/apl-webhook:v1, and pass that name"
+
 // NewCmdWebhook returns the command kubectl apl webhook.
 func NewCmdWebhook(streams Streams) *cobra.Command {
 	return newParentCmd("webhook", "Install the admission webhook", NewCmdWebhookManifests(streams))
@@ -24,26 +26,31 @@ func NewCmdWebhookManifests(streams Streams) *cobra.Command {
 			return errors.New("--image is empty: name the image of apl-webhook")
 		}
 		manifests, err := config.Manifests(options)
-		if err == nil {
-			_, err = streams.Out.Write(manifests)
+		if err != nil {
+			return err
 		}
+		if options.Image == "" && !options.Policy {
+			c.warn("without --image, the pods cannot start: no registry has the image apl-webhook; %s", buildImage)
+		}
+		_, err = streams.Out.Write(manifests)
 		return err
 	}
 	f := c.define(run, &cobra.Command{
-		Use:   "manifests [--mode MODE] [--image IMAGE | --policy]",
+		Use:   "manifests [--mode MODE] (--image IMAGE | --policy)",
 		Short: "Print the manifests of apl-webhook, for kubectl apply -f -",
 		Long: `Prints the objects that install apl-webhook. Start with --mode audit, which
 refuses nothing, even while the webhook is down.`,
 		Example: `  # Install the webhook, and refuse nothing yet
-  kubectl apl webhook manifests --mode audit | kubectl apply -f -
+  kubectl apl webhook manifests --mode audit --image a.test/apl:v1 |
+    kubectl apply -f -
 
   # Enforce the order of value files without a webhook
-  kubectl apl webhook manifests --policy | kubectl apply -f -`,
+  kubectl apl webhook manifests --mode enforce --policy | kubectl apply -f -`,
 		Args: exactArgs(),
 	})
 	f.StringVar(&options.Mode, "mode", config.Modes()[0], "what a violation does: "+strings.Join(config.Modes(), ", "))
 	f.complete("mode", cobra.FixedCompletions(config.Modes(), cobra.ShellCompDirectiveNoFileComp))
-	f.StringVar(&options.Image, "image", "", "image with registry and tag (default apl-webhook)")
+	f.StringVar(&options.Image, "image", "", "image with registry and tag, as pushed by make image")
 	f.BoolVar(&options.CertManager, "cert-manager", false, "have cert-manager issue the certificate")
 	f.BoolVar(&options.Policy, "policy", false, "print a ValidatingAdmissionPolicy instead")
 	f.BoolVar(&options.Instances, "instances", false, "add ApplicationInstance and Operation, which are enforced in every mode")
