@@ -149,6 +149,7 @@ check-readme: build ## Fail when the session that the README shows is not what t
 .PHONY: generate
 generate: $(CONTROLLER_GEN) ## Write again what is generated from code (the CRDs, and each go:generate line of the tree)
 	$(CONTROLLER_GEN) object crd paths=./internal/instances/api/... output:crd:dir=config/instances
+	hack/chart/generate.sh
 	$(GO) generate ./...
 
 .PHONY: clean
@@ -218,6 +219,7 @@ PODS_IMAGE := localhost/apl-webhook:test-$(shell date +%s)
 
 .PHONY: test-pods
 test-pods: build image-binary $(KUBECTL) ## Build the image, and run webhook, controller and commands on the empty cluster of KUBECONFIG
+	@command -v helm >/dev/null || { echo 'helm not found; install it, the test installs the chart with it'; exit 1; }
 	@mkdir -p bin/pods && ln -sf '$(CURDIR)/$(KUBECTL)' bin/pods/kubectl
 	hack/image.sh $(PODS_IMAGE) $(firstword $(IMAGE_ARCH)) bin/pods/image.tar
 	$(GO) test -tags e2e -c -o bin/pods/pods.test ./hack/pods

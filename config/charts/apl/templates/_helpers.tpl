@@ -1,0 +1,50 @@
+{{- /*
+generated/ holds copies of the files that kubectl apl webhook manifests and controller manifests print; make generate
+writes them. The templates read those objects, and change only what the values decide.
+*/}}
+
+{{- define "apl.image" }}
+{{- $repository := .Values.image.repository }}
+{{- if not $repository }}
+  {{- fail "image.repository is empty: push the image with make image IMAGE=registry.example.com/apl-webhook:v1, then --set image.repository=registry.example.com/apl-webhook,image.tag=v1" }}
+{{- else if regexMatch "[:@][^/]*$|://" $repository }}
+  {{- fail "image.repository has a tag, a digest or a scheme: write it like registry.example.com/apl-webhook, and put the tag in image.tag" }}
+{{- end }}
+{{- printf "%s:%s" $repository (.Values.image.tag | default .Chart.AppVersion) }}
+{{- end }}
+
+{{- /* apl.labels takes the name of a program. */}}
+{{- define "apl.labels" -}}
+app.kubernetes.io/name: {{ . }}
+app.kubernetes.io/part-of: kubectl-apl
+{{- end }}
+
+{{- /* apl.keep protects an object from helm uninstall and upgrade, and from Argo CD's prune and cascading delete. */}}
+{{- define "apl.keep" -}}
+metadata:
+  annotations:
+    helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+{{- end }}
+
+{{- /* apl.configurePod takes the root context, a Deployment and its resources. It changes the Deployment and prints nothing. */}}
+{{- define "apl.configurePod" }}
+{{- $root := index . 0 }}
+{{- $pod := (index . 1).spec.template.spec }}
+{{- $resources := index . 2 | default dict }}
+{{- range $key, $value := pick $root.Values "imagePullSecrets" "nodeSelector" "tolerations" }}
+  {{- if $value }}
+    {{- $_ := set $pod $key $value }}
+  {{- end }}
+{{- end }}
+{{- $container := first $pod.containers }}
+{{- $limit := get ($resources.limits | default dict) "memory" }}
+{{- range $container.env }}
+  {{- if and (eq .name "GOMEMLIMIT") $limit (ne $limit $container.resources.limits.memory) }}
+    {{- $mebibytes := mulf (regexFind "^[0-9.]+" $limit) (hasSuffix "Gi" $limit | ternary 1024 1) }}
+    {{- $_ := set . "value" (mulf $mebibytes 0.9 | int | printf "%dMiB") }}
+  {{- end }}
+{{- end }}
+{{- $_ := set $container "image" (include "apl.image" $root) }}
+{{- $_ = set $container "resources" $resources }}
+{{- end }}

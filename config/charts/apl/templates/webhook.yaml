@@ -1,0 +1,65 @@
+{{- if .Values.webhook.enabled }}
+
+{{- $files := list }}
+{{- range $file, $_ := .Files.Glob "generated/base/*.yaml" }}
+  {{- $files = append $files $file }}
+{{- end }}
+{{- $args := list }}
+{{- if .Values.certManager.enabled }}
+  {{- $files = append $files "generated/cert-manager/certificate.yaml" }}
+  {{- $args = append $args "--certificates=provided" }}
+{{- else }}
+  {{- $files = append $files "generated/default/certificate.yaml" }}
+{{- end }}
+{{- if .Values.instances.enabled }}
+  {{- range $file, $_ := .Files.Glob "generated/instances/{rbac,*.vworkspace.io_*}.yaml" }}
+    {{- $files = append $files $file }}
+  {{- end }}
+  {{- $args = append $args "--instances" }}
+{{- end }}
+{{- if ne (toString .Values.webhook.helmVersion) "auto" }}
+  {{- $args = append $args (printf "--helm=%v" .Values.webhook.helmVersion) }}
+{{- end }}
+
+{{- range $file := $files }}
+{{- range regexSplit "\r?\n---\r?\n" ($.Files.Get $file) -1 }}
+  {{- $object := fromYaml . }}
+  {{- if hasPrefix "generated/base/" $file }}
+    {{- $_ := merge $object.metadata (dict "labels" (include "apl.labels" "apl-webhook" | fromYaml)) }}
+  {{- end }}
+
+  {{- /* Deleting these would delete what users wrote: their instances, and their pending submissions. */}}
+  {{- if or (eq $object.kind "CustomResourceDefinition") (eq $object.metadata.name "apl-submissions") }}
+    {{- $_ := merge $object (include "apl.keep" $ | fromYaml) }}
+
+  {{- else if eq $object.kind "Deployment" }}
+    {{- include "apl.configurePod" (list $ $object $.Values.webhook.resources) }}
+    {{- $container := first $object.spec.template.spec.containers }}
+    {{- $_ := set $container "args" (concat $container.args $args ($.Values.webhook.extraArgs | default list)) }}
+    {{- range $container.env }}
+      {{- if eq .name "MODE" }}
+        {{- $_ := set . "value" $.Values.mode }}
+      {{- end }}
+    {{- end }}
+
+  {{- /* It has no caBundle, so Helm and Argo CD never own that field, and leave it as the webhook wrote it. */}}
+  {{- else if eq $object.kind "ValidatingWebhookConfiguration" }}
+    {{- if ne $.Values.mode "enforce" }}
+      {{- range $object.webhooks }}
+        {{- $_ := set . "failurePolicy" "Ignore" }}
+      {{- end }}
+    {{- end }}
+    {{- if $.Values.instances.enabled }}
+      {{- $instances := $.Files.Get "generated/instances/webhooks.yaml" | fromYaml }}
+      {{- $_ := set $object "webhooks" (concat $instances.webhooks $object.webhooks) }}
+    {{- end }}
+    {{- if $.Values.certManager.enabled }}
+      {{- $_ := set $object.metadata "annotations" (dict "cert-manager.io/inject-ca-from" "apl-webhook/apl-webhook") }}
+    {{- end }}
+  {{- end }}
+---
+{{ toYaml $object }}
+{{- end }}
+{{- end }}
+
+{{- end }}

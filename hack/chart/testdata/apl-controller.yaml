@@ -1,0 +1,55 @@
+# Tests for promtool. Its clock starts at 0.
+rule_files: [apl-controller.json]
+tests:
+  - name: a round every five minutes, beside a replica without the Lease, and an app that is briefly behind
+    interval: 5m
+    input_series:
+      - {series: 'apl_controller_last_success_timestamp_seconds{pod="leader"}', values: 1+300x12}
+      - {series: 'apl_controller_last_success_timestamp_seconds{pod="standby"}', values: 0+0x12}
+      - {series: 'apl_controller_apps_behind{pod="leader"}', values: 0+0x4 1 1 0+0x5}
+    alert_rule_test:
+      - {alertname: AplGitBehind, eval_time: 34m}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 59m, exp_samples: []}
+
+  - name: the leader holds an app back
+    interval: 1m
+    input_series:
+      - {series: 'apl_controller_apps_behind{pod="leader"}', values: 1+0x20}
+      - {series: 'apl_controller_apps_behind{pod="standby"}', values: 0+0x20}
+    alert_rule_test:
+      - alertname: AplGitBehind
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {namespace: apl-controller, severity: warning}
+            exp_annotations:
+              summary: Git is behind apl-operator.
+              description: Changes from the console or an upgrade do not reach some apps. Run kubectl apl status.
+
+  - name: every round fails after the first minute
+    interval: 1m
+    input_series:
+      - {series: 'apl_controller_last_success_timestamp_seconds{pod="leader"}', values: 60+0x60}
+    alert_rule_test:
+      - {alertname: AplControllerFailing, eval_time: 30m}
+      - alertname: AplControllerFailing
+        eval_time: 31m
+        exp_alerts: &failing
+          - exp_labels: {namespace: apl-controller, severity: warning}
+            exp_annotations:
+              summary: apl-controller is down, or its rounds fail.
+              description: Git may be behind apl-operator. Run kubectl apl status.
+
+  - name: a new pod never reaches git
+    interval: 1m
+    input_series:
+      - {series: 'apl_controller_last_success_timestamp_seconds{pod="old"}', values: 1+60x29 stale}
+      - {series: 'apl_controller_last_success_timestamp_seconds{pod="new"}', values: _x30 0+0x30}
+    alert_rule_test:
+      - {alertname: AplControllerFailing, eval_time: 44m}
+      - {alertname: AplControllerFailing, eval_time: 45m, exp_alerts: *failing}
+
+  - name: there is no controller
+    interval: 1m
+    alert_rule_test:
+      - {alertname: AplControllerFailing, eval_time: 15m, exp_alerts: *failing}
