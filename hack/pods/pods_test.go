@@ -1,6 +1,6 @@
 //go:build e2e
 
-// Package pods tests the image and the manifests on a cluster whose pods run. make test-pods starts it.
+// Package pods tests the image, the chart and the manifests on a cluster whose pods run. make test-pods starts it.
 package pods
 
 import (
@@ -20,6 +20,8 @@ import (
 )
 
 const (
+	operatorApply = "kubectl apply --server-side --force-conflicts --field-manager apl-operator -f -"
+
 	password = "warm-kettle-19"
 	schema   = `{"type": "object", "properties": {"replicas": {"type": "integer"}}}`
 	settings = "kind: AplCapabilitySet\nmetadata: {name: otomi}\nspec: {version: v1.0.0, git: {branch: main, repoUrl: %q}}\n"
@@ -49,12 +51,13 @@ spec: {sourceRepos: ["*"]}
 func TestPods(t *testing.T) {
 	p := startPlatform(t)
 	p.operatorApplies("web", "replicas: 1")
+	p.operatorApplies("busy", "replicas: 0")
 	p.run("", `git clone -q "$VALUES" values; cd values; kubectl apl migrate --push`)
-	p.run(p.values.File(t, "env/manifests/namespaces/argocd/applications/shop-web.yaml"),
-		"kubectl apply --server-side --force-conflicts --field-manager argocd-controller -f -")
+	p.run("", "kubectl apply --server-side --force-conflicts --field-manager argocd-controller -f values/env/manifests/namespaces/argocd/applications")
 
-	t.Log("the controller works without the webhook")
-	p.install("apl-controller", p.manual("controller.md", `controller manifests --image \S+ \| kubectl apply`))
+	t.Log("the controller's manifests work without the webhook")
+	alone := strings.Replace(p.manual("deploy.md", "kubectl apl controller manifests"), " --webhook", "", 1)
+	p.install("apl-controller", alone)
 	p.operatorApplies("web", "replicas: 2")
 	p.awaitFile("web/values.managed.yaml", "replicas: 2")
 	p.await("kubectl apl status shop/web | grep 'apl-controller is running. Last commit " + p.values.Head(t)[:7] + "'")
@@ -62,9 +65,17 @@ func TestPods(t *testing.T) {
 	p.await("kubectl get application gitops-ns-argocd -n argocd -o yaml | grep argocd.argoproj.io/refresh")
 	p.checkLog(`(?i)forbidden`)
 
-	t.Log("beside the webhook, it publishes schemas and collects submissions")
-	p.install("apl-webhook", strings.Replace(p.manual("webhook.md", `webhook manifests --mode audit`), "audit", "enforce", 1))
-	p.install("apl-controller", p.manual("controller.md", `controller manifests .*--webhook --move-new \| kubectl apply`))
+	t.Log("deleting them deletes no other namespace")
+	p.run("", strings.Replace(alone, "kubectl apply", "kubectl delete --ignore-not-found", 1))
+	p.run("", `test "$(kubectl get namespace argocd otomi apl-operator apl-secrets | grep -c Active)" = 4
+		kubectl apl status | grep 'No apl-controller is running'`)
+
+	t.Log("the chart goes from audit to enforce, and no write fails")
+	p.installChart()
+	p.enforceWhileWriting()
+
+	t.Log("beside the webhook, the controller publishes schemas and collects submissions")
+	p.install("apl-controller", upgrade+"controller.moveNew=true")
 	p.await(`echo 'replicas: many' >bad.yaml; kubectl apl submit shop/web -f bad.yaml --dry-run=server 2>&1 | grep 'expected integer'`)
 	p.run("", `echo 'replicas: 5' >good.yaml; kubectl apl submit shop/web -f good.yaml`)
 	p.awaitFile("web/values.custom.yaml", "replicas: 5")
@@ -81,10 +92,11 @@ func TestPods(t *testing.T) {
 
 	t.Run("run", func(t *testing.T) { testRun(p.in(t)) })
 
-	t.Log("uninstalling it deletes no other namespace")
-	p.run("", p.manual("controller.md", `controller manifests .*\| kubectl delete`))
-	p.run("", `test "$(kubectl get namespace argocd otomi apl-operator apl-secrets apl-webhook apl-submissions | grep -c Active)" = 6
-		kubectl apl status | grep 'No apl-controller is running'`)
+	t.Log("uninstalling keeps what users wrote, and leaves nothing that blocks the cluster")
+	p.uninstallChart()
+
+	t.Log("the chart takes over from the manifests")
+	p.takeOver()
 }
 
 // platform is the cluster of KUBECONFIG, with git servers for the values and the charts.
@@ -129,7 +141,10 @@ func startPlatform(t *testing.T) *platform {
 			out, _ := p.try("", "kubectl get pods -A; kubectl logs -n apl-controller deployment/apl-controller; kubectl apl status")
 			t.Log(out)
 		}
-		p.run("", `kubectl apl webhook manifests --instances | kubectl delete --ignore-not-found --wait=false -f -
+		p.run("", `for instance in $(kubectl get applicationinstances -n otomi -o name); do
+				kubectl patch -n otomi $instance --type merge -p '{"metadata": {"finalizers": null}}'
+			done
+			kubectl apl webhook manifests --instances --image "$IMAGE" | kubectl delete --ignore-not-found --wait=false -f -
 			kubectl delete --ignore-not-found clusterrole,clusterrolebinding apl-controller
 			kubectl delete --ignore-not-found --wait=false -f "$REPO/testdata/crds/argoproj.yaml"
 			kubectl delete --ignore-not-found --wait=false namespace `+namespaces)
@@ -153,11 +168,12 @@ func (p *platform) in(t *testing.T) *platform {
 func (p *platform) manual(page, pattern string) string {
 	p.t.Helper()
 	text, err := os.ReadFile("../../docs/guide/" + page)
-	line := regexp.MustCompile(`(?m)^kubectl apl ` + pattern + `.*`).Find(text)
+	line := regexp.MustCompile(`(?m)^` + pattern + `.*`).Find(text)
 	if line == nil {
 		p.t.Fatalf("%s has no command like %s (%v)", page, pattern, err)
 	}
-	return regexp.MustCompile(`--image \S+`).ReplaceAllLiteralString(string(line), `--image "$IMAGE"`)
+	return strings.NewReplacer("registry.example.com/apl-webhook:v1", `"$IMAGE"`,
+		"registry.example.com/apl-webhook,image.tag=v1", `"${IMAGE%:*}",image.tag="${IMAGE##*:}"`).Replace(string(line))
 }
 
 // install runs a command, and waits until only the new pods of a Deployment are left.
@@ -172,7 +188,7 @@ func (p *platform) install(name, command string) {
 
 func (p *platform) operatorApplies(release, values string) {
 	p.t.Helper()
-	p.run(fmt.Sprintf(inline, release, p.charts.URL, values), "kubectl apply --server-side --force-conflicts --field-manager apl-operator -f -")
+	p.run(fmt.Sprintf(inline, release, p.charts.URL, values), operatorApply)
 }
 
 func (p *platform) awaitFile(file, text string) {

@@ -41,17 +41,22 @@ webhooks:
   "command": ["sh", "-c", "trap exit TERM; sleep 1000 & wait"]}}]`
 )
 
-// testRun runs commands as a user who has only the role apl-operation-user.
-func testRun(p *platform) {
-	p.install("apl-webhook", `kubectl apl webhook manifests --instances --image "$IMAGE" | kubectl apply -f -`)
+// placeholder returns the first instance of the manual.
+func (p *platform) placeholder() string {
 	page, err := os.ReadFile("../../docs/guide/instances.md")
 	if err != nil {
 		p.t.Fatal(err)
 	}
-	placeholder := regexp.MustCompile("(?s)```yaml\n(.*?)```").FindStringSubmatch(string(page))[1]
+	return regexp.MustCompile("(?s)```yaml\n(.*?)```").FindStringSubmatch(string(page))[1]
+}
+
+// testRun runs commands as a user who has only the role apl-operation-user.
+func testRun(p *platform) {
+	p.install("apl-webhook", `cd "$REPO"; `+p.manual("instances.md", "helm upgrade"))
 	p.t.Cleanup(func() {
 		if p.t.Failed() {
-			out, _ := p.try("", "kubectl get operations,pods -A; kubectl logs -n apl-webhook -l app.kubernetes.io/part-of=kubectl-apl --tail 30")
+			out, _ := p.try("", `kubectl get operations,pods -A; logs='kubectl logs -n apl-webhook -l app.kubernetes.io/name=apl-webhook --tail 30'
+				$logs; $logs --previous --ignore-errors`)
 			p.t.Log(out)
 		}
 		p.run("", `kubectl delete --ignore-not-found mutatingwebhookconfiguration run-mesh
@@ -59,7 +64,7 @@ func testRun(p *platform) {
 			kubectl delete --ignore-not-found --wait=false namespace `+runNamespaces)
 	})
 	for namespace := range strings.FieldsSeq(runNamespaces) {
-		p.run(strings.Replace(placeholder, "namespace: ops", "namespace: "+namespace, 1), "n="+namespace+`; cat >$n.yaml
+		p.run(strings.Replace(p.placeholder(), "namespace: ops", "namespace: "+namespace, 1), "n="+namespace+`; cat >$n.yaml
 			kubectl create namespace $n; kubectl create serviceaccount vworkspace-operation-runner -n $n
 			kubectl create rolebinding ada --clusterrole apl-operation-user --user ada -n $n`)
 		p.await("kubectl apply -f " + namespace + ".yaml")
