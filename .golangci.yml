@@ -59,7 +59,7 @@ linters:
             - &rules "!${config-path}/{pkg/admission,pkg/catalog,pkg/check,pkg/inventory,pkg/scan,internal/helm/helmdiff,internal/helm/trial,internal/instances,internal/kube/apicheck,internal/platform/appgate,internal/platform/confignames,internal/platform/repotree}/*.go"
             - &views "!${config-path}/{pkg/compare,pkg/drift,pkg/origin,pkg/preflight,pkg/status,internal/helm/proof,internal/platform/applied}/*.go"
             - &moves "!${config-path}/{pkg/bootstrap,pkg/collect,pkg/export,pkg/handoff,pkg/handover,pkg/migrate,pkg/publish,pkg/reconcile,pkg/remove,pkg/rollback,internal/argo/appset,internal/argo/rootapp,internal/environments,internal/git,internal/git/clone,internal/instances/controller,internal/instances/run,internal/kube/steps,internal/preview}/*.go"
-            - &workflows "!${config-path}/{internal/workflow,internal/workflow/recording}/*.go"
+            - &workflows "!${config-path}/{internal/editor,internal/workflow,internal/workflow/recording}/*.go"
             - &commands "!${config-path}/{cmd/apl-controller,cmd/apl-webhook,cmd/kubectl-apl,cmd/kubectl-apl/internal/notranslations,config,internal/controller,internal/report,internal/report/rules,internal/report/view,plugin,plugin/printer,webhook}/*.go"
             - &tests "!${config-path}/{pkg/gitrepo/internal/gittest,internal/test/e2e,internal/test/gitserver,internal/test/testcluster}/*.go"
           allow:
@@ -140,6 +140,7 @@ linters:
           list-mode: lax
           files: [*all, "!$test", *workflows, *commands, *tests]
           deny:
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/editor$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/workflow$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/workflow/recording$, desc: *upward}
         commands:

@@ -27,7 +27,7 @@ type schemaDiffOptions struct {
 // NewCmdSchema returns the command kubectl apl schema.
 func NewCmdSchema(streams Streams, env Env, connection *connection) *cobra.Command {
 	return newParentCmd("schema", "Inspect and publish chart schemas",
-		NewCmdSchemaDiff(streams, env), NewCmdSchemaPublish(streams, env, connection))
+		NewCmdSchemaDiff(streams, env), NewCmdSchemaPublish(streams, env, connection), newCmdSchemaEditor(streams, env))
 }
 
 // NewCmdSchemaDiff returns the command kubectl apl schema diff. It uses the network only for a chart named by version.

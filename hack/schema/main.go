@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/editor"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
 )
@@ -33,6 +34,7 @@ type schema struct {
 
 func schemas() []schema {
 	return []schema{
+		{"apl.schema.json", func() ([]byte, error) { return editor.ConfigSchema(), nil }},
 		{"apps.schema.json", settings.Schema},
 		{"validation-report.schema.json", finding.ReportSchema},
 	}

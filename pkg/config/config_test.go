@@ -97,6 +97,9 @@ secrets:
 			if diff := cmp.Diff(&tc.want, got); diff != "" {
 				t.Errorf("%s\nParse(...): -want, +got:\n%s", tc.reason, diff)
 			}
+			if refused := violations(t, tc.text); len(refused) > 0 {
+				t.Errorf("%s\nthe schema refuses it: %v", tc.reason, refused)
+			}
 		})
 	}
 }

@@ -1,0 +1,201 @@
+package editor
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// builder makes the schema of one custom file.
+type builder struct {
+	converter
+	root     node
+	comments map[string]func(values.Path) string // by values.yaml
+	detector *secret.Detector
+	secrets  mask.Secrets
+}
+
+// customSchema returns the schema of a custom file, and the $refs that it does not follow.
+func customSchema(c *chart.Chart, managed map[string]any) (_ node, skipped []string, _ error) {
+	b := builder{root: node{}, comments: map[string]func(values.Path) string{}, detector: secret.New()}
+	defaults, whole, err := c.Defaults()
+	if err != nil {
+		return nil, nil, err
+	}
+	if err := b.addSchemas(b.root, whole); err != nil {
+		return nil, nil, err
+	}
+	enabled := map[string]any{} // a custom file may enable any subchart
+	for _, path := range c.Switches() {
+		if value, _ := values.Lookup(defaults, path); value == false {
+			values.Put(enabled, path, true)
+		}
+	}
+	leaves, err := c.Trace(enabled)
+	for _, leaf := range leaves {
+		b.addDefault(whole, leaf)
+	}
+	b.secrets = mask.Find(b.detector, managed)
+	b.addManaged(b.root, nil, managed)
+	return merge(b.root, node{"$schema": "http://json-schema.org/draft-07/schema#"}), b.skipped, err
+}
+
+func (b *builder) addSchemas(n node, part chart.Part) error {
+	if part.Schema != nil {
+		if _, err := schema.Compile(part.Name, part.Schema); err != nil && !errors.Is(err, schema.ErrReference) {
+			return err
+		}
+		var own node
+		_ = jsonnum.NewDecoder(bytes.NewReader(part.Schema)).Decode(&own) // it compiles, so only true and false fail
+		draft, _ := own["$schema"].(string)
+		b.oldDraft = strings.Contains(draft, "/draft-0")
+		merge(n, b.partial(own, nil))
+	}
+	merge(n, ofType("object"))
+	for _, sub := range part.Parts {
+		merge(property(n, "global"), ofType("object"))
+		if err := b.addSchemas(property(n, sub.Name), sub); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// addDefault declares the keys that lead to a default, with their comments. In a chart without a schema, it also
+// guesses their types.
+func (b *builder) addDefault(part chart.Part, leaf chart.Leaf) {
+	n, atTop, guess := b.root, true, part.Schema == nil
+	for i, step := range leaf.Path {
+		if step.Key == "_internal_defaults_do_not_set" { // Istio's charts move these keys to the top
+			continue
+		}
+		if step.Key == "global" && atTop && i > 0 { // offered at the root; subcharts may disagree about the types
+			n, guess = b.root, false
+		}
+		n = property(n, step.Key)
+		below := len(leaf.Path) - 1 - i
+		if guess && n["type"] == nil {
+			merge(n, guessType(step.Key, leaf.Value, below > 0))
+		}
+		for _, e := range leaf.Entries {
+			if e.Defaults != nil && len(e.Path) > below && n["description"] == nil {
+				if b.comments[e.Defaults.File] == nil {
+					b.comments[e.Defaults.File] = readComments(e.Defaults.Text)
+				}
+				describe(n, b.comments[e.Defaults.File](e.Path[:len(e.Path)-below]))
+			}
+		}
+		sub := slices.IndexFunc(part.Parts, func(p chart.Part) bool { return p.Name == step.Key })
+		if atTop = atTop && sub >= 0; atTop {
+			part, guess = part.Parts[sub], part.Parts[sub].Schema == nil
+		}
+	}
+}
+
+// bitnamiParam matches "## @param a.b [modifiers] Text".
+var bitnamiParam = regexp.MustCompile(`(?m)^\s*#+ *@(?:param|extra) +(\S+) +(?:\[.*?\] +)?(.*)`)
+
+// readComments returns a function that finds a key's comment in a values.yaml: Bitnami's @param, else the lines above
+// the key (from helm-docs' "--" on), else the comment at the end of its line.
+func readComments(text []byte) func(values.Path) string {
+	doc, err := values.Parse("", text)
+	if err != nil {
+		return func(values.Path) string { return "" }
+	}
+	lines, comments, params := strings.Split(doc.Text(), "\n"), map[int]string{}, map[string]string{}
+	doc.Comments(func(first int, block string) {
+		for i, comment := range strings.Split(block, "\n") {
+			comments[first+i] = comment
+		}
+		for _, match := range bitnamiParam.FindAllStringSubmatch(block, -1) {
+			params[match[1]] = match[2]
+		}
+	})
+	return func(path values.Path) string {
+		line, column := doc.Position(path)
+		indent, above := strings.Repeat(" ", max(column-1, 0)), ""
+		for n := line - 1; n > 0 && n <= len(lines) && comments[n] == lines[n-1] && strings.HasPrefix(comments[n], indent+"#"); n-- {
+			words, isFirst := strings.CutPrefix(strings.TrimLeft(comments[n], "# "), "-- ")
+			if !strings.HasPrefix(words, "@") {
+				above = phrase.Join("\n", words, above)
+			}
+			if isFirst {
+				break
+			}
+		}
+		beside, _, _ := strings.Cut(strings.TrimLeft(comments[line], "#- "), "@schema")
+		return phrase.Cut(strings.TrimSpace(cmp.Or(params[path.String()], above, beside)), 1000)
+	}
+}
+
+// anyScalar matches keys that take a string whatever their default is: ports have names, and a key with a dot is an
+// annotation or an entry of a ConfigMap.
+var anyScalar = regexp.MustCompile(`(^p|P)ort$|\.`)
+
+// guessType refuses only what is plainly wrong. An empty default says nothing about the type, and a document or
+// template in a string can often be a map too.
+func guessType(key string, value any, isMap bool) node {
+	text, isText := value.(string)
+	items, isList := value.([]any)
+	_, isEmptyMap := value.(node)
+	switch {
+	case isMap:
+		return ofType("object")
+	case len(items) > 0:
+		return ofType("array")
+	case value == nil, value == "", isList, isEmptyMap, strings.ContainsAny(text, "{\n"):
+		return ofType("string", "number", "boolean", "object", "array") // without a type, completion omits the colon
+	case isText, anyScalar.MatchString(key):
+		return ofType("string", "number", "boolean")
+	case value == true, value == false: // editors read yes and off as strings, but Helm does not
+		return node{"type": []any{"boolean", "string", "null"}, "patternErrorMessage": "Expected true or false.",
+			"pattern": "^([yYnN]|[yY]es|YES|[nN]o|NO|[oO]n|ON|[oO]ff|OFF)$"}
+	}
+	return node{"type": []any{"number", "string", "null"}, "patternErrorMessage": "Expected a number.",
+		"pattern": `^$|^[-+.]?[0-9]|\{\{`} // 500m, 25%, 30s, or a template
+}
+
+func ofType(types ...any) node { return node{"type": append(types, "null")} }
+
+// addManaged adds each managed value to the description of its key. It returns the values with secrets masked.
+func (b *builder) addManaged(n node, at values.Path, managed map[string]any) map[string]any {
+	shown := map[string]any{}
+	for key, value := range managed {
+		path := at.Key(key)
+		if b.detector.MaskPath(path).Compare(path) != 0 || b.secrets.In(key) {
+			continue
+		}
+		child := merge(property(n, key), guessType(key, nil, false))
+		if below, ok := value.(node); ok {
+			value = b.addManaged(child, path, below)
+		} else if b.secrets.Hides(path, value) {
+			value = redact.Mask
+		}
+		shown[key] = value
+		describe(child, "Managed value: "+phrase.Cut(phrase.JSON(value), 200))
+	}
+	return shown
+}
+
+// describe appends a paragraph to the description.
+func describe(n node, text string) {
+	before, _ := n["description"].(string)
+	if text = phrase.Join("\n\n", before, text); n["anyOf"] != nil {
+		text = strings.ReplaceAll(text, "](", "] (") // beside anyOf, the server would render links and images
+	}
+	if text != "" {
+		n["description"] = text
+	}
+}

@@ -1,0 +1,20 @@
+package view
+
+import (
+	"encoding/json"
+	"fmt"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/editor"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
+
+// Editor reports the schemas that were written, and the setting that makes an editor use them.
+func (View) Editor(result *editor.Result) *report.Report {
+	setting, _ := json.MarshalIndent(result, "", "  ") // strings always encode
+	verdict := fmt.Sprintf("Wrote the schemas of %d of %s to %s/.", result.Written, finding.Count(result.Apps, "app"), editor.Dir)
+	r := newReport(verdict, result.Findings, report.Group{Diff: strings.Split(string(setting), "\n")})
+	r.Next = []string{"add this setting to .vscode/settings.json or your LSP client, and open the values repo as the workspace"}
+	return r
+}
