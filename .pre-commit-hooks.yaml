@@ -1,0 +1,12 @@
+- id: kubectl-apl-validate
+  name: kubectl apl validate
+  description: Refuses a commit that adds a plaintext secret or an error to a values repo.
+  entry: ci/pre-commit.sh
+  language: script
+  # These need nothing outside the repo, whatever the inputs of .apl.yaml name. A user's args replace them.
+  args: [--skip-charts, --releases=]
+  # validate reads the index itself, and so also sees deleted files.
+  pass_filenames: false
+  always_run: true
+  stages: [pre-commit, pre-merge-commit, manual]
+  minimum_pre_commit_version: 3.2.0

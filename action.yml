@@ -1,0 +1,99 @@
+name: kubectl-apl
+description: Validates a values repo, and shows in a comment what a pull request does to the cluster.
+branding:
+  icon: check-circle
+  color: blue
+
+inputs:
+  path:
+    description: The folder of the values repo.
+    default: .
+  charts:
+    description: A checkout of apl-core, for its charts.
+    default: ""
+  args:
+    description: Flags for both validate and diff, such as --fetch. They are split at white space; quotes have no meaning.
+    default: ""
+  validate-args:
+    description: Arguments for validate only, such as --strict-keys.
+    default: ""
+  diff-args:
+    description: Arguments for diff only, such as the names of apps. Each pair of path and diff-args has its own comment.
+    default: ""
+  validate:
+    description: Set it to false to get only the preview, as in an Argo CD repository that is not a values repo.
+    default: "true"
+  comment:
+    description: Set it to false to get the preview only in the job's summary.
+    default: "true"
+  token:
+    description: The token for the comment. It needs write access to pull requests.
+    default: ${{ github.token }}
+  version:
+    description: The release to install (vX.Y.Z), or "source" for a build. By default, the action's ref if that is a release, or else "source".
+    default: ""
+  repository:
+    description: The URL of a fork or mirror to download the release from. By default, the one in release.env.
+    default: ""
+
+# Expressions go into env, never into run, where their text would become part of the script.
+runs:
+  using: composite
+  steps:
+    - name: Choose a release or a build
+      id: choose
+      shell: sh
+      run: sh "$GITHUB_ACTION_PATH/ci/github.sh" choose
+      env:
+        APL_VERSION: ${{ inputs.version }}
+        APL_VALIDATE: ${{ inputs.validate }}
+        APL_COMMENT: ${{ inputs.comment }}
+
+    - name: Set up Go
+      if: ${{ steps.choose.outputs.version == 'source' }}
+      uses: actions/setup-go@924ae3a1cded613372ab5595356fb5720e22ba16 # v6.5.0
+      with:
+        go-version: stable
+        cache: false # its key must be a file in the workspace
+
+    - name: Install kubectl-apl
+      id: install
+      shell: sh
+      run: sh "$GITHUB_ACTION_PATH/ci/github.sh" install
+      env:
+        APL_VERSION: ${{ steps.choose.outputs.version }}
+        APL_REPOSITORY: ${{ inputs.repository }}
+
+    - name: Validate
+      if: ${{ inputs.validate == 'true' }}
+      shell: sh
+      run: sh "$GITHUB_ACTION_PATH/ci/github.sh" validate
+      env:
+        APL_PATH: ${{ inputs.path }}
+        APL_CHARTS: ${{ inputs.charts }}
+        APL_ARGS: ${{ inputs.args }}
+        APL_VALIDATE_ARGS: ${{ inputs.validate-args }}
+
+    - name: Preview the change
+      id: preview
+      if: ${{ !cancelled() && steps.install.outcome == 'success' && github.event_name == 'pull_request' }}
+      shell: sh
+      run: sh "$GITHUB_ACTION_PATH/ci/github.sh" preview
+      env:
+        APL_PATH: ${{ inputs.path }}
+        APL_CHARTS: ${{ inputs.charts }}
+        APL_ARGS: ${{ inputs.args }}
+        APL_DIFF_ARGS: ${{ inputs.diff-args }}
+        APL_BASE: ${{ github.event.pull_request.base.sha }}
+
+    # The steps that read the pull request's files do not get the token.
+    - name: Comment on the pull request
+      if: ${{ !cancelled() && steps.preview.outputs.file != '' && inputs.comment == 'true' }}
+      shell: sh
+      run: sh "$GITHUB_ACTION_PATH/ci/github.sh" comment
+      env:
+        APL_TOKEN: ${{ inputs.token }}
+        APL_FILE: ${{ steps.preview.outputs.file }}
+        APL_CREATE: ${{ steps.preview.outputs.create }}
+        APL_PULL_REQUEST: ${{ github.event.pull_request.number }}
+        APL_HEAD_REPOSITORY: ${{ github.event.pull_request.head.repo.full_name }}

@@ -1,0 +1,173 @@
+#!/bin/sh
+# Runs one step of action.yml, which passes its inputs as APL_* variables.
+#
+# Usage: ci/github.sh choose | install | validate | preview | comment
+set -eu
+
+root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd)
+# shellcheck source=ci/lib.sh
+. "$root/ci/lib.sh"
+
+# annotate LEVEL MESSAGE takes one line of this script's own text.
+annotate() {
+	printf '::%s title=kubectl-apl::%s\n' "$1" "$2"
+}
+
+fail() {
+	annotate error "$1"
+	exit 2
+}
+
+# show FILE logs text that may quote the pull request. The runner obeys "::name::" at the start of a line, and
+# "##[name]" anywhere in it, unless commands are stopped.
+show() {
+	[ -s "$1" ] || return 0
+	resume=$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')
+	printf '::stop-commands::%s\n%s\n::%s::\n' "$resume" "$(cat "$1")" "$resume"
+}
+
+choose() {
+	[ "$GITHUB_EVENT_NAME" != pull_request_target ] ||
+		fail 'pull_request_target gives untrusted files your secrets and a token that can write; use pull_request'
+	for value in "$APL_VALIDATE" "$APL_COMMENT"; do
+		case $value in true | false) ;; *) fail 'the inputs validate and comment take true or false' ;; esac
+	done
+	# The runner unpacks an action into _actions/OWNER/NAME/REF. github.action_ref is of no use: inside another
+	# composite action, it is the ref of that one.
+	ref=${GITHUB_ACTION_PATH##*/_actions/}
+	ref=${ref#*/*/}
+	ref=${ref%/}
+	is_release "$ref" || ref=source
+	version=${APL_VERSION:-$ref}
+	[ "$version" = source ] || is_release "$version" || fail 'the input version takes a release, such as v1.2.3, or source'
+	echo "version=$version" >>"$GITHUB_OUTPUT"
+}
+
+install() {
+	dir=$(mktemp -d "$RUNNER_TEMP/kubectl-apl.XXXXXX")
+	KUBECTL_APL_REPOSITORY=${APL_REPOSITORY:-${KUBECTL_APL_REPOSITORY:-}} "$root/ci/install.sh" "$dir" "$APL_VERSION"
+	echo "$dir" >>"$GITHUB_PATH"
+}
+
+validate() {
+	code=0
+	apl validate "$APL_VALIDATE_ARGS" -o github >"$tmp/out" 2>"$tmp/log" || code=$?
+	show "$tmp/log"
+	# Findings name files from the input path, and GitHub wants them from the root of the repository.
+	PREFIX=$(git -C "$APL_PATH" rev-parse --show-prefix 2>/dev/null | sed 's/%/%25/g; s/:/%3A/g; s/,/%2C/g') awk '
+		/^::(error|warning) file=(env[\/,]|\.apl\.yaml,)/ { at = index($0, "="); $0 = substr($0, 1, at) ENVIRON["PREFIX"] substr($0, at + 1) }
+		{ print }' "$tmp/out"
+	[ "$code" -le 1 ] || fail "validate could not check the repo; the step's log has the cause"
+	exit "$code"
+}
+
+# merged_into prints the first parent of HEAD, if HEAD is a merge. Unlike HEAD^1, it works in a shallow clone.
+merged_into() {
+	git -C "$APL_PATH" cat-file commit HEAD | awk '/^$/ { exit } /^parent / { p[++n] = $2 } END { if (n > 1) print p[1] }'
+}
+
+# find_base sets $base to the commit that the work tree is compared with, or else $problem.
+find_base() {
+	head=$(git -C "$APL_PATH" rev-parse HEAD) || {
+		problem='the input path is not in a git clone; run actions/checkout first, with git installed'
+		return 1
+	}
+	if [ "$head" = "$GITHUB_SHA" ] && base=$(merged_into) && [ -n "$base" ]; then
+		problem='the target branch is not in this shallow clone, and cannot be fetched; give actions/checkout fetch-depth: 2'
+		fetch_commit "$base"
+	else # the workflow checked out the branch itself, not GitHub's merge of it
+		problem='the merge base is not in this clone; give actions/checkout fetch-depth: 0, or no ref'
+		base=$(git -C "$APL_PATH" merge-base "$APL_BASE" HEAD)
+	fi
+}
+
+preview() {
+	code=2
+	if find_base 2>"$tmp/log"; then
+		code=0 problem="diff could not compare the change; the step's log has the cause"
+		apl diff "$APL_DIFF_ARGS" "--base=$base" -o markdown >"$tmp/report" 2>>"$tmp/log" || code=$?
+	fi
+	show "$tmp/log"
+
+	# kubectl-apl leaves about 120 characters of GitHub's limit for these lines.
+	path=$(CDPATH='' cd -- "$APL_PATH" 2>/dev/null && pwd -P) || path=$APL_PATH
+	path=${path#"$(pwd -P)"}
+	file=$(mktemp "$RUNNER_TEMP/kubectl-apl-comment.XXXXXX")
+	printf '<!-- kubectl-apl %.12s -->\n' "$(printf '%s\n' "$path" "$APL_DIFF_ARGS" | git hash-object --stdin)" >"$file"
+	# shellcheck disable=SC2016 # the backticks are Markdown
+	[ -z "$path" ] || printf '`%.60s`\n\n' "$(printf %s "${path#/}" | tr '`\r\n' '???')" >>"$file"
+
+	# Without a difference to show, a comment is only updated: what it said before is out of date.
+	create=false
+	if has_report "$code" "$tmp/report"; then
+		problem=''
+		cat "$tmp/report" >>"$file"
+		[ "$code" -eq 0 ] || create=true
+		[ "$code" -ne 2 ] || annotate warning "the change can affect apps that were not compared; the job's summary lists them"
+	else
+		printf '### ❌ No preview of the latest commit\n\nCause: %s.\n' "$problem" >>"$file"
+	fi
+	cat "$file" >>"$GITHUB_STEP_SUMMARY"
+	printf 'file=%s\ncreate=%s\n' "$file" "$create" >>"$GITHUB_OUTPUT"
+	[ -z "$problem" ] || fail "$problem"
+}
+
+# denied ends the step after GitHub refused the token, which is expected for forks and Dependabot.
+denied() {
+	if [ "$APL_HEAD_REPOSITORY" != "$GITHUB_REPOSITORY" ] || [ "$GITHUB_ACTOR" = 'dependabot[bot]' ]; then
+		annotate notice "this pull request's token cannot comment; the preview is in the job's summary"
+		exit 0
+	fi
+	fail 'the token cannot comment; give the job the permission pull-requests: write, or set comment: false'
+}
+
+# api METHOD URL [CURL_FLAG...] leaves the response in $tmp/response. The token goes through a pipe, because other
+# processes can read a command line. --disable skips .curlrc, which could turn on a trace.
+api() {
+	method=$1 url=$2
+	shift 2
+	: >"$tmp/response"
+	status=$(printf 'Authorization: Bearer %s\n' "$token" | curl --disable --silent --show-error --connect-timeout 20 --max-time 60 \
+		--header @- --header 'Accept: application/vnd.github+json' --header 'Content-Type: application/json' \
+		--request "$method" --output "$tmp/response" --write-out '%{http_code}' "$@" --url "$url") ||
+		fail "GitHub's API did not answer; run the job again"
+	case $status in 2??) return ;; esac
+	jq -r .message "$tmp/response" >"$tmp/log" 2>/dev/null || true
+	show "$tmp/log"
+	[ "$status" != 403 ] || denied
+	fail "GitHub's API answered $method with status $status; check the input token, or run the job again"
+}
+
+comment() {
+	token=$APL_TOKEN
+	unset APL_TOKEN
+	[ -n "$token" ] || denied
+	need curl 'the comment'
+	need jq 'the comment'
+	issues=$GITHUB_API_URL/repos/$GITHUB_REPOSITORY/issues
+
+	# Unlike GET /user, this also names the account of a job's or an app's token.
+	api POST "$GITHUB_GRAPHQL_URL" --retry 3 --data '{"query": "{viewer{login}}"}'
+	login=$(jq -er .data.viewer.login "$tmp/response") || fail "GitHub did not name the token's account; run the job again"
+
+	id='' page=0 count=100
+	while [ -z "$id" ] && [ "$count" -eq 100 ]; do
+		page=$((page + 1))
+		api GET "$issues/$APL_PULL_REQUEST/comments?per_page=100&page=$page" --retry 3
+		count=$(jq length "$tmp/response")
+		id=$(jq --arg login "$login" --arg marker "$(head -n 1 "$APL_FILE")" \
+			'first(.[] | select(.user.login == $login and (.body | startswith($marker))) | .id)' "$tmp/response")
+	done
+
+	jq --raw-input --slurp '{body: .}' "$APL_FILE" >"$tmp/request"
+	if [ -n "$id" ]; then
+		api PATCH "$issues/comments/$id" --retry 3 --data-binary "@$tmp/request"
+	elif [ "$APL_CREATE" = true ]; then
+		api POST "$issues/$APL_PULL_REQUEST/comments" --data-binary "@$tmp/request" # a retry could post it twice
+	fi
+}
+
+case ${1:-} in
+choose | install | validate | preview | comment) "$1" ;;
+*) fail 'usage: github.sh choose | install | validate | preview | comment' ;;
+esac
