@@ -217,6 +217,21 @@ func TestFleetRefreshesOIDCTokensTogether(t *testing.T) {
 	}
 }
 
+func TestFleetGivesUpOnAnOIDCIssuer(t *testing.T) {
+	f, end := newFleet(t), make(chan struct{})
+	issuer := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { <-end }))
+	defer issuer.Close()
+	defer close(end)
+	f.AuthInfos["ada"] = &api.AuthInfo{AuthProvider: &api.AuthProviderConfig{Name: "oidc",
+		Config: map[string]string{"client-id": "a", "idp-issuer-url": issuer.URL, "refresh-token": "first"}}}
+	f.add("a", oneApp("a", "Healthy"))
+	f.Contexts["a"].AuthInfo = "ada"
+	code, out, _ := runMain(t, "status", "--kubeconfig", f.write(), "--all-contexts", "--request-timeout=100ms")
+	if code != plugin.ExitFailed || !strings.Contains(out, "not read") {
+		t.Errorf("exit code %d:\n%s", code, out)
+	}
+}
+
 func TestFleetInterruptedPrintsNoVerdict(t *testing.T) {
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()

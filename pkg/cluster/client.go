@@ -86,7 +86,7 @@ func New(config *rest.Config, options ...Option) (*Client, error) {
 	if err != nil {
 		return nil, fmt.Errorf("connect: %w", err)
 	}
-	if own.ExecProvider != nil {
+	if own.ExecProvider != nil || own.AuthProvider != nil {
 		client.Transport = loginTransport{client.Transport, &c.answered}
 	}
 	if c.kubernetes, err = kubernetes.NewForConfigAndClient(own, client); err != nil {
@@ -124,8 +124,8 @@ func (c *Client) requestTimeout() time.Duration {
 // errTooSlow distinguishes the per-request timeout from the caller's cancellation or deadline.
 var errTooSlow = fmt.Errorf("timed out: %w", context.DeadlineExceeded)
 
-// loginTransport cancels a request even while a credential plugin is running. Without it, client-go would wait for the
-// plugin indefinitely.
+// loginTransport cancels a request even while a credential plugin is running, or an OIDC token is being refreshed.
+// Without it, client-go would wait for those indefinitely.
 type loginTransport struct {
 	next     http.RoundTripper
 	answered *atomic.Bool // set after the first response
