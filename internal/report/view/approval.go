@@ -101,8 +101,8 @@ func approvalSteps(plan *migrate.Plan) report.Group {
 	if plan.Artifacts == nil {
 		step("Move: kubectl apl migrate --push --wait", "The files are committed and pushed. "+adopts+" apl-operator keeps running.",
 			"kubectl apl rollback --push")
-		step("Follow: kubectl apl reconcile --push --wait", "After each change in the console and each upgrade, what "+
-			"apl-operator computes is committed, and only then takes effect.", "Undo the change in the console, and reconcile again.")
+		step("Follow: install apl-controller", "It commits each change in the console and each upgrade, which only then "+
+			"take effect.", "Uninstall it, and run kubectl apl reconcile --push --wait after each change.")
 		return g
 	}
 	step("Commit: kubectl apl migrate", "The files are committed to your clone, and the Applications are backed up. "+
