@@ -211,6 +211,7 @@ test-e2e: build controlplane $(ARGOCD)/argocd ## Move the test platform on a rea
 test-release: build ## Check the workflows, the chart, its alerts and the CI parts with the programs that read them
 	@hack/tools.sh actionlint shellcheck helm promtool pre-commit
 	env actionlint # env, because make before 4.4 looks up a plain command in the PATH that it started with
+	PATH='$(CURDIR)/bin':"$$PATH" $(GO) test -tags e2e -count 1 -timeout 20m ./hack/chart ./hack/ci
 
 # PODS_LOAD is a command that loads an image archive into the cluster. PODS_RUN is a command that starts a cluster and runs
 # its arguments, perhaps without a network, so everything is built before. PODS_BUSYBOX is the image of the commands that it runs.
