@@ -100,16 +100,22 @@ func NewCmdRoot(streams Streams, env Env) *cobra.Command {
 	connection := newConnection(cmd)
 	defer completeFlags(cmd, connection) // runs after all commands are added
 	cmd.PersistentFlags().Bool("no-pager", false, "do not show long output in a pager")
-	addGroup(cmd, "Start here", NewCmdMigrate(streams, env, connection), NewCmdValidate(streams, env),
-		NewCmdExport(streams, env, connection))
-	addGroup(cmd, "Steps of the move", newCmdRecord(streams, env, connection), NewCmdSettings(streams, env),
+	cmd.InitDefaultVersionFlag()
+	if flag := cmd.Flags().Lookup("version"); flag != nil {
+		flag.Annotations[rare] = nil // the help lists the version command
+	}
+	addGroup(cmd, "Move to git", NewCmdMigrate(streams, env, connection), NewCmdStatus(streams, env, connection),
+		NewCmdRollback(streams, env, connection))
+	addGroup(cmd, "Keep it running", newCmdController(streams), NewCmdWebhook(streams),
+		newCmdReconcile(streams, env, connection), NewCmdRemove(streams, env, connection),
+		NewCmdSubmit(streams, env, connection), NewCmdCollect(streams, env, connection))
+	addGroup(cmd, "Check a change", NewCmdDiff(streams, env, connection), NewCmdValidate(streams, env),
+		NewCmdValues(streams, env), NewCmdSchema(streams, env, connection), newCmdExplain(streams, env))
+	addGroup(cmd, "Environments and instances", newCmdChart(streams, env, connection),
+		newCmdRun(streams, env, connection))
+	addGroup(cmd, "Optional steps of a move", newCmdRecord(streams, env, connection), NewCmdSettings(streams, env),
 		NewCmdArtifacts(streams, env, connection), NewCmdBootstrap(streams, env, connection),
-		NewCmdHandoff(streams, env, connection), NewCmdRollback(streams, env, connection))
-	addGroup(cmd, "Inspect", NewCmdStatus(streams, env, connection), NewCmdValues(streams, env),
-		NewCmdDiff(streams, env, connection), NewCmdSchema(streams, env, connection), newCmdExplain(streams, env))
-	addGroup(cmd, "After the move", newCmdReconcile(streams, env, connection), NewCmdRemove(streams, env, connection),
-		NewCmdSubmit(streams, env, connection), NewCmdCollect(streams, env, connection), NewCmdWebhook(streams),
-		newCmdController(streams), newCmdChart(streams, env, connection), newCmdRun(streams, env, connection))
+		NewCmdHandoff(streams, env, connection), NewCmdExport(streams, env, connection))
 	cmd.AddCommand(newCmdOptions(), NewCmdVersion(streams, env))
 	return cmd
 }
@@ -118,7 +124,9 @@ func NewCmdRoot(streams Streams, env Env) *cobra.Command {
 //
 // Deprecated: every command accepts them, and kubectl apl options lists them.
 func AsksCluster(cmd *cobra.Command) bool {
-	offline := []string{"validate", "settings", "values", "schema diff", "explain", "reconcile", "webhook", "version"}
+	offline := []string{
+		"validate", "settings", "values", "schema diff", "schema editor", "explain", "reconcile", "webhook", "version",
+	}
 	return cmd == nil || !slices.ContainsFunc(offline, func(name string) bool {
 		return strings.Contains(cmd.CommandPath()+" ", " "+name+" ")
 	})
