@@ -220,7 +220,7 @@ PODS_IMAGE := localhost/apl-webhook:test-$(shell date +%s)
 
 .PHONY: test-pods
 test-pods: build image-binary $(KUBECTL) ## Build the image, and run webhook, controller and commands on the empty cluster of KUBECONFIG
-	@command -v helm >/dev/null || { echo 'helm not found; install it, the test installs the chart with it'; exit 1; }
+	@hack/tools.sh helm
 	@mkdir -p bin/pods && ln -sf '$(CURDIR)/$(KUBECTL)' bin/pods/kubectl
 	hack/image.sh $(PODS_IMAGE) $(firstword $(IMAGE_ARCH)) bin/pods/image.tar
 	$(GO) test -tags e2e -c -o bin/pods/pods.test ./hack/pods
