@@ -179,10 +179,10 @@ func TestPodValues(t *testing.T) {
 global: {of: a parent chart}
 webhook:
   extraArgs: ['--host="a": {{ b }} #c']
-  resources: {requests: {cpu: 1}, limits: {memory: 1.5Gi}}
+  resources: {requests: {cpu: 1}, limits: {memory: 1.5Gi, cpu: null}}
 controller: {enabled: true, resources: {requests: null, limits: {memory: 2000Mi}}}
 imagePullSecrets: [{name: "123"}]
-nodeSelector: {infra: "true"}
+nodeSelector: {infra: "true", removed: null}
 tolerations: [{key: infra, operator: Exists}]`, "image.tag=")
 	for name, container := range map[string]string{
 		"apl-webhook": `{args: [--mode=$(MODE), '--host="a": {{ b }} #c'], env: [{name: MODE, value: audit}, {name: GOMEMLIMIT, value: 1382MiB}],
@@ -231,7 +231,7 @@ func TestMonitoringObjects(t *testing.T) {
 }
 
 func TestMonitoringSelectsAndIsSelected(t *testing.T) {
-	all := render(t, `monitoring: {alerts: {labels: {prometheus: null, team: "1"}}}`, "controller.enabled=true,"+setMonitoring)
+	all := render(t, `monitoring: {alerts: {labels: {prometheus: null, removed: null, team: "1"}}}`, "controller.enabled=true,"+setMonitoring)
 	const labels = "labels: {app.kubernetes.io/name: %s, app.kubernetes.io/part-of: kubectl-apl, %s}"
 	checkFields(t, all["ConfigMap apl-webhook/apl-dashboard"]["metadata"], fmt.Sprintf(labels, "apl-webhook", "release: grafana-dashboards"))
 	for _, name := range []string{"apl-webhook", "apl-controller"} {

@@ -27,11 +27,26 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false,Delete=false
 {{- end }}
 
+{{- /*
+apl.dropNulls removes the null values of a map, at any depth. Helm removes only those that hide a default, so a null
+that was set once comes back with the next --reuse-values.
+*/}}
+{{- define "apl.dropNulls" }}
+{{- range $key, $value := . }}
+  {{- if kindIs "invalid" $value }}
+    {{- $_ := unset $ $key }}
+  {{- else if kindIs "map" $value }}
+    {{- include "apl.dropNulls" $value }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
 {{- /* apl.configurePod takes the root context, a Deployment and its resources. It changes the Deployment and prints nothing. */}}
 {{- define "apl.configurePod" }}
 {{- $root := index . 0 }}
 {{- $pod := (index . 1).spec.template.spec }}
 {{- $resources := index . 2 | default dict }}
+{{- include "apl.dropNulls" $resources }}
 {{- range $key, $value := pick $root.Values "imagePullSecrets" "nodeSelector" "tolerations" }}
   {{- if $value }}
     {{- $_ := set $pod $key $value }}
@@ -47,4 +62,5 @@ metadata:
 {{- end }}
 {{- $_ := set $container "image" (include "apl.image" $root) }}
 {{- $_ = set $container "resources" $resources }}
+{{- include "apl.dropNulls" $pod }}
 {{- end }}

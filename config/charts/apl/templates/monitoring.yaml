@@ -1,4 +1,5 @@
 {{- $monitoring := .Values.monitoring }}
+{{- include "apl.dropNulls" $monitoring }}
 {{- $programs := list }}
 {{- range list "webhook" "controller" }}
   {{- if (get $.Values .).enabled }}
