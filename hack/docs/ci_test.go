@@ -43,7 +43,7 @@ func TestPagesUseFlagsThatExist(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, page := range []string{"ci.md", "validate.md", "validate-output.md"} {
+	for _, page := range []string{"ci.md", "validate.md"} {
 		found := 0
 		for _, line := range validateLine.FindAllStringSubmatch(guide(t, page), -1) {
 			found++

@@ -12,9 +12,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
-// TestDocumentedOutput holds the examples of docs/guide/validate-output.md to what is printed.
+// TestDocumentedOutput holds the examples of docs/guide/validate.md to what is printed.
 func TestDocumentedOutput(t *testing.T) {
-	page, err := os.ReadFile(filepath.Join("..", "..", "docs", "guide", "validate-output.md"))
+	page, err := os.ReadFile(filepath.Join("..", "..", "docs", "guide", "validate.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -35,7 +35,7 @@ func TestDocumentedOutput(t *testing.T) {
 	}
 	for heading, tc := range cases {
 		t.Run(heading, func(t *testing.T) {
-			_, section, _ := strings.Cut(string(page), "\n## "+heading+"\n")
+			_, section, _ := strings.Cut(string(page), "\n### "+heading+"\n")
 			_, block, _ := strings.Cut(section, "```")
 			_, block, _ = strings.Cut(block, "\n") // the language
 			block, _, ok := strings.Cut(block, "\n```\n")
