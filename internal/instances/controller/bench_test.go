@@ -27,7 +27,7 @@ func BenchmarkPlaceholders(b *testing.B) {
 	w.release(i)
 	w.becomes(w.create(w.managed(fromOCI, fromConfigMap, `{metadata: {name: polled}, spec: {release: {name: polled}}}`)), installing)
 	w.becomes(w.create(w.managed(`metadata: {name: second}`)), "Blocked/NameConflict")
-	w.job(w.create(w.operation("Migration", "image: x, hookName: db")))
+	w.create(w.pod(w.job(w.create(w.operation("Migration", "image: x, hookName: db"))))) // until then it polls with dry runs
 	w.becomes(w.create(w.operation("Upgrade", "targetVersion: 2.0.0")), "Blocked/ConflictingOperation")
 	w.becomes(w.create(w.operation("RunCommand", "image: x", needsApproval)), "Blocked/AwaitingApproval")
 
