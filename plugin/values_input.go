@@ -108,7 +108,11 @@ func (o *valuesOptions) checkValueFiles(a inventory.App, files []string) error {
 func (o *valuesOptions) chart(ctx context.Context, s *valuesSubject) (err error) {
 	const without = "--skip-charts shows only the value files"
 	if o.skipCharts {
-		o.warn("--skip-charts: the chart's defaults are not shown")
+		cause := "--skip-charts"
+		if !o.cmd.Flags().Changed("skip-charts") { // --unset needs no chart
+			cause = "without --charts or --fetch"
+		}
+		o.warn("%s: the chart's defaults are not shown", cause)
 		return nil
 	}
 	if s.app.Application == nil {
