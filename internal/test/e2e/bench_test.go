@@ -73,6 +73,6 @@ func BenchmarkControllerMemory(b *testing.B) {
 	}
 	report(b, figures)
 	if idle := max(first["MB"], last["MB"]); idle > maxMB || figures["MB-growth"] > maxGrowthMB {
-		b.Errorf("%.1f, then %.1f; want at most %d MB, and no growth", first, last, maxMB)
+		b.Errorf("%v, then %v; want at most %d MB, and no growth", first, last, maxMB)
 	}
 }
