@@ -58,8 +58,6 @@ jobs:
   test-pods:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
-    env:
-      KUBECONFIG: ${{ github.workspace }}/bin/kubeconfig
     steps:
       - uses: actions/checkout@v5
         with:
@@ -70,7 +68,7 @@ jobs:
       - uses: helm/kind-action@v1
         with:
           cluster_name: kind
-          kubeconfig: ${{ env.KUBECONFIG }}
       - run: |
+          export KUBECONFIG=$HOME/.kube/config
           gateway=$(docker inspect -f '{{.NetworkSettings.Networks.kind.Gateway}}' kind-control-plane)
           make test-pods BUILDER=docker PODS_LOAD='kind load image-archive' GIT_HOST="$gateway"
