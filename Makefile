@@ -208,7 +208,7 @@ test-e2e: build controlplane $(ARGOCD)/argocd ## Move the test platform on a rea
 	HELM='$(CURDIR)/$(ARGOCD)/helm' $(GO) test -tags e2e -count 1 -run '^TestHelmProgram' ./pkg/chart
 
 .PHONY: test-release
-test-release: build ## Check the workflows, the chart, its alerts and the CI parts with the programs that read them
+test-release: build controlplane ## Check the workflows, the chart, its alerts and the CI parts with the programs that read them
 	@hack/tools.sh actionlint shellcheck helm promtool pre-commit
 	env actionlint # env, because make before 4.4 looks up a plain command in the PATH that it started with
 	PATH='$(CURDIR)/bin':"$$PATH" $(GO) test -tags e2e -count 1 -timeout 20m ./hack/chart ./hack/ci

@@ -100,7 +100,8 @@ func printed(t *testing.T, webhook *config.Options, controller *manifests.Option
 	}
 	all := decode(t, streams...)
 	for key, o := range all {
-		if key == "Namespace /apl-submissions" || o["kind"] == "CustomResourceDefinition" {
+		holdsKey := key == "Namespace /apl-controller" && strings.HasPrefix(controller.GitSecret, "apl-controller/")
+		if holdsKey || key == "Namespace /apl-submissions" || o["kind"] == "CustomResourceDefinition" {
 			annotations := object{"helm.sh/resource-policy": "keep", "argocd.argoproj.io/sync-options": "Prune=false,Delete=false"}
 			maps.Copy(annotations, kube.NestedMap(o, "metadata", "annotations"))
 			kube.NestedMap(o, "metadata")["annotations"] = annotations
@@ -251,4 +252,15 @@ func TestMonitoringSelectsAndIsSelected(t *testing.T) {
 		ports = kube.Nested[[]any](kube.Nested[[]any](get("Deployment", "spec", "template", "spec"), "containers")[0], "ports")
 		checkFields(t, ports[len(ports)-1], "{name: metrics, containerPort: 8080}")
 	}
+}
+
+// TestArgoCDKeepsTheKey renders without a cluster, as Argo CD does, which prunes whatever is neither rendered nor marked.
+func TestArgoCDKeepsTheKey(t *testing.T) {
+	on := render(t, "", "controller.gitSecret=apl-controller/git,controller.enabled=true")
+	off := render(t, "", "controller.gitSecret=apl-controller/git")
+	const namespace = "Namespace /apl-controller"
+	if diff := cmp.Diff(on[namespace], off[namespace]); diff != "" {
+		t.Errorf("turning the controller off changes its namespace (-on +off):\n%s", diff)
+	}
+	checkFields(t, kube.NestedMap(off[namespace], "metadata", "annotations"), "argocd.argoproj.io/sync-options: Prune=false,Delete=false")
 }

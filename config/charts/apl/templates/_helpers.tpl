@@ -64,3 +64,20 @@ that was set once comes back with the next --reuse-values.
 {{- $_ = set $container "resources" $resources }}
 {{- include "apl.dropNulls" $pod }}
 {{- end }}
+
+{{- /*
+apl.holdsSecrets takes the root context and a namespace of the chart. It prints "true" if deleting that namespace would
+delete a user's Secret: one that the values name, or one that Helm finds there. Argo CD's lookup finds nothing.
+*/}}
+{{- define "apl.holdsSecrets" }}
+{{- $values := (index . 0).Values }}
+{{- $namespace := index . 1 }}
+{{- $holds := or $values.imagePullSecrets (eq (dir $values.controller.gitSecret) $namespace) }}
+{{- if lookup "v1" "Namespace" "" $namespace }}
+  {{- range (lookup "v1" "Secret" $namespace "").items }}
+    {{- $generated := or (eq .metadata.name "apl-webhook-cert") (eq .type "kubernetes.io/service-account-token") }}
+    {{- $holds = or $holds (not $generated) }}
+  {{- end }}
+{{- end }}
+{{- if $holds }}true{{ end }}
+{{- end }}

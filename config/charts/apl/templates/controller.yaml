@@ -15,6 +15,8 @@
   {{- $object := fromYaml . }}
   {{- if eq $object.kind "Deployment" }}
     {{- include "apl.configurePod" (list $ $object $.Values.controller.resources) }}
+  {{- else if and (eq $object.kind "Namespace") (include "apl.holdsSecrets" (list $ "apl-controller")) }}
+    {{- $_ := merge $object (include "apl.keep" $ | fromYaml) }}
   {{- end }}
 ---
 {{ toYaml $object }}

@@ -32,6 +32,11 @@
   {{- if or (eq $object.kind "CustomResourceDefinition") (eq $object.metadata.name "apl-submissions") }}
     {{- $_ := merge $object (include "apl.keep" $ | fromYaml) }}
 
+  {{- else if eq $object.kind "Namespace" }}
+    {{- if include "apl.holdsSecrets" (list $ $object.metadata.name) }}
+      {{- $_ := merge $object (include "apl.keep" $ | fromYaml) }}
+    {{- end }}
+
   {{- else if eq $object.kind "Deployment" }}
     {{- include "apl.configurePod" (list $ $object $.Values.webhook.resources) }}
     {{- $container := first $object.spec.template.spec.containers }}

@@ -1,0 +1,111 @@
+//go:build e2e
+
+package chart
+
+import (
+	"os/exec"
+	"path/filepath"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
+)
+
+// release runs the helm program against an API server. No namespace controller runs there, so a deleted namespace stays
+// in the phase Terminating.
+type release struct {
+	*testcluster.Cluster
+	t          *testing.T
+	kubeconfig string
+}
+
+// newRelease starts a cluster that has the given namespaces, and no release yet.
+func newRelease(t *testing.T, namespaces ...string) release {
+	cluster := testcluster.Start(t)
+	for _, name := range namespaces {
+		cluster.Namespace(t, name)
+	}
+	return release{Cluster: cluster, t: t, kubeconfig: cluster.Kubeconfig(t)}
+}
+
+func (r release) try(args ...string) (string, error) {
+	args = append(args, "--namespace", "argocd", "--kubeconfig", r.kubeconfig)
+	out, err := exec.CommandContext(r.t.Context(), "helm", args...).CombinedOutput()
+	return string(out), err
+}
+
+func (r release) helm(args ...string) {
+	r.t.Helper()
+	if out, err := r.try(args...); err != nil {
+		r.t.Fatalf("helm %q: %v\n%s", args, err, out)
+	}
+}
+
+func (r release) createSecret(namespace, name string) {
+	r.t.Helper()
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: name}}
+	if _, err := r.Client.CoreV1().Secrets(namespace).Create(r.t.Context(), secret, metav1.CreateOptions{}); err != nil {
+		r.t.Fatal(err)
+	}
+}
+
+func (r release) wantPhase(namespace string, want corev1.NamespacePhase) {
+	r.t.Helper()
+	live, err := r.Client.CoreV1().Namespaces().Get(r.t.Context(), namespace, metav1.GetOptions{})
+	if err != nil {
+		r.t.Fatal(err)
+	}
+	if live.Status.Phase != want {
+		r.t.Fatalf("namespace %s is %s, want %s", namespace, live.Status.Phase, want)
+	}
+}
+
+// releasedChart returns the folder of the chart as the release 6490506a has it.
+func releasedChart(t *testing.T) string {
+	dir := t.TempDir()
+	archive := filepath.Join(dir, "chart.tar")
+	run(t, "git", "-C", "../..", "archive", "--output", archive, "6490506a", "config/charts/apl")
+	run(t, "tar", "-xf", archive, "-C", dir)
+	return filepath.Join(dir, "config/charts/apl")
+}
+
+func TestUsersSecretsOutlastTheirProgram(t *testing.T) {
+	const withKey = setImage + ",controller.enabled=true,controller.gitSecret=apl-controller/git"
+	platform := []string{"otomi", "apl-operator", "apl-secrets"}
+
+	t.Run("the controller of the released chart is turned off, on, and uninstalled", func(t *testing.T) {
+		t.Parallel()
+		r := newRelease(t, platform...)
+		r.helm("install", "apl", releasedChart(t), "--set", withKey)
+		r.createSecret("apl-controller", "git")
+		r.helm("upgrade", "apl", chartDir, "--reuse-values", "--set", "controller.enabled=false")
+		r.wantPhase("apl-controller", corev1.NamespaceActive)
+		r.helm("upgrade", "apl", chartDir, "--reuse-values", "--set", "controller.enabled=true")
+		r.helm("uninstall", "apl")
+		r.wantPhase("apl-controller", corev1.NamespaceActive)
+		r.wantPhase("apl-webhook", corev1.NamespaceTerminating)
+	})
+
+	t.Run("no value names the Secrets", func(t *testing.T) {
+		t.Parallel()
+		r := newRelease(t, platform...)
+		r.helm("install", "apl", releasedChart(t), "--set", withKey)
+		r.createSecret("apl-controller", "git")
+		r.createSecret("apl-webhook", "pull")
+		r.helm("upgrade", "apl", chartDir, "--set", setImage)
+		r.wantPhase("apl-controller", corev1.NamespaceActive)
+		r.helm("upgrade", "apl", chartDir, "--set", setImage+",controller.enabled=true,webhook.enabled=false")
+		r.wantPhase("apl-webhook", corev1.NamespaceActive)
+	})
+
+	t.Run("a namespace that the release did not create is left alone", func(t *testing.T) {
+		t.Parallel()
+		r := newRelease(t, "apl-controller")
+		r.createSecret("apl-controller", "git")
+		r.helm("install", "apl", chartDir, "--set", setImage+",controller.gitSecret=apl-controller/git")
+		r.helm("uninstall", "apl")
+		r.wantPhase("apl-controller", corev1.NamespaceActive)
+	})
+}
