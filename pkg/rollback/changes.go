@@ -73,7 +73,10 @@ func (p *Plan) checkValues(ctx context.Context, a *App) error {
 	custom, managed, err := p.changedKeys(ctx, a)
 	if err != nil {
 		warn("cannot tell which values change: "+err.Error(), "check git log of the app's value files")
-		return ctx.Err()
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
+		return p.nameDeletedKeys(a)
 	}
 	if len(custom) > 0 {
 		warn("custom values stop applying: "+strings.Join(custom, ", "), "to keep them, set them as raw values in the console first")

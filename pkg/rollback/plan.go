@@ -35,7 +35,7 @@ const (
 // Refused. New returns an error if it cannot plan at all, for example for an unknown app or an unreadable cluster.
 func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	p := &Plan{APIVersion: APIVersion, Kind: Kind, Apps: []App{}, Files: []string{}, Next: []string{}, in: in, options: options}
-	if err := p.selectApps(); err != nil {
+	if err := p.selectApps(ctx); err != nil {
 		return nil, err
 	}
 	var err error
@@ -71,8 +71,9 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	return p, nil
 }
 
-// selectApps fills p.Apps with the platform Applications that p.candidates returns, filtered by Options.Apps.
-func (p *Plan) selectApps() error {
+// selectApps fills p.Apps with the platform Applications that p.candidates returns and with the disabled apps, filtered
+// by Options.Apps.
+func (p *Plan) selectApps(ctx context.Context) error {
 	var known []app.ID
 	seen := map[app.ID]bool{}
 	entries, err := p.candidates()
@@ -93,6 +94,17 @@ func (p *Plan) selectApps() error {
 		}
 		seen[id] = true
 		p.Apps = append(p.Apps, App{App: id.String(), Application: e.Application.Name(), Steps: []Step{}, Findings: []finding.Finding{}, id: id, entry: e})
+	}
+	disabled, err := p.disabledApps(ctx)
+	if err != nil {
+		return err
+	}
+	known = append(known, disabled...)
+	for _, id := range disabled {
+		if len(p.options.Apps) == 0 || liveapps.Named(id, p.options.Apps...) {
+			p.Apps = append(p.Apps, App{App: id.String(), Application: id.Name(), Action: actionDisabled,
+				Reason: "only its value files are left", Steps: []Step{}, Findings: []finding.Finding{}, id: id})
+		}
 	}
 	notFound := ErrApp
 	if p.withoutBackup() {
@@ -130,6 +142,9 @@ func (p *Plan) rootApp() (string, error) {
 
 // planApp reads the live Application of one app and plans its rollback.
 func (p *Plan) planApp(ctx context.Context, a *App) error {
+	if a.Action == actionDisabled {
+		return p.nameDeletedKeys(a)
+	}
 	live, err := p.in.Cluster.Application(ctx, p.in.Namespace, a.Application)
 	if errors.Is(err, cluster.ErrNotFound) {
 		a.refuse(RuleGone, "Application not found in the cluster",
@@ -142,10 +157,16 @@ func (p *Plan) planApp(ctx context.Context, a *App) error {
 	if err := p.decide(a, live); err != nil {
 		return err
 	}
-	if p.pushes() && a.Action == Restore && live.HasSources() {
-		if err := p.checkValues(ctx, a); err != nil {
-			return err
-		}
+	switch {
+	case p.in.Repo == nil, a.Action == Refused:
+	case p.pushes() && live.HasSources():
+		err = p.checkValues(ctx, a)
+	case p.pushes(), p.withoutBackup(), p.options.Force:
+		// In the remaining case, checkValueFiles refuses a custom file that has anything that the backup lacks.
+		err = p.nameDeletedKeys(a)
+	}
+	if err != nil {
+		return err
 	}
 	return p.checkValueFiles(a)
 }

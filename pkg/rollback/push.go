@@ -40,6 +40,9 @@ func (p *Plan) applyGitFirst(ctx context.Context, onStep func(a *App, s Step)) e
 	}
 	p.rootHasRead = true
 	for i := range p.Apps { // include restored apps: the root app may have reapplied their files after planning
+		if p.Apps[i].Action == actionDisabled {
+			continue
+		}
 		if err := p.restore(ctx, &p.Apps[i], onStep); err != nil {
 			return fmt.Errorf("roll back %s: %w", p.Apps[i].App, err)
 		}

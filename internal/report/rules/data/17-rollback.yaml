@@ -107,10 +107,10 @@ rules:
 
 - id: rollback-values
   severity: warning
-  meaning: the rollback changes values of a running app
+  meaning: the rollback changes or deletes values of an app
   cause: >-
     The inline values lack what the custom file sets, or differ from the managed file. The finding names the keys, or
-    says why they cannot be compared.
+    says why they cannot be compared. For an app that is inline or disabled, it names every key of the custom file.
   fix: Set the custom values that you need as raw values in the console, and wait for the operator's round.
   example: |-
     git show HEAD:env/values/shop/web/values.custom.yaml

@@ -1,0 +1,71 @@
+package rollback
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// actionDisabled is the action for a disabled app, of which only the value files are left.
+const actionDisabled Action = "disabled"
+
+// disabledApps returns the apps that have value files in HEAD, but neither an Application file nor an Application. If
+// those files stayed, the app would return to git as soon as it is enabled again. A backup limits the rollback to its
+// own apps, so there are none with a backup.
+func (p *Plan) disabledApps(ctx context.Context) ([]app.ID, error) {
+	repo, ok := p.in.Repo.(*gitrepo.Repo)
+	if !ok || !p.withoutBackup() {
+		return nil, nil
+	}
+	files, err := repo.HeadFiles(ctx, "env")
+	if err != nil {
+		return nil, fmt.Errorf("list the value files in HEAD: %w", err)
+	}
+	_, ids := repofiles.Apps(files)
+	isLive := func(id app.ID) bool {
+		return slices.ContainsFunc(p.in.Live, func(live *argocd.Application) bool {
+			liveID, _ := live.ID() // an Application without an ID can still match by its name
+			return liveID == id || live.Name() == id.Name()
+		})
+	}
+	return slices.DeleteFunc(ids, isLive), nil
+}
+
+// nameDeletedKeys warns of every key in the app's custom file, which the rollback is about to delete.
+func (p *Plan) nameDeletedKeys(a *App) error {
+	path := layout.CustomFile(a.id)
+	text, _, err := p.in.Repo.HeadFile(path)
+	if err != nil {
+		return fmt.Errorf("read %s in HEAD: %w", path, err)
+	}
+	warning := finding.Finding{Rule: ruleValues, Severity: finding.Warning, File: path,
+		Next: "to keep them, set them as raw values in the console first"}
+	custom, err := values.Parse(path, text)
+	if err != nil {
+		warning.Message = "the custom file is deleted, and its keys cannot be listed: it is not valid YAML"
+		warning.Next = "read it first, and set the values that you need as raw values in the console"
+		a.add(warning)
+		return nil //nolint:nilerr // a broken file must not prevent the way back
+	}
+	if len(custom.Values) == 0 {
+		return nil
+	}
+	detector := secret.New()
+	var keys []string
+	for _, leaf := range values.Leaves(custom.Values, nil) {
+		keys = append(keys, detector.MaskPath(leaf.Path).String())
+	}
+	warning.Message = "the custom file is deleted with its values: " + strings.Join(keys, ", ")
+	a.add(warning)
+	return nil
+}
