@@ -6,30 +6,24 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 )
 
-// moveNew migrates the apps that are still inline. It skips an app if a user removed its file, as a rollback does.
+// moveNew migrates the apps that are still inline. It never undoes a rollback.
 func (r *round) moveNew(ctx context.Context) error {
 	if !r.MoveNew {
 		return nil
 	}
-	options := migrate.Options{KeepGoing: true, RootApp: r.RootApp}
-	for _, id := range r.inline {
-		last, err := r.clone.LastChange(ctx, layout.ApplicationFile(id))
-		if err != nil {
-			return err
-		}
-		if last.ID == "" || last.Author == state.Name {
-			options.Apps = append(options.Apps, id.String())
-		}
+	apps, err := r.movable(ctx)
+	if err != nil || len(apps) == 0 {
+		return err
 	}
-	if len(options.Apps) == 0 {
-		return nil
-	}
+	options := migrate.Options{Apps: apps, KeepGoing: true, RootApp: r.RootApp}
 	request := workflow.MigrateRequest{Write: r.write(), Options: options, Helm: r.helm, SkipCI: true}
 	result, err := workflow.Migrate(ctx, r.deps(), request)
 	if result.Plan == nil {
@@ -50,4 +44,48 @@ func (r *round) moveNew(ctx context.Context) error {
 	}
 	r.logCommit(result.Written, git.SkipCI(result.Plan.Message()))
 	return err
+}
+
+// movable returns the inline apps that no rollback has taken out of git. If a rollback has left no app in git, it
+// returns none: the platform as a whole is rolled back, until someone runs migrate again.
+func (r *round) movable(ctx context.Context) ([]string, error) {
+	if len(r.inline) == 0 {
+		return nil, nil
+	}
+	repo, err := r.clone.Open()
+	if err != nil {
+		return nil, err
+	}
+	files, err := repo.HeadFiles(ctx, "env")
+	if err != nil {
+		return nil, err
+	}
+	var apps []string
+	anyRolledBack := false
+	for _, id := range r.inline {
+		rolledBack, err := r.rolledBack(ctx, id, files)
+		if err != nil {
+			return nil, err
+		}
+		if rolledBack {
+			anyRolledBack = true
+			continue
+		}
+		apps = append(apps, id.String())
+	}
+	inGit, _ := repofiles.Apps(files)
+	if anyRolledBack && len(inGit) == 0 {
+		return nil, nil
+	}
+	return apps, nil
+}
+
+// rolledBack reports whether a person has taken an inline app out of git. The controller removes only the Application
+// file of a disabled app, so it was also a person if that app's value files are no longer among the files.
+func (r *round) rolledBack(ctx context.Context, id app.ID, files []string) (bool, error) {
+	removal, err := r.clone.LastChange(ctx, layout.ApplicationFile(id))
+	if err != nil || removal.ID == "" {
+		return false, err
+	}
+	return removal.Author != state.Name || !slices.Contains(files, layout.ManagedFile(id)), nil
 }

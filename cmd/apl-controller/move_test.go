@@ -1,0 +1,95 @@
+package main
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+)
+
+func shopApp(release string) app.ID { return app.ID{Namespace: "shop", Release: release} }
+
+// TestMoveNewLeavesRollbacks takes apps out of git as rollback does, one of them while it is disabled.
+func TestMoveNewLeavesRollbacks(t *testing.T) {
+	p := newPlatform(t)
+	p.disable("web")
+	p.removeFiles("web")
+	p.enable("web")
+	p.operate("queue", "replicas: 1")
+	p.runUntilSettled()
+	p.wantInGit(map[string]bool{"web": false, "queue": true})
+
+	// After the rollback of all apps, not even a new one is moved.
+	for _, release := range []string{"cache", "vault", "queue"} {
+		p.removeFiles(release)
+		p.deleteApplication(release)
+		p.operate(release, "replicas: 1")
+	}
+	p.operate("search", "replicas: 1")
+	p.runUntilSettled()
+	p.wantInGit(map[string]bool{"web": false, "cache": false, "vault": false, "queue": false, "search": false})
+}
+
+// runUntilSettled runs a controller until a round has succeeded. One round makes all commits that are due.
+func (p platform) runUntilSettled() {
+	p.t.Helper()
+	controller := p.run(nil)
+	eventually(p.t, "a successful round", func() bool { return controller.lastSuccess() > 0 })
+	controller.stop()
+}
+
+func (p platform) setEnabled(release string, enabled bool) {
+	p.t.Helper()
+	settings := fmt.Sprintf("spec: {enabled: %t}\n", enabled)
+	p.git.Commit(p.t, "Change the settings", map[string]string{layout.AppsDir + "/" + release + ".yaml": settings})
+}
+
+// disable lets the controller remove the Application file of an app, and deletes the Application as the operator does.
+func (p platform) disable(release string) {
+	p.t.Helper()
+	p.setEnabled(release, false)
+	p.runUntilSettled()
+	p.wantInGit(map[string]bool{release: false})
+	p.deleteApplication(release)
+}
+
+// enable creates the Application of a disabled app again, inline.
+func (p platform) enable(release string) {
+	p.t.Helper()
+	p.setEnabled(release, true)
+	p.operate(release, "replicas: 1")
+}
+
+func (p platform) deleteApplication(release string) {
+	p.t.Helper()
+	applications := p.cluster.Dynamic.Resource(testcluster.Applications()).Namespace(argocd.Namespace)
+	check(p.t, applications.Delete(p.t.Context(), shopApp(release).Name(), metav1.DeleteOptions{}))
+}
+
+// removeFiles deletes the files of an app in a person's commit.
+func (p platform) removeFiles(release string) {
+	p.t.Helper()
+	id := shopApp(release)
+	p.git.Commit(p.t, "Take 1 app back to inline values", map[string]string{
+		layout.ApplicationFile(id): gitserver.Delete,
+		layout.ManagedFile(id):     gitserver.Delete,
+		layout.CustomFile(id):      gitserver.Delete,
+	})
+}
+
+func (p platform) wantInGit(want map[string]bool) {
+	p.t.Helper()
+	for release, inGit := range want {
+		file := p.git.File(p.t, layout.ApplicationFile(shopApp(release)))
+		if got := strings.Contains(file, "kind: Application"); got != inGit {
+			p.t.Errorf("%s has an Application file: %t, want %t", release, got, inGit)
+		}
+	}
+}
