@@ -24,10 +24,10 @@ func TestCorpusWithoutInputs(t *testing.T) {
 		want string
 	}{
 		{[]string{"migrate", "-f", live, "--keep-going", "--backup=none"}, plugin.ExitFinding,
-			"43 of 45 apps committed, 2 blocked. Nothing that runs changes (43 of 43 proven equal"},
+			"42 of 44 apps committed, 2 blocked. Nothing that runs changes (42 of 42 proven equal"},
 		{[]string{"reconcile", "-f", live, "--check"}, plugin.ExitDone, "Nothing to do."},
 		{[]string{"reconcile", "--releases", filepath.Join(dir, "releases.json"), "--managed", filepath.Join(dir, "managed"), "--dry-run"},
-			plugin.ExitDone, "36 same, 7 to update"},
+			plugin.ExitDone, "35 same, 7 to update"},
 	} {
 		code, out, errOut := runMain(t, append(step.args, "--repo", repo)...)
 		if code != step.code || !strings.Contains(out, step.want) {

@@ -42,7 +42,7 @@ func testDiff(t *testing.T, c *testcluster.Cluster) {
 	if err := json.Unmarshal(out, &report); err != nil {
 		t.Fatal(err)
 	}
-	if diff := cmp.Diff(compare.Summary{Same: 42, Differs: 1}, report.Summary); diff != "" {
+	if diff := cmp.Diff(compare.Summary{Same: 41, Differs: 1}, report.Summary); diff != "" {
 		t.Errorf("(-want +got)\n%s", diff)
 	}
 	for _, a := range report.Apps {

@@ -123,7 +123,7 @@ func TestRecordedPlanFitsAScreen(t *testing.T) {
 			"--managed", "managed", "--charts", ".", "--repo", repo, "--dry-run", "--no-pager")
 		cmd.Dir, cmd.Env = dir, []string{"NO_COLOR=1", "HOME=" + t.TempDir()}
 		out, err := onTerminal(cmd, columns, 24)
-		if err != nil || !strings.HasPrefix(out, "42 of 45 apps can move") {
+		if err != nil || !strings.HasPrefix(out, "41 of 44 apps can move") {
 			t.Fatalf("%v: %s", err, out)
 		}
 		// The entries for .apl.yaml grow with the blocked apps, so they come last, and the pager takes them.

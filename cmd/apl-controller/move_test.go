@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"net/url"
 	"strings"
 	"testing"
 
@@ -91,5 +92,22 @@ func (p platform) wantInGit(want map[string]bool) {
 		if got := strings.Contains(file, "kind: Application"); got != inGit {
 			p.t.Errorf("%s has an Application file: %t, want %t", release, got, inGit)
 		}
+	}
+}
+
+func TestMoveNewLeavesTheGitHost(t *testing.T) {
+	p := newPlatform(t)
+	gitURL, err := url.Parse(p.git.URL)
+	check(t, err)
+	p.apply("apl-operator", testcluster.Applications(), argocd.Namespace, "git-server-git-server", fmt.Sprintf(
+		`{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {labels: {otomi.io/app: managed}},
+		  spec: {project: default, destination: {server: "https://kubernetes.default.svc", namespace: git-server},
+		  source: {repoURL: %q, path: chart, targetRevision: v1.0.0, helm: {releaseName: git-server, values: %q}}}}`,
+		p.charts.URL, "httproute: {hostnames: ["+gitURL.Hostname()+"]}\n"))
+	p.operate("queue", "replicas: 1")
+	p.runUntilSettled()
+	p.wantInGit(map[string]bool{"queue": true})
+	if p.git.File(t, layout.ApplicationFile(app.ID{Namespace: "git-server", Release: "git-server"})) != "" {
+		t.Error("the app that serves the values repo was moved")
 	}
 }

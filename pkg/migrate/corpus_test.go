@@ -52,7 +52,7 @@ func TestCorpusPlan(t *testing.T) {
 		"Default": {
 			reason: "literal secrets and one introduced key block, and nothing else does",
 			charts: r.path(),
-			want:   migrate.Summary{Applications: 103, Releases: 46, Migrate: 42, Skipped: 58, Blocked: 3, WithCustom: 6, Files: 126},
+			want:   migrate.Summary{Applications: 103, Releases: 46, Migrate: 41, Skipped: 59, Blocked: 3, WithCustom: 6, Files: 123},
 			blocked: map[string][]string{
 				tekton: {"error introduced-keys"},
 			},
@@ -60,7 +60,7 @@ func TestCorpusPlan(t *testing.T) {
 		"ChartsFolder": {
 			reason: "--charts may name the folder of charts itself",
 			charts: r.path("charts"),
-			want:   migrate.Summary{Applications: 103, Releases: 46, Migrate: 42, Skipped: 58, Blocked: 3, WithCustom: 6, Files: 126},
+			want:   migrate.Summary{Applications: 103, Releases: 46, Migrate: 41, Skipped: 59, Blocked: 3, WithCustom: 6, Files: 123},
 			blocked: map[string][]string{
 				tekton: {"error introduced-keys"},
 			},
@@ -69,13 +69,13 @@ func TestCorpusPlan(t *testing.T) {
 			reason:  "an accepted key takes effect",
 			options: migrate.Options{AcceptAll: true},
 			charts:  r.path("charts"),
-			want:    migrate.Summary{Applications: 103, Releases: 46, Migrate: 43, Skipped: 58, Blocked: 2, WithCustom: 7, Files: 129},
+			want:    migrate.Summary{Applications: 103, Releases: 46, Migrate: 42, Skipped: 59, Blocked: 2, WithCustom: 7, Files: 126},
 		},
 		"Exact": {
 			reason:  "the chart's default there is an empty map, and a null would stay visible to templates",
 			options: migrate.Options{Exact: true},
 			charts:  r.path(),
-			want:    migrate.Summary{Applications: 103, Releases: 46, Migrate: 42, Skipped: 58, Blocked: 3, WithCustom: 6, Files: 126},
+			want:    migrate.Summary{Applications: 103, Releases: 46, Migrate: 41, Skipped: 59, Blocked: 3, WithCustom: 6, Files: 123},
 			blocked: map[string][]string{
 				tekton: {"error introduced-inexpressible"},
 			},
@@ -140,6 +140,8 @@ func TestCorpusSkipped(t *testing.T) {
 			kind, want = "artifacts", "artifacts: its resources become plain manifests"
 		case a.App == "apl-operator/apl-operator":
 			kind, want = "operator", "operator: it upgrades itself through spec.source; name it to migrate it"
+		case a.App == "git-server/git-server":
+			kind, want = "git host", "git host: it serves the values repo, so Argo CD must be able to restore it without git; name it to migrate it"
 		}
 		counts[kind]++
 		if want == "" && a.Action == migrate.Skipped || want != "" && (a.Action != migrate.Skipped || a.Reason != want) {
@@ -157,7 +159,7 @@ func TestCorpusSkipped(t *testing.T) {
 			t.Errorf("%s is skipped: %+v", a.Application, a)
 		}
 	}
-	if diff := cmp.Diff(map[string]int{"chart": 45, "operator": 1, "artifacts": 25, "team": 13, "gitops": 5}, counts); diff != "" {
+	if diff := cmp.Diff(map[string]int{"chart": 44, "operator": 1, "git host": 1, "artifacts": 25, "team": 13, "gitops": 5}, counts); diff != "" {
 		t.Errorf("the corpus README counts them (-want +got)\n%s", diff)
 	}
 }
@@ -175,7 +177,7 @@ func TestCorpusMove(t *testing.T) {
 		"KeepGoing": {
 			reason:  "what can be moved lands, whatever else is blocked",
 			options: migrate.Options{KeepGoing: true},
-			apps:    42,
+			apps:    41,
 			custom: []string{
 				"argocd/argocd", "harbor/harbor", "keycloak/keycloak", "kfp/kubeflow-pipelines", "monitoring/loki", "monitoring/prometheus-operator",
 			},
@@ -183,7 +185,7 @@ func TestCorpusMove(t *testing.T) {
 		"Accept": {
 			reason:  "what is accepted takes effect, and changes nothing but itself",
 			options: migrate.Options{KeepGoing: true, AcceptAll: true},
-			apps:    43,
+			apps:    42,
 			differ:  map[string][]string{tekton: {"serviceaccount.annotations.test"}},
 			custom: []string{
 				"argocd/argocd", "harbor/harbor", "keycloak/keycloak", "kfp/kubeflow-pipelines", "monitoring/loki", "monitoring/prometheus-operator", tekton,

@@ -45,6 +45,7 @@ func (p *planner) planApp(ctx context.Context, a *argocd.Application) (*decision
 		d.block("application-identity", idErr.Error(), "fix the live Application")
 		return d, nil
 	}
+	d.warnOfGitHost()
 	err := d.run(ctx)
 	if p.options.Verify != VerifyManifests && len(d.Introduced) == 0 { // the parsed values are no longer needed
 		d.live, d.managed = nil, nil

@@ -175,6 +175,7 @@ type planner struct {
 	applied  *applied.Platform // nil when the managed values come from helmfile
 	helm     helm.Major
 	form     argocd.Form // the values repo and revision; ID is not set
+	gitHost  []app.ID    // the apps that serve the values repo
 	platform string      // the version in env/settings/otomi.yaml
 	settings string      // the digest of the settings
 	detector *secret.Detector

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/githost"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -107,6 +108,8 @@ func (p *planner) skipReason(a *argocd.Application, id app.ID, idErr error) stri
 		return ""
 	case operator.Is(id) && !named:
 		return "operator: it upgrades itself through spec.source; name it to migrate it"
+	case slices.Contains(p.gitHost, id) && !named && !p.hasMoved(a, id):
+		return "git host: it serves the values repo, so Argo CD must be able to restore it without git; name it to migrate it"
 	}
 	if reason, ok := p.in.Config.Excluded(id); ok {
 		return "excluded by " + layout.ConfigFile + ": " + reason
@@ -129,6 +132,25 @@ func (p *planner) anythingToMove() bool {
 		id, err := a.ID()
 		return p.skipReason(a, id, err) == ""
 	})
+}
+
+// hasMoved reports whether an app reads its values from git, or will once the root app has applied its committed file.
+func (p *planner) hasMoved(a *argocd.Application, id app.ID) bool {
+	_, committed, _ := p.in.Repo.HeadFile(layout.ApplicationFile(id)) // A file that cannot be read counts as missing.
+	return committed || a.HasSources()
+}
+
+// warnOfGitHost warns if an app that serves the values repo moves to git, or is there already.
+func (d *decision) warnOfGitHost() {
+	if !slices.Contains(d.gitHost, d.id) {
+		return
+	}
+	next := "leave it out, so that it stays inline"
+	if d.hasMoved(d.source, d.id) {
+		next = "take it back: kubectl apl rollback " + d.id.String() + " --push"
+	}
+	d.add(finding.Finding{Rule: githost.Rule, Severity: finding.Warning, Next: next,
+		Message: "the app serves the values repo: once moved, Argo CD cannot restore it while git is down"})
 }
 
 // withoutApplication warns about installed releases that have no Application.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/githost"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
@@ -34,6 +35,7 @@ func (p *planner) findValuesRepo(plan *Plan) error {
 	plan.ValuesRepo = ValuesRepo{URL: choice.URL, Revision: choice.Revision, Source: choice.Source}
 	plan.Findings = append(plan.Findings, choice.Findings...)
 	p.form = argocd.Form{ValuesRepoURL: choice.URL, ValuesRevision: choice.Revision}
+	p.gitHost = githost.Apps(choice.URL, p.in.Applications, p.in.Repo.ReadFile)
 	return nil
 }
 

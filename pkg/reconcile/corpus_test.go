@@ -51,7 +51,7 @@ func TestCorpus(t *testing.T) {
 	values := release.NewManaged(os.DirFS(filepath.Join(dir, "managed")))
 	moved, err := migrate.New(context.Background(), migrate.Input{Applications: apps, Registry: registry, Managed: values, Repo: repo, Config: &config.Config{}},
 		migrate.Options{KeepGoing: true, AcceptAll: true})
-	if err != nil || moved.Summary.Migrate != 43 {
+	if err != nil || moved.Summary.Migrate != 42 {
 		t.Fatalf("%+v, %v", moved.Summary, err)
 	}
 	repo.land(moved.Changes())
@@ -63,7 +63,7 @@ func TestCorpus(t *testing.T) {
 		}
 		return p
 	}
-	if p := plan(registry); len(p.Changes()) != 0 || p.Summary.Same != 43 || p.Summary.Blocked != 0 {
+	if p := plan(registry); len(p.Changes()) != 0 || p.Summary.Same != 42 || p.Summary.Blocked != 0 {
 		t.Errorf("after the move: %v", summary(p))
 	}
 	off, err := release.ParseRegistry("releases.json", switchOff(t, data, "loki"))

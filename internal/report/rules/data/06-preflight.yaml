@@ -147,6 +147,16 @@ rules:
     # only naming the operator migrates it
     kubectl apl migrate apl-operator/apl-operator
 
+- id: git-host-moved
+  severity: warning
+  meaning: the app that serves the values repo depends on it
+  cause: >-
+    The values repo is on the platform's own git server, or on its Gitea, which needs its database and cache. If such an
+    app has moved and goes down, Argo CD cannot read its values, and so cannot restore it.
+  fix: Leave the app off the command line of `migrate`. If it has moved, take it back while git is up.
+  example: |-
+    kubectl apl rollback git-server/git-server --push
+
 - id: source-owner
   severity: warning, info
   meaning: a field manager may write spec.source again
