@@ -22,7 +22,7 @@ type reconcileOptions struct {
 	platform                        platformFlags
 	objects                         objectFlags
 	rootApp                         string
-	filenames, accept               []string
+	filenames, accept, secrets      []string
 	artifacts, skipArtifacts, check bool
 }
 
@@ -47,6 +47,8 @@ Exits 1 if an app is blocked or --check finds a change.`,
 	})
 	f.liveFiles(&o.filenames)
 	f.accept(&o.accept, "accept-new", "add files for newly enabled apps", registryApps(&o.platform.releases, false))
+	f.StringSliceVar(&o.secrets, "accept-secrets", nil, "commit changed secrets at the excepted places of APP,APP")
+	f.complete("accept-secrets", completeApps(repoApps(&o.repo.dir)).list)
 	f.StringVar(&o.options.Version, "revision", "", "with helmfile's values, the platform version (default: from "+layout.SettingsFile+")")
 	f.StringVar(&o.options.ChartsURL, "charts-repo-url", "", "git URL of the platform's charts (default: the one in use)")
 	f.BoolVar(&o.artifacts, "artifacts", false, "also add -artifacts releases that are not in git yet")
@@ -70,6 +72,10 @@ Exits 1 if an app is blocked or --check finds a change.`,
 }
 
 func (o *reconcileOptions) complete() (err error) {
+	o.options.AcceptSecrets, err = appIDs("accept-secrets", o.secrets)
+	if err != nil {
+		return err
+	}
 	o.options.AcceptAll, o.options.Accept, err = accepted("accept-new", o.accept)
 	err = cmp.Or(err, o.excludes("check", "no-commit"), o.checkHelmfileFlags("releases", "managed"),
 		o.excludes("artifacts", "skip-artifacts"), o.excludes("push", "check", "no-commit", "allow-detached"), o.checkWait())

@@ -123,7 +123,7 @@ func (p *publication) managedOf(scanner *scan.Scanner, at layout.Values, text []
 		p.refuse(id.String(), file, ruleManagedEdited, "edited by hand, so not published", "run kubectl apl reconcile")
 		return catalog.Managed{}, false
 	}
-	doc, err := values.Parse(file, body)
+	doc, err := values.Parse(file, text) // the scan needs the header
 	if err != nil {
 		p.refuse(id.String(), file, ruleManagedUnread, err.Error(), "run kubectl apl reconcile")
 		return catalog.Managed{}, false

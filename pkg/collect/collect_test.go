@@ -118,7 +118,20 @@ func submitted(name, text, base string) *corev1.ConfigMap {
 
 func plan(t *testing.T, repo *memory, in *inbox, accept ...app.ID) *collect.Plan {
 	t.Helper()
-	input := collect.Input{Repo: repo, Accept: accept, Config: &config.Config{}, Catalog: &catalog.Catalog{},
+	text := []byte(repo.files[layout.ConfigFile])
+	settings, err := config.Parse(layout.ConfigFile, text)
+	if err != nil {
+		t.Fatal(err)
+	}
+	published, err := catalog.Encode(catalog.Input{Config: text})
+	if err != nil {
+		t.Fatal(err)
+	}
+	store := &catalog.Store{}
+	for _, object := range published {
+		store.Put(object)
+	}
+	input := collect.Input{Repo: repo, Accept: accept, Config: settings, Catalog: store.Catalog(),
 		Judge: &admission.Judge{Detector: secret.New(), Schemas: schema.NewCache(nil)},
 		Application: func(_ context.Context, name string) (*argocd.Application, error) {
 			if name != wiki().Name() {
@@ -137,6 +150,24 @@ func plan(t *testing.T, repo *memory, in *inbox, accept ...app.ID) *collect.Plan
 		t.Fatal(err)
 	}
 	return p
+}
+
+func TestExceptionCoversOnlyTheValueInGit(t *testing.T) {
+	const was = "password: changeme\n"
+	for text, want := range map[string]collect.Action{was + "pages: 2\n": collect.Take, "password: warm-kettle-19\n": collect.Refused} {
+		for _, file := range []string{layout.CustomFile(wiki()), layout.ManagedFile(wiki())} {
+			repo := &memory{files: map[string]string{
+				layout.CustomFile(wiki()): "",
+				layout.ConfigFile:         "secrets: [{app: docs/wiki, path: password, rule: secret-named-key, reason: a default}]\n",
+			}}
+			repo.files[file] = was
+			in := &inbox{}
+			in.put(submitted("", text, submission.Digest(repo.files[layout.CustomFile(wiki())])))
+			if got := plan(t, repo, in).Submissions[0]; got.Action != want || strings.Contains(fmt.Sprint(got.Findings), "kettle") {
+				t.Errorf("with the value in %s, %q is %s: %+v", file, text, got.Action, got.Findings)
+			}
+		}
+	}
 }
 
 func TestNew(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/excepted"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/admission"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -54,10 +55,26 @@ func (s *Submission) decide(ctx context.Context, in Input) error {
 		return nil
 	}
 	s.Findings = append(s.Findings, verdict.Warnings...)
+	if err := s.refuseChangedSecrets(ctx, in); err != nil || s.Action == Refused {
+		return err
+	}
 	if s.compare(string(now), slices.Contains(in.Accept, s.id)); s.Action == Conflict {
 		s.Diff = maskedDiff(string(now), s.text, in.Judge.Detector)
 	}
 	return nil
+}
+
+// refuseChangedSecrets refuses a submission that has another value than git at a place that .apl.yaml excepts. The
+// webhook admits it, because it does not know the custom file.
+func (s *Submission) refuseChangedSecrets(ctx context.Context, in Input) error {
+	history, _ := in.Repo.(excepted.History)
+	guard := excepted.Guard{Config: in.Config, Detector: in.Judge.Detector, Read: in.Repo.HeadFile, History: history}
+	result, err := guard.Check(ctx, excepted.Update{App: s.id, File: submission.Key, Text: []byte(s.text)})
+	for _, f := range result.Changed {
+		f.Next = "use a reference (existingSecret, secretKeyRef), or ask a maintainer of the values repo to commit the value"
+		s.refuse(f)
+	}
+	return err
 }
 
 // application returns the app's live Application. If there is none, it refuses the submission and returns nil.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/excepted"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -64,11 +65,22 @@ func (p *Plan) Message() string {
 			files = append(files, string(f.Change)+" "+f.Path)
 		}
 		fmt.Fprintf(&b, "* %s: %s\n  %s\n", a.App, a.Action, strings.Join(files, "\n  "))
+		writeAccepted(&b, a.Findings)
 	}
 	if p.changedArtifacts() > 0 {
 		b.WriteString("\nArtifacts:\n" + p.Artifacts.Body())
+		writeAccepted(&b, p.Findings)
 	}
 	return b.String()
+}
+
+// writeAccepted lists the places at which a person has accepted another secret.
+func writeAccepted(b *strings.Builder, findings []finding.Finding) {
+	for _, f := range findings {
+		if f.Rule == excepted.Rule {
+			b.WriteString("  accepts another value in plaintext at " + f.Path + "\n")
+		}
+	}
 }
 
 func (p *Plan) changedArtifacts() int {

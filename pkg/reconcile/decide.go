@@ -1,6 +1,7 @@
 package reconcile
 
 import (
+	"context"
 	"fmt"
 	"io/fs"
 	"slices"
@@ -35,7 +36,7 @@ type decision struct {
 
 // decide plans one release. It sets no action for apl-operator, or for a disabled release without an Application file.
 // It returns an error only if the repo cannot be read.
-func (d *decision) decide() error {
+func (d *decision) decide(ctx context.Context) error {
 	reason, excluded := d.in.Config.Excluded(d.id)
 	switch {
 	case operator.Is(d.id):
@@ -45,7 +46,7 @@ func (d *decision) decide() error {
 		return nil
 	}
 	if d.applied != nil {
-		return d.followOperator()
+		return d.followOperator(ctx)
 	}
 	on := d.release.Present()
 	if d.checkGate(on) {
@@ -58,9 +59,9 @@ func (d *decision) decide() error {
 	}
 	switch {
 	case on && d.file == nil:
-		return d.planAdd()
+		return d.planAdd(ctx)
 	case on:
-		return d.planUpdate()
+		return d.planUpdate(ctx)
 	case d.file != nil:
 		return d.planRemove()
 	}
@@ -69,7 +70,7 @@ func (d *decision) decide() error {
 
 // planAdd plans the files of an enabled app that has no Application file. An existing custom file shows that the app
 // was migrated before. Without a custom file, the app must be confirmed as new, or its live overrides could be lost.
-func (d *decision) planAdd() error {
+func (d *decision) planAdd(ctx context.Context) error {
 	_, known, err := repofiles.ReadOrFollow(d.in.Repo, layout.CustomFile(d.id))
 	if err != nil {
 		return fmt.Errorf("read %s: %w", layout.CustomFile(d.id), err)
@@ -108,7 +109,7 @@ func (d *decision) planAdd() error {
 	for _, f := range d.scanner.Object(d.id, layout.ApplicationFile(d.id), object) {
 		d.add(f)
 	}
-	if err := d.planValues(); err != nil {
+	if err := d.planValues(ctx); err != nil {
 		return err
 	}
 	d.write(layout.ApplicationFile(d.id), nil, text, "")
@@ -149,7 +150,7 @@ func (d *decision) chartPath() string {
 }
 
 // planUpdate brings the files of an app up to date.
-func (d *decision) planUpdate() error {
+func (d *decision) planUpdate(ctx context.Context) error {
 	d.Action, d.Reason = Same, "up to date"
 	if d.file.application == nil {
 		d.block(ruleOtherFile, "cannot read the Application file", "fix "+d.file.path)
@@ -158,7 +159,7 @@ func (d *decision) planUpdate() error {
 	if d.blockIfNameClash() {
 		return nil
 	}
-	if err := d.planValues(); err != nil {
+	if err := d.planValues(ctx); err != nil {
 		return err
 	}
 	d.readFields()

@@ -1,6 +1,7 @@
 package reconcile
 
 import (
+	"context"
 	"maps"
 	"slices"
 
@@ -68,7 +69,7 @@ func (p *planner) checkOperator() {
 
 // followOperator plans an app from the spec.source that the operator applied. The app counts as disabled only if the
 // settings disable it: a missing Application or spec.source may have been deleted by mistake.
-func (d *decision) followOperator() error {
+func (d *decision) followOperator(ctx context.Context) error {
 	if d.in.Gate != nil {
 		if on, known, _ := d.in.Gate(d.id); known && !on {
 			if d.file == nil {
@@ -90,9 +91,9 @@ func (d *decision) followOperator() error {
 		d.block(ruleCharts, "spec.source.targetRevision is not a valid revision", "correct the platform's version")
 	case d.skipOtherRepository(written):
 	case d.file == nil:
-		return d.planAdd()
+		return d.planAdd(ctx)
 	default:
-		return d.planUpdate()
+		return d.planUpdate(ctx)
 	}
 	return nil
 }

@@ -79,6 +79,8 @@ type Options struct {
 	// listed apps.
 	AcceptAll bool
 	Accept    []app.ID
+	// AcceptSecrets lists the apps whose update may have other values than git at the places that .apl.yaml excepts.
+	AcceptSecrets []app.ID
 	// Version overrides the platform version in the settings.
 	Version string
 	// ChartsURL, ValuesURL and ValuesRevision override the repos found in the existing Application files.
@@ -121,6 +123,9 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 			return nil, fmt.Errorf("--accept-new: the release registry has no release %s", id)
 		}
 	}
+	if err := p.checkAcceptSecrets(); err != nil {
+		return nil, err
+	}
 	p.checkOperator()
 	for _, r := range p.releases() {
 		if err := ctx.Err(); err != nil {
@@ -131,7 +136,10 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 		}
 		d := &decision{planner: p, id: r.ID, release: r, file: p.files[r.ID], version: p.plan.Version}
 		d.App = App{App: r.ID.String(), Files: []File{}, Findings: []finding.Finding{}}
-		if err := d.decide(); err != nil {
+		if err := d.decide(ctx); err != nil {
+			return nil, err
+		}
+		if err := d.guardApplication(ctx); err != nil {
 			return nil, err
 		}
 		if err := d.decideUnattended(ctx); err != nil {
@@ -147,6 +155,9 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	p.plan.Findings = append(p.plan.Findings, confignames.UnknownApps(in.Config, in.Registry, p.withoutRelease()...)...)
 	p.warnOfOrphans()
 	p.addArtifacts()
+	if err := p.guardArtifacts(ctx); err != nil {
+		return nil, err
+	}
 	p.plan.finish()
 	return p.plan, nil
 }

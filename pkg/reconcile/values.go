@@ -1,6 +1,7 @@
 package reconcile
 
 import (
+	"context"
 	"fmt"
 	"path"
 	"strings"
@@ -16,7 +17,7 @@ import (
 )
 
 // planValues brings both value files up to date.
-func (d *decision) planValues() error {
+func (d *decision) planValues(ctx context.Context) error {
 	doc, problem := valuesinput.Managed(d.in.Managed.Read(d.id))
 	if doc == nil {
 		d.add(problem)
@@ -26,11 +27,7 @@ func (d *decision) planValues() error {
 	if d.applied == nil {
 		inputs.Release = valuefile.Digest(d.release.Entry())
 	}
-	file, above := valuefile.Managed([]byte(doc.Text()), inputs)
-	for _, f := range d.scanner.Values(d.id, layout.ManagedFile(d.id), doc, above) {
-		d.add(f)
-	}
-	if err := d.planManaged(doc, file, inputs); err != nil {
+	if err := d.planManaged(ctx, doc, inputs); err != nil {
 		return err
 	}
 	return d.planCustom()
@@ -71,7 +68,7 @@ func (d *decision) newCustom(file string) error {
 }
 
 // planManaged writes the managed file if its values differ from those in the repo.
-func (d *decision) planManaged(doc *values.Document, file []byte, inputs valuefile.Inputs) error {
+func (d *decision) planManaged(ctx context.Context, doc *values.Document, inputs valuefile.Inputs) error {
 	path := layout.ManagedFile(d.id)
 	existing, found, err := d.in.Repo.ReadFile(path)
 	if err != nil {
@@ -81,8 +78,15 @@ func (d *decision) planManaged(doc *values.Document, file []byte, inputs valuefi
 	if err := d.findHidden(body, doc); err != nil {
 		return err
 	}
-	if text := []byte(doc.Text()); intact && (charset.SameText(body, text) || valuesinput.SameMeaning(body, text)) {
+	text := []byte(doc.Text())
+	file, above := valuefile.Managed(text, inputs)
+	if intact && (charset.SameText(body, text) || valuesinput.SameMeaning(body, text)) {
+		d.scanManaged(doc, existing, above)
 		return d.planUncommittedValues(path, existing)
+	}
+	file, err = d.guardManaged(ctx, doc, file, above)
+	if err != nil {
+		return err
 	}
 	if !found {
 		d.write(path, nil, file, reasonMissing)

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"sync/atomic"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/excepted"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
@@ -60,8 +61,12 @@ func (s *Scanner) With(detector *secret.Detector) *Scanner {
 
 // Values scans an app's value file for secrets, including its comments and text that Helm ignores. It takes the file's
 // parsed body and the number of lines above that body. Each exception that matches produces an info finding.
+// Given a whole managed file, it also applies the exceptions whose values have moved, as the header records.
 func (s *Scanner) Values(id app.ID, file string, doc *values.Document, above int) []finding.Finding {
 	r := report{Scanner: s, id: id, file: file}
+	if above == 0 && file == layout.ManagedFile(id) {
+		r.moves = excepted.ReadMoves(doc.Text())
+	}
 	hits := s.detector.Scan(doc.Values)
 	r.add(hits, func(h secret.Hit, f *finding.Finding) {
 		if f.Severity == finding.Error && file == layout.ManagedFile(id) { // users cannot edit a managed file
@@ -122,6 +127,7 @@ type report struct {
 	*Scanner
 	id       app.ID
 	file     string
+	moves    excepted.Moves
 	findings []finding.Finding
 }
 
@@ -132,6 +138,14 @@ func (r *report) add(hits []secret.Hit, place func(secret.Hit, *finding.Finding)
 		return
 	}
 	open, used := secret.Filter(r.id.String(), hits, r.exceptions)
+	for i, e := range r.config.Secrets {
+		if len(r.moves) == 0 || e.App != r.id {
+			continue
+		}
+		moved := func(h secret.Hit) bool { return r.moves.Has(e, h.Place(), h.Rule) }
+		used[i] = used[i] || slices.ContainsFunc(hits, moved)
+		open = slices.DeleteFunc(open, moved)
+	}
 	for i := range used {
 		if !used[i] {
 			continue

@@ -10,6 +10,18 @@ rules:
   example: |-
     kubectl apl reconcile --helmfile ../apl-core --accept-new=harbor/harbor
 
+- id: secret-changed
+  severity: error, info
+  meaning: another value is at a place that .apl.yaml excepts
+  cause: >-
+    An exception covers the value that git has. The update or submission has another secret there, such as a real
+    password in place of a chart's default. Or the accepted value has left git, and a new one has come since.
+  fix: >-
+    Use the chart's option for an existing Secret. If the new value may be in git too, name the app in
+    `reconcile --accept-secrets`. For a submission, a maintainer commits the custom file.
+  example: |-
+    kubectl apl reconcile --accept-secrets=gitea/gitea-valkey --push
+
 - id: managed-foreign
   severity: error, warning
   meaning: the inline values were not written by apl-operator
