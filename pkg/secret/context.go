@@ -21,8 +21,17 @@ func (w *walker) namesKey(s string) bool {
 	if w.keyAbove(0) == "" || !isKeyName(s) || !keyMapForm().MatchString(above) {
 		return false
 	}
-	mentionsKeys := strings.Contains(strings.ToLower(above), "key") // a bare existingSecret map may hold a password
+	mentionsKeys := containsOneOf(strings.ToLower(above), "key", "mapping") // a bare existingSecret map may hold a password
 	return strings.ContainsAny(s, "-_.") && tierOf(s) != plain || s == w.keyAbove(0) || mentionsKeys && !looksSecret(s)
+}
+
+// isArgoReference reports whether s refers to a key of a Secret in the SSO settings of Argo CD. Argo CD looks up any
+// value there that starts with "$", but uses it as it is if the key is missing, so the key must look like a name.
+func (w *walker) isArgoReference(s string) bool {
+	if !w.embedded || len(w.document) == 0 {
+		return false
+	}
+	return isOneOf(w.document[len(w.document)-1].Key, "dex.config", "oidc.config") && isDollarName(s)
 }
 
 // isName reports whether s, under a key of tier t, is the name of a Secret, of one of its keys, or of a variable.

@@ -20,6 +20,22 @@ d: {password: $x7Gk-92mQ}
 `,
 			want: map[string][]string{"c.password": namedKey, "d.password": namedKey},
 		},
+		"ArgoSettings": {
+			reason: "The SSO settings refer to keys of any name, and a customization is named after its kind.",
+			text: `
+dex.config: |
+  clients: [{secret: $workflows-sso}, {secret: $x7Gk-92mQ}]
+  connectors: [{clientSecret: $dex-oauth2.secret}, {clientSecret: "$k8s-sso:oidc.auth0.clientSecret"}]
+other: {secret: $workflows-sso}
+resource.customizations.health.example.test_SealedSecret: "hs = {}\nreturn hs\n"
+resource.customizations.health.example.test_Password: return {}
+resource.customizations.health.example.test_Token: "password = \"hunter2\"\nreturn {}\n"
+`,
+			want: map[string][]string{
+				`["dex.config"]#clients[1].secret`: namedKey, "other.secret": namedKey,
+				`["resource.customizations.health.example.test_Token"]`: assignment,
+			},
+		},
 		"Names": {
 			reason: "Names of Secrets, of their keys and of variables are no secrets.",
 			text: `
@@ -31,6 +47,8 @@ d: {password: $x7Gk-92mQ}
 - {existingSecret: s3, accessKey: AWS_ACCESS_KEY_ID, secretKey: AWS_SECRET_ACCESS_KEY}
 - {secret: {name: s3, accessKey: access-key, secretKey: secret-key}}
 - {keys: {clientSecret: client-secret, password: password}}
+- {existingSecretMappings: {DB_PASS: DB_PASS, MAIL_PASSWORD: mail-password, API_TOKEN: token}}
+- {targetCredentialSecret: store, keystoreSecret: java, registrySecret: pull}
 `,
 		},
 		"NotNames": {
@@ -41,9 +59,11 @@ b: {secretName: db, password: my-password}
 c: {secretEnv: {LICENSE: MY_LICENSE_WORD}}
 d: {existingSecret: "", accessKey: admin, secretKey: secret-key}
 e: {secrets: [Xk29_abcd]}
+f: {existingSecretMappings: {DB_PASS: hunter2}, targetCredentialSecret: Xk29_abcd}
 `,
 			want: map[string][]string{
 				"a.secret": namedKey, "b.password": namedKey, "c.secretEnv.LICENSE": namedKey, "d.secretKey": namedKey, "e.secrets[0]": namedKey,
+				"f.existingSecretMappings.DB_PASS": namedKey, "f.targetCredentialSecret": namedKey,
 			},
 		},
 		"Scripts": {

@@ -29,6 +29,8 @@ const (
 	// nameStems lists substrings; every secret-like name contains at least one of them.
 	nameStems = "pass pw psk secret token cred cookie key auth"
 	keyMap    = `key(s|_?names|_?map(pings?)?)`
+	// argoCustomization starts the keys of Argo CD that end in a kind, such as ExternalSecret, and hold a script for it.
+	argoCustomization = "resource.customizations."
 )
 
 //nolint:gochecknoglobals // constant, and built on first use
@@ -40,7 +42,7 @@ var (
 	shortWordForm = lazy(`(^|[-./])(s3|k8s|v\d)($|[-./])`)
 	envNameForm   = lazy(`^[A-Z][A-Z0-9_]+$`)
 	// keyMapForm recognizes, by the end of its path, a map that holds the names of a Secret's keys.
-	keyMapForm = lazy(`(?i)(secret[_-]?` + keyMap + `|(existing\w*secret|secret_?ref)(\.?` + keyMap + `)?)$`)
+	keyMapForm = lazy(`(?i)(secret[_-]?` + keyMap + `|(existing\w*secret|secret_?ref)([._-]?(` + keyMap + `|mappings?))?)$`)
 )
 
 // tiersByEnding maps the last two words of a secret-like name to its tier. "*" matches any other word, or no word.
@@ -68,7 +70,8 @@ func tiersByEnding() map[[2]string]tier {
 		authenticator hash`)
 	add(objectName, "secret secrets", `pull tls cert certs certificate certificates ca mounted scripts config env from
 		image storage ssh key keys users password token credentials creds auth vars volume external ingress account
-		custom extra ref source target kubeconfig license backup sealed name k8s kube kubernetes`)
+		custom extra ref source target kubeconfig license backup sealed name k8s kube kubernetes
+		credential cred passwords keystore truststore keytab htpasswd connection registry repository`)
 	add(objectName, "env envs vars data", "secret secrets env")
 	add(accessID, "key keys", "access")
 	add(credential, "key keys", `api private signing encryption encrypt decryption license master account hmac unseal
@@ -87,7 +90,7 @@ func tierOf(name string) tier {
 	if name == "secureJsonData" || name == "secureSettings" {
 		return passwords // Grafana encrypts every value under these keys
 	}
-	if !hasNameStem(name) {
+	if !hasNameStem(name) || strings.HasPrefix(name, argoCustomization) {
 		return plain
 	}
 	words, last := nameWords(name)

@@ -9,8 +9,8 @@ var (
 	// variableForm matches whole values that tools resolve: $VAR, Argo CD's $name:key, %(x)s, %ENV%, {env.X}.
 	variableForm = lazy(`^(\$[A-Za-z_]+|\$[A-Z][A-Z0-9_]*|\$[A-Za-z][A-Za-z-]*([.:][\w-]+)+|` +
 		`%\(\w+\)s|%[A-Z][A-Z0-9_]*%|%[sdvq]|\{[A-Za-z_][\w.:-]*\}|\$\{?[0-9@*#]\}?)$`)
-	// secretKeyForm matches Argo CD's $slack-token, and leetForm the passwords that look like it.
-	secretKeyForm = lazy(`^\$[A-Za-z][A-Za-z0-9]*(-[A-Za-z0-9]+)+$`)
+	// secretKeyForm matches Argo CD's $slack-token and $sso:oidc.secret, and leetForm the passwords that look like it.
+	secretKeyForm = lazy(`^\$[A-Za-z][A-Za-z0-9]*([-_.:][A-Za-z0-9]+)+$`)
 	leetForm      = lazy(`(?i)^\$(uper|ecret|ecure|trong)`)
 	storeForm     = lazy(`^(ref\+[a-z0-9]+://|secretref\+|((>>)?vault|bao|env|file|pullsecret|awssm|ssm|secretsmanager|` +
 		`akeyless|<path):|(op|k8s|kubernetes|keyvault|gcpsm|azurekv|doppler)://|ext:/|secret:[a-z0-9.-]+/|` +
@@ -99,8 +99,16 @@ func isReference(s string) bool {
 	// Recognize the output of kubeseal --raw, which starts with the length of its session key, 512.
 	const minRaw = (2+512+16)*4/3 + 1
 	isSealed := len(s) >= minRaw && strings.HasPrefix(s, "Ag") && s[2] <= 'D' && consistsOf(s, base64Bytes)
-	isKey := secretKeyForm().MatchString(s) && isWordLike(s) && hasNameStem(s) && !leetForm().MatchString(s)
+	isKey := isDollarName(s) && hasNameStem(s)
 	return isSealed || isKey || variableForm().MatchString(s) || storeForm().MatchString(s) || encryptedForm().MatchString(s)
+}
+
+// isDollarName reports whether s is "$" and a name of several words.
+func isDollarName(s string) bool {
+	if !secretKeyForm().MatchString(s) || leetForm().MatchString(s) {
+		return false
+	}
+	return isWordLike(s) || isWordLike(shortWordForm().ReplaceAllString(s[1:], "${1}word${3}"))
 }
 
 // isTextReference reports whether a shell or a program would expand the word s. A hash such as $2a$10$... is literal.

@@ -182,7 +182,7 @@ func (w *walker) entry(rule string, t tier, v any, siblings map[string]any, dept
 	case string:
 		named := t.check(v, siblings)
 		inScript := w.embedded && strings.Contains(w.keyAbove(0), " ") && isTextReference(v) // as in echo "password: $PW"
-		if named == literal && (inScript || w.namesKey(v) || w.isName(t, v, siblings) || isScript(v) ||
+		if named == literal && (inScript || w.isArgoReference(v) || w.namesKey(v) || w.isName(t, v, siblings) || isScript(v) ||
 			isOneOf(t, secretOrName, objectName) && holdsOnlyNames(v)) {
 			named = clean
 		}
