@@ -5,11 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
@@ -49,7 +51,7 @@ func (p *publication) readApplied(apps []*argocd.Application) error {
 		doc, problem := valuesinput.Managed(platform.Read(r.ID))
 		problems := []finding.Finding{problem}
 		if doc != nil {
-			problems = scanner.Values(r.ID, "", doc, 0)
+			problems = secretsIn(scanner, r.ID, "", doc)
 		}
 		if len(problems) > 0 {
 			p.add(finding.Warning, problems[0].Rule, r.ID.String(), "managed values not published: "+problems[0].Message, "pass --repo DIR")
@@ -128,13 +130,14 @@ func (p *publication) managedOf(scanner *scan.Scanner, at layout.Values, text []
 		p.refuse(id.String(), file, ruleManagedUnread, err.Error(), "run kubectl apl reconcile")
 		return catalog.Managed{}, false
 	}
-	clean := true
-	for _, f := range scanner.Values(id, file, doc, 0) {
-		if !scan.Accepted(f) {
-			clean, p.Findings = false, append(p.Findings, f)
-		}
-	}
-	return catalog.Managed{App: id, Text: body}, clean
+	secrets := secretsIn(scanner, id, file, doc)
+	p.Findings = append(p.Findings, secrets...)
+	return catalog.Managed{App: id, Text: body}, len(secrets) == 0
+}
+
+// secretsIn returns the findings that would keep values out of git. Placeholders and well-known defaults do not.
+func secretsIn(scanner *scan.Scanner, id app.ID, file string, doc *values.Document) []finding.Finding {
+	return slices.DeleteFunc(scanner.Values(id, file, doc, 0), func(f finding.Finding) bool { return f.Severity != finding.Error })
 }
 
 func (p *publication) refuse(app, file, rule, message, next string) {
