@@ -28,20 +28,6 @@ type Access struct {
 	CA, SSHKey, KnownHosts                 []byte
 }
 
-// FromSecret reads the data of the platform's git Secret.
-func FromSecret(data map[string][]byte) (Access, error) {
-	text := func(key string) string { return strings.TrimSpace(string(data[key])) }
-	a := Access{
-		URL: text("repoUrl"), Branch: cmp.Or(text("branch"), "main"), Email: text("email"),
-		Username: text("username"), Password: strings.TrimRight(string(data["password"]), "\r\n"),
-		CA: data["ca.crt"], SSHKey: data["sshPrivateKey"], KnownHosts: data["knownHosts"],
-	}
-	if a.URL == "" {
-		return Access{}, errors.New("the git Secret has no repoUrl; set it to the URL of the values repo")
-	}
-	return a, nil
-}
-
 // remote is a checked Access.
 type remote struct {
 	url      string // without credentials

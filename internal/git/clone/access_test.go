@@ -48,16 +48,6 @@ func withUser(address string, user *url.Userinfo) string {
 	return strings.Replace(address, "://", "://"+user.String()+"@", 1)
 }
 
-func TestFromSecret(t *testing.T) {
-	a, err := FromSecret(map[string][]byte{"repoUrl": []byte("https://example.com/v.git\n"), "password": []byte(" p \n")})
-	if err != nil || a.URL != "https://example.com/v.git" || a.Branch != "main" || a.Password != " p " {
-		t.Errorf("got %+v, %v", a, err)
-	}
-	if _, err := FromSecret(nil); err == nil || !strings.Contains(err.Error(), "repoUrl") {
-		t.Errorf("without data: %v", err)
-	}
-}
-
 func TestPassword(t *testing.T) {
 	f := start(t, gitserver.Options{User: "admin", Password: password})
 	f.access.Username, f.access.Password, f.access.URL = "", "", withUser(f.server.URL, url.UserPassword("admin", password))
