@@ -126,7 +126,7 @@ func (f *Remotes) connect(ctx context.Context, address, gitDir string, do func(c
 			return err
 		}
 	}
-	r.git = r.git.WithConfig("core.hooksPath="+os.DevNull, "fetch.unpackLimit=1")
+	r.git = r.git.WithConfig("core.hooksPath=" + os.DevNull)
 	// Pass these variables to git as settings. Go honors them for all other downloads, but git may not.
 	for key, variable := range map[string]string{"http.sslcainfo": "SSL_CERT_FILE", "http.sslcapath": "SSL_CERT_DIR"} {
 		if path := r.env.Or(variable, ""); exists(path) && r.config.Get(key).Key == "" {

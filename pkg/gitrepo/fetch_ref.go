@@ -3,6 +3,7 @@ package gitrepo
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"regexp"
@@ -12,6 +13,8 @@ import (
 	"github.com/Masterminds/semver/v3"
 	"github.com/go-git/go-git/v5/plumbing"
 	"github.com/go-git/go-git/v5/plumbing/object"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/git/stall"
 )
 
 // abbreviated matches the revisions that Argo CD treats as abbreviated commit IDs.
@@ -22,7 +25,8 @@ var abbreviated = regexp.MustCompile(`^[0-9a-f]{7,39}$`)
 func (r *Repo) fetchRevision(ctx context.Context, remote, revision string) (commit string, err error) {
 	wanted := revision
 	if objectID.MatchString(revision) {
-		if err = r.fetch(ctx, remote, 1, revision+":"+fetchedRef); err != nil { // some servers refuse a fetch by ID
+		err = r.fetch(ctx, remote, 1, revision+":"+fetchedRef)
+		if err != nil && !errors.Is(err, stall.ErrStalled) { // some servers refuse a fetch by ID
 			err = r.fetch(ctx, remote, 0, "+refs/heads/*:refs/heads/*", "+refs/tags/*:refs/tags/*")
 		}
 	} else if revision, _, err = r.resolveRemote(ctx, remote, revision); err == nil {

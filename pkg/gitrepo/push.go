@@ -11,10 +11,17 @@ import (
 
 	gogit "github.com/go-git/go-git/v5"
 	"github.com/go-git/go-git/v5/config"
+	"github.com/go-git/go-git/v5/plumbing/transport"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/git/stall"
 )
 
-// pushTime is the timeout for each operation on the upstream remote.
-const pushTime = 2 * time.Minute
+const (
+	// pushTime is the timeout for each operation on the upstream remote that keeps making progress.
+	pushTime = 10 * time.Minute
+	// hookTime is the time for which a push with a pre-push hook may be silent. A busy hook looks like a stalled server.
+	hookTime = 2 * time.Minute
+)
 
 // Pushed is the result of Push.
 type Pushed struct {
@@ -87,7 +94,12 @@ func (p *push) withGit(ctx context.Context, commit string) error {
 		return err
 	}
 	spec := commit + ":" + branchPrefix + p.Branch
-	report, err := p.repo.git.Output(ctx, "push", "--porcelain", "--no-progress", "--", p.remote, spec)
+	if len(p.repo.hooks("pre-push")) > 0 {
+		ctx = stall.WithLimit(ctx, hookTime)
+	}
+	report, err := stall.Run(ctx, func(ctx context.Context) (string, error) {
+		return p.repo.git.Output(ctx, "push", "--porcelain", "--progress", "--", p.remote, spec)
+	})
 	if err != nil && remoteMoved.MatchString(report) {
 		return fmt.Errorf("%w: %w", errRemoteMoved, err)
 	}
@@ -117,8 +129,11 @@ func (p *push) withGoGit(ctx context.Context) error {
 	defer stop()
 	specs := []config.RefSpec{config.RefSpec(branchPrefix + p.head.Branch + ":" + branchPrefix + p.Branch)}
 	for _, address := range p.repo.pushURLs(p.remote) {
-		err := p.repo.goGitRemote(address).PushContext(ctx, &gogit.PushOptions{RefSpecs: specs})
-		if p.Already = errors.Is(err, gogit.NoErrAlreadyUpToDate); err != nil && !p.Already {
+		_, err := stall.Run(ctx, func(ctx context.Context) (string, error) {
+			return "", p.repo.pushWithGoGit(ctx, address, specs)
+		})
+		p.Already = errors.Is(err, gogit.NoErrAlreadyUpToDate)
+		if err != nil && !p.Already {
 			if strings.Contains(err.Error(), "non-fast-forward") {
 				err, p.next = errRemoteMoved, pullFirst
 			}
@@ -126,4 +141,16 @@ func (p *push) withGoGit(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+func (r *Repo) pushWithGoGit(ctx context.Context, address string, specs []config.RefSpec) error {
+	endpoint, err := transport.NewEndpoint(address)
+	if err != nil {
+		return err
+	}
+	options := &gogit.PushOptions{RefSpecs: specs}
+	if strings.HasPrefix(endpoint.Protocol, "http") {
+		options.Auth = &stall.HTTPLogin{User: endpoint.User, Password: endpoint.Password, Progress: stall.Progress(ctx)}
+	}
+	return r.goGitRemote(ctx, address).PushContext(ctx, options)
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"regexp"
 	"slices"
 	"strings"
@@ -11,33 +12,46 @@ import (
 	gogit "github.com/go-git/go-git/v5"
 	"github.com/go-git/go-git/v5/config"
 	"github.com/go-git/go-git/v5/plumbing"
+	"github.com/go-git/go-git/v5/storage/filesystem"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/git/stall"
 )
 
-func (r *Repo) goGitRemote(address string) *gogit.Remote {
-	return gogit.NewRemote(r.objects[0], &config.RemoteConfig{Name: "origin", URLs: []string{address}})
+func (r *Repo) goGitRemote(ctx context.Context, address string) *gogit.Remote {
+	storage := watchedStorage{r.objects[0], stall.Progress(ctx)}
+	return gogit.NewRemote(storage, &config.RemoteConfig{Name: "origin", URLs: []string{address}})
+}
+
+// watchedStorage reports go-git's work on objects as progress, because go-git itself reports only the server's messages.
+type watchedStorage struct {
+	*filesystem.Storage
+	progress io.Writer
+}
+
+func (s watchedStorage) EncodedObject(kind plumbing.ObjectType, id plumbing.Hash) (plumbing.EncodedObject, error) {
+	_, _ = s.progress.Write(id[:]) // it never fails
+	return s.Storage.EncodedObject(kind, id)
+}
+
+func (s watchedStorage) PackfileWriter() (io.WriteCloser, error) {
+	pack, err := s.Storage.PackfileWriter()
+	if err != nil {
+		return nil, err
+	}
+	return struct {
+		io.Writer
+		io.Closer
+	}{io.MultiWriter(pack, s.progress), pack}, nil
 }
 
 // listRemote returns the object IDs of a remote's refs by name. Annotated tags are resolved to their commits.
 func (r *Repo) listRemote(ctx context.Context, remote string) (map[string]string, error) {
-	ids := map[string]string{}
-	out, err := r.git.Output(ctx, "ls-remote", "--", remote)
-	for line := range strings.Lines(out) {
-		if id, name, _ := strings.Cut(strings.TrimSpace(line), "\t"); objectID.MatchString(id) {
-			ids[name] = id
+	ids, err := stall.Run(ctx, func(ctx context.Context) (map[string]string, error) {
+		if r.git.Found() {
+			return r.listWithGit(ctx, remote)
 		}
-	}
-	if !r.git.Found() {
-		var refs []*plumbing.Reference
-		refs, err = r.goGitRemote(remote).ListContext(ctx, &gogit.ListOptions{PeelingOption: gogit.AppendPeeled})
-		for _, ref := range refs {
-			ids[ref.Name().String()] = ref.Hash().String()
-		}
-		for _, ref := range refs {
-			if ref.Type() == plumbing.SymbolicReference {
-				ids[ref.Name().String()] = ids[ref.Target().String()]
-			}
-		}
-	}
+		return r.listWithGoGit(ctx, remote)
+	})
 	for name, id := range ids {
 		if tag, ok := strings.CutSuffix(name, "^{}"); ok {
 			ids[tag] = id
@@ -47,20 +61,53 @@ func (r *Repo) listRemote(ctx context.Context, remote string) (map[string]string
 	return ids, err
 }
 
+func (r *Repo) listWithGit(ctx context.Context, remote string) (map[string]string, error) {
+	ids := map[string]string{}
+	out, err := r.git.Output(ctx, "ls-remote", "--", remote)
+	for line := range strings.Lines(out) {
+		if id, name, _ := strings.Cut(strings.TrimSpace(line), "\t"); objectID.MatchString(id) {
+			ids[name] = id
+		}
+	}
+	return ids, err
+}
+
+func (r *Repo) listWithGoGit(ctx context.Context, remote string) (map[string]string, error) {
+	ids := map[string]string{}
+	refs, err := r.goGitRemote(ctx, remote).ListContext(ctx, &gogit.ListOptions{PeelingOption: gogit.AppendPeeled})
+	for _, ref := range refs {
+		ids[ref.Name().String()] = ref.Hash().String()
+	}
+	for _, ref := range refs {
+		if ref.Type() == plumbing.SymbolicReference {
+			ids[ref.Name().String()] = ids[ref.Target().String()]
+		}
+	}
+	return ids, err
+}
+
 // fetch fetches refspecs with the given history depth. A depth of 0 fetches the full history.
 func (r *Repo) fetch(ctx context.Context, remote string, depth int, specs ...string) error {
-	if r.git.Found() {
-		args := []string{"fetch", "--quiet", "--no-tags", "--no-recurse-submodules"}
+	_, err := stall.Run(ctx, func(ctx context.Context) (string, error) {
+		if !r.git.Found() {
+			return "", r.fetchWithGoGit(ctx, remote, depth, specs)
+		}
+		args := []string{"fetch", "--progress", "--no-tags", "--no-recurse-submodules"}
 		if depth > 0 {
 			args = append(args, fmt.Sprint("--depth=", depth))
 		}
-		return r.git.Run(ctx, slices.Concat(args, []string{"--", remote}, specs)...)
-	}
-	options := &gogit.FetchOptions{Depth: depth, Tags: gogit.NoTags}
+		// git shows the progress of a download only if it keeps the pack.
+		return r.git.WithConfig("fetch.unpackLimit=1").Output(ctx, slices.Concat(args, []string{"--", remote}, specs)...)
+	})
+	return err
+}
+
+func (r *Repo) fetchWithGoGit(ctx context.Context, remote string, depth int, specs []string) error {
+	options := &gogit.FetchOptions{Depth: depth, Tags: gogit.NoTags, Progress: stall.Progress(ctx)}
 	for _, spec := range specs {
 		options.RefSpecs = append(options.RefSpecs, config.RefSpec(spec))
 	}
-	if err := r.goGitRemote(remote).FetchContext(ctx, options); !errors.Is(err, gogit.NoErrAlreadyUpToDate) {
+	if err := r.goGitRemote(ctx, remote).FetchContext(ctx, options); !errors.Is(err, gogit.NoErrAlreadyUpToDate) {
 		return err
 	}
 	return nil

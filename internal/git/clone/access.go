@@ -18,6 +18,7 @@ import (
 	githttp "github.com/go-git/go-git/v5/plumbing/transport/http"
 	"github.com/go-git/go-git/v5/plumbing/transport/ssh"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/git/stall"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 )
 
@@ -35,7 +36,8 @@ type remote struct {
 	email    string
 	endpoint transport.Endpoint
 	client   transport.Transport
-	auth     transport.AuthMethod
+	key      *ssh.PublicKeys // for SSH
+	login    stall.HTTPLogin // for HTTP
 	secrets  []string
 }
 
@@ -54,7 +56,9 @@ func (c *Clone) newRemote(a Access) (*remote, error) {
 	} else {
 		err = r.useHTTP(a, e)
 	}
-	if r.url, r.endpoint = e.String(), *e; redact.URL(r.url) != r.url {
+	r.url = e.String()
+	r.endpoint = *e
+	if redact.URL(r.url) != r.url {
 		return nil, errors.New("repoUrl has a query or unescaped credentials; put the login in username and password of the git Secret")
 	}
 	return r, err
@@ -70,7 +74,8 @@ func (r *remote) useHTTP(a Access, e *transport.Endpoint) error {
 	}
 	if login.Username != "" {
 		header := base64.StdEncoding.EncodeToString([]byte(login.Username + ":" + login.Password))
-		r.auth, r.secrets = &login, []string{cmp.Or(login.Password, login.Username), header}
+		r.login = stall.HTTPLogin{User: login.Username, Password: login.Password}
+		r.secrets = []string{cmp.Or(login.Password, login.Username), header}
 	}
 	e.User, e.Password, e.CaBundle, e.Path = "", "", a.CA, strings.TrimSuffix(e.Path, "/")
 	// go-git copies the transport for each session with a CA, and never closes the copy's idle connections.
@@ -106,12 +111,17 @@ func (r *remote) useSSH(a Access, e *transport.Endpoint, dir string) error {
 	}
 	key.HostKeyCallback = hosts.HostKeyCallback()
 	key.HostKeyAlgorithms = hosts.HostKeyAlgorithms(net.JoinHostPort(e.Host, strconv.Itoa(cmp.Or(e.Port, ssh.DefaultPort))))
-	r.client, r.auth = ssh.DefaultClient, key
+	r.client = ssh.DefaultClient
+	r.key = key
+	e.Proxy = expireAfter(connectTime + transferTime)
 	return nil
 }
 
-// explain returns an error with the next step, if one is known. It does not wrap err, which can quote credentials.
+// explain returns an error with the next step, if one is known. It wraps no error that can quote credentials.
 func (r *remote) explain(err error) error {
+	if errors.Is(err, stall.ErrStalled) {
+		return fmt.Errorf("%s: %w; check the server, and the network to it", r.url, err)
+	}
 	text := redact.Text(err.Error(), r.secrets...)
 	switch {
 	case errors.Is(err, transport.ErrAuthenticationRequired), errors.Is(err, transport.ErrAuthorizationFailed):

@@ -152,7 +152,9 @@ func serveGit(ctx context.Context, conn net.Conn, config *ssh.ServerConfig) {
 		request := <-requests
 		_ = request.Reply(true, nil)
 		service, dir, _ := strings.Cut(string(request.Payload[4:]), " ")
-		cmd := exec.CommandContext(ctx, "git", strings.TrimPrefix(service, "git-"), strings.Trim(dir, "'"))
+		dir = strings.Trim(dir, "'")
+		cmd := exec.CommandContext(ctx, "git", strings.TrimPrefix(service, "git-"), dir)
+		cmd.Env = append(os.Environ(), "GIT_CONFIG_GLOBAL="+filepath.Join(dir, "global"))
 		input, _ := cmd.StdinPipe()
 		cmd.Stdout, cmd.Stderr = channel, channel.Stderr()
 		go func() { _, _ = io.Copy(input, channel); _ = input.Close() }()
@@ -164,8 +166,8 @@ func serveGit(ctx context.Context, conn net.Conn, config *ssh.ServerConfig) {
 
 func TestSSH(t *testing.T) {
 	f := start(t, gitserver.Options{})
-	address, key, hosts := serveSSH(t)
-	f.access.URL, f.access.SSHKey, f.access.KnownHosts = "ssh://git@"+address+f.server.Dir, key, hosts
+	f.useSSH(t)
+	address, _, _ := strings.Cut(strings.TrimPrefix(f.access.URL, "ssh://git@"), "/")
 	f.roundTrip("a", "1")
 	f.server.Commit(t, "Other", files{"other": ""})
 	f.roundTrip("a", "2")

@@ -18,6 +18,7 @@ import (
 	"github.com/go-git/go-git/v5/plumbing/revlist"
 	"github.com/go-git/go-git/v5/storage/filesystem"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/git/stall"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
@@ -75,7 +76,8 @@ func (c *Clone) Sync(ctx context.Context, a Access) (commit string, err error) {
 		c.updates++ // count the unpushed commit that Sync is about to drop
 	}
 	fresh := c.base.IsZero() || c.updates >= maxUpdates || r.url != c.remote.url || r.branch != c.remote.branch
-	if err = c.sync(ctx, r, fresh); err != nil && !fresh && c.base.IsZero() {
+	err = c.sync(ctx, r, fresh)
+	if err != nil && !fresh && c.base.IsZero() && !errors.Is(err, stall.ErrStalled) {
 		err = c.sync(ctx, r, true) // the folder may be damaged
 	}
 	if err != nil {
@@ -129,7 +131,8 @@ func (c *Clone) empty() error {
 
 func (c *Clone) fetch(ctx context.Context, s *session, have plumbing.Hash) error {
 	c.updates++
-	if c.reader = nil; c.store.HasEncodedObject(s.head) == nil {
+	c.reader = nil
+	if c.store.HasEncodedObject(s.head) == nil {
 		return nil
 	}
 	if err := s.fetch(ctx, c.store, have); err != nil {

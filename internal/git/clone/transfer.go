@@ -2,7 +2,6 @@ package clone
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -16,17 +15,20 @@ import (
 	"github.com/go-git/go-git/v5/plumbing/protocol/packp/sideband"
 	"github.com/go-git/go-git/v5/plumbing/transport"
 	"github.com/go-git/go-git/v5/storage/filesystem"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/git/stall"
 )
 
 const (
 	connectTime  = 20 * time.Second
-	transferTime = 2 * time.Minute
+	transferTime = 10 * time.Minute // for a transfer that keeps making progress
 )
 
 // session is a connection for one fetch or push. go-git's Remote is not used: it reads every tree of the history for
 // each push, and cannot require the remote's head to be the one that a plan was based on.
 type session struct {
 	transport.Session
+	login  stall.HTTPLogin
 	offers *capability.List
 	head   plumbing.Hash
 }
@@ -35,7 +37,8 @@ type session struct {
 func (r *remote) connect(ctx context.Context, push bool) (*session, error) {
 	ctx, stop := context.WithTimeout(ctx, connectTime)
 	defer stop()
-	s, done := &session{}, make(chan error)
+	s := &session{login: r.login}
+	done := make(chan error)
 	go func() {
 		err := s.open(ctx, r, push)
 		select {
@@ -59,11 +62,16 @@ func (r *remote) connect(ctx context.Context, push bool) (*session, error) {
 }
 
 func (s *session) open(ctx context.Context, r *remote, push bool) (err error) {
+	var auth transport.AuthMethod = &s.login
+	if r.key != nil {
+		auth = r.key
+	}
+	endpoint := r.endpoint // copied, because go-git changes the endpoint on a redirect
 	var opened transport.Session
-	if endpoint := r.endpoint; push { // copied, because go-git changes the endpoint on a redirect
-		opened, err = r.client.NewReceivePackSession(&endpoint, r.auth)
+	if push {
+		opened, err = r.client.NewReceivePackSession(&endpoint, auth)
 	} else {
-		opened, err = r.client.NewUploadPackSession(&endpoint, r.auth)
+		opened, err = r.client.NewUploadPackSession(&endpoint, auth)
 	}
 	if err != nil {
 		return err
@@ -87,10 +95,21 @@ func (s *session) close() {
 	}
 }
 
-// fetch downloads the remote's head as a pack. The have argument is a local commit, or zero for a new shallow clone.
-func (s *session) fetch(ctx context.Context, store *filesystem.Storage, have plumbing.Hash) (err error) {
+// transfer runs the session's fetch or push, and gives up if it stalls. The connection goes to that call, which closes
+// it, because the call can outlive transfer.
+func transfer[T any](ctx context.Context, s *session, do func(context.Context, transport.Session) (T, error)) (T, error) {
 	ctx, stop := context.WithTimeout(ctx, transferTime)
 	defer stop()
+	connection := s.Session
+	s.Session = nil
+	return stall.Run(ctx, func(ctx context.Context) (T, error) {
+		defer connection.Close() //nolint:errcheck // the result is known by then
+		return do(ctx, connection)
+	})
+}
+
+// fetch downloads the remote's head as a pack. The have argument is a local commit, or zero for a new shallow clone.
+func (s *session) fetch(ctx context.Context, store *filesystem.Storage, have plumbing.Hash) (err error) {
 	request := packp.NewUploadPackRequestFromCapabilities(s.offers)
 	request.Wants = []plumbing.Hash{s.head}
 	if request.Shallows, err = store.Shallow(); err != nil {
@@ -100,36 +119,59 @@ func (s *session) fetch(ctx context.Context, store *filesystem.Storage, have plu
 		request.Haves = []plumbing.Hash{have}
 	}
 	if s.offers.Supports(capability.Shallow) {
-		if err = request.Capabilities.Set(capability.Shallow); have.IsZero() {
+		if err := request.Capabilities.Set(capability.Shallow); err != nil {
+			return err
+		}
+		if have.IsZero() {
 			request.Depth = packp.DepthCommits(depth)
 		}
 	}
-	response, errFetch := s.Session.(transport.UploadPackSession).UploadPack(ctx, request)
-	if err = cmp.Or(errFetch, err); err != nil {
+	shallows, err := transfer(ctx, s, func(ctx context.Context, connection transport.Session) ([]plumbing.Hash, error) {
+		response, err := connection.(transport.UploadPackSession).UploadPack(ctx, request)
+		if err != nil {
+			return nil, err
+		}
+		defer response.Close() //nolint:errcheck // read only
+		var pack io.Reader = download{response, stall.Progress(ctx)}
+		if request.Capabilities.Supports(capability.Sideband64k) || request.Capabilities.Supports(capability.Sideband) {
+			pack = sideband.NewDemuxer(sideband.Sideband64k, pack)
+		}
+		return response.Shallows, packfile.UpdateObjectStorage(store, pack)
+	})
+	if err != nil || len(shallows) == 0 {
 		return err
 	}
-	defer response.Close() //nolint:errcheck // read only
-	var pack io.Reader = response
-	if request.Capabilities.Supports(capability.Sideband64k) || request.Capabilities.Supports(capability.Sideband) {
-		pack = sideband.NewDemuxer(sideband.Sideband64k, response)
+	return store.SetShallow(shallows)
+}
+
+// download reports what a server sends as progress, except for the empty packets that git sends while it hangs. go-git
+// reads such a packet as four bytes of length and one of content.
+type download struct {
+	response io.Reader
+	progress io.Writer
+}
+
+func (d download) Read(buffer []byte) (int, error) {
+	n, err := d.response.Read(buffer)
+	if len(buffer) > 4 {
+		_, _ = d.progress.Write(buffer[:n]) // it never fails
 	}
-	if err := packfile.UpdateObjectStorage(store, pack); err != nil || len(response.Shallows) == 0 {
-		return err
-	}
-	return store.SetShallow(response.Shallows)
+	return n, err
 }
 
 // push sends objects, and moves the branch from the session's head to commit.
 func (s *session) push(ctx context.Context, store *filesystem.Storage, branch plumbing.ReferenceName, commit plumbing.Hash, objects []plumbing.Hash) error {
-	ctx, stop := context.WithTimeout(ctx, transferTime)
-	defer stop()
 	var pack bytes.Buffer
 	if _, err := packfile.NewEncoder(&pack, store, false).Encode(objects, 0); err != nil {
 		return err
 	}
 	request := packp.NewReferenceUpdateRequestFromCapabilities(s.offers)
-	request.Commands, request.Packfile = []*packp.Command{{Name: branch, Old: s.head, New: commit}}, io.NopCloser(&pack)
-	report, err := s.Session.(transport.ReceivePackSession).ReceivePack(ctx, request)
+	request.Commands = []*packp.Command{{Name: branch, Old: s.head, New: commit}}
+	report, err := transfer(ctx, s, func(ctx context.Context, connection transport.Session) (*packp.ReportStatus, error) {
+		s.login.Progress = stall.Progress(ctx)
+		request.Packfile = io.NopCloser(io.TeeReader(&pack, stall.Progress(ctx)))
+		return connection.(transport.ReceivePackSession).ReceivePack(ctx, request)
+	})
 	if err == nil && report == nil {
 		return errors.New("the server did not confirm the push")
 	}

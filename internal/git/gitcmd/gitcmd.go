@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -15,6 +16,7 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/procgroup"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/stall"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 )
 
@@ -75,7 +77,8 @@ func (g Git) WithInput(text string) Git {
 	return g
 }
 
-// Output returns git's standard output, even if git fails. Cancelling ctx stops git and its child processes.
+// Output returns git's standard output, even if git fails. Cancelling ctx stops git and its child processes. Within
+// stall.Run, all that git prints counts as progress.
 func (g Git) Output(ctx context.Context, args ...string) (string, error) {
 	if !g.Found() {
 		return "", fmt.Errorf("git %s: %w", args[0], exec.ErrNotFound)
@@ -90,7 +93,9 @@ func (g Git) Output(ctx context.Context, args ...string) (string, error) {
 	var stdout, stderr limitedBuffer
 	cmd := exec.CommandContext(ctx, g.path, append(g.config, args...)...)
 	cmd.Dir, cmd.Env, cmd.WaitDelay = g.Dir, g.env, grace
-	cmd.Stdin, cmd.Stdout, cmd.Stderr = strings.NewReader(g.input), &stdout, &stderr
+	cmd.Stdin = strings.NewReader(g.input)
+	cmd.Stdout = io.MultiWriter(&stdout, stall.Progress(ctx))
+	cmd.Stderr = io.MultiWriter(&stderr, stall.Progress(ctx))
 	if g.Lock != nil {
 		cmd.ExtraFiles = []*os.File{g.Lock}
 	}
@@ -131,12 +136,16 @@ func (g Git) Records(ctx context.Context, input []string, args ...string) ([]str
 var (
 	unprintable = regexp.MustCompile(`[^\PC\r\n]`)
 	lineBreaks  = regexp.MustCompile(`\s*[\r\n]`)
+	// meter matches a line of git's progress meters.
+	meter = regexp.MustCompile(`(remote: )?(\b(Enumerating|Counting|Compressing|Writing|Receiving|Unpacking) objects: +\d|` +
+		`(Resolving deltas|Checking connectivity): +\d|Delta compression using up to \d|Total \d+ \(delta \d)[^\r\n]*`)
 )
 
 // Sanitize returns the end of a message from git, a hook or a server, without credentials and control characters.
 func (g Git) Sanitize(text string) string {
 	// Mask before truncating, so that a truncated credential cannot escape the mask.
 	text = redact.Text(text[max(0, len(text)-32*maxMessage):], g.Secrets...)
+	text = meter.ReplaceAllString(text, "")
 	text = strings.TrimSpace(lineBreaks.ReplaceAllString(unprintable.ReplaceAllString(text, " "), "\n"))
 	if len(text) > maxMessage {
 		text = "..." + text[len(text)-maxMessage:]

@@ -1,0 +1,110 @@
+// Package stall ends a git transfer that has stopped making progress, and lets a slow one go on.
+package stall
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"time"
+)
+
+const (
+	defaultLimit = 40 * time.Second
+	// grace is the time that a cancelled transfer has to return. It is longer than the time that gitcmd gives to git.
+	grace = 5 * time.Second
+)
+
+// ErrStalled means that a transfer was ended because it made no progress.
+var ErrStalled = errors.New("the git server has stalled")
+
+type (
+	limitKey    struct{}
+	progressKey struct{}
+)
+
+// WithLimit sets the time for which Run waits for progress. The default is 40 seconds.
+func WithLimit(ctx context.Context, limit time.Duration) context.Context {
+	return context.WithValue(ctx, limitKey{}, limit)
+}
+
+// Run calls transfer, and cancels it once nothing has been written to Progress of its context for the time limit. The
+// error is then ErrStalled. go-git's SSH client can block whatever its context says, so a transfer that does not return
+// soon after a cancellation is left behind. It must therefore not change its caller's variables.
+func Run[T any](ctx context.Context, transfer func(context.Context) (T, error)) (T, error) {
+	limit, ok := ctx.Value(limitKey{}).(time.Duration)
+	if !ok {
+		limit = defaultLimit
+	}
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	timer := time.AfterFunc(limit, func() { cancel(fmt.Errorf("%w: no progress for %s", ErrStalled, limit)) })
+	defer timer.Stop()
+
+	type result struct {
+		value T
+		err   error
+	}
+	done := make(chan result, 1)
+	go func() {
+		value, err := transfer(context.WithValue(ctx, progressKey{}, watchdog{timer, limit}))
+		done <- result{value, err}
+	}()
+	var r result
+	select {
+	case r = <-done:
+	case <-ctx.Done():
+		select {
+		case r = <-done:
+		case <-time.After(grace):
+			r.err = ctx.Err()
+		}
+	}
+	if cause := context.Cause(ctx); r.err != nil && errors.Is(cause, ErrStalled) {
+		return r.value, cause
+	}
+	return r.value, r.err
+}
+
+// Progress returns a writer that discards its input, and takes each write as progress of the transfer that ctx belongs
+// to, if there is one.
+func Progress(ctx context.Context) io.Writer {
+	if w, ok := ctx.Value(progressKey{}).(watchdog); ok {
+		return w
+	}
+	return io.Discard
+}
+
+type watchdog struct {
+	timer *time.Timer
+	limit time.Duration
+}
+
+func (w watchdog) Write(data []byte) (int, error) {
+	w.timer.Reset(w.limit)
+	return len(data), nil
+}
+
+// HTTPLogin is an AuthMethod of go-git's HTTP transport that also reports the progress of uploads. go-git copies a pack
+// into memory before it sends it, and shows its requests to nothing else.
+type HTTPLogin struct {
+	User, Password string    // without a user, requests are anonymous
+	Progress       io.Writer // can be nil
+}
+
+// SetAuth adds the login to a request, and copies its body to Progress while it is sent.
+func (l *HTTPLogin) SetAuth(r *http.Request) {
+	if l.User != "" {
+		r.SetBasicAuth(l.User, l.Password)
+	}
+	if r.Body != nil && l.Progress != nil {
+		r.Body = io.NopCloser(io.TeeReader(r.Body, l.Progress))
+	}
+}
+
+// Name returns the name of the method.
+func (l *HTTPLogin) Name() string { return "http-basic-auth" }
+
+// String leaves out the user too, because it can be a token.
+func (l *HTTPLogin) String() string { return l.Name() }
