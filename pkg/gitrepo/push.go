@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"regexp"
 	"strings"
 	"time"
@@ -13,6 +14,7 @@ import (
 	"github.com/go-git/go-git/v5/config"
 	"github.com/go-git/go-git/v5/plumbing/transport"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/stall"
 )
 
@@ -85,6 +87,8 @@ var (
 	// remoteMoved matches git's report of a branch that moved before or during the push.
 	remoteMoved = regexp.MustCompile(`(?m)^!\t.*\t.*(fetch first|non-fast-forward|cannot lock ref|failed to update ref|` +
 		`incorrect old value|reference already exists)`)
+	// remoteRejected matches git's report of a push that the server refused.
+	remoteRejected = regexp.MustCompile(`(?m)^!\t.*\t\[remote rejected\] \((.*)\)$`)
 )
 
 func (p *push) withGit(ctx context.Context, commit string) error {
@@ -94,12 +98,18 @@ func (p *push) withGit(ctx context.Context, commit string) error {
 		return err
 	}
 	spec := commit + ":" + branchPrefix + p.Branch
-	if len(p.repo.hooks("pre-push")) > 0 {
+	hooked := len(p.repo.hooks("pre-push")) > 0
+	if hooked {
 		ctx = stall.WithLimit(ctx, hookTime)
 	}
 	report, err := stall.Run(ctx, func(ctx context.Context) (string, error) {
 		return p.repo.git.Output(ctx, "push", "--porcelain", "--progress", "--", p.remote, spec)
 	})
+	if rejected := remoteRejected.FindStringSubmatch(report); err != nil && rejected != nil {
+		err = p.refusal(rejected[1], err)
+	} else if err != nil && !hooked { // a hook's lines stay as they are
+		err = p.repo.masked(err)
+	}
 	if err != nil && remoteMoved.MatchString(report) {
 		return fmt.Errorf("%w: %w", errRemoteMoved, err)
 	}
@@ -114,6 +124,15 @@ func (p *push) withGit(ctx context.Context, commit string) error {
 		return fmt.Errorf("%s\n%w", p.repo.git.Sanitize(hook), err)
 	}
 	return err
+}
+
+// refusal returns the reason for which the server refused a push, and what its hooks printed, on one line.
+func (p *push) refusal(reason string, err error) error {
+	refused := errors.New("the server refused the push: " + reason)
+	if failed, ok := errors.AsType[*gitcmd.Error](err); ok {
+		refused = failed.Remote.Explain(refused)
+	}
+	return &remoteError{gitcmd.Quote(refused.Error(), p.repo.git.Secrets...), err}
 }
 
 // withGoGit pushes without a git binary. It authenticates with the URL's credentials or with ssh-agent.
@@ -134,8 +153,9 @@ func (p *push) withGoGit(ctx context.Context) error {
 		})
 		p.Already = errors.Is(err, gogit.NoErrAlreadyUpToDate)
 		if err != nil && !p.Already {
-			if strings.Contains(err.Error(), "non-fast-forward") {
-				err, p.next = errRemoteMoved, pullFirst
+			if status, _, _ := strings.Cut(err.Error(), "; remote: "); strings.Contains(status, "non-fast-forward") {
+				p.next = pullFirst
+				err = errRemoteMoved
 			}
 			return p.repo.masked(err)
 		}
@@ -148,9 +168,10 @@ func (r *Repo) pushWithGoGit(ctx context.Context, address string, specs []config
 	if err != nil {
 		return err
 	}
-	options := &gogit.PushOptions{RefSpecs: specs}
+	var said gitcmd.Messages
+	options := &gogit.PushOptions{RefSpecs: specs, Progress: io.MultiWriter(&said, stall.Progress(ctx))}
 	if strings.HasPrefix(endpoint.Protocol, "http") {
 		options.Auth = &stall.HTTPLogin{User: endpoint.User, Password: endpoint.Password, Progress: stall.Progress(ctx)}
 	}
-	return r.goGitRemote(ctx, address).PushContext(ctx, options)
+	return said.Explain(r.goGitRemote(ctx, address).PushContext(ctx, options))
 }

@@ -465,3 +465,36 @@ func TestPushFromReftable(t *testing.T) {
 	diff(t, "both changes", "2\n1\n", r.Read(t, "env/a")+r.Read(t, "new/c"))
 	diff(t, "status", "", r.Git(t, "status", "--porcelain"))
 }
+
+func TestPushQuotesTheServer(t *testing.T) {
+	for name, test := range map[string]struct {
+		setup func(*testing.T, remote)
+		want  string
+	}{
+		"Hook": {want: "pre-receive hook declined; remote: policy: name a ticket such as OPS-12 *** 1 2 3 ", setup: func(t *testing.T, r remote) {
+			hookAt(t, r.bare, "pre-receive", `printf '\033[31mpolicy:\033[0m name a ticket\n\n such as OPS-12\n'; echo `+token+`; seq 1000; exit 1`)
+		}},
+		"Forbidden": {want: "the repo is archived", setup: func(t *testing.T, r remote) {
+			serve(t, r, func(w http.ResponseWriter, _ *http.Request) {
+				http.Error(w, "the repo is archived", http.StatusForbidden)
+			})
+		}},
+		"StatusOnly": {want: "deny updating a hidden ref (commit", setup: func(t *testing.T, r remote) {
+			r.Git(t, "--git-dir="+r.bare, "config", "receive.hideRefs", "refs/heads/main")
+		}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			bothWays(t, func(t *testing.T, way Option) {
+				r := newRemote(t)
+				serve(t, r, nil)
+				test.setup(t, r)
+				repo := openTest(t, r.Repo, way)
+				_, err := repo.Push(t.Context(), save(t, repo, map[string]string{"env/a": "2\n"}), nil)
+				text := fmt.Sprint(err)
+				if !strings.Contains(text, test.want) || len(text) > 900 || strings.ContainsAny(text, "\n\x1b") {
+					t.Errorf("got %q, want one short line with %q", text, test.want)
+				}
+			})
+		})
+	}
+}

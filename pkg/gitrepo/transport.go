@@ -14,6 +14,7 @@ import (
 	"github.com/go-git/go-git/v5/plumbing"
 	"github.com/go-git/go-git/v5/storage/filesystem"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/stall"
 )
 
@@ -115,7 +116,7 @@ func (r *Repo) fetchWithGoGit(ctx context.Context, remote string, depth int, spe
 
 // masked returns a remote's error on one line, without credentials, and with the next step if one is known.
 func (r *Repo) masked(err error) error {
-	text := strings.ReplaceAll(r.git.Sanitize(err.Error()), "\n", " ")
+	text := gitcmd.Quote(err.Error(), r.git.Secrets...)
 	for _, known := range []struct{ pattern, next string }{
 		{"key mismatch|HAS CHANGED", "find out why the host key differs from known_hosts"},
 		{"known ?hosts|Host key verification", "connect to the host with ssh once, and confirm its key"},

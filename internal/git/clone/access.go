@@ -18,6 +18,7 @@ import (
 	githttp "github.com/go-git/go-git/v5/plumbing/transport/http"
 	"github.com/go-git/go-git/v5/plumbing/transport/ssh"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/stall"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 )
@@ -122,10 +123,11 @@ func (r *remote) explain(err error) error {
 	if errors.Is(err, stall.ErrStalled) {
 		return fmt.Errorf("%s: %w; check the server, and the network to it", r.url, err)
 	}
-	text := redact.Text(err.Error(), r.secrets...)
+	text := gitcmd.Quote(err.Error(), r.secrets...)
 	switch {
 	case errors.Is(err, transport.ErrAuthenticationRequired), errors.Is(err, transport.ErrAuthorizationFailed):
-		text = "the server refused the login; check username and password in the git Secret, and that they may push"
+		text = "the server refused the login (" + strings.TrimSuffix(text, ":") +
+			"); check username and password in the git Secret, and that they may push"
 	case errors.Is(err, transport.ErrRepositoryNotFound):
 		text = "repository not found; check repoUrl in the git Secret, and that the login may read it"
 	case strings.Contains(text, "x509: "):
@@ -135,5 +137,5 @@ func (r *remote) explain(err error) error {
 	case strings.Contains(text, "unable to authenticate"):
 		text = "the server refused the key; check sshPrivateKey in the git Secret"
 	}
-	return fmt.Errorf("%s: %.400s", r.url, strings.Join(strings.Fields(text), " "))
+	return fmt.Errorf("%s: %s", r.url, text)
 }

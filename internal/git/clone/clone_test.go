@@ -3,6 +3,7 @@ package clone
 import (
 	"errors"
 	"net/http"
+	"net/http/httptest"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -10,6 +11,7 @@ import (
 	"strings"
 	"testing"
 	"time"
+	"unicode"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -290,4 +292,43 @@ func TestObjectsAreBounded(t *testing.T) {
 		t.Errorf("after %d updates:\n%s", maxUpdates, got)
 	}
 	f.roundTrip("mine", "pushed again")
+}
+
+func TestRefusalIsQuoted(t *testing.T) {
+	const hook = `#!/bin/sh
+printf '\033[31mpolicy:\033[0m name a ticket\a\n\n  such as OPS-12\n' >&2
+echo 'you are ` + password + `'
+seq 3000
+echo 'ask the platform team'
+exit 1
+`
+	eachProtocol(t, func(f *fixture, _ *gitserver.Link) {
+		f.check(os.WriteFile(filepath.Join(f.server.Dir, "hooks", "pre-receive"), []byte(hook), 0o755))
+		if strings.HasPrefix(f.access.URL, "ssh:") {
+			f.remote.secrets = []string{password} // an SSH server never gets the password that this hook prints
+		}
+		f.commit("a", "1")
+		err := f.tryPush(f.t.Context())
+		f.wantError(err, "pre-receive hook declined; remote: policy: name a ticket such as OPS-12 you are *** 1 2 3 ")
+		f.wantError(err, " 3000 ask the platform team")
+		if text := err.Error(); len(text) > 900 || strings.ContainsFunc(text, unicode.IsControl) {
+			f.t.Errorf("not one short line: %q", text)
+		}
+	})
+}
+
+func TestForbiddenIsQuoted(t *testing.T) {
+	f := start(t, gitserver.Options{User: "admin", Password: password})
+	front := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if strings.Contains(r.URL.RequestURI(), "git-receive-pack") {
+			http.Error(w, "This repository is archived.\nLogin: "+password, http.StatusForbidden)
+			return
+		}
+		f.server.ServeHTTP(w, r)
+	}))
+	defer front.Close()
+	f.access.URL = front.URL + "/values.git"
+	f.mustSync()
+	f.commit("a", "1")
+	f.wantError(f.tryPush(t.Context()), "This repository is archived. Login: ***")
 }

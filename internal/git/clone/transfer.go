@@ -16,6 +16,7 @@ import (
 	"github.com/go-git/go-git/v5/plumbing/transport"
 	"github.com/go-git/go-git/v5/storage/filesystem"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/stall"
 )
 
@@ -167,10 +168,19 @@ func (s *session) push(ctx context.Context, store *filesystem.Storage, branch pl
 	}
 	request := packp.NewReferenceUpdateRequestFromCapabilities(s.offers)
 	request.Commands = []*packp.Command{{Name: branch, Old: s.head, New: commit}}
+	// A server's hooks give their reasons only on a side band.
+	if s.offers.Supports(capability.Sideband64k) {
+		if err := request.Capabilities.Set(capability.Sideband64k); err != nil {
+			return err
+		}
+	}
 	report, err := transfer(ctx, s, func(ctx context.Context, connection transport.Session) (*packp.ReportStatus, error) {
+		var said gitcmd.Messages
+		request.Progress = io.MultiWriter(&said, stall.Progress(ctx))
 		s.login.Progress = stall.Progress(ctx)
 		request.Packfile = io.NopCloser(io.TeeReader(&pack, stall.Progress(ctx)))
-		return connection.(transport.ReceivePackSession).ReceivePack(ctx, request)
+		report, err := connection.(transport.ReceivePackSession).ReceivePack(ctx, request)
+		return report, said.Explain(err)
 	})
 	if err == nil && report == nil {
 		return errors.New("the server did not confirm the push")

@@ -17,14 +17,12 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/procgroup"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/stall"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 )
 
 const (
-	timeout    = 10 * time.Minute // hooks can be slow
-	grace      = 3 * time.Second  // time for git to remove its locks, and for child processes to close pipes
-	maxOutput  = 256 << 20
-	maxMessage = 2000
+	timeout   = 10 * time.Minute // hooks can be slow
+	grace     = 3 * time.Second  // time for git to remove its locks, and for child processes to close pipes
+	maxOutput = 256 << 20
 )
 
 // dropped matches environment variables that would select another repo, change how git reads paths, or log credentials.
@@ -108,7 +106,7 @@ func (g Git) Output(ctx context.Context, args ...string) (string, error) {
 		procgroup.Kill(cmd)
 		err = ctx.Err()
 	}
-	return string(stdout), &Error{Stderr: g.Sanitize(string(stderr)), command: args[0], err: err}
+	return string(stdout), &Error{Stderr: g.Sanitize(string(stderr)), Remote: remoteLines(string(stderr)), command: args[0], err: err}
 }
 
 // Run is like Output, but discards the output.
@@ -133,29 +131,10 @@ func (g Git) Records(ctx context.Context, input []string, args ...string) ([]str
 	return records[:len(records)-1], err
 }
 
-var (
-	unprintable = regexp.MustCompile(`[^\PC\r\n]`)
-	lineBreaks  = regexp.MustCompile(`\s*[\r\n]`)
-	// meter matches a line of git's progress meters.
-	meter = regexp.MustCompile(`(remote: )?(\b(Enumerating|Counting|Compressing|Writing|Receiving|Unpacking) objects: +\d|` +
-		`(Resolving deltas|Checking connectivity): +\d|Delta compression using up to \d|Total \d+ \(delta \d)[^\r\n]*`)
-)
-
-// Sanitize returns the end of a message from git, a hook or a server, without credentials and control characters.
-func (g Git) Sanitize(text string) string {
-	// Mask before truncating, so that a truncated credential cannot escape the mask.
-	text = redact.Text(text[max(0, len(text)-32*maxMessage):], g.Secrets...)
-	text = meter.ReplaceAllString(text, "")
-	text = strings.TrimSpace(lineBreaks.ReplaceAllString(unprintable.ReplaceAllString(text, " "), "\n"))
-	if len(text) > maxMessage {
-		text = "..." + text[len(text)-maxMessage:]
-	}
-	return strings.ToValidUTF8(text, "?")
-}
-
 // Error is a failed run of git.
 type Error struct {
-	Stderr  string // sanitized
+	Stderr  string   // sanitized
+	Remote  Messages // what the server printed
 	command string
 	err     error
 }
