@@ -48,7 +48,8 @@ func Artifacts(ctx context.Context, deps Deps, request ArtifactsRequest) (result
 	}
 	in := publish.Input{Registry: registry}
 	if request.Streams != nil {
-		if in.Sources, err = request.Streams(ctx); err != nil {
+		in.Sources, err = request.Streams(ctx)
+		if err != nil {
 			return result, err
 		}
 	}
@@ -61,14 +62,16 @@ func Artifacts(ctx context.Context, deps Deps, request ArtifactsRequest) (result
 		return ArtifactsResult{Written{Status: Refused}, plan}, nil
 	}
 	written, err := r.commit(ctx, git.Plan{Changes: plan.Changes(), Message: plan.Message(), Explain: true})
-	plan.Commit, plan.Git = written.Commit, written.Git
+	plan.Commit = written.Commit
+	plan.Git = written.Git
 	return ArtifactsResult{written, plan}, err
 }
 
 // readCluster connects to the cluster, if one is configured, and reads the live Applications for the comparison.
 func (p *objectPlanner) readCluster(ctx context.Context, request ArtifactsRequest) (err error) {
 	if !request.Offline {
-		if p.client, err = p.Cluster(); err != nil && !errors.Is(err, ErrNoCluster) {
+		p.client, err = p.Cluster()
+		if err != nil && !errors.Is(err, ErrNoCluster) {
 			return err
 		}
 	}
@@ -78,8 +81,12 @@ func (p *objectPlanner) readCluster(ctx context.Context, request ArtifactsReques
 		}
 		return nil
 	}
-	if p.kinds, err = p.client.Kinds(ctx); err != nil || request.Streams != nil {
+	p.kinds, err = p.client.Kinds(ctx)
+	if err != nil {
 		return err
+	}
+	if request.Streams != nil {
+		return nil
 	}
 	p.live, err = p.client.Applications(ctx, cluster.ListOptions{Namespace: argocd.Namespace})
 	if errors.Is(err, cluster.ErrNoKind) {

@@ -30,7 +30,8 @@ func checkLiveArtifacts(ctx context.Context, in *publish.Input, applications []*
 	deployed := map[app.ID]*argocd.Application{}
 	for _, a := range applications {
 		class, _ := a.Class()
-		if id, err := a.ID(); err == nil && class == argocd.Platform {
+		id, err := a.ID()
+		if err == nil && class == argocd.Platform {
 			deployed[id] = a
 		}
 	}
@@ -58,9 +59,11 @@ func checkLiveArtifacts(ctx context.Context, in *publish.Input, applications []*
 func describe(id app.ID, d manifest.Difference, detector *secret.Detector) finding.Finding {
 	f := finding.Finding{Rule: ruleLiveDiffers, Severity: finding.Error, App: id.String(), Path: d.Object.String(),
 		Next: "render the release from the settings that the cluster runs, with their _rawValues; or exclude it in .apl.yaml"}
-	switch field := detector.MaskPath(d.Path).String(); {
+	field := detector.MaskPath(d.Path).String()
+	switch {
 	case d.Change == manifest.Removed:
-		f.Severity, f.Message = finding.Warning, "it is live but gets no file; it stays and is no longer managed"
+		f.Severity = finding.Warning
+		f.Message = "it is live but gets no file; it stays and is no longer managed"
 	case d.Change == manifest.Added:
 		f.Message = "it is not live, and would be created"
 	case d.After == nil && !d.Secret:
@@ -82,17 +85,19 @@ func compare(
 	if renderer == nil {
 		return compareResources(doc.Values, s)
 	}
-	if managed, _ := valuesinput.For(major).Managed(renderer.Managed.Read(s.Release)); managed != nil &&
-		values.Equal(managed.Values, doc.Values) {
+	managed, _ := valuesinput.For(major).Managed(renderer.Managed.Read(s.Release))
+	if managed != nil && values.Equal(managed.Values, doc.Values) {
 		return nil, nil
 	}
 	again := *renderer
-	again.Managed, again.Progress = fixedValues{doc}, nil
+	again.Managed = fixedValues{doc}
+	again.Progress = nil
 	twice, err := again.Sources(ctx, []release.Release{entry, entry}) // render twice to find random fields
 	if err != nil {
 		return nil, err
 	}
-	if failed := append(twice[0].Findings, twice[1].Findings...); len(failed) > 0 {
+	failed := slices.Concat(twice[0].Findings, twice[1].Findings)
+	if len(failed) > 0 {
 		return nil, errors.New(failed[0].Message)
 	}
 	noise, err := manifest.Noise(texts(twice[0]), texts(twice[1]))
@@ -113,9 +118,12 @@ func compareResources(user map[string]any, s publish.Source) ([]manifest.Differe
 	}
 	deployed := manifest.Text{Source: "resources", Content: string(list), Namespace: s.Release.Namespace}
 	differences, err := manifest.Compare([]manifest.Text{deployed}, texts(s))
+	if err != nil {
+		return nil, err
+	}
 	return slices.DeleteFunc(differences, func(d manifest.Difference) bool {
 		return d.Before == nil && d.Path.HasPrefix(values.Path{}.Key("metadata").Key("labels"))
-	}), err
+	}), nil
 }
 
 func liveValues(ctx context.Context, a *argocd.Application, id app.ID, major helm.Major) (*values.Document, error) {

@@ -40,53 +40,72 @@ type objectPlanner struct {
 }
 
 // plan works out the files for in.Sources. If that is nil, it reads the named releases, or all if none is named.
-func (p *objectPlanner) plan(ctx context.Context, in publish.Input, names []string, managed publish.Managed) (_ *publish.Plan, err error) {
-	in.Repo, in.Config = p.repo, p.config
-	if in.Scopes, err = p.scopes(ctx); err == nil && in.Sources == nil {
-		err = p.readReleases(ctx, &in, names, managed)
-	}
+func (p *objectPlanner) plan(ctx context.Context, in publish.Input, names []string, managed publish.Managed) (*publish.Plan, error) {
+	scopes, err := p.scopes(ctx)
 	if err != nil {
 		return nil, err
 	}
-	p.Options.WorkTree, p.Options.Progress = p.write.NoCommit, p.Progress
+	in.Scopes = scopes
+	in.Repo = p.repo
+	in.Config = p.config
+	if in.Sources == nil {
+		if err := p.readReleases(ctx, &in, names, managed); err != nil {
+			return nil, err
+		}
+	}
+	p.Options.WorkTree = p.write.NoCommit
+	p.Options.Progress = p.Progress
 	return publish.New(ctx, in, p.Options)
 }
 
 // scopes determines which kinds are namespaced.
-func (p *objectPlanner) scopes(ctx context.Context) (scopes *artifact.Scopes, err error) {
+func (p *objectPlanner) scopes(ctx context.Context) (*artifact.Scopes, error) {
 	if p.client != nil && p.kinds == nil {
-		if p.kinds, err = p.client.Kinds(ctx); err != nil {
+		kinds, err := p.client.Kinds(ctx)
+		if err != nil {
 			return nil, err
 		}
+		p.kinds = kinds
 	}
 	served := map[artifact.GroupKind]bool{}
 	for _, kind := range p.kinds {
 		served[artifact.GroupKind{Group: kind.Group, Kind: kind.Kind}] = kind.Namespaced
 	}
-	if scopes = artifact.NewScopes(served); p.DefineKinds != nil {
-		err = p.DefineKinds(ctx, scopes)
+	scopes := artifact.NewScopes(served)
+	if p.DefineKinds != nil {
+		if err := p.DefineKinds(ctx, scopes); err != nil {
+			return nil, err
+		}
 	}
-	return scopes, err
+	return scopes, nil
 }
 
 func (p *objectPlanner) readReleases(ctx context.Context, in *publish.Input, names []string, managed publish.Managed) (err error) {
-	if in.Config.Helm, err = p.ResolveHelm(ctx, p.helm, nil, p.client); err != nil {
+	in.Config.Helm, err = p.ResolveHelm(ctx, p.helm, nil, p.client)
+	if err != nil {
 		return err
 	}
 	selected, skipped, err := publish.Select(in.Registry, names)
-	if in.Skipped = skipped; err != nil {
+	if err != nil {
 		return err
 	}
+	in.Skipped = skipped
 	if p.Rendered != "" {
 		if err := repotree.CheckFolder("rendered", p.Rendered); err != nil {
 			return err
 		}
 		in.Sources, err = publish.Rendered(p.Rendered, os.DirFS(p.Rendered), selected)
+		if err != nil {
+			return err
+		}
 		checkLiveArtifacts(ctx, in, p.live, nil)
+		return nil
+	}
+	if err := repotree.CheckFolder("charts", p.Checkout); err != nil {
 		return err
 	}
 	target, err := p.Capabilities(ctx, p.client, p.Namespace)
-	if err = cmp.Or(repotree.CheckFolder("charts", p.Checkout), err); err != nil {
+	if err != nil {
 		return err
 	}
 	r := publish.Renderer{
@@ -94,6 +113,9 @@ func (p *objectPlanner) readReleases(ctx context.Context, in *publish.Input, nam
 		KubeVersion: cmp.Or(target.KubeVersion, BuiltInKubernetes), APIVersions: target.APIVersions,
 	}
 	in.Sources, err = r.Sources(ctx, selected)
+	if err != nil {
+		return err
+	}
 	checkLiveArtifacts(ctx, in, p.live, &r)
-	return err
+	return nil
 }

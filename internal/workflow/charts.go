@@ -35,13 +35,18 @@ func (t Target) Capabilities(ctx context.Context, client *cluster.Client, namesp
 		return out, err
 	}
 	argoCD, err := argoCDVersion(ctx, client, namespace)
-	out.KubeVersion, out.Source = cmp.Or(t.KubeVersion, argo.KubeVersion(argoCD, served.KubeVersion)), "flags and the cluster"
-	if len(t.APIVersions) == 0 {
-		if out.APIVersions = served.APIVersions; t.KubeVersion == "" {
-			out.Source = "the cluster"
-		}
+	if err != nil {
+		return out, err
 	}
-	return out, err
+	out.KubeVersion = cmp.Or(t.KubeVersion, argo.KubeVersion(argoCD, served.KubeVersion))
+	if len(t.APIVersions) == 0 {
+		out.APIVersions = served.APIVersions
+	}
+	out.Source = "flags and the cluster"
+	if t.KubeVersion == "" && len(t.APIVersions) == 0 {
+		out.Source = "the cluster"
+	}
+	return out, nil
 }
 
 // ChartCache loads each chart once, for all apps that share its source. It is safe for concurrent use. It never

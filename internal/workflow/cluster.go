@@ -1,7 +1,6 @@
 package workflow
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -39,11 +38,14 @@ func (d Deps) ResolveHelm(ctx context.Context, major helm.Major, recorded *recor
 		version = recorded.Facts.ArgoCD.Version
 	default:
 		version, err = argoCDVersion(ctx, client, d.Namespace)
+		if err != nil {
+			return helmOf(major, ""), err
+		}
 	}
-	if _, known := argocd.AtLeast(version, 0, 0); !known && err == nil {
+	if _, known := argocd.AtLeast(version, 0, 0); !known {
 		d.Warn("cannot read the version of Argo CD, so Helm 3 is assumed; set --helm")
 	}
-	return helmOf(major, version), err
+	return helmOf(major, version), nil
 }
 
 // argoCDVersion returns the version of Argo CD, or "" if its Deployments do not show it or may not be listed.
@@ -61,10 +63,13 @@ func (d Deps) Reading(done int) { d.Progress("reading Applications", done, 0) }
 // Applications lists the Applications in Argo CD's namespace. Finding none is an error.
 func (d Deps) Applications(ctx context.Context, client *cluster.Client) ([]*argocd.Application, error) {
 	apps, err := client.Applications(ctx, cluster.ListOptions{Namespace: d.Namespace, Progress: d.Reading})
-	if err == nil && len(apps) == 0 {
-		err = d.noApplications()
+	if err != nil {
+		return nil, err
 	}
-	return apps, cmp.Or(err, CheckNamespace(d.Namespace, apps))
+	if len(apps) == 0 {
+		return nil, d.noApplications()
+	}
+	return apps, CheckNamespace(d.Namespace, apps)
 }
 
 func (d Deps) noApplications() error {
@@ -75,8 +80,11 @@ func (d Deps) noApplications() error {
 // lists only Argo CD's namespace and notes this in the facts.
 func (d Deps) ReadAll(ctx context.Context, client *cluster.Client) ([]*argocd.Application, *preflight.Facts, error) {
 	apps, denied, err := client.Everywhere(ctx, d.Namespace, d.Reading)
-	if err != nil || !AnyIn(d.Namespace, apps) {
-		return nil, nil, cmp.Or(err, d.noApplications())
+	if err != nil {
+		return nil, nil, err
+	}
+	if !AnyIn(d.Namespace, apps) {
+		return nil, nil, d.noApplications()
 	}
 	facts, err := d.ReadFacts(ctx, client)
 	if denied != nil {
@@ -88,10 +96,12 @@ func (d Deps) ReadAll(ctx context.Context, client *cluster.Client) ([]*argocd.Ap
 
 // ReadFacts reads the input of the preflight checks. A missing permission is noted in the facts, and is not an error.
 func (d Deps) ReadFacts(ctx context.Context, client *cluster.Client) (facts preflight.Facts, err error) {
-	if facts.ArgoCD, err = client.ArgoCD(ctx, d.Namespace); err != nil {
+	facts.ArgoCD, err = client.ArgoCD(ctx, d.Namespace)
+	if err != nil {
 		return facts, err
 	}
-	if facts.Operator, err = client.Operator(ctx); err != nil {
+	facts.Operator, err = client.Operator(ctx)
+	if err != nil {
 		return facts, err
 	}
 	facts.Projects, err = client.Projects(ctx, d.Namespace)

@@ -1,7 +1,6 @@
 package workflow
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"time"
@@ -63,15 +62,26 @@ func Collect(ctx context.Context, deps Deps, request CollectRequest) (result Col
 	}
 	message := collectMessage(plan, request.SkipCI)
 	written, err := r.commit(ctx, git.Plan{Changes: plan.Changes(), Message: message})
-	if plan.Commit = written.Commit; written.Pushed != nil {
+	plan.Commit = written.Commit
+	if written.Pushed != nil {
 		plan.Pushed = migrate.NewPushed(*written.Pushed)
 	}
-	if err == nil && !request.DryRun {
-		// The copies come first, so that a submitter who sees an outcome can read the file that it refers to.
-		published := r.publishCopies(ctx, client)
-		err = cmp.Or(plan.Mark(ctx, client, request.NoCommit), r.recordOutcomes(ctx, client, plan, in.ConfigMaps), published)
+	result = CollectResult{written, plan, message}
+	if err != nil || request.DryRun {
+		return result, err
 	}
-	return CollectResult{written, plan, message}, err
+	// The copies come first, so that a submitter who sees an outcome can read the file that it refers to. Each step runs
+	// even if another has failed. They tend to fail for one cause, so only one error is returned.
+	errCopies := r.publishCopies(ctx, client)
+	errMark := plan.Mark(ctx, client, request.NoCommit)
+	errOutcomes := r.recordOutcomes(ctx, client, plan, in.ConfigMaps)
+	switch {
+	case errMark != nil:
+		return result, errMark
+	case errOutcomes != nil:
+		return result, errOutcomes
+	}
+	return result, errCopies
 }
 
 func collectMessage(plan *collect.Plan, skipCI bool) string {
@@ -115,6 +125,9 @@ func (r *run) readSubmissions(ctx context.Context, client *cluster.Client, names
 		return err
 	}
 	list, err := client.ConfigMaps(ctx, namespace, catalog.Label)
+	if err != nil {
+		return err
+	}
 	store := &catalog.Store{}
 	for i := range list {
 		store.Put(&list[i])
@@ -123,5 +136,5 @@ func (r *run) readSubmissions(ctx context.Context, client *cluster.Client, names
 		r.Warn("ConfigMap %s in namespace %s: %s; %s", p.ConfigMap, namespace, p.Message, p.Next)
 	}
 	in.Catalog = store.Catalog()
-	return err
+	return nil
 }

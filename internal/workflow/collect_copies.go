@@ -65,22 +65,24 @@ func (r *run) publishCopies(ctx context.Context, client *cluster.Client) error {
 	if err != nil {
 		return err
 	}
-	var failed error
+	var failed error // the first error; one copy that fails does not keep the others from being written
 	for i := range list {
 		live := &list[i]
-		switch object := wanted[live.Name]; {
-		case object == nil:
-			failed = cmp.Or(failed, deleteCopy(ctx, client, live))
-		case !sameData(live, object):
-			failed = cmp.Or(failed, putCopy(ctx, client, object))
+		err := updateCopy(ctx, client, live, wanted[live.Name])
+		delete(wanted, live.Name)
+		if failed == nil {
+			failed = err
 		}
-		if delete(wanted, live.Name); errors.Is(failed, cluster.ErrUnreachable) {
+		if errors.Is(failed, cluster.ErrUnreachable) {
 			return failed
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(wanted)) {
 		err := putCopy(ctx, client, wanted[name])
-		if failed = cmp.Or(failed, err); err != nil && !errors.Is(err, cluster.ErrRefused) {
+		if failed == nil {
+			failed = err
+		}
+		if err != nil && !errors.Is(err, cluster.ErrRefused) {
 			break // a missing permission or a full quota would refuse all the others too
 		}
 	}
@@ -162,19 +164,34 @@ func sameData(a, b *corev1.ConfigMap) bool {
 	return maps.Equal(a.Data, b.Data) && len(a.BinaryData) == len(b.BinaryData)
 }
 
+// updateCopy makes a live copy equal to the wanted one, or deletes it if wanted is nil.
+func updateCopy(ctx context.Context, client *cluster.Client, live, wanted *corev1.ConfigMap) error {
+	switch {
+	case wanted == nil:
+		return deleteCopy(ctx, client, live)
+	case sameData(live, wanted):
+		return nil
+	}
+	return putCopy(ctx, client, wanted)
+}
+
 // putCopy writes a copy. It replaces a ConfigMap that someone has made immutable or added keys to: no apply undoes that.
 func putCopy(ctx context.Context, client *cluster.Client, object *corev1.ConfigMap) error {
 	options := cluster.WriteOptions{Manager: steps.Manager}
 	live, _, err := client.ApplyConfigMap(ctx, object, options)
-	if foreign := errors.Is(err, cluster.ErrRefused) || err == nil && !sameData(live, object); !foreign {
+	immutable := errors.Is(err, cluster.ErrRefused)
+	hasOtherKeys := err == nil && !sameData(live, object)
+	if !immutable && !hasOtherKeys {
 		return err
 	}
-	if live, err = client.ConfigMap(ctx, object.Namespace, object.Name); err == nil {
+	live, err = client.ConfigMap(ctx, object.Namespace, object.Name)
+	if err == nil {
 		err = deleteCopy(ctx, client, live)
 	}
-	if err == nil || errors.Is(err, cluster.ErrNotFound) {
-		_, _, err = client.ApplyConfigMap(ctx, object, options)
+	if err != nil && !errors.Is(err, cluster.ErrNotFound) {
+		return err
 	}
+	_, _, err = client.ApplyConfigMap(ctx, object, options)
 	return err
 }
 

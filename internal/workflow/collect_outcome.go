@@ -23,7 +23,8 @@ const (
 	// outcomeAnnotation holds, as JSON, the Outcome of a submission that is refused or in conflict.
 	outcomeAnnotation = "apl.io/outcome"
 	// maxFindings and maxFindingText keep an Outcome below the size limit of annotations.
-	maxFindings, maxFindingText = 10, 1000
+	maxFindings    = 10
+	maxFindingText = 1000
 )
 
 // Outcome is what became of a submission: either a commit, or the findings that prevent one.
@@ -55,7 +56,9 @@ func (r *run) recordOutcomes(ctx context.Context, client *cluster.Client, plan *
 			continue
 		}
 		object := read.ConfigMap()
-		object.Name, object.UID, object.ResourceVersion = live.Name, live.UID, live.ResourceVersion
+		object.Name = live.Name
+		object.UID = live.UID
+		object.ResourceVersion = live.ResourceVersion
 		object.Annotations[outcomeAnnotation] = text.String()
 		// Leave a malformed submission as it is: the webhook would deny a change to it.
 		if _, found := live.Data[submission.Key]; !found {

@@ -26,7 +26,8 @@ func Handover(ctx context.Context, deps Deps, request HandoverRequest) (*handove
 		return nil, err
 	}
 	in := handover.Input{Namespace: deps.Namespace, Repo: r.repo, Config: r.config}
-	if in.Registry, _, err = r.readHelmfile(ctx); err != nil {
+	in.Registry, _, err = r.readHelmfile(ctx)
+	if err != nil {
 		return nil, err
 	}
 	client, err := deps.Cluster()
@@ -34,15 +35,21 @@ func Handover(ctx context.Context, deps Deps, request HandoverRequest) (*handove
 		return nil, err
 	}
 	in.Cluster = client
-	if in.Applications, err = deps.Applications(ctx, client); err == nil && deps.Helmfile == nil {
-		in.Registry, _, err = fromApplications(in.Applications, nil)
-	}
+	in.Applications, err = deps.Applications(ctx, client)
 	if err != nil {
 		return nil, err
 	}
+	if deps.Helmfile == nil {
+		in.Registry, _, err = fromApplications(in.Applications, nil)
+		if err != nil {
+			return nil, err
+		}
+	}
 	deps.Progress("reading objects", 0, 0)
 	options := request.Options
-	options.Poll, options.Now, options.Progress = adoptPoll, deps.Now, deps.Progress
+	options.Poll = adoptPoll
+	options.Now = deps.Now
+	options.Progress = deps.Progress
 	plan, err := handover.New(ctx, in, options)
 	if err != nil {
 		return nil, err

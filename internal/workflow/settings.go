@@ -48,9 +48,11 @@ func MigrateSettings(ctx context.Context, deps Deps, write Write, options settin
 	case plan.Refused():
 		return SettingsResult{Written{Status: Refused}, plan}, nil
 	case len(plan.Changes()) > 0 && !write.NoCommit:
-		if err := checkCommitted(ctx, r.repo, in.Files, plan); err != nil && !write.DryRun {
+		err := checkCommitted(ctx, r.repo, in.Files, plan)
+		if err != nil && !write.DryRun {
 			return result, err
-		} else if err != nil {
+		}
+		if err != nil {
 			r.Warn("a run would be refused: %v", err)
 		}
 	}

@@ -72,22 +72,33 @@ type run struct {
 }
 
 // open starts a run on the values repo. If the run is to push, a branch without an upstream is an error.
-func (d Deps) open(ctx context.Context, write Write) (r *run, err error) {
-	r = &run{Deps: d, write: write}
-	if r.repo, err = d.Repo(); err != nil {
+func (d Deps) open(ctx context.Context, write Write) (*run, error) {
+	repo, err := d.Repo()
+	if err != nil {
 		return nil, err
 	}
-	if r.config, err = ReadConfig(r.repo); err == nil && write.Push {
-		r.branch, err = ReadBranch(ctx, r.repo)
+	r := &run{Deps: d, write: write, repo: repo}
+	r.config, err = ReadConfig(repo)
+	if err != nil {
+		return nil, err
 	}
-	return r, err
+	if write.Push {
+		r.branch, err = ReadBranch(ctx, repo)
+		if err != nil {
+			return nil, err
+		}
+	}
+	return r, nil
 }
 
 // ReadConfig reads .apl.yaml from the work tree. A missing file is an empty configuration.
 func ReadConfig(repo *gitrepo.Repo) (*config.Config, error) {
 	data, found, err := repo.ReadFile(layout.ConfigFile)
 	if !found && err == nil {
-		err = confignames.MisnamedFile(func(name string) bool { _, found, _ := repo.ReadFile(name); return found })
+		err = confignames.MisnamedFile(func(name string) bool {
+			_, found, _ := repo.ReadFile(name)
+			return found
+		})
 	}
 	if err != nil {
 		return nil, fmt.Errorf("read %s: %w", layout.ConfigFile, err)

@@ -57,23 +57,27 @@ type Branch struct {
 }
 
 // ReadBranch reads the state of the branch that is to be pushed. It needs no network.
-func ReadBranch(ctx context.Context, repo *gitrepo.Repo) (b Branch, err error) {
+func ReadBranch(ctx context.Context, repo *gitrepo.Repo) (Branch, error) {
 	head, err := repo.Head()
-	if b.Head = head.Commit; err == nil {
-		b.Upstream, err = repo.Upstream()
-	}
-	if err == nil {
-		b.Ahead, err = repo.Ahead(ctx)
-	}
 	if err != nil {
-		return b, fmt.Errorf("--push: %w", err)
+		return Branch{}, fmt.Errorf("--push: %w", err)
 	}
-	return b, nil
+	upstream, err := repo.Upstream()
+	if err != nil {
+		return Branch{}, fmt.Errorf("--push: %w", err)
+	}
+	ahead, err := repo.Ahead(ctx)
+	if err != nil {
+		return Branch{}, fmt.Errorf("--push: %w", err)
+	}
+	return Branch{Upstream: upstream, Head: head.Commit, Ahead: ahead}, nil
 }
 
 // Commit writes, commits and pushes a plan's files. The Write options select which of these steps run.
 func (d Deps) Commit(ctx context.Context, repo *gitrepo.Repo, plan git.Plan, write Write) (Written, error) {
-	plan.DryRun, plan.NoCommit, plan.Push = write.DryRun, write.NoCommit, write.Push
+	plan.DryRun = write.DryRun
+	plan.NoCommit = write.NoCommit
+	plan.Push = write.Push
 	plan.PushWith = d.Push
 	if len(plan.Changes) > 0 && !write.DryRun {
 		d.Progress("writing files", 0, 0)
@@ -92,13 +96,17 @@ func (r *run) commit(ctx context.Context, plan git.Plan) (Written, error) {
 func (w Write) Classify(files int, result git.Result, err error) (Written, error) {
 	out := Written{Result: result, Files: files}
 	unpushed := result.Commit != "" && errors.Is(err, gitrepo.ErrNotPushed)
-	switch err = git.Failure(err); {
+	err = git.Failure(err)
+	switch {
 	case err != nil && !w.DryRun && !unpushed:
 		out.Status = Failed
 	case files == 0:
-		out.Status, err = Unchanged, nil
+		out.Status = Unchanged
+		return out, nil
 	case w.DryRun:
-		out.Status, out.Obstacle, err = Planned, err, nil
+		out.Status = Planned
+		out.Obstacle = err
+		return out, nil
 	case w.NoCommit:
 		out.Status = InWorkTree
 	case result.Commit == "":

@@ -44,12 +44,14 @@ func Write(dir string, c Cluster, applications []*argocd.Application, withSecret
 		return nil, fmt.Errorf("%s is not empty; name a new folder", dir)
 	}
 	var text bytes.Buffer
-	encoder, detector := json.NewEncoder(&text), secret.New()
+	detector := secret.New()
+	encoder := json.NewEncoder(&text)
 	encoder.SetIndent("", "  ")
 	for _, a := range applications {
 		object := withoutCopies(a)
 		if !withSecrets {
-			if object = mask.Application(object, detector); mask.In(object) {
+			object = mask.Application(object, detector)
+			if mask.In(object) {
 				masked = append(masked, a.Name())
 			}
 		}
