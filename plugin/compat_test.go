@@ -32,7 +32,8 @@ func TestReleasedFlags(t *testing.T) {
 	}
 	visit(plugin.NewCmdRoot(plugin.Streams{}, plugin.Env{}))
 
-	for _, file := range []string{"../testdata/compat/flags.txt", "../testdata/compat/3f7f62c/flags.txt"} {
+	for _, release := range []string{".", "3f7f62c", "6490506a"} {
+		file := "../testdata/compat/" + release + "/flags.txt"
 		released, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)

@@ -35,7 +35,8 @@ func TestRulesAreDocumented(t *testing.T) {
 		}
 		made = append(made, ids...)
 	}
-	for _, file := range []string{"../../testdata/compat/rules.txt", "../../testdata/compat/3f7f62c/rules.txt"} {
+	for _, release := range []string{".", "3f7f62c", "6490506a"} {
+		file := "../../testdata/compat/" + release + "/rules.txt"
 		released, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)

@@ -1,0 +1,39 @@
+package main
+
+import (
+	"bytes"
+	"os"
+	"regexp"
+	"testing"
+)
+
+// helpLine matches a flag in the help, with its type and its default. A description that says "(default: " is prose.
+var helpLine = regexp.MustCompile(`(?m)^ +(?:-\w, )?(--[a-z-]+)( [a-zA-Z]+)?  .*?( \(default [^)]*\))?$`)
+
+func flagsOfHelp(help string) map[string]bool {
+	flags := map[string]bool{}
+	for _, match := range helpLine.FindAllStringSubmatch(help, -1) {
+		flags[match[1]+match[2]+match[3]] = true
+	}
+	return flags
+}
+
+// Every flag of the release is still there, with its type and its default.
+func TestReleasedFlags(t *testing.T) {
+	released, err := os.ReadFile("../../testdata/compat/6490506a/controller/help.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := flagsOfHelp(string(released))
+	if len(want) != 17 || !want["--poll duration (default 5s)"] {
+		t.Fatalf("misread the help of the release: %v", want)
+	}
+	var help bytes.Buffer
+	run([]string{"--help"}, &help, &help)
+	have := flagsOfHelp(help.String())
+	for flag := range want {
+		if !have[flag] {
+			t.Errorf("gone or changed since 6490506a: %s", flag)
+		}
+	}
+}

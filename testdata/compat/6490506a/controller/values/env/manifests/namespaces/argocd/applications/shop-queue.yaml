@@ -1,0 +1,26 @@
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+  labels:
+    otomi.io/app: managed
+  name: shop-queue
+  namespace: argocd
+spec:
+  destination:
+    namespace: shop
+    server: https://kubernetes.default.svc
+  project: default
+  sources:
+  - helm:
+      releaseName: queue
+      valueFiles:
+      - "$values/env/values/shop/queue/values.managed.yaml"
+      - "$values/env/values/shop/queue/values.custom.yaml"
+    path: chart
+    repoURL: http://127.0.0.1:17062/values.git
+    targetRevision: v1.0.0
+  - ref: values
+    repoURL: http://127.0.0.1:16853/values.git
+    targetRevision: main
