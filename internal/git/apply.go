@@ -2,7 +2,6 @@
 package git
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -12,19 +11,56 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// Repo is the part of gitrepo.Repo that every plan needs. Some fields of Plan need more methods, which Apply gets by
-// type assertion, because adding methods would break the public Repo interfaces.
+// Repo is the part of gitrepo.Repo that every plan needs. It cannot grow, because the public Repo interfaces of other
+// packages must satisfy it. A plan that needs one of the interfaces below fails at once for a repo that lacks it.
 type Repo interface {
 	Check(ctx context.Context, changes []gitrepo.Change, keep bool) error
 	Land(ctx context.Context, changes []gitrepo.Change, message string, keep bool) (hash string, err error)
 }
 
+// explainer is needed for Plan.Explain.
 type explainer interface {
 	Delegates(ctx context.Context, changes []gitrepo.Change) ([]string, error)
 }
 
+// editor is needed for Plan.Edit.
+type editor interface {
+	Write(ctx context.Context, changes []gitrepo.Change) error
+}
+
+// pusher is needed for Plan.Push.
 type pusher interface {
 	Push(ctx context.Context, commit string, inputs []string) (gitrepo.Pushed, error)
+}
+
+// writer has all that one plan needs. The parts that it does not need can be nil.
+type writer struct {
+	Repo
+	explainer
+	editor
+	pusher
+}
+
+func writerFor(repo Repo, p Plan) (writer, error) {
+	w := writer{Repo: repo}
+	w.explainer, _ = repo.(explainer)
+	w.editor, _ = repo.(editor)
+	w.pusher, _ = repo.(pusher)
+	if p.PushWith != nil {
+		w.pusher = p.PushWith
+	}
+	var missing string
+	switch {
+	case p.Explain && w.explainer == nil:
+		missing = "Delegates"
+	case p.Edit && w.editor == nil:
+		missing = "Write"
+	case p.Push && w.pusher == nil:
+		missing = "Push"
+	default:
+		return w, nil
+	}
+	return w, fmt.Errorf("%w: %T lacks the method %s of gitrepo.Repo", errors.ErrUnsupported, repo, missing)
 }
 
 // PushFunc has the signature of gitrepo.Repo.Push.
@@ -47,10 +83,10 @@ type Plan struct {
 	DryRun   bool // only check whether a run would be refused
 	NoCommit bool // leave the files in the work tree
 	// Edit means that the changes were computed from the files in the work tree. With NoCommit, they may then overwrite
-	// uncommitted modifications. The repo must be a *gitrepo.Repo.
+	// uncommitted modifications.
 	Edit    bool
-	Explain bool     // fill in Result.Git; the repo must implement explainer
-	Push    bool     // push even without changes, to finish an earlier run; requires the pusher interface
+	Explain bool     // fill in Result.Git
+	Push    bool     // push even without changes, to finish an earlier run
 	Inputs  []string // files that the plan was computed from; a remote change to them fails the push
 	// PushWith replaces the repo's Push. It can be nil.
 	PushWith PushFunc
@@ -66,28 +102,33 @@ type Result struct {
 // Apply writes all changes or none, commits only those files, and pushes. If another run has just committed the same
 // changes, Apply still pushes, and returns gitrepo.ErrNothingToCommit. Use the Failure function to ignore that error.
 func Apply(ctx context.Context, repo Repo, p Plan) (r Result, err error) {
+	w, err := writerFor(repo, p)
+	if err != nil {
+		return r, err
+	}
 	err = p.Refusal
 	if p.Explain && !p.NoCommit && len(p.Changes) > 0 {
-		if r.Git, err = repo.(explainer).Delegates(ctx, p.Changes); err != nil {
+		r.Git, err = w.Delegates(ctx, p.Changes)
+		if err != nil {
 			err = fmt.Errorf("inspect the repo: %w", err)
 		}
 		err = errors.Join(p.Refusal, err)
 	}
-	switch inPlace := p.Edit && p.NoCommit; {
+	inPlace := p.Edit && p.NoCommit
+	switch {
 	case len(p.Changes) == 0:
 	case p.DryRun && !inPlace:
-		err = errors.Join(err, repo.Check(ctx, p.Changes, p.NoCommit))
+		err = errors.Join(err, w.Check(ctx, p.Changes, p.NoCommit))
 	case p.DryRun, err != nil:
 	case inPlace:
-		err = repo.(*gitrepo.Repo).Write(ctx, p.Changes)
+		err = w.Write(ctx, p.Changes)
 	default:
-		r.Commit, err = repo.Land(ctx, p.Changes, p.Message, p.NoCommit)
+		r.Commit, err = w.Land(ctx, p.Changes, p.Message, p.NoCommit)
 	}
 	if p.Push && !p.DryRun && Failure(err) == nil {
-		if p.PushWith == nil {
-			p.PushWith = repo.(pusher).Push
+		if err := r.Push(ctx, w, p.Inputs...); err != nil {
+			return r, err
 		}
-		err = cmp.Or(r.Push(ctx, p.PushWith, p.Inputs...), err)
 	}
 	return r, err
 }
@@ -105,7 +146,8 @@ func Failure(err error) error {
 func (r *Result) Push(ctx context.Context, repo pusher, inputs ...string) error {
 	pushed, err := repo.Push(ctx, r.Commit, append([]string{layout.ConfigFile}, inputs...))
 	if err == nil || pushed.Onto != "" {
-		if r.Pushed = &pushed; r.Commit != "" {
+		r.Pushed = &pushed
+		if r.Commit != "" {
 			r.Commit = pushed.Commit
 		}
 	}

@@ -60,3 +60,14 @@ func TestRunPushes(t *testing.T) {
 		}
 	}
 }
+
+func TestMissingMethodWritesNothing(t *testing.T) {
+	for method, plan := range map[string]git.Plan{"Delegates": {Explain: true}, "Write": {Edit: true, NoCommit: true}, "Push": {Push: true}} {
+		var full repo
+		plan.Changes = []gitrepo.Change{{Path: "a"}}
+		_, err := git.Apply(t.Context(), struct{ git.Repo }{&full}, plan)
+		if !errors.Is(err, errors.ErrUnsupported) || !strings.Contains(err.Error(), method) || len(full.calls) > 0 {
+			t.Errorf("without %s: calls %q, error %v", method, full.calls, err)
+		}
+	}
+}
