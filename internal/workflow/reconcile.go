@@ -7,11 +7,13 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/appgate"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
 	"github.com/kubectl-apl/kubectl-apl/pkg/reconcile"
@@ -61,10 +63,11 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 		}
 	}
 	request.Options.WorkTree = request.NoCommit
-	plan, err := reconcile.New(ctx, in, request.Options)
+	plan, err := reconcile.New(ctx, in.Input, request.Options)
 	if err != nil {
 		return result, err
 	}
+	plan.Findings = append(plan.Findings, in.findings...)
 	result.Plan, result.OperatorStopped = plan, platform != nil && platform.Stopped()
 	if plan.Held() {
 		result.Status = Held
@@ -104,8 +107,14 @@ func changedApplications(plan *reconcile.Plan) (names []string) {
 	return names
 }
 
+// planInput is the input of a plan, with the findings from reading it.
+type planInput struct {
+	reconcile.Input
+	findings []finding.Finding
+}
+
 // reconcileInput reads everything that the plan is made from.
-func (r *run) reconcileInput(ctx context.Context, request ReconcileRequest) (in reconcile.Input, err error) {
+func (r *run) reconcileInput(ctx context.Context, request ReconcileRequest) (in planInput, err error) {
 	in.Repo, in.Config = r.repo, r.config
 	read := r.inputFromOperator
 	if r.Helmfile != nil {
@@ -113,7 +122,7 @@ func (r *run) reconcileInput(ctx context.Context, request ReconcileRequest) (in 
 	}
 	apps, err := read(ctx, &in)
 	if err == nil && !request.SkipArtifacts {
-		err = r.reconcileArtifacts(ctx, request, &in, apps)
+		err = r.reconcileArtifacts(ctx, request, &in.Input, apps)
 	}
 	if err != nil || apps == nil {
 		return in, err
@@ -135,7 +144,7 @@ func (r *run) reconcileInput(ctx context.Context, request ReconcileRequest) (in 
 }
 
 // inputFromHelmfile needs no cluster. It returns the Applications of the snapshot, or nil without one.
-func (r *run) inputFromHelmfile(ctx context.Context, in *reconcile.Input) (_ []*argocd.Application, err error) {
+func (r *run) inputFromHelmfile(ctx context.Context, in *planInput) (_ []*argocd.Application, err error) {
 	if in.Registry, in.Managed, err = r.Helmfile(ctx); err != nil {
 		return nil, err
 	}
@@ -151,20 +160,21 @@ func (r *run) inputFromHelmfile(ctx context.Context, in *reconcile.Input) (_ []*
 }
 
 // inputFromOperator reads the values that apl-operator has applied, and returns the Applications.
-func (r *run) inputFromOperator(ctx context.Context, in *reconcile.Input) ([]*argocd.Application, error) {
+func (r *run) inputFromOperator(ctx context.Context, in *planInput) ([]*argocd.Application, error) {
 	read := r.repo.HeadFile // the operator never sees a setting that is not committed
 	if r.write.NoCommit {
 		read = r.repo.ReadFile
 	}
 	gates, err := appgate.Read(read)
 	if err != nil {
-		return nil, err
+		in.findings = append(in.findings, valuesinput.Unreadable(err, "fix the file; until then, no app counts as disabled"))
+	} else {
+		in.Gate = gates.Gate
 	}
 	apps, operator, err := r.applicationsAndOperator(ctx)
 	if err != nil {
 		return nil, err
 	}
-	in.Gate = gates.Gate
 	in.Registry, in.Managed, err = fromApplications(apps, operator)
 	return apps, err
 }

@@ -38,7 +38,7 @@ func (u *unattended) StaleCopies(ctx context.Context, id app.ID, leaves []values
 	for _, commit := range u.versions[file] {
 		text, found, err := u.history.FileAt(ctx, commit, file)
 		if err != nil {
-			return nil, err
+			return nil, ctx.Err() // a version that cannot be read proves no copy
 		}
 		if !found || len(leaves) == 0 {
 			break
@@ -50,7 +50,7 @@ func (u *unattended) StaleCopies(ctx context.Context, id app.ID, leaves []values
 	if created == "" { // the file is not committed
 		return nil, nil
 	}
-	return rawvalues.Outdated(id, leaves, u.filesAt(ctx, created), u.repo.ReadFile), nil
+	return rawvalues.Outdated(id, leaves, u.filesAt(ctx, created), u.repo.HeadFile), nil
 }
 
 // WasDisabled reads the settings of the commit that deleted the file.

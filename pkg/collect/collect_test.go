@@ -33,6 +33,7 @@ type memory struct {
 	files   map[string]string
 	commits int
 	refused error // why nothing can be written
+	link    string
 }
 
 func (m *memory) HeadFile(path string) ([]byte, bool, error) {
@@ -40,7 +41,12 @@ func (m *memory) HeadFile(path string) ([]byte, bool, error) {
 	return []byte(text), ok, nil
 }
 
-func (m *memory) ReadFile(path string) ([]byte, bool, error) { return m.HeadFile(path) }
+func (m *memory) ReadFile(path string) ([]byte, bool, error) {
+	if path == m.link {
+		return nil, false, gitrepo.ErrUnsafePath
+	}
+	return m.HeadFile(path)
+}
 
 func (m *memory) Head() (gitrepo.Head, error) {
 	return gitrepo.Head{Branch: "main", Commit: fmt.Sprint("commit-", m.commits)}, nil
@@ -167,6 +173,18 @@ func TestExceptionCoversOnlyTheValueInGit(t *testing.T) {
 				t.Errorf("with the value in %s, %q is %s: %+v", file, text, got.Action, got.Findings)
 			}
 		}
+	}
+}
+
+func TestUnreadableFileRefusesOneSubmission(t *testing.T) {
+	other := app.ID{Namespace: "docs", Release: "blog"}
+	repo := &memory{files: map[string]string{layout.CustomFile(wiki()): ""}, link: layout.CustomFile(other)}
+	in := &inbox{}
+	in.put(submitted("", "pages: 2\n", ""))
+	in.put((&submission.Submission{App: other, Text: "pages: 2\n"}).ConfigMap())
+	got := plan(t, repo, in).Submissions
+	if got[0].Action != collect.Refused || got[0].Findings[0].Rule != collect.RuleUnwritable || got[1].Action != collect.Take {
+		t.Errorf("got %+v", got)
 	}
 }
 

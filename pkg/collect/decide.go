@@ -27,7 +27,8 @@ func (s *Submission) decide(ctx context.Context, in Input) error {
 	}
 	existing, _, err := in.Repo.ReadFile(s.File) // reading it lets the repo detect later changes
 	if err != nil {
-		return fmt.Errorf("read %s: %w", s.File, err)
+		s.refuseUnreadable(err)
+		return nil
 	}
 	if f, encrypted := valuesinput.Encrypted(s.File, existing); encrypted {
 		s.refuse(f)
@@ -35,7 +36,8 @@ func (s *Submission) decide(ctx context.Context, in Input) error {
 	}
 	now, found, err := in.Repo.HeadFile(s.File)
 	if err != nil {
-		return fmt.Errorf("read %s in HEAD: %w", s.File, err)
+		s.refuseUnreadable(err)
+		return nil
 	}
 	if !found {
 		s.refuse(fault(RuleNotMoved, "custom values file not found in HEAD", "run kubectl apl migrate, or update the clone"))
@@ -64,12 +66,21 @@ func (s *Submission) decide(ctx context.Context, in Input) error {
 	return nil
 }
 
+// refuseUnreadable refuses a submission because of a file of its app, so that the other submissions go on.
+func (s *Submission) refuseUnreadable(err error) {
+	s.refuse(fault(RuleUnwritable, "cannot read the app's files: "+err.Error(), "ask a maintainer of the values repo to correct the file"))
+}
+
 // refuseChangedSecrets refuses a submission that has another value than git at a place that .apl.yaml excepts. The
 // webhook admits it, because it does not know the custom file.
 func (s *Submission) refuseChangedSecrets(ctx context.Context, in Input) error {
 	history, _ := in.Repo.(excepted.History)
 	guard := excepted.Guard{Config: in.Config, Detector: in.Judge.Detector, Read: in.Repo.HeadFile, History: history}
 	result, err := guard.Check(ctx, excepted.Update{App: s.id, File: submission.Key, Text: []byte(s.text)})
+	if err != nil && ctx.Err() == nil {
+		s.refuseUnreadable(err)
+		return nil
+	}
 	for _, f := range result.Changed {
 		f.Next = "use a reference (existingSecret, secretKeyRef), or ask a maintainer of the values repo to commit the value"
 		s.refuse(f)

@@ -20,6 +20,7 @@ type applicationFile struct {
 	path        string
 	text        []byte
 	application *argocd.Application
+	unreadable  *readError
 }
 
 // readApplications reads the Application files of platform apps. An invalid file blocks only its own app, which is
@@ -31,11 +32,15 @@ func (p *planner) readApplications() error {
 	}
 	p.files = map[app.ID]*applicationFile{}
 	for _, path := range paths {
+		if !repofiles.IsApplication(path) {
+			continue
+		}
 		text, found, err := p.in.Repo.ReadFile(path)
 		if err != nil {
-			return fmt.Errorf("read %s: %w", path, err)
+			p.addUnreadable(&readError{path, err})
+			continue
 		}
-		if !found || !repofiles.IsApplication(path) {
+		if !found {
 			continue
 		}
 		file, id, err := readApplication(path, text)
@@ -56,6 +61,17 @@ func (p *planner) readApplications() error {
 		}
 	}
 	return nil
+}
+
+// addUnreadable records an Application file that cannot be read. If it belongs to no release, it only warns.
+func (p *planner) addUnreadable(err *readError) {
+	if id, ok := appOfFile(p, err.path); ok {
+		p.files[id] = &applicationFile{path: err.path, unreadable: err}
+		return
+	}
+	f := err.finding()
+	f.Severity = finding.Warning
+	p.plan.Findings = append(p.plan.Findings, f)
 }
 
 // appOfFile returns the ID of the release whose Application file has the given path.

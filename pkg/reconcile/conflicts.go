@@ -47,7 +47,7 @@ func (d *decision) blockIfFileConflict() (bool, error) {
 	}
 	_, found, err := d.in.Repo.ReadFile(own)
 	if err != nil {
-		return false, fmt.Errorf("read %s: %w", own, err)
+		return false, &readError{own, err}
 	}
 	if found {
 		d.block(ruleOtherFile, own+" exists but is not a platform Application",

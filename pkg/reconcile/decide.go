@@ -9,7 +9,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -32,6 +31,20 @@ type decision struct {
 	fields  []values.Leaf    // the other fields of the Application that the operator has written
 	custom  *values.Document // the custom file, if it has values
 	hidden  []hiddenValue
+}
+
+// run plans one release, and checks that plan.
+func (d *decision) run(ctx context.Context) error {
+	if err := d.decide(ctx); err != nil {
+		return err
+	}
+	if err := d.checkUserFiles(); err != nil {
+		return err
+	}
+	if err := d.guardApplication(ctx); err != nil {
+		return err
+	}
+	return d.decideUnattended(ctx)
 }
 
 // decide plans one release. It sets no action for apl-operator, or for a disabled release without an Application file.
@@ -71,9 +84,9 @@ func (d *decision) decide(ctx context.Context) error {
 // planAdd plans the files of an enabled app that has no Application file. An existing custom file shows that the app
 // was migrated before. Without a custom file, the app must be confirmed as new, or its live overrides could be lost.
 func (d *decision) planAdd(ctx context.Context) error {
-	_, known, err := repofiles.ReadOrFollow(d.in.Repo, layout.CustomFile(d.id))
+	_, known, err := d.readOrFollow(layout.CustomFile(d.id))
 	if err != nil {
-		return fmt.Errorf("read %s: %w", layout.CustomFile(d.id), err)
+		return err
 	}
 	accepted := d.options.AcceptAll || slices.Contains(d.options.Accept, d.id)
 	switch {
@@ -153,8 +166,7 @@ func (d *decision) chartPath() string {
 func (d *decision) planUpdate(ctx context.Context) error {
 	d.Action, d.Reason = Same, "up to date"
 	if d.file.application == nil {
-		d.block(ruleOtherFile, "cannot read the Application file", "fix "+d.file.path)
-		return nil
+		return d.blockInvalidFile()
 	}
 	if d.blockIfNameClash() {
 		return nil
@@ -164,6 +176,15 @@ func (d *decision) planUpdate(ctx context.Context) error {
 	}
 	d.readFields()
 	return d.planChart()
+}
+
+// blockInvalidFile blocks an app whose Application file is invalid. It returns the error if it could not be read.
+func (d *decision) blockInvalidFile() error {
+	if d.file.unreadable != nil {
+		return d.file.unreadable
+	}
+	d.block(ruleOtherFile, "cannot read the Application file", "fix "+d.file.path)
+	return nil
 }
 
 // planChart sets the chart in the Application file to the platform's version, as the operator does, and the fields
@@ -226,7 +247,7 @@ func (d *decision) inHead(path string) (bool, error) {
 	}
 	_, found, err := d.in.Repo.HeadFile(path)
 	if err != nil {
-		return false, fmt.Errorf("read %s in HEAD: %w", path, err)
+		return false, &readError{path, err}
 	}
 	return found, nil
 }
@@ -236,8 +257,7 @@ func (d *decision) inHead(path string) (bool, error) {
 func (d *decision) planRemove() error {
 	d.Action, d.Reason = Remove, "disabled"
 	if d.file.application == nil {
-		d.block(ruleOtherFile, "cannot read the Application file", "fix "+d.file.path)
-		return nil
+		return d.blockInvalidFile()
 	}
 	if !d.file.application.Protected() {
 		d.block(ruleRemoved, "the app is disabled and unprotected: removing its file would delete its resources",

@@ -4,11 +4,9 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -28,16 +26,16 @@ type hiddenValue struct {
 // _rawValues, or repeats a managed value that has changed or been removed. old is the body of the current managed file.
 func (d *decision) findHidden(old []byte, updated *values.Document) error {
 	file := layout.CustomFile(d.id)
-	text, _, err := repofiles.ReadOrFollow(d.in.Repo, file)
+	text, _, err := d.readOrFollow(file)
 	if err != nil {
-		return fmt.Errorf("read %s: %w", file, err)
+		return err
 	}
 	custom, _ := values.Parse(file, text) // validate reports a custom file that does not parse
 	if custom == nil || len(custom.Values) == 0 {
 		return nil
 	}
-	before, _ := values.DecodeObject("", old)          // nil if invalid; no repeats are found then
-	raw, _ := rawvalues.Read(d.id, d.in.Repo.ReadFile) // on error, check only for repeats
+	before, _ := values.DecodeObject("", old)      // nil if invalid; no repeats are found then
+	raw, _ := rawvalues.Read(d.id, d.readOrFollow) // on error, check only for repeats
 	effective := values.Merge(updated.Values, custom.Values)
 	raw = slices.DeleteFunc(raw, func(r values.Leaf) bool { return !rawvalues.Has(updated.Values, r) || rawvalues.Has(effective, r) })
 	for _, leaf := range values.Leaves(custom.Values, nil) {
@@ -66,7 +64,7 @@ func (d *decision) removeStaleCopies(ctx context.Context) error {
 	if errors.Is(err, gitrepo.ErrUnsafePath) {
 		return nil
 	} else if err != nil {
-		return fmt.Errorf("read %s: %w", file, err)
+		return &readError{file, err}
 	}
 	var leaves []values.Leaf
 	for _, h := range d.hidden {

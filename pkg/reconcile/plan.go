@@ -92,7 +92,8 @@ type Options struct {
 }
 
 // New plans the changes that bring the repo up to date with the platform, and writes nothing. It returns an error if
-// the repo cannot be read, or if the version, a URL, the registry or a secret exception is invalid.
+// the repo cannot be read, or if the version, a URL, the registry or a secret exception is invalid. A file of one app
+// that cannot be read only blocks that app.
 func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	platform, _ := in.Managed.(*applied.Platform)
 	if platform == nil && in.Registry.Len() == 0 { // a failed helmfile run must not pass as up to date
@@ -136,13 +137,7 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 		}
 		d := &decision{planner: p, id: r.ID, release: r, file: p.files[r.ID], version: p.plan.Version}
 		d.App = App{App: r.ID.String(), Files: []File{}, Findings: []finding.Finding{}}
-		if err := d.decide(ctx); err != nil {
-			return nil, err
-		}
-		if err := d.guardApplication(ctx); err != nil {
-			return nil, err
-		}
-		if err := d.decideUnattended(ctx); err != nil {
+		if err := d.blockIfUnreadable(d.run(ctx)); err != nil {
 			return nil, err
 		}
 		d.reportHidden()

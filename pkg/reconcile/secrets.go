@@ -47,11 +47,14 @@ func (p *planner) checkExcepted(ctx context.Context, update excepted.Update) (ex
 func (p *planner) readCommitted(path string) (data []byte, found bool, err error) {
 	if !p.options.WorkTree {
 		data, found, err = p.in.Repo.HeadFile(path)
-		if found || err != nil {
-			return data, found, err
+		if err != nil {
+			return nil, false, &readError{path, err}
+		}
+		if found {
+			return data, true, nil
 		}
 	}
-	return repofiles.ReadOrFollow(p.in.Repo, path)
+	return p.readOrFollow(path)
 }
 
 // guardManaged checks new managed values for secrets. It returns their file, with the moves of accepted values.

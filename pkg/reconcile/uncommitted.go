@@ -1,8 +1,6 @@
 package reconcile
 
 import (
-	"fmt"
-
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
@@ -16,7 +14,7 @@ func (d *decision) planUncommittedChart() error {
 	}
 	head, found, err := d.in.Repo.HeadFile(d.file.path)
 	if err != nil {
-		return fmt.Errorf("read %s in HEAD: %w", d.file.path, err)
+		return &readError{d.file.path, err}
 	}
 	if !found || charset.SameText(head, d.file.text) {
 		return nil
@@ -35,7 +33,7 @@ func (d *decision) planUncommittedValues(path string, existing []byte) error {
 	}
 	head, found, err := d.in.Repo.HeadFile(path)
 	if err != nil {
-		return fmt.Errorf("read %s in HEAD: %w", path, err)
+		return &readError{path, err}
 	}
 	body, now, _ := valuefile.ReadManaged(existing)
 	before, was, intact := valuefile.ReadManaged(head)

@@ -2,7 +2,6 @@ package reconcile
 
 import (
 	"context"
-	"fmt"
 	"path"
 	"strings"
 
@@ -36,9 +35,9 @@ func (d *decision) planValues(ctx context.Context) error {
 // planCustom makes sure that the custom file exists and is committed. It never changes an existing file.
 func (d *decision) planCustom() error {
 	path := layout.CustomFile(d.id)
-	existing, found, err := repofiles.ReadOrFollow(d.in.Repo, path)
+	existing, found, err := d.readOrFollow(path)
 	if err != nil {
-		return fmt.Errorf("read %s: %w", path, err)
+		return err
 	}
 	if !found {
 		return d.newCustom(path)
@@ -72,7 +71,7 @@ func (d *decision) planManaged(ctx context.Context, doc *values.Document, inputs
 	path := layout.ManagedFile(d.id)
 	existing, found, err := d.in.Repo.ReadFile(path)
 	if err != nil {
-		return fmt.Errorf("read %s: %w", path, err)
+		return &readError{path, err}
 	}
 	body, was, intact := valuefile.ReadManaged(existing)
 	if err := d.findHidden(body, doc); err != nil {
@@ -143,17 +142,14 @@ const (
 // keepRawValues blocks an update that would drop one of the app's _rawValues: the old managed file has the value, but
 // neither the new one nor the custom file does.
 func (d *decision) keepRawValues(old []byte, updated *values.Document) error {
-	raw, err := rawvalues.Read(d.id, d.in.Repo.ReadFile)
-	if err != nil {
-		d.add(valuesinput.Unreadable(err, "fix the file so that its _rawValues can be checked"))
-	}
-	if len(raw) == 0 || d.applied != nil { // the operator may have read newer settings than this clone has
+	raw, _ := rawvalues.Read(d.id, d.readOrFollow) // checkUserFiles reports an error
+	if len(raw) == 0 || d.applied != nil {         // the operator may have read newer settings than this clone has
 		return nil
 	}
 	path := layout.CustomFile(d.id)
-	text, _, err := repofiles.ReadOrFollow(d.in.Repo, path)
+	text, _, err := d.readOrFollow(path)
 	if err != nil {
-		return fmt.Errorf("read %s: %w", path, err)
+		return err
 	}
 	managed, _ := values.DecodeObject("", old) // nil if invalid, so it holds no override
 	custom, _ := values.DecodeObject("", text) // nil if invalid

@@ -17,7 +17,8 @@ type Files interface {
 
 // Settings returns a digest of the settings files that determine the managed values, or "" if there are none. It skips
 // secret files, because a short secret can be guessed from its digest. It also skips apps.yaml while env/apps exists:
-// the file is then generated from env/apps, and is not an input.
+// the file is then generated from env/apps, and is not an input. And it skips a file that cannot be read: the digest
+// only explains a change, so one app's settings must not stop the others.
 func Settings(files Files) (string, error) {
 	var texts [][]byte
 	apps, err := files.List(layout.AppsDir)
@@ -34,10 +35,7 @@ func Settings(files Files) (string, error) {
 				continue
 			}
 			data, found, err := files.ReadFile(file)
-			if err != nil {
-				return "", fmt.Errorf("read settings: %w", err)
-			}
-			if found {
+			if found && err == nil {
 				texts = append(texts, []byte(file), charset.LF(data)) // git may check out CRLF
 			}
 		}

@@ -22,6 +22,17 @@ rules:
   example: |-
     kubectl apl reconcile --accept-secrets=gitea/gitea-valkey --push
 
+- id: file-unreadable
+  severity: error, warning
+  meaning: a file of the app cannot be read
+  cause: >-
+    A value file, the Application file or the app's file in `env/apps` is a folder, is too large, or is a symbolic link
+    without a target. The managed file, the Application file and their folders cannot be links at all, because
+    `reconcile` writes them. Only this app is blocked.
+  fix: Replace it with a regular file, and commit it.
+  example: |-
+    ls -l env/values/shop/web
+
 - id: managed-foreign
   severity: error, warning
   meaning: the inline values were not written by apl-operator
