@@ -25,7 +25,12 @@ type ReconcileRequest struct {
 	Write
 	Options reconcile.Options
 	Helm    helm.Major
-	RootApp string // with Write.Wait, the Application that syncs the Application files
+	// RootApp is the Application that syncs the Application files. They follow its repo and branch. The default is
+	// argocd.RootApp.
+	RootApp string
+	// GitSecret is the repo and branch that the platform's git Secret names, or zero if that is unknown. If the root app
+	// disagrees, no file follows, and the plan has a finding with RuleRepoDiffers.
+	GitSecret argocd.ValuesRepo
 	// Objects updates the -artifacts releases that are in git. AddArtifacts adds the others; SkipArtifacts ignores all.
 	Objects                     Objects
 	AddArtifacts, SkipArtifacts bool
@@ -100,6 +105,9 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 // Applications that are up to date in git, so that a second run can continue to wait.
 func changedApplications(plan *reconcile.Plan) (names []string) {
 	for _, a := range plan.Apps {
+		if a.Action == reconcile.Blocked {
+			continue // its file may follow the values repo, but the app need not be able to sync
+		}
 		if id, err := app.Parse(a.App); err == nil && (len(a.Files) > 0 || plan.Summary.Files == 0 && a.Action == reconcile.Same) {
 			names = append(names, id.Name())
 		}
@@ -127,6 +135,7 @@ func (r *run) reconcileInput(ctx context.Context, request ReconcileRequest) (in 
 	if err != nil || apps == nil {
 		return in, err
 	}
+	in.findValuesRepo(apps, request)
 	in.Live = map[app.ID]bool{}
 	names := map[string]bool{}
 	for _, a := range apps {

@@ -47,6 +47,7 @@ type site struct {
 	deps   workflow.Deps
 	apps   map[string]*applied
 	paused bool
+	root   argocd.ValuesRepo // what the root app syncs; zero if there is none
 }
 
 // newSite migrates apps with the given values at v1.0.0. Their chart allows 9 replicas, and from v2.0.0 on only 5.
@@ -102,7 +103,13 @@ func (s *site) snapshot(context.Context) (out workflow.Snapshot, err error) {
 	for _, name := range slices.Sorted(maps.Keys(s.apps)) {
 		out.Applications = append(out.Applications, s.application(name, *s.apps[name]))
 	}
-	return out, nil
+	if s.root.URL == "" {
+		return out, nil
+	}
+	root, err := argocd.New(s.decode(fmt.Sprintf(`{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: gitops-ns-argocd, namespace: argocd},
+  spec: {sources: [{repoURL: %q, targetRevision: %q, path: env/manifests/namespaces/argocd, directory: {recurse: true}}]}}`, s.root.URL, s.root.Revision)))
+	out.Applications = append(out.Applications, root)
+	return out, err
 }
 
 func (s *site) application(name string, a applied) *argocd.Application {

@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -33,6 +34,7 @@ type appChange struct {
 	verb     string
 	from, to string // the chart's revisions, if they differ
 	keys     []string
+	repo     string // the values repo and branch, if the app follows them to another place
 }
 
 // message returns the commit message for a plan that is not written yet. It names keys, but never values.
@@ -58,6 +60,9 @@ func (u *unattended) message(ctx context.Context, plan *reconcile.Plan) (string,
 	}
 	if more := len(changes) - maxApps; more > 0 {
 		fmt.Fprintf(&body, "* and %d more\n", more)
+	}
+	if i := slices.IndexFunc(changes, appChange.followsRepo); i >= 0 {
+		fmt.Fprintf(&body, "\nThe values repo has moved to %s.\n", changes[i].repo)
 	}
 	if len(held) > 0 {
 		fmt.Fprintf(&body, "\nHeld back: %s. See kubectl apl status.\n", phrase.List(held, maxKeys))
@@ -88,18 +93,39 @@ func (u *unattended) describe(a reconcile.App, files map[string]gitrepo.Change, 
 		c.verb, c.from, c.to = direction(from, to), inert(from), inert(to)
 	}
 	trees := [][2]map[string]any{{before.managed.Values, after.managed.Values}, {before.custom.Values, after.custom.Values}}
+	skipped := []string{after.source.At + ".targetRevision"}
 	if before.application != nil && after.application != nil {
+		if was, now := valuesRef(before.application), valuesRef(after.application); was.RepoURL != now.RepoURL || was.TargetRevision != now.TargetRevision {
+			c.repo = inert(argocd.ValuesRepo{URL: now.RepoURL, Revision: now.TargetRevision}.String())
+			skipped = append(skipped, now.At+".repoURL", now.At+".targetRevision")
+		}
 		trees = append(trees, [2]map[string]any{before.application.Object(), after.application.Object()})
 	}
 	for _, tree := range trees {
-		for _, path := range values.Differences(tree[0], tree[1], maxKeys+2) { // one is the revision; one shows that there are more
+		for _, path := range values.Differences(tree[0], tree[1], maxKeys+len(skipped)+1) { // the last one shows that there are more
 			key := inert(detector.MaskPath(path).String())
-			if key != after.source.At+".targetRevision" && !slices.Contains(c.keys, key) {
+			if !slices.Contains(skipped, key) && !slices.Contains(c.keys, key) {
 				c.keys = append(c.keys, key)
 			}
 		}
 	}
+	if c.followsRepo() && c.verb == "update" && len(c.keys) == 0 {
+		c.verb = "follow the values repo"
+	}
 	return c
+}
+
+func (c appChange) followsRepo() bool { return c.repo != "" }
+
+// valuesRef returns the source from which an Application reads its value files, or the zero Source.
+func valuesRef(a *argocd.Application) argocd.Source {
+	sources, _, _ := a.Sources() // invalid sources have none
+	for _, s := range sources {
+		if s.Ref == layout.ValuesRef {
+			return s
+		}
+	}
+	return argocd.Source{}
 }
 
 // write adds the app's entry to the body of a message.

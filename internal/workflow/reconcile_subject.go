@@ -18,6 +18,9 @@ const maxSubject = 72 - len(" [ci skip]")
 func subject(changes []appChange) (text string) {
 	for _, most := range []struct{ names, keys int }{{3, 3}, {3, 2}, {3, 1}, {1, 1}, {3, 0}, {1, 0}, {0, 0}} {
 		var clauses []string
+		if slices.ContainsFunc(changes, appChange.followsRepo) {
+			clauses = append(clauses, "follow the moved values repo")
+		}
 		for _, verb := range []string{"upgrade", "downgrade", "switch", "update", "restore", "remove"} {
 			group := slices.DeleteFunc(slices.Clone(changes), func(c appChange) bool { return c.verb != verb })
 			if len(group) > 0 {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -107,13 +108,11 @@ func readApplication(path string, text []byte) (*applicationFile, app.ID, error)
 	return &applicationFile{path: path, text: text, application: a}, id, nil
 }
 
-// readRepos determines the values repo and the charts repo for new Application files. Unless the options set them, they
-// come from the existing files. If those use several charts repos, the most common one wins.
+// readRepos determines the values repo and the charts repo for new Application files. Unless the root app or the options
+// give them, they come from the existing files. If those use several charts repos, the most common one wins.
 func (p *planner) readRepos() error {
-	if p.unattended() { // it takes both from each Application, and has no flags to resolve a conflict
-		return nil
-	}
-	charts, repos := map[string]int{}, map[[2]string]int{}
+	charts := map[string]int{}
+	repos := map[string]argocd.ValuesRepo{}
 	for _, file := range p.files {
 		if file.application == nil {
 			continue
@@ -122,24 +121,22 @@ func (p *planner) readRepos() error {
 			charts[chart.RepoURL]++
 		}
 		if url, revision, ok := file.application.ValuesSource(); ok {
-			repos[[2]string{url, strings.TrimPrefix(revision, "refs/heads/")}]++
+			repo := argocd.ValuesRepo{URL: url, Revision: strings.TrimPrefix(revision, "refs/heads/")}
+			repos[repo.String()] = repo
 		}
 	}
 	p.charts = cmp.Or(p.options.ChartsURL, mostCommon(charts))
-	p.form = argocd.Form{ValuesRepoURL: p.options.ValuesURL, ValuesRevision: p.options.ValuesRevision}
-	var all []string
-	for repo := range repos {
-		all = append(all, argocd.RedactURL(repo[0])+" at "+repo[1])
-		if p.options.ValuesURL == "" {
-			p.form.ValuesRepoURL = repo[0]
-		}
-		if p.options.ValuesRevision == "" {
-			p.form.ValuesRevision = repo[1]
-		}
+	names := slices.Sorted(maps.Keys(repos))
+	repo := p.in.ValuesRepo
+	if repo.URL == "" && len(names) == 1 {
+		repo = repos[names[0]]
 	}
-	if len(all) > 1 && (p.options.ValuesURL == "" || p.options.ValuesRevision == "") {
-		slices.Sort(all)
-		return fmt.Errorf("the Application files use different values repos: %s; set --values-repo-url and --values-revision", strings.Join(all, "; "))
+	p.form = argocd.Form{ValuesRepoURL: cmp.Or(p.options.ValuesURL, repo.URL), ValuesRevision: cmp.Or(p.options.ValuesRevision, repo.Revision)}
+	if p.unattended() { // it has no flags to resolve a conflict, which then blocks only an app that needs a new file
+		return nil
+	}
+	if len(names) > 1 && (p.form.ValuesRepoURL == "" || p.form.ValuesRevision == "") {
+		return fmt.Errorf("the Application files use different values repos: %s; set --values-repo-url and --values-revision", strings.Join(names, "; "))
 	}
 	for _, url := range []string{p.charts, p.form.ValuesRepoURL} {
 		if url == "" {

@@ -44,13 +44,20 @@ func (p *Plan) Carry(ctx context.Context, repo Repo, keep bool) error {
 func (p *Plan) Message() string {
 	var b strings.Builder
 	var what []string
-	if n := p.Summary.Update + p.Summary.Add + p.Summary.Remove; n > 0 {
-		what = append(what, finding.Count(n, "app"))
+	apps := 0
+	for i := range p.Apps {
+		if len(p.Apps[i].changes) > 0 {
+			apps++
+		}
+	}
+	if apps > 0 {
+		what = append(what, finding.Count(apps, "app"))
 	}
 	if n := p.changedArtifacts(); n > 0 {
 		what = append(what, finding.Count(n, "artifact"))
 	}
 	fmt.Fprintf(&b, "Reconcile %s with the platform [ci skip]\n\nWritten by kubectl apl reconcile.\n", strings.Join(what, " and "))
+	b.WriteString(p.movedRepoLine())
 	for _, input := range p.Inputs {
 		b.WriteString("Changed since: " + input + "\n")
 	}
@@ -65,7 +72,9 @@ func (p *Plan) Message() string {
 			files = append(files, string(f.Change)+" "+f.Path)
 		}
 		fmt.Fprintf(&b, "* %s: %s\n  %s\n", a.App, a.Action, strings.Join(files, "\n  "))
-		writeAccepted(&b, a.Findings)
+		if a.Action != Blocked {
+			writeAccepted(&b, a.Findings)
+		}
 	}
 	if p.changedArtifacts() > 0 {
 		b.WriteString("\nArtifacts:\n" + p.Artifacts.Body())

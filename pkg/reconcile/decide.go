@@ -47,12 +47,15 @@ func (d *decision) run(ctx context.Context) error {
 	return d.decideUnattended(ctx)
 }
 
-// decide plans one release. It sets no action for apl-operator, or for a disabled release without an Application file.
-// It returns an error only if the repo cannot be read.
+// decide plans one release. It sets no action for apl-operator, artifacts and teams, or for a disabled release without
+// an Application file. It returns an error only if the repo cannot be read.
 func (d *decision) decide(ctx context.Context) error {
 	reason, excluded := d.in.Config.Excluded(d.id)
+	_, listed := d.in.Registry.Get(d.id)
 	switch {
-	case operator.Is(d.id):
+	case !listed && d.applied == nil:
+		return nil // warnOfOrphans reports it
+	case operator.Is(d.id), d.release.Artifacts(), app.IsTeam(d.id.Namespace):
 		return nil
 	case excluded:
 		d.Action, d.Reason = Skipped, "excluded by "+layout.ConfigFile+": "+reason
@@ -132,13 +135,15 @@ func (d *decision) planAdd(ctx context.Context) error {
 // template returns the inline Application from which to build a missing Application file, and the values repo for that
 // file. The Application is nil if a repo or a revision is unknown.
 func (d *decision) template() (*argocd.Application, argocd.Form) {
-	if d.applied != nil {
-		written, _ := d.applied.Get(d.id)
-		form, _ := written.Live.InNewForm() // if not migrated, Build rejects the empty form
-		return written.Inline, form
-	}
 	form := d.form
 	form.ID = d.id
+	if d.applied != nil {
+		written, _ := d.applied.Get(d.id)
+		if live, moved := written.Live.InNewForm(); moved && d.in.ValuesRepo.URL == "" {
+			return written.Inline, live
+		}
+		return written.Inline, form // Build rejects a form without a repo
+	}
 	if d.chartPath() == "" || d.charts == "" || form.ValuesRepoURL == "" || form.ValuesRevision == "" || d.version == "" {
 		return nil, form
 	}

@@ -74,8 +74,14 @@ func (d *decision) updated(text []byte) (_ []byte, rewritten bool, err error) {
 	for _, leaf := range changed {
 		values.Put(want, leaf.Path, leaf.Value)
 	}
-	if edited, err := values.Revise(d.file.path, text, want); err == nil {
-		return edited, rewritten, nil
+	text, reencoded, err := revise(text, want)
+	return text, rewritten || reencoded, err
+}
+
+// revise returns an Application file with the wanted content. It sets rewritten if it had to re-encode the file.
+func revise(text []byte, want map[string]any) (_ []byte, rewritten bool, err error) {
+	if edited, err := values.Revise("", text, want); err == nil {
+		return edited, false, nil
 	}
 	if hasMoreDocuments(text) {
 		return nil, false, errors.New("cannot rewrite a file with other content; move the Application to its own file")

@@ -21,6 +21,11 @@ func (p *planner) releases() []release.Release {
 	for _, id := range p.withoutRelease() {
 		all = append(all, release.Release{ID: id})
 	}
+	for id := range p.files {
+		if _, known := p.in.Registry.Get(id); !known && p.applied == nil {
+			all = append(all, release.Release{ID: id}) // an orphan, which only follows the values repo
+		}
+	}
 	slices.SortFunc(all, func(a, b release.Release) int { return app.Compare(a.ID, b.ID) })
 	return all
 }

@@ -71,6 +71,9 @@ type Input struct {
 	Artifacts *publish.Plan
 	// Unseen lists the -artifacts releases that have objects in git but could not be rendered.
 	Unseen []string
+	// ValuesRepo is the repo and revision that the root app syncs, without credentials. Every Application file is changed
+	// to read its value files from there. If it is zero, the files keep their repos.
+	ValuesRepo argocd.ValuesRepo
 }
 
 // Options configure a reconciliation.
@@ -132,17 +135,15 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 		if err := ctx.Err(); err != nil {
 			return nil, fmt.Errorf("plan: %w", err)
 		}
-		if r.Artifacts() || app.IsTeam(r.ID.Namespace) {
-			continue
-		}
 		d := &decision{planner: p, id: r.ID, release: r, file: p.files[r.ID], version: p.plan.Version}
 		d.App = App{App: r.ID.String(), Files: []File{}, Findings: []finding.Finding{}}
 		if err := d.blockIfUnreadable(d.run(ctx)); err != nil {
 			return nil, err
 		}
 		d.reportHidden()
+		d.followValuesRepo()
 		if d.Action == "" {
-			continue // a disabled app without a file, or apl-operator
+			continue // a disabled app without a file, or a release that reconcile does not manage
 		}
 		slices.SortStableFunc(d.Findings, finding.Compare)
 		p.plan.Apps = append(p.plan.Apps, d.App)

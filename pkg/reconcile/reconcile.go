@@ -29,7 +29,8 @@ const (
 	Add Action = "add"
 	// Remove means that the app is disabled and its Application file is deleted. Its value files stay.
 	Remove Action = "remove"
-	// Blocked means that the app cannot be updated. The findings give the reasons.
+	// Blocked means that the app cannot be updated. The findings give the reasons. Its Application file still follows
+	// Input.ValuesRepo, as does that of a Skipped app.
 	Blocked Action = "blocked"
 	// Skipped means that the app is left alone, for example because it is excluded or not migrated yet.
 	Skipped Action = "skipped"
@@ -70,6 +71,7 @@ type Plan struct {
 	Pushed string `json:"pushed,omitempty"`
 
 	keepGoing bool
+	movedTo   string // the values repo, if an Application file follows it to another place
 }
 
 // App is the plan for one app.
@@ -139,11 +141,6 @@ func (p *Plan) finish() {
 	}
 	if p.Findings == nil {
 		p.Findings = []finding.Finding{}
-	}
-	for i := range p.Apps {
-		if a := &p.Apps[i]; a.Action == Blocked {
-			a.changes, a.inputs, a.Files = nil, nil, []File{}
-		}
 	}
 	p.Inputs = p.changedInputs()
 	counts := map[Action]*int{Same: &p.Summary.Same, Update: &p.Summary.Update, Add: &p.Summary.Add,

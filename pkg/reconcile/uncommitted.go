@@ -20,8 +20,12 @@ func (d *decision) planUncommittedChart() error {
 		return nil
 	}
 	text, _, err := d.updated(head)
-	if err == nil && charset.SameText(text, d.file.text) {
-		d.write(d.file.path, d.file.text, text, reasonUncommitted)
+	if err != nil {
+		return nil //nolint:nilerr // no run has made the work tree's file from that one
+	}
+	moved, _ := d.withValuesRepo(text) // nil if the file cannot follow
+	if charset.SameText(text, d.file.text) || charset.SameText(moved, d.file.text) && !charset.SameText(text, head) {
+		d.write(d.file.path, d.file.text, d.file.text, reasonUncommitted)
 	}
 	return nil
 }

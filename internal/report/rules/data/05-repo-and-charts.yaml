@@ -35,8 +35,11 @@ rules:
   meaning: conflicting settings for the values repo
   cause: >-
     The gitops Applications, `env/settings/otomi.yaml` and the flags do not all name the same repo and revision. The
-    finding says which one is used.
-  fix: If that is the wrong one, pass `--values-repo-url` and `--values-revision`.
+    finding says which one is used. `reconcile` changes no Application file while the git Secret or the flags disagree
+    with the root app, and names a file that cannot follow the root app.
+  fix: >-
+    If that is the wrong one, pass `--values-repo-url` and `--values-revision`. After a move of the repo, wait until
+    apl-operator has updated the root app, and correct `inputs:` in `.apl.yaml`.
   example: |-
     kubectl apl migrate --helmfile ../apl-core --values-revision main \
       --values-repo-url https://git.example.com/values.git

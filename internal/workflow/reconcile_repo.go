@@ -1,0 +1,77 @@
+package workflow
+
+import (
+	"cmp"
+	"net/url"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+)
+
+// RuleRepoDiffers is the rule of the warning that the Application files do not follow the root app's repo.
+const RuleRepoDiffers = "values-repo-differs"
+
+// findValuesRepo sets the repo that the Application files follow: the root app's, unless the git Secret or a flag
+// names another. The operator changes both in a move, so one alone may be a mistake or only half of the move.
+func (in *planInput) findValuesRepo(apps []*argocd.Application, request ReconcileRequest) {
+	name := cmp.Or(request.RootApp, argocd.RootApp)
+	root, found := syncedRepo(apps, name)
+	if !found {
+		return
+	}
+	warn := func(message, next string) {
+		in.findings = append(in.findings, finding.Finding{Rule: RuleRepoDiffers, Severity: finding.Warning,
+			Message: "the Application files keep their values repo: the root app " + name + " syncs " + root.String() + ", " + message, Next: next})
+	}
+	flags := argocd.ValuesRepo{URL: request.Options.ValuesURL, Revision: request.Options.ValuesRevision}
+	switch {
+	case !agrees(root, request.GitSecret):
+		warn("but the git Secret names "+filled(request.GitSecret, root).String(),
+			"wait for apl-operator to point the root app there, or correct the git Secret")
+	case !agrees(root, flags):
+		warn("but the flags or "+layout.ConfigFile+" name "+filled(flags, root).String(),
+			"if the repo has moved, update --values-repo-url and --values-revision, or inputs: in "+layout.ConfigFile)
+	case argocd.CheckRepoURL(root.URL) != nil || argocd.CheckRevision(root.Revision) != nil:
+		warn("which is no valid git URL and revision", "correct the root app's source")
+	case argocd.RedactURL(root.URL) != root.URL:
+		warn("and that URL has credentials", "move them to a repository Secret of Argo CD")
+	default:
+		in.ValuesRepo = root
+	}
+}
+
+// syncedRepo returns the repo from which the named Application syncs the Application files.
+func syncedRepo(apps []*argocd.Application, name string) (argocd.ValuesRepo, bool) {
+	root, found := argocd.Find(apps, name)
+	if !found {
+		return argocd.ValuesRepo{}, false
+	}
+	for _, d := range root.Directories() {
+		if d.Takes(layout.Application{Name: "app"}.Path()) {
+			return argocd.ValuesRepo{URL: d.RepoURL, Revision: d.Revision}, true
+		}
+	}
+	return argocd.ValuesRepo{}, false
+}
+
+// agrees reports whether the fields that are set in named match the root app's repo. HEAD may be any branch.
+func agrees(root, named argocd.ValuesRepo) bool {
+	named = filled(named, root)
+	sameRevision := root.Revision == "HEAD" || argo.SameRevision(root.Revision, named.Revision)
+	return sameRevision && argocd.SameRepo(withoutLogin(root.URL), withoutLogin(named.URL))
+}
+
+func filled(repo, defaults argocd.ValuesRepo) argocd.ValuesRepo {
+	return argocd.ValuesRepo{URL: cmp.Or(repo.URL, defaults.URL), Revision: cmp.Or(repo.Revision, defaults.Revision)}
+}
+
+func withoutLogin(address string) string {
+	parsed, err := url.Parse(address)
+	if err != nil || parsed.Scheme != "http" && parsed.Scheme != "https" {
+		return address
+	}
+	parsed.User = nil
+	return parsed.String()
+}
