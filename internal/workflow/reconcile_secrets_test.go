@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
 func exception(path, rule string) string {
@@ -105,6 +106,8 @@ func TestExceptionCoversOneValue(t *testing.T) {
 			s.commit(webSettings, "spec: {enabled: false}\n")
 			s.round("remove application-removed")
 			s.commit(webSettings, "spec: {enabled: true}\n")
+			s.apps["web"].moved = false
+			s.root = argocd.ValuesRepo{URL: oldRepo, Revision: "main"}
 			env(s, held, other)
 		},
 		"a field of the Application": func(s *site) {

@@ -6,7 +6,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/appgate"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -51,20 +50,6 @@ func (u *unattended) StaleCopies(ctx context.Context, id app.ID, leaves []values
 		return nil, nil
 	}
 	return rawvalues.Outdated(id, leaves, u.filesAt(ctx, created), u.repo.HeadFile), nil
-}
-
-// WasDisabled reads the settings of the commit that deleted the file.
-func (u *unattended) WasDisabled(ctx context.Context, id app.ID) (bool, error) {
-	deleted, err := u.history.LastChange(ctx, layout.ApplicationFile(id))
-	if err != nil || deleted.ID == "" {
-		return false, err
-	}
-	gates, err := appgate.Read(u.filesAt(ctx, deleted.ID))
-	if err != nil {
-		return false, nil //nolint:nilerr // invalid settings disable nothing
-	}
-	on, known, _ := gates.Gate(id)
-	return known && !on, nil
 }
 
 func (u *unattended) filesAt(ctx context.Context, commit string) func(string) ([]byte, bool, error) {

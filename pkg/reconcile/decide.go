@@ -113,6 +113,10 @@ func (d *decision) planAdd(ctx context.Context) error {
 			"set --charts-repo-url, --revision, --values-repo-url and --values-revision")
 		return nil
 	}
+	if form.ValuesRepoURL == "" || argocd.RedactURL(form.ValuesRepoURL) != form.ValuesRepoURL {
+		d.block(ruleCharts, "cannot determine a values repo URL without credentials", "run kubectl apl migrate "+d.id.String()+" --values-repo-url URL")
+		return nil
+	}
 	object, _, err := inline.Build(form)
 	if err != nil {
 		d.block(ruleOtherFile, err.Error(), "")
@@ -142,7 +146,7 @@ func (d *decision) template() (*argocd.Application, argocd.Form) {
 		if live, moved := written.Live.InNewForm(); moved && d.in.ValuesRepo.URL == "" {
 			return written.Inline, live
 		}
-		return written.Inline, form // Build rejects a form without a repo
+		return written.Inline, form
 	}
 	if d.chartPath() == "" || d.charts == "" || form.ValuesRepoURL == "" || form.ValuesRevision == "" || d.version == "" {
 		return nil, form

@@ -85,11 +85,19 @@ func (d *decision) followOperator(ctx context.Context) error {
 	}
 	written, found := d.applied.Get(d.id)
 	d.version = written.Source.TargetRevision
+	if found && d.file == nil && !written.Live.HasSources() {
+		restore, err := d.canRestore(ctx, written)
+		if err != nil {
+			return err
+		}
+		if !restore {
+			d.skipNotMigrated()
+			return nil
+		}
+	}
 	switch {
 	case !found:
 		d.Action, d.Reason = Skipped, applied.NoSource
-	case d.file == nil && !written.Live.HasSources():
-		d.skipNotMigrated()
 	case d.applied.Stopped():
 		d.Action, d.Reason = Skipped, "apl-operator is not running"
 	case d.version != "" && argocd.CheckRevision(d.version) != nil:
@@ -111,13 +119,20 @@ func (d *decision) skipOtherRepository(written applied.Release) bool {
 		moved = d.file.application
 	}
 	inGit, err := moved.ChartSource()
+	if d.file == nil && !moved.HasSources() && inGit.Path != "" && d.charts != "" {
+		inGit.RepoURL = d.charts // an inline app has nothing but spec.source, so compare it with the other apps
+	}
 	if err != nil || argocd.SameRepo(inGit.RepoURL, written.Source.RepoURL) && inGit.Chart == written.Source.Chart {
 		return false // planUpdate reports any error
+	}
+	next := "if the platform has moved its charts, set repoURL in this file; for a chart of your own, use --helmfile DIR"
+	if d.file == nil && !moved.HasSources() {
+		next = "if that repository is right, run kubectl apl migrate " + d.id.String()
 	}
 	d.Action, d.Reason = Skipped, "spec.source names another chart repository"
 	d.add(finding.Finding{Rule: "chart-repo-differs", Severity: finding.Warning, File: layout.ApplicationFile(d.id),
 		Message: "not updated: spec.source takes the chart from " + argocd.RedactURL(written.Source.RepoURL) +
 			", git from " + argocd.RedactURL(inGit.RepoURL),
-		Next: "if the platform has moved its charts, set repoURL in this file; for a chart of your own, use --helmfile DIR"})
+		Next: next})
 	return true
 }

@@ -15,7 +15,7 @@ func (d *decision) decideUnattended(ctx context.Context) error {
 		return nil
 	}
 	if d.Action == Add {
-		if disabled, err := d.applied.Unattended.WasDisabled(ctx, d.id); err != nil || !disabled {
+		if disabled, err := d.wasDisabled(ctx); err != nil || !disabled {
 			d.skipDeletedFile()
 			return err
 		}

@@ -14,8 +14,6 @@ type Unattended interface {
 	// StaleCopies returns those leaves of an app's custom file that migrate copied from raw values which have since been
 	// changed or removed.
 	StaleCopies(ctx context.Context, id app.ID, leaves []values.Leaf) ([]values.Leaf, error)
-	// WasDisabled reports whether the settings disabled an app when its Application file was deleted.
-	WasDisabled(ctx context.Context, id app.ID) (bool, error)
 	// Review checks the changes to an app's files. A finding that is an error holds back all of them.
 	Review(ctx context.Context, id app.ID, changes []gitrepo.Change) ([]finding.Finding, error)
 }
