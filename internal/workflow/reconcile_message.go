@@ -148,7 +148,11 @@ func (c appChange) write(body *strings.Builder, findings []finding.Finding, dete
 	body.WriteString("\n")
 }
 
-// settingsCommit returns the newest commit that changed anything in env/ besides values and manifests.
+// operatorSubject is the subject with which apl-operator writes defaults and upgrades back to the settings (apl-core,
+// src/cmd/commit.ts). Its author tells nothing: that is the user name of the git Secret.
+const operatorSubject = "updated values [ci skip]"
+
+// settingsCommit returns a person's newest commit that changed anything in env/ besides values and manifests.
 func (u *unattended) settingsCommit(ctx context.Context) (git.Commit, error) {
 	files, err := u.repo.List("env")
 	if err != nil {
@@ -160,7 +164,7 @@ func (u *unattended) settingsCommit(ctx context.Context) (git.Commit, error) {
 	}
 	delete(folders, layout.ValuesDir)
 	delete(folders, layout.ManifestsDir)
-	return u.history.LastChange(ctx, slices.Sorted(maps.Keys(folders))...)
+	return u.history.LastChangeExcept(ctx, operatorSubject, slices.Sorted(maps.Keys(folders))...)
 }
 
 // inert shortens a user's text to one line, in which a git host finds no mention and no reference to an issue.

@@ -221,6 +221,19 @@ func TestMessageBody(t *testing.T) {
 	}
 }
 
+func TestMessageSkipsTheOperatorsCommits(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, nil, files{"web": "a: 1"})
+	cause := s.server.Commit(t, "Drop a raw value", files{webSettings: "spec: {}\n"})
+	for _, tidied := range []string{"spec: {a: 1}\n", "spec: {a: 2}\n"} {
+		s.server.Commit(t, "updated values [ci skip]", files{webSettings: tidied})
+	}
+	s.apps["web"].values = "a: 2"
+	if message := s.round("update").Message; !strings.Contains(message, "Follows settings commit "+cause) {
+		t.Errorf("the message does not name %s:\n%s", cause, message)
+	}
+}
+
 func TestOtherFields(t *testing.T) {
 	const ignore = "ignoreDifferences: [{kind: Service, jsonPointers: [/spec]}]"
 	for name, tc := range map[string]struct {
