@@ -60,12 +60,14 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 	if err != nil {
 		return result, err
 	}
-	alone := &unattended{run: r, history: request.History, helm: request.Helm}
-	platform, _ := in.Managed.(*applied.Platform)
-	if platform != nil {
-		if platform.Observed = deps.Observed; request.History != nil {
-			platform.Unattended = alone
-		}
+	platform, fromOperator := in.Managed.(*applied.Platform)
+	if fromOperator {
+		platform.Observed = deps.Observed
+	}
+	var controller *unattended // nil if a person runs the command
+	if fromOperator && request.History != nil {
+		controller = &unattended{run: r, history: request.History, helm: request.Helm}
+		platform.Unattended = controller
 	}
 	request.Options.WorkTree = request.NoCommit
 	plan, err := reconcile.New(ctx, in.Input, request.Options)
@@ -73,17 +75,19 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 		return result, err
 	}
 	plan.Findings = append(plan.Findings, in.findings...)
-	result.Plan, result.OperatorStopped = plan, platform != nil && platform.Stopped()
+	result.Plan = plan
+	result.OperatorStopped = fromOperator && platform.Stopped()
 	if plan.Held() {
 		result.Status = Held
 		return result, nil
 	}
 	switch {
 	case plan.Summary.Files == 0:
-	case platform == nil || platform.Unattended == nil || plan.Artifacts != nil: // only this message covers artifacts
+	case controller == nil || plan.Artifacts != nil: // only this message covers artifacts
 		result.Message = plan.Message()
 	default:
-		if result.Message, err = alone.message(ctx, plan); err != nil {
+		result.Message, err = controller.message(ctx, plan)
+		if err != nil {
 			return ReconcileResult{}, err
 		}
 	}
@@ -92,12 +96,15 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 		files.Inputs = []string{path.Dir(layout.SettingsFile), layout.AppsDir}
 	}
 	result.Written, err = r.commit(ctx, files)
-	if plan.Commit, plan.Git = result.Commit, result.Git; result.Pushed != nil {
+	plan.Commit = result.Commit
+	plan.Git = result.Git
+	if result.Pushed != nil {
 		plan.Pushed = r.branch.Upstream.String()
 	}
-	if err == nil {
-		err = r.await(ctx, &result.Written, request.RootApp, changedApplications(plan))
+	if err != nil {
+		return result, err
 	}
+	err = r.await(ctx, &result.Written, request.RootApp, changedApplications(plan))
 	return result, err
 }
 
@@ -108,7 +115,8 @@ func changedApplications(plan *reconcile.Plan) (names []string) {
 		if a.Action == reconcile.Blocked {
 			continue // its file may follow the values repo, but the app need not be able to sync
 		}
-		if id, err := app.Parse(a.App); err == nil && (len(a.Files) > 0 || plan.Summary.Files == 0 && a.Action == reconcile.Same) {
+		id, _ := app.Parse(a.App) // a plan has only valid ids
+		if len(a.Files) > 0 || plan.Summary.Files == 0 && a.Action == reconcile.Same {
 			names = append(names, id.Name())
 		}
 	}
@@ -123,17 +131,23 @@ type planInput struct {
 
 // reconcileInput reads everything that the plan is made from.
 func (r *run) reconcileInput(ctx context.Context, request ReconcileRequest) (in planInput, err error) {
-	in.Repo, in.Config = r.repo, r.config
+	in.Repo = r.repo
+	in.Config = r.config
 	read := r.inputFromOperator
 	if r.Helmfile != nil {
 		read = r.inputFromHelmfile
 	}
 	apps, err := read(ctx, &in)
-	if err == nil && !request.SkipArtifacts {
-		err = r.reconcileArtifacts(ctx, request, &in.Input, apps)
-	}
-	if err != nil || apps == nil {
+	if err != nil {
 		return in, err
+	}
+	if !request.SkipArtifacts {
+		if err := r.reconcileArtifacts(ctx, request, &in.Input, apps); err != nil {
+			return in, err
+		}
+	}
+	if apps == nil {
+		return in, nil
 	}
 	in.findValuesRepo(apps, request)
 	in.Live = map[app.ID]bool{}
@@ -154,14 +168,16 @@ func (r *run) reconcileInput(ctx context.Context, request ReconcileRequest) (in 
 
 // inputFromHelmfile needs no cluster. It returns the Applications of the snapshot, or nil without one.
 func (r *run) inputFromHelmfile(ctx context.Context, in *planInput) (_ []*argocd.Application, err error) {
-	if in.Registry, in.Managed, err = r.Helmfile(ctx); err != nil {
+	in.Registry, in.Managed, err = r.Helmfile(ctx)
+	if err != nil {
 		return nil, err
 	}
 	gates, err := settings.Read(r.repo.ReadFile)
 	if err != nil {
 		return nil, err
 	}
-	if in.Gate = gates.Gate; r.Snapshot == nil {
+	in.Gate = gates.Gate
+	if r.Snapshot == nil {
 		return nil, nil
 	}
 	snapshot, err := r.Snapshot(ctx)
@@ -192,10 +208,13 @@ func (r *run) inputFromOperator(ctx context.Context, in *planInput) ([]*argocd.A
 func (r *run) applicationsAndOperator(ctx context.Context) ([]*argocd.Application, *cluster.Operator, error) {
 	if r.Snapshot != nil {
 		snapshot, err := r.Snapshot(ctx)
-		if snapshot.Recording == nil {
-			return snapshot.Applications, nil, err
+		if err != nil {
+			return nil, nil, err
 		}
-		return snapshot.Applications, &snapshot.Recording.Facts.Operator, err
+		if snapshot.Recording == nil {
+			return snapshot.Applications, nil, nil
+		}
+		return snapshot.Applications, &snapshot.Recording.Facts.Operator, nil
 	}
 	client, err := r.Cluster()
 	if err != nil {

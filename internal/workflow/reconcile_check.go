@@ -47,10 +47,11 @@ func (u *unattended) Review(ctx context.Context, id app.ID, changes []gitrepo.Ch
 	if !finding.HasError(found) {
 		return found, nil
 	}
-	platform := after
-	platform.custom = &values.Document{Name: after.custom.Name}
-	excused, _ := u.validate(ctx, id, platform) // the chart is loaded
-	if before := u.readApp(id, nil); before.application != nil {
+	withoutCustom := after
+	withoutCustom.custom = &values.Document{Name: after.custom.Name}
+	excused, _ := u.validate(ctx, id, withoutCustom) // It cannot fail, because the chart is loaded.
+	before := u.readApp(id, nil)
+	if before.application != nil {
 		already, _ := u.validate(ctx, id, before) // without the old chart, every failure counts as new
 		excused = append(excused, already...)
 	}
@@ -70,16 +71,24 @@ func (u *unattended) Review(ctx context.Context, id app.ID, changes []gitrepo.Ch
 func (u *unattended) openCharts(ctx context.Context) (err error) {
 	var client *cluster.Client
 	if u.Snapshot == nil {
-		if client, err = u.Cluster(); err != nil {
+		client, err = u.Cluster()
+		if err != nil {
 			return err
 		}
 	}
-	if u.helm, err = u.ResolveHelm(ctx, u.helm, nil, client); err != nil {
+	u.helm, err = u.ResolveHelm(ctx, u.helm, nil, client)
+	if err != nil {
 		return err
 	}
 	store, err := u.Charts()
-	u.charts = &chartCheck{cache: &ChartCache{Store: store, Helm: u.helm}, rules: check.NewCustom(u.config, secret.New(), schema.NewCache(nil))}
-	return err
+	if err != nil {
+		return err
+	}
+	u.charts = &chartCheck{
+		cache: &ChartCache{Store: store, Helm: u.helm},
+		rules: check.NewCustom(u.config, secret.New(), schema.NewCache(nil)),
+	}
+	return nil
 }
 
 // validate returns the errors and warnings for an app's values. It returns an error if the chart cannot be loaded.
@@ -88,7 +97,8 @@ func (u *unattended) validate(ctx context.Context, id app.ID, files appFiles) ([
 	defer cancel()
 	start := u.Now()
 	loaded, err := u.charts.cache.Chart(fetching, live.ChartSource(files.source))
-	if u.charts.spent += u.Now().Sub(start); err != nil {
+	u.charts.spent += u.Now().Sub(start)
+	if err != nil {
 		return nil, err
 	}
 	found := u.charts.rules.Chart(ctx, files.application, files.source, loaded, id, files.managed, files.custom)

@@ -39,7 +39,8 @@ type appChange struct {
 
 // message returns the commit message for a plan that is not written yet. It names keys, but never values.
 func (u *unattended) message(ctx context.Context, plan *reconcile.Plan) (string, error) {
-	detector, files := secret.New(), map[string]gitrepo.Change{}
+	detector := secret.New()
+	files := map[string]gitrepo.Change{}
 	for _, c := range plan.Changes() {
 		files[c.Path] = c
 	}
@@ -54,7 +55,8 @@ func (u *unattended) message(ctx context.Context, plan *reconcile.Plan) (string,
 			continue
 		}
 		change := u.describe(a, files, detector)
-		if changes = append(changes, change); len(changes) <= maxApps {
+		changes = append(changes, change)
+		if len(changes) <= maxApps {
 			change.write(&body, a.Findings, detector)
 		}
 	}
@@ -68,10 +70,13 @@ func (u *unattended) message(ctx context.Context, plan *reconcile.Plan) (string,
 		fmt.Fprintf(&body, "\nHeld back: %s. See kubectl apl status.\n", phrase.List(held, maxKeys))
 	}
 	cause, err := u.settingsCommit(ctx)
+	if err != nil {
+		return "", err
+	}
 	if cause.ID != "" {
 		fmt.Fprintf(&body, "\nFollows settings commit %s\n  by %s: %s\n", cause.ID, inert(detector.Mask(cause.Author)), inert(detector.Mask(cause.Subject)))
 	}
-	return git.SkipCI(subject(changes) + "\n\n" + body.String()), err
+	return git.SkipCI(subject(changes) + "\n\n" + body.String()), nil
 }
 
 // describe compares an app's files with their planned content.
@@ -87,15 +92,22 @@ func (u *unattended) describe(a reconcile.App, files map[string]gitrepo.Change, 
 	for _, f := range a.Files {
 		planned = append(planned, files[f.Path])
 	}
-	before, after := u.readApp(id, nil), u.readApp(id, planned)
+	before := u.readApp(id, nil)
+	after := u.readApp(id, planned)
 	c := appChange{id: id, verb: "update"}
-	if from, to := before.source.TargetRevision, after.source.TargetRevision; !argo.SameRevision(from, to) {
-		c.verb, c.from, c.to = direction(from, to), inert(from), inert(to)
+	from := before.source.TargetRevision
+	to := after.source.TargetRevision
+	if !argo.SameRevision(from, to) {
+		c.verb = direction(from, to)
+		c.from = inert(from)
+		c.to = inert(to)
 	}
 	trees := [][2]map[string]any{{before.managed.Values, after.managed.Values}, {before.custom.Values, after.custom.Values}}
 	skipped := []string{after.source.At + ".targetRevision"}
 	if before.application != nil && after.application != nil {
-		if was, now := valuesRef(before.application), valuesRef(after.application); was.RepoURL != now.RepoURL || was.TargetRevision != now.TargetRevision {
+		was := valuesRef(before.application)
+		now := valuesRef(after.application)
+		if was.RepoURL != now.RepoURL || was.TargetRevision != now.TargetRevision {
 			c.repo = inert(argocd.ValuesRepo{URL: now.RepoURL, Revision: now.TargetRevision}.String())
 			skipped = append(skipped, now.At+".repoURL", now.At+".targetRevision")
 		}

@@ -27,7 +27,8 @@ func subject(changes []appChange) (text string) {
 				clauses = append(clauses, verb+" "+clause(group, most.names, most.keys))
 			}
 		}
-		if text = strings.Join(clauses, "; "); utf8.RuneCountInString(text) <= maxSubject {
+		text = strings.Join(clauses, "; ")
+		if utf8.RuneCountInString(text) <= maxSubject {
 			break
 		}
 	}
@@ -36,12 +37,15 @@ func subject(changes []appChange) (text string) {
 
 // clause names or counts apps, and adds the revision or the keys if all of them have the same.
 func clause(group []appChange, mostNames, mostKeys int) string {
-	first, text := group[0], finding.Count(len(group), "app")
+	first := group[0]
+	text := finding.Count(len(group), "app")
 	var names []string
-	sameRevision, sameKeys := true, true
+	sameRevision := true
+	sameKeys := true
 	for _, c := range group {
 		names = append(names, c.id.Release)
-		sameRevision, sameKeys = sameRevision && c.to == first.to, sameKeys && slices.Equal(c.keys, first.keys)
+		sameRevision = sameRevision && c.to == first.to
+		sameKeys = sameKeys && slices.Equal(c.keys, first.keys)
 	}
 	if len(names) <= mostNames {
 		text = strings.Join(names, ", ")

@@ -28,9 +28,11 @@ type unattended struct {
 // of the file has had it. Later commits are unreliable: the settings change before the operator's values do, so they
 // may have new raw values and old copies.
 func (u *unattended) StaleCopies(ctx context.Context, id app.ID, leaves []values.Leaf) (_ []values.Leaf, err error) {
-	file, created := layout.CustomFile(id), ""
+	file := layout.CustomFile(id)
+	created := ""
 	if u.versions == nil {
-		if u.versions, err = u.history.Versions(ctx, layout.ValuesDir); err != nil {
+		u.versions, err = u.history.Versions(ctx, layout.ValuesDir)
+		if err != nil {
 			return nil, err
 		}
 	}
@@ -75,11 +77,17 @@ func (u *unattended) readApp(id app.ID, changes []gitrepo.Change) (files appFile
 		}
 		return &values.Document{Name: path}
 	}
-	files.managed, files.custom = read(layout.ManagedFile(id)), read(layout.CustomFile(id))
-	if a, err := argocd.New(read(layout.ApplicationFile(id)).Values); err == nil {
-		if files.source, err = a.ChartSource(); err == nil {
-			files.application = a
-		}
+	files.managed = read(layout.ManagedFile(id))
+	files.custom = read(layout.CustomFile(id))
+	application, err := argocd.New(read(layout.ApplicationFile(id)).Values)
+	if err != nil {
+		return files
 	}
+	source, err := application.ChartSource()
+	if err != nil {
+		return files
+	}
+	files.application = application
+	files.source = source
 	return files
 }

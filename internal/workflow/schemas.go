@@ -56,7 +56,8 @@ func PublishSchemas(ctx context.Context, deps Deps, request SchemasRequest) (*Sc
 	if len(p.Rows) == 0 || request.EncodeOnly {
 		return &p.SchemasResult, nil
 	}
-	return &p.SchemasResult, p.apply(ctx)
+	err := p.apply(ctx)
+	return &p.SchemasResult, err
 }
 
 // publication is one run of PublishSchemas.
@@ -79,10 +80,12 @@ func (p *publication) read(ctx context.Context) error {
 		return err
 	}
 	charts := &ChartCache{}
-	if charts.Helm, err = p.ResolveHelm(ctx, p.request.Helm, snapshot.Recording, p.client); err != nil {
+	charts.Helm, err = p.ResolveHelm(ctx, p.request.Helm, snapshot.Recording, p.client)
+	if err != nil {
 		return err
 	}
-	if charts.Store, err = p.Charts(); err != nil {
+	charts.Store, err = p.Charts()
+	if err != nil {
 		return err
 	}
 	if err := p.readCharts(ctx, charts, p.sourcesOf(snapshot.Applications)); err != nil {
@@ -92,8 +95,12 @@ func (p *publication) read(ctx context.Context) error {
 		return p.readManaged(ctx)
 	}
 	// Never replace values that were published from a repo, because that publication also includes .apl.yaml.
-	if live, err := p.published(ctx); err != nil || slices.ContainsFunc(live, fromRepo) {
+	live, err := p.published(ctx)
+	if err != nil {
 		return err
+	}
+	if slices.ContainsFunc(live, fromRepo) {
+		return nil
 	}
 	return p.readApplied(snapshot.Applications)
 }
@@ -101,7 +108,8 @@ func (p *publication) read(ctx context.Context) error {
 // applications reads the Applications. It also connects to the cluster if the run needs one.
 func (p *publication) applications(ctx context.Context) (s Snapshot, err error) {
 	if p.Snapshot == nil || !p.request.EncodeOnly && p.request.DryRun != cluster.DryRunClient {
-		if p.client, err = p.Cluster(); err != nil {
+		p.client, err = p.Cluster()
+		if err != nil {
 			return s, err
 		}
 	}
@@ -109,10 +117,13 @@ func (p *publication) applications(ctx context.Context) (s Snapshot, err error) 
 		return p.Snapshot(ctx)
 	}
 	s.Applications, err = p.client.Applications(ctx, cluster.ListOptions{Namespace: p.Namespace, Progress: p.Reading})
-	if err == nil && len(s.Applications) == 0 {
-		err = fmt.Errorf("no Application found in namespace %s; check --context", p.Namespace)
+	if err != nil {
+		return s, err
 	}
-	return s, err
+	if len(s.Applications) == 0 {
+		return s, fmt.Errorf("no Application found in namespace %s; check --context", p.Namespace)
+	}
+	return s, nil
 }
 
 // published returns the catalog's ConfigMaps that are in the cluster. It returns none if the run skips the comparison.
@@ -133,14 +144,16 @@ func (p *publication) apply(ctx context.Context) error {
 	if !p.request.Prune {
 		changes.Delete = nil
 	}
-	if p.Changes = &changes; p.request.DryRun == cluster.DryRunClient {
+	p.Changes = &changes
+	if p.request.DryRun == cluster.DryRunClient {
 		return nil
 	}
 	options := cluster.WriteOptions{Manager: steps.Manager, DryRun: p.request.DryRun == cluster.DryRunServer}
 	for i, object := range changes.Apply {
 		p.Progress("applying ConfigMaps", i, len(changes.Apply))
 		tree, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(object) // a built-in type always converts
-		switch _, err := p.client.ServerSideApply(ctx, tree, options, true); {
+		_, err := p.client.ServerSideApply(ctx, tree, options, true)
+		switch {
 		case errors.Is(err, cluster.ErrNotFound):
 			return fmt.Errorf("namespace %s not found; %w", object.Namespace, ErrNoWebhook)
 		case err != nil:
@@ -148,7 +161,8 @@ func (p *publication) apply(ctx context.Context) error {
 		}
 	}
 	for i := range changes.Delete {
-		if err := p.client.DeleteConfigMap(ctx, &changes.Delete[i], options); err != nil && !errors.Is(err, cluster.ErrNotFound) {
+		err := p.client.DeleteConfigMap(ctx, &changes.Delete[i], options)
+		if err != nil && !errors.Is(err, cluster.ErrNotFound) {
 			return err
 		}
 	}

@@ -50,7 +50,8 @@ func (p *publication) sourcesOf(apps []*argocd.Application) []*wantedChart {
 		w := byKey[key]
 		if w == nil {
 			w = &wantedChart{source: source}
-			byKey[key], list = w, append(list, w)
+			byKey[key] = w
+			list = append(list, w)
 		}
 		w.apps = append(w.apps, name)
 	}

@@ -60,11 +60,15 @@ func (p *publication) readApplied(apps []*argocd.Application) error {
 		in.Managed = append(in.Managed, catalog.Managed{App: r.ID, Text: []byte(doc.Text())})
 	}
 	objects, err := catalog.Encode(in)
+	if err != nil {
+		return err
+	}
 	for _, object := range objects {
 		object.Annotations[managedFromAnnotation] = applied.Origin(platform)
 	}
-	p.Objects, p.managed = append(p.Objects, objects...), len(objects) > 0
-	return err
+	p.Objects = append(p.Objects, objects...)
+	p.managed = len(objects) > 0
+	return nil
 }
 
 // readManaged reads the managed values and .apl.yaml of a values repo.
@@ -79,7 +83,8 @@ func (p *publication) readManaged(ctx context.Context) error {
 		return err
 	}
 	in := catalog.Input{Namespace: p.request.Namespace}
-	if in.Config, err = tree.Read(layout.ConfigFile); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	in.Config, err = tree.Read(layout.ConfigFile)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("read %s: %w", layout.ConfigFile, err)
 	}
 	scanner, err := scan.New(settings, secret.New())
@@ -109,13 +114,15 @@ func (p *publication) readManaged(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	p.Objects, p.managed = append(p.Objects, objects...), true
+	p.Objects = append(p.Objects, objects...)
+	p.managed = true
 	return nil
 }
 
 // managedOf returns the body of a managed file. It reports false for a file that was edited or holds a secret.
 func (p *publication) managedOf(scanner *scan.Scanner, at layout.Values, text []byte) (catalog.Managed, bool) {
-	id, file := at.ID, layout.ManagedFile(at.ID)
+	id := at.ID
+	file := layout.ManagedFile(id)
 	if f, encrypted := valuesinput.Encrypted(file, text); encrypted {
 		p.refuse(id.String(), file, ruleManagedUnread, f.Message, f.Next)
 		return catalog.Managed{}, false
