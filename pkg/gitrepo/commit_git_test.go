@@ -220,7 +220,7 @@ func TestDelegatedSaveRejected(t *testing.T) {
 		"H1 filter fails":  {reason: "never plain text, though git would commit it", setup: all(setConfig("filter.enc.clean", "false"), write(".git/info/attributes", "env/** filter=enc\n")), want: ErrRejected},
 		"H1 filter absent": {reason: "a filter that is not set up", setup: write(".git/info/attributes", "env/** filter=enc\n"), want: ErrFilterMissing, says: "plaintext"},
 		"H11 hook talks":   {reason: "a hook shows the remote's URL", setup: all(setConfig("remote.origin.url", "https://bot:"+secret+"@127.0.0.1:1/x"), hook("pre-commit", "git config remote.origin.url >&2; echo "+secret+"; exit 1")), want: ErrRejected, says: "***@127.0.0.1:1/x", hides: secret},
-		"Terminal":         {reason: "what a terminal would obey", setup: hook("pre-commit", `printf '\033[2Jgone\n'; exit 1`), want: ErrRejected, says: "[2Jgone", hides: "\x1b"},
+		"Terminal":         {reason: "what a terminal would obey", setup: hook("pre-commit", `printf '\033[2Jgone\n'; exit 1`), want: ErrRejected, says: "with git:\ngone", hides: "\x1b"},
 		"Long":             {reason: "a hook that talks without end", setup: hook("pre-commit", `i=0; while [ $i -lt 20000 ]; do echo line $i; i=$((i+1)); done; exit 1`), want: ErrRejected, says: "line 19999", hides: "line 100\n"},
 		"H5 ignored":       {reason: "ignored paths stay refused", setup: all(hook("pre-commit", "exit 0"), write(".gitignore", "new.yaml\n")), want: ErrIgnored, says: ".gitignore:1"},
 		"H7 detached": {reason: "so does a detached HEAD", setup: func(t *testing.T, r gittest.Repo) {
