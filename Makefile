@@ -164,37 +164,41 @@ controlplane: $(CONTROLPLANE)/kube-apiserver $(ENGINES) ## Build the API server 
 # Left to test-long: kill sweeps, load, memory bounds, and inputs that are large on purpose.
 LONG_TESTS := ^Test(Killed|FullDisk|Hostile|Large|Memory|ComparisonsAreBounded|RecursiveBranches|NeverAMixture|TimeIsLinear|.*UnderLoad)
 
-# The race detector makes tests several times slower, so it runs only what starts goroutines: these packages in full, and
-# the tests of these names in any other.
-RACE_PACKAGES := ./webhook ./cmd/apl-webhook ./internal/instances/controller ./pkg/compare ./pkg/status
-RACE_TESTS := ^Test(.*AtOnce|.*Together|.*Goroutines|.*Interrupted.*|.*Timeout|.*TimesOut|Abandoned|CacheKeepsByContent|ChartUpgradeOfManyApps|DetectorServesMany|During|Fetch|Git|GivenUp|NeverAMixture|Parallel|Progress|Proof|RenderGivesUp|SaveCommit|SaveWaitsForGit|WriteManyFiles)$$
+# The race detector makes tests several times slower, so it runs the packages with concurrent code. These mostly wait, and
+# in the gate they run only with the detector.
+RACE_PACKAGES := ./cmd/apl-controller ./cmd/apl-webhook ./webhook ./internal/controller/... ./internal/git/... \
+	./internal/instances/controller ./internal/preview/... ./internal/workflow/... \
+	./pkg/catalog ./pkg/cluster ./pkg/compare ./pkg/release ./pkg/status
+
+# These mostly compute. With the detector they run as in make test: without LONG_TESTS, and with fewer random draws.
+RACE_SHORT_PACKAGES := ./plugin ./pkg/admission ./pkg/chart ./pkg/check ./pkg/gitrepo ./pkg/migrate ./pkg/schema ./pkg/secret
 
 # Many tests wait for an API server, so more of them run at once than there are cores.
 GO_TEST = $(ASSETS) $(GO) test -vet=off -p 4 -parallel 4 -timeout 30m
 MODULE := $(shell sed -n 's/^module //p' go.mod)
-OTHER_PACKAGES = $(filter-out $(RACE_PACKAGES),$(patsubst $(MODULE)/%,./%,$(shell $(GO) list ./...)))
+OTHER_PACKAGES = $(patsubst $(MODULE)/%,./%,$(filter-out $(shell $(GO) list $(RACE_PACKAGES)),$(shell $(GO) list ./...)))
 
 # The other packages that have a test whose name matches $1. Linking them all would take minutes.
 packages-with = $(shell for dir in $(OTHER_PACKAGES); do \
 	grep -hso '^func Test[A-Za-z0-9_]*' $$dir/*_test.go | cut -c 6- | grep -qE '$1' && echo $$dir; done)
 
-# In the gate it makes all random draws, and leaves out what test-race runs. The slowest package starts first.
+# In the gate it makes all random draws, and leaves out RACE_PACKAGES. The slowest package starts first.
 .PHONY: test
 test: controlplane ## Run the tests, without the slowest and with fewer random draws
-	$(GO_TEST) $(if $(GATE),-skip '$(LONG_TESTS)|$(RACE_TESTS)' ./plugin $(OTHER_PACKAGES),-short -skip '$(LONG_TESTS)' ./plugin ./...)
+	$(GO_TEST) $(if $(GATE),-skip '$(LONG_TESTS)' ./plugin $(OTHER_PACKAGES),-short -skip '$(LONG_TESTS)' ./plugin ./...)
 
 .PHONY: test-short
 test-short: test
 
 .PHONY: test-long
 test-long: controlplane ## Run the slowest tests, but for those of test-race
-	$(GO_TEST) -run '$(LONG_TESTS)' -skip '$(RACE_TESTS)' $(call packages-with,$(LONG_TESTS))
+	$(GO_TEST) -run '$(LONG_TESTS)' $(call packages-with,$(LONG_TESTS))
 
 .PHONY: test-race
-test-race: controlplane ## Run the tests of concurrent code, with the race detector where there is a C compiler
+test-race: controlplane ## Run the packages with concurrent code, with the race detector where there is a C compiler
 	@test -n '$(RACE)' || echo 'no C compiler here: running without the race detector'
 	$(if $(RACE),CGO_ENABLED=1) $(GO_TEST) $(RACE) $(RACE_PACKAGES)
-	$(if $(RACE),CGO_ENABLED=1) $(GO_TEST) $(RACE) -run '$(RACE_TESTS)' $(call packages-with,$(RACE_TESTS))
+	$(if $(RACE),CGO_ENABLED=1) $(GO_TEST) $(RACE) -short -skip '$(LONG_TESTS)' $(RACE_SHORT_PACKAGES)
 
 # Each check draws ten triples.
 .PHONY: test-helm

@@ -14,6 +14,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"runtime/debug"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -84,7 +85,7 @@ func TestScript(t *testing.T) {
 		t.Fatal(err)
 	}
 	testscript.Run(t, testscript.Params{
-		Dir:                 filepath.Join("..", "testdata", "script"),
+		Files:               scriptFiles(t),
 		Setup:               func(env *testscript.Env) error { return setup(env, recorded) },
 		Cmds:                commands,
 		UpdateScripts:       *update,
@@ -92,6 +93,23 @@ func TestScript(t *testing.T) {
 		RequireExplicitExec: true,
 		RequireUniqueNames:  true,
 	})
+}
+
+// scriptFiles returns the scripts of testdata/script. The race detector slows down each of their many processes, so with
+// it only those are run that preview a change: they are the tests of internal/preview, which compares apps in parallel.
+func scriptFiles(t *testing.T) []string {
+	t.Helper()
+	files, err := filepath.Glob(filepath.Join("..", "testdata", "script", "*.txtar"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if raceDetector {
+		files = slices.DeleteFunc(files, func(file string) bool { return !strings.HasPrefix(filepath.Base(file), "diff_base") })
+	}
+	if len(files) == 0 {
+		t.Fatal("found no script")
+	}
+	return files
 }
 
 // setup isolates a script from the git configuration of whoever runs it, and fixes who commits, and when.
@@ -117,7 +135,8 @@ func setup(env *testscript.Env, recorded string) error {
 		{"GIT_PAGER", "cat"},
 		{"LC_ALL", "C"},
 		{"TZ", "UTC"},
-		{"GORACE", "atexit_sleep_ms=0"}, // or each command takes a second more, with the race detector
+		// By default, the race detector adds a second to each command, and changes only an exit code of 0.
+		{"GORACE", "atexit_sleep_ms=0 halt_on_error=1"},
 	} {
 		env.Setenv(v[0], v[1])
 	}
