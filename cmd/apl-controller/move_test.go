@@ -38,6 +38,20 @@ func TestMoveNewLeavesRollbacks(t *testing.T) {
 	p.wantInGit(map[string]bool{"web": false, "cache": false, "vault": false, "queue": false, "search": false})
 }
 
+func TestMoveNewRestoresOverrides(t *testing.T) {
+	const overrides = "host: shop.example.test\n"
+	p := newPlatform(t)
+	custom := layout.CustomFile(shopApp("web"))
+	p.git.Commit(t, "Set the host", map[string]string{custom: overrides})
+	p.disable("web")
+	p.enable("web")
+	p.runUntilSettled()
+	p.wantInGit(map[string]bool{"web": true})
+	if got := p.git.File(t, custom); got != overrides {
+		t.Errorf("the custom file is %q, want %q", got, overrides)
+	}
+}
+
 // runUntilSettled runs a controller until a round has succeeded. One round makes all commits that are due.
 func (p platform) runUntilSettled() {
 	p.t.Helper()

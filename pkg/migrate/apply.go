@@ -79,7 +79,11 @@ func (p *Plan) subject() string {
 func (p *Plan) Message() string {
 	var b strings.Builder
 	b.WriteString(p.subject() + "\n\n")
-	b.WriteString("Written by kubectl apl migrate from the live Applications. What runs does not change, but for keys\nlisted as introduced and accepted.\n\n")
+	exceptions := "introduced and accepted"
+	if slices.ContainsFunc(p.Apps, func(a App) bool { return a.Action == Migrate && len(a.restored) > 0 }) {
+		exceptions += ", or as restored"
+	}
+	b.WriteString("Written by kubectl apl migrate from the live Applications. What runs does not change, but for keys\nlisted as " + exceptions + ".\n\n")
 	for _, a := range p.Apps {
 		if a.Action != Migrate {
 			continue
@@ -90,6 +94,13 @@ func (p *Plan) Message() string {
 		}
 		for _, i := range a.Introduced {
 			fmt.Fprintf(&b, "  introduced (%s): %s\n", i.Effect, phrase.Printable(i.Path))
+		}
+		if len(a.restored) > 0 {
+			var keys []string
+			for _, difference := range a.restored {
+				keys = append(keys, difference.Path)
+			}
+			b.WriteString("  restored, which changes what runs: " + phrase.Printable(strings.Join(keys, ", ")) + "\n")
 		}
 		if len(a.accepted) > 0 {
 			b.WriteString("  secrets accepted by .apl.yaml: " + phrase.Printable(strings.Join(a.accepted, ", ")) + "\n")

@@ -10,10 +10,14 @@ import (
 // prepareBackup records the data that a rollback of this Application needs.
 func (d *decision) prepareBackup(managed, custom []byte) {
 	source, id, root := d.source, d.id, d.options.RootApp
+	restores := len(d.restored) > 0
 	d.backup = sync.OnceValue(func() backup.Entry { // digests are costly, and a dry run needs none
 		files := map[string]string{}
 		for path, data := range map[string][]byte{layout.ManagedFile(id): managed, layout.CustomFile(id): custom} {
 			files[path] = backup.Digest(path, data)
+		}
+		if restores { // Without a digest, a rollback does not assume that the backup has these overrides.
+			delete(files, layout.CustomFile(id))
 		}
 		return backup.Entry{Application: source, Record: &backup.Record{
 			UID: source.UID(), SourceOwners: source.SourceOwners(), TrackedBy: source.TrackedBy(), RootApp: root, Files: files,

@@ -132,7 +132,7 @@ func (d *decision) run(ctx context.Context) error {
 	if d.options.Verify == VerifyManifests {
 		d.needChart(ctx)
 	}
-	return d.compose(form)
+	return d.compose(ctx, form)
 }
 
 // checkPreconditions blocks an Application that cannot be migrated, regardless of its values.

@@ -2,6 +2,7 @@ package migrate
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -20,7 +21,7 @@ import (
 )
 
 // compose builds the app's three files, scans them for secrets, and compares them with the repo.
-func (d *decision) compose(form argocd.Form) error {
+func (d *decision) compose(ctx context.Context, form argocd.Form) error {
 	text, err := d.diff.Text()
 	if err != nil {
 		d.block("values-write", err.Error(), "simplify the live values")
@@ -44,7 +45,7 @@ func (d *decision) compose(form argocd.Form) error {
 		return nil
 	}
 	managed, aboveManaged := valuefile.Managed([]byte(d.managed.Text()), d.inputs())
-	custom, err := d.keepCustom(valuefile.Custom(text.Bytes), text.Values)
+	custom, err := d.keepCustom(ctx, valuefile.Custom(text.Bytes), text.Values)
 	if err != nil {
 		return err
 	}
@@ -209,8 +210,8 @@ func (d *decision) warnOfEdits(path string, existing, want []byte) {
 }
 
 // keepCustom returns the content for the custom file. Users maintain that file, so an existing one is kept if its
-// values are equivalent. If they are not, the app is blocked.
-func (d *decision) keepCustom(custom []byte, want map[string]any) ([]byte, error) {
+// values are equivalent, or if it has stayed in git while the app was disabled. Otherwise the app is blocked.
+func (d *decision) keepCustom(ctx context.Context, custom []byte, want map[string]any) ([]byte, error) {
 	path := layout.CustomFile(d.id)
 	existing, found, err := d.in.Repo.ReadFile(path)
 	switch {
@@ -228,6 +229,14 @@ func (d *decision) keepCustom(custom []byte, want map[string]any) ([]byte, error
 		return custom, nil
 	}
 	if d.equivalent(doc.Values, want) {
+		return existing, nil
+	}
+	returns, err := d.returnsToGit(ctx, existing)
+	if err != nil {
+		return nil, err
+	}
+	if returns {
+		d.restoreOverrides(doc, want)
 		return existing, nil
 	}
 	d.kept = doc
@@ -261,6 +270,9 @@ func (d *decision) describe() string {
 	reason := "all values are managed"
 	if n := len(d.Custom); n > 0 {
 		reason = finding.Count(n, "custom value")
+	}
+	if n := len(d.restored); n > 0 {
+		reason += fmt.Sprintf(", %d restored", n)
 	}
 	if n := len(d.Introduced); n > 0 {
 		reason += fmt.Sprintf(", %s introduced (%s)", finding.Count(n, "key"), d.Introduced[0].Effect)

@@ -120,9 +120,10 @@ type App struct {
 	Proof *Proof `json:"proof,omitempty"`
 
 	id           app.ID
-	chartRelease bool     // a platform app that is not an -artifacts release
-	scanned      bool     // the app's files were scanned for secrets
-	accepted     []string // the paths of the secrets that .apl.yaml accepts
+	chartRelease bool              // a platform app that is not an -artifacts release
+	scanned      bool              // the app's files were scanned for secrets
+	accepted     []string          // the paths of the secrets that .apl.yaml accepts
+	restored     []ProofDifference // how the custom file that stayed in git changes the live values
 	changes      []gitrepo.Change
 	backup       func() backup.Entry // set only if Action is Migrate
 }

@@ -195,16 +195,22 @@ func (d *decision) proofByValues() *Proof {
 	switch {
 	case d.options.Verify == VerifyNone:
 		return &Proof{Result: Unproven, Reason: "skipped (--verify=none)"}
+	case len(d.restored) > 0:
+		return &Proof{Result: Differs, Reason: "the restored overrides change the values", Differences: slices.Concat(d.restored, d.introducedDifferences())}
 	case len(d.Introduced) == 0:
 		return &Proof{Result: Equal, Reason: "managed and custom values merge to exactly the live values"}
 	case d.allPinned():
 		return &Proof{Result: Equal, Reason: "templates of chart " + d.loaded.Name() + " get the same values"}
 	}
-	proof := &Proof{Result: Differs, Reason: "the accepted keys change the values"}
+	return &Proof{Result: Differs, Reason: "the accepted keys change the values", Differences: d.introducedDifferences()}
+}
+
+func (d *decision) introducedDifferences() []ProofDifference {
+	var differences []ProofDifference
 	for _, i := range d.Introduced {
-		proof.Differences = append(proof.Differences, ProofDifference{Change: string(manifest.Added), Path: i.Path, After: i.Value})
+		differences = append(differences, ProofDifference{Change: string(manifest.Added), Path: i.Path, After: i.Value})
 	}
-	return proof
+	return differences
 }
 
 // allPinned reports whether --exact has cancelled the effect of every introduced key.
@@ -221,6 +227,11 @@ func (d *decision) checkProof() {
 		d.add(f)
 	}
 	accepted := slices.ContainsFunc(d.Introduced, func(i Introduced) bool { return i.Effect == Accepted })
+	cause := "the accepted keys"
+	if len(d.restored) > 0 {
+		accepted = true
+		cause = "the restored overrides"
+	}
 	if len(d.Proof.breaking) > 0 {
 		d.block(ruleCRD, "breaking CRD change: "+strings.Join(d.Proof.breaking, "; "),
 			"migrate the stored resources first, or do not accept the change")
@@ -237,7 +248,7 @@ func (d *decision) checkProof() {
 		d.block(ruleProofDiffers, "the app would change: "+d.Proof.Reason, next)
 	case d.Proof.Result == Differs:
 		d.add(finding.Finding{Rule: ruleProofDiffers, Severity: finding.Warning,
-			Message: "the accepted keys change the app: " + d.Proof.Reason})
+			Message: cause + " change the app: " + d.Proof.Reason})
 		if fields := d.Proof.immutable; len(fields) > 0 {
 			d.add(finding.Finding{Rule: ruleImmutable, Severity: finding.Warning,
 				Message: "sync would fail on immutable fields: " + strings.Join(fields, "; "),

@@ -60,7 +60,7 @@ func appState(a migrate.App) string {
 		return inGit
 	case a.Proof.Result == migrate.Equal:
 		return moves
-	case slices.ContainsFunc(a.Introduced, func(i migrate.Introduced) bool { return i.Effect == migrate.Accepted }):
+	case acceptsKeys(a), restoresOverrides(a):
 		return changing
 	}
 	return notChecked

@@ -23,8 +23,8 @@ func (v View) Migrate(plan *migrate.Plan) *report.Report {
 	changes := report.Table("DIFFERENCES FROM LIVE")
 	for _, a := range plan.Apps {
 		lines := proofLines(a.Proof)
-		if plan.Proof.Mode != migrate.VerifyManifests {
-			lines = nil // without rendering, the only differences are the introduced keys
+		if plan.Proof.Mode != migrate.VerifyManifests && !restoresOverrides(a) {
+			lines = nil // the only differences are then the introduced keys
 		}
 		for _, i := range a.Introduced {
 			if v.Wide || i.Effect == migrate.Accepted && a.Action == migrate.Migrate {
@@ -121,9 +121,29 @@ func planVerdict(plan *migrate.Plan) string {
 	case results[migrate.Equal] == s.Migrate:
 		return text + ". Nothing that runs changes " + proven
 	case results[migrate.Differs] > 0:
-		return text + ". Accepted keys change " + finding.Count(results[migrate.Differs], "app") + " " + proven
+		return text + ". " + changeCauses(plan) + " change " + finding.Count(results[migrate.Differs], "app") + " " + proven
 	}
 	return text + ". What runs may change " + proven
+}
+
+// changeCauses names what makes the moving apps differ from the live ones.
+func changeCauses(plan *migrate.Plan) string {
+	moving := slices.DeleteFunc(slices.Clone(plan.Apps), func(a migrate.App) bool { return a.Action != migrate.Migrate })
+	switch {
+	case !slices.ContainsFunc(moving, restoresOverrides):
+		return "Accepted keys"
+	case slices.ContainsFunc(moving, acceptsKeys):
+		return "Accepted keys and restored overrides"
+	}
+	return "Restored overrides"
+}
+
+func restoresOverrides(a migrate.App) bool {
+	return slices.ContainsFunc(a.Findings, func(f finding.Finding) bool { return f.Rule == "custom-restored" })
+}
+
+func acceptsKeys(a migrate.App) bool {
+	return slices.ContainsFunc(a.Introduced, func(i migrate.Introduced) bool { return i.Effect == migrate.Accepted })
 }
 
 // apps builds the table of apps. Apps with overrides are always listed. If there are many others, it shows their count.

@@ -7,10 +7,21 @@ rules:
     The repo already has a `values.custom.yaml` with other values than the live app needs. `migrate` does not overwrite
     it.
   fix: >-
-    Roll out the file's values first, or remove the file and commit, so that `migrate` writes it from the live values.
+    Add the live overrides that the finding names to the file, or remove the file and commit, so that `migrate` writes
+    it from the live values.
   example: |-
     git rm env/values/shop/web/values.custom.yaml
     git commit -m "Remove outdated overrides of shop/web"
+
+- id: custom-restored
+  severity: warning
+  meaning: overrides that stayed in git apply again
+  cause: >-
+    The app was disabled and is enabled again. Its value files stayed in git, and it has run without them since. With
+    its Application file back, the custom file changes the keys that the finding names.
+  fix: Nothing, if you want them back. Otherwise remove the custom file and commit before you run `migrate`.
+  example: |-
+    git show HEAD:env/values/shop/web/values.custom.yaml
 
 - id: application-differs
   severity: warning
