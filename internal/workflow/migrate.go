@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
@@ -94,7 +96,9 @@ func (m *migration) apply(ctx context.Context, plan *migrate.Plan) (Written, err
 	}
 	var names []string
 	for _, a := range plan.Apps {
-		if a.Action == migrate.Migrate || a.Action == migrate.Unchanged {
+		// An app that reads a former values repo never gets this commit.
+		readsOtherRepo := slices.ContainsFunc(a.Findings, func(f finding.Finding) bool { return f.Rule == "values-repo-other" })
+		if a.Action == migrate.Migrate || a.Action == migrate.Unchanged && !readsOtherRepo {
 			names = append(names, a.Application)
 		}
 	}

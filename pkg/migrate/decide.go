@@ -97,8 +97,9 @@ func (d *decision) run(ctx context.Context) error {
 	}
 	form := d.form
 	form.ID = d.id
-	if d.source.Moved(form) {
+	if d.source.Moved(form) || d.readsFormerRepo() {
 		d.Action, d.Reason = Unchanged, "already reads its values from git"
+		d.warnOfFormerRepo(form)
 		// Do not warn about spec.source while a running apl-operator keeps it current. The reconcile and rollback
 		// commands read it.
 		current := applied.OperatorOwns(d.source) && (d.applied != nil || d.source.HasManagedFields()) &&

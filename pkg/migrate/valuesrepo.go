@@ -3,9 +3,11 @@ package migrate
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/githost"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 )
@@ -37,6 +39,30 @@ func (p *planner) findValuesRepo(plan *Plan) error {
 	p.form = argocd.Form{ValuesRepoURL: choice.URL, ValuesRevision: choice.Revision}
 	p.gitHost = githost.Apps(choice.URL, p.in.Applications, p.in.Repo.ReadFile)
 	return nil
+}
+
+// readsFormerRepo reports whether a migrated app has been left behind by a move of the values repo. Its Application file
+// is then in the repo that the gitops Applications read, but the live Application reads another repo or branch.
+func (d *decision) readsFormerRepo() bool {
+	if _, moved := d.source.InNewForm(); !moved {
+		return false
+	}
+	_, hasFile, _ := d.in.Repo.HeadFile(layout.ApplicationFile(d.id)) // A file that cannot be read counts as missing.
+	return hasFile && slices.ContainsFunc(argocd.ValuesRepos(d.in.Applications), func(repo argocd.ValuesRepo) bool {
+		return d.inValuesRepo(argocd.Source{RepoURL: repo.URL, TargetRevision: repo.Revision})
+	})
+}
+
+// warnOfFormerRepo warns if a migrated app reads its values from another repo or branch than the wanted form does.
+func (d *decision) warnOfFormerRepo(wanted argocd.Form) {
+	if d.source.Moved(wanted) {
+		return
+	}
+	form, _ := d.source.InNewForm()
+	former := argocd.ValuesRepo{URL: form.ValuesRepoURL, Revision: form.ValuesRevision}
+	d.add(finding.Finding{Rule: "values-repo-other", Severity: finding.Warning,
+		Message: "the Application still reads its values from " + former.String(),
+		Next:    "kubectl apl reconcile --push, unless apl-controller runs"})
 }
 
 // rootApp describes the Application that will sync the Application files after the push.

@@ -56,10 +56,14 @@ rules:
       --values-repo-url https://git.example.com/values.git
 
 - id: values-repo-other
-  severity: error
+  severity: error, warning
   meaning: the app reads another values repo or revision
-  cause: The Application is already migrated, but to a different repo or revision than this run uses.
-  fix: Pass the Application's own with `--values-repo-url` and `--values-revision`.
+  cause: >-
+    The Application is already migrated, but to a different repo or revision than this run uses. It is a warning if the
+    values repo has moved: the root app reads the repo of this run, and the app's file is there.
+  fix: >-
+    After a move of the values repo, run `kubectl apl reconcile --push`. Otherwise pass the Application's own repo with
+    `--values-repo-url` and `--values-revision`.
   example: |-
     kubectl apl migrate shop/web --helmfile ../apl-core \
       --values-revision production
