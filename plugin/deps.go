@@ -13,7 +13,7 @@ import (
 func (c *command) deps() workflow.Deps {
 	return workflow.Deps{
 		Repo: c.openRepo, Cluster: c.connection.client, Namespace: c.connection.namespace(),
-		Now: c.env.Now, Warn: c.warn, Progress: c.streams.Progress,
+		Now: c.env.Now, Warn: c.warn, Progress: c.progress(0),
 	}
 }
 

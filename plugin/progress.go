@@ -7,6 +7,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // maxRedraw is the minimum time between two updates of the progress line.
@@ -58,12 +60,12 @@ func (s *progressWriter) Write(p []byte) (int, error) {
 // progress draws the stage with "done/total", or only the first number if the total is 0. Updates are rate-limited, so
 // it can be called for every item.
 func (s *progressWriter) progress(stage string, done, total int) {
-	text := stage
+	text := finding.Visible(stage) // A stage can quote Argo CD.
 	switch {
 	case total > 0:
-		text = fmt.Sprintf("%s: %d/%d", stage, done, total)
+		text = fmt.Sprintf("%s: %d/%d", text, done, total)
 	case done > 0:
-		text = fmt.Sprintf("%s: %d", stage, done)
+		text = fmt.Sprintf("%s: %d", text, done)
 	}
 	s.draw(text)
 }
@@ -80,7 +82,7 @@ func (s *progressWriter) draw(text string) {
 	}
 	s.last = now
 	if room := s.width() - 1; len(text) > room { // truncate, because a wrapped line cannot be cleared
-		text = text[:max(room, 0)]
+		text = strings.ToValidUTF8(text[:max(room, 0)], "")
 	}
 	// A carriage return and spaces work on every terminal, unlike escape sequences. Write errors are ignored.
 	fmt.Fprint(s.out, "\r", text, strings.Repeat(" ", max(s.drawn-len(text), 0)))
@@ -128,6 +130,12 @@ func (s Streams) Progress(stage string, done, total int) {
 	if line, ok := s.ErrOut.(*progressWriter); ok {
 		line.progress(stage, done, total)
 	}
+}
+
+// drawsProgress reports whether Progress shows anything.
+func (s Streams) drawsProgress() bool {
+	line, ok := s.ErrOut.(*progressWriter)
+	return ok && line.width != nil
 }
 
 // During is like Progress, but shows the elapsed time of a stage until the returned function is called.

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/rootapp"
 )
 
 // screen is a terminal of a width, with a clock that goes on by a step whenever it is asked.
@@ -146,5 +148,26 @@ func TestMayDraw(t *testing.T) {
 				t.Errorf("%s: got %v", tc.reason, got)
 			}
 		})
+	}
+}
+
+func TestWaitsAreLoggedWithoutATerminal(t *testing.T) {
+	var log strings.Builder
+	var elapsed time.Duration
+	now := func() time.Time { return time.Date(2026, 11, 30, 9, 0, 0, 0, time.UTC).Add(elapsed) }
+	c := &command{streams: Streams{ErrOut: &log}, env: Env{Now: now}}
+	progress := c.progress(0)
+	progress("planning", 1, 2)
+	for second := range 70 {
+		elapsed = time.Duration(second) * time.Second
+		state := "web: is syncing"
+		if second < 2 {
+			state = "no root app"
+		}
+		progress(rootapp.Waiting+state, 0, 0)
+	}
+	const want = "waiting for Argo CD: no root app\nwaiting for Argo CD: web: is syncing\nwaiting for Argo CD: web: is syncing\n"
+	if diff := cmp.Diff(want, log.String()); diff != "" {
+		t.Errorf("want the first reason at once, the next after five seconds, and that again after a minute (-want +got):\n%s", diff)
 	}
 }

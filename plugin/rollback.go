@@ -193,7 +193,7 @@ func (o *rollbackOptions) input(ctx context.Context) (in rollback.Input, err err
 		in.Await = func(ctx context.Context, rootApp string, pushed gitrepo.Pushed) error {
 			o.lastPush = &pushed
 			push := rootapp.Push{Cluster: client, Repo: repo, Namespace: o.connection.namespace(), RootApp: rootApp, Commit: pushed.Commit, RootOptional: true}
-			return rootapp.AwaitRoot(ctx, push, o.waitTimeout(), o.streams.Progress)
+			return rootapp.AwaitRoot(ctx, push, o.waitTimeout(), o.progress(logPause))
 		}
 	}
 	if len(in.Entries) == 0 {

@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/rootapp"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 )
 
@@ -47,4 +49,40 @@ func (c *command) waitTimeout() time.Duration {
 		return timeout
 	}
 	return waitTime
+}
+
+// A log gets a line when the reason for a wait changes, but at most one in logPause. An unchanged reason is repeated
+// after logRepeat, so that a CI job does not look dead.
+const (
+	logPause  = 5 * time.Second
+	logRepeat = time.Minute
+)
+
+// progress returns a function that shows a stage on the progress line. Where no such line can be drawn, it logs what a
+// wait for Argo CD is waiting for, once the given delay has passed.
+func (c *command) progress(delay time.Duration) func(stage string, done, total int) {
+	if c.streams.drawsProgress() || c.env.Now == nil {
+		return c.streams.Progress
+	}
+	var began, loggedAt time.Time
+	var logged string
+	return func(stage string, _, _ int) {
+		if !strings.HasPrefix(stage, rootapp.Waiting) {
+			return
+		}
+		now := c.env.Now()
+		if began.IsZero() {
+			began = now
+		}
+		pause := logPause
+		if stage == logged {
+			pause = logRepeat
+		}
+		if now.Sub(began) < delay || now.Sub(loggedAt) < pause {
+			return
+		}
+		logged = stage
+		loggedAt = now
+		c.logStep(stage)
+	}
 }

@@ -47,12 +47,14 @@ func (w *waiter) checkApps(ctx context.Context, names []string) (string, error) 
 			ready--
 		}
 	}
-	w.progress("waiting for apps to sync", ready, len(names))
+	if ready == len(names) {
+		return "", nil
+	}
 	var states []string
 	for _, state := range slices.Sorted(maps.Keys(waiting)) {
 		states = append(states, phrase.List(waiting[state], maxNamed)+": "+state)
 	}
-	return strings.Join(states, "; "), nil
+	return fmt.Sprintf("%s (%d of %d apps are ready)", strings.Join(states, "; "), ready, len(names)), nil
 }
 
 // checkApp returns the state of an Application, or "" if it is ready. Pass nil for an Application that does not exist.

@@ -43,7 +43,10 @@ type Push struct {
 	RootOptional bool
 }
 
-// Progress is called with the current stage of a wait. During the wait for the root app, total is 0. It may be nil.
+// Waiting begins every stage that is passed to a Progress function. The rest says what has yet to happen.
+const Waiting = "waiting for Argo CD: "
+
+// Progress is called after each check that finds something pending. The numbers are 0. It may be nil.
 type Progress func(stage string, done, total int)
 
 // AwaitRoot refreshes the root app, and waits until it has read the commit and is not syncing an older one. After that,
@@ -96,6 +99,9 @@ func (w *waiter) wait(ctx context.Context, timeout time.Duration, check func(con
 	done, err := steps.Wait(ctx, timeout, func() (_ bool, err error) {
 		w.round++
 		state, err = check(ctx)
+		if state != "" && err == nil {
+			w.progress(Waiting+state, 0, 0)
+		}
 		return state == "" && err == nil, err
 	})
 	switch {
@@ -109,11 +115,6 @@ func (w *waiter) wait(ctx context.Context, timeout time.Duration, check func(con
 
 func (w *waiter) checkRoot(ctx context.Context) (state string, err error) {
 	name := "the root app " + w.RootApp
-	defer func() {
-		if state != "" {
-			w.progress("waiting for "+name, 0, 0)
-		}
-	}()
 	switch w.root, err = liveapps.Get(ctx, w.Cluster, w.Namespace, w.RootApp); {
 	case err != nil, w.root == nil && w.RootOptional:
 		return "", err
