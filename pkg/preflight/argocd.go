@@ -5,9 +5,9 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/compareoptions"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // firstMinor is the first minor version of Argo CD 2 that supports spec.sources with $ref value files.
@@ -63,7 +63,7 @@ func (c *checker) rootApp() {
 		c.add(finding.Warning, RuleRootStalls, next,
 			"root app %s can stop syncing: it %s RespectIgnoreDifferences with ServerSideDiff (argocd-cm not checked)",
 			c.RootApp, will)
-	case !keepsStatus(c.Cluster.ArgoCD.CompareOptions):
+	case !compareoptions.KeepsStatus(c.Cluster.ArgoCD.CompareOptions):
 		c.add(finding.Warning, RuleRootStalls, next,
 			"root app %s stops syncing while its apps sync: it %s RespectIgnoreDifferences with ServerSideDiff", c.RootApp, will)
 	}
@@ -84,19 +84,4 @@ func (c *checker) sibling() *argocd.Application {
 
 func hasOption(list, option string) bool {
 	return slices.ContainsFunc(strings.Split(list, ","), func(o string) bool { return strings.TrimSpace(o) == option })
-}
-
-// keepsStatus reports whether resource.compareoptions in argocd-cm makes Argo CD compare the status of Applications
-// (see GetResourceOverrides in Argo CD). That holds if ignoreResourceStatusField is "none", a synonym of it, or "crd".
-// Invalid options count as unset, and by default Argo CD ignores all status fields.
-func keepsStatus(options string) bool {
-	tree, err := values.DecodeObject("resource.compareoptions", []byte(options))
-	if err != nil {
-		return false
-	}
-	switch tree["ignoreResourceStatusField"] {
-	case "none", "off", "false", "crd", false:
-		return true
-	}
-	return false
 }

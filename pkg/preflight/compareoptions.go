@@ -8,33 +8,29 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/compareoptions"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // stallRemedy returns a command that sets ignoreResourceStatusField in argocd-cm and keeps the other compare options.
 // If the platform's argocd app manages the options, the command sets a Helm value, because a sync would undo a patch.
 func (c *checker) stallRemedy() string {
-	const key = "resource.compareoptions"
-	current, ownedByApp := "", false
-	if own, found := argocd.Find(c.Applications, "argocd-argocd"); found {
-		managed, _ := values.DecodeObject("", []byte(kube.NestedString(own.Object(), "spec", "source", "helm", "values")))
-		current = kube.NestedString(managed, "configs", "cm", key)
-		ownedByApp = current != "" || own.HasSources()
+	const key = compareoptions.Key
+	current := ""
+	owner := compareoptions.Owner(c.Applications)
+	if owner != nil {
+		current = compareoptions.Inline(owner)
 	}
 	unread := c.Cluster == nil || c.Cluster.ArgoCD.CompareOptions == "" && len(c.Cluster.ArgoCD.Unknown) > 0
 	if !unread {
 		current = c.Cluster.ArgoCD.CompareOptions
 	}
-	options, _ := values.DecodeObject(key, []byte(current)) // Argo CD also ignores options that do not parse
-	options = values.Merge(options, map[string]any{"ignoreResourceStatusField": "none"})
-	if ownedByApp {
+	options := compareoptions.WithStatus(current)
+	if owner != nil {
 		return "after the move: kubectl apl values argocd/argocd --fetch --write --set-string " + setOptions(options)
 	}
-	text, _ := values.Marshal(options) // decoded values always encode
-	patch := "data: {" + key + ": " + strconv.Quote(strings.TrimSpace(string(text))) + "}"
+	patch := "data: {" + key + ": " + strconv.Quote(compareoptions.Text(options)) + "}"
 	command := "kubectl patch configmap argocd-cm -n " + argocd.Namespace + " --type merge -p " + phrase.ShellQuote(patch)
 	if unread {
 		return "if argocd-cm has no " + key + " yet: " + command
