@@ -45,6 +45,7 @@ type migrateOptions struct {
 	selector   string
 	accept     []string
 	all        bool
+	fixRootApp bool
 
 	artifacts bool // hand over the objects of -artifacts Applications instead of migrating apps
 	handover  handover.Options
@@ -85,6 +86,7 @@ nothing changes, and makes one commit. Exits 1 if an app is blocked.`,
 	o.objects.add(f)
 	f.addPush()
 	f.addWait()
+	f.BoolVar(&o.fixRootApp, "fix-root-app", false, "with --push, first set what keeps the root app syncing")
 	f.writesRepo()
 	f.addDryRun("server")
 	f.output(append(printer.Formats(), "html", "markdown")...)
@@ -109,7 +111,7 @@ func (o *migrateOptions) complete(apps []string) error {
 		return errors.New("--dry-run=server needs --artifacts; use --dry-run")
 	case o.format == formatHTML && !o.dry():
 		return errors.New("-o html is the page for approving a plan; add --dry-run")
-	case o.cmd.Flags().Changed("timeout") && !o.has("wait"):
+	case o.cmd.Flags().Changed("timeout") && !o.has("wait") && !o.fixRootApp:
 		return errors.New("--timeout needs --wait or --artifacts; --request-timeout limits each request to the cluster")
 	case o.options.Exact && o.options.AcceptAll:
 		return errors.New("--exact cannot be used with --accept-introduced for all apps; use --accept-introduced=APP,APP")
@@ -120,7 +122,7 @@ func (o *migrateOptions) complete(apps []string) error {
 	}
 	return cmp.Or(err, o.onlyWith("artifacts", "hold"), o.objects.validate(), o.checkHelmfileFlags("releases", "managed"),
 		o.excludes("push", "no-commit", "allow-detached"), o.onlyWith("all", "rendered", "crds", "protect"),
-		o.completeBackup(), o.checkWait())
+		o.onlyWith("push", "fix-root-app"), o.excludes("fix-root-app", "filename"), o.completeBackup(), o.checkWait())
 }
 
 // completeBackup parses --backup. An empty value disables the backup.
@@ -173,6 +175,7 @@ func (o *migrateOptions) run(ctx context.Context, apps []string) error {
 	deps.Charts = o.charts.store
 	result, err := workflow.Migrate(ctx, deps, workflow.MigrateRequest{
 		Write: o.write(), Options: o.options, Helm: o.helm, Backup: o.backup, All: o.all, Objects: o.objects.Objects,
+		FixRootApp: o.rootAppFix(),
 	})
 	if result.Plan == nil {
 		return err
@@ -188,6 +191,22 @@ func (o *migrateOptions) run(ctx context.Context, apps []string) error {
 	}
 	r.Undo = o.undoSteps(plan, did)
 	return o.finish(r, plan, plan.Blocked() || plan.Refused(), did)
+}
+
+// rootAppFix lets a person at a terminal decide on the root app's remedy, unless the flag has, also by being false.
+func (o *migrateOptions) rootAppFix() workflow.FixRootApp {
+	if o.cmd.Flags().Changed("fix-root-app") || !o.streams.interactive() || !o.humanReadable() {
+		return workflow.FixRootApp{Wanted: o.fixRootApp}
+	}
+	return workflow.FixRootApp{Ask: func(ctx context.Context, action string) (bool, error) {
+		question := "The root app can stop syncing while its apps sync (root-app-stalls). Prevent that before the move? " +
+			"This will " + action + ". [y/N]"
+		err := o.streams.confirm(ctx, question, "y", "yes")
+		if errors.Is(err, errNotConfirmed) {
+			return false, nil
+		}
+		return err == nil, err
+	}}
 }
 
 // clusterName returns the platform's name and domain, or else the name in the kubeconfig if the Applications were read
@@ -234,6 +253,16 @@ func (o *migrateOptions) describe(result workflow.MigrateResult, err error) outc
 	}
 	if result.Status == workflow.Planned && plan.Summary.Migrate > 0 && o.backupPlace() != "" && !o.options.ListOverrides {
 		did.text += " The backup would go to " + o.backupPlace() + "."
+	}
+	switch {
+	case result.RootAppFix == "":
+	case o.dry():
+		did.text += " " + result.RootAppFix
+	case plan.Held():
+		did.text = result.RootAppFix + " No app was moved."
+	default:
+		did.text = phrase.Join(" ", result.RootAppFix, did.text)
+		did.idle = false
 	}
 	return did
 }

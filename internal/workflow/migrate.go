@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
@@ -13,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
+	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
 )
 
@@ -26,34 +28,92 @@ type MigrateRequest struct {
 	All     bool
 	Objects Objects
 	SkipCI  bool // see git.SkipCI
+
+	FixRootApp FixRootApp
 }
 
 // MigrateResult is the output of Migrate.
 type MigrateResult struct {
 	Written
 	Plan *migrate.Plan
+	// RootAppFix is a sentence about the remedy that the run has applied, or that a dry run would apply.
+	RootAppFix string
 }
 
-// Migrate moves live apps to value files in git. It plans, writes the backup, commits, pushes and waits, in that order.
-func Migrate(ctx context.Context, deps Deps, request MigrateRequest) (result MigrateResult, err error) {
-	r, err := deps.open(ctx, request.Write)
-	if err == nil {
-		err = request.Backup.check(r)
-	}
+// Migrate moves live apps to value files in git. It plans, applies the root app's remedy and plans again, writes the
+// backup, commits, pushes and waits, in that order.
+func Migrate(ctx context.Context, deps Deps, request MigrateRequest) (MigrateResult, error) {
+	m, plan, err := planMigration(ctx, deps, request)
 	if err != nil {
-		return result, err
+		return MigrateResult{}, err
 	}
-	m := &migration{objectPlanner{run: r, Objects: request.Objects}, request}
-	in, err := m.read(ctx)
-	if err != nil {
-		return result, err
-	}
-	options := request.Options
-	options.WorkTree, options.Push, options.Progress = request.NoCommit, request.Push, deps.Progress
-	plan, err := migrate.New(ctx, in, options)
+	chosen, err := m.chooseRemedy(ctx, plan)
 	switch {
 	case err != nil:
-		return result, err
+		return MigrateResult{}, fmt.Errorf("%w; nothing was written", err)
+	case chosen == nil:
+		return m.finish(ctx, plan, "")
+	case request.DryRun:
+		plan.Preflight = slices.DeleteFunc(plan.Preflight, isStallWarning)
+		return m.finish(ctx, plan, "A real run would first "+chosen.action()+".")
+	}
+	if err := m.checkWritable(ctx, plan); err != nil {
+		return MigrateResult{}, err
+	}
+	done, err := m.applyRemedy(ctx, chosen)
+	if err == nil {
+		// The remedy has changed the repo and the values of argocd/argocd.
+		m, plan, err = planMigration(ctx, m.withSameHelmfile(deps), request)
+	}
+	if err != nil {
+		return MigrateResult{}, fmt.Errorf("fix the root app: %w; no app was moved, so run the same command again", err)
+	}
+	return m.finish(ctx, plan, done)
+}
+
+// migration is one plan of Migrate, with its inputs.
+type migration struct {
+	objectPlanner
+	request MigrateRequest
+	input   migrate.Input
+}
+
+func planMigration(ctx context.Context, deps Deps, request MigrateRequest) (*migration, *migrate.Plan, error) {
+	r, err := deps.open(ctx, request.Write)
+	if err != nil {
+		return nil, nil, err
+	}
+	if err := request.Backup.check(r); err != nil {
+		return nil, nil, err
+	}
+	m := &migration{objectPlanner: objectPlanner{run: r, Objects: request.Objects}, request: request}
+	m.input, err = m.read(ctx)
+	if err != nil {
+		return nil, nil, err
+	}
+	options := request.Options
+	options.WorkTree = request.NoCommit
+	options.Push = request.Push
+	options.Progress = deps.Progress
+	plan, err := migrate.New(ctx, m.input, options)
+	return m, plan, err
+}
+
+// withSameHelmfile returns deps that repeat the output of helmfile, which is slow and may have come from a pipe.
+func (m *migration) withSameHelmfile(deps Deps) Deps {
+	if deps.Helmfile != nil {
+		deps.Helmfile = func(context.Context) (*release.Registry, migrate.Managed, error) {
+			return m.input.Registry, m.input.Managed, nil
+		}
+	}
+	return deps
+}
+
+// finish writes the plan, unless it is refused or held.
+func (m *migration) finish(ctx context.Context, plan *migrate.Plan, rootAppFix string) (MigrateResult, error) {
+	result := MigrateResult{Plan: plan, RootAppFix: rootAppFix}
+	var err error
+	switch {
 	case plan.Refused():
 		result.Status = Refused
 	case plan.Held():
@@ -61,14 +121,7 @@ func Migrate(ctx context.Context, deps Deps, request MigrateRequest) (result Mig
 	default:
 		result.Written, err = m.apply(ctx, plan)
 	}
-	result.Plan = plan
 	return result, err
-}
-
-// migration is one run of Migrate.
-type migration struct {
-	objectPlanner
-	request MigrateRequest
 }
 
 func (m *migration) apply(ctx context.Context, plan *migrate.Plan) (Written, error) {

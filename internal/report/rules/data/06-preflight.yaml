@@ -109,8 +109,9 @@ rules:
     The root app combines `RespectIgnoreDifferences` with `ServerSideDiff`. While one of its Applications is syncing,
     the comparison fails on that Application's status, and the root app shows Unknown.
   fix: >-
-    Run the command that the finding gives. It adds `ignoreResourceStatusField: none` to `resource.compareoptions` of
-    ConfigMap `argocd-cm`: as an override of `argocd/argocd` where that app sets the key, and else by a patch.
+    Add `ignoreResourceStatusField: none` to `resource.compareoptions` of ConfigMap `argocd-cm`. `migrate --push
+    --fix-root-app` does that before the root app exists. After the move, run the command that the finding gives: an
+    override of `argocd/argocd` where that app sets the key, and else a patch.
   example: |-
     configs:
       cm:

@@ -1,0 +1,158 @@
+package workflow
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/compareoptions"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
+	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// FixRootApp decides whether Migrate keeps the root app from stalling before it pushes. The zero value only warns.
+type FixRootApp struct {
+	Wanted bool
+	// Ask, if not nil, lets a person decide. It gets a phrase that says what would be done.
+	Ask func(ctx context.Context, action string) (bool, error)
+}
+
+const (
+	argoSettingsFile = layout.AppsDir + "/argocd.yaml"
+	remedyOption     = "ignoreResourceStatusField: none"
+)
+
+// remedy is the planned way to get remedyOption into argocd-cm.
+type remedy struct {
+	current map[string]string // the data of argocd-cm
+	options string            // the wanted compare options
+	// settings is the wanted content of argoSettingsFile. It is nil if no app owns the options, and a patch will last.
+	settings []byte
+}
+
+// action completes the phrase "This will".
+func (r *remedy) action() string {
+	if r.settings == nil {
+		return "patch " + remedyOption + " into argocd-cm"
+	}
+	return "push " + remedyOption + " as a raw value in " + argoSettingsFile + ", which restarts Argo CD, and wait until argocd-cm has it"
+}
+
+func isStallWarning(f finding.Finding) bool { return f.Rule == preflight.RuleRootStalls }
+
+// chooseRemedy returns the remedy that this run is to apply, or nil. If the user has not decided on it, the plan's
+// warning offers it.
+func (m *migration) chooseRemedy(ctx context.Context, plan *migrate.Plan) (*remedy, error) {
+	warning := slices.IndexFunc(plan.Preflight, isStallWarning)
+	if warning < 0 {
+		return nil, nil
+	}
+	fix := m.request.FixRootApp
+	r, err := m.planRemedy(ctx)
+	switch {
+	case err != nil && fix.Wanted:
+		return nil, fmt.Errorf("--fix-root-app: %w", err)
+	case err != nil: // The warning keeps its command to run by hand.
+		return nil, ctx.Err()
+	case fix.Wanted && !plan.Held():
+		return r, nil
+	case !m.write.Push || m.write.DryRun || plan.Held():
+		plan.Preflight[warning].Next = "add --fix-root-app to --push, which prevents that first; or " + plan.Preflight[warning].Next
+		return nil, nil
+	case fix.Ask == nil:
+		return nil, nil
+	}
+	agreed, err := fix.Ask(ctx, r.action())
+	if err != nil || !agreed {
+		return nil, err
+	}
+	return r, nil
+}
+
+// planRemedy writes nothing. Its error says why this run cannot apply the remedy.
+func (m *migration) planRemedy(ctx context.Context) (*remedy, error) {
+	current, err := m.readArgoSettings(ctx)
+	if err != nil {
+		return nil, err
+	}
+	options := compareoptions.WithStatus(current[compareoptions.Key])
+	r := &remedy{current: current, options: compareoptions.Text(options)}
+	owner := compareoptions.Owner(m.input.Applications)
+	if owner == nil {
+		return r, nil
+	}
+	if err := m.checkRawValueArrives(ctx, owner); err != nil {
+		return nil, err
+	}
+	r.settings, err = m.settingsWith(r.options)
+	if err != nil {
+		return nil, err
+	}
+	return r, nil
+}
+
+// readArgoSettings returns the data of argocd-cm. A recording has only the compare options, which is enough to offer the
+// remedy in a plan that is not pushed.
+func (m *migration) readArgoSettings(ctx context.Context) (map[string]string, error) {
+	if m.client == nil {
+		if m.input.Cluster == nil || m.write.Push {
+			return nil, errors.New("it needs the cluster; leave out -f")
+		}
+		return map[string]string{compareoptions.Key: m.input.Cluster.ArgoCD.CompareOptions}, nil
+	}
+	configMap, err := m.client.ConfigMap(ctx, m.Namespace, compareoptions.ConfigMap)
+	if err != nil {
+		return nil, err
+	}
+	return configMap.Data, nil
+}
+
+// checkRawValueArrives returns an error unless a raw value would reach argocd-cm, and do so before the Application files.
+func (m *migration) checkRawValueArrives(ctx context.Context, owner *argocd.Application) error {
+	const byHand = "; leave out the flag, and run the command that the plan gives for " + preflight.RuleRootStalls
+	switch {
+	case owner.HasSources():
+		return errors.New("argocd/argocd has already moved" + byHand)
+	case kube.NestedMap(owner.Object(), "spec", "source", "helm")["valuesObject"] != nil:
+		return errors.New("argocd/argocd has a valuesObject, which hides the values of apl-operator" + byHand)
+	case !operator.Check(m.input.Cluster.Operator).Active:
+		return errors.New("apl-operator is not running, and would not apply the setting" + byHand)
+	}
+	committed, err := m.repo.HeadFiles(ctx, layout.ApplicationsDir)
+	if err != nil {
+		return err
+	}
+	pushed, _, err := m.repo.TrackedFiles(ctx, layout.ApplicationsDir)
+	if err != nil {
+		return err
+	}
+	if slices.ContainsFunc(committed, func(file string) bool { return !slices.Contains(pushed, file) }) {
+		return errors.New("an unpushed commit has Application files, which would be pushed with the setting; drop that commit with git reset, and run again")
+	}
+	return nil
+}
+
+// settingsWith returns the committed argoSettingsFile with the options among its raw values.
+func (m *migration) settingsWith(options string) ([]byte, error) {
+	text, found, err := m.repo.HeadFile(argoSettingsFile)
+	if err != nil {
+		return nil, fmt.Errorf("read %s in HEAD: %w", argoSettingsFile, err)
+	}
+	if !found {
+		text = []byte("kind: AplApp\nmetadata:\n  name: argocd\n")
+	}
+	settings, err := values.Parse(argoSettingsFile, text)
+	if err != nil {
+		return nil, err
+	}
+	added := map[string]any{}
+	values.Put(added, values.Path{}.Key("spec").Key("_rawValues").Key("configs").Key("cm").Key(compareoptions.Key), options)
+	return values.Revise(argoSettingsFile, text, values.Merge(settings.Values, added))
+}
