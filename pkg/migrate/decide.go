@@ -115,6 +115,10 @@ func (d *decision) run(ctx context.Context) error {
 		d.block("application-file", "the Application is already defined in "+file,
 			"rename that file to "+layout.ApplicationFile(d.id)+", or remove it")
 	}
+	if d.source.Syncing() {
+		d.add(finding.Finding{Rule: "app-syncing", Severity: finding.Warning, Message: "the app is in the middle of a sync",
+			Next: "let the sync end before you push; if it is stuck, end it with argocd app terminate-op"})
+	}
 	d.checkRevisions()
 	if err := d.readLive(ctx); err != nil {
 		return err

@@ -102,6 +102,16 @@ rules:
   example: |-
     argocd proj windows list default
 
+- id: app-syncing
+  severity: warning
+  meaning: the app is in the middle of a sync
+  cause: >-
+    Argo CD is running a sync of the app, or keeps retrying one. `--wait` does not end before that sync does, and a root
+    app without the remedy for `root-app-stalls` stops on such an app.
+  fix: Let the sync end before you push. If it is stuck, fix its cause or terminate it.
+  example: |-
+    argocd app terminate-op shop-web
+
 - id: root-app-stalls
   severity: warning
   meaning: the root app can stop syncing while its apps sync
