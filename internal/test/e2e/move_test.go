@@ -5,8 +5,10 @@ package e2e
 import (
 	"errors"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -25,6 +27,7 @@ const (
 // TestMove moves one platform to git and back, by each of the ways that the manual shows.
 func TestMove(t *testing.T) {
 	p := newPlatform(t)
+	p.run(argoChart)
 	p.commit()
 	p.deploy("file://" + p.dir + "/platform")
 	p.stage("Apps", (*platform).moveApps)
@@ -42,10 +45,14 @@ func (p *platform) moveApps() {
 		return contains(field(p.objects()["Deployment docs/wiki"], "spec", "template"), "cpu:"+cpu)
 	}
 	const upgraded = "ConfigMap docs/wiki-upgraded"
+	p.installArgoApp()
 	before := p.objects()
+	delete(before, "ConfigMap argocd/argocd-cm")
 
-	p.applyRemedy(inClone("kubectl-apl migrate --dry-run"))
-	inClone("kubectl-apl migrate --push --wait")
+	p.check(contains(inClone("kubectl-apl migrate --dry-run"), "--fix-root-app"))
+	p.check(contains(inClone("kubectl-apl migrate --push --wait --fix-root-app"), "waiting for Argo CD: "))
+	p.wantRemedyFirst()
+	p.check(contains(inClone("kubectl-apl migrate --push --wait"), "Nothing to do"))
 	inClone("kubectl-apl status")
 	p.check(contains(field(p.app("observe-telemetry"), "spec", "sources"), "values.custom.yaml"))
 	p.unchanged(before)
@@ -86,6 +93,54 @@ func (p *platform) moveApps() {
 	})
 	p.console("git revert --no-commit HEAD")
 	p.waitUntilSynced()
+	p.uninstallArgoApp()
+}
+
+// argoChart writes a chart that deploys argocd-cm from configs.cm, as Argo CD's own chart does.
+const argoChart = `mkdir -p platform/charts/argocd/templates; cd platform/charts/argocd
+	echo '{apiVersion: v2, name: argocd, version: 1.0.0}' >Chart.yaml
+	printf 'apiVersion: v1\nkind: ConfigMap\ndata: {{ toJson .Values.configs.cm }}\n' >templates/cm.yaml
+	echo 'metadata: {name: argocd-cm, labels: {app.kubernetes.io/part-of: argocd}}' >>templates/cm.yaml`
+
+const argoApp = "argocd-argocd"
+
+// installArgoApp gives the platform a self-healing app that owns the compare options, so that a patch would not last.
+func (p *platform) installArgoApp() {
+	p.operator.change(func() {
+		app := p.operator.release("docs-wiki").DeepCopy()
+		app.SetName(argoApp)
+		app.SetFinalizers(nil) // argocd-cm must outlive the app.
+		p.set(app, "argocd", "spec", "destination", "namespace")
+		p.set(app, "charts/argocd", "spec", "source", "path")
+		const values = `configs: {cm: {application.resourceTrackingMethod: annotation, resource.compareoptions: "ignoreAggregatedRoles: true"}}`
+		p.set(app, map[string]any{"releaseName": "argocd", "values": values}, "spec", "source", "helm")
+		p.operator.releases = append(p.operator.releases, app)
+	})
+	p.waitForRound(time.Now())
+	p.waitUntilSynced()
+}
+
+// uninstallArgoApp leaves the platform with the releases of its recorded helmfile output.
+func (p *platform) uninstallArgoApp() {
+	p.operator.change(func() {
+		p.operator.releases = slices.DeleteFunc(p.operator.releases, func(app *unstructured.Unstructured) bool { return app.GetName() == argoApp })
+	})
+	p.check(p.apps.Delete(p.t.Context(), argoApp, metav1.DeleteOptions{}))
+	p.console("git rm -q env/apps/argocd.yaml")
+}
+
+// wantRemedyFirst fails the test unless argocd-cm has the remedy, and was last written before the root app was created.
+func (p *platform) wantRemedyFirst() {
+	p.t.Helper()
+	settings, err := p.Client.CoreV1().ConfigMaps("argocd").Get(p.t.Context(), "argocd-cm", metav1.GetOptions{})
+	p.check(err)
+	p.check(contains(settings.Data["resource.compareoptions"], "ignoreAggregatedRoles: true\nignoreResourceStatusField: none"))
+	created := p.app(argocd.RootApp).GetCreationTimestamp()
+	for _, write := range settings.ManagedFields {
+		if created.Before(write.Time) {
+			p.t.Errorf("%s wrote argocd-cm at %s, after the root app was created at %s", write.Manager, write.Time, created)
+		}
+	}
 }
 
 // moveArtifacts follows the path with a paused operator, and rolls back from the backup, the cluster first.
