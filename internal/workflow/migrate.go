@@ -1,21 +1,17 @@
 package workflow
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
-	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
-	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
 )
 
 // MigrateRequest is the input of Migrate. Options.WorkTree, Options.Push and Options.Progress are set by Migrate.
@@ -61,12 +57,13 @@ func Migrate(ctx context.Context, deps Deps, request MigrateRequest) (MigrateRes
 		return MigrateResult{}, err
 	}
 	done, err := m.applyRemedy(ctx, chosen)
-	if err == nil {
-		// The remedy has changed the repo and the values of argocd/argocd.
-		m, plan, err = planMigration(ctx, m.withSameHelmfile(deps), request)
-	}
 	if err != nil {
 		return MigrateResult{}, fmt.Errorf("fix the root app: %w; no app was moved, so run the same command again", err)
+	}
+	// The remedy has changed the repo and the values of argocd/argocd.
+	m, plan, err = planMigration(ctx, m.withSameHelmfile(deps), request)
+	if err != nil {
+		return MigrateResult{}, fmt.Errorf("plan again after the root app's fix: %w; no app was moved", err)
 	}
 	return m.finish(ctx, plan, done)
 }
@@ -130,16 +127,19 @@ func (m *migration) apply(ctx context.Context, plan *migrate.Plan) (Written, err
 	if m.request.SkipCI {
 		files.Message = git.SkipCI(files.Message)
 	}
-	files.Inputs, files.Refusal = []string{layout.SettingsFile}, backup.checkUnused(plan)
+	files.Inputs = []string{layout.SettingsFile}
+	files.Refusal = backup.checkUnused(plan)
 	if files.Refusal == nil && !m.write.DryRun {
 		files.Refusal = backup.write(plan, m.run)
 	}
 	written, err := m.commit(ctx, files)
-	if plan.Commit, plan.Git = written.Commit, written.Git; written.Pushed != nil {
+	plan.Commit = written.Commit
+	plan.Git = written.Git
+	if written.Pushed != nil {
 		plan.Pushed = migrate.NewPushed(*written.Pushed)
 	}
 	switch {
-	case plan.Commit == "" && (err != nil || !m.write.NoCommit): // nothing was written
+	case plan.Commit == "" && (err != nil || !m.write.NoCommit): // Nothing was written.
 		err = errors.Join(err, removeBackup(plan))
 	case plan.Commit != "":
 		m.WarnIfUncommitted(m.repo, layout.ConfigFile)
@@ -147,6 +147,12 @@ func (m *migration) apply(ctx context.Context, plan *migrate.Plan) (Written, err
 	if err != nil {
 		return written, err
 	}
+	err = m.await(ctx, &written, plan.RootApp.Name, appsToAwait(plan))
+	return written, err
+}
+
+// appsToAwait returns the names of the Applications that will read the pushed commit.
+func appsToAwait(plan *migrate.Plan) []string {
 	var names []string
 	for _, a := range plan.Apps {
 		// An app that reads a former values repo never gets this commit.
@@ -155,103 +161,5 @@ func (m *migration) apply(ctx context.Context, plan *migrate.Plan) (Written, err
 			names = append(names, a.Application)
 		}
 	}
-	err = m.await(ctx, &written, plan.RootApp.Name, names)
-	return written, err
-}
-
-// read gathers all inputs of the plan.
-func (m *migration) read(ctx context.Context) (in migrate.Input, err error) {
-	in.Repo, in.Config = m.repo, m.config
-	if in.Registry, in.Managed, err = m.readHelmfile(ctx); err != nil {
-		return in, err
-	}
-	if in.Charts, err = m.Charts(); err != nil {
-		return in, err
-	}
-	if m.request.All {
-		in.Parts = func(ctx context.Context, written map[string][]byte) (migrate.Parts, error) {
-			return m.planParts(ctx, in, written)
-		}
-	}
-	read := m.readLive
-	if m.Snapshot != nil {
-		read = m.readSnapshot
-	}
-	if err = read(ctx, &in); err == nil && m.Helmfile == nil {
-		in.Registry, in.Managed, err = fromApplications(in.Applications, nil) // even a stale spec.source is what runs
-	}
-	m.helm = helmOf(m.request.Helm, in.ArgoCD)
-	in.Config.Helm = m.helm
-	return in, err
-}
-
-func (m *migration) readLive(ctx context.Context, in *migrate.Input) (err error) {
-	if m.client, err = m.Cluster(); err != nil {
-		return err
-	}
-	in.Applications, in.Cluster, err = m.ReadAll(ctx, m.client)
-	if err = cmp.Or(err, CheckNamespace(m.Namespace, in.Applications)); err != nil {
-		return err
-	}
-	in.Releases, in.ArgoCD = m.client, in.Cluster.ArgoCD.Version
-	if m.request.Options.Verify == migrate.VerifyManifests {
-		in.Capabilities, err = m.Capabilities(ctx, m.client, m.Namespace)
-	}
-	return err
-}
-
-func (m *migration) readSnapshot(ctx context.Context, in *migrate.Input) error {
-	snapshot, err := m.Snapshot(ctx)
-	if err != nil {
-		return err
-	}
-	in.Applications = snapshot.Applications
-	source := "flags"
-	if recorded := snapshot.Recording; recorded != nil {
-		in.ArgoCD, m.kinds = recorded.Facts.ArgoCD.Version, recorded.Kinds
-		if !m.write.Push { // for a push, ignore the recorded facts: the operator may have resumed since
-			in.Cluster = &recorded.Facts
-		} else if _, err := m.ResolveHelm(ctx, m.request.Helm, recorded, nil); err != nil { // warns in place of the preflight
-			return err
-		}
-		if m.KubeVersion == "" {
-			m.KubeVersion, source = argo.KubeVersion(in.ArgoCD, recorded.Capabilities.KubeVersion), "the recording"
-		}
-		if len(m.APIVersions) == 0 {
-			m.APIVersions = recorded.Capabilities.APIVersions
-		}
-	}
-	if m.request.Options.Verify == migrate.VerifyManifests {
-		if m.KubeVersion == "" {
-			return migrate.ErrNoKubernetes
-		}
-		in.Capabilities = &migrate.Capabilities{KubeVersion: m.KubeVersion, APIVersions: m.APIVersions, Source: source}
-	}
-	return nil
-}
-
-// planParts plans artifacts and settings for the repo as it will be once the files of the apps are written.
-func (m *migration) planParts(ctx context.Context, in migrate.Input, written map[string][]byte) (out migrate.Parts, err error) {
-	m.live = in.Applications
-	if out.Artifacts, err = m.plan(ctx, publish.Input{Registry: in.Registry}, nil, in.Managed); err != nil {
-		return out, err
-	}
-	input, err := m.settingsInput(in.Registry)
-	if err != nil {
-		return out, err
-	}
-	input.Read = func(path string) ([]byte, bool, error) {
-		if data, ok := written[path]; ok {
-			return data, true, nil
-		}
-		return m.repo.ReadFile(path)
-	}
-	plan, err := settings.NewPlan(input, settings.Options{})
-	if errors.Is(err, settings.ErrNoApps) {
-		return out, nil
-	}
-	if out.Settings = plan; err != nil || m.write.NoCommit {
-		return out, err
-	}
-	return out, checkCommitted(ctx, m.repo, input.Files, plan)
+	return names
 }

@@ -20,7 +20,7 @@ type Backup struct {
 	Version string // the version of this program, for the file's header
 }
 
-func (b Backup) none() bool { return b.File+b.Folder == "" }
+func (b Backup) none() bool { return b.File == "" && b.Folder == "" }
 
 // check returns an error if the backup's location would let it be committed to the values repo.
 func (b Backup) check(r *run) error {
@@ -63,7 +63,8 @@ func (b Backup) write(plan *migrate.Plan, r *run) error {
 	if err != nil {
 		return fmt.Errorf("%w; --backup=none goes on without a backup", err)
 	}
-	path, err := b.create(cmp.Or(b.File, filepath.Join(b.Folder, backup.Name(r.repo.Root(), now, data))), data)
+	generated := filepath.Join(b.Folder, backup.Name(r.repo.Root(), now, data))
+	path, err := b.create(cmp.Or(b.File, generated), data)
 	if err != nil {
 		return fmt.Errorf("%w; choose another file with --backup=FILE", err)
 	}
@@ -74,7 +75,8 @@ func (b Backup) write(plan *migrate.Plan, r *run) error {
 // create writes the backup file. If a name generated for b.Folder was taken in the same second, it appends a number.
 func (b Backup) create(path string, data []byte) (string, error) {
 	const most = 100
-	stem, extension := strings.TrimSuffix(path, filepath.Ext(path)), filepath.Ext(path)
+	extension := filepath.Ext(path)
+	stem := strings.TrimSuffix(path, extension)
 	for n := 2; ; n++ {
 		err := backup.Create(path, data)
 		if b.File != "" || n > most || !errors.Is(err, fs.ErrExist) {
