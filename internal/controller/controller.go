@@ -92,7 +92,8 @@ type controller struct {
 func Run(ctx context.Context, o Options) error {
 	config := rest.CopyConfig(o.Config)
 	config.UserAgent = state.Name + "/" + o.Version
-	renew, retry := o.LeaseDuration*2/3, o.LeaseDuration/7
+	renew := o.LeaseDuration * 2 / 3
+	retry := o.LeaseDuration / 7
 	m, err := manager.New(config, manager.Options{
 		MapperProvider: mapper, Logger: logr.FromSlogHandler(o.Log.Handler()),
 		Cache:   cache.Options{DefaultNamespaces: map[string]cache.Config{argocd.Namespace: {}}, DefaultTransform: trim},
@@ -107,12 +108,14 @@ func Run(ctx context.Context, o Options) error {
 		Options: o, clone: clone.New(o.cloneDir(), o.Now),
 		watch: newWatch(o.Now), metrics: newMetrics(o.Metrics),
 	}
-	if c.cluster, err = cluster.New(config); err != nil {
+	c.cluster, err = cluster.New(config)
+	if err != nil {
 		return err
 	}
 	config = rest.CopyConfig(config)
 	config.Timeout = requestTime
-	if c.api, err = client.New(config, client.Options{Mapper: m.GetRESTMapper()}); err != nil {
+	c.api, err = client.New(config, client.Options{Mapper: m.GetRESTMapper()})
+	if err != nil {
 		return fmt.Errorf("connect: %w", err)
 	}
 	err = builder.ControllerManagedBy(m).Named("apl").
@@ -120,13 +123,20 @@ func Run(ctx context.Context, o Options) error {
 			RateLimiter: workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](time.Second/2, maxBackoff),
 		}).
 		Watches(newApplication(), c.watch.handler()).
-		WatchesRawSource(source.Func(func(ctx context.Context, q queue) error { go c.poll(ctx, q); return nil })).
+		WatchesRawSource(source.Func(c.start)).
 		Complete(c)
-	if err = errors.Join(err, m.AddHealthzCheck("ping", healthz.Ping), m.AddReadyzCheck("ping", healthz.Ping)); err != nil {
+	err = errors.Join(err, m.AddHealthzCheck("ping", healthz.Ping), m.AddReadyzCheck("ping", healthz.Ping))
+	if err != nil {
 		return fmt.Errorf("set up the controller: %w", err)
 	}
 	o.Log.InfoContext(ctx, "starting", "version", o.Version, "moveNew", o.MoveNew, "dryRun", o.DryRun)
 	return m.Start(ctx)
+}
+
+// start starts the background work of the leader.
+func (c *controller) start(ctx context.Context, q queue) error {
+	go c.poll(ctx, q)
+	return nil
 }
 
 // mapper returns a static RESTMapper, so that the controller waits for Argo CD's CRDs instead of exiting.
@@ -140,10 +150,12 @@ func mapper(*rest.Config, *http.Client) (meta.RESTMapper, error) {
 
 // Reconcile makes a round for all apps. Every trigger adds the same empty request, so that triggers are merged.
 func (c *controller) Reconcile(ctx context.Context, _ reconcile.Request) (reconcile.Result, error) {
-	if wait := c.watch.settleTime(c.QuietPeriod, func() bool { return c.operatorDeploying(ctx) }); wait > 0 {
+	wait := c.watch.settleTime(c.QuietPeriod, func() bool { return c.operatorDeploying(ctx) })
+	if wait > 0 {
 		return reconcile.Result{RequeueAfter: wait}, nil
 	}
-	r, start := &round{controller: c}, c.Now()
+	start := c.Now()
+	r := &round{controller: c}
 	var done func()
 	r.interruptible, r.operatorWrote, done = c.watch.beginRound(ctx)
 	defer done()
@@ -152,7 +164,7 @@ func (c *controller) Reconcile(ctx context.Context, _ reconcile.Request) (reconc
 		return reconcile.Result{RequeueAfter: c.QuietPeriod}, nil
 	}
 	c.watch.settled(start)
-	if err = r.report(ctx, err); err != nil {
+	if err := r.report(ctx, err); err != nil {
 		return reconcile.Result{}, err
 	}
 	return reconcile.Result{RequeueAfter: resync}, nil

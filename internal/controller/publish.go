@@ -34,18 +34,25 @@ type publication struct {
 // so a newer change interrupts the call. The next round then publishes again.
 func (r *round) publish(ctx context.Context) error {
 	last, err := r.clone.LastChange(ctx, layout.ValuesDir, layout.ConfigFile)
-	p, changes := &r.published, r.watch.changeCount()
-	if err != nil || p.commit == last.ID && p.changes == changes && r.Now().Before(p.again) {
+	if err != nil {
 		return err
 	}
-	if r.Now().Sub(p.emptied) > cacheAge {
-		if p.emptied = r.Now(); os.RemoveAll(r.chartCache()) != nil {
+	published := &r.published
+	changes := r.watch.changeCount()
+	if published.commit == last.ID && published.changes == changes && r.Now().Before(published.again) {
+		return nil
+	}
+	if r.Now().Sub(published.emptied) > cacheAge {
+		published.emptied = r.Now()
+		if err := os.RemoveAll(r.chartCache()); err != nil {
 			r.logOnce(slog.LevelWarn, "cannot empty the chart cache "+r.chartCache())
 		}
 	}
 	const effect = "schemas are not published"
-	if _, err := r.cluster.ConfigMap(ctx, r.WebhookNamespace, state.Name); !errors.Is(err, cluster.ErrNotFound) && err != nil {
-		return r.unlessNoWebhook(effect, err) // fail early, before any chart is fetched
+	// This read fails without the webhook, before any chart is fetched.
+	_, err = r.cluster.ConfigMap(ctx, r.WebhookNamespace, state.Name)
+	if err != nil && !errors.Is(err, cluster.ErrNotFound) {
+		return r.unlessNoWebhook(effect, err)
 	}
 	request := workflow.SchemasRequest{
 		Namespace: r.WebhookNamespace, Helm: r.helm, Prune: true,
@@ -74,6 +81,8 @@ func (r *round) publish(ctx context.Context) error {
 			r.Log.InfoContext(ctx, "published schemas", "applied", len(c.Apply), "deleted", len(c.Delete), "dryRun", r.DryRun)
 		}
 	}
-	p.commit, p.changes, p.again = last.ID, changes, r.Now().Add(resync)
+	published.commit = last.ID
+	published.changes = changes
+	published.again = r.Now().Add(resync)
 	return nil
 }

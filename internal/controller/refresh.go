@@ -37,7 +37,8 @@ func (r *round) refresh(ctx context.Context) error {
 	f := &r.refresher
 	if r.planned && !f.current {
 		f.pause()
-		f.names, f.current = append(f.names, r.inGit...), true
+		f.names = append(f.names, r.inGit...)
+		f.current = true
 	}
 	if f.stop != nil || len(f.names) == 0 || r.DryRun {
 		return nil
@@ -49,8 +50,10 @@ func (r *round) refresh(ctx context.Context) error {
 	names := slices.Compact(slices.Sorted(slices.Values(f.names)))
 	ctx, cancel := context.WithCancel(ctx)
 	done := make(chan error, 1)
-	f.names, f.stop = nil, func() {
-		if cancel(); errors.Is(<-done, context.Canceled) {
+	f.names = nil
+	f.stop = func() {
+		cancel()
+		if errors.Is(<-done, context.Canceled) {
 			f.names = append(f.names, names...)
 		}
 	}

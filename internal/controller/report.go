@@ -45,12 +45,12 @@ type reporter struct {
 }
 
 func (c *controller) logOnce(level slog.Level, message string, attributes ...any) {
-	p, key := &c.reporter, fmt.Sprint(message, attributes)
-	if p.logged == nil || len(p.logged) > maxLogged {
-		p.logged = map[string]bool{}
+	key := fmt.Sprint(message, attributes)
+	if c.reporter.logged == nil || len(c.reporter.logged) > maxLogged {
+		c.reporter.logged = map[string]bool{}
 	}
-	if !p.logged[key] {
-		p.logged[key] = true
+	if !c.reporter.logged[key] {
+		c.reporter.logged[key] = true
 		c.Log.Log(context.Background(), level, message, attributes...)
 	}
 }
@@ -94,7 +94,7 @@ func (r *round) report(ctx context.Context, failed error) error {
 func (r *round) reportApps(ctx context.Context) {
 	current := map[string]bool{}
 	for i, f := range slices.Concat(r.held, r.notes) {
-		reason, message := "Warning", describe(f)
+		reason := "Warning"
 		switch {
 		case i < len(r.held):
 			reason = "Held"
@@ -104,7 +104,9 @@ func (r *round) reportApps(ctx context.Context) {
 			continue
 		}
 		id, _ := app.Parse(f.App) // an invalid ID matches no Application, so it gets no Event
-		if current[message] = true; !r.reporter.events[message] {
+		message := describe(f)
+		current[message] = true
+		if !r.reporter.events[message] {
 			r.Log.WarnContext(ctx, message, "reason", reason)
 			r.event(ctx, id.Name(), corev1.EventTypeWarning, reason, message)
 		}
@@ -139,20 +141,26 @@ func (r *round) saveState(ctx context.Context, failed error) error {
 		return err
 	}
 	next := saved
-	if next.Version, next.Error = r.Version, ""; failed != nil {
+	next.Version = r.Version
+	next.Error = ""
+	if failed != nil {
 		next.Error = phrase.Cut(finding.OneLine(failed.Error()), 3*maxText)
 	}
 	if r.planned {
 		next.Held = r.held[:min(len(r.held), maxHeld)]
 		for i := range next.Held {
 			f := &next.Held[i]
-			f.Path, f.Message, f.Next = phrase.Cut(f.Path, maxText), phrase.Cut(f.Message, maxText), phrase.Cut(f.Next, maxText)
+			f.Path = phrase.Cut(f.Path, maxText)
+			f.Message = phrase.Cut(f.Message, maxText)
+			f.Next = phrase.Cut(f.Next, maxText)
 		}
 	}
 	// Read the commit from git: the process that pushed it may have been killed before saving the state.
 	last, _ := r.clone.LastChange(ctx, layout.ValuesDir, layout.ApplicationsDir) // zero without a clone
 	if last.Author == state.Name && last.ID != next.Commit && (failed == nil || last.ID == r.head.Load()) {
-		next.Commit, next.Subject, next.CommitTime = last.ID, last.Subject, last.Time.UTC()
+		next.Commit = last.ID
+		next.Subject = last.Subject
+		next.CommitTime = last.Time.UTC()
 		r.event(ctx, r.RootApp, corev1.EventTypeNormal, "Committed", fmt.Sprintf("%.10s %s", last.ID, last.Subject))
 	}
 	object := next.ConfigMap(r.Namespace)

@@ -83,7 +83,8 @@ func (r *round) run(ctx context.Context) (failed error) {
 		r.moveNew, r.refresh, r.publish, r.collect, r.refresh,
 	} {
 		err := step(ctx)
-		if failed = errors.Join(failed, err); errors.Is(err, gitrepo.ErrNotPushed) || ctx.Err() != nil {
+		failed = errors.Join(failed, err)
+		if errors.Is(err, gitrepo.ErrNotPushed) || ctx.Err() != nil {
 			break
 		}
 	}
@@ -107,10 +108,11 @@ func (r *round) sync(ctx context.Context) error {
 		return err
 	}
 	config, err := workflow.ReadConfig(repo)
-	if err == nil {
-		r.helm = cmp.Or(config.Helm, r.helm)
+	if err != nil {
+		return err
 	}
-	return err
+	r.helm = cmp.Or(config.Helm, r.helm)
+	return nil
 }
 
 func (r *round) reconcile(ctx context.Context, write workflow.Write) error {
@@ -174,7 +176,8 @@ func (r *round) unlessNoWebhook(effect string, err error) error {
 
 // hold records why an app is held back. It uses the first error finding or, if there is none, the first finding.
 func (r *round) hold(app string, findings []finding.Finding) {
-	f := findings[max(0, slices.IndexFunc(findings, func(f finding.Finding) bool { return f.Severity == finding.Error }))]
+	firstError := slices.IndexFunc(findings, func(f finding.Finding) bool { return f.Severity == finding.Error })
+	f := findings[max(0, firstError)]
 	f.App = app
 	r.held = append(r.held, f)
 }

@@ -80,7 +80,8 @@ func (w *watch) handler() handler.Funcs {
 	return handler.Funcs{
 		CreateFunc: func(_ context.Context, e event.CreateEvent, q queue) { w.changed(e.Object, q) },
 		UpdateFunc: func(_ context.Context, e event.UpdateEvent, q queue) {
-			old, now := e.ObjectOld.(*unstructured.Unstructured), e.ObjectNew.(*unstructured.Unstructured)
+			old := e.ObjectOld.(*unstructured.Unstructured)
+			now := e.ObjectNew.(*unstructured.Unstructured)
 			// Do not compare generations: Argo CD's status updates raise them too, as status is not a subresource.
 			if !reflect.DeepEqual(old.Object["spec"], now.Object["spec"]) || old.GetUID() != now.GetUID() ||
 				!reflect.DeepEqual(old.GetManagedFields(), now.GetManagedFields()) {
@@ -102,11 +103,14 @@ func (w *watch) changed(object client.Object, q queue) {
 	defer w.mu.Unlock()
 	defer q.Add(reconcile.Request{})
 	a := object.(*unstructured.Unstructured)
-	if w.changes++; !byOperator(w.written[a.GetName()], a) {
+	w.changes++
+	if !byOperator(w.written[a.GetName()], a) {
 		return
 	}
-	w.written[a.GetName()], w.last = a, w.now()
-	if w.writes++; w.first.IsZero() {
+	w.written[a.GetName()] = a
+	w.last = w.now()
+	w.writes++
+	if w.first.IsZero() {
 		w.first = w.last
 	}
 	w.cancel()
@@ -167,7 +171,8 @@ func (w *watch) changeCount() int {
 // settleTime returns how long to wait before checking again whether the operator has finished writing, or 0 if it has.
 func (w *watch) settleTime(quiet time.Duration, deploying func() bool) time.Duration {
 	w.mu.Lock()
-	first, since := w.first, w.now().Sub(w.last)
+	first := w.first
+	since := w.now().Sub(w.last)
 	w.mu.Unlock()
 	switch {
 	case first.IsZero() || w.now().Sub(first) > maxSettle:
@@ -186,7 +191,8 @@ func (w *watch) beginRound(ctx context.Context) (interruptible context.Context, 
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	interruptible, w.cancel = context.WithCancel(ctx)
-	writes, overdue := w.writes, !w.first.IsZero() && w.now().Sub(w.first) > maxSettle
+	writes := w.writes
+	overdue := !w.first.IsZero() && w.now().Sub(w.first) > maxSettle
 	return interruptible, func() bool {
 		w.mu.Lock()
 		defer w.mu.Unlock()
@@ -198,7 +204,8 @@ func (w *watch) beginRound(ctx context.Context) (interruptible context.Context, 
 func (w *watch) settled(start time.Time) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if w.first = (time.Time{}); !w.last.Before(start) {
+	w.first = time.Time{}
+	if !w.last.Before(start) {
 		w.first = w.last
 	}
 }
