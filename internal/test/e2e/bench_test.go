@@ -51,9 +51,9 @@ func BenchmarkControllerScale(b *testing.B) {
 }
 
 // BenchmarkControllerMemory compares the idle controller before and after 200 rounds, each of which makes a commit.
-// Resident memory varies with the garbage collector's timing, so a leak shows first in the live heap.
+// It asserts on the live heap: resident memory swings by 100 MB with the garbage collector's timing, and is only reported.
 func BenchmarkControllerMemory(b *testing.B) {
-	const apps, warmUp, rounds, maxMB, maxGrowthMB = 100, 20, 200, 150, 10
+	const apps, warmUp, rounds, maxHeapMB, maxGrowthMB = 100, 20, 200, 50, 3
 	f := startBench(b, apps, true, "--quiet-period=10ms")
 	after := func(rounds int) map[string]float64 {
 		for range rounds {
@@ -72,7 +72,7 @@ func BenchmarkControllerMemory(b *testing.B) {
 		figures[unit], figures[unit+"-growth"] = last[unit], last[unit]-first[unit]
 	}
 	report(b, figures)
-	if idle := max(first["MB"], last["MB"]); idle > maxMB || figures["MB-growth"] > maxGrowthMB {
-		b.Errorf("%v, then %v; want at most %d MB, and no growth", first, last, maxMB)
+	if max(first["MB-heap"], last["MB-heap"]) > maxHeapMB || figures["MB-heap-growth"] > maxGrowthMB {
+		b.Errorf("%v, then %v; want a live heap of at most %d MB that grows by at most %d", first, last, maxHeapMB, maxGrowthMB)
 	}
 }
