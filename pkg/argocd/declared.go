@@ -3,6 +3,8 @@ package argocd
 import (
 	"maps"
 	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 )
 
 // Declared returns the Application's DeclaredForm. Unlike Build, it adds nothing, not even protective sync options.
@@ -45,6 +47,10 @@ func declaredMeta(live map[string]any) map[string]any {
 		}
 	}
 	annotations := cloneMap(child(live, "annotations"))
+	if _, paused := annotations[argo.Paused]; paused { // In git or in a backup, the pause would never end.
+		delete(annotations, argo.Paused)
+		delete(annotations, argo.SkipReconcile)
+	}
 	maps.DeleteFunc(annotations, func(key string, _ any) bool { return isTransient(key) })
 	if len(annotations) > 0 {
 		metadata["annotations"] = annotations

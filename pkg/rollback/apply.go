@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/pause"
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -40,14 +41,14 @@ func (p *Plan) Carry(ctx context.Context, dryRun cluster.DryRun, onStep func(a *
 	}
 	for i := range p.Apps {
 		a := &p.Apps[i]
-		if a.Action != Restore {
-			continue
-		}
 		var err error
-		if dryRun == cluster.DryRunServer {
+		switch {
+		case a.Action == Restore && dryRun == cluster.DryRunServer:
 			err = p.serverDryRun(ctx, a)
-		} else {
+		case a.Action == Restore:
 			err = p.restore(ctx, a, onStep)
+		case a.Action == Restored && dryRun == cluster.DryRunNone: // An earlier run may have ended before the release.
+			err = p.endPause(ctx, a)
 		}
 		if err != nil {
 			return fmt.Errorf("roll back %s: %w", a.App, err)
@@ -113,8 +114,17 @@ func (p *Plan) restore(ctx context.Context, a *App, onStep func(a *App, s Step))
 		done = append(done, *s)
 		onStep(a, *s)
 	}
-	return steps.Runner[StepName]{Next: next, Done: record,
-		Object: steps.Application(p.in.Namespace, a.Application), Unfinished: ErrNotDone}.Run(ctx)
+	runner := steps.Runner[StepName]{Next: next, Done: record, Object: steps.Application(p.in.Namespace, a.Application), Unfinished: ErrNotDone}
+	if err := runner.Run(ctx); err != nil {
+		return err
+	}
+	return p.endPause(ctx, a)
+}
+
+// endPause releases an app that an upgrade has paused. It comes last, so that the app syncs its inline values next.
+func (p *Plan) endPause(ctx context.Context, a *App) error {
+	_, err := pause.Apps{Cluster: p.in.Cluster, Namespace: p.in.Namespace}.Release(ctx, []string{a.Application}, nil)
+	return err
 }
 
 // setNext sets p.Next to the user's remaining steps. A push alone is not enough, because Argo CD caches the commit that
