@@ -77,7 +77,9 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 	plan.Findings = append(plan.Findings, in.findings...)
 	result.Plan = plan
 	result.OperatorStopped = fromOperator && platform.Stopped()
+	pauser := r.newPushPauser(ctx, request)
 	if plan.Held() {
+		pauser.finish(ctx, nil)
 		result.Status = Held
 		return result, nil
 	}
@@ -95,7 +97,11 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 	if plan.Summary.Remove > 0 || deps.Helmfile != nil { // newer settings on the remote could give another plan
 		files.Inputs = []string{path.Dir(layout.SettingsFile), layout.AppsDir}
 	}
+	if pauser != nil {
+		r.Push = pauser.push
+	}
 	result.Written, err = r.commit(ctx, files)
+	pauser.finish(ctx, result.Pushed)
 	plan.Commit = result.Commit
 	plan.Git = result.Git
 	if result.Pushed != nil {
