@@ -45,8 +45,8 @@ func TestFaults(t *testing.T) {
 func testNoFault(p platform) (outcome, []string) {
 	controller := p.run(nil)
 	p.awaitSuccess(controller)
-	if behind, blocked := controller.metric("apps_behind"), controller.metric("apps_blocked"); behind != 1 || blocked != 1 {
-		p.t.Errorf("%v apps are behind and %v blocked, want only vault", behind, blocked)
+	if behind, blocked := controller.metric("apps_behind"), controller.metric("apps_blocked"); behind != 4 || blocked != 1 {
+		p.t.Errorf("%v apps are behind and %v blocked; want all behind, because no Argo CD runs, and vault blocked", behind, blocked)
 	}
 	controller.stop()
 	got := p.outcome()

@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/pause"
 	"github.com/kubectl-apl/kubectl-apl/internal/controller"
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
@@ -38,6 +39,7 @@ func parseFlags(args []string, errOut io.Writer) (*flags, error) {
 	set.StringVar(&f.WorkDir, "work-dir", "", "folder for the clone and fetched charts (default: a temporary one)")
 	set.DurationVar(&f.Poll, "poll", 5*time.Second, "how often to check for commits and submissions")
 	set.DurationVar(&f.QuietPeriod, "quiet-period", 2*time.Second, "how long apl-operator must not have written before a commit")
+	set.DurationVar(&f.PauseLimit, "pause-limit", pause.Limit, "how long an app may be paused for its new chart; 0 pauses none")
 	set.BoolVar(&f.LeaderElect, "leader-elect", true, "work only while holding the Lease")
 	set.DurationVar(&f.LeaseDuration, "lease-duration", 15*time.Second, "how long another replica waits for a dead leader")
 	set.StringVar(&f.HealthAddress, "health-address", ":8081", "address of /healthz and /readyz; 0 for none")
@@ -53,6 +55,8 @@ func parseFlags(args []string, errOut io.Writer) (*flags, error) {
 		err = errors.New("--git-secret takes NAMESPACE/NAME")
 	case f.Poll <= 0 || f.QuietPeriod <= 0:
 		err = errors.New("--poll and --quiet-period must be greater than 0")
+	case f.PauseLimit < 0:
+		err = errors.New("--pause-limit must not be negative")
 	case f.LeaseDuration < time.Second:
 		err = errors.New("--lease-duration must be at least 1s")
 	}

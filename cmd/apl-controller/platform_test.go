@@ -70,10 +70,7 @@ func newPlatform(t *testing.T) platform {
 	p.apply("helm", schema.GroupVersionResource{Group: "apps", Version: "v1", Resource: "deployments"}, "apl-operator", "apl-operator",
 		`{apiVersion: apps/v1, kind: Deployment, spec: {selector: {matchLabels: {a: b}},
 		  template: {metadata: {labels: {a: b}}, spec: {containers: [{name: operator, image: operator}]}}}}`)
-	p.apply("apl-operator", testcluster.Applications(), argocd.Namespace, argocd.RootApp, fmt.Sprintf(
-		`{apiVersion: argoproj.io/v1alpha1, kind: Application, spec: {project: default,
-		  destination: {server: "https://kubernetes.default.svc", namespace: argocd}, syncPolicy: {automated: {selfHeal: true}},
-		  source: {repoURL: %q, path: %s, targetRevision: main, directory: {recurse: true}}}}`, p.git.URL, layout.NamespacesDir+"/argocd"))
+	p.setRootApp(p.git.URL)
 	p.setSecret()
 	for _, name := range []string{"web", "cache", "vault"} {
 		p.operate(name, "replicas: 1")
@@ -102,14 +99,27 @@ func (p platform) apply(manager string, resource schema.GroupVersionResource, na
 	check(p.t, err)
 }
 
+func (p platform) setRootApp(url string) {
+	p.t.Helper()
+	p.apply("apl-operator", testcluster.Applications(), argocd.Namespace, argocd.RootApp, fmt.Sprintf(
+		`{apiVersion: argoproj.io/v1alpha1, kind: Application, spec: {project: default,
+		  destination: {server: "https://kubernetes.default.svc", namespace: argocd}, syncPolicy: {automated: {selfHeal: true}},
+		  source: {repoURL: %q, path: %s, targetRevision: main, directory: {recurse: true}}}}`, url, layout.NamespacesDir+"/argocd"))
+}
+
 // operate applies an app's Application as apl-operator does.
 func (p platform) operate(release, values string) {
+	p.t.Helper()
+	p.operateAt(release, "v1.0.0", values)
+}
+
+func (p platform) operateAt(release, revision, values string) {
 	p.t.Helper()
 	p.apply("apl-operator", testcluster.Applications(), argocd.Namespace, "shop-"+release, fmt.Sprintf(
 		`{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {labels: {otomi.io/app: managed}},
 		  spec: {project: default, destination: {server: "https://kubernetes.default.svc", namespace: shop},
-		  source: {repoURL: %q, path: chart, targetRevision: v1.0.0, helm: {releaseName: %s, values: %q}}}}`,
-		p.charts.URL, release, values+"\n"))
+		  source: {repoURL: %q, path: chart, targetRevision: %s, helm: {releaseName: %s, values: %q}}}}`,
+		p.charts.URL, revision, release, values+"\n"))
 }
 
 // operatorRound changes two apps, gives a third a password, and installs a fourth. comment changes only the text.

@@ -23,6 +23,7 @@ import (
 
 	"k8s.io/client-go/rest"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 )
 
@@ -53,6 +54,7 @@ type process struct {
 	logFile string
 	metrics string
 	hook    hook
+	proxied *httptest.Server
 
 	mu     sync.Mutex
 	writes []string
@@ -65,6 +67,7 @@ func startProcess(t *testing.T, config *rest.Config, h hook, args ...string) *pr
 	p := &process{t: t, exited: make(chan struct{}), logFile: filepath.Join(dir, "log"), hook: h}
 	p.metrics = fmt.Sprint("127.0.0.1:", testcluster.FreePort(t))
 	proxy := httptest.NewServer(p.proxy(config))
+	p.proxied = proxy
 	kubeconfig := filepath.Join(dir, "kubeconfig")
 	const format = "{clusters: [{name: c, cluster: {server: %q}}], contexts: [{name: c, context: {cluster: c}}], current-context: c}"
 	check(t, os.WriteFile(kubeconfig, fmt.Appendf(nil, format, proxy.URL), 0o600))
@@ -74,7 +77,7 @@ func startProcess(t *testing.T, config *rest.Config, h hook, args ...string) *pr
 	check(t, err)
 	p.cmd = exec.CommandContext(t.Context(), self, append([]string{"--kubeconfig", kubeconfig, "--poll=200ms", "--quiet-period=100ms",
 		"--health-address=0", "--metrics-address", p.metrics}, args...)...)
-	p.cmd.Env = []string{asController + "=1", "PATH=", "HOME=" + dir, "TMPDIR=" + dir}
+	p.cmd.Env = []string{asController + "=1", "PATH=", "HOME=" + dir, "TMPDIR=" + dir, "GORACE=atexit_sleep_ms=0"}
 	p.cmd.Stdout, p.cmd.Stderr = output, output
 	check(t, p.cmd.Start())
 	go func() { _ = p.cmd.Wait(); close(p.exited) }()
@@ -82,6 +85,9 @@ func startProcess(t *testing.T, config *rest.Config, h hook, args ...string) *pr
 		p.kill()
 		proxy.Close()
 		check(t, output.Close())
+		if strings.Contains(p.log(), "DATA RACE") { // The process is this test binary, so it has the race detector if the test has.
+			t.Error("the race detector has reported the controller")
+		}
 		wantNoSecret(t, "the log", p.log())
 		wantNoSecret(t, "a write to the cluster", p.bodies.String())
 		if t.Failed() {
@@ -111,6 +117,7 @@ func (p *process) proxy(config *rest.Config) http.HandlerFunc {
 		if strings.HasSuffix(write, "/events") {
 			write += "/" + string(eventReason.Find(body))
 		}
+		write += upgradeStep(string(body))
 		answer := httptest.NewRecorder()
 		if p.before(write, body) {
 			forward.ServeHTTP(answer, r)
@@ -120,6 +127,21 @@ func (p *process) proxy(config *rest.Config) http.HandlerFunc {
 		w.WriteHeader(answer.Code)
 		_, _ = answer.Body.WriteTo(w)
 	}
+}
+
+// upgradeStep tells apart the writes that an upgrade makes to the same object.
+func upgradeStep(body string) string {
+	switch pauses := strings.Contains(body, argo.Paused); {
+	case pauses && !strings.Contains(body, "Unknown"):
+		return "/release"
+	case pauses && strings.Contains(body, `\"path\"`):
+		return "/pause for the commit"
+	case pauses:
+		return "/pause"
+	case strings.Contains(body, `\"written\"`):
+		return "/upgrade written"
+	}
+	return ""
 }
 
 func isLease(write string) bool { return strings.Contains(write, "/leases") }
@@ -169,6 +191,9 @@ func (p *process) kill() {
 	_ = p.cmd.Process.Kill() // it may have exited
 	<-p.exited
 }
+
+// awaitWrites waits until the API server has answered the last requests of a process that has died.
+func (p *process) awaitWrites() { p.proxied.Close() }
 
 // stop ends the process as the kubelet does.
 func (p *process) stop() {

@@ -9,6 +9,7 @@ import (
 	"log/slog"
 	"net/http"
 	"path/filepath"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -64,6 +65,7 @@ type Options struct {
 
 	Poll          time.Duration
 	QuietPeriod   time.Duration
+	PauseLimit    time.Duration // the longest pause of an app; 0 pauses none
 	LeaderElect   bool
 	LeaseDuration time.Duration
 
@@ -83,9 +85,13 @@ type controller struct {
 	metrics *metrics
 
 	head      atomic.Value // string: the remote's head, as of the last fetch or push
+	cache     fileCache
 	published publication
 	refresher refresher
 	reporter  reporter
+	pauser    pauser
+	arrival   arrival
+	stateMu   sync.Mutex // makes each update of the state one step
 }
 
 // Run runs the controller until ctx ends. It returns an error if it cannot start, or loses the Lease.
@@ -108,6 +114,7 @@ func Run(ctx context.Context, o Options) error {
 		Options: o, clone: clone.New(o.cloneDir(), o.Now),
 		watch: newWatch(o.Now), metrics: newMetrics(o.Metrics),
 	}
+	c.pauser.lastPause = o.Now() // The previous controller may just have paused an app.
 	c.cluster, err = cluster.New(config)
 	if err != nil {
 		return err
@@ -125,18 +132,12 @@ func Run(ctx context.Context, o Options) error {
 		Watches(newApplication(), c.watch.handler()).
 		WatchesRawSource(source.Func(c.start)).
 		Complete(c)
-	err = errors.Join(err, m.AddHealthzCheck("ping", healthz.Ping), m.AddReadyzCheck("ping", healthz.Ping))
+	err = errors.Join(err, m.Add(manager.RunnableFunc(c.finish)), m.AddHealthzCheck("ping", healthz.Ping), m.AddReadyzCheck("ping", healthz.Ping))
 	if err != nil {
 		return fmt.Errorf("set up the controller: %w", err)
 	}
 	o.Log.InfoContext(ctx, "starting", "version", o.Version, "moveNew", o.MoveNew, "dryRun", o.DryRun)
 	return m.Start(ctx)
-}
-
-// start starts the background work of the leader.
-func (c *controller) start(ctx context.Context, q queue) error {
-	go c.poll(ctx, q)
-	return nil
 }
 
 // mapper returns a static RESTMapper, so that the controller waits for Argo CD's CRDs instead of exiting.
@@ -172,6 +173,6 @@ func (c *controller) Reconcile(ctx context.Context, _ reconcile.Request) (reconc
 
 // operatorDeploying reports whether apl-operator's status is "deploying". It returns false on an error.
 func (c *controller) operatorDeploying(ctx context.Context) bool {
-	status, err := c.cluster.ConfigMap(ctx, "otomi", "otomi-status")
-	return err == nil && status.Data["status"] == "deploying"
+	status, err := c.operatorStatus(ctx)
+	return err == nil && status.deploying
 }

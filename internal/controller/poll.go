@@ -2,45 +2,30 @@ package controller
 
 import (
 	"context"
-	"fmt"
 	"strings"
 
-	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/git/clone"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/submission"
 )
 
-// access reads the git Secret. It is read before each use, because its password can change.
-func (c *controller) access(ctx context.Context) (clone.Access, error) {
-	var secret corev1.Secret
-	if err := c.api.Get(ctx, c.GitSecret, &secret); err != nil {
-		return clone.Access{}, fmt.Errorf("read the git credentials: %w; check --git-secret", err)
-	}
-	if c.GitURL != "" && secret.Data != nil {
-		secret.Data["repoUrl"] = []byte(c.GitURL)
-	}
-	access, err := clone.FromSecret(secret.Data)
-	if err != nil {
-		return clone.Access{}, fmt.Errorf("read Secret %s: %w", c.GitSecret, err)
-	}
-	return access, nil
-}
-
-// poll starts a round when the branch has a new commit or a submission has changed. It also starts one when reading the
-// branch begins or ceases to fail, and leaves it to the round to report errors.
+// poll starts a round when the branch has a new commit, the git Secret names another one, or a submission has changed.
+// It also starts one when reading the branch begins or ceases to fail, and leaves it to the round to report errors.
 func (c *controller) poll(ctx context.Context, q queue) {
 	var lastTip, lastSubmissions string
+	var lastBranch liveapps.Branch
 	for {
-		tip := c.remoteTip(ctx)
+		tip, branch := c.remoteTip(ctx)
 		recovered := lastTip == unreadable
-		if tip != lastTip && (tip != c.head.Load() || recovered) {
+		moved := lastTip != "" && branch != lastBranch // A copy of the repo has the same head.
+		if moved || tip != lastTip && (tip != c.head.Load() || recovered) {
 			c.watch.interrupt()
 			q.Add(reconcile.Request{})
 		}
 		lastTip = tip
+		lastBranch = branch
 
 		pending := c.pendingSubmissions(ctx)
 		c.metrics.pending.Set(float64(len(pending)))
@@ -59,17 +44,18 @@ func (c *controller) poll(ctx context.Context, q queue) {
 // unreadable stands for the head of a branch that cannot be read.
 const unreadable = "unreadable"
 
-// remoteTip returns the head of the remote's branch, or unreadable.
-func (c *controller) remoteTip(ctx context.Context) string {
+// remoteTip returns the head of the branch that the git Secret names, or unreadable, and that branch.
+func (c *controller) remoteTip(ctx context.Context) (string, liveapps.Branch) {
 	access, err := c.access(ctx)
 	if err != nil {
-		return unreadable
+		return unreadable, liveapps.Branch{}
 	}
+	branch := liveapps.Branch{URL: access.URL, Revision: access.Branch}
 	commit, err := c.clone.Tip(ctx, access)
 	if err != nil {
-		return unreadable
+		return unreadable, branch
 	}
-	return commit
+	return commit, branch
 }
 
 // pendingSubmissions returns the resource version of each submission that is not collected.

@@ -12,7 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// refreshTime is how long to wait for Argo CD after a push. Argo CD also polls git itself, every three minutes.
+// refreshTime is how long to wait for Argo CD after a push. Argo CD also polls git itself.
 const refreshTime = 5 * time.Minute
 
 // refresher makes Argo CD read the controller's commits, in the background, so that a slow sync delays no round.
@@ -22,9 +22,9 @@ type refresher struct {
 	stop    func()   // nil unless a refresh has been started
 }
 
-// pause stops the refresh, and keeps its unfinished Applications for the next one. It must be called before a push: an
+// halt stops the refresh, and keeps its unfinished Applications for the next one. It must be called before a push: an
 // app that is refreshed for an older commit would read the new values before the root app has given it the new chart.
-func (f *refresher) pause() {
+func (f *refresher) halt() {
 	if f.stop != nil {
 		f.stop()
 		f.stop = nil
@@ -36,7 +36,7 @@ func (f *refresher) pause() {
 func (r *round) refresh(ctx context.Context) error {
 	f := &r.refresher
 	if r.planned && !f.current {
-		f.pause()
+		f.halt()
 		f.names = append(f.names, r.inGit...)
 		f.current = true
 	}

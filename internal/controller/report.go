@@ -1,6 +1,7 @@
 package controller
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -8,6 +9,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -32,8 +34,8 @@ const (
 const (
 	// maxText limits a message in an Event or in the state; an Event takes 1,024 bytes.
 	maxText = 300
-	// maxHeld keeps the state within the size of a ConfigMap.
-	maxHeld = 500
+	// maxListed limits each list of apps in the state, which has to fit a ConfigMap.
+	maxListed = 500
 	// maxLogged limits how many messages logOnce remembers.
 	maxLogged = 5000
 )
@@ -41,10 +43,14 @@ const (
 // reporter remembers what has been reported, so that a round without a change writes and logs nothing.
 type reporter struct {
 	events map[string]bool
+
+	mu     sync.Mutex // guards logged, which the background work uses too
 	logged map[string]bool
 }
 
 func (c *controller) logOnce(level slog.Level, message string, attributes ...any) {
+	c.reporter.mu.Lock()
+	defer c.reporter.mu.Unlock()
 	key := fmt.Sprint(message, attributes)
 	if c.reporter.logged == nil || len(c.reporter.logged) > maxLogged {
 		c.reporter.logged = map[string]bool{}
@@ -67,25 +73,33 @@ func (r *round) logCommit(written workflow.Written, message string) {
 
 // describe returns a finding's cause and fix on one line.
 func describe(f finding.Finding) string {
-	cause := phrase.Join(": ", f.App, f.Path, f.Message)
+	cause := phrase.Join(": ", cmp.Or(f.App, f.File), f.Path, f.Message)
 	return finding.OneLine(phrase.Join("; ", phrase.Cut(cause, maxText), phrase.Cut(f.Next, maxText))) + " (" + f.Rule + ")"
 }
 
 // report publishes a round's result as metrics, Events and state. It returns the round's error joined with its own.
 func (r *round) report(ctx context.Context, failed error) error {
 	if r.planned {
-		r.metrics.behind.Set(float64(r.behind))
 		r.metrics.blocked.Set(float64(len(r.held)))
 		r.reportApps(ctx)
 	}
+	a := &r.arrival
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.targets = r.targets(ctx)
+	a.contains = map[string]bool{}
+	apps, version := r.watch.apps()
+	a.lags = r.measure(ctx, apps)
+	a.seen = version
+	if !r.DryRun {
+		err := r.updateState(ctx, func(s *state.State) {
+			s.Behind = a.lags
+			r.summarize(ctx, s, failed)
+		})
+		failed = errors.Join(failed, err)
+	}
 	if failed == nil {
 		r.metrics.lastSuccess.Set(float64(r.Now().UnixMilli()) / 1000)
-	}
-	if r.DryRun {
-		return failed
-	}
-	if err := r.saveState(ctx, failed); err != nil {
-		return errors.Join(failed, fmt.Errorf("save the state: %w", err))
 	}
 	return failed
 }
@@ -115,13 +129,13 @@ func (r *round) reportApps(ctx context.Context) {
 }
 
 // event creates an Event on an Application. Events are best effort, so an error is only logged.
-func (r *round) event(ctx context.Context, name, kind, reason, message string) {
-	a := r.watch.observed(name)
-	if a == nil || r.DryRun {
+func (c *controller) event(ctx context.Context, name, kind, reason, message string) {
+	a := c.watch.observed(name)
+	if a == nil || c.DryRun {
 		return
 	}
-	now := metav1.NewTime(r.Now())
-	err := r.api.Create(ctx, &corev1.Event{
+	now := metav1.NewTime(c.Now())
+	err := c.api.Create(ctx, &corev1.Event{
 		ObjectMeta: metav1.ObjectMeta{Namespace: argocd.Namespace, GenerateName: name + "-"},
 		InvolvedObject: corev1.ObjectReference{
 			APIVersion: "argoproj.io/v1alpha1", Kind: "Application", Namespace: argocd.Namespace, Name: name, UID: types.UID(a.UID()),
@@ -130,43 +144,59 @@ func (r *round) event(ctx context.Context, name, kind, reason, message string) {
 		FirstTimestamp: now, LastTimestamp: now, Count: 1,
 	})
 	if err != nil {
-		r.logOnce(slog.LevelWarn, "cannot create an Event", "error", err.Error())
+		c.logOnce(slog.LevelWarn, "cannot create an Event", "error", err.Error())
 	}
 }
 
-// saveState writes the state if it has changed.
-func (r *round) saveState(ctx context.Context, failed error) error {
-	saved, err := state.Load(ctx, r.cluster, r.Namespace)
-	if err != nil && !errors.Is(err, cluster.ErrNotFound) {
-		return err
-	}
-	next := saved
-	next.Version = r.Version
-	next.Error = ""
-	if failed != nil {
-		next.Error = phrase.Cut(finding.OneLine(failed.Error()), 3*maxText)
+// summarize writes a round's result into the state.
+func (r *round) summarize(ctx context.Context, s *state.State, failed error) {
+	s.Version = r.Version
+	s.Idle = r.suspended
+	s.Error = ""
+	switch {
+	case failed != nil:
+		s.Reason = r.reason
+		s.Error = phrase.Cut(finding.OneLine(failed.Error()), 3*maxText)
+	case r.suspended:
+		s.Reason = state.Suspended
+	default:
+		s.Reason = state.Succeeded
 	}
 	if r.planned {
-		next.Held = r.held[:min(len(r.held), maxHeld)]
-		for i := range next.Held {
-			f := &next.Held[i]
+		s.Held = r.held[:min(len(r.held), maxListed)]
+		for i := range s.Held {
+			f := &s.Held[i]
 			f.Path = phrase.Cut(f.Path, maxText)
 			f.Message = phrase.Cut(f.Message, maxText)
 			f.Next = phrase.Cut(f.Next, maxText)
 		}
 	}
 	// Read the commit from git: the process that pushed it may have been killed before saving the state.
-	last, _ := r.clone.LastChange(ctx, layout.ValuesDir, layout.ApplicationsDir) // zero without a clone
-	if last.Author == state.Name && last.ID != next.Commit && (failed == nil || last.ID == r.head.Load()) {
-		next.Commit = last.ID
-		next.Subject = last.Subject
-		next.CommitTime = last.Time.UTC()
+	last, _ := r.clone.LastChange(ctx, layout.ValuesDir, layout.ApplicationsDir) // It is zero without a clone.
+	if last.Author == state.Name && last.ID != s.Commit && (failed == nil || last.ID == r.head.Load()) {
+		s.Commit = last.ID
+		s.Subject = last.Subject
+		s.CommitTime = last.Time.UTC()
 		r.event(ctx, r.RootApp, corev1.EventTypeNormal, "Committed", fmt.Sprintf("%.10s %s", last.ID, last.Subject))
 	}
-	object := next.ConfigMap(r.Namespace)
-	if err == nil && maps.Equal(object.Data, saved.ConfigMap(r.Namespace).Data) {
+}
+
+// updateState edits the state in the cluster. It writes nothing if the edit changes nothing.
+func (c *controller) updateState(ctx context.Context, edit func(*state.State)) error {
+	c.stateMu.Lock()
+	defer c.stateMu.Unlock()
+	s, err := state.Load(ctx, c.cluster, c.Namespace)
+	if err != nil && !errors.Is(err, cluster.ErrNotFound) {
+		return fmt.Errorf("read the state: %w", err)
+	}
+	before := s.ConfigMap(c.Namespace)
+	edit(&s)
+	after := s.ConfigMap(c.Namespace)
+	if maps.Equal(before.Data, after.Data) {
 		return nil
 	}
-	_, _, err = r.cluster.ApplyConfigMap(ctx, object, cluster.WriteOptions{Manager: state.Name})
-	return err
+	if _, _, err := c.cluster.ApplyConfigMap(ctx, after, cluster.WriteOptions{Manager: state.Name}); err != nil {
+		return fmt.Errorf("save the state: %w", err)
+	}
+	return nil
 }

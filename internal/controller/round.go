@@ -8,6 +8,9 @@ import (
 	"log/slog"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/pause"
+	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -20,22 +23,25 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/reconcile"
 )
 
-// errOperatorWrote aborts a commit that may hold only part of the changes that apl-operator is making.
-var errOperatorWrote = errors.New("apl-operator is still writing")
-
 // round is one pass over all apps, planned from the remote's head.
 type round struct {
 	*controller
 	interruptible context.Context // for work that can be left to the next round
 	operatorWrote func() bool
 	helm          helm.Major
+	suspended     bool
 
-	planned bool              // reconcile has made a plan, so the fields below are current
-	behind  int               // apps whose files in git are not what the operator has applied
-	held    []finding.Finding // one for each app that is held back
-	notes   []finding.Finding // other warnings about apps
-	inGit   []string          // the names of the Applications that have a file
-	inline  []app.ID
+	before map[string]*liveApp    // the Applications before the plan
+	branch liveapps.Branch        // where the git Secret says that Argo CD should find the values repo
+	charts map[string]pause.Chart // the chart that git has for each moved Application
+	reason state.Reason           // for the first step that failed
+
+	planned     bool                 // reconcile has made a plan, so the fields below are current
+	plannedApps map[app.ID]state.Lag // the lag is zero unless git lacks what the operator has written
+	held        []finding.Finding    // one for each app that is held back
+	notes       []finding.Finding    // other warnings about apps
+	inGit       []string             // the names of the Applications that have a file
+	inline      []app.ID
 }
 
 func (r *round) deps() workflow.Deps {
@@ -52,101 +58,145 @@ func (r *round) deps() workflow.Deps {
 
 func (r *round) write() workflow.Write { return workflow.Write{DryRun: r.DryRun, Push: true} }
 
-func (r *round) push(ctx context.Context, commit string, inputs []string) (gitrepo.Pushed, error) {
-	if commit == "" {
-		return r.clone.Push(ctx, commit, inputs)
-	}
-	if r.operatorWrote() {
-		return gitrepo.Pushed{}, fmt.Errorf("%w: %w", gitrepo.ErrNotPushed, errOperatorWrote)
-	}
-	r.refresher.pause()
-	pushed, err := r.clone.Push(ctx, commit, inputs)
-	if err != nil {
-		r.refresher.current = false // the commit may have reached the remote despite the error
-	} else {
-		r.head.Store(commit)
-	}
-	return pushed, err
-}
-
 // run performs the steps of a round. It stops if a commit could not be pushed, so that a later push does not include
-// that commit. Any other error ends only the step that failed.
+// that commit. Any other error ends only the step that failed. A suspended controller only plans.
 func (r *round) run(ctx context.Context) (failed error) {
+	if err := r.readSuspension(ctx); err != nil {
+		return r.fail(state.StateUnreadable, err)
+	}
 	if err := r.sync(ctx); err != nil {
-		if r.head.Load() != nil {
-			_ = r.reconcile(ctx, workflow.Write{DryRun: true}) // only to count the apps that are behind
-		}
 		return err
 	}
-	for _, step := range []func(context.Context) error{
-		func(ctx context.Context) error { return r.reconcile(ctx, r.write()) },
-		r.moveNew, r.refresh, r.publish, r.collect, r.refresh,
+	if r.suspended {
+		return r.fail(state.ReconcileFailed, r.reconcile(ctx, workflow.Write{DryRun: true}))
+	}
+	for _, step := range []struct {
+		run    func(context.Context) error
+		reason state.Reason
+	}{
+		{func(ctx context.Context) error { return r.reconcile(ctx, r.write()) }, state.ReconcileFailed},
+		{r.moveNew, state.MoveFailed},
+		{r.refresh, state.ReconcileFailed},
+		{r.publish, state.PublishFailed},
+		{r.collect, state.CollectFailed},
+		{r.refresh, state.ReconcileFailed},
 	} {
-		err := step(ctx)
-		failed = errors.Join(failed, err)
-		if errors.Is(err, gitrepo.ErrNotPushed) || ctx.Err() != nil {
+		err := step.run(ctx)
+		if errors.Is(err, gitrepo.ErrNotPushed) {
+			return errors.Join(failed, r.fail(state.PushFailed, err))
+		}
+		failed = errors.Join(failed, r.fail(step.reason, err))
+		if ctx.Err() != nil {
 			break
 		}
 	}
 	return failed
 }
 
+// readSuspension sets r.suspended. A round that may commit first takes back what the state says about being idle.
+func (r *round) readSuspension(ctx context.Context) (err error) {
+	if r.DryRun {
+		return nil
+	}
+	r.suspended, err = state.IsSuspended(ctx, r.cluster, r.Namespace)
+	if err != nil || r.suspended {
+		return err
+	}
+	return r.updateState(ctx, func(s *state.State) { s.Idle = false })
+}
+
+// fail records the reason for the round's first error, and returns err, which may be nil.
+func (r *round) fail(reason state.Reason, err error) error {
+	if err != nil && r.reason == "" {
+		r.reason = reason
+	}
+	return err
+}
+
 // sync resets the clone to the remote's head, and reads the Helm version from .apl.yaml.
 func (r *round) sync(ctx context.Context) error {
-	r.helm = workflow.AutoHelm
 	access, err := r.access(ctx)
 	if err != nil {
-		return err
+		return r.fail(state.GitSecretInvalid, err)
 	}
+	r.branch = r.branchOf(access)
 	head, err := r.clone.Sync(ctx, access)
 	if err != nil {
-		return err
+		return r.fail(state.FetchFailed, err)
 	}
 	r.head.Store(head)
+	if err := r.readFiles(ctx); err != nil {
+		return err
+	}
 	repo, err := r.clone.Open()
 	if err != nil {
-		return err
+		return r.fail(state.FetchFailed, err)
 	}
 	config, err := workflow.ReadConfig(repo)
 	if err != nil {
-		return err
+		return r.fail(state.ConfigInvalid, err)
 	}
-	r.helm = cmp.Or(config.Helm, r.helm)
+	r.helm = cmp.Or(config.Helm, workflow.AutoHelm)
 	return nil
 }
 
 func (r *round) reconcile(ctx context.Context, write workflow.Write) error {
-	result, err := workflow.Reconcile(ctx, r.deps(), workflow.ReconcileRequest{
-		Write: write, Options: reconcile.Options{KeepGoing: true}, Helm: r.helm, SkipArtifacts: true, History: r.clone,
-	})
+	r.before, _ = r.watch.apps()
+	request := workflow.ReconcileRequest{
+		Write: write, Options: reconcile.Options{KeepGoing: true}, Helm: r.helm, RootApp: r.RootApp, SkipArtifacts: true, History: r.clone,
+		GitSecret: argocd.ValuesRepo{URL: r.branch.URL, Revision: r.branch.Revision},
+	}
+	result, err := workflow.Reconcile(ctx, r.deps(), request)
 	if result.Plan == nil {
 		return err
 	}
 	r.planned = true
+	r.plannedApps = map[app.ID]state.Lag{}
 	for _, f := range result.Plan.Findings {
 		r.logOnce(slog.LevelWarn, describe(f))
 	}
 	for _, a := range result.Plan.Apps {
-		id, _ := app.Parse(a.App) // a plan has only valid ids
-		switch {
-		case a.Action == reconcile.Blocked, a.Action == reconcile.Skipped && has(a.Findings, ruleOtherRepo):
-			r.hold(a.App, a.Findings)
-			r.behind++
-			continue
-		case a.Action == reconcile.Skipped && has(a.Findings, ruleNotMoved):
-			r.inline = append(r.inline, id)
-		case len(a.Files) > 0 && result.Pushed == nil:
-			r.behind++
-		case len(a.Files) > 0:
-			r.refresher.names = append(r.refresher.names, id.Name())
-		}
-		if a.Action != reconcile.Skipped {
-			r.inGit = append(r.inGit, id.Name())
-		}
-		r.notes = append(r.notes, a.Findings...)
+		r.record(a, result.Pushed != nil)
+	}
+	if err == nil && !write.DryRun {
+		r.pauser.setNotFollowed(r.notFollowed())
 	}
 	r.logCommit(result.Written, result.Message)
-	return err
+	if err != nil {
+		return err
+	}
+	for _, f := range result.Plan.Findings {
+		if f.Severity == finding.Error { // It belongs to no app, so no held app would show it.
+			return errors.New(describe(f))
+		}
+	}
+	return nil
+}
+
+// record notes what the plan has decided for an app.
+func (r *round) record(a reconcile.App, pushed bool) {
+	id, _ := app.Parse(a.App) // A plan has only valid IDs.
+	r.plannedApps[id] = state.Lag{}
+	notMoved := a.Action == reconcile.Skipped && has(a.Findings, ruleNotMoved)
+	switch live := r.before[id.Name()]; {
+	case a.Action == reconcile.Blocked, a.Action == reconcile.Skipped && has(a.Findings, ruleOtherRepo):
+		r.hold(a.App, a.Findings)
+		r.plannedApps[id] = state.Lag{Reason: state.Held, Message: "apl-controller holds it back"}
+		return
+	case notMoved && live != nil && live.moved:
+		r.plannedApps[id] = filesMissing(live)
+		return
+	case notMoved:
+		r.inline = append(r.inline, id)
+	case len(a.Files) > 0 && !pushed:
+		r.plannedApps[id] = state.Lag{Reason: state.NotPushed, Message: "apl-controller has not pushed what apl-operator wrote"}
+	case len(a.Files) > 0:
+		r.refresher.names = append(r.refresher.names, id.Name())
+	}
+	if a.Action != reconcile.Skipped {
+		r.inGit = append(r.inGit, id.Name())
+	}
+	r.notes = append(r.notes, a.Findings...)
 }
 
 // collect commits the submissions. It does nothing unless the webhook is installed, which creates their namespace.

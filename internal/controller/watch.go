@@ -4,7 +4,6 @@ import (
 	"context"
 	"maps"
 	"reflect"
-	"slices"
 	"sync"
 	"time"
 
@@ -16,10 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 )
 
 const (
@@ -40,6 +36,8 @@ type watch struct {
 	// written has each Application as it was right after apl-operator's last write. The root app can revert a field
 	// within seconds, before a round lists the Applications.
 	written     map[string]*unstructured.Unstructured
+	live        map[string]*liveApp
+	version     int       // counts changes to live
 	changes     int       // counts changes to the spec of any Application
 	writes      int       // counts apl-operator's writes
 	first, last time.Time // times of the writes that no round has handled; first is zero if there are none
@@ -47,7 +45,7 @@ type watch struct {
 }
 
 func newWatch(now func() time.Time) *watch {
-	return &watch{now: now, written: map[string]*unstructured.Unstructured{}, cancel: func() {}}
+	return &watch{now: now, written: map[string]*unstructured.Unstructured{}, live: map[string]*liveApp{}, cancel: func() {}}
 }
 
 func newApplication() *unstructured.Unstructured {
@@ -57,31 +55,18 @@ func newApplication() *unstructured.Unstructured {
 	return a
 }
 
-// trim shrinks an Application for caching. It hashes the Helm values, and keeps only the operator's managedFields.
-func trim(object any) (any, error) {
-	a, ok := object.(*unstructured.Unstructured)
-	if !ok {
-		return object, nil // a tombstone
-	}
-	delete(a.Object, "status")
-	delete(a.Object, "operation")
-	metadata := kube.NestedMap(a.Object, "metadata")
-	delete(metadata, "annotations")
-	metadata["managedFields"] = slices.DeleteFunc(kube.Nested[[]any](metadata, "managedFields"), func(entry any) bool {
-		return kube.NestedString(entry, "manager") != operator.Manager
-	})
-	if helm := kube.NestedMap(a.Object, "spec", "source", "helm"); helm["values"] != nil {
-		helm["values"] = valuefile.Digest([]byte(kube.NestedString(helm, "values")))
-	}
-	return a, nil
-}
-
 func (w *watch) handler() handler.Funcs {
 	return handler.Funcs{
-		CreateFunc: func(_ context.Context, e event.CreateEvent, q queue) { w.changed(e.Object, q) },
+		CreateFunc: func(_ context.Context, e event.CreateEvent, q queue) {
+			w.store(e.Object.(*unstructured.Unstructured))
+			w.changed(e.Object, q)
+		},
 		UpdateFunc: func(_ context.Context, e event.UpdateEvent, q queue) {
 			old := e.ObjectOld.(*unstructured.Unstructured)
 			now := e.ObjectNew.(*unstructured.Unstructured)
+			if liveFieldsDiffer(old, now) {
+				w.store(now)
+			}
 			// Do not compare generations: Argo CD's status updates raise them too, as status is not a subresource.
 			if !reflect.DeepEqual(old.Object["spec"], now.Object["spec"]) || old.GetUID() != now.GetUID() ||
 				!reflect.DeepEqual(old.GetManagedFields(), now.GetManagedFields()) {
@@ -92,6 +77,8 @@ func (w *watch) handler() handler.Funcs {
 			w.mu.Lock()
 			defer w.mu.Unlock()
 			delete(w.written, e.Object.GetName())
+			delete(w.live, e.Object.GetName())
+			w.version++
 			w.changes++
 			q.Add(reconcile.Request{})
 		},
@@ -154,11 +141,7 @@ func (w *watch) observed(name string) *argocd.Application {
 	if w.written[name] == nil {
 		return nil
 	}
-	var tree map[string]any
-	text, _ := w.written[name].MarshalJSON() // it came from JSON
-	_ = jsonnum.Decode(text, &tree)          // argocd.Application takes numbers as json.Number
-	a, _ := argocd.New(tree)                 // nil if it is invalid
-	return a
+	return toApplication(w.written[name])
 }
 
 // changeCount returns a number that grows whenever the spec of an Application changes.

@@ -2,9 +2,8 @@ package workflow
 
 import (
 	"cmp"
-	"net/url"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -48,30 +47,15 @@ func syncedRepo(apps []*argocd.Application, name string) (argocd.ValuesRepo, boo
 	if !found {
 		return argocd.ValuesRepo{}, false
 	}
-	for _, d := range root.Directories() {
-		if d.Takes(layout.Application{Name: "app"}.Path()) {
-			return argocd.ValuesRepo{URL: d.RepoURL, Revision: d.Revision}, true
-		}
-	}
-	return argocd.ValuesRepo{}, false
+	branch := liveapps.RootBranch(root)
+	return argocd.ValuesRepo{URL: branch.URL, Revision: branch.Revision}, branch.URL != ""
 }
 
-// agrees reports whether the fields that are set in named match the root app's repo. HEAD may be any branch.
+// agrees reports whether the fields that are set in named match the root app's repo.
 func agrees(root, named argocd.ValuesRepo) bool {
-	named = filled(named, root)
-	sameRevision := root.Revision == "HEAD" || argo.SameRevision(root.Revision, named.Revision)
-	return sameRevision && argocd.SameRepo(withoutLogin(root.URL), withoutLogin(named.URL))
+	return !liveapps.Branch{URL: root.URL, Revision: root.Revision}.Differs(liveapps.Branch{URL: named.URL, Revision: named.Revision})
 }
 
 func filled(repo, defaults argocd.ValuesRepo) argocd.ValuesRepo {
 	return argocd.ValuesRepo{URL: cmp.Or(repo.URL, defaults.URL), Revision: cmp.Or(repo.Revision, defaults.Revision)}
-}
-
-func withoutLogin(address string) string {
-	parsed, err := url.Parse(address)
-	if err != nil || parsed.Scheme != "http" && parsed.Scheme != "https" {
-		return address
-	}
-	parsed.User = nil
-	return parsed.String()
 }

@@ -23,7 +23,7 @@ tests:
         exp_alerts:
           - exp_labels: {namespace: apl-controller, severity: warning}
             exp_annotations:
-              summary: Git is behind apl-operator.
+              summary: Apps are behind apl-operator.
               description: Changes from the console or an upgrade do not reach some apps. Run kubectl apl status.
 
   - name: every round fails after the first minute
@@ -53,3 +53,31 @@ tests:
     interval: 1m
     alert_rule_test:
       - {alertname: AplControllerFailing, eval_time: 15m, exp_alerts: *failing}
+
+  - name: one app is released in time, and the controller cannot release the other
+    interval: 1m
+    input_series:
+      - {series: 'apl_controller_last_success_timestamp_seconds{pod="leader"}', values: 1+60x20}
+      - {series: 'apl_controller_pause_deadline_timestamp_seconds{application="shop-db"}', values: 600 600 0+0x18}
+      - {series: 'apl_controller_pause_deadline_timestamp_seconds{application="shop-web"}', values: 600+0x20}
+    alert_rule_test:
+      - {alertname: AplPauseOverdue, eval_time: 10m}
+      - alertname: AplPauseOverdue
+        eval_time: 13m
+        exp_alerts: &overdue
+          - exp_labels: {application: shop-web, namespace: apl-controller, severity: critical}
+            exp_annotations:
+              summary: An app is still paused after its deadline.
+              description: Argo CD neither syncs nor heals shop-web. kubectl apl status gives the command that releases it.
+
+  - name: the controller goes while an app is paused, and a new one comes much later
+    interval: 1m
+    input_series:
+      - {series: 'apl_controller_last_success_timestamp_seconds{pod="old"}', values: 1+60x3 stale}
+      - {series: 'apl_controller_pause_deadline_timestamp_seconds{pod="old", application="shop-db"}', values: 600 600 0 0 stale}
+      - {series: 'apl_controller_pause_deadline_timestamp_seconds{pod="old", application="shop-web"}', values: 600+0x3 stale}
+      - {series: 'apl_controller_last_success_timestamp_seconds{pod="new"}', values: _x20 1200+60x5}
+    alert_rule_test:
+      - {alertname: AplPauseOverdue, eval_time: 10m}
+      - {alertname: AplPauseOverdue, eval_time: 13m, exp_alerts: *overdue}
+      - {alertname: AplPauseOverdue, eval_time: 21m}

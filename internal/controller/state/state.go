@@ -4,14 +4,12 @@ package state
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -23,8 +21,6 @@ const (
 	Name = "apl-controller"
 
 	key = "state.json"
-	// grace allows for a change of leader, and for a clock that differs from the controller's.
-	grace = time.Minute
 )
 
 // State is the result of the controller's last reconcile round. It omits the time of the round, so that a round without
@@ -35,10 +31,28 @@ type State struct {
 	Commit     string    `json:"commit,omitempty"`
 	Subject    string    `json:"subject,omitempty"`
 	CommitTime time.Time `json:"commitTime,omitzero"`
+	// Reason is the code of the last round's result. The state of an older controller has none.
+	Reason Reason `json:"reason,omitempty"`
+	// Idle is set if the last round began while the controller was suspended. No commit is under way after that.
+	Idle bool `json:"idle,omitempty"`
 	// Error is why the last round failed.
 	Error string `json:"error,omitempty"`
 	// Held has one finding for each app whose changes the controller holds back. It gives the cause and the fix.
 	Held []finding.Finding `json:"held,omitempty"`
+	// Behind lists the apps for which Argo CD has not synced what apl-operator last wrote. It is empty if Error kept the
+	// controller from planning: then nothing is known about any app.
+	Behind []Lag `json:"behind,omitempty"`
+	// Upgrade is the platform version that apl-operator last began to deploy.
+	Upgrade Upgrade `json:"upgrade,omitzero"`
+}
+
+// Upgrade records for how long apps may be paused for a version of the platform. It is saved before the first pause, so
+// that no restart of the controller extends a pause or begins it again.
+type Upgrade struct {
+	Tag string `json:"tag"`
+	// Written is set once apl-operator has written the tag to an Application.
+	Written bool      `json:"written,omitempty"`
+	Until   time.Time `json:"until"`
 }
 
 // ConfigMap returns the state as an object for server-side apply.
@@ -52,40 +66,20 @@ func (s State) ConfigMap(namespace string) *corev1.ConfigMap {
 }
 
 // Load reads the state from its ConfigMap. The error wraps cluster.ErrNotFound if there is no such ConfigMap.
-func Load(ctx context.Context, client *cluster.Client, namespace string) (s State, err error) {
+func Load(ctx context.Context, client *cluster.Client, namespace string) (State, error) {
 	object, err := client.ConfigMap(ctx, namespace, Name)
-	if err == nil && json.Unmarshal([]byte(object.Data[key]), &s) != nil {
-		s = State{Error: fmt.Sprintf("ConfigMap %s in namespace %s is damaged; restart apl-controller", Name, namespace)}
+	if err != nil {
+		return State{}, err
 	}
-	return s, err
+	return decode(object), nil
 }
 
-// Report is the state of a controller, and whether it is running.
-type Report struct {
-	State
-	// Running is true if a replica has renewed the Lease recently.
-	Running bool   `json:"running"`
-	Leader  string `json:"leader,omitempty"`
-}
-
-// Read returns the report of the controller in a namespace, or nil if none has run there.
-func Read(ctx context.Context, client *cluster.Client, namespace string, now time.Time) (*Report, error) {
-	s, errState := Load(ctx, client, namespace)
-	if errState != nil && !errors.Is(errState, cluster.ErrNotFound) {
-		return nil, errState
+func decode(object *corev1.ConfigMap) State {
+	var s State
+	text, found := object.Data[key] // Suspend can create the ConfigMap before the first round.
+	if found && json.Unmarshal([]byte(text), &s) != nil {
+		message := fmt.Sprintf("ConfigMap %s in namespace %s is damaged; restart apl-controller", Name, object.Namespace)
+		return State{Reason: StateDamaged, Error: message}
 	}
-	lease, err := client.Live(ctx, map[string]any{"apiVersion": "coordination.k8s.io/v1", "kind": "Lease",
-		"metadata": map[string]any{"namespace": namespace, "name": Name}})
-	if err != nil && !errors.Is(err, cluster.ErrNotFound) {
-		return nil, err
-	}
-	if errState != nil && lease == nil {
-		return nil, nil
-	}
-	leader := kube.NestedString(lease, "spec", "holderIdentity")
-	renewed, _ := time.Parse(time.RFC3339, kube.NestedString(lease, "spec", "renewTime")) // zero without a Lease
-	if leader == "" || now.Sub(renewed) > grace {
-		return &Report{State: s}, nil
-	}
-	return &Report{State: s, Running: true, Leader: leader}, nil
+	return s
 }

@@ -2,11 +2,16 @@ package state
 
 import (
 	"context"
+	"errors"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
+
+// grace allows for a change of leader, and for a clock that differs from the controller's.
+const grace = time.Minute
 
 // Presence says whether a controller runs.
 type Presence string
@@ -22,25 +27,77 @@ const (
 // Summary is the controller's part of the output of kubectl apl status. Its JSON fields are part of that public output.
 type Summary struct {
 	Presence Presence `json:"state"`
-	Unknown  string   `json:"unknown,omitempty"` // why the state could not be read
-	Leader   string   `json:"leader,omitempty"`
+	// Unknown says why the state could not be read or, with Absent, why other namespaces could not be searched.
+	Unknown   string `json:"unknown,omitempty"`
+	Leader    string `json:"leader,omitempty"`
+	Namespace string `json:"namespace,omitempty"`
+	Suspended bool   `json:"suspended,omitempty"`
 	State
 }
 
-// Summarize reads the controller's state from its default namespace. On an error, Presence is Unknown, so that the
-// status command can still show the apps.
+// Summarize finds the controller, and reads its state. If none runs in the default namespace, it looks for the Lease in
+// all others. On an error, Presence is Unknown, so that the status command can still show the apps.
 func Summarize(ctx context.Context, client *cluster.Client, now time.Time) *Summary {
-	report, err := Read(ctx, client, Namespace, now)
-	switch {
-	case err != nil:
-		return &Summary{Presence: Unknown, Unknown: err.Error()}
-	case report == nil:
-		return &Summary{Presence: Absent}
-	case !report.Running:
-		report.Held = nil // the list may be out of date, because the controller has stopped
-		return &Summary{Presence: Stopped, State: report.State}
+	found := read(ctx, client, Namespace, now)
+	if found.Is(Running) {
+		return found
 	}
-	return &Summary{Presence: Running, Leader: report.Leader, State: report.State}
+	leases, err := client.Objects(ctx, "coordination.k8s.io", "Lease", cluster.ListOptions{})
+	if err != nil && found.Is(Absent) {
+		found.Unknown = err.Error()
+	}
+	for _, lease := range leases {
+		namespace := kube.NestedString(lease, "metadata", "namespace")
+		if kube.NestedString(lease, "metadata", "name") != Name || namespace == Namespace {
+			continue
+		}
+		if leaderOf(lease, now) != "" {
+			return read(ctx, client, namespace, now)
+		}
+		if found.Is(Absent) {
+			found = read(ctx, client, namespace, now)
+		}
+	}
+	return found
+}
+
+// read returns the summary of the controller in one namespace.
+func read(ctx context.Context, client *cluster.Client, namespace string, now time.Time) *Summary {
+	s := &Summary{Presence: Absent}
+	object, err := client.ConfigMap(ctx, namespace, Name)
+	switch {
+	case err == nil:
+		s = &Summary{Presence: Stopped, Namespace: namespace, Suspended: suspends(object), State: decode(object)}
+	case !errors.Is(err, cluster.ErrNotFound):
+		return &Summary{Presence: Unknown, Unknown: err.Error()}
+	}
+	lease, err := client.Live(ctx, map[string]any{"apiVersion": "coordination.k8s.io/v1", "kind": "Lease",
+		"metadata": map[string]any{"namespace": namespace, "name": Name}})
+	switch {
+	case err == nil:
+		s.Presence = Stopped
+		s.Namespace = namespace
+	case !errors.Is(err, cluster.ErrNotFound):
+		return &Summary{Presence: Unknown, Unknown: err.Error()}
+	}
+	s.Leader = leaderOf(lease, now)
+	if s.Leader != "" {
+		s.Presence = Running
+		return s
+	}
+	// The lists of a controller that has stopped may be out of date.
+	s.Held = nil
+	s.Behind = nil
+	return s
+}
+
+// leaderOf returns the replica that has renewed a Lease recently, or "".
+func leaderOf(lease map[string]any, now time.Time) string {
+	renewed, err := time.Parse(time.RFC3339, kube.NestedString(lease, "spec", "renewTime"))
+	if err != nil || now.Sub(renewed) > grace {
+		return ""
+	}
+	return kube.NestedString(lease, "spec", "holderIdentity")
 }
 
 // Is reports whether s.Presence equals p. It returns false if s is nil.
@@ -56,4 +113,16 @@ func (s *Summary) Holds(app string) (finding.Finding, bool) {
 		}
 	}
 	return finding.Finding{}, false
+}
+
+// Lag reports whether the controller counts an app as behind, and returns the reason. s may be nil.
+func (s *Summary) Lag(app string) (Lag, bool) {
+	if s != nil {
+		for _, lag := range s.Behind {
+			if lag.App == app {
+				return lag, true
+			}
+		}
+	}
+	return Lag{}, false
 }

@@ -9,9 +9,22 @@ groups:
           namespace: apl-controller
           severity: warning
         annotations:
-          summary: Git is behind apl-operator.
+          summary: Apps are behind apl-operator.
           description: Changes from the console or an upgrade do not reach some apps. Run kubectl apl status.
-      # A controller that is gone, or has never reached git, counts no apps. It makes a round at least every five minutes.
+      # A running controller releases an app at its deadline. Of one that is gone, only the last values are left.
+      - alert: AplPauseOverdue
+        expr: >-
+          max by (application) (apl_controller_pause_deadline_timestamp_seconds > 0) < time()
+          or (max by (application) (last_over_time(apl_controller_pause_deadline_timestamp_seconds[1h]) > 0) < time()
+          unless on () apl_controller_last_success_timestamp_seconds > 0)
+        for: 2m
+        labels:
+          namespace: apl-controller
+          severity: critical
+        annotations:
+          summary: An app is still paused after its deadline.
+          description: Argo CD neither syncs nor heals {{ "{{ $labels.application }}" }}. kubectl apl status gives the command that releases it.
+      # A controller that is gone counts no apps. It makes a round at least every five minutes.
       - alert: AplControllerFailing
         expr: absent(apl_controller_last_success_timestamp_seconds > time() - 15 * 60)
         for: 15m

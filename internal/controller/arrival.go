@@ -1,0 +1,162 @@
+package controller
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/pause"
+	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+)
+
+// targets is what Argo CD has to sync, according to a round's plan.
+type targets struct {
+	head   string          // the commit that has the operator's values
+	branch liveapps.Branch // where the git Secret says that the values repo is
+	apps   map[app.ID]target
+}
+
+// target is the part of targets for one app.
+type target struct {
+	file *appFile  // nil if git has no valid Application file
+	lag  state.Lag // set if git itself lacks what the operator wrote
+}
+
+// arrival compares the targets of the last round with Argo CD's status, which keeps changing between rounds.
+type arrival struct {
+	mu       sync.Mutex
+	targets  *targets        // nil before the first round, and after one that could not plan
+	contains map[string]bool // whether a commit contains targets.head
+	seen     int             // the watch's version for which lags is current and saved
+	lags     []state.Lag
+}
+
+// measure sets the metrics, and returns the apps that are behind. The caller holds the lock of arrival.
+func (c *controller) measure(ctx context.Context, apps map[string]*liveApp) []state.Lag {
+	if c.arrival.targets == nil {
+		unknown := 0
+		for _, a := range apps {
+			if a.moved {
+				unknown++
+			}
+		}
+		c.metrics.unknown.Set(float64(unknown))
+		c.metrics.behind.Set(float64(unknown))
+		return nil
+	}
+	var root *argocd.Application
+	if live := apps[c.RootApp]; live != nil {
+		root = live.Application
+	}
+	var lags []state.Lag
+	for id, t := range c.arrival.targets.apps {
+		if lag := c.lagOf(ctx, t, apps[id.Name()], root); lag.Reason != "" {
+			lag.App = id.String()
+			lag.Message = phrase.Cut(lag.Message, maxText)
+			lags = append(lags, lag)
+		}
+	}
+	c.metrics.unknown.Set(0)
+	c.metrics.behind.Set(float64(len(lags)))
+	slices.SortFunc(lags, func(a, b state.Lag) int { return strings.Compare(a.App, b.App) })
+	return lags[:min(len(lags), maxListed)]
+}
+
+// lagOf finds the first place at which an app's change is stuck, or returns the zero Lag. live and root may be nil.
+func (c *controller) lagOf(ctx context.Context, t target, live *liveApp, root *argocd.Application) state.Lag {
+	const notApplied = "the root app has not applied its Application file"
+	moved := live != nil && live.moved
+	switch {
+	case t.lag.Reason == state.FilesMissing && !moved: // A rollback has ended since the round.
+		return state.Lag{}
+	case t.lag.Reason != "" || t.file == nil:
+		return t.lag
+	case live == nil:
+		return state.Lag{Reason: state.NotApplied, Message: notApplied, Synced: state.SyncedOf(nil)}
+	case !moved:
+		return state.Lag{Reason: state.NotApplied, Message: notApplied, Synced: state.SyncedOf(live.Application)}
+	}
+
+	reads := liveapps.ValuesBranch(live.Application)
+	if branch := c.arrival.targets.branch; reads.Differs(branch) {
+		return state.Lag{Reason: state.RepoDiffers, Message: "it reads " + reads.String() + ", but the git Secret names " + branch.String(),
+			Next: "make Secret " + c.GitSecret.String() + " and the root app " + c.RootApp + " name the same values repo"}
+	}
+	lag := state.Lag{Synced: state.SyncedOf(live.Application)}
+	switch branch := liveapps.RootBranch(root); {
+	case reads.Differs(branch):
+		lag.Reason = state.RepoDiffers
+		lag.Message = "it reads " + reads.String() + ", but the root app reads " + branch.String()
+	case !t.file.chart.Matches(live.chart) || reads.Differs(t.file.values):
+		lag.Reason = state.NotApplied
+		lag.Message = notApplied
+	case failing(live.Application):
+		lag.Reason = state.SyncFailing
+		lag.Message = "Argo CD fails to sync it"
+	case c.synced(ctx, t, live):
+		return state.Lag{}
+	case pause.Skipped(live.Application):
+		lag.Reason = state.Paused
+		lag.Message = "Argo CD does not sync its values while it is paused"
+	default:
+		lag.Reason = state.NotSynced
+		lag.Message = "Argo CD has not synced the values and the chart that git has"
+	}
+	return lag
+}
+
+// failing reports whether Argo CD cannot compare an app, or has tried in vain to sync it.
+func failing(a *argocd.Application) bool {
+	reported := a.Reported()
+	if len(reported.Errors) > 0 || liveapps.Retries(a) > 0 {
+		return true
+	}
+	return reported.Sync != "Synced" && (reported.Phase == "Failed" || reported.Phase == "Error")
+}
+
+// synced reports whether Argo CD has synced an app's chart together with the values of the target's commit, or newer ones.
+func (c *controller) synced(ctx context.Context, t target, live *liveApp) bool {
+	deployed, ok := live.Deployed()
+	if !ok || !t.file.chart.Matches(pause.ChartOf(deployed.Application)) {
+		return false
+	}
+	if liveapps.ValuesBranch(deployed.Application).Differs(t.file.values) {
+		return false
+	}
+	head := c.arrival.targets.head
+	if deployed.Commit == head || c.clone.SameAt(deployed.Commit, head, valuesFolder(live.id)) {
+		return true
+	}
+	contains, known := c.arrival.contains[deployed.Commit]
+	if !known {
+		// If git fails here, the poll starts a round, which reports that and asks again.
+		contains, _ = c.clone.Contains(ctx, deployed.Commit, head)
+		c.arrival.contains[deployed.Commit] = contains
+	}
+	return contains
+}
+
+// followArrival measures again if an Application has changed, and saves a result that is new.
+func (c *controller) followArrival(ctx context.Context) error {
+	a := &c.arrival
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	apps, version := c.watch.apps()
+	if version == a.seen {
+		return nil
+	}
+	lags := c.measure(ctx, apps)
+	if !slices.Equal(lags, a.lags) && !c.DryRun {
+		if err := c.updateState(ctx, func(s *state.State) { s.Behind = lags }); err != nil {
+			return err
+		}
+	}
+	a.lags = lags
+	a.seen = version
+	return nil
+}

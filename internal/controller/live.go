@@ -1,0 +1,114 @@
+package controller
+
+import (
+	"maps"
+	"reflect"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/pause"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
+)
+
+// liveApp is an Application as the watch last saw it, trimmed. It is never modified.
+type liveApp struct {
+	*argocd.Application
+	id    app.ID
+	moved bool // whether it is a platform app that reads its value files from git
+	// chart is the one that Argo CD renders, and written is the one in spec.source. written is zero if reconcile would not
+	// follow it: if it is from another repository, or belongs to the operator's own app.
+	chart, written pause.Chart
+}
+
+func newLiveApp(a *argocd.Application) *liveApp {
+	form, moved := a.InNewForm()
+	live := &liveApp{Application: a, id: form.ID, moved: moved && form.ID.Name() == a.Name(), chart: pause.ChartOf(a)}
+	source, err := a.ChartSource()
+	release, found := applied.Of(a)
+	if err == nil && found && !operator.Is(form.ID) && argocd.SameRepo(source.RepoURL, release.Source.RepoURL) {
+		live.written = pause.ChartOf(release.Inline)
+	}
+	return live
+}
+
+// store records the newest version of an Application.
+func (w *watch) store(object *unstructured.Unstructured) {
+	a := toApplication(object)
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.version++
+	delete(w.live, object.GetName())
+	if a != nil {
+		w.live[a.Name()] = newLiveApp(a)
+	}
+}
+
+// apps returns the Applications by name, and a number that grows whenever one of them changes.
+func (w *watch) apps() (map[string]*liveApp, int) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return maps.Clone(w.live), w.version
+}
+
+// toApplication returns nil for an invalid Application.
+func toApplication(object *unstructured.Unstructured) *argocd.Application {
+	var tree map[string]any
+	text, _ := object.MarshalJSON() // It came from JSON.
+	_ = jsonnum.Decode(text, &tree) // argocd.Application takes numbers as json.Number.
+	a, _ := argocd.New(tree)
+	return a
+}
+
+// liveFieldsDiffer reports whether two trimmed versions of an Application differ in what a liveApp is asked for.
+func liveFieldsDiffer(old, now *unstructured.Unstructured) bool {
+	fields := func(a *unstructured.Unstructured) []any {
+		return []any{a.Object["spec"], a.Object["status"], a.GetAnnotations(), a.GetUID(), a.GetDeletionTimestamp()}
+	}
+	return !reflect.DeepEqual(fields(old), fields(now))
+}
+
+// trim shrinks an Application for caching. It hashes the Helm values, and keeps only the operator's managedFields, the
+// annotations of a pause, and the part of the status that tells what has been synced.
+func trim(object any) (any, error) {
+	a, ok := object.(*unstructured.Unstructured)
+	if !ok {
+		return object, nil // The informer passes tombstones too.
+	}
+	delete(a.Object, "operation")
+	metadata := kube.NestedMap(a.Object, "metadata")
+	keepOnly(kube.NestedMap(metadata, "annotations"), argo.SkipReconcile, argo.Paused)
+	metadata["managedFields"] = slices.DeleteFunc(kube.Nested[[]any](metadata, "managedFields"), func(entry any) bool {
+		return kube.NestedString(entry, "manager") != operator.Manager
+	})
+	if helm := kube.NestedMap(a.Object, "spec", "source", "helm"); helm["values"] != nil {
+		helm["values"] = valuefile.Digest([]byte(kube.NestedString(helm, "values")))
+	}
+	trimStatus(kube.NestedMap(a.Object, "status"))
+	return a, nil
+}
+
+func trimStatus(status map[string]any) {
+	keepOnly(status, "sync", "history", "operationState", "conditions")
+	keepOnly(kube.NestedMap(status, "sync", "comparedTo"), "sources")
+	keepOnly(kube.NestedMap(status, "operationState"), "phase", "retryCount")
+	for _, condition := range kube.Nested[[]any](status, "conditions") {
+		keepOnly(kube.NestedMap(condition), "type")
+	}
+	if history := kube.Nested[[]any](status, "history"); len(history) > 0 {
+		last := kube.NestedMap(history[len(history)-1])
+		keepOnly(last, "sources", "revisions")
+		status["history"] = []any{last}
+	}
+}
+
+func keepOnly(object map[string]any, keys ...string) {
+	maps.DeleteFunc(object, func(key string, _ any) bool { return !slices.Contains(keys, key) })
+}
