@@ -9,8 +9,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/manifests"
 )
 
-func newCmdController(streams Streams) *cobra.Command {
-	return newParentCmd("controller", "Install the controller that keeps git up to date", newCmdControllerManifests(streams))
+func newCmdController(streams Streams, env Env, connection *connection) *cobra.Command {
+	return newParentCmd("controller", "Install or suspend the controller that keeps git up to date", newCmdControllerManifests(streams),
+		newCmdControllerSuspend(streams, env, connection), newCmdControllerResume(streams, env, connection))
 }
 
 func newCmdControllerManifests(streams Streams) *cobra.Command {

@@ -106,7 +106,7 @@ func NewCmdRoot(streams Streams, env Env) *cobra.Command {
 	}
 	addGroup(cmd, "Move to git", NewCmdMigrate(streams, env, connection), NewCmdStatus(streams, env, connection),
 		NewCmdRollback(streams, env, connection))
-	addGroup(cmd, "Keep it running", newCmdController(streams), NewCmdWebhook(streams),
+	addGroup(cmd, "Keep it running", newCmdController(streams, env, connection), NewCmdWebhook(streams),
 		newCmdReconcile(streams, env, connection), NewCmdRemove(streams, env, connection),
 		NewCmdSubmit(streams, env, connection), NewCmdCollect(streams, env, connection))
 	addGroup(cmd, "Check a change", NewCmdDiff(streams, env, connection), NewCmdValidate(streams, env),

@@ -58,6 +58,7 @@ func (o *statusOptions) run(ctx context.Context, names []string) error {
 	}
 	o.in.Names, o.in.Namespace, o.in.ClusterFlags = names, o.connection.namespace(), o.connection.args()
 	o.in.Detector, o.in.Progress = secret.New(), func(done, total int) { o.streams.Progress("checking apps", done, total) }
+	o.in.Now = o.env.Now
 	if o.allContexts || o.cmd.Flags().Changed("contexts") {
 		return o.runFleet(ctx)
 	}

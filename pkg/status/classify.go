@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/githost"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -38,34 +40,53 @@ func (r *reporter) classify(id app.ID, result entry) entry {
 	e := evidence{live: live, root: r.root, file: r.written[id.Name()], inGit: r.inGit[a.Application], operator: r.operatorActive()}
 	a.Stage, a.RevertedBy = stageOf(e)
 	stage := r.reasonOf(a, e)
-	trouble := ""
+	var trouble reason
 	if live != nil {
-		state := live.Reported()
-		a.Sync, a.Health = state.Sync, state.Health
+		reported := live.Reported()
+		a.Sync = reported.Sync
+		a.Health = reported.Health
 		trouble = r.trouble(live)
 	}
 	exclusion, isExcluded := "", false
 	if r.in.Config != nil {
 		exclusion, isExcluded = r.in.Config.Excluded(id)
 	}
-	switch held, disabled := r.held(id), r.disabled(id, e); {
+	paused := r.paused(live)
+	held := r.held(id)
+	disabled := r.disabled(id, e)
+	otherRepo := r.otherRepo(live)
+	lag := r.lag(id, live)
+	switch {
+	case paused.code == codePauseOverdue:
+		stage = paused
 	case held.waits:
 		stage = held
+	case otherRepo.waits:
+		stage = otherRepo
+	case lag.code == state.FilesMissing || lag.code == state.RepoDiffers: // Argo CD's errors are only their effect.
+		stage = lag
 	case disabled.why != "" && !isExcluded:
 		stage = disabled
-	case trouble != "":
-		stage = reason{trouble, r.describeCommand(a.Application), true}
+	case paused.waits:
+		stage = paused
+	case trouble.waits:
+		stage = trouble
 	case result.problem != "":
-		stage = reason{result.problem, "kubectl apl validate" + r.in.RepoFlags, true}
+		stage = reason{codeFilesUnreadable, result.problem, "kubectl apl validate" + r.in.RepoFlags, true}
 	case result.behind.waits && !isExcluded:
 		stage = result.behind
 	case a.Stage == Inline && isExcluded:
-		stage = reason{layout.ConfigFile + " excludes it: " + exclusion, "", false}
+		stage = reason{codeExcluded, layout.ConfigFile + " excludes it: " + exclusion, "", false}
 	case a.Drift != nil && *a.Drift > 0 && a.Stage == HandedOff:
 		stage = result.drifts
 	case result.incomparable != nil && a.Stage == HandedOff:
 		stage = r.incomparable(a, result.incomparable)
+	case lag.waits && !stage.waits:
+		stage = lag
+	case slices.Contains(r.gitHost, id) && !stage.waits:
+		stage = r.servesValuesRepo(a)
 	}
+	a.Reason = string(stage.code)
 	a.Why, a.Next, a.Waits = stage.why, stage.next, stage.waits
 	return result
 }
@@ -82,12 +103,25 @@ func (r *reporter) report(ids []app.ID) *Report {
 			out.Waiting++
 		}
 	}
+	anyMoved := slices.ContainsFunc(out.Apps, func(a App) bool { return a.Stage != Inline })
 	for _, f := range out.Findings {
-		// The operator always sets the options that can stall a root app, so count the finding only after a stall.
-		risk := f.Rule == preflight.RuleRootStalls && (r.root == nil || r.root.Reported().Sync != "Unknown")
-		if f.Severity != finding.Info && !risk && r.wanted == nil { // platform findings do not count if apps were named
+		if r.needsAction(f, anyMoved) {
 			out.Waiting++
 		}
 	}
 	return out
+}
+
+// needsAction reports whether a finding about the platform counts as waiting. If apps were named, only a finding about
+// the controller does, and only if one of them depends on it.
+func (r *reporter) needsAction(f finding.Finding, anyMoved bool) bool {
+	switch f.Rule {
+	case ruleControllerStopped, ruleControllerFailing, ruleControllerSuspended:
+		return r.wanted == nil || anyMoved
+	case preflight.RuleRootStalls: // The operator always sets the options that can stall a root app, so wait for a stall.
+		return r.wanted == nil && r.root != nil && r.root.Reported().Sync == "Unknown"
+	case githost.Rule: // Someone may have chosen that risk.
+		return false
+	}
+	return r.wanted == nil && f.Severity != finding.Info
 }

@@ -1,6 +1,8 @@
 package status
 
 import (
+	"cmp"
+
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -8,17 +10,22 @@ import (
 )
 
 const (
-	ruleControllerStopped = "controller-stopped"
-	ruleControllerFailing = "controller-failing"
+	ruleControllerStopped   = "controller-stopped"
+	ruleControllerFailing   = "controller-failing"
+	ruleControllerSuspended = "controller-suspended"
 )
 
-// controllerFindings reports a controller that has stopped, or whose last round failed.
+// controllerFindings reports a controller that has stopped or is suspended, or whose last round failed.
 func (r *reporter) controllerFindings() (out []finding.Finding) {
 	c := r.in.Controller
 	if c.Is(state.Stopped) {
 		out = append(out, finding.Finding{Rule: ruleControllerStopped, Severity: finding.Warning,
 			Message: "changes in the console and upgrades do not reach the moved apps",
-			Next:    "kubectl get pods -n " + state.Namespace + r.in.ClusterFlags})
+			Next:    "kubectl get pods -n " + r.controllerNamespace() + r.in.ClusterFlags})
+	}
+	if c.Is(state.Running) && c.Suspended {
+		out = append(out, finding.Finding{Rule: ruleControllerSuspended, Severity: finding.Warning,
+			Message: "changes in the console and upgrades do not reach the moved apps", Next: r.controllerNext()})
 	}
 	if c != nil && c.Error != "" {
 		out = append(out, finding.Finding{Rule: ruleControllerFailing, Severity: finding.Warning,
@@ -33,26 +40,38 @@ func (r *reporter) held(id app.ID) reason {
 	if !ok {
 		return reason{}
 	}
-	return reason{phrase.Join(": ", "apl-controller holds it back", f.Path, f.Message), f.Next, true}
+	return reason{state.Held, phrase.Join(": ", "apl-controller holds it back", f.Path, f.Message), f.Next, true}
 }
 
 // cloneBehind returns the reason to show when reconcile would change files in the local clone. A running controller has
 // usually pushed that change already.
 func (r *reporter) cloneBehind(why string) reason {
-	if r.in.Controller.Is(state.Running) {
-		return reason{why + "; apl-controller updates git, so pull", "git -C " + r.in.RepoDir + " pull", true}
+	if r.in.Controller.Is(state.Running) && !r.in.Controller.Suspended {
+		return reason{codeGitBehind, why + "; apl-controller updates git, so pull", "git -C " + r.in.RepoDir + " pull", true}
 	}
-	return reason{why, r.reconcileCommand(), true}
+	return reason{codeGitBehind, why, r.reconcileCommand(), true}
 }
 
 // chartBehind returns the reason to show when reconcile would change the chart of a live Application.
 func (r *reporter) chartBehind(why string) reason {
 	if r.in.Controller.Is(state.Running) {
-		return reason{why + "; waiting for apl-controller and the root app", r.controllerLogCommand(), true}
+		return reason{codeGitBehind, why + "; waiting for apl-controller and the root app", r.controllerNext(), true}
 	}
-	return reason{why, r.reconcileCommand(), true}
+	return reason{codeGitBehind, why, r.reconcileCommand(), true}
+}
+
+// controllerNext returns the next step for a change that a running controller has not pushed.
+func (r *reporter) controllerNext() string {
+	if r.in.Controller.Suspended {
+		return "kubectl apl controller resume" + r.in.ClusterFlags
+	}
+	return r.controllerLogCommand()
 }
 
 func (r *reporter) controllerLogCommand() string {
-	return "kubectl logs deployment/" + state.Name + " -n " + state.Namespace + r.in.ClusterFlags
+	return "kubectl logs deployment/" + state.Name + " -n " + r.controllerNamespace() + r.in.ClusterFlags
+}
+
+func (r *reporter) controllerNamespace() string {
+	return cmp.Or(r.in.Controller.Namespace, state.Namespace)
 }

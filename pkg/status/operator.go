@@ -46,22 +46,22 @@ func (r *reporter) behind(inGit inventory.App, live *argocd.Application) reason 
 	switch {
 	case !found || !argocd.SameRepo(written.Source.RepoURL, chart.RepoURL):
 		if current {
-			return reason{"spec.source names another chart repository, so reconcile does not follow it", edit, true}
+			return reason{codeChartRepoDiffers, "spec.source names another chart repository, so reconcile does not follow it", edit, true}
 		}
 	case argocd.CheckRevision(wanted) != nil || !newer(wanted, chart.TargetRevision, current):
 		if current && live.Name() != argocd.OperatorApp && valuesDiffer(written, inGit) {
 			return r.cloneBehind("git is behind apl-operator: it has computed other managed values")
 		}
 	case live.Name() == argocd.OperatorApp: // reconcile skips this app
-		return reason{otherChart + "; set its targetRevision", edit, true}
+		return reason{codeGitBehind, otherChart + "; set its targetRevision", edit, true}
 	case current:
 		return r.chartBehind(otherChart)
 	default:
-		return reason{otherChart + "; check out apl-core at the new version, reconcile, and push",
+		return reason{codeGitBehind, otherChart + "; check out apl-core at the new version, reconcile, and push",
 			"kubectl apl reconcile --helmfile apl-core --revision " + phrase.ShellQuote(wanted) + r.in.RepoFlags, true}
 	}
 	if paths := live.Annotation(argocd.RefreshPaths); paths != argo.WatchValueFiles(paths, form.ID) {
-		return reason{"annotation " + argocd.RefreshPaths + " can hide edits; add the absolute paths of both value files",
+		return reason{codeEditsHidden, "annotation " + argocd.RefreshPaths + " can hide edits; add the absolute paths of both value files",
 			edit, true}
 	}
 	return reason{}
@@ -85,17 +85,20 @@ func newer(a, b string, current bool) bool {
 	return x.GreaterThan(y)
 }
 
+// readFile reads a file of the values repo, like gitrepo.Repo.ReadFile.
+func (r *reporter) readFile(path string) (data []byte, found bool, err error) {
+	data, err = r.in.Repo.Read(path)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, false, nil
+	}
+	return data, err == nil, err
+}
+
 func (r *reporter) readGates() {
 	if r.in.Repo == nil {
 		return
 	}
-	gates, err := appgate.Read(func(path string) ([]byte, bool, error) {
-		data, err := r.in.Repo.Read(path)
-		if errors.Is(err, fs.ErrNotExist) {
-			return nil, false, nil
-		}
-		return data, err == nil, err
-	})
+	gates, err := appgate.Read(r.readFile)
 	if err != nil {
 		r.platform = append(r.platform, finding.Finding{Rule: "settings-parse", Severity: finding.Info,
 			Message: "disabled apps not checked: " + r.masked(err.Error()), Next: "kubectl apl validate" + r.in.RepoFlags})
@@ -120,11 +123,11 @@ func (r *reporter) disabled(id app.ID, e evidence) reason {
 	case e.file:
 		return r.cloneBehind(why + ", but its Application file is still in git")
 	case e.live == nil:
-		return reason{why + "; its value files stay in git", "", false}
+		return reason{codeDisabled, why + "; its value files stay in git", "", false}
 	case e.live.Deleting():
-		return reason{why + "; it is being deleted", "", false}
+		return reason{codeDisabled, why + "; it is being deleted", "", false}
 	case e.live.HasSources() && (!e.operator || !hasSource(e.live)):
-		return reason{why + ", but its Application is still there", "kubectl apl remove " + id.String() + r.in.RepoFlags + r.rootFlag() + r.in.ClusterFlags, true}
+		return reason{codeDisabled, why + ", but its Application is still there", "kubectl apl remove " + id.String() + r.in.RepoFlags + r.rootFlag() + r.in.ClusterFlags, true}
 	}
-	return reason{why + ": a running apl-operator deletes it with its data", "", false}
+	return reason{codeDisabled, why + ": a running apl-operator deletes it with its data", "", false}
 }

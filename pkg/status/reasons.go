@@ -4,56 +4,50 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 )
-
-// reason explains the state of an app, and gives the command to run next.
-type reason struct {
-	why, next string
-	// waits is true if the app needs manual action.
-	waits bool
-}
 
 // reasonOf returns the explanation and next command for the app's stage.
 func (r *reporter) reasonOf(a *App, e evidence) reason {
 	switch a.Stage {
 	case Inline:
 		if strings.HasSuffix(a.App, "-artifacts") {
-			return reason{"migrates as manifests, not values", "kubectl apl artifacts --help", false}
+			return reason{codeNotMoved, "migrates as manifests, not values", "kubectl apl artifacts --help", false}
 		}
 		if e.live != nil {
 			if owner, owned := e.live.Owner(); owned {
-				return reason{"ApplicationSet " + owner + " generates it; migrate its template instead", "", false}
+				return reason{codeNotMoved, "ApplicationSet " + owner + " generates it; migrate its template instead", "", false}
 			}
 		}
 		if a.Application == argocd.OperatorApp {
-			return reason{"upgrades itself; migrate skips it unless named", "kubectl apl migrate --help", false}
+			return reason{codeNotMoved, "upgrades itself; migrate skips it unless named", "kubectl apl migrate --help", false}
 		}
 		if e.live != nil && e.live.HasSources() {
-			return reason{"has several sources and no value files from the values repo", "kubectl apl migrate --help", false}
+			return reason{codeNotMoved, "has several sources and no value files from the values repo", "kubectl apl migrate --help", false}
 		}
-		return reason{"not migrated yet", "kubectl apl migrate --help", false}
+		return reason{codeNotMoved, "not migrated yet", "kubectl apl migrate --help", false}
 	case Written, Adopted:
 		return r.notSynced(a.Application, e)
 	case Leftover:
-		return r.dropSource(a, "unused spec.source remains beside spec.sources")
+		return r.dropSource(a, codeLeftoverSource, "unused spec.source remains beside spec.sources")
 	case Reverted:
 		if e.live.HasSources() {
-			return r.dropSource(a, a.RevertedBy+" restored spec.source: "+preflight.WriterOf(argocd.Manager{Name: a.RevertedBy}).Means)
+			return r.dropSource(a, codeReverted, a.RevertedBy+" restored spec.source: "+preflight.WriterOf(argocd.Manager{Name: a.RevertedBy}).Means)
 		}
 		who := "something reverted"
 		if a.RevertedBy != "" {
 			who = a.RevertedBy + " reverted"
 		}
-		return reason{who + " the Application to inline values", r.refreshCommand(r.in.RootApp), true}
+		return reason{codeReverted, who + " the Application to inline values", r.refreshCommand(r.in.RootApp), true}
 	}
 	return reason{}
 }
 
 // dropSource returns a reason whose next command removes a leftover spec.source.
-func (r *reporter) dropSource(a *App, why string) reason {
-	return reason{why, "kubectl apl handoff app/" + a.App + r.in.ClusterFlags, true}
+func (r *reporter) dropSource(a *App, code state.Reason, why string) reason {
+	return reason{code, why, "kubectl apl handoff app/" + a.App + r.in.ClusterFlags, true}
 }
 
 // notSynced explains why the root app does not apply an app's Application file.
@@ -62,41 +56,41 @@ func (r *reporter) notSynced(name string, e evidence) reason {
 	held := r.notPushed(name)
 	switch {
 	case e.root == nil && e.file && held.waits && (r.pushed != nil || r.committed != nil && !r.committed[name]):
-		return reason{"its Application file " + held.why, held.next, true}
+		return reason{held.code, "its Application file " + held.why, held.next, true}
 	case e.root == nil && root == argocd.RootApp && r.in.Operator.Running():
-		return reason{"waiting for apl-operator to create the root app " + root, "kubectl apl migrate --push --wait" + r.in.RepoFlags + r.in.ClusterFlags, true}
+		return reason{codeNoRootApp, "waiting for apl-operator to create the root app " + root, "kubectl apl migrate --push --wait" + r.in.RepoFlags + r.in.ClusterFlags, true}
 	case e.root == nil && r.in.Repo == nil:
-		return reason{"there is no root app " + root, "kubectl apl bootstrap --help", true}
+		return reason{codeNoRootApp, "there is no root app " + root, "kubectl apl bootstrap --help", true}
 	case e.root == nil:
-		return reason{"there is no root app " + root, "kubectl apl bootstrap" + r.in.RepoFlags + r.rootFlag() + r.in.ClusterFlags, true}
-	case e.root.Reported().Sync == "" && r.trouble(e.root) == "":
-		return reason{"waiting for Argo CD to refresh the root app " + root,
+		return reason{codeNoRootApp, "there is no root app " + root, "kubectl apl bootstrap" + r.in.RepoFlags + r.rootFlag() + r.in.ClusterFlags, true}
+	case e.root.Reported().Sync == "" && !r.trouble(e.root).waits:
+		return reason{state.NotApplied, "waiting for Argo CD to refresh the root app " + root,
 			"kubectl get pods -n " + r.in.Namespace + r.in.ClusterFlags, true}
 	case !e.root.Compared():
-		return reason{"the root app " + root + " cannot compare the cluster with git" + r.detail(e.root), r.describeCommand(root), true}
+		return reason{codeRootAppFailing, "the root app " + root + " cannot compare the cluster with git" + r.detail(e.root), r.describeCommand(root), true}
 	case !e.inGit && e.file && held.waits:
-		return reason{"the root app " + root + " cannot find the Application file: it " + held.why, held.next, true}
+		return reason{held.code, "the root app " + root + " cannot find the Application file: it " + held.why, held.next, true}
 	case e.live != nil && !e.inGit:
-		return reason{"the root app " + root + " cannot find the Application file in git", r.refreshCommand(root), true}
+		return reason{state.FilesMissing, "the root app " + root + " cannot find the Application file in git", r.refreshCommand(root), true}
 	case !e.root.Automated():
-		return reason{"the root app " + root + " has auto-sync off",
+		return reason{codeAutoSyncOff, "the root app " + root + " has auto-sync off",
 			"kubectl apl handoff apps" + r.rootFlag() + r.in.ClusterFlags, true}
 	case e.live == nil && !e.file:
-		return reason{"has value files, but no Application in the repo or the cluster",
+		return reason{codeNoApplication, "has value files, but no Application in the repo or the cluster",
 			"kubectl apl validate" + r.in.RepoFlags, true}
 	}
-	return reason{"the root app " + root + " has not applied its Application file" + r.detail(e.root), r.syncCommand(e.root), true}
+	return reason{state.NotApplied, "the root app " + root + " has not applied its Application file" + r.detail(e.root), r.syncCommand(e.root), true}
 }
 
 // notPushed explains why the remote lacks an Application file. It returns the zero reason if the file is pushed.
 func (r *reporter) notPushed(name string) reason {
 	switch {
 	case r.committed != nil && !r.committed[name]:
-		return reason{"is not committed", "git -C " + r.in.RepoDir + " status", true}
+		return reason{codeNotCommitted, "is not committed", "git -C " + r.in.RepoDir + " status", true}
 	case r.pushed[name]:
 		return reason{}
 	}
-	return reason{"is not pushed", "git -C " + r.in.RepoDir + " push", true}
+	return reason{state.NotPushed, "is not pushed", "git -C " + r.in.RepoDir + " push", true}
 }
 
 // rootFlag returns the --root-app flag, or "" for the default root app.

@@ -108,11 +108,11 @@ func (r *reporter) deployed(ctx context.Context, id app.ID, live *argocd.Applica
 func (r *reporter) incomparable(a *App, f *finding.Finding) reason {
 	switch {
 	case f.Rule == compare.RuleUnsynced:
-		return reason{f.Message, r.describeCommand(a.Application), true}
+		return reason{codeDriftUnknown, f.Message, r.describeCommand(a.Application), true}
 	case f.Rule == compare.RuleCommit && r.in.Comparer.Commits != nil:
-		return reason{f.Message, "git -C " + r.in.RepoDir + " fetch", true}
+		return reason{codeDriftUnknown, f.Message, "git -C " + r.in.RepoDir + " fetch", true}
 	}
-	return reason{r.masked(f.Message), r.diffCommand(a.App), true}
+	return reason{codeDriftUnknown, r.masked(f.Message), r.diffCommand(a.App), true}
 }
 
 func (r *reporter) diffCommand(name string) string {

@@ -32,6 +32,10 @@ type reporter struct {
 	wanted map[app.ID]bool
 	// gate reports whether the settings enable an app. It is nil without a repo.
 	gate func(app.ID) (on, known bool, why string)
+	// release caches releaseCommand until an Application changes.
+	release string
+	// gitHost holds the apps that serve the values repo.
+	gitHost []app.ID
 	// platform holds the findings about the platform as a whole.
 	platform []finding.Finding
 }
@@ -79,6 +83,14 @@ func newReporter(ctx context.Context, in Input) (*reporter, error) {
 			ids[id] = true
 		}
 	}
+	if in.Controller != nil { // An app that the root app has yet to create is in no other list.
+		for _, lag := range in.Controller.Behind {
+			if id, err := app.Parse(lag.App); err == nil {
+				ids[id] = true
+			}
+		}
+	}
+	r.findGitHost()
 	if err := r.resolveNames(ids); err != nil {
 		return nil, err
 	}

@@ -5,6 +5,7 @@ package status
 
 import (
 	"context"
+	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -71,6 +72,8 @@ type App struct {
 	// Sync and Health are the states that Argo CD reports, or "" if it has reported none.
 	Sync   string `json:"sync"`
 	Health string `json:"health"`
+	// Reason is a code for Why, such as SyncFailing. It is empty if Why is.
+	Reason string `json:"reason,omitempty"`
 	// Why explains the app's state, and Next is the command to run. Both are empty if nothing is left to do.
 	Why  string `json:"why"`
 	Next string `json:"next"`
@@ -111,6 +114,8 @@ type Input struct {
 	// ClusterFlags and RepoFlags are appended to suggested commands that use the cluster or the repo. Each starts with a
 	// space, as in " --context=x". RepoDir is the shell-quoted path of the repo.
 	ClusterFlags, RepoFlags, RepoDir string
+	// Now returns the current time. If it is nil, no pause counts as overdue.
+	Now func() time.Time
 	// Progress, if not nil, is called before each app is checked.
 	Progress func(done, total int)
 }

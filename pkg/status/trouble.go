@@ -4,32 +4,42 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// trouble returns the problem that Argo CD reports for an Application, or "". Transient states, such as a running sync
-// or starting pods, are not problems.
-func (r *reporter) trouble(a *argocd.Application) string {
-	state := a.Reported()
-	switch {
-	case a.Deleting():
-		return "the Application is being deleted"
-	case len(state.Errors) > 0:
-		return state.Errors[0].Type + ": " + r.masked(state.Errors[0].Message)
-	case state.Sync == "Unknown":
-		return "Argo CD cannot compare it with git"
-	case state.Phase == "Failed" || state.Phase == "Error":
-		return "last sync failed: " + r.masked(state.Message)
-	case slices.Contains([]string{"Degraded", "Missing", "Unknown"}, state.Health):
-		return strings.TrimSuffix("health is "+state.Health+": "+r.masked(state.HealthMessage), ": ")
+// trouble returns the problem that Argo CD reports for an Application, or the zero reason. Transient states, such as a
+// first attempt to sync or starting pods, are not problems.
+func (r *reporter) trouble(a *argocd.Application) reason {
+	problem := func(code state.Reason, why string) reason {
+		return reason{code, why, r.describeCommand(a.Name()), true}
 	}
-	return ""
+	reported := a.Reported()
+	switch retries := liveapps.Retries(a); {
+	case a.Deleting():
+		return problem(codeDeleting, "the Application is being deleted")
+	case len(reported.Errors) > 0 && reported.Errors[0].Type == "SyncError":
+		return problem(state.SyncFailing, "SyncError: "+r.masked(reported.Errors[0].Message))
+	case len(reported.Errors) > 0:
+		return problem(codeCompareFailing, reported.Errors[0].Type+": "+r.masked(reported.Errors[0].Message))
+	case reported.Sync == "Unknown":
+		return problem(codeCompareFailing, "Argo CD cannot compare it with git")
+	case reported.Phase == "Failed" || reported.Phase == "Error":
+		return problem(state.SyncFailing, "last sync failed: "+r.masked(reported.Message))
+	case retries > 0:
+		return problem(state.SyncFailing, "its sync has failed "+finding.Count(retries, "time")+", and Argo CD keeps retrying: "+r.masked(reported.Message))
+	case slices.Contains([]string{"Degraded", "Missing", "Unknown"}, reported.Health):
+		return problem(codeUnhealthy, strings.TrimSuffix("health is "+reported.Health+": "+r.masked(reported.HealthMessage), ": "))
+	}
+	return reason{}
 }
 
 // detail returns an Application's problem or its running sync, prefixed with ": ", or "" if there is neither.
 func (r *reporter) detail(a *argocd.Application) string {
-	if text := r.trouble(a); text != "" {
+	if text := r.trouble(a).why; text != "" {
 		return ": " + text
 	}
 	if a.Syncing() {

@@ -41,6 +41,7 @@ func (w *Watch) Begin(ctx context.Context, apps []*argocd.Application) (*Report,
 // report can be empty. A change of the root app reclassifies all apps, but does not compare their values again.
 func (w *Watch) Change(ctx context.Context, a *argocd.Application, gone bool) (*Report, error) {
 	before := maps.Clone(w.r.apps)
+	w.r.release = ""
 	if a.Name() == w.in.RootApp && a.Namespace() == w.in.Namespace {
 		w.r.setRoot(a)
 		if gone {

@@ -18,10 +18,17 @@ func controllerLine(c *state.Summary) string {
 		return ""
 	case c.Is(state.Unknown):
 		return "Cannot tell whether apl-controller is running: " + c.Unknown
+	case c.Is(state.Absent) && c.Unknown != "":
+		return "No apl-controller is running in namespace " + state.Namespace + "; other namespaces could not be searched."
 	case c.Is(state.Absent):
 		return "No apl-controller is running."
 	case c.Is(state.Stopped):
 		line = "apl-controller has stopped."
+	case c.Suspended:
+		line = "apl-controller is suspended."
+	}
+	if c.Namespace != "" && c.Namespace != state.Namespace {
+		line += " It is in namespace " + c.Namespace + "."
 	}
 	if c.Commit == "" {
 		return line + " It has made no commit yet."
@@ -33,7 +40,7 @@ func controllerLine(c *state.Summary) string {
 func heldBack(s *status.Report, waiting []status.App) (held report.Group, others []status.App) {
 	held.Title = "HELD BACK BY THE CONTROLLER"
 	for _, a := range waiting {
-		if f, ok := s.Controller.Holds(a.App); ok {
+		if f, ok := s.Controller.Holds(a.App); ok && a.Reason == string(state.Held) {
 			held.Findings = append(held.Findings, f)
 		} else {
 			others = append(others, a)

@@ -123,3 +123,13 @@ rules:
   fix: Fix the cause. The controller tries again at least once a minute, and reads its Secret each time.
   example: |-
     kubectl logs deployment/apl-controller -n apl-controller
+
+- id: controller-suspended
+  severity: warning
+  meaning: apl-controller is suspended
+  cause: >-
+    Someone ran kubectl apl controller suspend. The controller still counts the apps that are behind, but it commits,
+    publishes and collects nothing.
+  fix: Resume it when your work is done.
+  example: |-
+    kubectl apl controller resume

@@ -1,0 +1,158 @@
+package main
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+)
+
+// TestHealthyMeansArrived breaks one thing after the other on the way from the operator to Argo CD. Each time, the metric
+// has to rise and status has to give the cause; after the repair, both are quiet again.
+func TestHealthyMeansArrived(t *testing.T) {
+	p := newPlatform(t)
+	p.cluster.Namespace(t, "tools")
+	check(t, p.cluster.Client.CoreV1().ConfigMaps("apl-controller").Delete(t.Context(), "apl-controller", metav1.DeleteOptions{}))
+	controller := p.run(nil, "--leader-elect", "--namespace=tools")
+	copied := gitserver.Start(t, gitserver.Options{User: gitUser, Password: gitPassword})
+	setURL := func(url string) {
+		_, err := p.cluster.Client.CoreV1().Secrets("apl-secrets").Patch(t.Context(), "apl-git-config", types.MergePatchType,
+			fmt.Appendf(nil, `{"stringData": {"repoUrl": %q}}`, url), metav1.PatchOptions{})
+		check(t, err)
+	}
+	var beforeForcePush string
+	for _, situation := range []struct {
+		name            string
+		cause, repair   func(p platform)
+		behind, unknown float64
+		reason, message string
+	}{{
+		name:   "a change is pushed, but not synced",
+		cause:  func(p platform) { p.operate("web", "replicas: 2") },
+		behind: 1, reason: "NotSynced", message: "Argo CD has not synced the values",
+	}, {
+		name:   "a chart is pushed, but the root app does not apply it",
+		cause:  func(p platform) { p.operateAt("web", "v1.1.0", "replicas: 2") },
+		behind: 1, reason: "NotApplied", message: "the app's chart is still at v1.0.0",
+	}, {
+		name: "Argo CD keeps retrying",
+		cause: func(p platform) {
+			p.patch("shop-web", `{"status": {"sync": {"status": "OutOfSync"}, "operationState": {"phase": "Running", "retryCount": 4,
+				"message": "the Deployment is invalid", "startedAt": "2026-01-05T10:00:00Z", "operation": {}}}}`)
+		},
+		behind: 1, reason: "SyncFailing", message: "failed 4 times, and Argo CD keeps retrying: the Deployment is invalid",
+	}, {
+		name: "a force push goes back to before the move",
+		cause: func(p platform) {
+			beforeForcePush = p.git.Head(t)
+			p.git.Git(t, "update-ref", "refs/heads/main", p.git.Git(t, "rev-list", "--max-parents=0", "main"))
+		},
+		repair: func(p platform) { p.git.Git(t, "update-ref", "refs/heads/main", beforeForcePush) },
+		behind: 3, reason: "FilesMissing", message: "the branch has no files for it",
+	}, {
+		name:   ".apl.yaml is broken",
+		cause:  func(p platform) { p.git.Commit(t, "Edit", map[string]string{layout.ConfigFile: "exclude: [\n"}) },
+		repair: func(p platform) { p.git.Commit(t, "Repair", map[string]string{layout.ConfigFile: "exclude: []\n"}) },
+		behind: 3, unknown: 3, reason: "ConfigInvalid", message: layout.ConfigFile + ":",
+	}, {
+		name:   "the settings that disable apps are broken",
+		cause:  func(p platform) { p.git.Commit(t, "Edit", map[string]string{layout.AppsFile: "spec: [\n"}) },
+		repair: func(p platform) { p.git.Git(t, "update-ref", "refs/heads/main", "main^") },
+		reason: "ReconcileFailed", message: layout.AppsFile,
+	}, {
+		name:   "git is down",
+		cause:  func(p platform) { p.git.Down() },
+		repair: func(p platform) { p.git.Up(t) },
+		behind: 3, unknown: 3, reason: "FetchFailed", message: "connection refused",
+	}, {
+		name: "only the git Secret names a copy of the repo",
+		cause: func(p platform) {
+			copied.Git(t, "fetch", "--quiet", p.git.Dir, "main:main")
+			setURL(copied.URL)
+		},
+		repair: func(p platform) { setURL(p.git.URL) },
+		behind: 3, reason: "RepoDiffers", message: "but the git Secret names " + copied.URL,
+	}, {
+		name:   "only the root app names the copy",
+		cause:  func(p platform) { p.setRootApp(copied.URL) },
+		repair: func(p platform) { p.setRootApp(p.git.URL) },
+		behind: 3, reason: "RepoDiffers", message: "but the root app reads " + copied.URL,
+	}, {
+		name: "the platform has no git Secret",
+		cause: func(p platform) {
+			check(t, p.cluster.Client.CoreV1().Secrets("apl-secrets").Delete(t.Context(), "apl-git-config", metav1.DeleteOptions{}))
+		},
+		repair: platform.setSecret,
+		behind: 3, unknown: 3, reason: "GitSecretInvalid", message: "from v6 on",
+	}} {
+		passed := t.Run(situation.name, func(t *testing.T) {
+			p := p
+			p.t = t
+			u := p.user()
+			u.awaitHealth(controller)
+			situation.cause(p)
+			eventually(t, "the metrics and the reason "+situation.reason, func() bool {
+				_, out := u.run("status", "-o=json")
+				return controller.metric("apps_behind") == situation.behind && controller.metric("apps_unknown") == situation.unknown &&
+					strings.Contains(out, `"reason": "`+situation.reason+`"`)
+			})
+			u.want(1, "status", situation.message, "It is in namespace tools.")
+			u.want(1, "status shop/web", situation.message)
+			if situation.repair != nil {
+				situation.repair(p)
+			}
+			u.awaitHealth(controller)
+		})
+		if !passed {
+			return
+		}
+	}
+
+	t.Run("a commit that changes no app leaves none behind", func(t *testing.T) {
+		p.git.Commit(t, "Add a note", map[string]string{"README.md": ""})
+		for range 2 { // The first round may have begun before the commit.
+			last := controller.lastSuccess()
+			p.operate("cache", fmt.Sprint("replicas: 1 # ", last))
+			eventually(t, "a round", func() bool { return controller.lastSuccess() > last })
+		}
+		if behind := controller.metric("apps_behind"); behind != 0 {
+			t.Errorf("%v apps are behind", behind)
+		}
+	})
+
+	t.Run("a suspended controller counts, but does not commit", func(t *testing.T) {
+		p := p
+		p.t = t
+		u := p.user()
+		u.want(0, "controller suspend", "Suspended apl-controller in namespace tools.")
+		head := p.git.Head(t)
+		before := len(controller.written())
+		p.operate("cache", "replicas: 9")
+		eventually(t, "the lag", func() bool { return controller.metric("apps_behind") == 1 && controller.metric("suspended") == 1 })
+		u.want(1, "status", "apl-controller is suspended.", "kubectl apl controller resume")
+		others := slices.DeleteFunc(controller.written()[before:], func(write string) bool { return strings.HasPrefix(write, "tools/") })
+		if p.git.Head(t) != head || slices.ContainsFunc(others, func(write string) bool { return !strings.Contains(write, "/applications/") }) {
+			t.Errorf("the suspended controller has written %q", others)
+		}
+		u.want(0, "controller resume", "Resumed")
+		eventually(t, "the commit", func() bool { return p.git.Head(t) != head })
+		u.awaitHealth(controller)
+	})
+}
+
+// awaitHealth syncs everything, and waits until both the metric and status say that all is well.
+func (u user) awaitHealth(controller *process) {
+	u.t.Helper()
+	u.syncRoot()
+	u.syncApps()
+	eventually(u.t, "health", func() bool {
+		code, _ := u.run("status")
+		return code == 0 && controller.lastSuccess() > 0 && controller.metric("apps_behind") == 0
+	})
+}

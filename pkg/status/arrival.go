@@ -1,0 +1,97 @@
+package status
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/pause"
+	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+)
+
+// paused explains why Argo CD leaves an app alone, or returns the zero reason. The pause of another tool is its own
+// business, unless the app reads git: then no change arrives.
+func (r *reporter) paused(live *argocd.Application) reason {
+	if live == nil {
+		return reason{}
+	}
+	mark, marked := pause.MarkOf(live)
+	_, moved := live.InNewForm()
+	until := mark.Until.UTC().Format(time.RFC3339)
+	switch {
+	case !marked && moved && pause.Skipped(live):
+		return reason{state.Paused, "someone has set " + argo.SkipReconcile + ", so no change arrives", r.describeCommand(live.Name()), true}
+	case !marked:
+		return reason{}
+	case mark.Overdue(r.now()):
+		return reason{codePauseOverdue, "still paused after its deadline, " + until + ", so it neither syncs nor heals", r.releaseCommand(), true}
+	case r.abandoned(mark):
+		return reason{codePauseOverdue, "paused by an apl-controller that no longer runs, so it neither syncs nor heals", r.releaseCommand(), true}
+	}
+	why := "paused by " + r.masked(mark.By) + " until it has chart " + r.masked(argo.ShortRevision(mark.Chart.Revision)) + ", at most until " + until
+	return reason{state.Paused, why, "kubectl apl status --watch" + r.rootFlag() + r.in.ClusterFlags, true}
+}
+
+func (r *reporter) now() time.Time {
+	if r.in.Now == nil {
+		return time.Time{}
+	}
+	return r.in.Now()
+}
+
+// abandoned reports whether nobody is left to release an app.
+func (r *reporter) abandoned(mark pause.Mark) bool {
+	return mark.By == state.Name && (r.in.Controller.Is(state.Absent) || r.in.Controller.Is(state.Stopped))
+}
+
+// releaseCommand returns one command for all the chosen apps whose pause is overdue or abandoned.
+func (r *reporter) releaseCommand() string {
+	if r.release != "" {
+		return r.release
+	}
+	var names []string
+	for id, live := range r.live {
+		mark, marked := pause.MarkOf(live)
+		if marked && (r.wanted == nil || r.wanted[id]) && (mark.Overdue(r.now()) || r.abandoned(mark)) {
+			names = append(names, live.Name())
+		}
+	}
+	slices.Sort(names)
+	r.release = pause.Command(r.in.Namespace, names...) + r.in.ClusterFlags
+	return r.release
+}
+
+// otherRepo returns a reason if an app reads its values from another repo or branch than the root app does.
+func (r *reporter) otherRepo(live *argocd.Application) reason {
+	if live == nil {
+		return reason{}
+	}
+	reads, root := liveapps.ValuesBranch(live), liveapps.RootBranch(r.root)
+	if _, moved := live.InNewForm(); !moved || !reads.Differs(root) {
+		return reason{}
+	}
+	found := r.chartBehind("it reads " + reads.String() + ", but the root app reads " + root.String())
+	found.code = state.RepoDiffers
+	return found
+}
+
+// lag returns the controller's reason why an app is behind. It returns the zero reason if Argo CD has synced the app
+// since the controller looked. live may be nil.
+func (r *reporter) lag(id app.ID, live *argocd.Application) reason {
+	lag, behind := r.in.Controller.Lag(id.String())
+	if !behind || lag.Synced != "" && lag.Synced != state.SyncedOf(live) {
+		return reason{}
+	}
+	next := r.describeCommand(id.Name())
+	switch lag.Reason {
+	case state.NotPushed:
+		next = r.controllerNext()
+	case state.NotApplied, state.RepoDiffers:
+		next = r.describeCommand(r.in.RootApp)
+	}
+	return reason{lag.Reason, lag.Message, cmp.Or(lag.Next, next), true}
+}
