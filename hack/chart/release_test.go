@@ -5,6 +5,7 @@ package chart
 import (
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -108,4 +109,36 @@ func TestUsersSecretsOutlastTheirProgram(t *testing.T) {
 		r.helm("uninstall", "apl")
 		r.wantPhase("apl-controller", corev1.NamespaceActive)
 	})
+}
+
+func TestPlatformBeforeV6(t *testing.T) {
+	t.Parallel()
+	r := newRelease(t, "otomi", "apl-operator")
+	out, err := r.try("install", "apl", chartDir, "--set", setImage+",controller.enabled=true")
+	if err == nil || !strings.Contains(out, "from v6 on") {
+		t.Errorf("the install must name what is missing: %v\n%s", err, out)
+	}
+	if out, err := r.try("status", "apl"); err == nil {
+		t.Errorf("the refusal has left a release:\n%s", out)
+	}
+	r.helm("install", "apl", chartDir, "--set", setImage+",controller.enabled=true,controller.gitSecret=apl-controller/git")
+}
+
+func TestControllerStaysWhileAnAppIsPaused(t *testing.T) {
+	t.Parallel()
+	r := newRelease(t, "otomi", "apl-operator", "apl-secrets")
+	r.helm("install", "apl", chartDir, "--set", setImage+",controller.enabled=true")
+	r.Install(t, []byte(`{apiVersion: argoproj.io/v1alpha1, kind: Application, spec: {project: default, destination: {}},
+metadata: {name: shop-web, namespace: argocd, annotations: {apl.io/paused: "{}"}}}`))
+	turnOff := []string{"upgrade", "apl", chartDir, "--reuse-values", "--set", "controller.enabled=false"}
+	out, err := r.try(turnOff...)
+	if err == nil || !strings.Contains(out, "shop-web is paused") {
+		t.Errorf("the upgrade must be refused: %v\n%s", err, out)
+	}
+	applications := r.Dynamic.Resource(testcluster.Applications()).Namespace("argocd")
+	if err := applications.Delete(t.Context(), "shop-web", metav1.DeleteOptions{}); err != nil {
+		t.Fatal(err)
+	}
+	r.helm(turnOff...)
+	r.wantPhase("apl-controller", corev1.NamespaceTerminating)
 }
