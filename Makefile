@@ -208,7 +208,7 @@ test-helm: ## Compare 100,000 random triples of defaults, managed and live value
 .PHONY: test-e2e
 test-e2e: build controlplane $(ARGOCD)/argocd ## Move the test platform on a real Argo CD, which is built on first use
 	@command -v redis-server >/dev/null || { echo 'redis-server not found; install it, Argo CD needs it'; exit 1; }
-	$(ASSETS) ARGOCD_ASSETS='$(CURDIR)/$(ARGOCD)' PATH='$(CURDIR)/bin':"$$PATH" $(GO) test -tags e2e -count 1 -timeout 20m ./internal/test/e2e
+	$(ASSETS) ARGOCD_ASSETS='$(CURDIR)/$(ARGOCD)' PATH='$(CURDIR)/bin':"$$PATH" $(GO) test -tags e2e -count 1 -timeout 30m ./internal/test/e2e
 	HELM='$(CURDIR)/$(ARGOCD)/helm' $(GO) test -tags e2e -count 1 -run '^TestHelmProgram' ./pkg/chart
 
 .PHONY: test-release

@@ -84,7 +84,11 @@ func (p *platform) uninstallChart() {
 	p.run("", strings.Replace(upgrade, " --wait", "", 1)+"instances.enabled=false")
 	p.run("", kept)
 	p.run("", strings.Replace(upgrade, " --wait", "", 1)+"instances.enabled=true")
-	p.run("", p.helmLine("uninstall")) // without the manual's first line, which only shortens the outage under Helm 3
+	p.run("", `kubectl patch configmap otomi-status -n otomi -p '{"data": {"status": "deploying", "deployingTag": "v2.0.0"}}'`)
+	p.await(pausedApps)
+	p.run("", p.manual("deploy.md", "kubectl apl controller suspend"))
+	p.run("", p.helmLine("uninstall")) // without the manual's second line, which only shortens the outage under Helm 3
+	p.run("", `kubectl patch configmap otomi-status -n otomi -p '{"data": {"status": "deployed"}}'; ! `+pausedApps)
 	p.run("", kept+`; test "$(kubectl get namespace apl-submissions -o jsonpath={.status.phase})" = Active`)
 	p.checkUninstalled()
 }

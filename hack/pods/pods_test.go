@@ -65,8 +65,10 @@ func TestPods(t *testing.T) {
 	p.await("kubectl get application gitops-ns-argocd -n argocd -o yaml | grep argocd.argoproj.io/refresh")
 	p.checkLog(`(?i)forbidden`)
 
-	t.Log("deleting them deletes no other namespace")
+	t.Log("deleting them deletes no other namespace, and status says how to release the apps of an upgrade")
+	p.pauseForUpgrade()
 	p.run("", strings.Replace(alone, "kubectl apply", "kubectl delete --ignore-not-found", 1))
+	p.releaseAsStatusSays()
 	p.run("", `test "$(kubectl get namespace argocd otomi apl-operator apl-secrets | grep -c Active)" = 4
 		kubectl apl status | grep 'No apl-controller is running'`)
 

@@ -21,6 +21,12 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 )
 
+// The platform's Argo CD polls git this often (values/argocd/argocd.gotmpl of linode/apl-core).
+const (
+	argoCDPoll   = 15 * time.Second
+	argoCDJitter = 2 * time.Second
+)
+
 // argoCD is a cluster with a running Argo CD, and a scratch folder in which commands run.
 type argoCD struct {
 	*testcluster.Cluster
@@ -57,6 +63,8 @@ func startArgoCD(t *testing.T) *argoCD {
 		"HOME=" + home, "TMPDIR=" + home, "KUBECONFIG=" + kubeconfig, "GIT_CONFIG_NOSYSTEM=1",
 		"GIT_AUTHOR_NAME=e2e", "GIT_AUTHOR_EMAIL=e2e@example.test", "GIT_COMMITTER_NAME=e2e", "GIT_COMMITTER_EMAIL=e2e@example.test",
 		"ARGOCD_FAKE_IN_CLUSTER=true", // the in-cluster address then means KUBECONFIG
+		// Argo CD's chart passes these from argocd-cm. The first is also how long the repo server caches a branch's head.
+		"ARGOCD_RECONCILIATION_TIMEOUT=" + argoCDPoll.String(), "ARGOCD_RECONCILIATION_JITTER=" + argoCDJitter.String(),
 		"ARGOCD_GPG_ENABLED=false", "ARGOCD_TLS_DATA_PATH=" + home, "ARGOCD_SSH_DATA_PATH=" + home,
 	}
 

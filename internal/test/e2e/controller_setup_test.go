@@ -31,29 +31,31 @@ const gitPassword = "blue-lantern-47"
 const probe = `apiVersion: v1
 kind: ConfigMap
 metadata: {name: "{{ .Release.Name }}-probe", namespace: "{{ .Release.Namespace }}", labels: {probe: ""}}
-data: {runs: 'old chart, {{ if (.Values.global).platformVersion }}new{{ else }}old{{ end }} values'}
+data: {chart: ` + firstVersion + `, values: '{{ (.Values.global).platformVersion | default "` + firstVersion + `" }}'}
 `
 
 // unattended is a platform that has moved to git, with apl-webhook and apl-controller running.
 type unattended struct {
 	*platform
 	git, charts *gitserver.Server
-	metrics     string // the controller's address
+	nextGit     *gitserver.Server // empty, until the values repo moves there
+	metrics     string            // the controller's address
+	controller  *os.Process
 }
 
 // startUnattended deploys a platform from git servers, and follows docs/guide/runbook.md to its end.
 func startUnattended(t *testing.T) *unattended {
 	t.Helper()
 	u := &unattended{
-		git:    gitserver.Start(t, gitserver.Options{User: "otomi-admin", Password: gitPassword}),
-		charts: gitserver.Start(t, gitserver.Options{}),
+		git:     gitserver.Start(t, gitserver.Options{User: "otomi-admin", Password: gitPassword}),
+		nextGit: gitserver.Start(t, gitserver.Options{User: "otomi-admin", Password: gitPassword}),
+		charts:  gitserver.Start(t, gitserver.Options{}),
 	}
 	u.platform = newPlatform(t)
 	u.run("rm -r values.git; ln -s " + u.git.Dir + " values.git")
 	u.Namespace(t, "apl-secrets")
 	u.createSecret("apl-secrets", "apl-git-config", nil, u.git.Secret())
-	u.createSecret("argocd", "values-repo", map[string]string{"argocd.argoproj.io/secret-type": "repository"},
-		map[string][]byte{"url": []byte(u.git.URL), "username": []byte("otomi-admin"), "password": []byte(gitPassword)})
+	u.registerRepo("values-repo")
 
 	u.write("probe.yaml", probe)
 	u.write("values/.apl.yaml", "exclude: [{app: mail/mailer, reason: its values hold a password}]\n")
@@ -65,11 +67,16 @@ func startUnattended(t *testing.T) *unattended {
 	// With the real interval, no extra round of the operator makes up for something that the controller has missed.
 	u.operator.url, u.operator.roundEvery, u.operator.optional = u.git.URL, 5*time.Minute, []string{newApp}
 	u.deploy(u.charts.URL)
-	u.applyRemedy(u.run("cd values; kubectl-apl migrate --dry-run"))
-	u.run("cd values; kubectl-apl migrate --push --wait")
+	u.run("cd values; kubectl-apl migrate --dry-run; kubectl-apl migrate --push --wait --fix-root-app")
 	u.installWebhook()
 	u.installController()
 	return u
+}
+
+// registerRepo gives Argo CD the login for the values repo.
+func (u *unattended) registerRepo(name string) {
+	u.createSecret("argocd", name, map[string]string{"argocd.argoproj.io/secret-type": "repository"},
+		map[string][]byte{"url": []byte(u.git.URL), "username": []byte("otomi-admin"), "password": []byte(gitPassword)})
 }
 
 func (u *unattended) installWebhook() {
@@ -82,20 +89,24 @@ func (u *unattended) installWebhook() {
 	u.eventually(func() error { _, err := get(u.t.Context(), "http://127.0.0.1:"+health+"/readyz"); return err })
 }
 
-// installController starts the program as its pod would: with the Deployment's arguments and service account, and
-// without any other program. Only the folder and the ports differ.
 func (u *unattended) installController() {
-	t := u.t
 	u.run("kubectl-apl controller manifests --image registry.example.test/apl:v1 --move-new --webhook >controller.yaml")
-	u.Install(t, u.read(filepath.Join(u.dir, "controller.yaml")))
+	u.Install(u.t, u.read(filepath.Join(u.dir, "controller.yaml")))
+	u.run("mkdir work tmp")
+	u.startController("")
+}
+
+// startController starts the program as its pod would: with the Deployment's arguments and service account, and without
+// any other program. Only the folder and the ports differ, and the given flags.
+func (u *unattended) startController(flags string) {
+	t := u.t
 	deployment, err := u.Client.AppsV1().Deployments("apl-controller").Get(t.Context(), "apl-controller", metav1.GetOptions{})
 	u.check(err)
 	pod := deployment.Spec.Template.Spec
 	u.metrics = "127.0.0.1:" + u.freePort()
-	u.run("mkdir work tmp")
-	u.serve(fmt.Sprintf(`env -i PATH= TMPDIR="$PWD/tmp" KUBECONFIG=%s "$(command -v %s)" %s`,
+	u.controller = u.serve(fmt.Sprintf(`env -i PATH= TMPDIR="$PWD/tmp" KUBECONFIG=%s "$(command -v %s)" %s`,
 		u.login(deployment.Namespace, pod.ServiceAccountName), filepath.Base(pod.Containers[0].Command[0]), strings.Join(pod.Containers[0].Args, " ")) +
-		` --work-dir "$PWD/work" --metrics-address ` + u.metrics + " --health-address 127.0.0.1:" + u.freePort() + " 2>controller.log")
+		` --work-dir "$PWD/work" --metrics-address ` + u.metrics + " --health-address 127.0.0.1:" + u.freePort() + " " + flags + " 2>controller.log")
 	t.Cleanup(func() { t.Logf("apl-controller:\n%s", u.log()) })
 	u.eventually(func() error {
 		if value := u.metric("last_success_timestamp_seconds"); value == "" || value == "0" {

@@ -15,7 +15,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/watch"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
@@ -54,7 +53,7 @@ subjects: [{kind: ServiceAccount, name: owner, namespace: docs}]
 `
 
 // TestController changes a moved platform only through its console and its operator. It refreshes no Application, and
-// the one command that writes is the owner's submit. Argo CD's own poll is too slow to make a stage pass.
+// the one command that writes is the owner's submit.
 func TestController(t *testing.T) {
 	u := startUnattended(t)
 	u.patience = 90 * time.Second
@@ -67,6 +66,7 @@ func TestController(t *testing.T) {
 		{"ConsoleChange", u.consoleChange},
 		{"RawValue", u.rawValue},
 		{"Upgrade", u.upgrade},
+		{"ValuesRepoMoves", u.moveValuesRepo},
 		{"DisabledApp", u.disableApp},
 		{"NewApp", u.enableApp},
 		{"Submission", u.submit},
@@ -87,12 +87,14 @@ func TestController(t *testing.T) {
 		t.Errorf("the disabled app must be deleted once, and stay gone; its events are %v", life)
 	}
 	u.waitUntilSynced()
+	u.eventually(func() error { return contains("behind: "+u.metric("apps_behind")+".", "behind: 0.") })
 	u.run("cd values; git pull -q; kubectl-apl status; kubectl-apl reconcile --check; kubectl-apl validate --charts ../platform")
 	for _, unwanted := range []string{`"level":"ERROR"`, "forbidden", "not published"} {
 		if strings.Contains(u.log(), unwanted) {
 			t.Errorf("the controller's log has %s", unwanted)
 		}
 	}
+	u.stage("UpgradeWithoutPause", func(*platform) { u.upgradeWithoutPause() })
 }
 
 func (u *unattended) consoleChange() {
@@ -110,27 +112,29 @@ func (u *unattended) rawValue() {
 	u.onlyCommit(settings, "Update edge-router: config.worker-processes")
 }
 
-// upgrade changes the chart and the values of every app, and watches which pairs of them Argo CD applies.
-func (u *unattended) upgrade() {
-	probes := u.record(u.Dynamic.Resource(corev1.SchemeGroupVersion.WithResource("configmaps")), metav1.ListOptions{LabelSelector: "probe"})
-	u.run(`cd platform; for chart in charts/*; do sed 's/old chart/new chart/' ../probe.yaml >$chart/templates/probe.yaml; done
-		git commit -qam Upgrade; git tag v6.3.0; git push -q --tags ` + u.charts.Dir + " main")
-	settings := u.consoleCommit(layout.SettingsFile, strings.Replace(u.git.File(u.t, layout.SettingsFile), firstVersion, "v6.3.0", 1))
-	u.eventually(func() (err error) {
-		runs := map[string]string{}
-		for _, event := range probes() {
-			probe := event.Object.(*unstructured.Unstructured)
-			if runs[probe.GetName()] = field(probe, "data", "runs"); runs[probe.GetName()] == "old chart, new values" {
-				u.t.Fatalf("%s shows new values on the old chart", probe.GetName())
-			}
-		}
-		for _, release := range []string{"edge-crds", "edge-router", "mailer-cache", "telemetry", "wiki"} {
-			err = errors.Join(err, contains(release+": "+runs[release+"-probe"], "new chart, new values"))
-		}
-		return err
+// moveValuesRepo does what the console does: it pushes the repo to another server, and changes the git Secret. The
+// operator then points the root app there. Then the old server goes away.
+func (u *unattended) moveValuesRepo() {
+	old := u.git
+	u.git = u.nextGit
+	u.git.Git(u.t, "fetch", "--quiet", old.Dir, "main:main")
+	u.registerRepo("moved-values-repo")
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "apl-git-config"}, Data: u.git.Secret()}
+	_, err := u.Client.CoreV1().Secrets("apl-secrets").Update(u.t.Context(), secret, metav1.UpdateOptions{})
+	u.check(err)
+	u.operator.change(func() {
+		u.operator.repo = u.git.Dir
+		u.operator.url = u.git.URL
+		u.operator.lastRound = time.Time{}
 	})
-	u.waitUntilSynced()
-	u.onlyCommit(settings, "Upgrade 5 apps to v6.3.0")
+	u.run("rm values.git; ln -s " + u.git.Dir + " values.git")
+	u.eventually(func() error { return contains(u.git.File(u.t, applicationFile("docs-wiki")), u.git.URL) })
+	old.Down()
+
+	settings := u.setApp("wiki", "resources: {limits: {cpu: 800m}}")
+	u.reaches("docs", "wiki", "cpu:800m")
+	u.onlyCommit(settings, "Update wiki: resources.limits.cpu")
+	u.eventually(func() error { return contains("behind: "+u.metric("apps_behind")+".", "behind: 0.") })
 }
 
 // disableApp gives the controller the least time that the real operator does: its poll comes at once.

@@ -4,7 +4,6 @@ package e2e
 
 import (
 	"errors"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -193,19 +192,6 @@ func (p *platform) moveArtifacts() {
 	p.patch(argocd.RootApp, `{"spec":{"syncPolicy":{"automated":{"prune":true,"selfHeal":true}}}}`)
 	p.staysInline()
 	p.t.Logf("%d objects have kept their uid", len(p.survivors(before)))
-}
-
-var remedy = regexp.MustCompile(`\[root-app-stalls\]\n.*kubectl patch configmap argocd-cm -n argocd --type merge -p '(.*)'`)
-
-// applyRemedy runs the command that a plan prints for root-app-stalls. Without it, an upgrade can leave the root app
-// Unknown.
-func (p *platform) applyRemedy(plan string) {
-	p.t.Helper()
-	match := remedy.FindStringSubmatch(plan)
-	if match == nil {
-		p.t.Fatal("the plan has no command for root-app-stalls")
-	}
-	p.patchSettings(match[1])
 }
 
 // patchSettings applies a merge patch, given as YAML, to argocd-cm.

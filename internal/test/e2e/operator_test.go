@@ -31,6 +31,7 @@ import (
 const (
 	pollEvery    = time.Second // the real operator polls every 15 seconds
 	firstVersion = "v6.2.0"
+	hookApp      = "edge-router-edge-crds" // it has no pods, so it can be Healthy here
 )
 
 // operator stands in for apl-operator (linode/apl-core at fdaae3a7c, src/cmd/apply-as-apps.ts). It stops while its
@@ -50,6 +51,8 @@ type operator struct {
 	seen       string        // the last commit that was polled
 	applied    string        // the commit of the last round
 	lastRound  time.Time
+	// postHook runs once, in the next round, as the post hook of hookApp does in an upgrade. It can be nil.
+	postHook func(context.Context) error
 }
 
 func (o *operator) run(ctx context.Context, failed func(error)) {
@@ -119,10 +122,32 @@ func (o *operator) round(ctx context.Context, commit string) error {
 			return err
 		}
 	}
+	if err := o.runPostHook(ctx); err != nil {
+		return err
+	}
 	if err := o.applyFolders(ctx, commit); err != nil {
 		return err
 	}
 	return o.report(ctx, "apl-operator-end", map[string]string{"status": "deployed", "version": version})
+}
+
+// runPostHook waits for Synced and then for Healthy, as src/common/runtime-upgrade.ts does, but asks more often.
+func (o *operator) runPostHook(ctx context.Context) error {
+	hook := o.postHook
+	if hook == nil {
+		return nil
+	}
+	o.postHook = nil
+	for _, wanted := range [][2]string{{"sync", "Synced"}, {"health", "Healthy"}} {
+		done, err := steps.Wait(ctx, 3*time.Minute, func() (bool, error) {
+			app, err := o.apps.Get(ctx, hookApp, metav1.GetOptions{})
+			return err == nil && field(app, "status", wanted[0], "status") == wanted[1], err
+		})
+		if !done {
+			return errors.Join(fmt.Errorf("the hook has waited in vain for %s to be %s", hookApp, wanted[1]), err)
+		}
+	}
+	return hook(ctx)
 }
 
 // report merges keys into the ConfigMap otomi-status. Each manager keeps the keys that the other does not write.

@@ -135,7 +135,7 @@ func (p *platform) pauseOperator() {
 	p.check(err)
 }
 
-// push pushes the values repo, and saves the three minutes until Argo CD polls it.
+// push pushes the values repo, and saves the time until Argo CD polls it.
 func (p *platform) push() {
 	p.t.Helper()
 	p.run("git -C values push -q")

@@ -1,0 +1,139 @@
+//go:build e2e
+
+package e2e
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"syscall"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/watch"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/pause"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+)
+
+// upgradeResult is what has happened in an upgrade.
+type upgradeResult struct {
+	settings string   // the console's commit
+	mixtures []string // each time that an app has run or synced new values with an old chart
+	hookSaw  string   // the chart of hookApp when its post hook ran
+}
+
+// upgrade changes the chart and the values of every app, while the root app is slow.
+func (u *unattended) upgrade() {
+	result := u.upgradeTo(firstVersion, "v6.3.0")
+	if len(result.mixtures) > 0 {
+		u.t.Errorf("new values on an old chart:\n%s", strings.Join(result.mixtures, "\n"))
+	}
+	if result.hookSaw != "v6.3.0" {
+		u.t.Errorf("the post hook ran on chart %s", result.hookSaw)
+	}
+	u.onlyCommit(result.settings, "Upgrade 5 apps to v6.3.0")
+}
+
+// upgradeWithoutPause shows that the checks of upgrade can fail.
+func (u *unattended) upgradeWithoutPause() {
+	u.check(u.controller.Signal(syscall.SIGTERM))
+	u.startController("--pause-limit=0")
+	result := u.upgradeTo("v6.3.0", "v6.4.0")
+	all := strings.Join(result.mixtures, "\n")
+	u.check(errors.Join(contains(all, "has run"), contains(all, "has synced"), contains(result.hookSaw, "v6.3.0")))
+}
+
+// upgradeTo stops the root app until every app has had the time to poll the controller's commit.
+func (u *unattended) upgradeTo(from, to string) (result upgradeResult) {
+	u.waitUntilSynced()
+	probes := u.record(u.Dynamic.Resource(corev1.SchemeGroupVersion.WithResource("configmaps")), metav1.ListOptions{LabelSelector: "probe"})
+	applications := u.record(u.apps, metav1.ListOptions{})
+	hookSaw := make(chan string, 1)
+	u.operator.change(func() {
+		u.operator.helmfile = 5 * time.Second
+		u.operator.postHook = func(ctx context.Context) error {
+			probe, err := u.Client.CoreV1().ConfigMaps("edge-router").Get(ctx, "edge-crds-probe", metav1.GetOptions{})
+			if err == nil {
+				hookSaw <- probe.Data["chart"]
+			}
+			return err
+		}
+	})
+	u.run(`cd platform; for chart in charts/*; do sed 's/chart: ` + firstVersion + `/chart: ` + to + `/' ../probe.yaml >$chart/templates/probe.yaml; done
+		git commit -qam Upgrade; git tag ` + to + `; git push -q --tags ` + u.charts.Dir + " main")
+
+	u.patch(argocd.RootApp, `{"metadata": {"annotations": {"`+argo.SkipReconcile+`": "true"}}}`)
+	result.settings = u.consoleCommit(layout.SettingsFile, strings.Replace(u.git.File(u.t, layout.SettingsFile), from, to, 1))
+	u.eventually(func() error { return contains(u.git.File(u.t, applicationFile(hookApp)), to) })
+	time.Sleep(3*argoCDPoll + argoCDJitter) // The repo server's cache can outlast one poll, and a comparison must be a poll old.
+	u.patch(argocd.RootApp, `{"metadata": {"annotations": {"`+argo.SkipReconcile+`": null}}}`)
+
+	u.eventually(func() (err error) {
+		runs := map[string]string{}
+		for _, event := range probes() {
+			probe := event.Object.(*unstructured.Unstructured)
+			runs[probe.GetName()] = field(probe, "data", "chart") + " with " + field(probe, "data", "values")
+		}
+		for _, release := range []string{"edge-crds", "edge-router", "telemetry", "wiki"} {
+			err = errors.Join(err, contains(release+": "+runs[release+"-probe"], to+" with "+to))
+		}
+		return err
+	})
+	u.waitUntilSynced()
+	u.operator.change(func() { u.operator.helmfile = 0 }) // This waits for the end of the round, and so for the hook.
+	if len(hookSaw) == 0 {
+		u.t.Fatal("the post hook has not run")
+	}
+	result.hookSaw = <-hookSaw
+
+	for _, event := range probes() {
+		probe := event.Object.(*unstructured.Unstructured)
+		if field(probe, "data", "values") == to && field(probe, "data", "chart") != to {
+			result.mixtures = append(result.mixtures, probe.GetName()+" has run them")
+		}
+	}
+	result.mixtures = append(result.mixtures, u.mixedHistory(applications(), to)...)
+	for _, app := range u.list() {
+		if app.GetAnnotations()[argo.SkipReconcile]+app.GetAnnotations()[argo.Paused] != "" {
+			u.t.Errorf("%s is still paused", app.GetName())
+		}
+	}
+	return result
+}
+
+// mixedHistory describes each entry of a history that has the values of a version without its chart. It reads every
+// state that the Applications had, because Argo CD keeps only the last entries.
+func (u *unattended) mixedHistory(events []watch.Event, version string) []string {
+	var found []string // the managed files that were synced with another chart, as COMMIT:PATH
+	for _, event := range events {
+		object := event.Object.(*unstructured.Unstructured)
+		for _, entry := range kube.Nested[[]any](object.Object, "status", "history") {
+			synced := object.DeepCopy()
+			synced.Object["status"] = map[string]any{"history": []any{entry}}
+			a, err := argocd.New(synced.Object)
+			u.check(err)
+			deployed, _ := a.Deployed()
+			if deployed.Commit == "" || argo.ShortRevision(pause.ChartOf(deployed.Application).Revision) == version {
+				continue
+			}
+			id, err := a.ID()
+			u.check(err)
+			found = append(found, deployed.Commit+":"+layout.ManagedFile(id))
+		}
+	}
+	var mixed []string
+	for _, file := range slices.Compact(slices.Sorted(slices.Values(found))) {
+		if strings.Contains(u.git.Git(u.t, "show", file), "platformVersion: "+version) {
+			mixed = append(mixed, fmt.Sprint("Argo CD has synced ", file))
+		}
+	}
+	return mixed
+}
