@@ -7,11 +7,15 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
@@ -30,6 +34,8 @@ func TestFaults(t *testing.T) {
 	}{
 		{"KilledAtEachWrite", func(p platform, want outcome) { testKilled(p, want, writes) }},
 		{"GitIsDown", testGitIsDown},
+		{"ChartsAreDown", testChartsAreDown},
+		{"RefreshFails", testRefreshFails},
 		{"PasswordChanges", testPasswordChanges},
 		{"SomeonePushes", testSomeonePushes},
 		{"SomeoneEditsTheSubmittedFile", testSomeoneEdits},
@@ -123,6 +129,31 @@ func testGitIsDown(p platform, want outcome) {
 	}
 	p.git.Up(p.t)
 	p.finish(controller, want)
+}
+
+// testChartsAreDown ends the outage after the last change, so that no event starts another round.
+func testChartsAreDown(p platform, want outcome) {
+	p.finish(p.run(nil), want)
+	check(p.t, p.cluster.Client.CoreV1().ConfigMaps(catalog.Namespace).DeleteCollection(p.t.Context(), metav1.DeleteOptions{}, metav1.ListOptions{}))
+	p.charts.Down()
+	controller := p.run(nil)
+	eventually(p.t, "a round without the chart", func() bool { return strings.Contains(controller.log(), "not published") })
+	time.Sleep(time.Second)
+	p.charts.Up(p.t)
+	p.awaitSuccess(controller)
+}
+
+// testRefreshFails fails the first refresh of a controller that has nothing left to push.
+func testRefreshFails(p platform, want outcome) {
+	p.finish(p.run(nil), want)
+	p.patch(argocd.RootApp, `{"metadata": {"annotations": null}}`)
+	var failed atomic.Bool
+	controller := p.run(func(_ *process, write string, _ bool) {
+		if strings.HasSuffix(write, argocd.RootApp) && !failed.Swap(true) {
+			panic(http.ErrAbortHandler)
+		}
+	})
+	p.awaitSuccess(controller)
 }
 
 func testPasswordChanges(p platform, want outcome) {

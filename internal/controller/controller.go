@@ -168,7 +168,7 @@ func (c *controller) Reconcile(ctx context.Context, _ reconcile.Request) (reconc
 	if err := r.report(ctx, err); err != nil {
 		return reconcile.Result{}, err
 	}
-	return reconcile.Result{RequeueAfter: resync}, nil
+	return reconcile.Result{RequeueAfter: c.published.nextRound(c.Now())}, nil
 }
 
 // operatorDeploying reports whether apl-operator's status is "deploying". It returns false on an error.

@@ -18,6 +18,8 @@ import (
 const (
 	// publishTime limits one attempt to fetch the charts and publish them.
 	publishTime = 2 * time.Minute
+	// firstRetry is the time until a chart that could not be fetched is tried again. It doubles, up to resync.
+	firstRetry = 5 * time.Second
 	// cacheAge is the age at which the chart cache is emptied, so that old versions do not fill the disk.
 	cacheAge = 24 * time.Hour
 )
@@ -27,6 +29,7 @@ type publication struct {
 	commit  string
 	changes int
 	again   time.Time
+	retry   time.Duration // the last time between two attempts to fetch a chart; 0 if all charts were fetched
 	emptied time.Time
 }
 
@@ -83,6 +86,25 @@ func (r *round) publish(ctx context.Context) error {
 	}
 	published.commit = last.ID
 	published.changes = changes
-	published.again = r.Now().Add(resync)
+	published.schedule(r.Now(), result != nil && has(result.Findings, ruleChartMissing))
 	return nil
+}
+
+// schedule sets the time at which the schemas are published again, even if nothing changes.
+func (p *publication) schedule(now time.Time, chartMissing bool) {
+	if !chartMissing {
+		p.retry = 0
+		p.again = now.Add(resync)
+		return
+	}
+	p.retry = min(max(2*p.retry, firstRetry), resync)
+	p.again = now.Add(p.retry)
+}
+
+// nextRound returns the time until the next round, if nothing changes before.
+func (p *publication) nextRound(now time.Time) time.Duration {
+	if p.retry == 0 {
+		return resync
+	}
+	return max(p.again.Sub(now), p.retry/2) // A round that skips publishing must not be followed by another at once.
 }

@@ -8,12 +8,17 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/rootapp"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// refreshTime is how long to wait for Argo CD after a push. Argo CD also polls git itself.
-const refreshTime = 5 * time.Minute
+const (
+	// refreshTime is how long to wait for Argo CD after a push. Argo CD also polls git itself.
+	refreshTime = 5 * time.Minute
+	// refreshAttempts limits how often that wait begins again after an error.
+	refreshAttempts = 5
+)
 
 // refresher makes Argo CD read the controller's commits, in the background, so that a slow sync delays no round.
 type refresher struct {
@@ -59,7 +64,7 @@ func (r *round) refresh(ctx context.Context) error {
 	}
 	push := rootapp.Push{Cluster: r.cluster, Repo: r.clone, Namespace: argocd.Namespace, RootApp: r.RootApp, Commit: last.ID}
 	go func(log *slog.Logger) {
-		err := rootapp.AwaitApps(ctx, push, names, refreshTime, nil)
+		err := awaitApps(ctx, push, names)
 		if err != nil && ctx.Err() != nil {
 			err = context.Canceled
 		} else if err != nil {
@@ -68,4 +73,15 @@ func (r *round) refresh(ctx context.Context) error {
 		done <- err
 	}(r.Log)
 	return nil
+}
+
+// awaitApps is like rootapp.AwaitApps, but goes on after a request has failed.
+func awaitApps(ctx context.Context, push rootapp.Push, names []string) (err error) {
+	for range refreshAttempts {
+		err = rootapp.AwaitApps(ctx, push, names, refreshTime, nil)
+		if err == nil || errors.Is(err, rootapp.ErrTimeout) || steps.Sleep(ctx, time.Second) != nil {
+			break
+		}
+	}
+	return err
 }

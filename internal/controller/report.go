@@ -25,10 +25,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// The rules of reconcile's findings about apps that it skips.
+// The rules of the findings about apps that reconcile skips, and about charts that are not published.
 const (
-	ruleNotMoved  = "app-not-in-git"
-	ruleOtherRepo = "chart-repo-differs"
+	ruleChartMissing = "chart-missing"
+	ruleNotMoved     = "app-not-in-git"
+	ruleOtherRepo    = "chart-repo-differs"
 )
 
 const (
