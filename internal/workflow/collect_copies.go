@@ -120,11 +120,10 @@ func (r *run) copies(ctx context.Context) (map[string]*corev1.ConfigMap, error) 
 			continue
 		}
 		text, _, err := r.repo.HeadFile(path)
-		if err != nil {
-			return nil, err
-		}
 		data := map[string]string{submission.Key: string(text)}
-		if reason := withheld(checker, file.ID, text, filtered[path]); reason != "" {
+		if err != nil {
+			data = map[string]string{withheldKey: "it cannot be read"}
+		} else if reason := withheld(checker, file.ID, text, filtered[path]); reason != "" {
 			data = map[string]string{withheldKey: reason}
 		}
 		name := copyName(file.ID)
@@ -151,7 +150,8 @@ func withheld(checker *check.Custom, id app.ID, text []byte, filtered bool) stri
 	if doc == nil || !utf8.Valid(text) {
 		return "it is not valid YAML in UTF-8, so it cannot be checked for secrets"
 	}
-	if slices.ContainsFunc(found, func(f finding.Finding) bool { return f.Rule == check.RuleSecret }) {
+	isSecret := func(f finding.Finding) bool { return f.Rule == check.RuleSecret && f.Severity != finding.Info } // A note is a placeholder.
+	if slices.ContainsFunc(found, isSecret) {
 		return "it holds a secret"
 	}
 	if bytes.ContainsRune(text, '\u0085') { // a server-side apply reads it as a line break, and folds it

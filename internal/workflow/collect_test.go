@@ -92,6 +92,7 @@ func (c *collector) testCopies(t *testing.T) {
 		"full":      {strings.Repeat("# fifteen bytes\n", 1<<16), ""},
 		"large":     {strings.Repeat("# fifteen bytes\n", 1<<16) + "\n", "larger than"},
 		"secret":    {"password: warm-kettle-19\n", "holds a secret"},
+		"stand-in":  {"password: placeholder-overridden-by-env\n", ""},
 		"comment":   {"# password: warm-kettle-19\n", "holds a secret"},
 		"second":    {"a: 1\n---\npassword: warm-kettle-19\n", "holds a secret"},
 		"shadowed":  {"password: warm-kettle-19\npassword: ''\n", "holds a secret"},
