@@ -52,6 +52,19 @@ func TestMoveNewRestoresOverrides(t *testing.T) {
 	}
 }
 
+// TestMoveNewCommitsNoSecret has an exception that was given for a default password, before the app was installed.
+func TestMoveNewCommitsNoSecret(t *testing.T) {
+	p := newPlatform(t)
+	const exception = "secrets: [{app: shop/queue, path: auth.password, rule: secret-named-key, reason: the chart's default}]\n"
+	p.git.Commit(t, "Accept the default password", map[string]string{layout.ConfigFile: exception})
+	p.operate("queue", "auth: {password: "+appPassword+"}")
+	p.runUntilSettled()
+	wantNoSecret(t, "git", p.git.Git(t, "log", "--patch", "main"))
+	if held := p.state().Held; len(held) != 1 || !strings.Contains(held[0].Next, "kubectl apl migrate shop/queue") {
+		t.Errorf("want queue held, with the command that moves it; got %v", held)
+	}
+}
+
 // runUntilSettled runs a controller until a round has succeeded. One round makes all commits that are due.
 func (p platform) runUntilSettled() {
 	p.t.Helper()

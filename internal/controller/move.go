@@ -3,6 +3,7 @@ package controller
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
@@ -27,7 +28,7 @@ func (r *round) moveNew(ctx context.Context) error {
 		return err
 	}
 	options := migrate.Options{Apps: apps, KeepGoing: true, RootApp: r.RootApp}
-	request := workflow.MigrateRequest{Write: r.write(), Options: options, Helm: r.helm, SkipCI: true}
+	request := workflow.MigrateRequest{Write: r.write(), Options: options, Helm: r.helm, SkipCI: true, Unattended: true}
 	result, err := workflow.Migrate(ctx, r.deps(), request)
 	if result.Plan == nil {
 		return err
@@ -35,7 +36,7 @@ func (r *round) moveNew(ctx context.Context) error {
 	for _, a := range result.Plan.Apps {
 		switch {
 		case a.Action == migrate.Blocked:
-			r.hold(a.App, a.Findings)
+			r.hold(a.App, withManualMove(a))
 		case a.Action == migrate.Migrate && result.Status == workflow.Refused:
 			r.hold(a.App, result.Plan.Preflight)
 		case a.Action == migrate.Migrate && result.Pushed != nil:
@@ -47,6 +48,17 @@ func (r *round) moveNew(ctx context.Context) error {
 	}
 	r.logCommit(result.Written, git.SkipCI(result.Plan.Message()))
 	return err
+}
+
+// withManualMove returns the findings of a blocked app. For a secret, it says that an exception alone is not enough.
+func withManualMove(a migrate.App) []finding.Finding {
+	findings := slices.Clone(a.Findings)
+	for i, f := range findings {
+		if strings.HasPrefix(f.Rule, "secret-") {
+			findings[i].Next = "use a reference; or accept the value in " + layout.ConfigFile + ", and move the app yourself: kubectl apl migrate " + a.App + " --push"
+		}
+	}
+	return findings
 }
 
 // movable returns the inline apps that no rollback has taken out of git. If a rollback has left no app in git, it

@@ -24,6 +24,9 @@ type MigrateRequest struct {
 	All     bool
 	Objects Objects
 	SkipCI  bool // see git.SkipCI
+	// Unattended ignores the exceptions for secrets. One covers the value that a person saw and git has, and git has none of
+	// an app that is still inline.
+	Unattended bool
 
 	FixRootApp FixRootApp
 }
@@ -87,6 +90,11 @@ func planMigration(ctx context.Context, deps Deps, request MigrateRequest) (*mig
 	m.input, err = m.read(ctx)
 	if err != nil {
 		return nil, nil, err
+	}
+	if request.Unattended {
+		withoutExceptions := *m.input.Config
+		withoutExceptions.Secrets = nil
+		m.input.Config = &withoutExceptions
 	}
 	options := request.Options
 	options.WorkTree = request.NoCommit
