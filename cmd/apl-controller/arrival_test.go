@@ -37,6 +37,20 @@ func TestHealthyMeansArrived(t *testing.T) {
 		cause:  func(p platform) { p.operate("web", "replicas: 2") },
 		behind: 1, reason: "NotSynced", message: "Argo CD has not synced the values",
 	}, {
+		name: "the last sync is from before the move",
+		cause: func(p platform) {
+			p.patch("shop-web", `{"status": {"sync": {"status": "OutOfSync"}, "history": [{"id": 1, "deployedAt": "2026-01-05T10:00:00Z",
+				"source": {"repoURL": "charts", "path": "chart", "targetRevision": "v1.0.0", "helm": {"releaseName": "web"}}}]}}`)
+		},
+		behind: 1, reason: "NotSynced", message: "Argo CD has not synced the values",
+	}, {
+		name: "someone deletes an Application file",
+		cause: func(p platform) {
+			p.git.Commit(t, "Tidy up", map[string]string{layout.ApplicationFile(web): gitserver.Delete})
+		},
+		repair: func(p platform) { p.git.Git(t, "update-ref", "refs/heads/main", "main^") },
+		behind: 1, reason: "FilesMissing", message: "restore the file with kubectl apl reconcile --push",
+	}, {
 		name:   "a chart is pushed, but the root app does not apply it",
 		cause:  func(p platform) { p.operateAt("web", "v1.1.0", "replicas: 2") },
 		behind: 1, reason: "NotApplied", message: "the app's chart is still at v1.0.0",

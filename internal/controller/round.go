@@ -184,7 +184,8 @@ func (r *round) record(a reconcile.App, pushed bool) {
 		r.plannedApps[id] = state.Lag{Reason: state.Held, Message: "apl-controller holds it back"}
 		return
 	case notMoved && live != nil && live.moved:
-		r.plannedApps[id] = filesMissing(live)
+		f := a.Findings[slices.IndexFunc(a.Findings, func(f finding.Finding) bool { return f.Rule == ruleNotMoved })]
+		r.plannedApps[id] = state.Lag{Reason: state.FilesMissing, Message: f.Message, Next: f.Next}
 		return
 	case notMoved:
 		r.inline = append(r.inline, id)

@@ -26,7 +26,7 @@ func (r *round) targets(ctx context.Context) *targets {
 		}
 		found := t.apps[a.id]
 		found.file = r.file(ctx, a.id)
-		if found.file == nil && found.lag.Reason == "" && !r.hasValues(ctx, a.id) {
+		if found.file == nil && found.lag.Reason != state.Held && !r.hasValues(ctx, a.id) {
 			found.lag = filesMissing(a)
 		}
 		t.apps[a.id] = found

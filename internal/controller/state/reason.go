@@ -55,7 +55,7 @@ func SyncedOf(a *argocd.Application) string {
 		return "nothing"
 	}
 	deployed, ok := a.Deployed()
-	if !ok {
+	if !ok || deployed.Commit == "" { // A sync from before the move read no commit.
 		return "nothing"
 	}
 	return deployed.Commit + " with chart " + pause.ChartOf(deployed.Application).Revision
