@@ -38,6 +38,7 @@ func TestUpgrade(t *testing.T) {
 		{"SomeoneElsesAnnotation", testForeignPause},
 		{"OperatorCrashes", testOperatorCrashes},
 		{"RootAppIsStuck", testRootAppIsStuck},
+		{"RootAppIsBroken", testRootAppIsBroken},
 		{"PushIsRefused", testPushIsRefused},
 		{"KilledAtEachWrite", testUpgradeKilled},
 		{"Uninstalled", testUninstalled},
@@ -208,6 +209,18 @@ func testRootAppIsStuck(u upgrade) {
 	if behind := controller.metric("apps_behind"); behind != 3 {
 		u.t.Errorf("%v apps are behind, want 3", behind)
 	}
+	u.finish()
+}
+
+// testRootAppIsBroken has a root app that is known not to apply anything, so a pause could only run out.
+func testRootAppIsBroken(u upgrade) {
+	u.patch(argocd.RootApp, `{"status": {"conditions": [{"type": "ComparisonError", "message": "invalid YAML"}]}}`)
+	u.write()
+	u.platform.run(nil)
+	u.awaitError("cannot compare its folder")
+	u.wantNoMixture()
+	u.wantPaused()
+	u.patch(argocd.RootApp, `{"status": {"conditions": null}}`)
 	u.finish()
 }
 

@@ -6,10 +6,12 @@ import (
 	"fmt"
 	"log/slog"
 	"maps"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/pause"
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
@@ -67,6 +69,10 @@ func (r *round) pauseFor(ctx context.Context, commit string) error {
 	if len(marks) == 0 {
 		return nil
 	}
+	if root := apps[r.RootApp]; root != nil && cannotCompare(root.Application) {
+		return fmt.Errorf("the root app %s cannot compare its folder, so apps would sync new values on their old chart; "+
+			"see why with kubectl describe %s", r.RootApp, steps.Application(argocd.Namespace, r.RootApp))
+	}
 
 	r.pauser.mu.Lock()
 	r.pauser.inGit = charts
@@ -80,6 +86,11 @@ func (r *round) pauseFor(ctx context.Context, commit string) error {
 		return err
 	}
 	return steps.Sleep(ctx, settled.Sub(r.Now()))
+}
+
+// cannotCompare reports whether Argo CD fails to read an Application's sources, as it does for one invalid file.
+func cannotCompare(a *argocd.Application) bool {
+	return slices.ContainsFunc(a.Reported().Errors, func(c argocd.Condition) bool { return c.Type == "ComparisonError" })
 }
 
 // remoteLacks reports whether a commit is known not to be on the remote's branch.
