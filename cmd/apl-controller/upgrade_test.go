@@ -297,7 +297,14 @@ func testUninstalled(u upgrade) {
 	u.wantPaused() // Git has nothing new yet.
 
 	controller = u.platform.run(nil)
+	u.awaitPaused(movedApps()...)
+	controller.kill()
+	u.operateAt("vault", u.tag, "auth: {password: "+appPassword+"}")
+	u.want(1, "reconcile --push"+u.clone(), "Nothing was written")
+	u.wantPaused()
 	u.write()
+
+	controller = u.platform.run(nil)
 	u.awaitCommit()
 	controller.stop()
 	u.wantPaused(movedApps()...)

@@ -152,6 +152,8 @@ func (p *pushPauser) sortPauses(ctx context.Context, pushed *gitrepo.Pushed) (wa
 			waiting = append(waiting, a.Name())
 		case pushed != nil || slices.Contains(p.paused, a.Name()):
 			stale = append(stale, a.Name())
+		case mark.By == state.Name && !p.gitHas(ctx, p.base, a, mark.Chart):
+			stale = append(stale, a.Name())
 		}
 	}
 	return waiting, stale
