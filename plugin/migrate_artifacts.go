@@ -16,7 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/handover"
 )
 
-// adoptTime is the default of --timeout. Argo CD polls for commits every three minutes.
+// adoptTime is the default of --timeout. By default, Argo CD polls for commits every three minutes.
 const adoptTime = 10 * time.Minute
 
 // holdStep returns the instruction that the user must follow before pushing artifacts.

@@ -1,5 +1,5 @@
 // Package rootapp refreshes Applications after a push, and waits until Argo CD has read the commit. Without a refresh,
-// Argo CD keeps using the previous commit for about three minutes. The package never starts a sync.
+// Argo CD keeps using the previous commit until its next poll. The package never starts a sync.
 package rootapp
 
 import (

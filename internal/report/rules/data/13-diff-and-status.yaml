@@ -112,7 +112,9 @@ rules:
   cause: >-
     A controller has run in this cluster, but none has renewed its Lease in the last minute. Nothing commits what
     apl-operator computes.
-  fix: Find out why its pod is not running. If you no longer want the controller, uninstall it.
+  fix: >-
+    Find out why its pod is not running. If you no longer want the controller, uninstall it, and delete the ConfigMap
+    and the Lease apl-controller if its namespace stays.
   example: |-
     kubectl describe pods -n apl-controller
 
