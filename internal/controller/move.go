@@ -7,12 +7,9 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/githost"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
@@ -75,7 +72,7 @@ func (r *round) movable(ctx context.Context) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	var ids []app.ID
+	var names []string
 	anyRolledBack := false
 	for _, id := range r.inline {
 		rolledBack, err := r.rolledBack(ctx, id, files)
@@ -86,28 +83,11 @@ func (r *round) movable(ctx context.Context) ([]string, error) {
 			anyRolledBack = true
 			continue
 		}
-		ids = append(ids, id)
+		names = append(names, id.String())
 	}
 	inGit, _ := repofiles.Apps(files)
-	if len(ids) == 0 || anyRolledBack && len(inGit) == 0 {
+	if anyRolledBack && len(inGit) == 0 {
 		return nil, nil
-	}
-	return r.withoutGitHost(ctx, ids, repo.ReadFile)
-}
-
-// withoutGitHost returns the names of the apps that do not serve the values repo. migrate would move the others too,
-// because the controller names them.
-func (r *round) withoutGitHost(ctx context.Context, ids []app.ID, read githost.ReadFile) ([]string, error) {
-	applications, err := r.cluster.Applications(ctx, cluster.ListOptions{Namespace: argocd.Namespace})
-	if err != nil {
-		return nil, err
-	}
-	gitHost := githost.Serving(applications, read)
-	var names []string
-	for _, id := range ids {
-		if !slices.Contains(gitHost, id) {
-			names = append(names, id.String())
-		}
 	}
 	return names, nil
 }

@@ -41,7 +41,7 @@ type round struct {
 	held        []finding.Finding    // one for each app that is held back
 	notes       []finding.Finding    // other warnings about apps
 	inGit       []string             // the names of the Applications that have a file
-	inline      []app.ID
+	inline      []app.ID             // the apps that reconcile advises to migrate, which leaves out the git host
 }
 
 func (r *round) deps() workflow.Deps {

@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/appgate"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/githost"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -75,6 +76,7 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 		return result, err
 	}
 	plan.Findings = append(plan.Findings, in.findings...)
+	in.excuseGitHost(plan)
 	result.Plan = plan
 	result.OperatorStopped = fromOperator && platform.Stopped()
 	pauser := r.newPushPauser(ctx, request)
@@ -133,6 +135,7 @@ func changedApplications(plan *reconcile.Plan) (names []string) {
 type planInput struct {
 	reconcile.Input
 	findings []finding.Finding
+	gitHost  []app.ID // the apps that serve the values repo
 }
 
 // reconcileInput reads everything that the plan is made from.
@@ -156,6 +159,7 @@ func (r *run) reconcileInput(ctx context.Context, request ReconcileRequest) (in 
 		return in, nil
 	}
 	in.findValuesRepo(apps, request)
+	in.gitHost = githost.Serving(apps, r.repo.ReadFile)
 	in.Live = map[app.ID]bool{}
 	names := map[string]bool{}
 	for _, a := range apps {

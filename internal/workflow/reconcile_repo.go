@@ -2,11 +2,14 @@ package workflow
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/reconcile"
 )
 
 // RuleRepoDiffers is the rule of the warning that the Application files do not follow the root app's repo.
@@ -38,6 +41,19 @@ func (in *planInput) findValuesRepo(apps []*argocd.Application, request Reconcil
 		warn("and that URL has credentials", "move them to a repository Secret of Argo CD")
 	default:
 		in.ValuesRepo = root
+	}
+}
+
+// excuseGitHost drops the advice to migrate an app that serves the values repo, because it should stay inline.
+func (in *planInput) excuseGitHost(plan *reconcile.Plan) {
+	advisesMove := func(f finding.Finding) bool { return f.Rule == "app-not-in-git" && f.File == "" }
+	for i := range plan.Apps {
+		a := &plan.Apps[i]
+		id, _ := app.Parse(a.App) // A plan has only valid IDs.
+		if slices.Contains(in.gitHost, id) && slices.ContainsFunc(a.Findings, advisesMove) {
+			a.Reason = "git host: it serves the values repo"
+			a.Findings = slices.DeleteFunc(a.Findings, advisesMove)
+		}
 	}
 }
 
