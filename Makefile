@@ -171,6 +171,7 @@ RACE_PACKAGES := ./cmd/apl-controller ./cmd/apl-webhook ./webhook ./internal/con
 	./pkg/catalog ./pkg/cluster ./pkg/compare ./pkg/release ./pkg/status
 
 # These mostly compute. With the detector they run as in make test: without LONG_TESTS, and with fewer random draws.
+# TestCluster is left to make test, because the detector would slow down each of its thousand processes.
 RACE_SHORT_PACKAGES := ./plugin ./pkg/admission ./pkg/chart ./pkg/check ./pkg/gitrepo ./pkg/migrate ./pkg/schema ./pkg/secret
 
 # Many tests wait for an API server, so more of them run at once than there are cores.
@@ -198,7 +199,7 @@ test-long: controlplane ## Run the slowest tests, but for those of test-race
 test-race: controlplane ## Run the packages with concurrent code, with the race detector where there is a C compiler
 	@test -n '$(RACE)' || echo 'no C compiler here: running without the race detector'
 	$(if $(RACE),CGO_ENABLED=1) $(GO_TEST) $(RACE) $(RACE_PACKAGES)
-	$(if $(RACE),CGO_ENABLED=1) $(GO_TEST) $(RACE) -short -skip '$(LONG_TESTS)' $(RACE_SHORT_PACKAGES)
+	$(if $(RACE),CGO_ENABLED=1) $(GO_TEST) $(RACE) -short -skip '$(LONG_TESTS)|^TestCluster$$' $(RACE_SHORT_PACKAGES)
 
 # Each check draws ten triples.
 .PHONY: test-helm

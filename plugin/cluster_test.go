@@ -25,9 +25,6 @@ import (
 
 // TestCluster runs what wants a living cluster, one after the other, against one API server.
 func TestCluster(t *testing.T) {
-	if raceDetector {
-		t.Skip("the race detector would slow down each of a thousand processes; make test runs them")
-	}
 	t.Parallel() // it mostly waits, while TestScript computes
 	c := testcluster.Start(t)
 	t.Run("SameRepo", func(t *testing.T) { testSameRepo(t, c) })
