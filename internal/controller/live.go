@@ -67,7 +67,8 @@ func toApplication(object *unstructured.Unstructured) *argocd.Application {
 	return a
 }
 
-// liveFieldsDiffer reports whether two trimmed versions of an Application differ in what a liveApp is asked for.
+// liveFieldsDiffer reports whether two trimmed versions of an Application differ in their spec, status, annotations,
+// UID or deletion.
 func liveFieldsDiffer(old, now *unstructured.Unstructured) bool {
 	fields := func(a *unstructured.Unstructured) []any {
 		return []any{a.Object["spec"], a.Object["status"], a.GetAnnotations(), a.GetUID(), a.GetDeletionTimestamp()}

@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -86,7 +87,7 @@ func (r *round) publish(ctx context.Context) error {
 	}
 	published.commit = last.ID
 	published.changes = changes
-	published.schedule(r.Now(), result != nil && has(result.Findings, ruleChartMissing))
+	published.schedule(r.Now(), result != nil && has(result.Findings, check.RuleChart))
 	return nil
 }
 

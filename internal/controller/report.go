@@ -25,11 +25,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// The rules of the findings about apps that reconcile skips, and about charts that are not published.
+// The rules of reconcile's findings about apps that it skips.
 const (
-	ruleChartMissing = "chart-missing"
-	ruleNotMoved     = "app-not-in-git"
-	ruleOtherRepo    = "chart-repo-differs"
+	ruleNotMoved  = "app-not-in-git"
+	ruleOtherRepo = "chart-repo-differs"
 )
 
 const (

@@ -30,7 +30,7 @@ type ReconcileRequest struct {
 	// argocd.RootApp.
 	RootApp string
 	// GitSecret is the repo and branch that the platform's git Secret names, or zero if that is unknown. If the root app
-	// disagrees, no file follows, and the plan has a finding with RuleRepoDiffers.
+	// disagrees, no file follows, and the plan has a finding with argocd.RuleRepoDiffers.
 	GitSecret argocd.ValuesRepo
 	// Objects updates the -artifacts releases that are in git. AddArtifacts adds the others; SkipArtifacts ignores all.
 	Objects                     Objects

@@ -12,9 +12,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/reconcile"
 )
 
-// RuleRepoDiffers is the rule of the warning that the Application files do not follow the root app's repo.
-const RuleRepoDiffers = "values-repo-differs"
-
 // findValuesRepo sets the repo that the Application files follow: the root app's, unless the git Secret or a flag
 // names another. The operator changes both in a move, so one alone may be a mistake or only half of the move.
 func (in *planInput) findValuesRepo(apps []*argocd.Application, request ReconcileRequest) {
@@ -24,7 +21,7 @@ func (in *planInput) findValuesRepo(apps []*argocd.Application, request Reconcil
 		return
 	}
 	warn := func(message, next string) {
-		in.findings = append(in.findings, finding.Finding{Rule: RuleRepoDiffers, Severity: finding.Warning,
+		in.findings = append(in.findings, finding.Finding{Rule: argocd.RuleRepoDiffers, Severity: finding.Warning,
 			Message: "the Application files keep their values repo: the root app " + name + " syncs " + root.String() + ", " + message, Next: next})
 	}
 	flags := argocd.ValuesRepo{URL: request.Options.ValuesURL, Revision: request.Options.ValuesRevision}

@@ -61,7 +61,7 @@ func TestFilesFollowTheRootApp(t *testing.T) {
 				t.Errorf("the file is\n%s", text)
 			}
 			said := fmt.Sprint(result.Plan.Findings, appOf(result, "web").Findings)
-			if strings.Contains(said, workflow.RuleRepoDiffers) != tc.reported || strings.Contains(said+s.server.Git(t, "log", "-p", "main"), "kettle") {
+			if strings.Contains(said, argocd.RuleRepoDiffers) != tc.reported || strings.Contains(said+s.server.Git(t, "log", "-p", "main"), "kettle") {
 				t.Errorf("the findings are %s", said)
 			}
 			if tc.want.String() != unmoved.String() && !strings.HasPrefix(result.Message, "Follow the moved values repo") {

@@ -67,7 +67,7 @@ func (d *decision) warnNotFollowed(why string) {
 		d.Action = Skipped
 		d.Reason = reasonRepo
 	}
-	d.add(finding.Finding{Rule: "values-repo-differs", Severity: finding.Warning, File: d.file.path,
+	d.add(finding.Finding{Rule: argocd.RuleRepoDiffers, Severity: finding.Warning, File: d.file.path,
 		Message: "the app does not follow the root app to " + d.in.ValuesRepo.String() + ": " + why,
 		Next:    "set repoURL and targetRevision of the source with ref: " + layout.ValuesRef + " in this file"})
 }

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -70,7 +71,6 @@ func AwaitApps(ctx context.Context, push Push, names []string, timeout time.Dura
 }
 
 const (
-	refreshAnnotation = "argocd.argoproj.io/refresh"
 	// refreshRounds is the number of checks between refresh requests. One request is not always enough: a refresh that
 	// began before the push also removes the annotation.
 	refreshRounds = 10
@@ -176,10 +176,10 @@ func (w *waiter) containing(ctx context.Context, revisions []string) (string, er
 
 // refresh makes Argo CD resolve an Application's branches again.
 func (w *waiter) refresh(ctx context.Context, a *argocd.Application) error {
-	if a.Annotation(refreshAnnotation) != "" || w.round < w.refreshAt[a.Name()] {
+	if a.Annotation(argo.Refresh) != "" || w.round < w.refreshAt[a.Name()] {
 		return nil
 	}
-	request := steps.Patch(w.Cluster, a, steps.Annotate(a, refreshAnnotation, "normal"))
+	request := steps.Patch(w.Cluster, a, steps.Annotate(a, argo.Refresh, "normal"))
 	err := request(ctx, cluster.WriteOptions{Manager: steps.Manager})
 	if errors.Is(err, cluster.ErrChanged) || errors.Is(err, cluster.ErrNotFound) {
 		return nil // the next check reads the Application again

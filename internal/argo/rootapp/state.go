@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -30,7 +31,7 @@ func (w *waiter) unreadState(a *argocd.Application) string {
 	if why := causeSuffix(a); why != "" {
 		return state + why
 	}
-	if a.Annotation(refreshAnnotation) != "" {
+	if a.Annotation(argo.Refresh) != "" {
 		return state + " (its refresh is pending; check that argocd-application-controller runs)"
 	}
 	url, revision, ok := a.ValuesSource()
