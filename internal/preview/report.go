@@ -18,6 +18,8 @@ type Report struct {
 	Apps        []App  `json:"apps"`
 	// Unchanged counts the apps that were not rendered, because Argo CD gets the same input on both sides.
 	Unchanged int `json:"unchanged"`
+	// Notes holds what a reader must know to judge the report, and what belongs to no single app.
+	Notes []string `json:"notes,omitempty"`
 }
 
 // Differs reports whether an app is added, removed or changed, or fails to render.
@@ -43,7 +45,22 @@ const (
 	NotCompared Result = "not-compared"
 )
 
-// App is one Application. It can also be an ApplicationSet or a file whose Applications are unknown.
+// Cause classifies the reason why something was not compared.
+type Cause string
+
+// The causes.
+const (
+	CauseUnavailable Cause = "unavailable" // --fetch or --repo-map would give the chart or repo
+	CausePlugin      Cause = "plugin"
+	CauseGenerator   Cause = "generator"
+	CauseOperator    Cause = "operator" // the entry is a file that apl-operator reads
+	CauseUnowned     Cause = "unowned"  // the entry is a file that no known app reads
+	CauseLimit       Cause = "limit"
+	CauseOther       Cause = "other"
+)
+
+// App is one Application. It can also be an ApplicationSet, or a file whose effect is unknown. An Application that is
+// deleted and created again has two entries.
 type App struct {
 	// Name is the name of the Application or, for an app of the platform, namespace/release.
 	Name        string `json:"name"`
@@ -54,7 +71,10 @@ type App struct {
 	Result      Result `json:"result"`
 	// Reason explains why objects were not compared. Untouched is true if none of the app's inputs changed either.
 	Reason    string `json:"reason,omitempty"`
+	Cause     Cause  `json:"cause,omitempty"`
 	Untouched bool   `json:"untouched,omitempty"`
+	// Risks holds the risks for objects that are unknown. Those of a known object are in Objects.
+	Risks []Risk `json:"risks,omitempty"`
 	// Settings lists the changed fields of the Application itself, apart from its values.
 	Settings []Field           `json:"settings,omitempty"`
 	Values   []Field           `json:"values,omitempty"`
@@ -68,6 +88,8 @@ type Object struct {
 	manifest.ID
 	Change manifest.Change `json:"change"`
 	Hook   bool            `json:"hook,omitempty"`
+	// Recreated is true if the sync deletes a changed object, and creates it again.
+	Recreated bool `json:"recreated,omitempty"`
 	// Kept explains why a removed object stays in the cluster.
 	Kept string `json:"kept,omitempty"`
 	// Fields omits the labels that hold the chart's version. It is empty if only those changed.
@@ -92,6 +114,8 @@ type Field struct {
 type Risk struct {
 	Kind   RiskKind `json:"kind"`
 	Detail string   `json:"detail,omitempty"`
+	// Condition is set if the effect depends on something that git does not tell, such as a sync by hand.
+	Condition string `json:"condition,omitempty"`
 }
 
 // RiskKind classifies a Risk.
