@@ -86,18 +86,18 @@ func (c *comparison) risks(o Object, before, after object, differences []manifes
 			immutable = append(immutable, c.Detector.MaskPath(d.Path[:min(2, len(d.Path))]).String())
 		}
 		if d.Breaking != "" {
-			out = append(out, Risk{BreakingCRD, d.Breaking})
+			out = append(out, Risk{Kind: BreakingCRD, Detail: d.Breaking})
 		}
 		restarts = restarts || len(d.Path) > 1 && d.Path[0].Key == "spec" && d.Path[1].Key == "template"
 	}
 	if len(immutable) > 0 {
-		out = append(out, Risk{Immutable, strings.Join(slices.Compact(immutable), ", ")})
+		out = append(out, Risk{Kind: Immutable, Detail: strings.Join(slices.Compact(immutable), ", ")})
 	} else if restarts && !o.Hook && rolls(o.ID, after) {
 		out = append(out, Risk{Kind: Restart})
 	}
 	was, is := images(before, "", map[string]string{}), images(after, "", map[string]string{})
 	for _, container := range slices.Sorted(maps.Keys(is)) {
-		risk := Risk{Image, phrase.Join(" → ", was[container], is[container])}
+		risk := Risk{Kind: Image, Detail: phrase.Join(" → ", was[container], is[container])}
 		if was[container] != is[container] && !slices.Contains(out, risk) {
 			out = append(out, risk)
 		}
