@@ -110,10 +110,15 @@ func (c *connection) client() (*cluster.Client, error) {
 
 // namespace returns the namespace of Argo CD. It ignores the namespace of the kubeconfig's context.
 func (c *connection) namespace() string {
-	if c != nil && *c.flags.Namespace != "" {
-		return *c.flags.Namespace
+	return cmp.Or(c.namedNamespace(), argocd.Namespace)
+}
+
+// namedNamespace returns the value of --namespace, which is "" unless the user set it.
+func (c *connection) namedNamespace() string {
+	if c == nil {
+		return ""
 	}
-	return argocd.Namespace
+	return *c.flags.Namespace
 }
 
 // args returns the flags that select the cluster, without credentials, to append to a suggested command.

@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
@@ -22,12 +23,13 @@ import (
 type baseFlags struct {
 	revision, schemaDir string
 	repos               []string
-	fetch               bool
+	fetch, mergeBase    bool
 	target              objectFlags
 }
 
 func (b *baseFlags) add(f flags) {
 	f.StringVar(&b.revision, "base", "", "compare the work tree with this git revision, without a cluster")
+	f.BoolVar(&b.mergeBase, "merge-base", false, "with --base, compare with the common ancestor; the same as REV...")
 	f.BoolVar(&b.fetch, "fetch", false, "with --base, fetch charts and repos that are not found locally")
 	f.StringArrayVar(&b.repos, "repo-map", nil, "with --base, read a repo from a clone, as URL=DIR; repeatable")
 	f.schemaDir(&b.schemaDir)
@@ -62,10 +64,14 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 	result, err := preview.Run(ctx, repo, preview.Request{
 		Apps: names, Outside: outside, Helm: o.helm, Schemas: schemas, Detector: secret.New(),
 		KubeVersion: cmp.Or(b.target.KubeVersion, workflow.BuiltInKubernetes), APIVersions: b.target.APIVersions,
-		Progress: func(done, total int) { o.streams.Progress("comparing", done, total) },
+		ArgoNamespace: o.connection.namedNamespace(),
+		Progress:      func(done, total int) { o.streams.Progress("comparing", done, total) },
 	})
 	if err != nil {
 		return err
+	}
+	if result.Behind != nil && !o.humanReadable() {
+		o.warn("%s", view.Behind(result))
 	}
 	r := o.view().Preview(result)
 	incomplete := result.Incomplete() && !result.Differs()
@@ -83,7 +89,7 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 
 func (o *diffOptions) openSides(ctx context.Context) (*source.Repo, error) {
 	options := source.Options{
-		Dir: cmp.Or(o.repo.dir, "."), Base: o.base.revision, Map: map[string]string{},
+		Dir: cmp.Or(o.repo.dir, "."), Base: o.base.revision, MergeBase: o.base.mergeBase, Map: map[string]string{},
 		Charts: o.charts.dir, Cache: o.charts.cacheDir(), Fetch: o.base.fetch, Helm: o.helm,
 	}
 	for _, entry := range o.base.repos {

@@ -38,6 +38,11 @@ type Request struct {
 	Schemas     *schema.Cache
 	Detector    *secret.Detector
 	Progress    func(done, total int) // may be nil; calls never overlap
+	// Ignored reports whether the base's .apl.yaml keeps a file from being listed as unowned. The path starts at the
+	// top of the work tree. It may be nil.
+	Ignored func(path string) bool
+	// ArgoNamespace is the namespace of Argo CD, or "" if the user did not name it.
+	ArgoNamespace string
 }
 
 type run struct {
@@ -55,6 +60,7 @@ func Run(ctx context.Context, repo *source.Repo, request Request) (*Report, erro
 		return nil, err
 	}
 	report := &Report{APIVersion: compare.APIVersion, Kind: "ChangeReport", Base: repo.Commit, Helm: r.Helm.Version(), KubeVersion: r.KubeVersion, Apps: []App{}}
+	report.Behind = repo.Behind
 	var (
 		group errgroup.Group
 		lock  sync.Mutex

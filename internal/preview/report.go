@@ -3,6 +3,7 @@ package preview
 import (
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
@@ -12,6 +13,8 @@ type Report struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`
 	Base       string `json:"base"` // the commit
+	// Behind is set if the base has commits that the work tree lacks.
+	Behind *source.Behind `json:"behind,omitempty"`
 	// Helm and KubeVersion are the versions that charts were rendered with and for.
 	Helm        string `json:"helm"`
 	KubeVersion string `json:"kubeVersion"`

@@ -28,6 +28,7 @@ var ErrUnavailable = errors.New("not available")
 // Options configures Open.
 type Options struct {
 	Dir, Base     string            // any folder of a clone, and any revision that git takes
+	MergeBase     bool              // compares with the common ancestor of Base and the work tree
 	Map           map[string]string // folders of clones by URL; the repo's own folder makes the URL this repo
 	Charts, Cache string            // --charts, and the chart cache if it is not the default one
 	Fetch         bool              // allows the network
@@ -40,6 +41,9 @@ type Repo struct {
 	Commit     string // of Base
 	Changed    bool   // some file differs
 	Root       string // the top of the work tree
+
+	// Behind is nil unless Commit has commits that the work tree lacks.
+	Behind *Behind
 
 	options     Options
 	temp        string

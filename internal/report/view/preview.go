@@ -21,6 +21,7 @@ func (v View) Preview(p *preview.Report) *report.Report {
 	errs, rest := splitErrors(findings)
 	summary, risks, severe := v.risks(p.Apps)
 	r := &report.Report{Verdict: previewVerdict(p), Outcome: summary, Failed: len(errs) > 0 || severe, RuleURL: finding.RuleURL}
+	r.Outcome = phrase.Join(" ", Behind(p), r.Outcome)
 	r.Add(report.Group{Findings: errs})
 	r.Add(risks...)
 	r.Add(report.Group{Findings: rest}, v.notCompared(p.Apps, false))
