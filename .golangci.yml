@@ -55,13 +55,13 @@ linters:
             - "${config-path}/{cmd,config,internal,pkg,plugin,webhook}/**"
             - "!$test"
             - &nouns "!${config-path}/{pkg/app,pkg/argocd,pkg/artifact,pkg/config,pkg/finding,pkg/layout,pkg/manifest,pkg/schema,pkg/secret,pkg/settings,pkg/stream,pkg/submission,pkg/valuefile,pkg/values,internal/argo,internal/argo/compareoptions,internal/controller/manifests,internal/helm,internal/helm/valuesinput,internal/instances/api/apps,internal/instances/api/ops,internal/kube,internal/platform,internal/platform/githost,internal/platform/excepted,internal/platform/rawvalues,internal/redact,internal/redact/mask,internal/text/charset,internal/text/jsonnum,internal/text/phrase,internal/text/suggest,internal/trust}/*.go"
-            - &edges "!${config-path}/{pkg/backup,pkg/chart,pkg/cluster,pkg/gitrepo,pkg/gitrepo/internal/gitconfig,pkg/gitrepo/internal/gitmatch,pkg/live,pkg/release,internal/argo/liveapps,internal/argo/pause,internal/controller/state,internal/git/gitcmd,internal/git/procgroup,internal/git/stall,internal/helm/checkout,internal/helm/sdk,internal/platform/operator,internal/platform/repofiles,internal/platform/valuesrepo,internal/preview/source}/*.go"
+            - &edges "!${config-path}/{pkg/backup,pkg/chart,pkg/cluster,pkg/gitrepo,pkg/gitrepo/internal/gitconfig,internal/git/gitmatch,pkg/live,pkg/release,internal/argo/liveapps,internal/argo/pause,internal/controller/state,internal/git/gitcmd,internal/git/procgroup,internal/git/stall,internal/helm/checkout,internal/helm/sdk,internal/platform/operator,internal/platform/repofiles,internal/platform/valuesrepo,internal/preview/source}/*.go"
             - &rules "!${config-path}/{pkg/admission,pkg/catalog,pkg/check,pkg/inventory,pkg/scan,internal/helm/helmdiff,internal/helm/trial,internal/instances,internal/kube/apicheck,internal/platform/appgate,internal/platform/confignames,internal/platform/repotree}/*.go"
             - &views "!${config-path}/{pkg/compare,pkg/drift,pkg/origin,pkg/preflight,pkg/status,internal/helm/proof,internal/platform/applied}/*.go"
             - &moves "!${config-path}/{pkg/bootstrap,pkg/collect,pkg/export,pkg/handoff,pkg/handover,pkg/migrate,pkg/publish,pkg/reconcile,pkg/remove,pkg/rollback,internal/argo/appset,internal/argo/rootapp,internal/environments,internal/git,internal/git/clone,internal/instances/controller,internal/instances/run,internal/kube/steps,internal/preview}/*.go"
             - &workflows "!${config-path}/{internal/editor,internal/workflow,internal/workflow/recording}/*.go"
             - &commands "!${config-path}/{cmd/apl-controller,cmd/apl-webhook,cmd/kubectl-apl,cmd/kubectl-apl/internal/notranslations,config,internal/controller,internal/report,internal/report/rules,internal/report/view,plugin,plugin/printer,webhook}/*.go"
-            - &tests "!${config-path}/{pkg/gitrepo/internal/gittest,internal/test/e2e,internal/test/gitserver,internal/test/testcluster}/*.go"
+            - &tests "!${config-path}/{internal/test/gittest,internal/test/e2e,internal/test/gitserver,internal/test/testcluster}/*.go"
           allow:
             - give-this-package-a-layer-in-.golangci.yml
         edges:
@@ -73,7 +73,7 @@ linters:
             - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/cluster$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/gitrepo$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gitconfig$, desc: *upward}
-            - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gitmatch$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/git/gitmatch$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/live$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/release$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps$, desc: *upward}

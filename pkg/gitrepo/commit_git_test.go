@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
 )
 
 // hook installs a hook that runs a script.

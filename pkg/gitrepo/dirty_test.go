@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
 )
 
 func TestDirty(t *testing.T) { bothWays(t, testDirty) }

@@ -17,8 +17,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gittest"
 )
 
 // upstream is a repo with two branches, tags of both kinds, and a history.

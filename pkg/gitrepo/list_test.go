@@ -7,7 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
 )
 
 // TestList holds that all files of the work tree below a folder are listed, committed or not, and that nothing outside of it is.

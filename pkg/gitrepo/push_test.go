@@ -15,7 +15,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
 )
 
 const token = "S3cr3tTok"

@@ -15,8 +15,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitmatch"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gitconfig"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gitmatch"
 )
 
 const (

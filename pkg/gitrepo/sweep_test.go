@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
 )
 
 // A process that is killed cannot remove its temporary files. The next one does, and takes care what else has such names.

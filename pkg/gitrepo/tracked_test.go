@@ -3,7 +3,7 @@ package gitrepo
 import (
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
 )
 
 // TestTrackedFiles holds what is listed of the remote's branch to what was pushed there, also where only git reads the

@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gitmatch"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitmatch"
 )
 
 // Env looks up an environment variable, like os.LookupEnv.

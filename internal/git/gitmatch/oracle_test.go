@@ -13,8 +13,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gitmatch"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo/internal/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitmatch"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
 )
 
 // drawPattern makes patterns of the parts that git treats specially, well-formed or not.
