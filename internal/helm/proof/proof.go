@@ -99,17 +99,17 @@ func (c Comparison) Run(ctx context.Context) (Result, error) {
 	if len(differences)+len(noise) == 0 {
 		return r, nil
 	}
-	secrets := c.secrets()
+	masker := c.masker()
 	for _, x := range differences {
 		if x.Immutable {
-			r.Immutable = append(r.Immutable, secrets.Hide(x.Object.String()+" "+c.maskedPath(x)))
+			r.Immutable = append(r.Immutable, maskedField(x, masker))
 		}
 		if x.Breaking != "" {
 			r.Breaking = append(r.Breaking, x.Object.String()+": "+x.Breaking)
 		}
 	}
-	r.Count, r.Differences = len(differences), c.maskedDifferences(differences, secrets)
-	r.Random = c.random(noise, secrets)
+	r.Count, r.Differences = len(differences), maskedDifferences(differences, masker)
+	r.Random = randomFields(noise, masker)
 	return r, nil
 }
 

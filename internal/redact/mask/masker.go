@@ -1,0 +1,99 @@
+package mask
+
+import (
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Masker prepares the paths and values of a comparison for a report.
+type Masker struct {
+	Secrets
+	detector *secret.Detector
+}
+
+// New returns a Masker for the secrets that the detector finds in the compared trees.
+func New(detector *secret.Detector, trees ...map[string]any) *Masker {
+	return &Masker{Secrets: Find(detector, trees...), detector: detector}
+}
+
+// Path returns a copy of path with the secrets in its keys masked.
+func (m *Masker) Path(path values.Path) values.Path {
+	out := m.detector.MaskPath(path)
+	for i := range out {
+		out[i].Key = m.Hide(out[i].Key)
+	}
+	return out
+}
+
+// PathText formats a path without its secrets. An empty path gives an empty text.
+func (m *Masker) PathText(path values.Path) string {
+	if len(path) == 0 {
+		return ""
+	}
+	return m.Hide(m.detector.MaskPath(path).String())
+}
+
+// Covers reports whether one of the values that a path has is a secret, is part of one, or contains one.
+func (m *Masker) Covers(path values.Path, versions ...any) bool {
+	return m.Hides(m.detector.MaskPath(path), versions)
+}
+
+// Reveals reports whether a value is covered, or looks like a secret by itself and its path. Unlike Covers, it also
+// judges values that are not from the compared trees.
+func (m *Masker) Reveals(path values.Path, value any) bool {
+	if value == nil {
+		return false
+	}
+	if m.Covers(path, value) {
+		return true
+	}
+	tree := value
+	for _, step := range slices.Backward(path) {
+		if step.IsIndex {
+			tree = []any{tree}
+			continue
+		}
+		tree = map[string]any{step.Key: tree}
+	}
+	if root, ok := tree.(map[string]any); ok && len(m.detector.Scan(root)) > 0 {
+		return true
+	}
+	text, ok := value.(string)
+	return ok && len(m.detector.ScanText(text)) > 0
+}
+
+// Pair returns the two values of a changed field as short JSON. A nil value is absent, and gives an empty text. If
+// either value reveals a secret, both are masked, because one can give away the other.
+func (m *Masker) Pair(path values.Path, before, after any) (shownBefore, shownAfter string) {
+	if m.Reveals(path, before) || m.Reveals(path, after) {
+		return redact.Mask, redact.Mask
+	}
+	shownBefore, shownAfter = Shorten(before, after)
+	if before == nil {
+		shownBefore = ""
+	}
+	if after == nil {
+		shownAfter = ""
+	}
+	return shownBefore, shownAfter
+}
+
+// Shorten returns two values as short JSON. If they are long, it drops most of their common prefix, so that the
+// difference stays visible.
+func Shorten(before, after any) (string, string) {
+	const long, around = 60, 20
+	a, b := phrase.JSON(before), phrase.JSON(after)
+	x, y := []rune(a), []rune(b)
+	same := 0
+	for same < min(len(x), len(y)) && x[same] == y[same] {
+		same++
+	}
+	if len(x) <= long && len(y) <= long || same <= around {
+		return phrase.Short(a), phrase.Short(b)
+	}
+	return phrase.Short("..." + string(x[same-around:])), phrase.Short("..." + string(y[same-around:]))
+}
