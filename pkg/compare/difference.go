@@ -1,6 +1,9 @@
 package compare
 
-import "github.com/kubectl-apl/kubectl-apl/pkg/values"
+import (
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
 
 // Change describes how syncing the repo would change a value or an object in the cluster.
 type Change string
@@ -27,13 +30,13 @@ func (c *Comparer) differences(live, repo map[string]any) []Difference {
 	if values.Equal(live, repo) {
 		return nil
 	}
-	d := differ{masker: newMasker(c.Detector, live, repo)}
+	d := differ{masker: mask.New(c.Detector, live, repo)}
 	d.maps(live, repo, nil)
 	return d.found
 }
 
 type differ struct {
-	masker *masker
+	masker *mask.Masker
 	found  []Difference
 }
 
@@ -47,7 +50,7 @@ func (d *differ) maps(live, repo map[string]any, path values.Path) {
 		at := path.Key(key)
 		enter := isMap && both && len(beforeMap) > 0 && len(afterMap) > 0
 		switch {
-		case enter && !d.masker.masksWhole(d.masker.path(at)):
+		case enter && !d.masker.MasksWhole(d.masker.Path(at)):
 			d.maps(beforeMap, afterMap, at)
 		case !inLive:
 			d.add(at, Added, nil, after)
@@ -60,8 +63,16 @@ func (d *differ) maps(live, repo map[string]any, path values.Path) {
 }
 
 func (d *differ) add(path values.Path, change Change, live, repo any) {
-	shown := d.masker.path(path)
+	shown := d.masker.Path(path)
 	out := Difference{At: shown, Path: shown.String(), Change: change}
-	out.Live, out.Repo = d.masker.pair(shown, change, live, repo)
+	out.Live, out.Repo = maskedPair(d.masker, shown, change, live, repo)
 	d.found = append(d.found, out)
+}
+
+// maskedPair returns masked copies of the two values at a masked path.
+func maskedPair(m *mask.Masker, path values.Path, change Change, live, repo any) (shownLive, shownRepo any) {
+	if change != Changed {
+		return m.Tree(path, live), m.Tree(path, repo)
+	}
+	return m.Trees(path, live, repo)
 }

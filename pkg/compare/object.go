@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
@@ -28,11 +29,11 @@ func (c *Comparer) object(id manifest.ID, live, repo map[string]any, known secre
 	if live != nil && repo != nil && values.Equal(live, repo) {
 		return nil
 	}
-	m := newMasker(c.Detector, live, repo)
-	m.found.AddTexts(known)
+	m := mask.New(c.Detector, live, repo)
+	m.AddTexts(known)
 	for _, tree := range []map[string]any{live, repo} {
 		for _, path := range manifest.SecretFields(tree) {
-			m.found.Add(m.path(path))
+			m.Add(m.Path(path))
 		}
 	}
 	out := &Object{ID: id, Change: Changed}
@@ -46,7 +47,7 @@ func (c *Comparer) object(id manifest.ID, live, repo map[string]any, known secre
 		d.maps(live, repo, nil)
 		out.Differences = d.found
 	}
-	shownLive, shownRepo := m.pair(nil, out.Change, live, repo)
+	shownLive, shownRepo := maskedPair(m, nil, out.Change, live, repo)
 	if live != nil {
 		out.live, _ = shownLive.(map[string]any)
 	}
