@@ -105,7 +105,7 @@ func (d *decision) readBack(managed, custom []byte) *values.Document {
 
 // listCustom adds the keys that the custom file sets to d.Custom. The base argument holds the managed values.
 func (d *decision) listCustom(base map[string]any, doc *values.Document) {
-	isSecret := d.secretTest(base, doc.Values, values.Merge(base, doc.Values))
+	masker := d.masker(base, doc.Values, values.Merge(base, doc.Values))
 	for _, leaf := range values.Leaves(doc.Values, nil) {
 		if len(leaf.Path) == 0 {
 			continue
@@ -117,7 +117,7 @@ func (d *decision) listCustom(base map[string]any, doc *values.Document) {
 		}
 		managed, isSet := values.Lookup(base, leaf.Path)
 		o := Override{Path: path.String(), Managed: phrase.JSON(managed), Custom: phrase.JSON(leaf.Value)}
-		if isSecret(path, []any{managed, leaf.Value}) {
+		if masker().Covers(leaf.Path, managed, leaf.Value) {
 			o.Managed, o.Custom = redact.Mask, redact.Mask
 		}
 		if !isSet {

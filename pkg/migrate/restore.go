@@ -85,13 +85,13 @@ func (d *decision) restoreOverrides(kept *values.Document, liveOverrides map[str
 			Next:    "leave out --exact to apply it again, or commit its removal to discard it"})
 		return
 	}
-	isSecret := d.secretTest(before, after)
+	masker := d.masker(before, after)
 	for _, at := range changed {
 		was, wasSet := values.Lookup(before, at)
 		is, _ := values.Lookup(after, at)
 		masked := d.detector.MaskPath(at)
 		difference := ProofDifference{Change: string(manifest.Changed), Path: masked.String(), Before: phrase.Value(was), After: phrase.Value(is)}
-		if isSecret(masked, []any{was, is}) {
+		if masker().Covers(at, was, is) {
 			difference.Before = redact.Mask
 			difference.After = redact.Mask
 		}

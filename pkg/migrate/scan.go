@@ -44,9 +44,7 @@ func (d *decision) addSecrets(found []finding.Finding) {
 	}
 }
 
-// secretTest returns a predicate that takes a masked path and its value. The predicate reports whether the value is,
-// contains or repeats a secret from the given trees. The trees are searched on its first call.
-func (d *decision) secretTest(trees ...map[string]any) func(values.Path, any) bool {
-	search := sync.OnceValue(func() mask.Secrets { return mask.Find(d.detector, trees...) })
-	return func(path values.Path, value any) bool { return search().Hides(path, value) }
+// masker returns a function that gives the masker for trees of values. The trees are searched on its first call.
+func (d *decision) masker(trees ...map[string]any) func() *mask.Masker {
+	return sync.OnceValue(func() *mask.Masker { return mask.New(d.detector, trees...) })
 }

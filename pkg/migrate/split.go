@@ -97,11 +97,11 @@ func (d *decision) mayPin(ctx context.Context) bool {
 // listIntroduced fills d.Introduced. The keys at the listed paths get the effect Inexpressible, and all other keys get
 // the given effect.
 func (d *decision) listIntroduced(effect Effect, inexpressible []values.Path) {
-	isSecret := d.secretTest(d.live.Values, d.managed.Values)
+	masker := d.masker(d.live.Values, d.managed.Values)
 	for _, leaf := range d.diff.Introduced {
 		path := d.detector.MaskPath(leaf.Path)
 		i := Introduced{Path: path.String(), Value: phrase.Value(leaf.Value), Effect: effect}
-		if isSecret(path, leaf.Value) {
+		if masker().Covers(leaf.Path, leaf.Value) {
 			i.Value = redact.Mask
 		}
 		if slices.ContainsFunc(inexpressible, func(p values.Path) bool { return p.Compare(leaf.Path) == 0 }) {
