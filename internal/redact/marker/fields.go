@@ -1,0 +1,90 @@
+package marker
+
+import (
+	"context"
+	"math"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Fields holds paths in rendered objects. The empty path stands for an object whose name is concerned.
+type Fields map[manifest.ID][]values.Path
+
+// Fields returns the fields that the given values are written to, in whatever form. It takes one render if the chart
+// accepts their markers. It cannot follow a key, nor a value for which the chart accepts no marker.
+func (r Release) Fields(ctx context.Context, secrets []Value) Fields {
+	s := &search{Release: r}
+	found := Fields{}
+	s.follow(ctx, slices.DeleteFunc(slices.Clone(secrets), func(v Value) bool { return v.IsKey }), found)
+	return found
+}
+
+func (s *search) follow(ctx context.Context, group []Value, found Fields) {
+	switch {
+	case len(group) == 1:
+		for _, pair := range group[0].markers() {
+			if s.addFields(ctx, found, marked{group[0], pair[0]}) == nil {
+				return
+			}
+		}
+	case len(group) > 1 && s.addFields(ctx, found, bestMarkers(group)...) != nil:
+		s.follow(ctx, group[:len(group)/2], found)
+		s.follow(ctx, group[len(group)/2:], found)
+	}
+}
+
+// addFields adds the fields that the markers change.
+func (s *search) addFields(ctx context.Context, found Fields, markers ...marked) error {
+	documents, err := s.renderWith(ctx, markers)
+	if err != nil {
+		return err
+	}
+	originals, err := manifest.Objects(without(s.Rendered, documents))
+	if err != nil {
+		return err
+	}
+	changed, err := manifest.Objects(without(documents, s.Rendered))
+	if err != nil {
+		return err
+	}
+	for _, original := range originals {
+		i := slices.IndexFunc(changed, func(o manifest.Object) bool { return o.ID == original.ID })
+		if i < 0 {
+			found[original.ID] = append(found[original.ID], nil)
+			continue
+		}
+		for _, path := range values.Differences(original.Tree, changed[i].Tree, math.MaxInt) {
+			before, _ := values.Lookup(original.Tree, path)
+			after, _ := values.Lookup(changed[i].Tree, path)
+			found[original.ID] = append(found[original.ID], changedItems(path, before, after)...)
+		}
+	}
+	return nil
+}
+
+// changedItems narrows a difference between two lists of scalars, such as a container's args, to its items.
+func changedItems(path values.Path, before, after any) []values.Path {
+	was, _ := before.([]any)
+	is, _ := after.([]any)
+	if len(was) == 0 || len(was) != len(is) {
+		return []values.Path{path}
+	}
+	var out []values.Path
+	for i := range was {
+		if !values.Equal(was[i], is[i]) {
+			out = append(out, path.Index(i))
+		}
+	}
+	return out
+}
+
+// without returns the documents that the others lack.
+func without(documents, others []manifest.Text) []manifest.Text {
+	shared := map[string]bool{}
+	for _, other := range others {
+		shared[other.Content] = true
+	}
+	return slices.DeleteFunc(slices.Clone(documents), func(document manifest.Text) bool { return shared[document.Content] })
+}

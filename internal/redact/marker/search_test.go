@@ -1,0 +1,185 @@
+package marker_test
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+	"testing/fstest"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+const secret = "apiVersion: v1\nkind: Secret\nmetadata: {name: web}\nstringData:\n  "
+
+// release loads a chart with one template and further files. It counts the renders after the first.
+func release(t *testing.T, template, supplied string, files map[string]string) (marker.Release, *int) {
+	t.Helper()
+	folder := fstest.MapFS{
+		"Chart.yaml":       {Data: []byte("{apiVersion: v2, name: web, version: 1.0.0}\n")},
+		"templates/a.yaml": {Data: []byte(template)},
+	}
+	for name, text := range files {
+		folder[name] = &fstest.MapFile{Data: []byte(text)}
+	}
+	dir := t.TempDir()
+	if err := os.CopyFS(filepath.Join(dir, "web"), folder); err != nil {
+		t.Fatal(err)
+	}
+	loaded, err := chart.NewFolder(dir).Load("web")
+	if err != nil {
+		t.Fatal(err)
+	}
+	doc, err := values.Parse("values", []byte(supplied))
+	if err != nil {
+		t.Fatal(err)
+	}
+	renders := -1
+	r := marker.Release{Supplied: doc.Values}
+	r.Render = func(ctx context.Context, supplied map[string]any) ([]manifest.Text, error) {
+		renders++
+		documents, err := loaded.Render(ctx, chart.Rendering{Release: "web", KubeVersion: "1.34.0", Values: supplied})
+		texts, _ := proof.Applied(documents, "")
+		return texts, err
+	}
+	if r.Effective, err = loaded.Effective(doc.Values); err != nil {
+		t.Fatal(err)
+	}
+	if r.Rendered, err = r.Render(t.Context(), doc.Values); err != nil {
+		t.Fatal(err)
+	}
+	return r, &renders
+}
+
+func paths(found []marker.Value) []string {
+	var out []string
+	for _, v := range found {
+		out = append(out, v.Path.String())
+	}
+	slices.Sort(out)
+	return out
+}
+
+func TestSecrets(t *testing.T) {
+	for name, c := range map[string]struct {
+		template, values string
+		files            map[string]string
+		want             []string
+	}{
+		"a hash does not show the marker, but changes with it": {
+			template: secret + "a: {{ .Values.a | sha256sum }}", values: "{a: walnut, b: ferry}", want: []string{"a"}},
+		"a template may take only a part of a value": {
+			template: secret + "a: {{ .Values.a | trunc 3 }}{{ (urlParse .Values.b).host }}", values: "{a: walnut, b: 'http://ferry/x'}", want: []string{"a", "b"}},
+		"a parsed text gives nothing for any marker": {
+			template: secret + "a: x{{ (fromYaml .Values.a).login }}", values: "{a: 'login: walnut'}", want: []string{"a"}},
+		"a number can be a password, and a small one counts something": {
+			template: secret + "a: x{{ .Values.pin }}{{ .Values.big }}{{ range until (int .Values.replicas) }}h{{ end }}",
+			values:   "{pin: 4821, big: 123456789012345678901, replicas: 3, port: 8080}", want: []string{"big", "pin"}},
+		"a value without letters has markers too": {
+			template: secret + "a: {{ .Values.a | b64enc }}", values: "{a: '!?', b: '?!'}", want: []string{"a"}},
+		"names, labels and the keys of entries are public": {
+			template: "apiVersion: v1\nkind: Secret\nmetadata: {name: {{ .Values.name }}, labels: {v: {{ .Values.tag }}}}\nstringData: { {{ .Values.key }}: x}",
+			values:   "{name: shop, tag: v1.2.3, key: login}"},
+		"a condition only compares": {
+			template: secret + `a: x{{ if eq .Values.mode "cluster" }}y{{ end }}{{ if semverCompare ">=1.3" .Values.tag }}z{{ end }}{{ if .Values.tls }}s{{ end }}`,
+			values:   "{mode: cluster, tag: v1.2.3, tls: true}"},
+		"a marker that turns the Secret off hides no other value": {
+			template: "{{ if eq .Values.mode \"basic\" }}\n" + secret + "a: {{ .Values.z | b32enc }}\n{{ end }}", values: "{mode: basic, z: walnut}", want: []string{"z"}},
+		"a value whose markers all fail is not cleared": {
+			template: secret + `a: x{{ if ne .Values.a "walnut" }}{{ fail "no" }}{{ end }}`, values: "{a: walnut, b: ferry}", want: []string{"a"}},
+		"nor is one whose markers break the schema": {
+			template: secret + "a: {{ .Values.a | sha1sum }}", values: "{a: walnut, b: ferry}", want: []string{"a"},
+			files: map[string]string{"values.schema.json": `{"properties": {"a": {"enum": ["walnut"]}}}`}},
+		"an empty text is the last marker": {
+			template: secret + `a: x{{ if not (has .Values.a (list "" "small")) }}{{ fail "no" }}{{ end }}`, values: "{a: small}"},
+		"a generated key is a secret if it is written, and a word names a setting": {
+			template: secret + "a: {{ toYaml .Values.users | sha1sum }}\n  b: x{{ .Values.hosts.k3j4h5g6f7.tls }}",
+			values:   "{users: {q8w7e6r5t4: true, limit: true}, hosts: {k3j4h5g6f7: {tls: true}}}", want: []string{"users.q8w7e6r5t4"}},
+		"an item of a default list": {
+			template: secret + "a: {{ (index .Values.list 1).x | sha1sum }}", want: []string{"list[1].x"},
+			files: map[string]string{"values.yaml": "list: [{x: ferry}, {x: walnut, z: other}]"}},
+		"a subchart's default, and a global": {
+			values: "global: {g: walnut, h: ferry}", want: []string{"db.a", "global.g"},
+			files: map[string]string{
+				"charts/db/Chart.yaml":       "{apiVersion: v2, name: db, version: 1.0.0}",
+				"charts/db/values.yaml":      "{a: lantern, b: meadow}",
+				"charts/db/templates/a.yaml": secret + "a: {{ print .Values.a .Values.global.g | sha1sum }}"}},
+		"a hook, and a Secret template in another object": {
+			template: "apiVersion: v1\nkind: Secret\nmetadata: {name: h, annotations: {helm.sh/hook: pre-install}}\ndata: {a: {{ .Values.a | b64enc }}}\n---\n" +
+				"apiVersion: x/v1\nkind: Policy\nmetadata: {name: p}\nspec: {c: {{ .Values.c }}, generate: {kind: Secret, stringData: {b: {{ .Values.b | upper }}}}}",
+			values: "{a: walnut, b: ferry, c: meadow}", want: []string{"a", "b"}},
+		"a value that is a template stays one": {
+			template: secret + "a: {{ tpl .Values.a . | sha1sum }}\n# {{ tpl .Values.c . }}",
+			values:   "{a: '{{ .Values.b }}', b: walnut, c: 'x-{{ .Release.Name }}'}", want: []string{"a", "b"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r, _ := release(t, c.template, c.values, c.files)
+			if diff := cmp.Diff(c.want, paths(r.Secrets(t.Context(), marker.Values(r.Effective)))); diff != "" {
+				t.Error(diff)
+			}
+		})
+	}
+}
+
+func TestAcceptedContentClearsAValue(t *testing.T) {
+	r, _ := release(t, secret+`a: x{{ if not (has .Values.a (list "single" "replicated")) }}{{ fail "no" }}{{ end }}`, "{a: single}", nil)
+	candidates := marker.Values(r.Effective)
+	candidates[0].Accepted = "replicated"
+	if found := r.Secrets(t.Context(), candidates); len(found) > 0 {
+		t.Errorf("got %v", paths(found))
+	}
+}
+
+func TestRenders(t *testing.T) {
+	var supplied string
+	for i := range 512 {
+		supplied += fmt.Sprintf("k%d: word\n", i)
+	}
+	for name, c := range map[string]struct {
+		template      string
+		secrets, most int
+	}{
+		"without a Secret, there is nothing to test": {"apiVersion: v1\nkind: Pod\nmetadata: {name: a}", 0, 0},
+		"one render clears all":                      {secret + "a: x", 0, 1},
+		"one secret takes two for each halving":      {secret + "a: {{ .Values.k77 }}", 1, 20},
+		"what is left at the limit is secret":        {secret + "a: {{ toYaml .Values | sha1sum }}", 512, 100},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r, renders := release(t, c.template, supplied, nil)
+			found := r.Secrets(t.Context(), marker.Values(r.Effective))
+			if len(found) != c.secrets || *renders > c.most {
+				t.Errorf("%d secrets in %d renders, want %d in at most %d", len(found), *renders, c.secrets, c.most)
+			}
+		})
+	}
+}
+
+func TestFields(t *testing.T) {
+	const template = `apiVersion: v1
+kind: Pod
+metadata: {name: web}
+spec:
+  args: [{{ .Values.public }}, {{ .Values.a | replace "a" "4" }}]
+  host: {{ .Values.public }}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: job-{{ .Values.a }}}
+{{ if ne .Values.fixed "only" }}{{ fail "no" }}{{ end }}`
+	r, _ := release(t, template, "{a: walnut, fixed: only, public: ferry}", nil)
+	want := marker.Fields{
+		{Kind: "Pod", Name: "web"}:        {values.Path{}.Key("spec").Key("args").Index(1)},
+		{Kind: "Pod", Name: "job-walnut"}: {nil},
+	}
+	if diff := cmp.Diff(want, r.Fields(t.Context(), marker.Values(r.Effective)[:2])); diff != "" {
+		t.Error(diff)
+	}
+}

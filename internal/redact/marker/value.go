@@ -1,0 +1,169 @@
+package marker
+
+import (
+	"maps"
+	"math"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Value is a string or a number in a chart's values, or the key of a map.
+type Value struct {
+	Path values.Path
+	// Content is the value, or the last key of the path if IsKey is set.
+	Content any
+	IsKey   bool
+	// Accepted may hold another content that the chart is likely to accept, such as that of an earlier commit. It is the
+	// last resort for a chart that rejects made-up values.
+	Accepted any
+}
+
+// Text returns the content as it is written in a values file.
+func (v Value) Text() string { return mask.Spellings(v.Content)[0] }
+
+// smallestSecret is the smallest number that can be a secret. Smaller ones count replicas, retries and seconds.
+const smallestSecret = 1000
+
+// Values lists what can be a secret in a tree from values.Plain. That leaves out booleans, small numbers, and keys that
+// have no token, since they name settings. It also leaves out a plain word that Helm's convention makes a part of each name.
+func Values(tree map[string]any) []Value {
+	return appendValues(nil, tree, nil)
+}
+
+func appendValues(out []Value, content any, path values.Path) []Value {
+	switch v := content.(type) {
+	case map[string]any:
+		for _, key := range slices.Sorted(maps.Keys(v)) {
+			if len(mask.Tokens(key)) > 0 {
+				out = append(out, Value{Path: path.Key(key), Content: key, IsKey: true})
+			}
+			out = appendValues(out, v[key], path.Key(key))
+		}
+	case []any:
+		for i, item := range v {
+			out = appendValues(out, item, path.Index(i))
+		}
+	case string:
+		isName := strings.HasSuffix(path[len(path)-1].Key, "nameOverride") && len(mask.Tokens(v)) == 0
+		if strings.TrimSpace(v) != "" && !isName {
+			out = append(out, Value{Path: path, Content: v})
+		}
+	case float64:
+		if math.Abs(v) >= smallestSecret {
+			out = append(out, Value{Path: path, Content: v})
+		}
+	case int64:
+		if math.Abs(float64(v)) >= smallestSecret {
+			out = append(out, Value{Path: path, Content: v})
+		}
+	}
+	return out
+}
+
+var (
+	switchWord = regexp.MustCompile(`^[\w.+-]{1,32}$`)
+	version    = regexp.MustCompile(`^v?\d+\.\d+`)
+	// verbatim matches what a marker must keep for the text to stay valid: template actions and escapes.
+	verbatim = regexp.MustCompile(`(?s)\{\{.*?\}\}|\\.`)
+)
+
+// canSwitch reports whether a template might only compare the value. A longer text that changes a Secret may have been
+// parsed, so that its markers all give the same empty result.
+func (v Value) canSwitch() bool {
+	return v.IsKey || switchWord.MatchString(v.Text()) && len(mask.Tokens(v.Text())) == 0
+}
+
+// markers returns contents to try in place of the value's own, best first. The two markers of a pair are made in the
+// same way. A last resort has no second marker.
+func (v Value) markers() [][]any {
+	var out [][]any
+	switch content := v.Content.(type) {
+	case float64:
+		step := max(1, math.Floor(math.Abs(content)/smallestSecret)) // adding 1 does not change a large float
+		out = [][]any{{content + step, content + 2*step}}
+	case int64:
+		out = [][]any{{content + 1, content + 2}}
+	case string:
+		everything := []any{shift(content, 1, letters, digits), shift(content, 2, letters, digits)}
+		onlyDigits := []any{shift(content, 1, digits), shift(content, 2, digits)}
+		out = [][]any{everything, onlyDigits, {content + "x", content + "y"}}
+		if version.MatchString(content) {
+			out[0], out[1] = out[1], out[0]
+		}
+	}
+	if !v.IsKey {
+		if v.Accepted != nil {
+			out = append(out, []any{v.Accepted})
+		}
+		out = append(out, []any{""})
+	}
+	return slices.DeleteFunc(out, func(pair []any) bool { return values.Equal(pair[0], v.Content) })
+}
+
+// The alphabets within which characters shift, separated by spaces. Hex stays hex, and no number gains a leading zero.
+const (
+	letters = "abcdef ghijklmnopqrstuvwxyz ABCDEF GHIJKLMNOPQRSTUVWXYZ"
+	digits  = "123456789"
+)
+
+// shift replaces each character of the alphabets by a later one. Length, lines and punctuation stay, so that the result
+// passes most checks of a format, and differs in whichever part a template picks.
+func shift(text string, by int, alphabets ...string) string {
+	rings := strings.Fields(strings.Join(alphabets, " "))
+	next := func(r rune) rune {
+		for _, ring := range rings {
+			if i := strings.IndexRune(ring, r); i >= 0 {
+				return rune(ring[(i+by)%len(ring)])
+			}
+		}
+		return r
+	}
+	var out strings.Builder
+	from := 0
+	for _, kept := range verbatim.FindAllStringIndex(text, -1) {
+		out.WriteString(strings.Map(next, text[from:kept[0]]))
+		out.WriteString(text[kept[0]:kept[1]])
+		from = kept[1]
+	}
+	out.WriteString(strings.Map(next, text[from:]))
+	return out.String()
+}
+
+// marked is a value with the marker that stands in for it.
+type marked struct {
+	Value
+	marker any
+}
+
+// put returns a copy of the supplied values in which a marker stands at a path. It takes what they lack on the way
+// from the effective values, because Helm replaces a list whole. A marked key is added beside the original, since
+// removing a default would take a null, which templates can see.
+func put(supplied, effective any, path values.Path, m marked) any {
+	if len(path) == 0 {
+		return m.marker
+	}
+	step := path[0]
+	below, _ := values.Lookup(map[string]any{"": effective}, values.Path{{}, step})
+	if step.IsIndex {
+		list, _ := supplied.([]any)
+		if step.Index >= len(list) {
+			list, _ = effective.([]any)
+		}
+		list = slices.Clone(list)
+		list[step.Index] = put(list[step.Index], below, path[1:], m)
+		return list
+	}
+	original, _ := supplied.(map[string]any)
+	tree := make(map[string]any, len(original)+1)
+	maps.Copy(tree, original)
+	if key, isText := m.marker.(string); isText && m.IsKey && len(path) == 1 {
+		tree[key] = below
+		return tree
+	}
+	tree[step.Key] = put(tree[step.Key], below, path[1:], m)
+	return tree
+}
