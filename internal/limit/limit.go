@@ -1,0 +1,15 @@
+// Package limit marks the errors of input that needs too much time or memory, and checks YAML before it is parsed.
+package limit
+
+import (
+	"errors"
+	"fmt"
+)
+
+// ErrLimit is wrapped by the error for input that exceeds a bound of time, memory, depth or size.
+var ErrLimit = errors.New("limit exceeded")
+
+// Errorf returns an error that wraps ErrLimit. The text says which bound was exceeded.
+func Errorf(format string, args ...any) error {
+	return fmt.Errorf("%w: %s", ErrLimit, fmt.Sprintf(format, args...))
+}
