@@ -54,8 +54,8 @@ linters:
           files:
             - "${config-path}/{cmd,config,internal,pkg,plugin,webhook}/**"
             - "!$test"
-            - &nouns "!${config-path}/{pkg/app,pkg/argocd,pkg/artifact,pkg/config,pkg/finding,pkg/layout,pkg/manifest,pkg/schema,pkg/secret,pkg/settings,pkg/stream,pkg/submission,pkg/valuefile,pkg/values,internal/argo,internal/argo/compareoptions,internal/controller/manifests,internal/helm,internal/helm/valuesinput,internal/instances/api/apps,internal/instances/api/ops,internal/kube,internal/platform,internal/platform/githost,internal/platform/excepted,internal/platform/rawvalues,internal/redact,internal/redact/marker,internal/redact/mask,internal/text/charset,internal/text/jsonnum,internal/text/phrase,internal/text/suggest,internal/trust}/*.go"
-            - &edges "!${config-path}/{pkg/backup,pkg/chart,pkg/cluster,pkg/gitrepo,pkg/gitrepo/internal/gitconfig,internal/git/gitmatch,pkg/live,pkg/release,internal/argo/liveapps,internal/argo/pause,internal/controller/state,internal/git/gitcmd,internal/git/procgroup,internal/git/stall,internal/helm/checkout,internal/helm/sdk,internal/platform/operator,internal/platform/repofiles,internal/platform/valuesrepo,internal/preview/source}/*.go"
+            - &nouns "!${config-path}/{pkg/app,pkg/argocd,pkg/artifact,pkg/config,pkg/finding,pkg/layout,pkg/manifest,pkg/schema,pkg/secret,pkg/settings,pkg/stream,pkg/submission,pkg/valuefile,pkg/values,internal/argo,internal/argo/compareoptions,internal/controller/manifests,internal/helm,internal/helm/valuesinput,internal/instances/api/apps,internal/instances/api/ops,internal/kube,internal/limit,internal/platform,internal/platform/githost,internal/platform/excepted,internal/platform/rawvalues,internal/redact,internal/redact/marker,internal/redact/mask,internal/text/charset,internal/text/jsonnum,internal/text/phrase,internal/text/suggest,internal/trust}/*.go"
+            - &edges "!${config-path}/{pkg/backup,pkg/chart,pkg/cluster,pkg/gitrepo,pkg/gitrepo/internal/gitconfig,internal/git/gitmatch,pkg/live,pkg/release,internal/argo/liveapps,internal/argo/pause,internal/argo/render/random,internal/controller/state,internal/git/gitcmd,internal/git/procgroup,internal/git/stall,internal/helm/checkout,internal/helm/engine,internal/helm/sdk,internal/platform/operator,internal/platform/repofiles,internal/platform/valuesrepo,internal/preview/source}/*.go"
             - &rules "!${config-path}/{pkg/admission,pkg/catalog,pkg/check,pkg/inventory,pkg/scan,internal/helm/helmdiff,internal/helm/trial,internal/instances,internal/kube/apicheck,internal/platform/appgate,internal/platform/confignames,internal/platform/repotree}/*.go"
             - &views "!${config-path}/{pkg/compare,pkg/drift,pkg/origin,pkg/preflight,pkg/status,internal/helm/proof,internal/platform/applied}/*.go"
             - &moves "!${config-path}/{pkg/bootstrap,pkg/collect,pkg/export,pkg/handoff,pkg/handover,pkg/migrate,pkg/publish,pkg/reconcile,pkg/remove,pkg/rollback,internal/argo/appset,internal/argo/rootapp,internal/environments,internal/git,internal/git/clone,internal/instances/controller,internal/instances/run,internal/kube/steps,internal/preview}/*.go"
@@ -82,6 +82,8 @@ linters:
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/git/procgroup$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/git/stall$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/helm/checkout$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/helm/engine$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/argo/render/random$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/helm/sdk$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/platform/operator$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles$, desc: *upward}
@@ -187,6 +189,8 @@ linters:
             - "${config-path}/{cmd,config,internal,pkg,plugin,webhook}/**"
             - "!${config-path}/{internal/platform/valuesrepo,pkg/config,pkg/secret,pkg/values}/**"
             - "!${config-path}/internal/argo/appset/functions.go" # toYaml and fromYaml, as Argo CD has them
+            - "!${config-path}/internal/helm/engine/functions.go" # the same, as Helm has them
+            - "!${config-path}/internal/limit/yaml.go" # measures aliases
             - "!$test"
           deny:
             - {pkg: go.yaml.in/yaml, desc: &yaml "YAML is read and written by pkg/values only; pkg/config and pkg/secret read nodes, for places and for embedded documents; internal/platform/valuesrepo reads YAML 1.2"}
@@ -257,11 +261,12 @@ linters:
             - github.com/kubectl-apl/kubectl-apl
             - github.com/argoproj/gitops-engine
             - github.com/aymanbagabas/go-udiff # which lines two texts do not have in common
+            - github.com/BurntSushi/toml # toToml and fromToml, as Helm has them
             - github.com/evanphx/json-patch/v5 # the valuesPatch of an Upgrade
             - github.com/go-git/
             - github.com/go-logr/logr # gitops-engine's diff takes a logger
             - github.com/Masterminds/semver/v3 # ranges of versions as Helm and Argo CD take them
-            - github.com/Masterminds/sprig/v3 # the functions of ApplicationSet templates
+            - github.com/Masterminds/sprig/v3 # the functions of templates, in charts and ApplicationSets
             - github.com/gobwas/glob # Argo CD's patterns
             - github.com/itchyny/gojq # the paths of jq in an Application's ignoreDifferences
             - github.com/mattn/go-runewidth # how many columns of a terminal a character takes

@@ -1,6 +1,7 @@
 package chart
 
 import (
+	"context"
 	"fmt"
 	"maps"
 	"path"
@@ -11,11 +12,13 @@ import (
 	"helm.sh/helm/v3/pkg/chartutil"
 	"helm.sh/helm/v3/pkg/release"
 	"helm.sh/helm/v3/pkg/releaseutil"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/limit"
 )
 
 // documents converts rendered files to Documents. It is like releaseutil.SortManifests, but skips the two slowest
 // steps: it does not sort by install order, and it reads annotations only in documents that can be hooks.
-func (in Rendering) documents(own *chart.Chart, files map[string][]string) ([]Document, error) {
+func (in Rendering) documents(ctx context.Context, own *chart.Chart, files map[string][]string) ([]Document, error) {
 	var out []Document
 	if !in.SkipCRDs {
 		for _, crd := range own.CRDObjects() {
@@ -26,14 +29,16 @@ func (in Rendering) documents(own *chart.Chart, files map[string][]string) ([]Do
 	for _, d := range in.Known {
 		known[d] = true
 	}
-	size := 0
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		if strings.HasSuffix(name, "NOTES.txt") || strings.HasPrefix(path.Base(name), "_") {
 			continue
 		}
 		for _, text := range files[name] {
-			if size += len(text); size > maxRender {
-				return nil, fmt.Errorf("%w: output exceeds %d MiB", ErrRender, maxRender>>20)
+			if ctx.Err() != nil {
+				return nil, ended(ctx)
+			}
+			if err := limit.YAML(text); err != nil {
+				return nil, fmt.Errorf("%w: %s: %w", ErrRender, name, err)
 			}
 			d, keep, err := document(name, text, known)
 			if err != nil {

@@ -13,15 +13,12 @@ import (
 	"helm.sh/helm/v3/pkg/chart"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/sdk"
+	"github.com/kubectl-apl/kubectl-apl/internal/limit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-const (
-	// maxRender limits the output of a render, in bytes. The largest platform chart renders about 4 MB with CRDs.
-	maxRender = 256 << 20
-	// maxRenderTime matches the 60 seconds that Argo CD gives its repo server.
-	maxRenderTime = time.Minute
-)
+// maxRenderTime matches the 60 seconds that Argo CD gives its repo server.
+const maxRenderTime = time.Minute
 
 // ErrRender means that Helm refuses to render: for example, a template fails, the values violate the schema, or the
 // chart does not support the Kubernetes version.
@@ -54,23 +51,24 @@ type Document struct {
 // disabled subcharts and NOTES.txt, and includes hooks. The lookup function finds nothing. CRDs come first, then the
 // YAML documents in template order. Templates can use random functions, so equal inputs may give different output.
 //
-// If Helm fails, the error wraps ErrRender and gives the location, but never quotes a value. Render returns after one
-// minute or when ctx is done; a running template cannot be stopped, and finishes in the background.
+// If Helm fails, the error wraps ErrRender and gives the location, but never quotes a value. That includes a chart
+// that needs too much memory, output or nesting. Render stops after one minute, or when ctx is done.
 func (c *Chart) Render(ctx context.Context, in Rendering) ([]Document, error) {
-	ctx, cancel := context.WithTimeout(ctx, maxRenderTime)
+	late := fmt.Errorf("%w: more than %s: %w", limit.ErrLimit, maxRenderTime, context.DeadlineExceeded)
+	ctx, cancel := context.WithTimeoutCause(ctx, maxRenderTime, late)
 	defer cancel()
 	type result struct {
 		documents []Document
 		err       error
 	}
 	done := make(chan result, 1)
-	go func() {
-		documents, err := c.render(in)
+	go func() { // a single call, such as of the schema's validation, does not see ctx end
+		documents, err := c.render(ctx, in)
 		done <- result{documents, err}
 	}()
 	select {
 	case <-ctx.Done():
-		return nil, fmt.Errorf("render chart %s: %w", c.chart.Name(), ctx.Err())
+		return nil, fmt.Errorf("render chart %s: %w", c.chart.Name(), ended(ctx))
 	case r := <-done:
 		if r.err != nil {
 			return nil, fmt.Errorf("render chart %s: %w", c.chart.Name(), r.err)
@@ -79,7 +77,15 @@ func (c *Chart) Render(ctx context.Context, in Rendering) ([]Document, error) {
 	}
 }
 
-func (c *Chart) render(in Rendering) ([]Document, error) {
+// ended returns the error of a context that is done, with its cause.
+func ended(ctx context.Context) error {
+	if cause := context.Cause(ctx); errors.Is(cause, ctx.Err()) {
+		return cause
+	}
+	return ctx.Err()
+}
+
+func (c *Chart) render(ctx context.Context, in Rendering) ([]Document, error) {
 	switch fits, err := c.Takes(in.KubeVersion); {
 	case err != nil:
 		return nil, err
@@ -105,11 +111,17 @@ func (c *Chart) render(in Rendering) ([]Document, error) {
 		}
 	}
 	release := sdk.Release{Name: in.Release, Namespace: in.Namespace, KubeVersion: in.KubeVersion, APIVersions: in.APIVersions}
-	files, err := c.execute(own, coalesced, release, in.Values)
-	if err != nil {
+	rendered, err := c.library().Render(ctx, own, coalesced, release)
+	switch {
+	case ctx.Err() != nil:
+		return nil, ended(ctx)
+	case errors.Is(err, limit.ErrLimit):
+		return nil, fmt.Errorf("%w: %w", ErrRender, err)
+	case err != nil:
 		return nil, fmt.Errorf("%w: %w", ErrRender, redactTemplateError(own, err))
 	}
-	return in.documents(own, files)
+	c.varied[rendered.Variance].Store(true)
+	return in.documents(ctx, own, rendered.Documents)
 }
 
 // These patterns extract the location from Helm's errors. The rest of an error can quote values.

@@ -1,11 +1,14 @@
 package sdk
 
 import (
+	"context"
 	"slices"
 
 	"helm.sh/helm/v3/pkg/chart"
 	"helm.sh/helm/v3/pkg/chartutil"
 	"helm.sh/helm/v3/pkg/engine"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 )
 
 type helm3 struct{}
@@ -24,7 +27,19 @@ func (helm3) Validate(c *chart.Chart, coalesced map[string]any) error {
 	return chartutil.ValidateAgainstSchema(c, coalesced)
 }
 
-func (helm3) Render(c *chart.Chart, coalesced map[string]any, r Release) (map[string][]string, error) {
+func (h helm3) Render(ctx context.Context, c *chart.Chart, coalesced map[string]any, r Release) (Rendered, error) {
+	return render(ctx, h, c, coalesced, r)
+}
+
+func (helm3) major() helm.Major          { return helm.V3 }
+func (helm3) table(m map[string]any) any { return chartutil.Values(m) }
+func (helm3) split(text string) []string { return split3(text) }
+
+func (helm3) run(c *chart.Chart, top map[string]any) (map[string]string, error) {
+	return engine.Render(c, top)
+}
+
+func (helm3) top(c *chart.Chart, coalesced map[string]any, r Release) (map[string]any, error) {
 	version, err := chartutil.ParseKubeVersion(r.KubeVersion)
 	if err != nil {
 		return nil, err
@@ -37,6 +52,5 @@ func (helm3) Render(c *chart.Chart, coalesced map[string]any, r Release) (map[st
 		return nil, err
 	}
 	top["Values"] = chartutil.Values(coalesced)
-	files, err := engine.Render(c, top)
-	return splitAll(files, split3), err
+	return top, nil
 }

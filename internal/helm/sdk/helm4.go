@@ -2,6 +2,7 @@ package sdk
 
 import (
 	"bytes"
+	"context"
 	"slices"
 
 	"helm.sh/helm/v3/pkg/chart"
@@ -11,6 +12,8 @@ import (
 	"helm.sh/helm/v4/pkg/chart/v2/loader"
 	chartutil "helm.sh/helm/v4/pkg/chart/v2/util"
 	"helm.sh/helm/v4/pkg/engine"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 )
 
 type helm4 struct{}
@@ -37,7 +40,19 @@ func (helm4) Validate(c *chart.Chart, coalesced map[string]any) error {
 	return util.ValidateAgainstSchema(originals{}.convert(c), coalesced)
 }
 
-func (helm4) Render(c *chart.Chart, coalesced map[string]any, r Release) (map[string][]string, error) {
+func (h helm4) Render(ctx context.Context, c *chart.Chart, coalesced map[string]any, r Release) (Rendered, error) {
+	return render(ctx, h, c, coalesced, r)
+}
+
+func (helm4) major() helm.Major          { return helm.V4 }
+func (helm4) table(m map[string]any) any { return common.Values(m) }
+func (helm4) split(text string) []string { return split4(text) }
+
+func (helm4) run(c *chart.Chart, top map[string]any) (map[string]string, error) {
+	return engine.Render(originals{}.convert(c), top)
+}
+
+func (helm4) top(c *chart.Chart, coalesced map[string]any, r Release) (map[string]any, error) {
 	version, err := common.ParseKubeVersion(r.KubeVersion)
 	if err != nil {
 		return nil, err
@@ -50,8 +65,7 @@ func (helm4) Render(c *chart.Chart, coalesced map[string]any, r Release) (map[st
 		return nil, err
 	}
 	top["Values"] = common.Values(coalesced)
-	files, err := engine.Render(converted, top)
-	return splitAll(files, split4), err
+	return top, nil
 }
 
 // originals maps converted charts to their Helm 3 originals. The key is the Lock, which Helm keeps when it copies a

@@ -3,6 +3,8 @@
 package sdk
 
 import (
+	"context"
+
 	"helm.sh/helm/v3/pkg/chart"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
@@ -18,8 +20,20 @@ type Helm interface {
 	Coalesce(c *chart.Chart, user map[string]any) (map[string]any, error)
 	// Validate checks coalesced values against the schemas. It fetches remote references.
 	Validate(c *chart.Chart, coalesced map[string]any) error
-	// Render returns the documents of each template, by its name.
-	Render(c *chart.Chart, coalesced map[string]any, release Release) (map[string][]string, error)
+	// Render runs the templates. It returns the errors of engine.Render.
+	Render(ctx context.Context, c *chart.Chart, coalesced map[string]any, release Release) (Rendered, error)
+}
+
+// library is what a render takes from one version of Helm.
+type library interface {
+	major() helm.Major
+	// top returns the input of run: the values, the release and the cluster.
+	top(c *chart.Chart, coalesced map[string]any, r Release) (map[string]any, error)
+	// run renders a chart with Helm's own engine.
+	run(c *chart.Chart, top map[string]any) (map[string]string, error)
+	// table converts a map to the library's type for values.
+	table(m map[string]any) any
+	split(text string) []string
 }
 
 // Release is what templates see as .Release and .Capabilities.

@@ -1,0 +1,141 @@
+package engine
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"strings"
+	"text/template"
+
+	"github.com/BurntSushi/toml"
+	"github.com/Masterminds/sprig/v3"
+	yamlv3 "go.yaml.in/yaml/v3"
+	"sigs.k8s.io/yaml"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+)
+
+// functions returns the functions of templates, each with its guard. The method bind adds include and tpl.
+func (r *render) functions(ctx context.Context, major helm.Major) template.FuncMap {
+	functions := helmFunctions(major)
+	functions[unorderedKeys] = functions["keys"]
+	replaced, _ := ctx.Value(functionsKey{}).(template.FuncMap)
+	maps.Copy(functions, replaced)
+	for name, function := range functions {
+		functions[name] = r.guard(name, function)
+	}
+	functions[printable] = r.printable
+	return functions
+}
+
+// helmFunctions returns the functions that helm template has, and those of Go's own that need a guard.
+func helmFunctions(major helm.Major) template.FuncMap {
+	functions := sprig.TxtFuncMap()
+	delete(functions, "env")
+	delete(functions, "expandenv")
+	fromYAML := func(data []byte, into any) error { return yaml.Unmarshal(data, into) }
+	maps.Copy(functions, template.FuncMap{
+		"toYaml":        orEmpty(toYAML),
+		"toYamlPretty":  orEmpty(toPrettyYAML),
+		"toJson":        orEmpty(toJSON),
+		"toToml":        orMessage(toTOML),
+		"fromYaml":      mapDecoder(fromYAML),
+		"fromJson":      mapDecoder(json.Unmarshal),
+		"fromToml":      mapDecoder(toml.Unmarshal),
+		"fromYamlArray": listDecoder(fromYAML),
+		"fromJsonArray": listDecoder(json.Unmarshal),
+
+		"required":      required,
+		"fail":          func(message string) (string, error) { return "", rejectionError{message} },
+		"lookup":        func(_, _, _, _ string) map[string]any { return map[string]any{} },
+		"getHostByName": func(string) string { return "" },
+
+		"print":    fmt.Sprint,
+		"printf":   fmt.Sprintf,
+		"println":  fmt.Sprintln,
+		"html":     template.HTMLEscaper,
+		"js":       template.JSEscaper,
+		"urlquery": template.URLQueryEscaper,
+	})
+	if major.Is4() {
+		functions["mustToYaml"] = toYAML
+		functions["mustToToml"] = toTOML
+	}
+	return functions
+}
+
+func required(message string, value any) (any, error) {
+	if value == nil || value == "" {
+		return value, rejectionError{message}
+	}
+	return value, nil
+}
+
+func toYAML(value any) (string, error) {
+	data, err := yaml.Marshal(value)
+	return strings.TrimSuffix(string(data), "\n"), err
+}
+
+func toPrettyYAML(value any) (string, error) {
+	var text strings.Builder
+	encoder := yamlv3.NewEncoder(&text)
+	encoder.SetIndent(2)
+	err := encoder.Encode(value)
+	return strings.TrimSuffix(text.String(), "\n"), err
+}
+
+func toJSON(value any) (string, error) {
+	data, err := json.Marshal(value)
+	return string(data), err
+}
+
+func toTOML(value any) (string, error) {
+	var text strings.Builder
+	err := toml.NewEncoder(&text).Encode(value)
+	return text.String(), err
+}
+
+// orEmpty returns a function that gives no text for a value that cannot be encoded.
+func orEmpty(encode func(any) (string, error)) func(any) string {
+	return func(value any) string {
+		text, err := encode(value)
+		if err != nil {
+			return ""
+		}
+		return text
+	}
+}
+
+// orMessage returns a function that gives the error's text for a value that cannot be encoded.
+func orMessage(encode func(any) (string, error)) func(any) string {
+	return func(value any) string {
+		text, err := encode(value)
+		if err != nil {
+			return err.Error()
+		}
+		return text
+	}
+}
+
+// mapDecoder returns a function that reports invalid text under the key Error.
+func mapDecoder(decode func([]byte, any) error) func(string) map[string]any {
+	return func(text string) map[string]any {
+		decoded := map[string]any{}
+		if err := decode([]byte(text), &decoded); err != nil {
+			decoded["Error"] = err.Error()
+		}
+		return decoded
+	}
+}
+
+// listDecoder returns a function that reports invalid text as the only item.
+func listDecoder(decode func([]byte, any) error) func(string) []any {
+	return func(text string) []any {
+		decoded := []any{}
+		if err := decode([]byte(text), &decoded); err != nil {
+			return []any{err.Error()}
+		}
+		return decoded
+	}
+}
