@@ -1,0 +1,131 @@
+// Package random tells random output from changes. It renders charts with their random functions and the clock pinned:
+// each then returns a value of the usual shape that depends only on a seed and on its arguments. So two renders of the
+// same input are equal, and a hash or certificate differs only if its inputs do. A second seed shows what is random.
+//
+// Pinned passwords are predictable and pinned keys are no keys. Such output is for comparing, and must never be written
+// to git or sent to a cluster.
+package random
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// Render renders something with the given context, such as through chart.Chart.Render. It can be called several times.
+type Render func(ctx context.Context) ([]manifest.Text, error)
+
+// Output is the result of a render.
+type Output struct {
+	Texts []manifest.Text
+
+	varies   bool            // a random function was called
+	real     bool            // the functions were not pinned
+	numbered map[string]bool // see pins.numbered
+}
+
+// Pinned returns the output of a render whose random functions are pinned.
+func Pinned(ctx context.Context, render Render) (Output, error) {
+	out, repeated, err := pinned(ctx, render, firstSeed, nil)
+	if err != nil || len(repeated) == 0 {
+		return out, err
+	}
+	// Equal calls have equal results, so two objects with random names can collide. Numbering every call would mend that,
+	// but a new call would then change all later results. So only the calls that cause a collision are numbered.
+	collisions := duplicates(out.Texts)
+	for _, call := range repeated[:min(len(repeated), maxTries)] {
+		if collisions == 0 {
+			break
+		}
+		numbered := map[string]bool{call: true}
+		maps.Copy(numbered, out.numbered)
+		other, _, err := pinned(ctx, render, firstSeed, numbered)
+		if err != nil {
+			return Output{}, err
+		}
+		if n := duplicates(other.Texts); n < collisions {
+			out = other
+			collisions = n
+		}
+	}
+	return out, nil
+}
+
+// maxTries limits the renders that look for the cause of a collision.
+const maxTries = 16
+
+// pinned also returns the calls that were made more than once.
+func pinned(ctx context.Context, render Render, seed int, numbered map[string]bool) (Output, []string, error) {
+	p := &pins{seed: seed, numbered: numbered, calls: map[string]int{}}
+	texts, err := render(engine.WithFunctions(ctx, p.functions()))
+	if err != nil {
+		return Output{}, nil, err
+	}
+	return Output{Texts: texts, varies: p.used.Load(), numbered: numbered}, p.repeated(), nil
+}
+
+// duplicates counts the objects that have the ID of an earlier one. CRDs are slow to parse, and have no random names.
+func duplicates(texts []manifest.Text) (n int) {
+	seen := map[manifest.ID]bool{}
+	for _, text := range texts {
+		if strings.Contains(text.Content, "\nkind: CustomResourceDefinition\n") {
+			continue
+		}
+		added, _ := manifest.Compare(nil, []manifest.Text{text}) // whoever compares the text reports an invalid one
+		for _, d := range added {
+			if seen[d.Object] {
+				n++
+			}
+			seen[d.Object] = true
+		}
+	}
+	return n
+}
+
+// Real returns the output of a render as Helm gives it, for Fields. Unlike pinned output, it may be sent to a cluster.
+func Real(ctx context.Context, render Render) (Output, error) {
+	p := &pins{}
+	texts, err := render(engine.WithFunctions(ctx, p.observers()))
+	if err != nil {
+		return Output{}, err
+	}
+	return Output{Texts: texts, varies: p.used.Load(), real: true}, nil
+}
+
+// Fields returns the fields and names of an output that differ from render to render, as manifest.Noise does. It does
+// not render again if the output's render called no random function.
+func Fields(ctx context.Context, render Render, out Output) ([]manifest.Difference, error) {
+	if !out.varies {
+		return nil, nil
+	}
+	renderings := [][]manifest.Text{out.Texts}
+	if out.real {
+		var err error
+		out, err = Pinned(ctx, render)
+		if err != nil {
+			return nil, fmt.Errorf("second render: %w", err)
+		}
+		renderings = append(renderings, out.Texts)
+	}
+	second, err := reseeded(ctx, render, out)
+	if err != nil {
+		return nil, err
+	}
+	return manifest.Noise(append(renderings, second)...)
+}
+
+// reseeded returns what a pinned output is with the second seed.
+func reseeded(ctx context.Context, render Render, out Output) ([]manifest.Text, error) {
+	if !out.varies {
+		return out.Texts, nil
+	}
+	second, _, err := pinned(ctx, render, secondSeed, out.numbered)
+	if err != nil {
+		return nil, fmt.Errorf("second render: %w", err)
+	}
+	return second.Texts, nil
+}
