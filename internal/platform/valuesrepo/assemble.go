@@ -57,10 +57,16 @@ func fileMaps() []fileMap {
 	return all
 }
 
-// Assemble returns the combined settings of a values repo. They lack otomi.git, which the operator adds from its
-// Secret. An encrypted file is an error, unless the same folder has a decrypted copy named FILE.dec.
-func Assemble(repo fs.FS) (map[string]any, error) {
-	tree := map[string]any{}
+// Input is a file that the operator loads into its settings.
+type Input struct {
+	Name    string
+	fileMap fileMap
+}
+
+// Inputs returns the files that the operator loads, in the order in which they are merged. A decrypted copy named
+// FILE.dec takes the place of FILE.
+func Inputs(repo fs.FS) []Input {
+	var inputs []Input
 	for _, m := range fileMaps() {
 		files, _ := fs.Glob(repo, "env/"+m.pattern+".yaml*") // the patterns are valid
 		for _, file := range files {
@@ -68,13 +74,28 @@ func Assemble(repo fs.FS) (map[string]any, error) {
 				path.Ext(strings.TrimSuffix(file, ".dec")) != ".yaml" || slices.Contains(files, file+".dec") {
 				continue
 			}
-			doc, err := Read(repo, file)
-			if err != nil {
-				return nil, err
-			}
-			if err := m.add(tree, file, doc); err != nil {
-				return nil, err
-			}
+			inputs = append(inputs, Input{Name: file, fileMap: m})
+		}
+	}
+	return inputs
+}
+
+// AddTo merges the file's document into the settings. It can modify the document, and keep parts of it.
+func (in Input) AddTo(settings, doc map[string]any) error {
+	return in.fileMap.add(settings, in.Name, doc)
+}
+
+// Assemble returns the combined settings of a values repo. They lack otomi.git, which the operator adds from its
+// Secret. An encrypted file is an error, unless the same folder has a decrypted copy named FILE.dec.
+func Assemble(repo fs.FS) (map[string]any, error) {
+	tree := map[string]any{}
+	for _, input := range Inputs(repo) {
+		doc, err := Read(repo, input.Name)
+		if err != nil {
+			return nil, err
+		}
+		if err := input.AddTo(tree, doc); err != nil {
+			return nil, err
 		}
 	}
 	return tree, nil

@@ -28,6 +28,20 @@ func Write(dir string, repo fs.FS, url, branch string, warn func(string, ...any)
 	if err != nil {
 		return err
 	}
+	if url+kube.NestedString(tree, "otomi", "git", "repoUrl") == "" {
+		warn("helmfile assumes the built-in git server; pass --values-repo-url and --values-revision, or set them under inputs: in .apl.yaml")
+	}
+	values.Put(tree, values.Path{}.Key("otomi").Key("git"), Git(tree, url, branch))
+	data, err := values.Marshal(tree)
+	if err != nil {
+		return err
+	}
+	env, _ := fs.Sub(repo, "env") // the name is valid
+	return errors.Join(os.WriteFile(filepath.Join(dir, File), data, 0o600), os.CopyFS(filepath.Join(dir, "env"), env))
+}
+
+// Git returns otomi.git: that of the settings on top of the operator's defaults. A non-empty url or branch wins.
+func Git(tree map[string]any, url, branch string) map[string]any {
 	git := map[string]any{"repoUrl": builtInURL, "branch": builtInRef, "username": "otomi-admin", "email": "pipeline@cluster.local"}
 	merge(git, kube.NestedMap(tree, "otomi", "git"))
 	for key, given := range map[string]string{"repoUrl": url, "branch": branch} {
@@ -35,16 +49,7 @@ func Write(dir string, repo fs.FS, url, branch string, warn func(string, ...any)
 			git[key] = given
 		}
 	}
-	if url+kube.NestedString(tree, "otomi", "git", "repoUrl") == "" {
-		warn("helmfile assumes the built-in git server; pass --values-repo-url and --values-revision, or set them under inputs: in .apl.yaml")
-	}
-	values.Put(tree, values.Path{}.Key("otomi").Key("git"), git)
-	data, err := values.Marshal(tree)
-	if err != nil {
-		return err
-	}
-	env, _ := fs.Sub(repo, "env") // the name is valid
-	return errors.Join(os.WriteFile(filepath.Join(dir, File), data, 0o600), os.CopyFS(filepath.Join(dir, "env"), env))
+	return git
 }
 
 // CheckCurrent returns an error if the values-repo.yaml in dir differs from the repo's values. It ignores otomi.git.
