@@ -1,0 +1,28 @@
+package source
+
+import (
+	"bytes"
+	"maps"
+)
+
+// With returns a copy of the tree in which the given files have the given content. A file takes the place of a link of
+// the same name. It is left out if a file or link has the name of a folder above it.
+func (t *Tree) With(files map[string][]byte) *Tree {
+	if len(files) == 0 {
+		return t
+	}
+	entries := maps.Clone(t.files)
+	contents := make(map[string][]byte, len(files))
+	for name, data := range files {
+		entries[name] = entry{id: blobID(data)}
+		contents[name] = bytes.Clone(data)
+	}
+	overlaid := newTree(entries, func(name string, e entry) ([]byte, error) {
+		if data, ok := contents[name]; ok {
+			return data, nil
+		}
+		return t.read(name, e)
+	})
+	overlaid.note = t.note
+	return overlaid
+}
