@@ -58,7 +58,7 @@ linters:
             - &edges "!${config-path}/{pkg/backup,pkg/chart,pkg/cluster,pkg/gitrepo,pkg/gitrepo/internal/gitconfig,internal/git/gitmatch,pkg/live,pkg/release,internal/argo/liveapps,internal/argo/pause,internal/argo/render/random,internal/controller/state,internal/git/gitcmd,internal/git/procgroup,internal/git/stall,internal/helm/checkout,internal/helm/engine,internal/helm/sdk,internal/platform/operator,internal/platform/repofiles,internal/platform/valuesrepo,internal/preview/source}/*.go"
             - &rules "!${config-path}/{pkg/admission,pkg/catalog,pkg/check,pkg/inventory,pkg/scan,internal/helm/helmdiff,internal/helm/trial,internal/instances,internal/kube/apicheck,internal/platform/appgate,internal/platform/confignames,internal/platform/repotree}/*.go"
             - &views "!${config-path}/{pkg/compare,pkg/drift,pkg/origin,pkg/preflight,pkg/status,internal/helm/proof,internal/platform/applied}/*.go"
-            - &moves "!${config-path}/{pkg/bootstrap,pkg/collect,pkg/export,pkg/handoff,pkg/handover,pkg/migrate,pkg/publish,pkg/reconcile,pkg/remove,pkg/rollback,internal/argo/appset,internal/argo/rootapp,internal/environments,internal/git,internal/git/clone,internal/instances/controller,internal/instances/run,internal/kube/steps,internal/preview}/*.go"
+            - &moves "!${config-path}/{pkg/bootstrap,pkg/collect,pkg/export,pkg/handoff,pkg/handover,pkg/migrate,pkg/publish,pkg/reconcile,pkg/remove,pkg/rollback,internal/argo/appset,internal/argo/rootapp,internal/environments,internal/git,internal/git/clone,internal/instances/controller,internal/instances/run,internal/kube/steps,internal/preview,internal/preview/operator}/*.go"
             - &workflows "!${config-path}/{internal/editor,internal/workflow,internal/workflow/recording}/*.go"
             - &commands "!${config-path}/{cmd/apl-controller,cmd/apl-webhook,cmd/kubectl-apl,cmd/kubectl-apl/internal/notranslations,config,internal/controller,internal/report,internal/report/rules,internal/report/view,plugin,plugin/printer,webhook}/*.go"
             - &tests "!${config-path}/{internal/test/gittest,internal/test/e2e,internal/test/gitserver,internal/test/testcluster}/*.go"
@@ -140,6 +140,7 @@ linters:
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/instances/run$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/kube/steps$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/preview$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/preview/operator$, desc: *upward}
         workflows:
           list-mode: lax
           files: [*all, "!$test", *workflows, *commands, *tests]
