@@ -3,15 +3,15 @@ package plugin
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"path/filepath"
 	"strings"
 
+	"github.com/spf13/cobra"
+
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
-	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
@@ -22,7 +22,7 @@ import (
 // baseFlags are the flags of "diff --base".
 type baseFlags struct {
 	revision, schemaDir string
-	repos               []string
+	repos, failOn       []string
 	fetch, mergeBase    bool
 	target              objectFlags
 }
@@ -30,6 +30,8 @@ type baseFlags struct {
 func (b *baseFlags) add(f flags) {
 	f.StringVar(&b.revision, "base", "", "compare the work tree with this git revision, without a cluster")
 	f.BoolVar(&b.mergeBase, "merge-base", false, "with --base, compare with the common ancestor; the same as REV...")
+	f.StringSliceVar(&b.failOn, "fail-on", nil, "with --base, exit 1 only for these: "+strings.Join(preview.FailOnValues(), ", "))
+	f.complete("fail-on", cobra.FixedCompletions(preview.FailOnValues(), cobra.ShellCompDirectiveNoFileComp))
 	f.BoolVar(&b.fetch, "fetch", false, "with --base, fetch charts and repos that are not found locally")
 	f.StringArrayVar(&b.repos, "repo-map", nil, "with --base, read a repo from a clone, as URL=DIR; repeatable")
 	f.schemaDir(&b.schemaDir)
@@ -42,6 +44,10 @@ func (b *baseFlags) add(f flags) {
 func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 	b := &o.base
 	err := cmp.Or(o.excludes("base", "manifests", "server-side"), o.excludes("fetch", "offline"), b.target.validate(), o.resolveHelm(ctx, nil))
+	if err != nil {
+		return err
+	}
+	failOn, err := o.parseFailOn()
 	if err != nil {
 		return err
 	}
@@ -70,21 +76,15 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 	if err != nil {
 		return err
 	}
-	if result.Behind != nil && !o.humanReadable() {
-		o.warn("%s", view.Behind(result))
+	return o.finishPreview(result, failOn)
+}
+
+// parseFailOn returns nil if --fail-on is not set.
+func (o *diffOptions) parseFailOn() (preview.FailOn, error) {
+	if !o.cmd.Flags().Changed("fail-on") {
+		return nil, nil
 	}
-	r := o.view().Preview(result)
-	incomplete := result.Incomplete() && !result.Differs()
-	r.Failed = r.Failed || incomplete
-	switch err := o.finish(r, result, false, outcome{}); {
-	case err != nil:
-		return err
-	case incomplete:
-		return errors.New("no difference was found, but the change can affect apps that were not compared")
-	case result.Differs():
-		return errFindings
-	}
-	return nil
+	return preview.ParseFailOn(o.base.failOn)
 }
 
 func (o *diffOptions) openSides(ctx context.Context) (*source.Repo, error) {
