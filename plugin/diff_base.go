@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"path/filepath"
+	"path"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -14,7 +14,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 )
@@ -70,8 +69,8 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 	result, err := preview.Run(ctx, repo, preview.Request{
 		Apps: names, Outside: outside, Helm: o.helm, Schemas: schemas, Detector: secret.New(),
 		KubeVersion: cmp.Or(b.target.KubeVersion, workflow.BuiltInKubernetes), APIVersions: b.target.APIVersions,
-		ArgoNamespace: o.connection.namedNamespace(),
-		Progress:      func(done, total int) { o.streams.Progress("comparing", done, total) },
+		Ignored: o.ignoredInBase(repo), ArgoNamespace: o.connection.namedNamespace(),
+		Progress: func(done, total int) { o.streams.Progress("comparing", done, total) },
 	})
 	if err != nil {
 		return err
@@ -114,11 +113,11 @@ func (o *diffOptions) openSides(ctx context.Context) (*source.Repo, error) {
 
 // sameChartsInput reports whether the base has the same inputs.charts in .apl.yaml as the work tree.
 func (o *diffOptions) sameChartsInput(repo *source.Repo) bool {
-	dir, _ := filepath.Abs(o.configDir()) // after any error, the base's file is not found
-	dir, _ = filepath.EvalSymlinks(dir)
-	name, _ := filepath.Rel(repo.Root, filepath.Join(dir, layout.ConfigFile))
-	text, _ := repo.Base.Tree.ReadFile(filepath.ToSlash(name))
-	before, errBefore := config.Parse(layout.ConfigFile, text)
+	folder, err := pathInClone(repo.Root, o.configDir())
+	if err != nil {
+		return false
+	}
+	before, errBefore := readBaseConfig(repo, path.Join(folder, layout.ConfigFile))
 	after, errAfter := o.readInputs()
 	return errBefore == nil && errAfter == nil && before.Inputs["charts"].Value == after.Inputs["charts"].Value
 }

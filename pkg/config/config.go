@@ -1,6 +1,6 @@
 // Package config parses .apl.yaml, the configuration file at the root of a values repo. The file lists excluded apps,
-// accepted secrets, rule severities, flag defaults and the Helm version. The package reads no files, and does not check
-// that the named apps, paths and rules exist.
+// accepted secrets, rule severities, flag defaults, the Helm version and the paths that a preview ignores. The package
+// reads no files, and does not check that the named apps, paths and rules exist.
 package config
 
 import (
@@ -21,6 +21,8 @@ type Config struct {
 	Inputs map[string]Input
 	// Helm is the major version of Helm that reads values and renders charts: "3" or "4". The default, "", acts as "3".
 	Helm helm.Major
+	// PreviewIgnore holds patterns in the syntax of .gitignore, for files that a preview does not list as unowned.
+	PreviewIgnore []string
 }
 
 // Input is the default for a flag. Line and Column locate its value and start at 1.

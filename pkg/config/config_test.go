@@ -76,6 +76,11 @@ secrets:
 				{Rule: "orphan-values", Severity: finding.Error, Reason: "y", Line: 3, Column: 3},
 			}},
 		},
+		"Preview": {
+			reason: "The patterns keep their order, because the last one that matches decides.",
+			text:   "preview:\n  ignore: [examples/*, '!examples/live']\n",
+			want:   Config{PreviewIgnore: []string{"examples/*", "!examples/live"}},
+		},
 		"OnePlaceTwoRules": {
 			reason: "Two rules at one place are two exceptions.",
 			text: `secrets:
@@ -118,9 +123,14 @@ func TestParseErrors(t *testing.T) {
 			reason: "A typo must not silently exclude nothing; the message lists what can be meant.",
 			text:   "excludes:\n- app: a/b\nexclude:\n- app: a/b\n  reasn: x\n  reason: y\n",
 			want: []string{
-				`.apl.yaml:1:1: the file has an unknown key "excludes"; the known keys are exclude, secrets, rules, inputs, helm`,
+				`.apl.yaml:1:1: the file has an unknown key "excludes"; the known keys are exclude, secrets, rules, inputs, helm, preview`,
 				`.apl.yaml:5:3: an entry of exclude has an unknown key "reasn"; the known keys are app, reason`,
 			},
+		},
+		"PatternWithoutQuotes": {
+			reason: "YAML takes a word that starts with ! for a tag, which would leave the file ignored.",
+			text:   "preview:\n  ignore:\n  - examples/*\n  - !examples/live\n",
+			want:   []string{`.apl.yaml:4:5: the pattern is empty; write it as in .gitignore, in quotes: "examples/" or "!examples/live"`},
 		},
 		"DuplicateKeys": {
 			reason: "Of a repeated key, one reader takes the first and another the last.",
@@ -201,7 +211,7 @@ func TestParseErrors(t *testing.T) {
 		"List": {
 			reason: "A list at the root is none of the keys.",
 			text:   "- app: a/b\n",
-			want:   []string{".apl.yaml:1:1: the file is a list, not a map; write it as a map with the keys exclude, secrets, rules, inputs, helm"},
+			want:   []string{".apl.yaml:1:1: the file is a list, not a map; write it as a map with the keys exclude, secrets, rules, inputs, helm, preview"},
 		},
 		"AliasOfWrongType": {
 			reason: "A problem with an alias is reported where the alias is.",
@@ -248,9 +258,9 @@ func TestParseErrors(t *testing.T) {
 			reason: "A key that is no text cannot be meant, however it reads.",
 			text:   "5: x\n? [a]\n: y\n'<<': {exclude: []}\n",
 			want: []string{
-				`.apl.yaml:1:1: the file has an unknown key "5"; the known keys are exclude, secrets, rules, inputs, helm`,
-				`.apl.yaml:2:3: the file has an unknown key that is a list; the known keys are exclude, secrets, rules, inputs, helm`,
-				`.apl.yaml:4:1: the file has an unknown key "<<"; the known keys are exclude, secrets, rules, inputs, helm`,
+				`.apl.yaml:1:1: the file has an unknown key "5"; the known keys are exclude, secrets, rules, inputs, helm, preview`,
+				`.apl.yaml:2:3: the file has an unknown key that is a list; the known keys are exclude, secrets, rules, inputs, helm, preview`,
+				`.apl.yaml:4:1: the file has an unknown key "<<"; the known keys are exclude, secrets, rules, inputs, helm, preview`,
 			},
 		},
 		"Twice": {
@@ -303,7 +313,7 @@ secrets:
 			reason: "A syntax error behind the first document does not pass, and hides no other problem.",
 			text:   "excludes: []\n---\na: [\n",
 			want: []string{
-				`.apl.yaml:1:1: the file has an unknown key "excludes"; the known keys are exclude, secrets, rules, inputs, helm`,
+				`.apl.yaml:1:1: the file has an unknown key "excludes"; the known keys are exclude, secrets, rules, inputs, helm, preview`,
 				".apl.yaml:3:1: invalid YAML: did not find expected node content; fix the YAML near this line",
 			},
 		},

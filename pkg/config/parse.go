@@ -15,7 +15,8 @@ import (
 
 // The keys of the file and of its entries, in the order in which messages list them.
 const (
-	keysOfFile      = "exclude, secrets, rules, inputs, helm"
+	keysOfFile      = "exclude, secrets, rules, inputs, helm, preview"
+	keysOfPreview   = "ignore"
 	keysOfInputs    = "releases, managed, charts, helmfile, repoURL, revision, apps, tenants, defaults"
 	keysOfExclude   = "app, reason"
 	keysOfException = "app, file, path, rule, reason"
@@ -72,7 +73,19 @@ func (r *reader) file(root *yaml.Node) {
 			r.problem(n, "unknown Helm version", "use auto, 3 or 4")
 		}
 	}
+	if n := entries["preview"]; n != nil && !isNull(n) {
+		r.preview(n)
+	}
 	r.checkDuplicates()
+}
+
+func (r *reader) preview(n *yaml.Node) {
+	const next = `write it as in .gitignore, in quotes: "examples/" or "!examples/live"`
+	fields := r.mapping(n, "preview", keysOfPreview)
+	for _, item := range r.list(fields["ignore"], "ignore") {
+		pattern := r.text(n, map[string]*yaml.Node{"the pattern": item}, "the pattern", next)
+		r.config.PreviewIgnore = append(r.config.PreviewIgnore, pattern)
+	}
 }
 
 func (r *reader) inputs(n *yaml.Node) {

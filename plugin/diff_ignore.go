@@ -1,0 +1,78 @@
+package plugin
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"path"
+	"path/filepath"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitmatch"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/pkg/config"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+)
+
+// ignoredInBase returns a function that reports whether preview.ignore covers a path. It reads each .apl.yaml from the
+// top of the clone down to --repo, in the base alone: a change must not be able to hide its own files.
+func (o *diffOptions) ignoredInBase(repo *source.Repo) func(path string) bool {
+	var rules []gitmatch.Rule
+	for _, folder := range foldersDownTo(repo.Root, cmp.Or(o.repo.dir, ".")) {
+		name := folder + layout.ConfigFile
+		file, err := readBaseConfig(repo, name)
+		if err != nil {
+			// An error would also stop the preview of the change that repairs the file.
+			o.warn("the base's %s is unusable, so it ignores no path: %v", name, err)
+			continue
+		}
+		patterns := strings.Join(file.PreviewIgnore, "\n")
+		rules = append(rules, gitmatch.Syntax{}.Parse(name, folder, []byte(patterns))...)
+	}
+	return func(path string) bool {
+		_, ignored := gitmatch.Ignored(rules, path)
+		return ignored
+	}
+}
+
+// readBaseConfig parses a .apl.yaml of the base. A missing file equals an empty one.
+func readBaseConfig(repo *source.Repo, name string) (*config.Config, error) {
+	text, err := repo.Base.Tree.ReadFile(name)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, err
+	}
+	return config.Parse(name, text)
+}
+
+// foldersDownTo returns the folders from root down to dir, as prefixes of git's paths: "", "a/", "a/b/".
+func foldersDownTo(root, dir string) []string {
+	folders := []string{""}
+	below, err := pathInClone(root, dir)
+	if err != nil || below == "." {
+		return folders
+	}
+	prefix := ""
+	for name := range strings.SplitSeq(below, "/") {
+		prefix = path.Join(prefix, name)
+		folders = append(folders, prefix+"/")
+	}
+	return folders
+}
+
+// pathInClone returns git's path of a folder in the work tree at root.
+func pathInClone(root, dir string) (string, error) {
+	dir, err := filepath.Abs(dir)
+	if err != nil {
+		return "", err
+	}
+	dir, err = filepath.EvalSymlinks(dir)
+	if err != nil {
+		return "", err
+	}
+	below, err := filepath.Rel(root, dir)
+	if err != nil || !filepath.IsLocal(below) {
+		return "", fmt.Errorf("%s is not in %s", dir, root)
+	}
+	return filepath.ToSlash(below), nil
+}
