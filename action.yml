@@ -20,6 +20,9 @@ inputs:
   diff-args:
     description: Arguments for diff only, such as the names of apps. Each pair of path and diff-args has its own comment.
     default: ""
+  fail-on:
+    description: What fails the job in a pull request, such as data-loss,failed,not-compared. It goes to diff --fail-on. By default, no difference does.
+    default: ""
   validate:
     description: Set it to false to get only the preview, as in an Argo CD repository that is not a values repo.
     default: "true"
@@ -84,6 +87,8 @@ runs:
         APL_CHARTS: ${{ inputs.charts }}
         APL_ARGS: ${{ inputs.args }}
         APL_DIFF_ARGS: ${{ inputs.diff-args }}
+        APL_FAIL_ON: ${{ inputs.fail-on }}
+        APL_BRANCH: ${{ github.event.pull_request.base.ref }}
         APL_BASE: ${{ github.event.pull_request.base.sha }}
 
     # The steps that read the pull request's files do not get the token.

@@ -74,7 +74,7 @@ find_base() {
 	}
 	if [ "$head" = "$GITHUB_SHA" ] && base=$(merged_into) && [ -n "$base" ]; then
 		problem='the target branch is not in this shallow clone, and cannot be fetched; give actions/checkout fetch-depth: 2'
-		fetch_commit "$base"
+		fetch_base "$base"
 	else # the workflow checked out the branch itself, not GitHub's merge of it
 		problem='the merge base is not in this clone; give actions/checkout fetch-depth: 0, or no ref'
 		base=$(git -C "$APL_PATH" merge-base "$APL_BASE" HEAD)
@@ -85,31 +85,26 @@ preview() {
 	code=2
 	if find_base 2>"$tmp/log"; then
 		code=0 problem="diff could not compare the change; the step's log has the cause"
-		apl diff "$APL_DIFF_ARGS" "--base=$base" -o markdown >"$tmp/report" 2>>"$tmp/log" || code=$?
+		compare "$APL_BRANCH" markdown >"$tmp/report" 2>>"$tmp/log" || code=$?
 	fi
 	show "$tmp/log"
-
-	# kubectl-apl leaves about 120 characters of GitHub's limit for these lines.
-	path=$(CDPATH='' cd -- "$APL_PATH" 2>/dev/null && pwd -P) || path=$APL_PATH
-	path=${path#"$(pwd -P)"}
-	file=$(mktemp "$RUNNER_TEMP/kubectl-apl-comment.XXXXXX")
-	printf '<!-- kubectl-apl %.12s -->\n' "$(printf '%s\n' "$path" "$APL_DIFF_ARGS" | git hash-object --stdin)" >"$file"
-	# shellcheck disable=SC2016 # the backticks are Markdown
-	[ -z "$path" ] || printf '`%.60s`\n\n' "$(printf %s "${path#/}" | tr '`\r\n' '???')" >>"$file"
-
-	# Without a difference to show, a comment is only updated: what it said before is out of date.
-	create=false
 	if has_report "$code" "$tmp/report"; then
 		problem=''
-		cat "$tmp/report" >>"$file"
-		[ "$code" -eq 0 ] || create=true
 		[ "$code" -ne 2 ] || annotate warning "the change can affect apps that were not compared; the job's summary lists them"
-	else
-		printf '### ❌ No preview of the latest commit\n\nCause: %s.\n' "$problem" >>"$file"
 	fi
+	file=$(mktemp "$RUNNER_TEMP/kubectl-apl-comment.XXXXXX")
+	comment_text "$tmp/report" "$problem" >"$file"
 	cat "$file" >>"$GITHUB_STEP_SUMMARY"
+
+	# With nothing to show, a comment is only updated: what it said before is out of date.
+	create=true
+	! is_clean "$code" "$tmp/report" || create=false
 	printf 'file=%s\ncreate=%s\n' "$file" "$create" >>"$GITHUB_OUTPUT"
 	[ -z "$problem" ] || fail "$problem"
+	if blocks "$code"; then
+		annotate error "the change has what fail-on names; the job's summary shows it"
+		exit "$code"
+	fi
 }
 
 # denied ends the step after GitHub refused the token, which is expected for forks and Dependabot.
@@ -121,15 +116,10 @@ denied() {
 	fail 'the token cannot comment; give the job the permission pull-requests: write, or set comment: false'
 }
 
-# api METHOD URL [CURL_FLAG...] leaves the response in $tmp/response. The token goes through a pipe, because other
-# processes can read a command line. --disable skips .curlrc, which could turn on a trace.
+# api METHOD URL [CURL_FLAG...] leaves the response in $tmp/response.
 api() {
-	method=$1 url=$2
-	shift 2
-	: >"$tmp/response"
-	status=$(printf 'Authorization: Bearer %s\n' "$token" | curl --disable --silent --show-error --connect-timeout 20 --max-time 60 \
-		--header @- --header 'Accept: application/vnd.github+json' --header 'Content-Type: application/json' \
-		--request "$method" --output "$tmp/response" --write-out '%{http_code}' "$@" --url "$url") ||
+	method=$1
+	status=$(request "$token" "$@" --header 'Accept: application/vnd.github+json' --header 'Content-Type: application/json') ||
 		fail "GitHub's API did not answer; run the job again"
 	case $status in 2??) return ;; esac
 	jq -r .message "$tmp/response" >"$tmp/log" 2>/dev/null || true

@@ -6,12 +6,77 @@ root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd)
 # shellcheck source=ci/lib.sh
 . "$root/ci/lib.sh"
 
+# The programs that read the merge request's files do not get the token.
+token=${KUBECTL_APL_GITLAB_TOKEN:-}
+unset KUBECTL_APL_GITLAB_TOKEN
+
+# api METHOD PATH [CURL_FLAG...] leaves the response in $tmp/response.
+api() {
+	method=$1 url=$CI_API_V4_URL/$2
+	shift 2
+	status=$(request "$token" "$method" "$url" "$@") || fail "GitLab's API did not answer; run the job again"
+	case $status in 2??) return ;; esac
+	fail "GitLab's API answered $method with status $status; check that KUBECTL_APL_GITLAB_TOKEN is valid and has the scope api"
+}
+
+# records prints a line for each user or note of the response: its id, its author's id, and the hash in the first line
+# of a comment of ours. The default image has no jq. Once escapes are gone, quotes split JSON into strings and the rest.
+records() {
+	sed 's/\\u003c/</g; s/\\./_/g' "$tmp/response" | awk -v RS='"' '
+		NR % 2 == 0 {
+			if (isBody && $1 == "<!--" && $2 == "kubectl-apl") hash = $3
+			text = $0
+			next
+		}
+		{
+			gsub(/[ \t\r\n]/, "")
+			if (/^:/) key[depth] = text
+			isBody = $0 == ":" && depth == 1 && text == "body"
+			if (text == "id" && match($0, /^:[0-9]+/)) {
+				if (depth == 1) id = substr($0, 2, RLENGTH - 1)
+				if (depth == 2 && key[1] == "author") author = substr($0, 2, RLENGTH - 1)
+			}
+			for (i = 1; i <= length($0); i++) {
+				if (substr($0, i, 1) == "{") depth++
+				if (substr($0, i, 1) == "}" && --depth == 0) {
+					print id, author, hash
+					id = author = hash = ""
+				}
+			}
+		}'
+}
+
+# comment FILE CREATE updates the comment of an earlier run. If there is none and CREATE is true, it posts one.
+comment() {
+	need curl 'the comment'
+	notes=projects/$CI_MERGE_REQUEST_PROJECT_ID/merge_requests/$CI_MERGE_REQUEST_IID/notes
+	api GET user --retry 3
+	account=$(records | cut -d ' ' -f 1)
+	[ -n "$account" ] || fail "GitLab did not name the token's account; run the job again"
+	hash=$(head -n 1 "$1" | cut -d ' ' -f 3)
+
+	id='' number=0 count=100
+	while [ -z "$id" ] && [ "$count" -eq 100 ]; do
+		number=$((number + 1))
+		api GET "$notes?sort=asc&per_page=100&page=$number" --retry 3
+		records >"$tmp/notes"
+		count=$(($(wc -l <"$tmp/notes")))
+		id=$(grep " $account $hash\$" "$tmp/notes" | head -n 1 | cut -d ' ' -f 1)
+	done
+
+	if [ -n "$id" ]; then
+		api PUT "$notes/$id" --retry 3 --data-urlencode "body@$1"
+	elif [ "$2" = true ]; then
+		api POST "$notes" --data-urlencode "body@$1" # a retry could post it twice
+	fi
+}
+
 junit=kubectl-apl-validate.xml page=kubectl-apl-diff.html
 # The merge request may hold a report of its own making, or a link by that name.
 rm -rf -- "$junit" "$page"
 
 # A runner may leave out a variable that is empty.
-: "${APL_CHARTS:=}" "${APL_ARGS:=}" "${APL_VALIDATE_ARGS:=}" "${APL_DIFF_ARGS:=}"
+: "${APL_CHARTS:=}" "${APL_ARGS:=}" "${APL_VALIDATE_ARGS:=}" "${APL_DIFF_ARGS:=}" "${APL_FAIL_ON:=}"
 
 ref=$APL_REF
 is_release "$ref" || ref=source
@@ -29,11 +94,35 @@ case ${CI_MERGE_REQUEST_EVENT_TYPE:-} in
 detached) base=$CI_MERGE_REQUEST_DIFF_BASE_SHA ;;
 *) base=$CI_MERGE_REQUEST_TARGET_BRANCH_SHA ;; # merged results, or a merge train
 esac
-fetch_commit "$base" || fail "the target branch is not in this clone, and cannot be fetched; set the variable GIT_DEPTH to 0"
+branch=${CI_MERGE_REQUEST_TARGET_BRANCH_NAME:-}
 
-code=0
-apl diff "$APL_DIFF_ARGS" "--base=$base" -o html >"$tmp/page" || code=$?
-has_report "$code" "$tmp/page" || fail 'diff could not compare the change; the cause is above'
-mv "$tmp/page" "$page"
-echo "The merge request links to the preview, $page."
+code=2 problem='the target branch is not in this clone, and cannot be fetched; set the variable GIT_DEPTH to 0'
+if fetch_base "$base"; then
+	code=0 problem="diff could not compare the change; the job's log has the cause"
+	compare "$branch" html >"$tmp/page" || code=$?
+fi
+if has_report "$code" "$tmp/page"; then
+	problem=''
+	cp "$tmp/page" "$page"
+	echo "The merge request links to the preview, $page."
+fi
+
+create=true
+! is_clean "$code" "$tmp/page" || create=false
+if [ -n "$token" ]; then
+	# As with validate, the second run has the same verdict.
+	[ -n "$problem" ] || compare "$branch" markdown >"$tmp/report" 2>/dev/null || true
+	[ -s "$tmp/report" ] || problem=${problem:-'diff wrote the page, but not the comment; run the job again'}
+	# GitLab takes a line that starts with a slash, such as a name in the report, for a quick action.
+	comment_text "$tmp/report" "$problem" | sed 's|^/|\\/|' >"$tmp/comment"
+	comment "$tmp/comment" "$create"
+elif [ "$create" = true ]; then
+	echo 'To get the preview as a comment, set the variable KUBECTL_APL_GITLAB_TOKEN.'
+fi
+
+[ -z "$problem" ] || fail "$problem"
+if blocks "$code"; then
+	echo 'error: the change has what fail-on names; the preview shows it' >&2
+	exit "$code"
+fi
 exit "$verdict"

@@ -1,4 +1,5 @@
 # A GitLab job that validates a values repo, and attaches to a merge request what it does to the cluster.
+# With the CI/CD variable KUBECTL_APL_GITLAB_TOKEN, it also posts that as a comment.
 spec:
   inputs:
     source:
@@ -35,6 +36,10 @@ spec:
       description: Arguments for diff only, such as the names of apps.
       type: string
       default: ""
+    fail-on:
+      description: What fails the job in a merge request, such as data-loss,failed,not-compared. It goes to diff --fail-on. By default, no difference does.
+      type: string
+      default: ""
     name:
       description: The name of the job.
       type: string
@@ -67,6 +72,7 @@ spec:
     APL_ARGS: $[[ inputs.args ]]
     APL_VALIDATE_ARGS: $[[ inputs.validate-args ]]
     APL_DIFF_ARGS: $[[ inputs.diff-args ]]
+    APL_FAIL_ON: $[[ inputs.fail-on ]]
   # An include brings only this file, so the job fetches the scripts. Git offers the token to this GitLab alone.
   script:
     - apl_source=$(mktemp -d)

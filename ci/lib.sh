@@ -33,16 +33,103 @@ apl() (
 	kubectl-apl "$name" $APL_ARGS $args "--repo=$APL_PATH" "$@"
 )
 
-# fetch_commit ID fetches a commit if the clone lacks it. A complete clone stays complete.
-fetch_commit() {
-	git -C "$APL_PATH" cat-file -e "$1^{commit}" 2>/dev/null && return
-	set -- origin "$1"
-	[ "$(git -C "$APL_PATH" rev-parse --is-shallow-repository)" = false ] || set -- --depth=1 "$@"
-	GIT_TERMINAL_PROMPT=0 git -C "$APL_PATH" -c http.lowSpeedLimit=1 -c http.lowSpeedTime=60 fetch --quiet --no-tags "$@"
+# in_clone ARG... runs git in the folder of the input path.
+in_clone() {
+	GIT_TERMINAL_PROMPT=0 git -C "$APL_PATH" -c http.lowSpeedLimit=1 -c http.lowSpeedTime=60 "$@"
 }
+
+is_shallow() {
+	[ "$(in_clone rev-parse --is-shallow-repository)" = true ]
+}
+
+# fetch_base ID fetches a commit if the clone lacks it. It also tries to fetch the history between that and HEAD,
+# without which diff cannot tell that the work tree has all of the base. A complete clone stays complete.
+fetch_base() {
+	base=$1
+	if ! in_clone cat-file -e "$base^{commit}" 2>/dev/null; then
+		set -- origin "$base"
+		! is_shallow || set -- --depth=1 "$@"
+		in_clone fetch --quiet --no-tags "$@" || return
+	fi
+	for commits in 1 100 10000; do
+		if ! is_shallow || in_clone merge-base --is-ancestor "$base" HEAD; then
+			break
+		fi
+		in_clone fetch --quiet --no-tags "--deepen=$commits" origin "$(in_clone rev-parse HEAD)" || break
+	done
+}
+
+# forks_at_base REVISION succeeds if $base is the common ancestor of a revision and HEAD.
+forks_at_base() {
+	[ "$(in_clone merge-base "$1" HEAD 2>/dev/null)" = "$base" ]
+}
+
+# compare BRANCH FORMAT prints the preview against $base, a commit of the target branch. It names the branch to diff,
+# which tells by that name the apps that follow another one. A clone made for CI often lacks the branch, or has an old
+# state of it. Then its remote-tracking ref points to $base while diff runs.
+compare() (
+	branch=origin/$1
+	set -- -o "$2"
+	[ -z "$APL_FAIL_ON" ] || set -- "--fail-on=$APL_FAIL_ON" "$@"
+	if ! forks_at_base "$branch"; then
+		ref=refs/remotes/$branch
+		if before=$(in_clone rev-parse --quiet --verify "$ref"); then
+			trap 'in_clone update-ref "$ref" "$before"' EXIT
+		else
+			trap 'in_clone update-ref -d "$ref" 2>/dev/null' EXIT
+		fi
+		in_clone update-ref "$ref" "$base" 2>/dev/null || trap - EXIT
+	fi
+	# The input version can name a release that has no --merge-base.
+	if forks_at_base "$branch" && kubectl-apl diff --help | grep -q -e --merge-base; then
+		set -- "--base=$branch" --merge-base "$@"
+	elif [ "$(in_clone rev-parse --quiet --verify "$branch")" = "$base" ]; then
+		set -- "--base=$branch" "$@"
+	else
+		set -- "--base=$base" "$@"
+	fi
+	apl diff "$APL_DIFF_ARGS" "$@"
+)
 
 # has_report CODE FILE succeeds if diff wrote a whole report. It also does so with exit code 2, when it found no
 # difference but could not compare every app.
 has_report() {
 	[ "$1" -le 2 ] && [ -s "$2" ]
 }
+
+# is_clean CODE FILE succeeds if diff found no difference and left nothing out. With --fail-on, the code does not tell.
+is_clean() {
+	[ "$1" -eq 0 ] && ! grep -q 'Passes --fail-on' "$2"
+}
+
+# blocks CODE succeeds if diff's exit code fails the job. Without --fail-on, a difference is only shown.
+blocks() {
+	[ "$1" -ne 0 ] || return
+	case "$APL_ARGS $APL_DIFF_ARGS" in *--fail-on*) return 0 ;; esac
+	[ -n "$APL_FAIL_ON" ]
+}
+
+# comment_text REPORT PROBLEM prints a comment: the report, or else why there is none. The first line identifies the
+# comment to later runs. kubectl-apl leaves about 120 characters of GitHub's limit for the lines before the report.
+comment_text() {
+	path=$(CDPATH='' cd -- "$APL_PATH" 2>/dev/null && pwd -P) || path=$APL_PATH
+	path=${path#"$(pwd -P)"}
+	printf '<!-- kubectl-apl %.12s -->\n' "$(printf '%s\n' "$path" "$APL_DIFF_ARGS" | git hash-object --stdin)"
+	# shellcheck disable=SC2016 # the backticks are Markdown
+	[ -z "$path" ] || printf '`%.60s`\n\n' "$(printf %s "${path#/}" | tr '`\r\n' '???')"
+	if [ -z "$2" ]; then
+		cat "$1"
+	else
+		printf '### ❌ No preview of the latest commit\n\nCause: %s.\n' "$2"
+	fi
+}
+
+# request TOKEN METHOD URL [CURL_FLAG...] prints the HTTP status, and leaves the response in $tmp/response. The token
+# goes through a pipe, because other processes can read a command line. --disable skips .curlrc, which could turn on a trace.
+request() (
+	bearer=$1 verb=$2 address=$3
+	shift 3
+	: >"$tmp/response"
+	printf 'Authorization: Bearer %s\n' "$bearer" | curl --disable --silent --show-error --connect-timeout 20 --max-time 60 \
+		--header @- --request "$verb" --output "$tmp/response" --write-out '%{http_code}' "$@" --url "$address"
+)

@@ -92,6 +92,10 @@ func TestGitLab(t *testing.T) {
 		"text stays text": {change: files{"env/manifests/global/clusterrole/" + planted + ".yaml": "apiVersion: rbac.authorization.k8s.io/v1\nkind: ClusterRole\nmetadata: {name: reader}\n"},
 			event: "detached", junit: "&lt;img src=planted&gt;", page: "1 changed"},
 		"diff fails": {inputs: files{"diff-args": "no-such-app"}, event: "detached", code: 2, log: "diff could not compare", junit: `failures="0"`},
+		"fail-on lets a change pass": {change: files{custom: good}, inputs: files{"fail-on": "data-loss"}, event: "detached",
+			junit: `failures="0"`, page: "Passes --fail-on data-loss"},
+		"fail-on blocks": {change: files{custom: "image: {tag: v2}\n"}, inputs: files{"fail-on": "image"}, event: "merged_result",
+			code: 1, log: "the change has what fail-on names", junit: `failures="0"`, page: "Fails --fail-on image"},
 		"a base that cannot be fetched": {event: "detached", env: []string{"CI_MERGE_REQUEST_DIFF_BASE_SHA=" + strings.Repeat("1", 40)},
 			code: 2, log: "set the variable GIT_DEPTH to 0", junit: `failures="0"`},
 		"a branch is built":            {inputs: files{"ref": "main"}, code: 2, log: "cannot build kubectl-apl"},
@@ -110,7 +114,8 @@ func TestGitLab(t *testing.T) {
 			maps.Copy(inputs, c.inputs)
 			j := include(t, inputs)
 			path, notes := spy(t, "git")
-			m = m.with(path, "CI_SERVER_URL="+serverURL, "CI_JOB_TOKEN="+token, "CI_MERGE_REQUEST_EVENT_TYPE="+c.event, "CI_MERGE_REQUEST_DIFF_BASE_SHA="+pr.start)
+			m = m.with(path, "CI_SERVER_URL="+serverURL, "CI_JOB_TOKEN="+token, "CI_MERGE_REQUEST_EVENT_TYPE="+c.event, "CI_MERGE_REQUEST_DIFF_BASE_SHA="+pr.start,
+				"CI_MERGE_REQUEST_TARGET_BRANCH_NAME=main")
 			for name, value := range j.Variables {
 				if value != "" {
 					m = m.with(name + "=" + strings.Replace(value, "$CI_SERVER_URL/example/kubectl-apl.git", server.URL, 1))
@@ -125,7 +130,7 @@ func TestGitLab(t *testing.T) {
 					t.Errorf("%s: want %q, got %q, %v", file, want, text, err)
 				}
 				contains(t, string(text), want)
-				lacks(t, string(text), secret, "<img src=planted>")
+				lacks(t, string(text), secret, "<img src=planted>", "work tree is behind")
 			}
 		})
 	}

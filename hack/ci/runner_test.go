@@ -162,7 +162,8 @@ func (j *job) ends(passes bool) result {
 
 	context := files{
 		"github.token": token, "github.event_name": j.event, "github.event.pull_request.number": "7",
-		"github.event.pull_request.base.sha": j.pr.base, "github.event.pull_request.head.repo.full_name": j.headRepository,
+		"github.event.pull_request.base.sha": j.pr.base, "github.event.pull_request.base.ref": "main",
+		"github.event.pull_request.head.repo.full_name": j.headRepository,
 	}
 	lookup := func(name string) string {
 		value, ok := context[name]
