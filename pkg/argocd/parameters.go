@@ -64,12 +64,12 @@ func (l *liveBuilder) distinct(p parameter, seen *pathTree) bool {
 }
 
 // parameter converts p to a Helm assignment and records it. If that is not possible, it adds a blocking finding.
-func (l *liveBuilder) parameter(p parameter, environment map[string]string, seen *pathTree) {
+func (l *liveBuilder) parameter(p parameter, environment argo.Environment, seen *pathTree) {
 	value, ok := l.substitute(p, environment)
 	if !ok {
 		return
 	}
-	p.Value = escapeCommas(value)
+	p.Value = argo.EscapeCommas(value)
 	if !singleValue(p.Value) {
 		l.block(RuleParameter, p.at, fmt.Sprintf("Helm splits parameter %q into several assignments", p.Name), "move its value into helm.values")
 		return
@@ -135,41 +135,32 @@ func (s *parameterSet) put(p parameter) {
 	s.list = append(s.list, p)
 }
 
+// environment returns the variables of a source, without the revision.
+func (a *Application) environment(s Source) argo.Environment {
+	return argo.Environment{
+		App: a.Name(), Namespace: a.DestinationNamespace(), Project: a.Project(),
+		RepoURL: s.RepoURL, Path: s.Path, TargetRevision: s.TargetRevision,
+	}
+}
+
 // substitute expands the variables in a parameter's value and adds findings for them. It never shows the name of an
 // unknown variable, which may be part of a password that contains $.
-func (l *liveBuilder) substitute(p parameter, environment map[string]string) (string, bool) {
-	done := substitute(p.Value, environment)
+func (l *liveBuilder) substitute(p parameter, environment argo.Environment) (string, bool) {
+	done := environment.Substitute(p.Value)
 	switch {
-	case done.changing:
+	case done.Changing:
 		l.block(RuleSubstitution, p.at, fmt.Sprintf("parameter %q uses the synced revision, which a file cannot", p.Name), "remove it from the values")
 		return "", false
-	case done.unknown:
+	case done.Unknown:
 		l.warn(RuleSubstitution, p.at,
 			fmt.Sprintf("parameter %q has a $ that Argo CD expands to nothing; the live value is kept", p.Name),
 			"if you meant a literal $, fix the value in the custom file")
-	case len(done.fixed) > 0:
+	case len(done.Fixed) > 0:
 		l.warn(RuleSubstitution, p.at,
-			fmt.Sprintf("parameter %q uses $%s, which is frozen at its current value", p.Name, strings.Join(done.fixed, ", $")),
+			fmt.Sprintf("parameter %q uses $%s, which is frozen at its current value", p.Name, strings.Join(done.Fixed, ", $")),
 			"")
 	}
-	return done.text, true
-}
-
-// escapeCommas escapes each unescaped comma, as Argo CD's cleanSetParameters does. A list in braces is left alone.
-func escapeCommas(value string) string {
-	if strings.HasPrefix(value, "{") && strings.HasSuffix(value, "}") {
-		return value
-	}
-	var b strings.Builder
-	var previous rune
-	for _, r := range value {
-		if r == ',' && previous != '\\' {
-			b.WriteByte('\\')
-		}
-		b.WriteRune(r)
-		previous = r
-	}
-	return b.String()
+	return done.Text, true
 }
 
 // singleValue reports whether Helm parses an escaped value as a single assignment. The value must be one complete list,

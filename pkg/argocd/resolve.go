@@ -3,10 +3,10 @@ package argocd
 import (
 	"fmt"
 	"net/url"
-	"path"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 )
 
 // resolver resolves the helm.valueFiles entries of one source. Its methods return a reason if Argo CD rejects an entry
@@ -16,7 +16,7 @@ type resolver struct {
 	chart       Source
 	multiSource bool // true if the chart source is in spec.sources
 	sources     []Source
-	environment map[string]string
+	environment argo.Environment
 	seen        map[string]string // maps a file's repo and path to the entry that names it
 	referred    []Source
 }
@@ -46,10 +46,7 @@ func (r *resolver) resolve(at, raw string) (file ValueFile, reason string) {
 	case u.Scheme != "":
 		return file, "the value file is a remote URL outside the Application's sources"
 	}
-	file.Path = path.Join(base, name)
-	if strings.HasPrefix(name, "/") {
-		file.Path = path.Clean(strings.TrimLeft(name, "/"))
-	}
+	file.Path = argo.ValueFilePath(base, name)
 	switch p := file.Path; {
 	case p == "." || raw == "":
 		return file, "the entry is a folder, which Argo CD rejects"
@@ -65,18 +62,15 @@ func (r *resolver) resolve(at, raw string) (file ValueFile, reason string) {
 
 // expand substitutes the variables in a file name as Argo CD does.
 func (r *resolver) expand(at, name string) (out, reason string) {
-	done := substitute(name, r.environment)
+	done := r.environment.Substitute(name)
 	switch {
-	case done.changing:
+	case done.Changing:
 		return "", "the value file name uses the synced revision, which changes with every commit"
-	case done.unknown:
+	case done.Unknown:
 		r.warn(RuleSubstitution, at, "the value file name has a $ that Argo CD expands to nothing; using the result", "")
 	}
-	return done.text, ""
+	return done.Text, ""
 }
-
-// refName matches the source refs that Argo CD accepts.
-var refName = regexp.MustCompile(`^[a-zA-Z0-9_-]+$`)
 
 // refer returns the source with the given ref, or the reason why Argo CD rejects the ref. It applies only to
 // spec.sources: with spec.source, Argo CD expands $ref as a variable.
@@ -88,7 +82,7 @@ func (r *resolver) refer(ref string) (source Source, reason string) {
 		}
 	}
 	switch {
-	case !refName.MatchString(ref) || len(found) == 0:
+	case !argo.ValidRef(ref) || len(found) == 0:
 		return Source{}, "no source has the entry's ref; Argo CD rejects it or reads the chart's repo"
 	case len(found) > 1:
 		return Source{}, fmt.Sprintf("several sources have the ref %q, which Argo CD rejects", ref)
