@@ -55,7 +55,7 @@ linters:
             - "${config-path}/{cmd,config,internal,pkg,plugin,webhook}/**"
             - "!$test"
             - &nouns "!${config-path}/{pkg/app,pkg/argocd,pkg/artifact,pkg/config,pkg/finding,pkg/layout,pkg/manifest,pkg/schema,pkg/secret,pkg/settings,pkg/stream,pkg/submission,pkg/valuefile,pkg/values,internal/argo,internal/argo/compareoptions,internal/controller/manifests,internal/helm,internal/helm/valuesinput,internal/instances/api/apps,internal/instances/api/ops,internal/kube,internal/limit,internal/platform,internal/platform/githost,internal/platform/excepted,internal/platform/rawvalues,internal/redact,internal/redact/marker,internal/redact/mask,internal/text/charset,internal/text/jsonnum,internal/text/phrase,internal/text/suggest,internal/trust}/*.go"
-            - &edges "!${config-path}/{pkg/backup,pkg/chart,pkg/cluster,pkg/gitrepo,pkg/gitrepo/internal/gitconfig,internal/git/gitmatch,pkg/live,pkg/release,internal/argo/liveapps,internal/argo/pause,internal/argo/render/random,internal/controller/state,internal/git/gitcmd,internal/git/procgroup,internal/git/stall,internal/helm/checkout,internal/helm/engine,internal/helm/sdk,internal/platform/operator,internal/platform/repofiles,internal/platform/valuesrepo,internal/preview/source}/*.go"
+            - &edges "!${config-path}/{pkg/backup,pkg/chart,pkg/cluster,pkg/gitrepo,pkg/gitrepo/internal/gitconfig,internal/git/gitmatch,pkg/live,pkg/release,internal/argo/liveapps,internal/argo/pause,internal/argo/render,internal/argo/render/random,internal/controller/state,internal/git/gitcmd,internal/git/procgroup,internal/git/stall,internal/helm/checkout,internal/helm/engine,internal/helm/sdk,internal/platform/operator,internal/platform/repofiles,internal/platform/valuesrepo,internal/preview/source}/*.go"
             - &rules "!${config-path}/{pkg/admission,pkg/catalog,pkg/check,pkg/inventory,pkg/scan,internal/helm/helmdiff,internal/helm/trial,internal/instances,internal/kube/apicheck,internal/platform/appgate,internal/platform/confignames,internal/platform/repotree}/*.go"
             - &views "!${config-path}/{pkg/compare,pkg/drift,pkg/origin,pkg/preflight,pkg/status,internal/helm/proof,internal/platform/applied}/*.go"
             - &moves "!${config-path}/{pkg/bootstrap,pkg/collect,pkg/export,pkg/handoff,pkg/handover,pkg/migrate,pkg/publish,pkg/reconcile,pkg/remove,pkg/rollback,internal/argo/appset,internal/argo/rootapp,internal/environments,internal/git,internal/git/clone,internal/instances/controller,internal/instances/run,internal/kube/steps,internal/preview,internal/preview/operator}/*.go"
@@ -78,6 +78,7 @@ linters:
             - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/release$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/argo/pause$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/argo/render$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/git/procgroup$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/git/stall$, desc: *upward}
@@ -192,6 +193,7 @@ linters:
             - "!${config-path}/internal/argo/appset/functions.go" # toYaml and fromYaml, as Argo CD has them
             - "!${config-path}/internal/helm/engine/functions.go" # the same, as Helm has them
             - "!${config-path}/internal/limit/yaml.go" # measures aliases
+            - "!${config-path}/internal/argo/render/directory.go" # manifests, with the decoder of Argo CD
             - "!$test"
           deny:
             - {pkg: go.yaml.in/yaml, desc: &yaml "YAML is read and written by pkg/values only; pkg/config and pkg/secret read nodes, for places and for embedded documents; internal/platform/valuesrepo reads YAML 1.2"}

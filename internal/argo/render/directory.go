@@ -1,0 +1,167 @@
+package render
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"io"
+	"io/fs"
+	"path"
+	"regexp"
+	"strings"
+
+	"github.com/gobwas/glob"
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/yaml"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// maxManifests is the most bytes that Argo CD reads from the manifests of one source, unless it is told otherwise.
+const maxManifests = 10_000_000
+
+const skipMarker = "+argocd:skip-file-rendering"
+
+var manifestName = regexp.MustCompile(`\.(yaml|yml|json|jsonnet)$`)
+
+// directory renders a folder of manifests.
+type directory []File
+
+// loadDirectory reads the manifests of a folder.
+func (s *loading) loadDirectory() {
+	if s.options.Directory == nil {
+		s.options.Directory = &directoryOptions{}
+	}
+	options := s.options.Directory
+	s.fail(s.refuseLink())
+	takes := options.filter()
+	size := 0
+	s.fail(fs.WalkDir(s.checkout.Files, s.checkout.Dir, func(name string, entry fs.DirEntry, err error) error {
+		switch {
+		case err != nil:
+			s.fail(err)
+		case entry.IsDir() && name != s.checkout.Dir && !options.Recurse:
+			return fs.SkipDir
+		case entry.IsDir():
+			s.Folders = append(s.Folders, name)
+		case takes(strings.TrimPrefix(name, s.checkout.Dir+"/")):
+			size += s.readManifest(name)
+		}
+		return nil
+	}))
+	if size > maxManifests {
+		s.fail(Unsupported("its manifests have over %d MB, which Argo CD refuses unless its limit is raised", maxManifests/1_000_000))
+	}
+	s.renderer = directory(s.Manifests)
+}
+
+// filter returns a function that reports whether Argo CD takes a file, given its path below the folder.
+func (o *directoryOptions) filter() func(name string) bool {
+	include, errInclude := glob.Compile(o.Include)
+	exclude, errExclude := glob.Compile(o.Exclude)
+	return func(name string) bool { // An invalid pattern matches nothing.
+		if !manifestName.MatchString(name) || o.Exclude != "" && errExclude == nil && exclude.Match(name) {
+			return false
+		}
+		return o.Include == "" || errInclude == nil && include.Match(name)
+	}
+}
+
+// readManifest adds a file to the manifests, unless Argo CD passes over it. It returns the bytes that it added.
+func (s *loading) readManifest(name string) int {
+	info, err := fs.Stat(s.checkout.Files, name)
+	if errors.Is(err, fs.ErrNotExist) || err == nil && info.IsDir() { // It is a link to nothing, or to a folder.
+		return 0
+	}
+	text, err := fs.ReadFile(s.checkout.Files, name)
+	if err != nil {
+		s.fail(err)
+		return 0
+	}
+	text = AsUTF8(text)
+	if bytes.Contains(text, []byte(skipMarker)) {
+		return 0
+	}
+	if path.Ext(name) == ".jsonnet" {
+		s.loadJsonnet(File{name, text})
+		return 0
+	}
+	s.Manifests = append(s.Manifests, File{name, text})
+	s.Declares = max(s.Declares, wordsOf(text).likelihood())
+	return len(text)
+}
+
+// AsUTF8 decodes a file by its byte order mark, as Argo CD does. It replaces what it cannot decode.
+func AsUTF8(text []byte) []byte {
+	text, _, _ = transform.Bytes(unicode.BOMOverride(transform.Nop), text)
+	return text
+}
+
+// render returns one document for each object, as JSON.
+func (d directory) render(ctx context.Context) ([]chart.Document, error) {
+	var documents []chart.Document
+	for _, file := range d {
+		if err := ctx.Err(); err != nil {
+			return nil, err
+		}
+		objects, ok := file.objects()
+		if !ok {
+			return nil, file.explain()
+		}
+		for _, o := range objects {
+			text, err := o.MarshalJSON()
+			if err != nil || o.GetAPIVersion() == "" {
+				return nil, file.explain()
+			}
+			documents = append(documents, chart.Document{Source: file.Name, Text: string(text)})
+		}
+	}
+	return documents, nil
+}
+
+// objects decodes a file, and reports whether Argo CD accepts it. A JSON file must be exactly one object. A YAML file
+// that does not decode is passed over, unless it starts with an object or has the three keys of one.
+func (f File) objects() (objects []*unstructured.Unstructured, ok bool) {
+	if path.Ext(f.Name) == ".json" {
+		object := &unstructured.Unstructured{}
+		decoder := json.NewDecoder(bytes.NewReader(f.Text))
+		err := decoder.Decode(object)
+		return []*unstructured.Unstructured{object}, err == nil && !decoder.More()
+	}
+	const lookAhead = 4096
+	decoder := yaml.NewYAMLOrJSONDecoder(bytes.NewReader(f.Text), lookAhead)
+	for {
+		object := &unstructured.Unstructured{}
+		switch err := decoder.Decode(&object); {
+		case errors.Is(err, io.EOF):
+			return objects, true
+		case err != nil:
+			has := func(key string) bool { return bytes.Contains(f.Text, []byte(key)) }
+			isManifest := len(objects) > 0 || has("apiVersion:") && has("kind:") && has("metadata:")
+			return nil, !isManifest
+		case object != nil && len(object.Object) > 0:
+			objects = append(objects, object)
+		}
+	}
+}
+
+// explain returns the error for a file that Argo CD refuses. Its decoders quote the file, and give no line.
+func (f File) explain() error {
+	if path.Ext(f.Name) == ".json" {
+		wrong := &values.Error{Name: f.Name, Line: 1, Message: "a JSON file must hold exactly one Kubernetes object"}
+		if syntax, ok := errors.AsType[*json.SyntaxError](json.Unmarshal(f.Text, new(any))); ok {
+			wrong.Line += bytes.Count(f.Text[:max(syntax.Offset-1, 0)], []byte("\n"))
+			wrong.Message = "invalid JSON: " + wrong.Message
+		}
+		return wrong
+	}
+	if _, err := argocd.Read(f.Name, bytes.NewReader(f.Text), func(*argocd.Application) error { return nil }); err != nil {
+		return err
+	}
+	return &values.Error{Name: f.Name, Message: "a document is not a Kubernetes object"}
+}

@@ -1,0 +1,144 @@
+package render
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io/fs"
+	"path"
+	"strings"
+	"sync"
+
+	"k8s.io/apimachinery/pkg/util/validation"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+)
+
+// maxReleaseName is Helm's limit, in characters.
+const maxReleaseName = 53
+
+// Release is the input of helm template for one source.
+type Release struct {
+	Chart *chart.Chart
+	// Rendering has the Values as Helm gets them, so an integer of a parameter is an int64 there.
+	Rendering chart.Rendering
+	// Values holds the user-supplied values, and Layers their parts, lowest precedence first.
+	Values map[string]any
+	Layers []Layer
+	// Defaults is the chart's values.yaml. It has no text if the chart has no such file.
+	Defaults File
+	// Inexact is true if the chart was found without regard to its revision.
+	Inexact  bool
+	Warnings []string
+}
+
+// With returns the input of a render with other user-supplied values. The schema is not applied to them.
+func (r *Release) With(user map[string]any) chart.Rendering {
+	rendering := r.Rendering
+	rendering.Values = withIntegers(user, r.Layers)
+	rendering.SkipSchema = true
+	return rendering
+}
+
+// Release parses the values and loads the chart, once. It returns nil for a source of another tool.
+func (s *Source) Release() (*Release, error) {
+	h, isHelm := s.renderer.(*helmSource)
+	if s.Err != nil || !isHelm {
+		return nil, s.Err
+	}
+	return h.release()
+}
+
+// helmSource renders a chart.
+type helmSource struct {
+	release func() (*Release, error)
+}
+
+func (h *helmSource) render(ctx context.Context) ([]chart.Document, error) {
+	release, err := h.release()
+	if err != nil {
+		return nil, err
+	}
+	return release.Chart.Render(ctx, release.Rendering)
+}
+
+// loadHelm reads the files of a chart and its value files. It reads those of other repos even if the chart is missing.
+func (s *loading) loadHelm(ctx context.Context) {
+	if s.options.Helm == nil {
+		s.options.Helm = &helmOptions{}
+	}
+	options := s.options.Helm
+	for i, p := range options.Parameters {
+		options.Parameters[i].Value = s.substitute(p.Value)
+	}
+	s.ValueFiles = s.readValueFiles(ctx)
+	s.fail(s.checkHelmOptions())
+
+	found := wordsOf(fmt.Appendf(nil, "%s %s %v", options.Values, options.ValuesObject, options.Parameters))
+	found.declaration = found.declaration || path.Base(s.Chart) == appsChart
+	for _, file := range s.ValueFiles {
+		found = found.with(wordsOf(file.Text))
+	}
+	if s.checkout.Files != nil {
+		files := s.checkout.Chart()
+		found = found.with(s.loader.chartWords(files))
+		s.renderer = &helmSource{sync.OnceValues(func() (*Release, error) { return s.newRelease(files) })}
+	}
+	s.Declares = found.likelihood()
+}
+
+func (s *loading) releaseName() string { return cmp.Or(s.options.Helm.ReleaseName, s.app.Name()) }
+
+func (s *loading) checkHelmOptions() error {
+	switch name, version := s.releaseName(), s.options.Helm.Version; {
+	case version != "" && version != "v3":
+		return fmt.Errorf("%s.helm.version must be v3", s.At)
+	case strings.Contains(name, "{{"):
+		return Unsupported("a template in helm.releaseName is not supported")
+	case len(name) > maxReleaseName || len(validation.IsDNS1123Subdomain(name)) > 0:
+		return fmt.Errorf("the release name %q is not a DNS name of at most %d characters, so Helm refuses it; set helm.releaseName", name, maxReleaseName)
+	}
+	return nil
+}
+
+func (s *loading) newRelease(files Chart) (*Release, error) {
+	loaded, warning, err := files.Load()
+	if err != nil {
+		return nil, err
+	}
+	release := &Release{Chart: loaded, Inexact: files.Inexact, Warnings: []string{warning}}
+	release.Layers, release.Values, err = s.layers()
+	if err != nil {
+		return nil, err
+	}
+	release.Defaults.Name = s.file("values.yaml")
+	release.Defaults.Text, _ = fs.ReadFile(files.Files, release.Defaults.Name) // A chart need not have it.
+	release.Rendering = s.rendering(withIntegers(release.Values, release.Layers))
+	if s.loader.Prepare == nil {
+		return release, nil
+	}
+	release.Rendering, warning, err = s.loader.Prepare(loaded, release.Rendering)
+	if err != nil {
+		return nil, err
+	}
+	release.Warnings = append(release.Warnings, warning)
+	return release, nil
+}
+
+// rendering returns the flags of helm template. The options of the source win over the cluster's.
+func (s *loading) rendering(user map[string]any) chart.Rendering {
+	options := s.options.Helm
+	rendering := chart.Rendering{
+		Release: s.releaseName(), Namespace: cmp.Or(options.Namespace, s.app.DestinationNamespace()), Values: user,
+		KubeVersion: s.loader.KubeVersion, APIVersions: s.loader.APIVersions,
+		SkipCRDs: options.SkipCRDs, SkipSchema: options.SkipSchemaValidation,
+	}
+	if options.KubeVersion != "" {
+		rendering.KubeVersion = argo.KubeVersion("", options.KubeVersion)
+	}
+	if len(options.APIVersions) > 0 {
+		rendering.APIVersions = options.APIVersions
+	}
+	return rendering
+}

@@ -1,0 +1,175 @@
+package render
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+)
+
+// ChartFile is the file that makes a folder a chart.
+const ChartFile = "Chart.yaml"
+
+// loading is the state of one source while its files are read.
+type loading struct {
+	*Source
+	loader    *Loader
+	repos     Repos
+	app       *argocd.Application
+	namespace string // of the Application
+
+	checkout Checkout // Files is nil if the repo is not available
+	options  options
+	// instance is Argo CD's name for the Application, which includes the namespace unless that is its own.
+	instance string
+}
+
+// fail records the first error. Loading goes on where it can, so that the source still reads all its files.
+func (s *loading) fail(err error) {
+	if s.Err == nil {
+		s.Err = err
+	}
+}
+
+func (s *loading) load(ctx context.Context) {
+	s.options, s.Err = readOptions(s.app, s.Source.Source)
+	if s.Err != nil {
+		return
+	}
+	s.fail(s.open(ctx))
+	s.fail(s.nameInstance())
+	s.fail(s.applyOverrides())
+	switch tool, err := s.tool(); {
+	case err != nil:
+		s.fail(err)
+	case tool == toolHelm:
+		s.loadHelm(ctx)
+	case s.checkout.Files == nil:
+	case tool == toolDirectory:
+		s.loadDirectory()
+	case tool == toolKustomize:
+		s.loadKustomize()
+	case tool == toolPlugin:
+		s.loadPlugin()
+	}
+	s.Options = phrase.JSON(s.options)
+}
+
+// open finds the folder of the source.
+func (s *loading) open(ctx context.Context) error {
+	checkout, err := s.repos.Source(ctx, chart.Source{RepoURL: s.RepoURL, Path: s.Path, Chart: s.Chart, Revision: s.TargetRevision})
+	if err != nil {
+		return err
+	}
+	info, err := fs.Stat(checkout.Files, checkout.Dir)
+	if errors.Is(err, fs.ErrNotExist) || err == nil && !info.IsDir() {
+		return fmt.Errorf("the repo has no folder %s", phrase.Printable(s.Path))
+	}
+	if err != nil {
+		return err
+	}
+	s.checkout = checkout
+	return nil
+}
+
+// file returns the path of a file in the folder of the source.
+func (s *loading) file(name string) string { return path.Join(s.checkout.Dir, name) }
+
+// has reports whether a path is a file.
+func (s *loading) has(name string) bool {
+	if s.checkout.Files == nil {
+		return false
+	}
+	info, err := fs.Stat(s.checkout.Files, name)
+	return err == nil && !info.IsDir()
+}
+
+// The tools that render a source, by their fields in it.
+const (
+	toolHelm      = "helm"
+	toolDirectory = "directory"
+	toolKustomize = "kustomize"
+	toolPlugin    = "plugin"
+)
+
+// tool returns the tool that Argo CD picks: the one that has options, or else the one whose file is in the folder.
+func (s *loading) tool() (string, error) {
+	var named []string
+	for tool, isSet := range map[string]bool{
+		toolHelm: s.options.Helm != nil, toolDirectory: s.options.Directory != nil,
+		toolKustomize: s.options.Kustomize != nil, toolPlugin: s.options.Plugin != nil,
+	} {
+		if isSet {
+			named = append(named, tool)
+		}
+	}
+	slices.Sort(named)
+	switch {
+	case len(named) > 1:
+		return "", fmt.Errorf("%s has options for %s; Argo CD takes only one tool", s.At, strings.Join(named, " and "))
+	case len(named) == 1:
+		return named[0], nil
+	case s.Chart != "", s.checkout.Files == nil:
+		return toolHelm, nil
+	}
+	if err := s.refuseLink(); err != nil {
+		return "", err
+	}
+	entries, err := fs.ReadDir(s.checkout.Files, s.checkout.Dir)
+	tool := toolDirectory
+	for _, entry := range entries { // The last file decides, and Argo CD takes any name that ends in Chart.yaml.
+		switch {
+		case entry.IsDir():
+		case strings.HasSuffix(entry.Name(), ChartFile):
+			tool = toolHelm
+		case IsKustomization(entry.Name()):
+			tool = toolKustomize
+		}
+	}
+	return tool, err
+}
+
+// refuseLink returns an error if the folder is a symbolic link. Argo CD does not follow that when it lists files.
+func (s *loading) refuseLink() error {
+	info, err := fs.Lstat(s.checkout.Files, s.checkout.Dir)
+	if err != nil || info.Mode().Type() != fs.ModeSymlink {
+		return err
+	}
+	s.checkout.Chart()
+	return Unsupported("%s.path is a symbolic link, in which Argo CD may find no files; name the folder itself", s.At)
+}
+
+// loadPlugin reads what a plugin is likely to read: its folder, and what a chart or kustomization there refers to.
+func (s *loading) loadPlugin() {
+	s.fail(refusalError{ErrPlugin, "plugins are not run"})
+	s.ReadsAnything = true
+	s.checkout.Chart()
+	s.loadKustomize()
+}
+
+// substitute replaces the variables of Argo CD's build environment. An unknown one becomes empty.
+func (s *loading) substitute(text string) string {
+	revision := s.checkout.Revision
+	return os.Expand(text, func(name string) string {
+		return map[string]string{
+			"$":                                 "$",
+			"ARGOCD_APP_NAME":                   s.instance,
+			"ARGOCD_APP_NAMESPACE":              s.app.DestinationNamespace(),
+			"ARGOCD_APP_PROJECT_NAME":           s.app.Project(),
+			"ARGOCD_APP_REVISION":               revision,
+			"ARGOCD_APP_REVISION_SHORT":         revision[:min(7, len(revision))],
+			"ARGOCD_APP_REVISION_SHORT_8":       revision[:min(8, len(revision))],
+			"ARGOCD_APP_SOURCE_REPO_URL":        s.RepoURL,
+			"ARGOCD_APP_SOURCE_PATH":            s.Path,
+			"ARGOCD_APP_SOURCE_TARGET_REVISION": s.TargetRevision,
+		}[name]
+	})
+}

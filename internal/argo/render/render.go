@@ -1,0 +1,149 @@
+// Package render turns the sources of an Application into objects, as the repo server of Argo CD 3.2 does. It has one
+// renderer for each tool.
+//
+// Load reads all files that a source needs, and parses few of them. So a caller learns what an app reads by watching
+// its Repos, and pays for Helm only when it calls Render. The files are untrusted, and no error quotes a value.
+package render
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"slices"
+	"sync"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+)
+
+// Repos gives access to the repos and charts that Applications name.
+type Repos interface {
+	// Source returns the files around a source: its git repo, or its chart's archive.
+	Source(ctx context.Context, source chart.Source) (Checkout, error)
+	// Repo returns the git repo of a source whose files are only referred to.
+	Repo(ctx context.Context, url, revision string) (Checkout, error)
+}
+
+// Checkout is a repo or an archive at one revision.
+type Checkout struct {
+	Files fs.FS
+	// Dir is the folder of the source in Files.
+	Dir string
+	// Revision is the commit or the chart's version, or a stand-in if that is not known.
+	Revision string
+	// Chart returns the chart in Dir, without loading it. Calling it counts as reading all the chart's files.
+	Chart func() Chart
+}
+
+// Chart is a chart that has not been loaded yet.
+type Chart struct {
+	// Key is equal for charts with the same files.
+	Key string
+	// Files holds the Folders of the chart and of its file:// dependencies.
+	Files   fs.FS
+	Folders []string
+	// Inexact is true if the chart was found without regard to its revision.
+	Inexact bool
+	// Load also returns a warning about a substitute or a cached result, or "".
+	Load func() (loaded *chart.Chart, warning string, err error)
+}
+
+// Loader loads the sources of Applications. It is safe for concurrent use, and must not be copied.
+type Loader struct {
+	Helm        helm.Major
+	KubeVersion string
+	APIVersions []string
+	// Namespace is the namespace that Argo CD runs in. If it is empty, the loader decides by the files that it finds.
+	Namespace string
+	// Prepare may be nil. It can refuse the input of a chart, or change it and return a warning.
+	Prepare func(*chart.Chart, chart.Rendering) (chart.Rendering, string, error)
+
+	scanned sync.Map // the words of each chart, by its key
+}
+
+// Source is a source of an Application, with the files that it reads.
+type Source struct {
+	argocd.Source
+	// Err is set if the files already show that the source cannot be rendered.
+	Err error
+	// Options identifies the settings of the source, after override files and variables are applied.
+	Options string
+	// Overrides and ValueFiles hold the override files and the value files, in the order in which they apply.
+	Overrides, ValueFiles []File
+	// Folders holds the folders whose manifests the source applies, and Manifests the files that it takes from them.
+	Folders   []string
+	Manifests []File
+	// ReadsAnything is true if the source can read more files than Load did, as a plugin can.
+	ReadsAnything bool
+	// Declares tells whether Applications or ApplicationSets can be among the objects.
+	Declares Likelihood
+
+	renderer renderer
+}
+
+// File is a file of a repo, in UTF-8.
+type File struct {
+	Name string
+	Text []byte
+}
+
+// renderer renders a source of one tool, from files that it has read before.
+type renderer interface {
+	render(ctx context.Context) ([]chart.Document, error)
+}
+
+// Render returns the documents of the source. An error that wraps neither ErrUnsupported nor an error of the Repos
+// means that Argo CD fails too.
+func (s *Source) Render(ctx context.Context) ([]chart.Document, error) {
+	if s.Err != nil {
+		return nil, s.Err
+	}
+	return s.renderer.render(ctx)
+}
+
+// Sources returns the sources of an Application that render objects, in Argo CD's order. It returns an error if Argo CD
+// refuses the whole spec.
+func Sources(a *argocd.Application) ([]argocd.Source, error) {
+	if kube.NestedMap(a.Object(), "spec", "sourceHydrator") != nil {
+		return nil, Unsupported("the source hydrator is not supported")
+	}
+	sources, _, err := a.Sources()
+	if err != nil {
+		return nil, err
+	}
+	if err := checkSpec(a, sources); err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(sources, func(s argocd.Source) bool { return !s.Renders() }), nil
+}
+
+// Load reads the files of one of the Sources of an Application. The namespace is that of the Application itself, which
+// its manifest may leave out.
+func (l *Loader) Load(ctx context.Context, repos Repos, a *argocd.Application, namespace string, source argocd.Source) *Source {
+	s := &loading{Source: &Source{Source: source}, loader: l, repos: repos, app: a, namespace: namespace}
+	s.load(ctx)
+	return s.Source
+}
+
+// The errors for a source that Argo CD may well render, although this package cannot.
+var (
+	ErrUnsupported = errors.New("not supported")
+	ErrPlugin      = fmt.Errorf("%w: it needs a plugin", ErrUnsupported)
+)
+
+// refusalError is one of those errors, in words that name the feature.
+type refusalError struct {
+	kind    error
+	message string
+}
+
+func (e refusalError) Error() string { return e.message }
+func (e refusalError) Unwrap() error { return e.kind }
+
+// Unsupported returns an error that wraps ErrUnsupported, and has only the given text.
+func Unsupported(format string, args ...any) error {
+	return refusalError{ErrUnsupported, fmt.Sprintf(format, args...)}
+}
