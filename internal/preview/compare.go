@@ -1,19 +1,18 @@
 package preview
 
 import (
-	"cmp"
 	"context"
+	"errors"
 	"fmt"
-	"maps"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render/random"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -23,23 +22,12 @@ const (
 	ruleInput  = "preview-input"
 )
 
-// half is an app on one side. The zero half is an app that the side lacks.
-type half struct {
-	*declared
-	parts  []part
-	inputs []input
-	loaded []*loaded
-	broken error // why the app cannot be rendered
-}
-
-func newHalf(side *source.Side, d *declared) (h half) {
-	if h.declared = d; d != nil {
-		h.parts, h.broken = split(side, d)
-	}
-	for _, p := range h.parts {
-		h.inputs = append(h.inputs, p.input())
-	}
-	return h
+// rendered is an app on one side. Its node is nil if the side lacks the app.
+type rendered struct {
+	*node
+	releases []*release // one for each chart that loads
+	texts    []manifest.Text
+	failed   error // why the objects are unknown
 }
 
 // comparison is the state of one app's comparison.
@@ -47,238 +35,235 @@ type comparison struct {
 	*run
 	masker
 	App
-	before, after half
+	pair          *pair
+	before, after rendered
+	// differences holds the differences of the objects, unmasked.
+	differences []manifest.Difference
+	warnings    []string
 }
 
-// compare returns the result for an app, or nil if Argo CD gets the same input on both sides.
-func (r *run) compare(ctx context.Context, p pair) *App {
-	d := cmp.Or(p.after, p.before)
-	if d.app == nil && p.before != nil {
-		d = p.before
-	}
-	c := &comparison{run: r, before: newHalf(r.repo.Base, p.before), after: newHalf(r.repo.Work, p.after)}
-	c.App, c.detector = App{Name: d.name, Set: d.setName(), File: d.file, Line: d.line}, r.Detector
-	if d.app != nil {
-		c.Application = d.name
-		if form, moved := d.app.InNewForm(); moved {
-			c.Name = form.ID.String()
-		}
-	}
-	if c.sameInput() {
-		return c.unrendered()
-	}
-	c.load(ctx, &c.before, c.after)
-	c.load(ctx, &c.after, c.before)
-	c.pairCharts(func(before, after *loaded) {
-		if before.part.TargetRevision != after.part.TargetRevision && (before.inexact || after.inexact) {
-			c.after.broken = unsupportedError("the revision changes, and --charts is no clone that has both revisions")
-		}
-	})
-	if was, is := branches(r.repo.Base, p.before), branches(r.repo.Work, p.after); len(was) > 0 && len(is) > 0 && !maps.Equal(was, is) {
-		c.after.broken = unsupportedError("it moves to another branch of this repo; check that branch out, and pass the old one to --base")
-	}
-	var trees []object
-	for _, l := range slices.Concat(c.before.loaded, c.after.loaded) {
-		trees = append(trees, values.Merge(merged(l.defaults), l.Values))
-	}
-	c.values = mask.Find(r.Detector, trees...)
-	if c.before.broken == nil || c.after.broken == nil {
-		c.render(ctx)
-	}
-	c.blind = c.before.broken != nil || c.after.broken != nil
-	c.pairCharts(func(before, after *loaded) {
-		c.Values = append(c.Values, c.changedValues(before, after)...)
-		c.checkUpgrade(ctx, before, after)
-	})
-	c.conclude(ctx)
-	return &c.App
+func (r *run) newComparison(p *pair) *comparison {
+	return &comparison{run: r, App: entryOf(p), pair: p, before: rendered{node: p.before}, after: rendered{node: p.after}}
 }
 
-// branches returns the branches of this repo that an app follows. A side reads all of them from its one tree.
-func branches(side *source.Side, d *declared) map[string]bool {
-	if d == nil || d.app == nil {
-		return nil
-	}
-	out := map[string]bool{}
-	sources, _, _ := d.app.Sources() // invalid sources fail the render
-	for _, s := range sources {
-		if s.Chart == "" && side.Own(s.RepoURL, s.TargetRevision) {
-			out[cmp.Or(s.TargetRevision, "HEAD")] = true
+// entryOf returns the entry of a pair, without a result.
+func entryOf(p *pair) App {
+	n := p.node()
+	entry := App{Name: n.name, Set: n.set, File: n.file, Line: n.line}
+	if n.app != nil {
+		entry.Application = n.name
+		if form, moved := n.app.InNewForm(); moved {
+			entry.Name = form.ID.String()
 		}
 	}
-	return out
+	return entry
 }
 
-// sameInput reports whether the change leaves an app's declaration and its files alone.
-func (c *comparison) sameInput() bool {
-	a, b := c.before, c.after
-	switch {
-	case a.declared == nil || b.declared == nil:
-		return false
-	case a.broken != nil || b.broken != nil:
-		same := a.broken != nil && b.broken != nil && a.broken.Error() == b.broken.Error()
-		scope := b.file
-		if skipped(b.broken) {
-			scope = "." // any file can be an input
-		}
-		return same && c.repo.Base.Tree.Digest(scope) == c.repo.Work.Tree.Digest(scope)
+// unrendered returns the entry for an app with the same input on both sides, and reports whether it needs one. It does
+// if the app is known to fail or to be unsupported, or if the change can affect it in a way that we cannot follow.
+func (r *run) unrendered(p *pair) (App, bool) {
+	entry := entryOf(p)
+	entry.Result = NotCompared
+	if url := r.changes.elsewhere(p.after); url != "" {
+		entry.Cause = CauseUnavailable
+		entry.Reason = fmt.Sprintf("%s matches no remote, but the app's files changed here; pass --repo-map %[1]s=. if it is this repo", argocd.RedactURL(url))
+		return entry, true
 	}
-	return slices.EqualFunc(a.inputs, b.inputs, func(x, y input) bool { return x.key == y.key }) &&
-		(a.app == b.app || values.Equal(settings(a.declared), settings(b.declared)))
-}
-
-// unrendered returns the result for an app with the same input on both sides: nil, unless it is known to be unsupported.
-func (c *comparison) unrendered() *App {
-	c.Result, c.Untouched = NotCompared, true
-	err := c.after.broken
-	for i, in := range c.after.inputs {
-		if err = cmp.Or(err, in.err); in.elsewhere != c.before.inputs[i].elsewhere {
-			url := argocd.RedactURL(cmp.Or(in.url, c.before.inputs[i].url))
-			err, c.Untouched = fmt.Errorf("%s matches no remote, but the app's files changed here; pass --repo-map %[1]s=. if it is this repo", url), false
+	n := p.after
+	err := n.broken
+	mayHideApps := false
+	for _, in := range n.inputs {
+		if in.Declares == render.Likely && errors.Is(n.hidden, source.ErrUnavailable) {
+			mayHideApps = true
 		}
+		if !errors.Is(in.Err, source.ErrUnavailable) { // A chart that is not here is the same on both sides all the same.
+			err = worse(err, in.Err)
+		}
+	}
+	if mayHideApps {
+		err = fmt.Errorf("the Applications that it renders are unknown: %w", n.hidden)
 	}
 	if err == nil {
-		return nil
+		return entry, false
 	}
-	c.Reason = err.Error()
-	return &c.App
+	entry.Reason = r.hideIn(n, err.Error())
+	entry.Cause = causeOf(err)
+	entry.Untouched = !skipped(err) || !r.changes.mayReach(n) && (!mayHideApps || !r.changes.anyDeployable())
+	return entry, true
 }
 
-// load loads the parts of a side. It leaves out an unsupported part if the other side has it with the same input.
-func (c *comparison) load(ctx context.Context, h *half, other half) {
-	for i, p := range h.parts {
-		l, err := c.run.load(ctx, p)
-		unchanged := slices.ContainsFunc(other.inputs, func(in input) bool { return in.key == h.inputs[i].key })
-		switch {
-		case err == nil:
-			h.loaded = append(h.loaded, l)
-		case skipped(err) && unchanged && len(h.parts) > 1:
-			c.warn(p.At + " is unchanged, and was left out: " + err.Error())
-		default:
-			h.broken = cmp.Or(h.broken, err)
+// render renders both sides, and compares their objects if both render.
+func (c *comparison) render(ctx context.Context) {
+	c.renderSide(ctx, &c.before, c.pair.after)
+	c.renderSide(ctx, &c.after, c.pair.before)
+	c.pairCharts(func(before, after *release) {
+		if before.in.TargetRevision != after.in.TargetRevision && (before.Inexact || after.Inexact) {
+			c.after.failed = worse(c.after.failed, render.Unsupported("the revision changes, and --charts is no clone that has both revisions"))
 		}
+	})
+	if was, is := c.before.branches(), c.after.branches(); len(was) > 0 && len(is) > 0 && !slices.Equal(was, is) {
+		c.after.failed = render.Unsupported("it moves to another branch of this repo; name the branch that the change is for in --base")
+	}
+	if c.before.failed == nil && c.after.failed == nil {
+		c.compareObjects(ctx)
+	} else if c.after.failed == nil {
+		_, c.after.failed = manifest.Objects(c.after.texts)
 	}
 }
 
-func (c *comparison) warn(message string) {
-	if f := (finding.Finding{Rule: ruleInput, Severity: finding.Warning, App: c.Name, Message: message}); message != "" && !slices.Contains(c.Findings, f) {
-		c.Findings = append(c.Findings, f)
+// renderSide renders the sources of a side. It leaves out one that it cannot render if the other side has it unchanged.
+func (c *comparison) renderSide(ctx context.Context, side *rendered, other *node) {
+	if side.node == nil {
+		return
+	}
+	side.failed = side.broken
+	for _, in := range side.inputs {
+		if loaded := c.newRelease(side.node, in); loaded != nil {
+			side.releases = append(side.releases, loaded)
+		}
+		texts, err := in.objects(ctx)
+		side.texts = append(side.texts, texts...)
+		unchanged := other != nil && !in.ReadsAnything && slices.ContainsFunc(other.inputs, func(o *input) bool { return o.key == in.key })
+		if skipped(err) && unchanged && len(side.inputs) > 1 {
+			c.warnings = append(c.warnings, in.At+" is unchanged, and was left out: "+err.Error())
+			continue
+		}
+		side.failed = worse(side.failed, err)
+	}
+}
+
+// branches returns the branches that were read from the side's one tree, sorted.
+func (r rendered) branches() (branches []string) {
+	for _, reader := range r.readers() {
+		branches = append(branches, reader.Branches...)
+	}
+	slices.Sort(branches)
+	return slices.Compact(branches)
+}
+
+func (c *comparison) compareObjects(ctx context.Context) {
+	if len(c.after.releases) > 0 && len(c.before.texts)+len(c.after.texts) == 0 { // A copy of a chart may lack its templates.
+		c.after.failed = render.Unsupported("the chart renders nothing on either side")
+		return
+	}
+	differences, err := manifest.Compare(c.before.texts, c.after.texts)
+	if err != nil {
+		_, c.before.failed = manifest.Objects(c.before.texts)
+		_, c.after.failed = manifest.Objects(c.after.texts)
+		if c.before.failed == nil && c.after.failed == nil {
+			c.after.failed = err
+		}
+		return
+	}
+	c.differences = differences
+	if c.before.node == nil || c.after.node == nil {
+		return
+	}
+	for _, in := range c.after.inputs {
+		if in.failed == nil {
+			fields, _ := random.Fields(ctx, in.applied, in.output) // After an error, only a count is missing.
+			c.Random += len(fields)
+		}
 	}
 }
 
 // pairCharts calls a function for each chart that both sides have. Charts are matched by name, or else by position.
-func (c *comparison) pairCharts(each func(before, after *loaded)) {
-	for i, after := range c.after.loaded {
-		same := func(l *loaded) bool {
-			return l.Chart != nil && after.Chart != nil && l.Chart.Title() == after.Chart.Title()
-		}
-		j := slices.IndexFunc(c.before.loaded, same)
-		if len(c.before.loaded) == len(c.after.loaded) && (j < 0 || same(c.before.loaded[i])) {
+func (c *comparison) pairCharts(each func(before, after *release)) {
+	for i, after := range c.after.releases {
+		same := func(r *release) bool { return r.Chart.Title() == after.Chart.Title() }
+		j := slices.IndexFunc(c.before.releases, same)
+		if len(c.before.releases) == len(c.after.releases) && (j < 0 || same(c.before.releases[i])) {
 			j = i
 		}
-		if j >= 0 && after.Chart != nil && c.before.loaded[j].Chart != nil {
-			each(c.before.loaded[j], after)
+		if j >= 0 {
+			each(c.before.releases[j], after)
 		}
 	}
 }
 
-// render renders each side that is not broken, and compares the objects if both render.
-func (c *comparison) render(ctx context.Context) {
-	side := func(h half) (out proof.Side) {
-		for _, l := range h.loaded {
-			out.More = append(out.More, l.Side)
-		}
-		if len(out.More) == 0 || h.broken != nil {
-			return proof.Side{}
-		}
-		out.More[0].More = slices.Clone(out.More[1:])
-		return out.More[0]
+// describe fills the entry of the app. It needs the masker.
+func (c *comparison) describe(ctx context.Context) {
+	if c.before.failed == nil && c.after.failed == nil {
+		c.Objects = c.objects(ctx)
 	}
-	delta, errBefore, errAfter := proof.Comparison{Before: side(c.before), After: side(c.after)}.Diff(ctx)
-	c.before.broken, c.after.broken = cmp.Or(c.before.broken, errBefore), cmp.Or(c.after.broken, errAfter)
-	hasChart := slices.ContainsFunc(c.after.loaded, func(l *loaded) bool { return l.Chart != nil })
-	switch {
-	case c.before.broken != nil || c.after.broken != nil:
-	case hasChart && len(delta.Before)+len(delta.After) == 0: // a copy of a chart may lack its templates
-		c.after.broken = unsupportedError("the chart renders nothing on either side")
-	default:
-		c.Objects, c.Random = c.objects(delta), len(delta.Noise)
+	c.pairCharts(func(before, after *release) {
+		c.Values = append(c.Values, c.changedValues(before, after)...)
+		c.checkUpgrade(ctx, before, after)
+	})
+	for _, r := range c.after.releases {
+		c.warnings = append(c.warnings, r.Warnings...)
+	}
+	for _, warning := range c.warnings {
+		c.warn(c.values.Hide(warning))
+	}
+	c.setResult()
+	c.explain(ctx)
+}
+
+func (c *comparison) warn(message string) {
+	f := finding.Finding{Rule: ruleInput, Severity: finding.Warning, App: c.Name, Message: message}
+	if message != "" && !slices.Contains(c.Findings, f) {
+		c.Findings = append(c.Findings, f)
 	}
 }
 
-// conclude sets the result.
-func (c *comparison) conclude(ctx context.Context) {
-	for _, l := range c.after.loaded {
-		for _, warning := range l.warnings {
-			c.warn(warning)
-		}
-	}
+// setResult sets the result as far as it is known without the objects.
+func (c *comparison) setResult() {
 	c.Result = Same
-	switch a, b := c.before, c.after; {
-	case a.declared == nil && b.app != nil:
+	switch a, b := c.pair.before, c.pair.after; {
+	case c.pair.node().err != nil:
+	case a == nil:
 		c.Result = Added
-	case b.declared == nil && a.app != nil:
+	case b == nil:
 		c.Result = Removed
-	case a.declared != nil && b.declared != nil && a.app != nil && b.app != nil:
-		if c.Settings = c.changedSettings(); len(c.Objects) > 0 || !values.Equal(policy(a.declared), policy(b.declared)) {
+		c.Kept = c.pair.fate.kept
+	case a.err == nil:
+		c.Settings = c.changedSettings()
+		if len(c.Objects) > 0 || !values.Equal(policy(a), policy(b)) {
 			c.Result = Changed
 		}
 	}
-	switch before, after := c.before.broken, c.after.broken; {
+}
+
+// explain records why the objects are unknown, if they are.
+func (c *comparison) explain(ctx context.Context) {
+	before, after := c.before.failed, c.after.failed
+	switch {
 	case after != nil && !skipped(after):
-		if c.Result = Failed; !finding.HasError(c.Findings) { // otherwise checkUpgrade has named the cause
+		c.Result = Failed
+		if causeOf(after) == CauseLimit {
+			c.Cause = CauseLimit
+		}
+		if !finding.HasError(c.Findings) { // Otherwise checkUpgrade has named the cause.
 			c.Findings = append(c.Findings, c.failure(ctx, after))
 		}
-	case after != nil || skipped(before):
-		if c.Reason = c.values.Hide(cmp.Or(after, before).Error()); c.Result == Same {
-			c.Result = NotCompared
-		}
+	case after != nil:
+		c.leaveOut(after, NotCompared)
+	case skipped(before):
+		c.leaveOut(before, NotCompared)
 	case before != nil:
-		if c.Reason = "it fails in the base: " + c.values.Hide(before.Error()); c.Result == Same {
-			c.Result = Changed
-		}
+		c.leaveOut(fmt.Errorf("it fails in the base: %w", before), Changed)
+	}
+	if c.Result == Removed && before != nil {
+		c.Risks = c.unknownLoss(ctx)
 	}
 }
 
-// settings returns the fields of an Application that matter, apart from its values.
-func settings(d *declared) object {
-	tree := policy(d)
-	sources, _, err := d.app.Sources()
-	if err != nil {
-		return tree // the app fails
+// leaveOut records the reason why objects are unknown, and the result if nothing else is known to differ.
+func (c *comparison) leaveOut(err error, result Result) {
+	c.Reason = c.values.Hide(err.Error())
+	c.Cause = causeOf(err)
+	if c.Result == Same {
+		c.Result = result
 	}
-	for _, s := range sources {
-		at, _ := values.ParsePath(s.At)
-		options := maps.Clone(s.Helm())
-		maps.DeleteFunc(options, func(key string, _ any) bool { return key == "values" || key == "valuesObject" || key == "parameters" })
-		shown := maps.Clone(part{of: d, at: at}.tree())
-		shown["repoURL"], shown[toolHelm] = argocd.RedactURL(s.RepoURL), options
-		if spec := asObject(tree["spec"]); d.app.HasSources() {
-			spec["sources"] = append(kube.Nested[[]any](spec, "sources"), argo.NormalizeSpec(shown))
-		} else {
-			spec["source"] = argo.NormalizeSpec(shown)
-		}
-	}
-	return tree
 }
 
-// policy returns the fields of an Application that change what Argo CD does even if the objects stay the same.
-func policy(d *declared) object {
-	spec := maps.Clone(asObject(d.app.Object()["spec"]))
-	maps.DeleteFunc(spec, func(key string, _ any) bool { return key == "source" || key == "sources" })
-	metadata := object{"namespace": d.app.Namespace(), "finalizers": kube.Nested[[]any](d.app.Object(), "metadata", "finalizers")}
-	return object{"metadata": argo.NormalizeSpec(metadata), "spec": argo.NormalizeSpec(spec)}
-}
-
-func (c *comparison) changedSettings() (out []Field) {
-	a, b := settings(c.before.declared), settings(c.after.declared)
-	found := mask.Find(c.Detector, a, b)
-	for _, at := range values.Differences(a, b, maxValues) {
-		x, _ := values.Lookup(a, at)
-		y, _ := values.Lookup(b, at)
-		f := c.field(at, x, y, found, false)
-		f.File, f.Line = c.after.file, c.after.lineOf(at)
-		out = append(out, f)
+// unknownLoss returns the risk of deleting an app or set whose objects are unknown.
+func (c *comparison) unknownLoss(ctx context.Context) []Risk {
+	f := c.pair.fateOf(ctx, nil)
+	if f.isFinal() || kube.Nested[bool](c.before.tree, "spec", "syncPolicy", "preserveResourcesOnDeletion") {
+		return nil
 	}
-	return out
+	condition, _ := c.pair.conditionOf(f)
+	return []Risk{{Kind: DataLoss, Detail: "all that it deployed, which could not be rendered", Condition: condition}}
 }

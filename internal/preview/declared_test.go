@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"golang.org/x/text/encoding/unicode"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 )
 
 func TestApplicationInUTF16(t *testing.T) {
@@ -12,7 +14,7 @@ func TestApplicationInUTF16(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := parse("web.yaml", text); len(got) != 1 || got[0].name != "web" || got[0].err != nil {
+	if got := parse(render.File{Name: "web.yaml", Text: render.AsUTF8(text)}).declared; len(got) != 1 || got[0].name != "web" || got[0].err != nil {
 		t.Errorf("got %+v", got)
 	}
 }

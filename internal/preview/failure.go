@@ -1,20 +1,16 @@
 package preview
 
 import (
-	"cmp"
 	"context"
 	"errors"
-	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // place points a finding at the line that sets a value.
-func (c *comparison) place(f *finding.Finding, l *loaded, at values.Path) {
+func (c *comparison) place(f *finding.Finding, l *release, at values.Path) {
 	if i := origin(l.layers, at); i >= 0 {
 		f.File, f.Line, f.Path = l.layers[i].file, l.layers[i].line(at), c.values.Hide(c.Detector.MaskPath(at).String())
 	}
@@ -23,24 +19,16 @@ func (c *comparison) place(f *finding.Finding, l *loaded, at values.Path) {
 // failure reports why the work tree does not render. Where it can, it points to the value that is the cause.
 func (c *comparison) failure(ctx context.Context, err error) finding.Finding {
 	f := finding.Finding{Rule: ruleFailed, Severity: finding.Error, App: c.Name, File: c.after.file, Line: c.after.line, Message: c.values.Hide(err.Error())}
-	for _, l := range c.after.loaded {
-		for _, file := range l.Static { // gitops-engine's error has no line
-			if errors.Is(err, manifest.ErrObject) && strings.HasPrefix(err.Error(), file.Source+":") {
-				_, placed := argocd.Read(file.Source, strings.NewReader(file.Text), func(*argocd.Application) error { return nil })
-				err, f.File, f.Line = cmp.Or(placed, err), file.Source, 0
-			}
-		}
-	}
 	if at, ok := errors.AsType[*values.Error](err); ok && has(c.repo.Work.Tree, at.Name) {
 		f.File, f.Line, f.Column, f.Message = at.Name, at.Line, at.Column, at.Message
 	}
-	if before := c.before.broken; before != nil && !skipped(before) {
+	if before := c.before.failed; before != nil && !skipped(before) {
 		f.Message += " (it fails in the base too)"
 		return f
 	}
-	if was, is := c.before.loaded, c.after.loaded; errors.Is(err, chart.ErrRender) && len(was) == 1 && len(is) == 1 {
+	if was, is := c.before.releases, c.after.releases; errors.Is(err, chart.ErrRender) && len(was) == 1 && len(is) == 1 {
 		app := c.trial(is[0]) // the cause is a value whose old state renders
-		app.Below = was[0].Values
+		app.Below = was[0].Rendering.Values
 		if at := app.Culprit(ctx, values.Differences(app.Below, app.Values, maxValues)); at != nil {
 			c.place(&f, is[0], at)
 		}

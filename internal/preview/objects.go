@@ -2,6 +2,7 @@ package preview
 
 import (
 	"cmp"
+	"context"
 	"maps"
 	"regexp"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -19,15 +21,15 @@ import (
 const kindCRD = "CustomResourceDefinition"
 
 // objects converts the differences of two renders to the objects that Argo CD would change.
-func (c *comparison) objects(delta proof.Delta) (out []Object) {
+func (c *comparison) objects(ctx context.Context) (out []Object) {
 	byID := map[manifest.ID][]manifest.Difference{}
 	// Parsing is slow, so unchanged documents and CRDs are skipped where that cannot matter.
-	all := len(c.before.parts) > 1 || len(c.after.parts) > 1 || !values.Equal(c.before.destination(), c.after.destination())
-	for _, d := range delta.Differences {
+	all := c.before.sources() > 1 || c.after.sources() > 1 || !values.Equal(c.before.destination(), c.after.destination())
+	for _, d := range c.differences {
 		byID[d.Object] = append(byID[d.Object], d)
 		all = all || d.Object.Kind == kindCRD && d.Change == manifest.Removed
 	}
-	before, after := index(delta.Before, delta.After, all), index(delta.After, delta.Before, all)
+	before, after := index(c.before.texts, c.after.texts, all), index(c.after.texts, c.before.texts, all)
 	for id := range before {
 		if _, changed := byID[id]; !changed {
 			byID[id] = nil // it may move
@@ -38,25 +40,35 @@ func (c *comparison) objects(delta proof.Delta) (out []Object) {
 		from, to := c.before.place(id), c.after.place(id)
 		switch both := a.Tree != nil && b.Tree != nil; {
 		case both && (from != to || c.before.cluster() != c.after.cluster()):
-			out = append(out, c.removed(from, a), c.added(to, b))
+			out = append(out, c.removed(ctx, from, a), c.added(to, b))
 		case both && slices.ContainsFunc(differences, func(d manifest.Difference) bool { return d.Change != manifest.Changed }):
 			// The object is rendered twice on one side, and the last copy wins.
-			if differences, _ = manifest.Compare(asText(a), asText(b), delta.Noise...); len(differences) > 0 {
+			differences, _ = manifest.Compare(asText(a), asText(b))
+			if len(differences) > 0 {
 				out = append(out, c.changed(to, a, b, differences))
 			}
 		case len(differences) == 0, both && values.Equal(a.Tree, b.Tree):
 		case differences[0].Change == manifest.Removed:
-			out = append(out, c.removed(from, a))
+			out = append(out, c.removed(ctx, from, a))
 		case differences[0].Change == manifest.Added:
 			out = append(out, c.added(to, b))
 		default:
 			out = append(out, c.changed(to, a, b, differences))
 		}
 	}
+	out = append(out, c.replacedAlong(out)...)
 	for i, o := range out {
-		out[i].Name, out[i].Namespace = c.values.Hide(o.Name), c.values.Hide(o.Namespace)
+		out[i].Name = c.values.Hide(o.Name)
+		out[i].Namespace = c.values.Hide(o.Namespace)
 	}
 	return out
+}
+
+func (r rendered) sources() int {
+	if r.node == nil {
+		return 0
+	}
+	return len(r.inputs)
 }
 
 // index parses the documents of one side. Unless all is set, it skips CRDs and the documents that the other side has.
@@ -95,24 +107,9 @@ func asText(o manifest.Object) []manifest.Text {
 	return []manifest.Text{{Content: phrase.JSON(o.Tree)}}
 }
 
-func (h half) destination() object {
-	if h.declared == nil || h.app == nil {
-		return nil
-	}
-	return kube.NestedMap(h.app.Object(), "spec", "destination")
-}
-
-// cluster identifies the destination cluster.
-func (h half) cluster() string {
-	if h.destination() == nil || !h.app.Remote() {
-		return ""
-	}
-	return kube.NestedString(h.destination(), "server") + kube.NestedString(h.destination(), "name")
-}
-
 // place returns an ID with the namespace that the object gets in the cluster. An unknown kind counts as namespaced.
-func (h half) place(id manifest.ID) manifest.ID {
-	id.Namespace = cmp.Or(id.Namespace, kube.NestedString(h.destination(), "namespace"))
+func (r rendered) place(id manifest.ID) manifest.ID {
+	id.Namespace = cmp.Or(id.Namespace, kube.NestedString(r.destination(), "namespace"))
 	if namespaced, known := scopes().Namespaced(artifact.GroupKind{Group: id.Group, Kind: id.Kind}); known && !namespaced {
 		id.Namespace = ""
 	}
@@ -130,7 +127,9 @@ var inlineValues = regexp.MustCompile(`helm\.(values|valuesObject|parameters)\b|
 
 func (c *comparison) changed(id manifest.ID, before, after manifest.Object, differences []manifest.Difference) Object {
 	out := Object{ID: id, Change: manifest.Changed, Hook: after.Hook}
-	if differences = slices.DeleteFunc(differences, func(d manifest.Difference) bool { return proof.VersionLabel(d.Path) }); len(differences) == 0 {
+	out.Recreated, out.Risks = c.lossInPlace(id, before, after, differences)
+	differences = slices.DeleteFunc(slices.Clone(differences), func(d manifest.Difference) bool { return proof.VersionLabel(d.Path) })
+	if len(differences) == 0 {
 		return out
 	}
 	c.seal(before.Tree)
@@ -140,10 +139,10 @@ func (c *comparison) changed(id manifest.ID, before, after manifest.Object, diff
 		if d.Secret {
 			d.Before, d.After = true, true // the values are withheld, so show both masks
 		}
-		inline := id.Group == "argoproj.io" && strings.HasPrefix(id.Kind, "Application") && inlineValues.MatchString(d.Path.String()+phrase.JSON([]any{d.Before, d.After}))
+		inline := id.Group == argoGroup && strings.HasPrefix(id.Kind, argocd.Kind) && inlineValues.MatchString(d.Path.String()+phrase.JSON([]any{d.Before, d.After}))
 		out.Fields = append(out.Fields, c.field(d.Path, d.Before, d.After, found, d.Secret || inline))
 	}
-	out.Risks = c.risks(out, before.Tree, after.Tree, differences)
+	out.Risks = append(out.Risks, c.risks(out, before.Tree, after.Tree, differences)...)
 	for i, r := range out.Risks {
 		out.Risks[i].Detail = found.Hide(c.values.Hide(r.Detail))
 	}

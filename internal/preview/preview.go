@@ -1,5 +1,6 @@
-// Package preview shows what a change to an Argo CD repository does, without a cluster. It finds the Applications of a
-// git revision and of the work tree, renders those whose inputs differ, and compares their objects.
+// Package preview shows what a change to an Argo CD repository does, without a cluster. On each side it starts at the
+// roots, and follows the Applications and sets among their objects. It pairs the two trees, renders the apps whose
+// inputs differ, and works out what a sync does. Last, it accounts for the changed files that no app has read.
 package preview
 
 import (
@@ -7,7 +8,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"runtime"
 	"slices"
 	"sync"
@@ -15,10 +15,13 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
+	"github.com/kubectl-apl/kubectl-apl/internal/limit"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
@@ -45,84 +48,136 @@ type Request struct {
 	ArgoNamespace string
 }
 
+// run is the state of one preview.
 type run struct {
 	Request
-	repo   *source.Repo
-	parsed map[string][]declared // by path and digest, so that a file which both sides share is parsed once
+	repo       *source.Repo
+	loader     *render.Loader
+	base, work *side
+	changes    *changes
+	platform   platform
+	// parsed and generated hold the declarations of files, and those of sets and charts. Both sides share them, so a
+	// declaration that has not changed is parsed once, and is the same pointer.
+	parsed, generated sync.Map
 }
 
 // Run compares the two sides of a repo. What cannot be read or rendered is part of the report, not an error.
 func Run(ctx context.Context, repo *source.Repo, request Request) (*Report, error) {
-	r := &run{Request: request, repo: repo, parsed: map[string][]declared{}}
-	base := r.find(ctx, repo.Base) // first, because only the base decides which hosts get credentials
-	pairs, err := r.selected(pairUp(base, r.find(ctx, repo.Work)))
-	if err = cmp.Or(ctx.Err(), err); err != nil {
+	r := newRun(repo, request)
+	if err := r.followOperator(ctx); err != nil {
 		return nil, err
 	}
-	report := &Report{APIVersion: compare.APIVersion, Kind: "ChangeReport", Base: repo.Commit, Helm: r.Helm.Version(), KubeVersion: r.KubeVersion, Apps: []App{}}
-	report.Behind = repo.Behind
-	var (
-		group errgroup.Group
-		lock  sync.Mutex
-	)
-	group.SetLimit(runtime.GOMAXPROCS(0))
-	for _, p := range pairs {
-		group.Go(func() error {
-			if ctx.Err() != nil {
-				return ctx.Err()
-			}
-			app := r.compare(ctx, p)
-			lock.Lock()
-			defer lock.Unlock()
-			if app == nil {
-				report.Unchanged++
-			} else {
-				report.Apps = append(report.Apps, *app)
-			}
-			if r.Progress != nil {
-				r.Progress(report.Unchanged+len(report.Apps), len(pairs))
-			}
-			return ctx.Err() // an interrupted render is no failure of the app
-		})
+	pairs := r.pairOwners(ctx)
+	if err := ctx.Err(); err != nil {
+		return nil, err
 	}
-	err = group.Wait()
-	slices.SortFunc(report.Apps, func(a, b App) int {
-		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.File, b.File), cmp.Compare(a.Line, b.Line))
-	})
-	return report, err
-}
-
-// selected returns the pairs that the request names. It returns an error for an unknown name or a repo without apps.
-func (r *run) selected(pairs []pair) ([]pair, error) {
-	if len(pairs) == 0 {
-		return nil, fmt.Errorf("%s has no Argo CD Application or ApplicationSet; pass the clone that has them with --repo", r.repo.Root)
+	files := r.accountForFiles(pairs)
+	if len(pairs)+len(files) == 0 {
+		return nil, fmt.Errorf("%s has no Argo CD Application or ApplicationSet; pass the clone that has them with --repo", repo.Root)
+	}
+	if err := r.selectPairs(pairs); err != nil {
+		return nil, err
+	}
+	report := &Report{
+		APIVersion: compare.APIVersion, Kind: "ChangeReport", Base: repo.Commit, Behind: repo.Behind,
+		Helm: r.Helm.Version(), KubeVersion: r.KubeVersion, Apps: []App{},
+	}
+	if err := r.compareAll(ctx, pairs, report); err != nil {
+		return nil, err
 	}
 	if len(r.Apps) == 0 {
-		return pairs, nil
+		report.Apps = append(report.Apps, files...)
 	}
-	known := map[string]bool{}
-	pairs = slices.DeleteFunc(pairs, func(p pair) bool {
-		wanted := false
-		for _, name := range append(p.before.names(), p.after.names()...) {
-			known[name], wanted = true, wanted || slices.Contains(r.Apps, name)
-		}
-		return !wanted
+	report.Apps = append(report.Apps, r.platform.entries...)
+	report.Notes = slices.Concat(r.platform.notes, r.notes(pairs))
+	slices.SortStableFunc(report.Apps, func(a, b App) int {
+		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.File, b.File), cmp.Compare(a.Line, b.Line))
 	})
-	for _, name := range r.Apps {
-		if !known[name] || name == "" {
-			return nil, fmt.Errorf("no Application is named %q%s", name, suggest.Word(name, slices.Sorted(maps.Keys(known))))
-		}
-	}
-	return pairs, nil
+	return report, nil
 }
 
-// unsupportedError is the reason why we cannot render something that Argo CD can.
-type unsupportedError string
+func newRun(repo *source.Repo, request Request) *run {
+	r := &run{Request: request, repo: repo, changes: newChanges(repo)}
+	r.base = &side{Side: repo.Base, run: r}
+	r.work = &side{Side: repo.Work, run: r}
+	r.loader = &render.Loader{Helm: r.Helm, KubeVersion: r.KubeVersion, APIVersions: r.APIVersions, Namespace: r.ArgoNamespace}
+	r.loader.Prepare = func(c *chart.Chart, rendering chart.Rendering) (chart.Rendering, string, error) {
+		return trial.App{Chart: c, Rendering: rendering, Schemas: r.Schemas}.Prepare()
+	}
+	return r
+}
 
-func (e unsupportedError) Error() string { return string(e) }
+// compareAll adds the selected apps to the report. It renders them all before it describes one, because any of them can
+// make a value a secret.
+func (r *run) compareAll(ctx context.Context, pairs []*pair, report *Report) error {
+	var comparisons []*comparison
+	var unchanged []*pair
+	for _, p := range pairs {
+		if p.interest != none && !p.sameInput() {
+			comparisons = append(comparisons, r.newComparison(p))
+			continue
+		}
+		unchanged = append(unchanged, p)
+		if p.interest != selected || p.orphan {
+			continue
+		}
+		if entry, listed := r.unrendered(p); listed {
+			report.Apps = append(report.Apps, entry)
+		} else if !p.isSet() {
+			report.Unchanged++
+		}
+	}
+	var lock sync.Mutex
+	done := 0
+	inParallel(ctx, comparisons, func(c *comparison) {
+		c.render(ctx)
+		lock.Lock()
+		defer lock.Unlock()
+		done++
+		if r.Progress != nil {
+			r.Progress(done, len(comparisons))
+		}
+	})
+	r.findSecrets(ctx, comparisons, unchanged)
+	inParallel(ctx, comparisons, func(c *comparison) { c.describe(ctx) })
+	if err := ctx.Err(); err != nil { // An interrupted render is no failure of the app.
+		return err
+	}
+	noteTakeovers(comparisons)
+	report.Apps = append(report.Apps, entries(comparisons)...)
+	return nil
+}
+
+// inParallel calls a function for each item, until the context is done.
+func inParallel[T any](ctx context.Context, items []T, each func(T)) {
+	var group errgroup.Group
+	group.SetLimit(runtime.GOMAXPROCS(0))
+	for _, item := range items {
+		if ctx.Err() == nil {
+			group.Go(func() error {
+				each(item)
+				return nil
+			})
+		}
+	}
+	_ = group.Wait() // No function fails.
+}
 
 // skipped reports whether err leaves an app not compared. After any other error, Argo CD would fail too.
 func skipped(err error) bool {
-	_, unsupported := errors.AsType[unsupportedError](err)
-	return unsupported || errors.Is(err, source.ErrUnavailable) || errors.Is(err, appset.ErrUnsupported)
+	return errors.Is(err, render.ErrUnsupported) || errors.Is(err, source.ErrUnavailable) || errors.Is(err, appset.ErrUnsupported)
+}
+
+func causeOf(err error) Cause {
+	switch {
+	case errors.Is(err, limit.ErrLimit):
+		return CauseLimit
+	case errors.Is(err, source.ErrUnavailable):
+		return CauseUnavailable
+	case errors.Is(err, render.ErrPlugin):
+		return CausePlugin
+	case errors.Is(err, appset.ErrUnsupported):
+		return CauseGenerator
+	}
+	return CauseOther
 }

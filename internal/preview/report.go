@@ -76,6 +76,8 @@ type App struct {
 	Reason    string `json:"reason,omitempty"`
 	Cause     Cause  `json:"cause,omitempty"`
 	Untouched bool   `json:"untouched,omitempty"`
+	// Kept explains why a removed Application stays in the cluster.
+	Kept string `json:"kept,omitempty"`
 	// Risks holds the risks for objects that are unknown. Those of a known object are in Objects.
 	Risks []Risk `json:"risks,omitempty"`
 	// Settings lists the changed fields of the Application itself, apart from its values.
@@ -84,6 +86,11 @@ type App struct {
 	Objects  []Object          `json:"objects,omitempty"`
 	Random   int               `json:"random,omitempty"` // fields that differ in each render, and were left out
 	Findings []finding.Finding `json:"findings,omitempty"`
+}
+
+// IsFile reports whether the entry is a file or folder that belongs to no known app.
+func (a App) IsFile() bool {
+	return a.Result == NotCompared && a.Application == "" && (a.Cause == CauseUnowned || a.Cause == CauseOperator)
 }
 
 // Object is a rendered object that is added, removed or changed.

@@ -10,12 +10,12 @@ import (
 )
 
 // overrides returns the values that the platform sets, and those that the user sets on top of them.
-func (l *loaded) overrides() (managed, custom object) {
-	return merged(l.layers[:l.managed()]), merged(l.layers[l.managed():])
+func (r *release) overrides() (managed, custom object) {
+	return merged(r.layers[:r.managed()]), merged(r.layers[r.managed():])
 }
 
 // checkUpgrade reports the overrides that a new chart rejects, or that stop having an effect.
-func (c *comparison) checkUpgrade(ctx context.Context, before, after *loaded) {
+func (c *comparison) checkUpgrade(ctx context.Context, before, after *release) {
 	if _, custom := after.overrides(); before.Chart == after.Chart || len(custom) == 0 {
 		return
 	}
@@ -30,7 +30,7 @@ func (c *comparison) checkUpgrade(ctx context.Context, before, after *loaded) {
 			c.place(&f, after, at)
 		}
 		switch {
-		case f.Severity == finding.Error && c.after.broken == nil: // the Application skips the schema
+		case f.Severity == finding.Error && c.after.failed == nil: // the Application skips the schema
 		case f.Severity == finding.Info && f.Rule != "custom-takes-effect": // the upgrade is not the cause
 		case f.Severity == finding.Info && origin(before.layers, at) < 0: // the same change adds the override
 		default:
@@ -40,7 +40,7 @@ func (c *comparison) checkUpgrade(ctx context.Context, before, after *loaded) {
 }
 
 // drift returns what "schema diff" reports about the new values. Its positions are not those of any file.
-func (c *comparison) drift(ctx context.Context, before, after *loaded) ([]finding.Finding, error) {
+func (c *comparison) drift(ctx context.Context, before, after *release) ([]finding.Finding, error) {
 	managed, custom := after.overrides()
 	below, errBelow := values.Marshal(values.Merge(object{}, managed))
 	above, errAbove := values.Marshal(custom)

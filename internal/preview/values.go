@@ -1,20 +1,22 @@
 package preview
 
 import (
-	"cmp"
-	"context"
-	"errors"
-	"fmt"
-	"io/fs"
-	"path"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
+
+// release is the chart of a source with its values, and the places that set them.
+type release struct {
+	*render.Release
+	of       *node
+	in       *input
+	layers   []layer // of the user's values, lowest precedence first
+	defaults []layer // the chart's values.yaml, if the chart is in this repo
+}
 
 // layer is a value file, the inline values or the parameters of a source.
 type layer struct {
@@ -23,88 +25,63 @@ type layer struct {
 	line   func(values.Path) int
 }
 
-// readValues sets the layers and the values of a part, in Argo CD's order: files, inline values, parameters.
-func (r *run) readValues(ctx context.Context, l *loaded, chart *source.Chart, options object, from argocd.Live) error {
-	p, d := l.part, l.part.of
-	if from.Blocked() {
-		return unsupportedError("its values cannot be determined: " + from.Blocking[0].Message)
+// newRelease returns nil if the source is no chart, or does not load.
+func (r *run) newRelease(n *node, in *input) *release {
+	loaded, _ := in.Release() // Rendering the source reports the error.
+	if loaded == nil {
+		return nil
 	}
-	entries, _ := options["valueFiles"].([]any)
-	for _, entry := range entries {
-		file, err := r.readFile(ctx, p, chart, fmt.Sprint(entry))
-		if errors.Is(err, fs.ErrNotExist) && !skipped(err) && options["ignoreMissingValueFiles"] == true {
-			continue
-		}
-		if err != nil {
-			return err
-		}
-		l.layers = append(l.layers, file)
+	out := &release{Release: loaded, of: n, in: in}
+	for _, l := range loaded.Layers {
+		out.layers = append(out.layers, out.locate(l))
 	}
-	helm := p.at.Key(toolHelm)
-	inline, err := values.FromTree(d.file, from.Object)
-	line := func(at values.Path) int { return d.lineOf(slices.Concat(helm.Key("valuesObject"), at)) }
-	if from.Origin == argocd.OriginText {
-		inline, err = r.Helm.Parse(helm.Key("values").String(), []byte(from.Text))
-		line = func(at values.Path) int { // assumes a block scalar
-			if inside, _ := inline.Position(at); d.locate != nil {
-				return d.lineOf(helm.Key("values")) + inside
-			}
-			return d.line
+	if in.Chart == "" && n.side.Own(in.RepoURL, in.TargetRevision) {
+		if doc, err := r.Helm.Parse(loaded.Defaults.Name, loaded.Defaults.Text); err == nil {
+			out.defaults = []layer{{doc.Values, doc.Name, linesOf(doc)}}
 		}
 	}
-	if err != nil {
-		return err
-	}
-	l.layers = append(l.layers, layer{inline.Values, d.file, line})
-	if l.Values = merged(l.layers); len(from.Parameters) > 0 {
-		all, errAll := (&values.Document{Values: l.Values}).Set(from.Parameters)
-		own, errOwn := new(values.Document).Set(from.Parameters)
-		if err := cmp.Or(errAll, errOwn); err != nil {
-			return err
-		}
-		l.Values = all.Values
-		l.layers = append(l.layers, layer{own.Values, d.file, func(values.Path) int { return d.lineOf(helm.Key("parameters")) }})
-	}
-	if p.own {
-		if file, err := r.parseFile(chart.Files, path.Join(chart.Dir, "values.yaml")); err == nil {
-			l.defaults = []layer{file}
-		}
-	}
-	return nil
+	return out
 }
 
-// readFile reads an entry of helm.valueFiles. The error wraps fs.ErrNotExist if the file is missing.
-func (r *run) readFile(ctx context.Context, p part, chart *source.Chart, entry string) (layer, error) {
-	file, refused := p.of.app.ResolveValueFile(p.Source, entry)
-	if refused != "" {
-		return layer{}, unsupportedError("helm.valueFiles: " + refused)
-	}
-	if file.Source.At == p.At && (p.Chart != "" || p.OCI()) {
-		return r.parseFile(chart.Files, path.Join(chart.Dir, file.Path))
-	}
-	files, err := p.side.Files(ctx, file.Source.RepoURL, file.Source.TargetRevision)
-	if err != nil {
-		return layer{}, err
-	}
-	return r.parseFile(files, file.Path)
-}
-
-func (r *run) parseFile(files *source.Tree, name string) (layer, error) {
-	text, err := files.ReadFile(name)
-	if err != nil {
-		return layer{}, fmt.Errorf("value file: %w", err)
-	}
-	if f, encrypted := valuesinput.Encrypted(name, text); encrypted {
-		return layer{}, unsupportedError(name + ": " + f.Message)
-	}
-	doc, err := r.Helm.Parse(name, text)
-	if err != nil {
-		return layer{}, err
-	}
-	return layer{doc.Values, name, func(at values.Path) int {
+func linesOf(doc *values.Document) func(values.Path) int {
+	return func(at values.Path) int {
 		line, _ := doc.Position(at)
 		return line
-	}}, nil
+	}
+}
+
+// locate finds the place of a layer: its file, the last override file that sets its field, or the Application.
+func (r *release) locate(l render.Layer) layer {
+	if l.Field == "" {
+		return layer{l.Values, l.Name, linesOf(l.Document)}
+	}
+	field := values.Path{}.Key("helm").Key(l.Field)
+	file, lineOf := r.of.file, func(at values.Path) int { return r.of.lineOf(slices.Concat(pathOf(r.in.Source.Source), at)) }
+	hasLines := r.of.locate != nil
+	for _, override := range r.in.Overrides {
+		doc, err := values.Parse(override.Name, override.Text)
+		if err != nil {
+			continue
+		}
+		if value, _ := values.Lookup(doc.Values, field); value != nil {
+			file = override.Name
+			lineOf = linesOf(doc)
+			hasLines = true
+		}
+	}
+	return layer{l.Values, file, func(at values.Path) int {
+		switch {
+		case l.Field == render.FieldValuesObject:
+			return lineOf(slices.Concat(field, at))
+		case l.Field == render.FieldValues && hasLines: // This assumes a block scalar.
+			return lineOf(field) + linesOf(l.Document)(at)
+		}
+		return lineOf(field)
+	}}
+}
+
+func (r *run) trial(loaded *release) trial.App {
+	return trial.App{Chart: loaded.Chart, Rendering: loaded.Rendering, Schemas: r.Schemas}
 }
 
 func merged(layers []layer) (tree object) {
@@ -115,8 +92,8 @@ func merged(layers []layer) (tree object) {
 }
 
 // managed returns how many layers the platform owns: 1 if the first is a managed file, and otherwise 0.
-func (l *loaded) managed() int {
-	if id, err := l.part.of.app.ID(); err == nil && l.layers[0].file == layout.ManagedFile(id) {
+func (r *release) managed() int {
+	if id, err := r.of.app.ID(); err == nil && r.layers[0].file == layout.ManagedFile(id) {
 		return 1
 	}
 	return 0
@@ -136,7 +113,7 @@ func origin(layers []layer, at values.Path) int {
 const maxValues = 1000
 
 // changedValues returns the values that differ between two loads of a chart, each with the place that was edited.
-func (m *masker) changedValues(before, after *loaded) (out []Field) {
+func (m *masker) changedValues(before, after *release) (out []Field) {
 	was, is := slices.Concat(before.defaults, before.layers), slices.Concat(after.defaults, after.layers)
 	a, b := values.Merge(merged(before.defaults), before.Values), values.Merge(merged(after.defaults), after.Values)
 	for _, at := range values.Differences(a, b, maxValues) {

@@ -12,33 +12,27 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/trust"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 const (
-	chartFile = "Chart.yaml"
+	chartFile = render.ChartFile
 	maxChart  = 256 << 20 // bytes, after links are expanded
 )
 
-// Chart is a loaded chart with the files around it.
-type Chart struct {
-	*chart.Chart
-	Files *Tree
-	Dir   string // the chart's folder in Files; value files are relative to it
-	Note  string // a warning about a substitute or a cached result
-	Exact bool   // false if the revision was ignored
-}
-
-// ChartKey identifies the input of a source's chart, without loading it: the content of a chart in s.Tree, and the
-// address of any other.
-func (s *Side) ChartKey(src chart.Source) string {
-	dir := path.Clean(src.Path)
-	if src.Chart == "" && s.Own(src.RepoURL, src.Revision) {
-		return s.Tree.chartKey(dir)
-	}
-	return fmt.Sprintf("%q", []string{repoID(src.RepoURL), src.Chart, dir, cmp.Or(src.Revision, "HEAD")})
+// located is the folder of a source, with the files around it.
+type located struct {
+	files *Tree
+	dir   string // Value files are relative to it.
+	note  string // a warning about a substitute or a cached result
+	// inexact is true if the revision was ignored.
+	inexact bool
+	// key identifies the chart in dir, and read loads it. Neither is called for a source of another tool.
+	key  func() string
+	read func() (*chart.Chart, error)
 }
 
 func (t *Tree) chartKey(dir string) string {
@@ -48,12 +42,15 @@ func (t *Tree) chartKey(dir string) string {
 
 // inputs returns the folders of a chart and of its file:// dependencies.
 func inputs(t *Tree, dir string) []string {
-	folders := []string{dir}
-	for _, url := range dependencies(t, dir) {
-		if local, ok := strings.CutPrefix(url, "file://"); ok && !path.IsAbs(local) {
-			folders = append(folders, path.Join(dir, local))
+	folders, _ := once(&t.chartFolders, dir, func() ([]string, error) {
+		folders := []string{dir}
+		for _, url := range dependencies(t, dir) {
+			if local, ok := strings.CutPrefix(url, "file://"); ok && !path.IsAbs(local) {
+				folders = append(folders, path.Join(dir, local))
+			}
 		}
-	}
+		return folders, nil
+	})
 	return folders
 }
 
@@ -76,9 +73,18 @@ func dependencies(t *Tree, dir string) (urls []string) {
 	return urls
 }
 
-// Chart returns the chart of a source. Sources with the same input get the same *chart.Chart. The hosts of the
-// dependencies of another repo's chart are trusted once Base has loaded it.
-func (s *Side) Chart(ctx context.Context, src chart.Source) (*Chart, error) {
+// locate finds the folder of a source, once for each side.
+func (s *Side) locate(ctx context.Context, src chart.Source) (*located, error) {
+	return once(&s.located, fmt.Sprintf("%q", []string{src.RepoURL, src.Chart, src.Path, src.Revision}), func() (*located, error) {
+		found, err := s.find(ctx, src)
+		if err == nil && s == s.repo.Base && s.repo.options.Fetch { // The base vouches for the hosts that its charts name.
+			s.repo.trustDependencies(found.files, found.dir)
+		}
+		return found, err
+	})
+}
+
+func (s *Side) find(ctx context.Context, src chart.Source) (*located, error) {
 	r, dir := s.repo, path.Clean(src.Path)
 	ctx = trust.Only(ctx, r.trusts)
 	if src.Chart != "" {
@@ -86,7 +92,7 @@ func (s *Side) Chart(ctx context.Context, src chart.Source) (*Chart, error) {
 		if err != nil {
 			return nil, r.explain(err, src)
 		}
-		return s.located(found, ".")
+		return s.inFolder(found, ".")
 	}
 	if !fs.ValidPath(dir) {
 		return nil, fmt.Errorf("path %s: %w", src.Path, errOutside)
@@ -104,34 +110,42 @@ func (s *Side) Chart(ctx context.Context, src chart.Source) (*Chart, error) {
 	if err != nil {
 		return nil, err
 	}
-	return s.inTree(ctx, t, dir)
+	return s.inTree(ctx, t, dir), nil
 }
 
 // standIn reads a git source from --charts: at its revision if the clone has it, or else from the files as they are.
-func (s *Side) standIn(ctx context.Context, src chart.Source, sameRepo bool) (c *Chart, err error) {
+func (s *Side) standIn(ctx context.Context, src chart.Source, sameRepo bool) (*located, error) {
 	r, dir, revision := s.repo, path.Clean(src.Path), argo.ShortRevision(src.Revision)
 	if strings.HasPrefix(src.RepoURL, "oci://") {
 		return nil, chart.ErrNotFound
 	}
 	if sameRepo {
-		if t, err := r.charts.at(ctx, src.Revision); err != nil {
+		t, err := r.charts.at(ctx, src.Revision)
+		if err != nil {
 			return nil, err
-		} else if t != nil {
-			return s.inTree(ctx, t, dir)
+		}
+		if t != nil {
+			if _, err := t.Stat(path.Join(dir, chartFile)); errors.Is(err, fs.ErrNotExist) {
+				return nil, chart.ErrNotFound
+			}
+			return s.inTree(ctx, t, dir), nil
 		}
 	}
 	found, err := r.store.Locate(ctx, chart.Source{Path: dir, Revision: r.options.Charts})
 	if err != nil {
 		return nil, err
 	}
-	if c, err = s.located(found, dir); err == nil {
-		c.Exact, c.Note = false, fmt.Sprintf("using the files of %s as they are, so results may not hold for %s", r.options.Charts, revision)
+	substitute, err := s.inFolder(found, dir)
+	if err != nil {
+		return nil, err
 	}
-	return c, err
+	substitute.inexact = true
+	substitute.note = fmt.Sprintf("using the files of %s as they are, so results may not hold for %s", r.options.Charts, revision)
+	return substitute, nil
 }
 
-// located loads a chart from the cache or from --charts. Its Files are the repo around it if it lies in the folder dir.
-func (s *Side) located(found *chart.Located, dir string) (*Chart, error) {
+// inFolder returns a chart of the cache or of --charts. Its files are the repo around it if it lies in the folder dir.
+func (s *Side) inFolder(found *chart.Located, dir string) (*located, error) {
 	folder, _ := filepath.Abs(found.Dir()) // on an error, the folder cannot be listed
 	root, inRepo := strings.CutSuffix(folder, filepath.FromSlash("/"+dir))
 	if !inRepo {
@@ -141,21 +155,21 @@ func (s *Side) located(found *chart.Located, dir string) (*Chart, error) {
 	if err != nil {
 		return nil, err
 	}
-	return s.load(folder, &Chart{Files: t, Dir: dir, Note: found.Note()}, func() (*chart.Chart, error) {
-		return found.LoadFor(s.repo.options.Helm)
-	})
+	key := func() string { return folder }
+	read := func() (*chart.Chart, error) { return found.LoadFor(s.repo.options.Helm) }
+	return &located{files: t, dir: dir, note: found.Note(), key: key, read: read}, nil
 }
 
-// inTree loads the chart in a folder of a tree. Helm reads only from disk, so the chart's inputs are written out.
-func (s *Side) inTree(ctx context.Context, t *Tree, dir string) (*Chart, error) {
-	if _, err := t.Stat(path.Join(dir, chartFile)); errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("%w in %s: missing %s", chart.ErrNotFound, dir, chartFile)
-	} else if err != nil {
-		return nil, err
-	}
-	key := t.chartKey(dir)
-	return s.load(key, &Chart{Files: t, Dir: dir, Note: t.note}, func() (*chart.Chart, error) {
-		root := filepath.Join(s.repo.temp, key)
+// inTree returns a folder of a tree. Helm reads only from disk, so loading a chart writes out its inputs.
+func (s *Side) inTree(ctx context.Context, t *Tree, dir string) *located {
+	key := func() string { return t.chartKey(dir) }
+	read := func() (*chart.Chart, error) {
+		if _, err := t.Stat(path.Join(dir, chartFile)); errors.Is(err, fs.ErrNotExist) {
+			return nil, fmt.Errorf("%w in %s: missing %s", chart.ErrNotFound, dir, chartFile)
+		} else if err != nil {
+			return nil, err
+		}
+		root := filepath.Join(s.repo.temp, key())
 		if err := t.export(ctx, root, inputs(t, dir)); err != nil {
 			return nil, err
 		}
@@ -164,30 +178,33 @@ func (s *Side) inTree(ctx context.Context, t *Tree, dir string) (*Chart, error) 
 			return nil, err
 		}
 		return found.LoadFor(s.repo.options.Helm)
-	})
+	}
+	return &located{files: t, dir: dir, note: t.note, key: key, read: read}
 }
 
-// load completes c with the chart that read returns, once for each key.
-func (s *Side) load(key string, c *Chart, read func() (*chart.Chart, error)) (_ *Chart, err error) {
-	r := s.repo
-	if s == r.Base && r.options.Fetch {
-		r.trustDependencies(c.Files, c.Dir)
-	}
-	c.Exact = true
-	if c.Chart, err = once(&r.loaded, key, read); err == nil && c.Incomplete() != nil {
-		if err = c.Incomplete(); !errors.Is(err, chart.ErrUnfit) { // Argo CD cannot build an invalid chart either
-			err = fmt.Errorf("a dependency is %w: %w", ErrUnavailable, err)
-		}
-		if errors.Is(err, chart.ErrOffline) { // helm dependency build would not help: its output is usually ignored
-			cause, _, _ := strings.Cut(c.Incomplete().Error(), ";")
-			err = fmt.Errorf("a dependency is %w: %s; pass --fetch", ErrUnavailable, cause)
-		}
+// load returns the chart in a folder, and a warning or "". Folders with the same input get the same chart.
+func (r *Repo) load(folder *located) (*chart.Chart, string, error) {
+	c, err := once(&r.loaded, folder.key(), folder.read)
+	if err == nil {
+		err = incomplete(c)
 	}
 	if err != nil {
-		return nil, &shortened{err, filepath.Join(r.temp, key) + string(filepath.Separator)}
+		return nil, "", &shortened{err, filepath.Join(r.temp, folder.key()) + string(filepath.Separator)}
 	}
-	c.Note = cmp.Or(c.Caveat(), c.Note)
-	return c, nil
+	return c, cmp.Or(c.Caveat(), folder.note), nil
+}
+
+// incomplete returns an error if a chart lacks a dependency.
+func incomplete(c *chart.Chart) error {
+	switch err := c.Incomplete(); {
+	case errors.Is(err, chart.ErrOffline): // helm dependency build would not help: its output is usually ignored
+		cause, _, _ := strings.Cut(err.Error(), ";")
+		return fmt.Errorf("a dependency is %w: %s; pass --fetch", ErrUnavailable, cause)
+	case err == nil, errors.Is(err, chart.ErrUnfit): // Argo CD cannot build an invalid chart either
+		return err
+	default:
+		return fmt.Errorf("a dependency is %w: %w", ErrUnavailable, err)
+	}
 }
 
 // shortened is an error without the name of a temporary folder.

@@ -154,12 +154,12 @@ func TestFetchAndCache(t *testing.T) {
 		{RepoURL: server.URL + "/values.git", Path: "web", Revision: "main"},
 	} {
 		o := Options{Dir: dir, Cache: t.TempDir()}
-		if _, err := open(t, o).Work.Chart(t.Context(), src); !errors.Is(err, ErrUnavailable) || !strings.Contains(err.Error(), "--fetch") {
+		if _, err := loadChart(t, open(t, o).Work, src); !errors.Is(err, ErrUnavailable) || !strings.Contains(err.Error(), "--fetch") {
 			t.Errorf("got %v", err)
 		}
 		server.check(t, false, false)
 		for _, o.Fetch = range []bool{true, false} {
-			got := must(open(t, o).Work.Chart(t.Context(), src))
+			got := must(loadChart(t, open(t, o).Work, src))
 			if cached := !o.Fetch && src.Revision == "main"; got.Name() != "web-1.0.0" || got.Note != "" != cached {
 				t.Errorf("got %+v", got)
 			}
@@ -179,12 +179,12 @@ func TestHelmCredentials(t *testing.T) {
 	for _, url := range []string{server.URL, "@one"} {
 		dir := newClone(t, ownURL, nil)
 		write(t, dir, files{"web/Chart.yaml": chartYAML("web", "1.0.0", url)})
-		if _, err := open(t, Options{Dir: dir, Cache: t.TempDir()}).Work.Chart(t.Context(), src); !errors.Is(err, ErrUnavailable) || !strings.Contains(err.Error(), "--fetch") {
+		if _, err := loadChart(t, open(t, Options{Dir: dir, Cache: t.TempDir()}).Work, src); !errors.Is(err, ErrUnavailable) || !strings.Contains(err.Error(), "--fetch") {
 			t.Errorf("got %v", err)
 		}
 		server.check(t, false, false)
 		for _, inBase := range []bool{false, true} {
-			must(open(t, Options{Dir: dir, Fetch: true}).Work.Chart(t.Context(), src))
+			must(loadChart(t, open(t, Options{Dir: dir, Fetch: true}).Work, src))
 			server.check(t, true, inBase)
 			commit(t, dir, nil)
 		}
@@ -192,7 +192,7 @@ func TestHelmCredentials(t *testing.T) {
 	r := open(t, Options{Dir: newClone(t, ownURL, nil), Fetch: true})
 	r.Trust(index.URL)
 	for _, url := range []string{server.URL, index.URL} {
-		must(r.Work.Chart(t.Context(), chart.Source{RepoURL: url, Chart: "lib", Revision: "1.0.0"}))
+		must(loadChart(t, r.Work, chart.Source{RepoURL: url, Chart: "lib", Revision: "1.0.0"}))
 		server.check(t, true, false)
 	}
 	index.check(t, true, true)
@@ -221,7 +221,7 @@ func TestClientCertificateStaysWithTrustedHosts(t *testing.T) {
 	})
 	r := open(t, Options{Dir: newClone(t, ownURL, nil), Fetch: true})
 	r.Trust(moved.URL)
-	must(r.Work.Chart(t.Context(), chart.Source{RepoURL: moved.URL, Chart: "lib", Revision: "1.0.0"}))
+	must(loadChart(t, r.Work, chart.Source{RepoURL: moved.URL, Chart: "lib", Revision: "1.0.0"}))
 	if !gotMoved.Load() || gotServer.Load() {
 		t.Errorf("the trusted host got the certificate: %v; the other: %v", gotMoved.Load(), gotServer.Load())
 	}
@@ -240,7 +240,7 @@ func TestRegistryCredentials(t *testing.T) {
 	write(t, user, files{"registry/config.json": config, "config.json": config})
 	r := open(t, Options{Dir: newClone(t, ownURL, nil), Fetch: true})
 	pull := func(url, name string) {
-		if _, err := r.Work.Chart(t.Context(), chart.Source{RepoURL: url, Chart: name, Revision: "1.0.0"}); !errors.Is(err, ErrUnavailable) {
+		if _, err := loadChart(t, r.Work, chart.Source{RepoURL: url, Chart: name, Revision: "1.0.0"}); !errors.Is(err, ErrUnavailable) {
 			t.Errorf("got %v", err)
 		}
 	}
@@ -251,6 +251,6 @@ func TestRegistryCredentials(t *testing.T) {
 	pull(movedHost, "lib")
 	tokens.check(t, true, false)
 	r.Trust(host)
-	pull(host, "lib")
+	pull(host, "other") // A side looks for each chart only once.
 	server.check(t, true, true)
 }

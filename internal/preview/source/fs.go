@@ -97,6 +97,24 @@ func (t *Tree) Stat(name string) (fs.FileInfo, error) {
 	return f, nil
 }
 
+// Lstat is like Stat, but describes a symbolic link itself.
+func (t *Tree) Lstat(name string) (fs.FileInfo, error) {
+	if e, ok := t.files[name]; ok {
+		return &file{tree: t, name: name, real: name, entry: e}, nil
+	}
+	return t.Stat(name)
+}
+
+// ReadLink returns the target of a symbolic link. The path must not lead through another link.
+func (t *Tree) ReadLink(name string) (string, error) {
+	e := t.files[name]
+	if e.kind != fs.ModeSymlink {
+		return "", &fs.PathError{Op: "readlink", Path: name, Err: fs.ErrInvalid}
+	}
+	target, err := t.read(name, e)
+	return string(target), err
+}
+
 // Open opens a file or folder.
 func (t *Tree) Open(name string) (fs.File, error) {
 	f, err := t.find("open", name)

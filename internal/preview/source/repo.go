@@ -7,9 +7,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 
@@ -25,6 +25,9 @@ import (
 // or a Tree means that Argo CD would fail too.
 var ErrUnavailable = errors.New("not available")
 
+// nextCommit stands for the commit that a merge of the change will make.
+const nextCommit = "ffffffffffffffffffffffffffffffffffffffff"
+
 // Options configures Open.
 type Options struct {
 	Dir, Base     string            // any folder of a clone, and any revision that git takes
@@ -39,7 +42,6 @@ type Options struct {
 type Repo struct {
 	Base, Work *Side
 	Commit     string // of Base
-	Changed    bool   // some file differs
 	Root       string // the top of the work tree
 
 	// Behind is nil unless Commit has commits that the work tree lacks.
@@ -50,6 +52,7 @@ type Repo struct {
 	own, charts *clone            // charts is nil unless --charts is a clone
 	mapped      map[string]*clone // by repoID
 	store       *chart.Store
+	target      *target
 
 	trusted         sync.Map  // by audience
 	baseCharts      sync.Once // trusts the dependencies of the charts in Base
@@ -105,7 +108,12 @@ func (r *Repo) open(ctx context.Context) error {
 	if err := cmp.Or(r.openBase(ctx), group.Wait(), r.openOthers(ctx)); err != nil {
 		return err
 	}
-	r.Changed = !maps.Equal(r.Base.Tree.files, r.Work.Tree.files)
+	r.target = r.findTarget(ctx)
+	r.Base.revision = r.Commit
+	r.Work.revision = r.Commit
+	if len(r.Changed()) > 0 {
+		r.Work.revision = nextCommit
+	}
 	r.Trust(r.own.remotes...)
 	r.store = r.newStore()
 	return nil
@@ -175,6 +183,37 @@ func (r *Repo) Close() {
 		other.close()
 	}
 	_ = os.RemoveAll(r.temp) // the system cleans up what is left
+}
+
+// Changed returns the files, links and submodules that differ between the sides, sorted. CI often puts the charts or
+// their cache into the work tree, so it leaves out those folders unless the base has them.
+func (r *Repo) Changed() (paths []string) {
+	before, after := r.Base.Tree.files, r.Work.Tree.files
+	for name, e := range before {
+		if after[name] != e {
+			paths = append(paths, name)
+		}
+	}
+	charts, cache := r.newFolder(r.options.Charts), r.newFolder(r.options.Cache)
+	for name := range after {
+		if _, ok := before[name]; !ok && !strings.HasPrefix(name+"/", charts+"/") && !strings.HasPrefix(name+"/", cache+"/") {
+			paths = append(paths, name)
+		}
+	}
+	slices.Sort(paths)
+	return paths
+}
+
+// newFolder returns the path of a folder in the work tree if the base lacks it, and otherwise "".
+func (r *Repo) newFolder(dir string) string {
+	absolute, _ := filepath.Abs(dir) // After any error, the path is not found in the work tree.
+	real, _ := filepath.EvalSymlinks(absolute)
+	name, _ := filepath.Rel(r.Root, real)
+	name = filepath.ToSlash(name)
+	if _, inBase := r.Base.Tree.entry(name); dir == "" || inBase {
+		return ""
+	}
+	return name
 }
 
 // Alias makes a URL name this repo too.

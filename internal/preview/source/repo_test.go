@@ -122,12 +122,12 @@ func TestWorkIsWhatGitWouldCommit(t *testing.T) {
 	git(t, dir, "add", "--intent-to-add", "new")
 	before := git(t, dir, "count-objects") + git(t, dir, "ls-files", "--stage")
 	r := open(t, Options{Dir: filepath.Join(dir, "new")})
-	if after := git(t, dir, "count-objects") + git(t, dir, "ls-files", "--stage"); after != before || !r.Changed {
-		t.Errorf("Changed = %v; the clone went from %s to %s", r.Changed, before, after)
+	if after := git(t, dir, "count-objects") + git(t, dir, "ls-files", "--stage"); after != before || r.Changed() == nil {
+		t.Errorf("Changed = %v; the clone went from %s to %s", r.Changed(), before, after)
 	}
 	commit(t, dir, nil)
 	want := open(t, Options{Dir: dir})
-	if got := r.Work.Tree; !slices.Equal(got.Paths(), want.Base.Tree.Paths()) || got.Digest(".") != want.Base.Tree.Digest(".") || want.Changed {
+	if got := r.Work.Tree; !slices.Equal(got.Paths(), want.Base.Tree.Paths()) || got.Digest(".") != want.Base.Tree.Digest(".") || want.Changed() != nil {
 		t.Errorf("got %v, git committed %v", got.files, want.Base.Tree.files)
 	}
 	for name, want := range (files{"a.txt": "1\n2\n", "link": "22", "in/f": "1"}) {
@@ -151,8 +151,8 @@ func TestChartKeyFollowsInputs(t *testing.T) {
 	for name, same := range map[string]bool{"other": true, "web/charts/lib-1.0.0.tgz": true, "shared/a": false, "lib/x": false, "web/x": false} {
 		write(t, dir, files{name: "changed"})
 		r := open(t, Options{Dir: dir})
-		base, work := must(r.Base.Chart(t.Context(), src)), must(r.Work.Chart(t.Context(), src))
-		if r.Base.ChartKey(src) == r.Work.ChartKey(src) != same || base.Chart == work.Chart != same {
+		base, work := must(loadChart(t, r.Base, src)), must(loadChart(t, r.Work, src))
+		if base.Key == work.Key != same || base.Chart == work.Chart != same {
 			t.Errorf("%s: the chart is the same: want %v", name, same)
 		}
 		if work.Files != r.Work.Tree || base.Files != r.Base.Tree || work.Dir != "web" || !work.Exact {

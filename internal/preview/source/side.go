@@ -1,6 +1,7 @@
 package source
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -8,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
@@ -19,19 +21,20 @@ import (
 type Side struct {
 	Tree *Tree // this repo, as this side has it
 	repo *Repo
+	// revision is the commit that Argo CD sees for Tree.
+	revision string
+
+	located sync.Map // results of once
 }
 
-// Own reports whether a source is read from s.Tree: it is this repo, on a branch or HEAD.
+// Own reports whether a source is read from s.Tree: it is this repo, on the branch that the change is for.
 func (s *Side) Own(url, revision string) bool {
-	if !s.repo.own.is(url) {
-		return false
-	}
-	_, isBranch := s.repo.own.resolve(revision)
-	return isBranch
+	branch := s.repo.Branch(url, revision)
+	return branch != "" && s.repo.target.includes(branch)
 }
 
-// Resembles reports whether a URL ends in the name of the clone's folder or of a remote, as that of a mirror or fork does.
-func (s *Side) Resembles(url string) bool {
+// resembles reports whether a URL ends in the name of the clone's folder or of a remote, as that of a mirror or fork does.
+func (s *Side) resembles(url string) bool {
 	same := func(other string) bool { return path.Base(repoID(other)) == path.Base(repoID(url)) }
 	return same(filepath.ToSlash(s.repo.Root)) || slices.ContainsFunc(s.repo.own.remotes, same)
 }
@@ -41,6 +44,7 @@ func (s *Side) Files(ctx context.Context, url, revision string) (*Tree, error) {
 	if s.Own(url, revision) {
 		return s.Tree, nil
 	}
+	revision = cmp.Or(s.repo.Branch(url, revision), revision) // The HEAD of this clone is not the server's.
 	local := s.repo.cloneOf(url, revision)
 	if local != nil {
 		if t, err := local.at(ctx, revision); t != nil || err != nil {

@@ -14,6 +14,27 @@ import (
 
 const otherURL = "https://git.example.invalid/team/charts.git"
 
+// loadedChart is all that a side knows about the chart of a source.
+type loadedChart struct {
+	*chart.Chart
+	Files          *Tree
+	Dir, Key, Note string
+	Exact          bool
+}
+
+func loadChart(t *testing.T, side *Side, src chart.Source) (*loadedChart, error) {
+	t.Helper()
+	folder, err := side.locate(t.Context(), src)
+	if err != nil {
+		return nil, err
+	}
+	c, note, err := side.repo.load(folder)
+	if err != nil {
+		return nil, err
+	}
+	return &loadedChart{c, folder.files, folder.dir, folder.key(), note, !folder.inexact}, nil
+}
+
 func TestOwn(t *testing.T) {
 	home(t)
 	dir := newClone(t, "git@git.example.invalid:team/repo.git", nil)
@@ -97,7 +118,7 @@ func TestChartsFolder(t *testing.T) {
 		{plain, chart.Source{RepoURL: otherURL, Path: "none"}, "", false},
 		{charts, chart.Source{RepoURL: otherURL + "-fork", Path: "none", Revision: "v1.0.0"}, "", false},
 	} {
-		got, err := open(t, Options{Dir: dir, Charts: c.charts}).Work.Chart(t.Context(), c.src)
+		got, err := loadChart(t, open(t, Options{Dir: dir, Charts: c.charts}).Work, c.src)
 		if c.want == "" || err != nil {
 			if c.want != "" || !errors.Is(err, ErrUnavailable) {
 				t.Errorf("%v: %v", c.src, err)
@@ -110,7 +131,7 @@ func TestChartsFolder(t *testing.T) {
 	}
 	r := open(t, Options{Dir: dir, Charts: charts})
 	db := func(revision string) *chart.Chart {
-		return must(r.Work.Chart(t.Context(), chart.Source{RepoURL: otherURL, Path: "charts/db", Revision: revision})).Chart
+		return must(loadChart(t, r.Work, chart.Source{RepoURL: otherURL, Path: "charts/db", Revision: revision})).Chart
 	}
 	if db("v1.0.0") != db("v2.0.0") {
 		t.Error("an unchanged chart was loaded twice")
@@ -137,8 +158,8 @@ func TestCleanClonesHaveNoDifference(t *testing.T) {
 			git(t, dir, strings.Fields(strings.NewReplacer("ORIGIN", "file://"+origin, "DIR", dir).Replace(step))...)
 		}
 		r := open(t, Options{Dir: dir})
-		if data, err := r.Work.Tree.ReadFile("link"); r.Changed || string(data) != "2\n" {
-			t.Errorf("%s: Changed = %v, link = %q, %v", name, r.Changed, data, err)
+		if data, err := r.Work.Tree.ReadFile("link"); r.Changed() != nil || string(data) != "2\n" {
+			t.Errorf("%s: Changed = %v, link = %q, %v", name, r.Changed(), data, err)
 		}
 		if _, err := r.Work.Tree.ReadFile("module/f"); !errors.Is(err, ErrUnavailable) {
 			t.Errorf("%s: submodule: %v", name, err)
@@ -228,7 +249,7 @@ func TestNothingOutsideIsRead(t *testing.T) {
 		}
 	}
 	for _, path := range []string{"absolute", "relative", up, outside, "linked", "cycle", "up", "rooted", "through", "broken", "none"} {
-		_, err := r.Work.Chart(t.Context(), chart.Source{RepoURL: ownURL, Path: path})
+		_, err := loadChart(t, r.Work, chart.Source{RepoURL: ownURL, Path: path})
 		if err == nil || strings.Contains(err.Error(), r.temp) || errors.Is(err, ErrUnavailable) != (path == "up" || path == "rooted") {
 			t.Errorf("%s: %v", path, err)
 		}
@@ -263,7 +284,7 @@ func BenchmarkRead(b *testing.B) {
 			for _, name := range side.Tree.Paths()[:1000] {
 				must(side.Tree.ReadFile(name))
 				side.Tree.Digest("values/" + filepath.Base(name))
-				side.ChartKey(chart.Source{RepoURL: ownURL, Path: "web", Revision: "main"})
+				side.Tree.chartKey("web")
 			}
 		}
 		r.Close()

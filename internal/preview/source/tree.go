@@ -36,14 +36,15 @@ type entry struct {
 }
 
 // Tree is the files of a repo at one revision. It follows symbolic links only inside the repo, and refuses files over
-// 10 MiB. It implements fs.ReadFileFS, fs.ReadDirFS and fs.StatFS.
+// 10 MiB. It implements fs.ReadFileFS, fs.ReadDirFS, fs.StatFS and fs.ReadLinkFS.
 type Tree struct {
-	files     map[string]entry
-	paths     []string
-	folders   map[string][]string // the paths in each folder
-	read      func(name string, e entry) ([]byte, error)
-	note      string
-	chartKeys sync.Map // by folder
+	files   map[string]entry
+	paths   []string
+	folders map[string][]string // the paths in each folder
+	read    func(name string, e entry) ([]byte, error)
+	note    string
+
+	chartKeys, chartFolders, chartPaths sync.Map // results of once, by folder
 }
 
 func newTree(files map[string]entry, read func(string, entry) ([]byte, error)) *Tree {
@@ -82,7 +83,10 @@ func (t *Tree) entry(name string) (entry, bool) {
 }
 
 // resolve follows the links in a path, and returns the path and entry that it ends at.
-func (t *Tree) resolve(name string) (string, entry, error) {
+func (t *Tree) resolve(name string) (string, entry, error) { return t.follow(name, func(string) {}) }
+
+// follow is like resolve, and also passes on each link that it follows.
+func (t *Tree) follow(name string, link func(path string)) (string, entry, error) {
 	if e, ok := t.entry(name); ok && e.kind != fs.ModeSymlink {
 		return name, e, nil
 	}
@@ -106,6 +110,7 @@ func (t *Tree) resolve(name string) (string, entry, error) {
 		case links == maxLinks:
 			return "", e, errLinks
 		}
+		link(next)
 		target, err := t.read(next, found)
 		if err != nil || path.IsAbs(string(target)) {
 			return "", e, cmp.Or(err, errOutside)
@@ -144,6 +149,12 @@ func (t *Tree) walk(name string, visit func(name, real string, e entry, err erro
 		return nil
 	}
 	return walk(name, name, nil)
+}
+
+// Escapes reports whether a path is a symbolic link that leads out of the repo. Argo CD then refuses the whole repo.
+func (t *Tree) Escapes(name string) bool {
+	target, err := t.ReadLink(name)
+	return err == nil && (path.IsAbs(target) || !fs.ValidPath(path.Join(path.Dir(name), target)))
 }
 
 // Digest identifies the names and content of files and folders, through links. A missing path has a digest too.

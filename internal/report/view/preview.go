@@ -20,21 +20,22 @@ func (v View) Preview(p *preview.Report) *report.Report {
 	}
 	errs, rest := splitErrors(findings)
 	summary, risks, severe := v.risks(p.Apps)
-	r := &report.Report{Verdict: previewVerdict(p), Outcome: summary, Failed: len(errs) > 0 || severe, RuleURL: finding.RuleURL}
+	r := &report.Report{Verdict: previewVerdict(p), Outcome: summary, Failed: len(errs) > 0 || severe || p.Incomplete(), RuleURL: finding.RuleURL}
 	r.Outcome = phrase.Join(" ", Behind(p), r.Outcome)
 	r.Add(report.Group{Findings: errs})
 	r.Add(risks...)
-	r.Add(report.Group{Findings: rest}, v.notCompared(p.Apps, false))
+	r.Add(report.Group{Findings: rest}, v.notCompared(p.Apps, false), v.changedFiles(p.Apps), report.Group{Lines: p.Notes})
 	r.Add(v.changes(p.Apps)...)
 	r.Add(v.notCompared(p.Apps, true), v.counted(p))
 	return r
 }
 
 func previewVerdict(p *preview.Report) string {
+	apps := slices.DeleteFunc(slices.Clone(p.Apps), preview.App.IsFile)
 	var parts []string
 	for _, result := range []preview.Result{preview.Failed, preview.Changed, preview.Added, preview.Removed, preview.NotCompared, preview.Same} {
 		word := map[preview.Result]string{preview.Failed: "failed to render", preview.NotCompared: "not compared", preview.Same: "with the same objects"}[result]
-		if n := len(appNames(p.Apps, func(a preview.App) bool { return a.Result == result })); n > 0 {
+		if n := len(appNames(apps, func(a preview.App) bool { return a.Result == result })); n > 0 {
 			parts = append(parts, fmt.Sprintf("%d %s", n, cmp.Or(word, string(result))))
 		}
 	}
@@ -45,7 +46,10 @@ func previewVerdict(p *preview.Report) string {
 	if names := appNames(p.Apps, func(a preview.App) bool { return a.Reason != "" && a.Result != preview.NotCompared }); names != nil {
 		unknown = fmt.Sprintf(" For %d of those that differ, the objects are unknown.", len(names))
 	}
-	return finding.Count(len(p.Apps)+p.Unchanged, "app") + ": " + strings.Join(parts, ", ") + "." + unknown
+	if files := appNames(p.Apps, func(a preview.App) bool { return a.IsFile() && !a.Untouched }); files != nil {
+		unknown += fmt.Sprintf(" The effect of %s is unknown.", finding.Count(len(files), "path"))
+	}
+	return phrase.Join(": ", finding.Count(len(apps)+p.Unchanged, "app"), strings.Join(parts, ", ")) + "." + unknown
 }
 
 func appNames(apps []preview.App, wanted func(preview.App) bool) (names []string) {
@@ -62,9 +66,12 @@ func (v View) risks(apps []preview.App) (summary string, tables []report.Group, 
 	type risk struct{ app, object, detail string }
 	found := map[preview.RiskKind][]risk{}
 	for _, a := range apps {
+		for _, r := range a.Risks {
+			found[r.Kind] = append(found[r.Kind], risk{a.Name, "", phrase.Join(", ", r.Detail, r.Condition)})
+		}
 		for _, o := range a.Objects {
 			for _, r := range o.Risks {
-				found[r.Kind] = append(found[r.Kind], risk{a.Name, shortName(o, r.Kind), r.Detail})
+				found[r.Kind] = append(found[r.Kind], risk{a.Name, shortName(o, r.Kind), phrase.Join("; ", r.Detail, r.Condition)})
 			}
 		}
 	}
@@ -104,8 +111,15 @@ func (v View) risks(apps []preview.App) (summary string, tables []report.Group, 
 		if more := len(table.Rows) - kind.most; kind.most > 0 && more > 1 && !v.Wide {
 			table.Rows = append(table.Rows[:kind.most], []string{fmt.Sprintf("+%d more", more), "(-o wide)"})
 		}
+		unknown := len(slices.DeleteFunc(slices.Clone(list), func(r risk) bool { return r.object != "" }))
+		if count > unknown {
+			parts = append(parts, finding.Count(count-unknown, kind.noun)+" "+kind.verb)
+		}
+		if unknown > 0 {
+			parts = append(parts, finding.Count(unknown, "app")+" deleted with unknown objects")
+		}
 		if count > 0 {
-			parts, tables = append(parts, finding.Count(count, kind.noun)+" "+kind.verb), append(tables, table)
+			tables = append(tables, table)
 			severe = severe || kind.most == 0
 		}
 	}
@@ -146,7 +160,9 @@ func (v View) notCompared(apps []preview.App, untouched bool) report.Group {
 	if untouched {
 		g.Title = "NOT COMPARED, BUT THE CHANGE TOUCHES NONE OF THEIR FILES"
 	}
-	apps = slices.DeleteFunc(slices.Clone(apps), func(a preview.App) bool { return a.Reason == "" || a.Untouched != untouched })
+	apps = slices.DeleteFunc(slices.Clone(apps), func(a preview.App) bool {
+		return a.Reason == "" || a.Untouched != untouched || a.IsFile() && !untouched
+	})
 	// Reasons that differ only in their subject, such as a chart's name, share an entry.
 	cause := func(a preview.App) string { return a.Reason[strings.LastIndex(a.Reason, ": ")+1:] }
 	for _, same := range report.GroupBy(apps, func(a preview.App) string { return v.pick(cause(a), a.Reason) }) {
@@ -155,6 +171,16 @@ func (v View) notCompared(apps []preview.App, untouched bool) report.Group {
 			reason = strings.TrimSpace(cause(same[0]))
 		}
 		g.Line("%s: %s", v.list(appNames(same, func(preview.App) bool { return true })), reason)
+	}
+	return g
+}
+
+// changedFiles lists, by reason, the changed files whose effect is unknown.
+func (v View) changedFiles(apps []preview.App) report.Group {
+	g := report.Group{Title: "PATHS WHOSE EFFECT IS UNKNOWN"}
+	files := slices.DeleteFunc(slices.Clone(apps), func(a preview.App) bool { return !a.IsFile() || a.Untouched })
+	for _, same := range report.GroupBy(files, func(a preview.App) string { return a.Reason }) {
+		g.Line("%s: %s", v.list(report.Distinct(same, func(a preview.App) string { return a.Name })), same[0].Reason)
 	}
 	return g
 }

@@ -93,7 +93,12 @@ func (v View) first(lines []string, most int) []string {
 func (v View) changesOf(a preview.App, listed map[string]bool) (out []change) {
 	switch {
 	case a.Result == preview.Added || a.Result == preview.Removed:
-		out = append(out, change{key: a.File + a.Name, cause: "The Application is " + string(a.Result) + "."})
+		kind := "Application"
+		if a.Application == "" && a.Set != "" {
+			kind = "ApplicationSet"
+		}
+		cause := phrase.Join(", but it stays: ", "The "+kind+" is "+string(a.Result), a.Kept) + "."
+		out = append(out, change{key: a.File + a.Name + cause, cause: cause})
 	case a.Result == preview.Same && len(a.Values) > 0:
 		out = append(out, change{key: a.File + a.Name, cause: "These values change no object:"})
 	}
@@ -111,7 +116,12 @@ func (v View) changesOf(a preview.App, listed map[string]bool) (out []change) {
 		if o.Hook {
 			name += " (hook)"
 		}
+		if o.Recreated {
+			name += " (deleted and created again)"
+		}
 		switch {
+		case o.Recreated && len(o.Fields) == 0:
+			out = append(out, change{key: a.Name + name, effect: []string{"  " + name}})
 		case o.Change == manifest.Added:
 			out = append(out, change{key: a.Name + name, effect: []string{"+ " + name}})
 		case o.Change == manifest.Removed:
@@ -120,7 +130,7 @@ func (v View) changesOf(a preview.App, listed map[string]bool) (out []change) {
 			crds = append(crds, change{key: a.Name + o.Kind, place: name, effect: []string{"  the definition changes (-o wide)"}})
 		default:
 			for _, f := range o.Fields {
-				if o.Kind == "Application" && listed[o.Name] && o.Name != a.Application && !strings.HasPrefix(f.Path, "metadata") {
+				if o.Kind == "Application" && listed[o.Name] && o.Name != a.Application {
 					continue
 				}
 				lines := v.fieldLines(f)
@@ -154,4 +164,6 @@ func orUnset(value string) string {
 	return value
 }
 
-func relabelledOnly(o preview.Object) bool { return o.Change == manifest.Changed && len(o.Fields) == 0 }
+func relabelledOnly(o preview.Object) bool {
+	return o.Change == manifest.Changed && len(o.Fields) == 0 && !o.Recreated
+}

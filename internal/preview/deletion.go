@@ -1,0 +1,186 @@
+package preview
+
+import (
+	"cmp"
+	"context"
+	"path"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// fate is what happens to an object that its owner no longer has. The zero fate is a certain deletion.
+type fate struct {
+	// kept is why the object stays after the merge. With a condition, it only stays until that is met.
+	kept      string
+	condition string
+	// race is the condition of an app that another owner declares, and detail says so. All that the app owns shares them.
+	race, detail string
+}
+
+// isFinal reports whether the object stays for good.
+func (f fate) isFinal() bool { return f.kept != "" && f.condition == "" }
+
+// The sync options that decide about deletions.
+const (
+	neverPrune    = "Prune=false"
+	confirmPrune  = "Prune=confirm"
+	neverDelete   = "Delete=false"
+	confirmDelete = "Delete=confirm"
+)
+
+// hasOption reports whether an object's own sync options have one.
+func hasOption(tree object, option string) bool {
+	return annotated(tree, argocd.SyncOptionsAnnotation, option)
+}
+
+// keptByHelm reports whether an object has Helm's annotation against deletion.
+func keptByHelm(tree object) bool { return annotated(tree, "helm.sh/resource-policy", "keep") }
+
+// annotated reports whether an annotation's comma-separated list has an option.
+func annotated(tree object, key, option string) bool {
+	list := strings.Split(kube.NestedString(tree, "metadata", "annotations", key), ",")
+	return slices.ContainsFunc(list, func(item string) bool { return strings.TrimSpace(item) == option })
+}
+
+// fateOfRoot returns the fate of a root that its folder no longer has.
+func fateOfRoot(n *node) fate {
+	if hasOption(n.tree, neverPrune) {
+		return fate{kept: "it has " + neverPrune}
+	}
+	return fate{condition: "if the unknown owner of " + path.Dir(n.file) + "/ deletes " + n.name}
+}
+
+// fateOf returns the fate of an object that the pair has only in the base. It follows shouldBeDeleted and autoSync of
+// the application controller, pruneObject of gitops-engine, and the ApplicationSet controller.
+func (p *pair) fateOf(ctx context.Context, tree object) fate {
+	switch {
+	case p.isSet():
+		return p.fateInSet()
+	case tree["kind"] == kindCRD:
+		return fate{kept: "Argo CD does not delete CRDs"}
+	case p.after == nil:
+		return p.fateInDeletion(ctx, tree)
+	}
+	return p.fateInSync(ctx, tree)
+}
+
+func (p *pair) fateInSet() fate {
+	if p.after != nil {
+		if !setMay(p.after, "delete") {
+			return fate{kept: "the applicationsSync policy of its set deletes nothing"}
+		}
+		return fate{condition: p.awaitedSync()}
+	}
+	f := p.inherited()
+	if !setMay(p.before, "delete") && len(kube.Nested[[]any](p.before.tree, "metadata", "finalizers")) > 0 {
+		f.condition = cmp.Or(f.condition, "unless its set is deleted in the background")
+	}
+	return f
+}
+
+func (p *pair) fateInDeletion(ctx context.Context, tree object) fate {
+	f := p.inherited()
+	switch {
+	case f.isFinal():
+	case len(p.before.app.CascadeFinalizers()) == 0:
+		return fate{kept: "the Application has no resources finalizer"}
+	case hasOption(tree, neverDelete), keptByHelm(tree):
+		return fate{kept: "it is protected from deletion"}
+	case f.kept == "" && p.holdsBack(ctx).confirm:
+		return fate{kept: "an object has " + confirmDelete, condition: "once the deletion is confirmed"}
+	}
+	return f
+}
+
+// inherited returns the fate that a deleted Application or set passes on to what it owns.
+func (p *pair) inherited() fate {
+	f := p.fate
+	if f.kept != "" {
+		f.kept = "its owner stays"
+	}
+	return f
+}
+
+func (p *pair) fateInSync(ctx context.Context, tree object) fate {
+	const byHand = "at the next sync with pruning"
+	switch app := p.after.app; {
+	case p.before.cluster() != p.after.cluster():
+		return fate{kept: "the Application leaves its cluster"}
+	case hasOption(tree, neverPrune):
+		return fate{kept: "it has " + neverPrune}
+	case app == nil, !prunes(app):
+		return fate{kept: "automated sync does not prune it", condition: byHand}
+	case p.holdsBack(ctx).empty && app.Automation()["allowEmpty"] != true:
+		return fate{kept: "automated sync does not prune all objects without allowEmpty", condition: byHand}
+	case p.holdsBack(ctx).confirm:
+		return fate{kept: "an object has " + confirmPrune, condition: "once the pruning is confirmed"}
+	}
+	return fate{condition: p.awaitedSync()}
+}
+
+func prunes(app *argocd.Application) bool {
+	return app.Automated() && app.Automation()["prune"] == true
+}
+
+// awaitedSync returns the condition for a change that needs the new spec of the pair, if an owner only applies that in a
+// sync by hand. Otherwise it returns "".
+func (p *pair) awaitedSync() string {
+	if p.sameSpec() || p.owner == nil || p.owner.after == nil {
+		return ""
+	}
+	if owner := p.owner.after; owner.app != nil && !owner.app.Automated() {
+		return "once " + owner.name + " is synced"
+	}
+	return p.owner.awaitedSync()
+}
+
+// conditionOf returns all that the deletion of an object of the pair depends on.
+func (p *pair) conditionOf(f fate) (condition, detail string) {
+	race := f.race
+	for above := p; above != nil && above.after == nil; above = above.owner {
+		race = cmp.Or(race, above.fate.race)
+		detail = cmp.Or(detail, above.fate.detail)
+	}
+	return phrase.Join(", ", f.condition, race), detail
+}
+
+// heldBack holds the reasons for which an app deletes none of its objects by itself.
+type heldBack struct {
+	once sync.Once
+	// empty is true if no object is left, and confirm if one that goes must be confirmed.
+	empty, confirm bool
+}
+
+func (p *pair) holdsBack(ctx context.Context) *heldBack {
+	h := &p.held
+	h.once.Do(func() {
+		option := confirmDelete
+		var after []manifest.Text
+		if p.after != nil {
+			option = confirmPrune
+			var err error
+			after, err = p.after.objects(ctx)
+			anyLeft, _ := manifest.Any(after) // The comparison reports an invalid document.
+			h.empty = err == nil && !anyLeft
+		}
+		before, _ := p.before.objects(ctx)
+		for _, o := range objectsWith(before, option) {
+			stays := slices.ContainsFunc(objectsWith(after, o.ID.Name), func(other manifest.Object) bool { return other.ID == o.ID })
+			h.confirm = h.confirm || hasOption(o.Tree, option) && !stays
+		}
+	})
+	return h
+}
+
+// objectsWith parses only the documents that contain a text.
+func objectsWith(texts []manifest.Text, text string) []manifest.Object {
+	texts = slices.DeleteFunc(slices.Clone(texts), func(t manifest.Text) bool { return !strings.Contains(t.Content, text) })
+	objects, _ := manifest.Objects(texts) // The comparison reports an invalid document.
+	return objects
+}

@@ -1,0 +1,100 @@
+package preview
+
+import (
+	"bytes"
+	"io/fs"
+	"path"
+	"regexp"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+)
+
+var (
+	// documentation matches the paths of files that are written for people.
+	documentation = regexp.MustCompile(`(?i)(\.(md|markdown|rst|adoc)|(^|/)(readme|licen[cs]e|changelog|notice|owners|codeowners)(\.txt)?)$`)
+	// hidden matches the paths at which git, editors and CI systems keep their settings.
+	hidden = regexp.MustCompile(`(^|/)\.[^/]`)
+	// otherTool matches the names of the YAML files that well-known tools read, and otherFormat their first keys.
+	otherTool = regexp.MustCompile(`(?i)^(action|(docker-)?compose([.-].*)?|mkdocs|_config|taskfile.*|(azure|bitbucket)-pipelines.*|` +
+		`cloudbuild.*|buildspec.*|codecov|lefthook|goreleaser|pnpm-.*|renovate|dependabot|catalog-info|artifacthub-.*|aqua|ct|cr)\.ya?ml$`)
+	otherFormat = regexp.MustCompile(`(?m)^(openapi|swagger|AWSTemplateFormatVersion):|^- (hosts|name|import_playbook):`)
+	manifestKey = regexp.MustCompile(`(?m)(^|[{,\s"'])apiVersion["']?\s*:`)
+)
+
+func isDocumentation(name string) bool { return documentation.MatchString(name) }
+
+// isData reports whether a file can hold manifests, judged by its name.
+func isData(name string) bool {
+	ext := path.Ext(name)
+	return ext == ".yaml" || ext == ".yml" || ext == ".json"
+}
+
+// isDeployable reports whether a tree has a file that an app could read: a manifest, a value file, or a part of a chart,
+// a kustomization or a Jsonnet program. A YAML file counts unless it is known to be another tool's.
+func isDeployable(tree *source.Tree, name string) bool {
+	info, err := tree.Lstat(name)
+	if err != nil {
+		return false
+	}
+	base, ext := path.Base(name), path.Ext(name)
+	switch {
+	case strings.HasPrefix(base, render.OverridePrefix), render.IsKustomization(base), ext == ".jsonnet", ext == ".libsonnet":
+		return true
+	case isDocumentation(name):
+		return false
+	case info.IsDir(): // A submodule can hold anything, but a clone that merely lies in the work tree is none.
+		modules, _ := tree.ReadFile(".gitmodules")
+		return bytes.Contains(modules, []byte(name))
+	case isInPackage(tree, name):
+		return true
+	case !isData(name) && ext != ".gotmpl":
+		return false
+	}
+	text, err := tree.ReadFile(name)
+	text = render.AsUTF8(text)
+	switch {
+	case err != nil:
+		return true
+	case len(text) == 0, hidden.MatchString(name) && !strings.Contains(name, "argo"), otherTool.MatchString(base):
+		return false
+	case manifestKey.Match(text) && bytes.Contains(text, []byte("kind")) && !strings.HasSuffix(base, ".schema.json"):
+		return true
+	case ext == ".json":
+		return strings.Contains(base, "values") && !strings.HasSuffix(base, ".schema.json") || base == "config.json"
+	}
+	return !otherFormat.Match(text) && !strings.HasPrefix(name, "docs/")
+}
+
+// isInPackage reports whether a file is part of a chart, or is named by a kustomization in a folder above it.
+func isInPackage(tree *source.Tree, name string) bool {
+	for dir := name; dir != "."; {
+		dir = path.Dir(dir)
+		below := strings.TrimPrefix(name, dir+"/")
+		if has(tree, path.Join(dir, render.ChartFile)) && (!hidden.MatchString(below) || below == ".helmignore") {
+			return true
+		}
+		for _, kustomization := range render.KustomizationFiles() {
+			if text, _ := tree.ReadFile(path.Join(dir, kustomization)); bytes.Contains(text, []byte(below)) { // Most folders have none.
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// templatesOf returns the folder of the chart among whose templates a file is, or "".
+func templatesOf(tree *source.Tree, name string) string {
+	dir, _, found := strings.Cut("/"+name, "/templates/")
+	dir = path.Join(".", dir)
+	if !found || !has(tree, path.Join(dir, render.ChartFile)) {
+		return ""
+	}
+	return dir
+}
+
+func has(files fs.FS, name string) bool {
+	_, err := fs.Stat(files, name)
+	return err == nil
+}

@@ -1,0 +1,198 @@
+package preview
+
+import (
+	"path"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
+
+// changes is the files that differ between the sides.
+type changes struct {
+	paths []string // sorted
+	// deployable returns those of them that an app could deploy.
+	deployable func() map[string]bool
+}
+
+func newChanges(repo *source.Repo) *changes {
+	c := &changes{paths: repo.Changed()}
+	c.deployable = sync.OnceValue(func() map[string]bool {
+		found := map[string]bool{}
+		for _, name := range c.paths {
+			if isDeployable(repo.Base.Tree, name) || isDeployable(repo.Work.Tree, name) {
+				found[name] = true
+			}
+		}
+		return found
+	})
+	return c
+}
+
+func (c *changes) anyDeployable() bool { return len(c.deployable()) > 0 }
+
+// touch reports whether a file changed at or below a path, documentation aside. At the root, it must be deployable.
+func (c *changes) touch(name string) bool {
+	if name == "." {
+		return c.anyDeployable()
+	}
+	if _, found := slices.BinarySearch(c.paths, name); found {
+		return true
+	}
+	from, _ := slices.BinarySearch(c.paths, name+"/")
+	for _, changed := range c.paths[from:] {
+		if !strings.HasPrefix(changed, name+"/") {
+			break
+		}
+		if !isDocumentation(changed) {
+			return true
+		}
+	}
+	return false
+}
+
+// mayReach reports whether the change can affect a node through files that loading it does not read.
+func (c *changes) mayReach(n *node) bool {
+	readsAnything := slices.ContainsFunc(n.inputs, func(in *input) bool { return in.ReadsAnything })
+	return readsAnything && c.anyDeployable() || slices.ContainsFunc(n.scope, c.touch)
+}
+
+// elsewhere returns the URL of another repo, if files changed here at a path that the node reads there. That repo may
+// be this one after all.
+func (c *changes) elsewhere(n *node) string {
+	for _, reader := range n.readers() {
+		for _, place := range reader.Elsewhere {
+			if c.touch(place.Path) {
+				return place.URL
+			}
+		}
+	}
+	return ""
+}
+
+// pathSet holds files, and folders that stand for all their files.
+type pathSet map[string]bool
+
+func (s pathSet) covers(name string) bool {
+	for ; !s[name]; name = path.Dir(name) {
+		if name == "." {
+			return false
+		}
+	}
+	return true
+}
+
+// ledger holds what the known apps account for.
+type ledger struct {
+	// read holds what they read, and onOtherBranch the folders of their sources that follow another branch.
+	read, onOtherBranch pathSet
+	// declarations holds the declarations that were compared, by side.
+	declarations map[*side]map[*declared]bool
+}
+
+func (r *run) newLedger(pairs []*pair) ledger {
+	l := ledger{pathSet{}, pathSet{}, map[*side]map[*declared]bool{r.base: {}, r.work: {}}}
+	for _, p := range pairs {
+		for _, n := range []*node{p.before, p.after} {
+			if n != nil {
+				l.add(n)
+			}
+		}
+	}
+	return l
+}
+
+func (l ledger) add(n *node) {
+	l.declarations[n.side][n.declared] = true
+	for _, reader := range n.readers() {
+		for _, name := range reader.Paths {
+			l.read[name] = true
+		}
+	}
+	for _, name := range n.scope {
+		l.read[name] = l.read[name] || name != "."
+	}
+	for _, in := range n.inputs {
+		if len(in.reads.OtherBranches) > 0 && in.Path != "" {
+			l.onOtherBranch[path.Clean(in.Path)] = true
+		}
+	}
+}
+
+// accountForFiles returns an entry for each changed file that an app could deploy, but that no known app reads. It adds
+// the charts that render Applications without a known one of their own, and the links that Argo CD refuses.
+func (r *run) accountForFiles(pairs []*pair) (entries []App) {
+	l := r.newLedger(pairs)
+	ignored := func(name string) bool { return r.Ignored != nil && r.Ignored(name) }
+	for _, name := range r.changes.paths {
+		switch {
+		case r.work.Tree.Escapes(name) && !r.base.Tree.Escapes(name):
+			entries = append(entries, escapingLink(name))
+		case r.platform.inputs[name], l.read.covers(name), !r.changes.deployable()[name], ignored(name), r.onlyRootsChange(name, l):
+		case l.onOtherBranch.covers(name):
+			entries = append(entries, unowned(name, "only apps that follow another branch are known to read it"))
+		default:
+			entries = append(entries, unowned(name,
+				"no known Application reads it; if one that is not in git does, pass that with -f, or else add the path to preview.ignore in .apl.yaml"))
+		}
+	}
+	for _, dir := range r.work.topCharts() {
+		if chart := path.Join(dir, render.ChartFile); !l.read.covers(chart) && !ignored(chart) && render.DeclaresApps(r.work.Tree, dir) {
+			entry := unowned(dir, "the chart renders Applications, but its own Application is not in git; pass that with -f")
+			entry.Untouched = !r.changes.anyDeployable()
+			entries = append(entries, entry)
+		}
+	}
+	return entries
+}
+
+func unowned(name, reason string) App {
+	return App{Name: name, File: name, Result: NotCompared, Cause: CauseUnowned, Reason: reason}
+}
+
+func escapingLink(name string) App {
+	f := finding.Finding{Rule: ruleFailed, Severity: finding.Error, App: name, File: name,
+		Message: "the symbolic link leads out of the repo, so Argo CD renders no app from it", Next: "remove the link"}
+	return App{Name: name, File: name, Result: Failed, Findings: []finding.Finding{f}}
+}
+
+// onlyRootsChange reports whether all that differs in a file are Applications and sets that were compared.
+func (r *run) onlyRootsChange(name string, l ledger) bool {
+	if !isData(name) {
+		return false
+	}
+	var others []string
+	for _, s := range []*side{r.base, r.work} {
+		parsed := s.parseFile(name)
+		if _, err := s.Tree.Stat(name); err == nil && len(parsed.declared) == 0 {
+			return false
+		}
+		for _, d := range parsed.declared {
+			if d.tree == nil && l.declarations[s][d] { // The file has an entry of its own.
+				return true
+			}
+			if d.tree != nil && !l.declarations[s][d] {
+				return false
+			}
+		}
+		others = append(others, parsed.others)
+	}
+	return others[0] == others[1]
+}
+
+// topCharts returns the folders of the charts that are no subcharts.
+func (s *side) topCharts() (dirs []string) {
+	charts := pathSet{}
+	for _, name := range s.Tree.Paths() {
+		if path.Base(name) == render.ChartFile {
+			charts[path.Dir(name)] = true
+			dirs = append(dirs, path.Dir(name))
+		}
+	}
+	return slices.DeleteFunc(dirs, func(dir string) bool {
+		return path.Base(path.Dir(dir)) == "charts" && charts[path.Dir(path.Dir(dir))]
+	})
+}

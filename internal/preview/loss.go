@@ -1,0 +1,197 @@
+package preview
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// The sync options with which Argo CD deletes an object in order to change it.
+const (
+	force   = "Force=true"
+	replace = "Replace=true"
+)
+
+// removed describes an object that is no longer rendered.
+func (c *comparison) removed(ctx context.Context, id manifest.ID, o manifest.Object) Object {
+	c.seal(o.Tree)
+	f := c.pair.fateOf(ctx, o.Tree)
+	if o.Hook && !isSkipped(o.Tree) && c.pair.after != nil {
+		f = fate{kept: "a hook is not pruned"}
+	}
+	out := Object{ID: id, Change: manifest.Removed, Hook: o.Hook, Kept: f.kept}
+	if f.isFinal() {
+		return out
+	}
+	condition, cause := c.pair.conditionOf(f)
+	risk := deletionRisk(id, o.Tree)
+	if o.Hook {
+		if risk.Kind != DataLoss {
+			return out
+		}
+		condition = phrase.Join(", ", condition, "if it exists")
+	}
+	risk.Condition = condition
+	if keptByHelm(o.Tree) {
+		cause = "despite helm.sh/resource-policy: keep"
+	}
+	risk.Detail = phrase.Join("; ", cause, risk.Detail)
+	out.Risks = []Risk{risk}
+	return out
+}
+
+// isSkipped reports whether an object has the hook Skip, with which Argo CD does not apply it.
+func isSkipped(tree object) bool { return annotated(tree, "argocd.argoproj.io/hook", "Skip") }
+
+// deletionRisk returns the risk of deleting an object.
+func deletionRisk(id manifest.ID, tree object) Risk {
+	switch {
+	case hasClaims(id, tree) && retention(tree, "whenDeleted") == "Delete":
+		return Risk{Kind: DataLoss, Detail: "its claims go with it (whenDeleted: Delete)"}
+	case hasClaims(id, tree):
+		return Risk{Kind: Prune, Detail: "its claims stay, but a StatefulSet with another name does not get them"}
+	case id.Kind == "PersistentVolume" && id.Group == "" && cmp.Or(kube.NestedString(tree, "spec", "persistentVolumeReclaimPolicy"), "Retain") == "Retain":
+		return Risk{Kind: Prune, Detail: "its storage stays"}
+	case id.Group != argoGroup && artifact.GroupKind{Group: id.Group, Kind: id.Kind}.HoldsData():
+		return Risk{Kind: DataLoss}
+	}
+	return Risk{Kind: Prune}
+}
+
+func hasClaims(id manifest.ID, tree object) bool {
+	return id.Group == "apps" && id.Kind == "StatefulSet" && len(kube.Nested[[]any](tree, "spec", "volumeClaimTemplates")) > 0
+}
+
+func retention(tree object, when string) string {
+	return kube.NestedString(tree, "spec", "persistentVolumeClaimRetentionPolicy", when)
+}
+
+// ordinals returns the first ordinal of a StatefulSet's pods, and the one after the last.
+func ordinals(tree object) (from, to int) {
+	number := func(standard int, keys ...string) int {
+		n, err := strconv.Atoi(fmt.Sprint(kube.Nested[any](tree, keys...)))
+		if err != nil {
+			return standard
+		}
+		return n
+	}
+	from = number(0, "spec", "ordinals", "start")
+	return from, from + number(1, "spec", "replicas")
+}
+
+// lossInPlace reports whether a sync deletes an object that both sides have, and returns the risks for its data.
+func (c *comparison) lossInPlace(id manifest.ID, before, after manifest.Object, differences []manifest.Difference) (recreated bool, risks []Risk) {
+	condition := c.pair.awaitedSync()
+	app := c.after.app
+	cause := ""
+	switch {
+	case id.Kind == kindCRD, before.Hook && after.Hook, isSkipped(after.Tree):
+	case after.Hook:
+		cause = "it becomes a hook"
+		if !prunes(app) || hasOption(before.Tree, neverPrune) { // Nothing else makes the app sync.
+			condition = "at the next sync"
+		}
+	case isReplaced(id, after.Tree, app):
+		cause = "it has " + force + " and " + replace
+	case hasOption(after.Tree, force) && slices.ContainsFunc(differences, func(d manifest.Difference) bool {
+		return manifest.Immutable(id, withoutMetadata(before.Tree), withoutMetadata(after.Tree), d.Path)
+	}):
+		cause = "it has " + force + ", and an immutable field changes"
+		if hasOption(after.Tree, "ServerSideApply=true") || app.HasSyncOption("ServerSideApply=true") { // That cannot be forced.
+			cause = ""
+		}
+	}
+	if !app.Automated() {
+		condition = "at the next sync"
+	}
+	if risk := deletionRisk(id, before.Tree); cause != "" && risk.Kind == DataLoss {
+		risks = append(risks, Risk{Kind: DataLoss, Detail: phrase.Join("; ", cause, risk.Detail), Condition: condition})
+	} else if hasClaims(id, before.Tree) && retention(after.Tree, "whenScaled") == "Delete" {
+		wasFrom, wasTo := ordinals(before.Tree)
+		if from, to := ordinals(after.Tree); wasFrom < wasTo && (from > wasFrom || to < wasTo) {
+			risks = append(risks, Risk{Kind: DataLoss, Detail: "the claims of the pods that go (whenScaled: Delete)", Condition: condition})
+		}
+	}
+	if cause != "" && risks == nil && condition != "" {
+		risks = append(risks, Risk{Kind: Prune, Detail: cause, Condition: condition})
+	}
+	return cause != "", risks
+}
+
+// isReplaced reports whether each sync of an object deletes it. Argo CD only updates a CRD or a Namespace.
+func isReplaced(id manifest.ID, tree object, app *argocd.Application) bool {
+	return hasOption(tree, force) && (hasOption(tree, replace) || app.HasSyncOption(replace)) && id.Kind != kindCRD && id.Kind != "Namespace"
+}
+
+// withoutMetadata returns an object without its sync options, so that only the API server's rules apply to it.
+func withoutMetadata(tree object) object { return values.Merge(tree, object{"metadata": nil}) }
+
+// replacedAlong returns the unchanged objects that are deleted and created again, because other changes start a sync.
+func (c *comparison) replacedAlong(changed []Object) (out []Object) {
+	if c.before.node == nil || c.after.node == nil || c.after.app == nil || c.after.app.HasSyncOption("ApplyOutOfSyncOnly=true") {
+		return nil
+	}
+	startsSync := slices.ContainsFunc(changed, func(o Object) bool { return !o.Hook && o.Kept == "" })
+	if len(changed) == 0 && isSameOption(c.before.app, c.after.app, replace) {
+		return nil
+	}
+	for _, o := range objectsWith(c.after.texts, force) {
+		id := c.after.place(o.ID)
+		if o.Hook || !isReplaced(id, o.Tree, c.after.app) || slices.ContainsFunc(changed, func(other Object) bool { return other.ID == id }) {
+			continue
+		}
+		_, risks := c.lossInPlace(id, o, o, nil)
+		if !startsSync && risks == nil {
+			risks = []Risk{{Kind: Prune}}
+		}
+		for i := range risks {
+			if !startsSync {
+				risks[i].Condition = "at the next sync"
+			}
+		}
+		out = append(out, Object{ID: id, Change: manifest.Changed, Recreated: true, Risks: risks})
+	}
+	return out
+}
+
+func isSameOption(a, b *argocd.Application, option string) bool {
+	return a.HasSyncOption(option) == b.HasSyncOption(option)
+}
+
+// noteTakeovers adds a condition to the loss of each object that passes to another app. If that app syncs first, the
+// object is its own, and the old app leaves it alone.
+func noteTakeovers(comparisons []*comparison) {
+	type place struct {
+		cluster string
+		id      manifest.ID
+	}
+	takers := map[place]*comparison{}
+	for _, c := range comparisons {
+		for _, o := range c.Objects {
+			if o.Change == manifest.Added {
+				takers[place{c.after.cluster(), o.ID}] = c
+			}
+		}
+	}
+	for _, c := range comparisons {
+		for _, o := range c.Objects {
+			taker := takers[place{c.before.cluster(), o.ID}]
+			// An app of the same name can only be created after the old one is gone.
+			if o.Change != manifest.Removed || taker == nil || taker.pair.node().id() == c.pair.node().id() {
+				continue
+			}
+			for i, risk := range o.Risks {
+				o.Risks[i].Condition = phrase.Join(", ", risk.Condition, "unless "+taker.Name+" syncs first")
+			}
+		}
+	}
+}

@@ -1,0 +1,48 @@
+package preview
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+)
+
+// notes returns the sentences about apps that the change does not reach as a reader would expect.
+func (r *run) notes(pairs []*pair) (notes []string) {
+	const few = 3
+	elsewhere, assumed := map[string][]string{}, map[string][]string{}
+	var frozen []string
+	for _, p := range pairs {
+		if p.interest != selected || p.isSet() || p.orphan {
+			continue
+		}
+		name := entryOf(p).Name
+		if p.frozen {
+			frozen = append(frozen, name)
+		}
+		for _, reader := range p.node().readers() {
+			for _, branch := range reader.OtherBranches {
+				elsewhere[branch] = slices.Compact(append(elsewhere[branch], name))
+			}
+			for _, branch := range reader.Branches {
+				if !r.repo.IsTarget(branch) && !p.sameInput() {
+					assumed[branch] = slices.Compact(append(assumed[branch], name))
+				}
+			}
+		}
+	}
+	if len(r.changes.paths) == 0 {
+		return nil
+	}
+	for _, branch := range slices.Sorted(maps.Keys(elsewhere)) {
+		notes = append(notes, fmt.Sprintf("The change is not for the branch %s, from which these read their files: %s.", branch, phrase.List(elsewhere[branch], few)))
+	}
+	for _, branch := range slices.Sorted(maps.Keys(assumed)) {
+		notes = append(notes, fmt.Sprintf("These change once the branch %s has the change: %s.", branch, phrase.List(assumed[branch], few)))
+	}
+	if frozen != nil {
+		notes = append(notes, fmt.Sprintf("These keep their spec, because the applicationsSync policy of their set updates nothing: %s.", phrase.List(frozen, few)))
+	}
+	return notes
+}

@@ -1,0 +1,224 @@
+package preview
+
+import (
+	"context"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+)
+
+// forest is the trees of owners of one side.
+type forest struct {
+	// inFiles holds all declarations in files, and roots those of them whose folder no known app applies.
+	inFiles, roots []*node
+	// given holds the Applications of -f, and operated those that apl-operator creates.
+	given, operated []*node
+	// applied holds the folders whose manifests a known app applies.
+	applied map[string]bool
+}
+
+// findForests returns the forests of both sides. The base comes first, because only it decides which hosts get
+// credentials, and which branch the change is for.
+func (r *run) findForests(ctx context.Context) (base, work *forest) {
+	base = r.base.findDeclarations(ctx, r.platform.base)
+	work = r.work.findDeclarations(ctx, r.platform.work)
+	for _, file := range slices.Sorted(maps.Keys(r.Outside)) {
+		for _, a := range r.Outside[file] {
+			d := &declared{name: a.Name(), file: file, tree: a.Object(), app: a}
+			inGit := func(n *node) bool { return n.name == d.name && n.spec() == d.spec() }
+			if !slices.ContainsFunc(base.inFiles, inGit) {
+				base.given = append(base.given, r.base.node(d, nil))
+				work.given = append(work.given, r.work.node(d, nil))
+			}
+		}
+	}
+	r.repo.Follow(r.followedBranches(base.tops()))
+	for _, f := range []*forest{base, work} {
+		expand(ctx, f.tops())
+		f.findRoots()
+	}
+	return base, work
+}
+
+func (f *forest) tops() []*node { return slices.Concat(f.inFiles, f.given, f.operated) }
+
+func (s *side) findDeclarations(ctx context.Context, operated []*argocd.Application) *forest {
+	f := &forest{}
+	type file struct {
+		name   string
+		parsed *parsedFile
+	}
+	var files []*file
+	for _, name := range s.Tree.Paths() {
+		if isData(name) && templatesOf(s.Tree, name) == "" {
+			files = append(files, &file{name: name})
+		}
+	}
+	inParallel(ctx, files, func(f *file) { f.parsed = s.parseFile(f.name) })
+	for _, file := range files {
+		if file.parsed == nil {
+			break // The run was interrupted.
+		}
+		for _, d := range file.parsed.declared {
+			f.inFiles = append(f.inFiles, s.node(d, nil))
+		}
+	}
+	for _, d := range s.folderApps(f.inFiles) {
+		f.operated = append(f.operated, s.node(d, nil))
+	}
+	for _, a := range operated {
+		f.operated = append(f.operated, s.node(s.run.generate(a.Object(), &declared{file: a.File}), nil))
+	}
+	return f
+}
+
+// parseFile returns the declarations in a file of the side, which need not exist.
+func (s *side) parseFile(name string) *parsedFile {
+	key := name + "\x00" + s.Tree.Digest(name)
+	parsed, ok := s.run.parsed.Load(key)
+	if !ok {
+		text, _ := s.Tree.ReadFile(name) // Argo CD does not read a huge file or a link out of the repo either.
+		parsed, _ = s.run.parsed.LoadOrStore(key, s.run.parse(render.File{Name: name, Text: render.AsUTF8(text)}))
+	}
+	return parsed.(*parsedFile)
+}
+
+// folderApps returns the Applications with which apl-operator applies env/manifests, if this is a values repo. They are
+// not in git. Argo CD reads a values repo at an address inside the cluster, so folderApps also makes that an alias.
+func (s *side) folderApps(inFiles []*node) (apps []*declared) {
+	var url, revision string
+	for _, n := range inFiles {
+		if n.app == nil || !strings.HasPrefix(n.file, layout.ManifestsDir+"/") {
+			continue
+		}
+		if _, moved := n.app.InNewForm(); moved {
+			url, revision, _ = n.app.ValuesSource()
+			s.run.repo.Alias(url)
+		}
+	}
+	if url == "" {
+		return nil
+	}
+	for _, file := range s.Tree.Paths() {
+		name, namespace := argocd.FolderAppOf(file)
+		if name == "" || len(apps) > 0 && apps[len(apps)-1].name == name {
+			continue
+		}
+		dir := layout.GlobalDir
+		if namespace != "" {
+			dir = path.Join(layout.NamespacesDir, namespace)
+		}
+		folder := argocd.FolderApp{
+			Name: name, Namespace: argocd.Namespace, RepoURL: url, Revision: revision, Path: dir, Destination: namespace, Automated: true,
+		}
+		apps = append(apps, s.run.generate(folder.Object(), &declared{file: dir}))
+	}
+	return apps
+}
+
+// followedBranches returns the branches of this repo that Applications and the templates of sets name.
+func (r *run) followedBranches(nodes []*node) (branches []string) {
+	for _, n := range nodes {
+		sources := append(templateSources(n.tree), kube.NestedMap(n.tree, "spec", "source"))
+		for _, s := range append(sources, kube.Nested[[]any](n.tree, "spec", "sources")...) {
+			branch := r.repo.Branch(kube.NestedString(s, "repoURL"), kube.NestedString(s, "targetRevision"))
+			if branch != "" && !strings.Contains(branch, "{{") && !slices.Contains(branches, branch) {
+				branches = append(branches, branch)
+			}
+		}
+	}
+	return branches
+}
+
+// trust lets hosts get the user's credentials, if it is the base that names them.
+func (s *side) trust(urls ...string) {
+	if s == s.run.base {
+		s.run.repo.Trust(urls...)
+	}
+}
+
+// expand loads nodes and all that they own, level by level.
+func expand(ctx context.Context, level []*node) {
+	seen := map[*node]bool{}
+	for len(level) > 0 && ctx.Err() == nil {
+		var fresh []*node
+		for _, n := range level {
+			if seen[n] {
+				continue
+			}
+			seen[n] = true
+			fresh = append(fresh, n)
+			if n.app != nil {
+				n.side.trust(n.app.RepoURLs()...)
+			}
+		}
+		inParallel(ctx, fresh, func(n *node) { n.load(ctx) })
+		level = nil
+		for _, n := range fresh {
+			level = append(level, n.children...)
+		}
+	}
+}
+
+// appliedBy returns the folders of this repo whose manifests some nodes apply, or the nodes that they own.
+func appliedBy(nodes ...*node) map[string]bool {
+	folders := map[string]bool{}
+	seen := map[*node]bool{}
+	for queue := slices.Clone(nodes); len(queue) > 0; queue = queue[1:] {
+		n := queue[0]
+		if seen[n] {
+			continue
+		}
+		seen[n] = true
+		queue = append(queue, n.children...)
+		for _, in := range n.inputs {
+			if n.side.run.repo.Branch(in.RepoURL, in.TargetRevision) == "" {
+				continue
+			}
+			for _, folder := range in.Folders {
+				folders[folder] = true
+			}
+		}
+	}
+	return folders
+}
+
+// findRoots picks the declarations that no other app applies. An app that nothing applies must not count as applying
+// others, so the roots are found in rounds, from the top.
+func (f *forest) findRoots() {
+	f.applied = appliedBy(slices.Concat(f.given, f.operated)...)
+	for open := slices.Clone(f.inFiles); ; {
+		open = slices.DeleteFunc(open, func(n *node) bool { return f.applied[path.Dir(n.file)] })
+		if len(open) == 0 {
+			return
+		}
+		appliers := map[string][]*node{}
+		for _, n := range open {
+			for folder := range appliedBy(n) {
+				appliers[folder] = append(appliers[folder], n)
+			}
+		}
+		var free, rest []*node
+		for _, n := range open {
+			if len(appliers[path.Dir(n.file)]) == 0 {
+				free = append(free, n)
+			} else {
+				rest = append(rest, n)
+			}
+		}
+		if len(free) == 0 { // Those that are left apply themselves, or each other.
+			i := max(0, slices.IndexFunc(open, func(n *node) bool { return slices.Contains(appliers[path.Dir(n.file)], n) }))
+			free = []*node{rest[i]}
+			rest = slices.Delete(rest, i, i+1)
+		}
+		f.roots = append(f.roots, free...)
+		maps.Copy(f.applied, appliedBy(free...))
+		open = rest
+	}
+}

@@ -1,0 +1,124 @@
+package preview
+
+import (
+	"context"
+	"io/fs"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// loadSet generates the Applications of a set.
+func (n *node) loadSet(ctx context.Context) {
+	r := n.side.run
+	n.reads = n.side.Reader()
+	set := values.Merge(n.tree, object{"metadata": object{"namespace": n.namespace}})
+	apps, err := appset.Generate(ctx, set, func(ctx context.Context, url, revision string) (fs.FS, error) {
+		n.side.trust(url)
+		checkout, err := n.reads.Repo(ctx, url, revision)
+		return checkout.Files, err
+	})
+	if err == nil && n.side.count.Load()+int64(len(apps)) > maxNodes {
+		err = errTooMany
+	}
+	if err != nil {
+		n.broken = err
+		n.findScope(ctx)
+		return
+	}
+	for _, a := range apps {
+		n.children = append(n.children, n.side.node(r.generate(a.Object(), n.declared), n))
+	}
+}
+
+// templateSources returns the sources of a set's template, which can have placeholders.
+func templateSources(set object) []any {
+	spec := kube.NestedMap(set, "spec", "template", "spec")
+	if sources := kube.Nested[[]any](spec, "sources"); len(sources) > 0 || spec["source"] == nil {
+		return sources
+	}
+	return []any{spec["source"]}
+}
+
+// findScope finds the paths that a set and its Applications can read, whatever its generators yield.
+func (n *node) findScope(ctx context.Context) {
+	sources := templateSources(n.tree)
+	generators := kube.Nested[[]any](n.tree, "spec", "generators")
+	elsewhere := phrase.JSON(generators) + kube.NestedString(n.tree, "spec", "templatePatch")
+	if len(sources) == 0 || strings.Contains(elsewhere, `"source`) || strings.Contains(elsewhere, "source:") || strings.Contains(elsewhere, "sources:") {
+		n.scope = append(n.scope, ".")
+	}
+	n.scopePatterns(generators)
+	for _, s := range sources {
+		url, dir := kube.NestedString(s, "repoURL"), kube.NestedString(s, "path")
+		inThisRepo := dir != "" && (strings.Contains(url, "{{") || n.side.run.repo.Branch(url, "") != "")
+		if inThisRepo {
+			n.scope = append(n.scope, fixedPart(dir))
+			n.readFolder(ctx, url, dir)
+		}
+		for _, item := range kube.Nested[[]any](s, "helm", "valueFiles") {
+			entry, _ := item.(string)
+			_, inRef, _ := strings.Cut(entry, "/")
+			switch {
+			case strings.HasPrefix(entry, "$"), inThisRepo && strings.HasPrefix(entry, "/"):
+				n.scope = append(n.scope, fixedPart(inRef))
+			case strings.HasPrefix(entry, "{{"), strings.Contains(dir, "{{") && strings.Contains(entry, ".."):
+				n.scope = append(n.scope, ".")
+			case inThisRepo:
+				n.scope = append(n.scope, fixedPart(path.Join(dir, entry)))
+			}
+		}
+	}
+}
+
+// scopePatterns adds the patterns of the git generators below a value to the scope.
+func (n *node) scopePatterns(value any) {
+	switch v := value.(type) {
+	case []any:
+		for _, item := range v {
+			n.scopePatterns(item)
+		}
+	case object:
+		for _, pattern := range slices.Concat(kube.Nested[[]any](v, "git", "files"), kube.Nested[[]any](v, "git", "directories")) {
+			n.scope = append(n.scope, fixedPart(kube.NestedString(pattern, "path")))
+		}
+		for _, key := range slices.Sorted(maps.Keys(v)) {
+			n.scopePatterns(v[key])
+		}
+	}
+}
+
+// readFolder reads what an Application with a fixed path reads beyond it, such as a base or a library chart.
+func (n *node) readFolder(ctx context.Context, url, dir string) {
+	if strings.Contains(url+dir, "{{") {
+		return
+	}
+	spec := object{"source": object{"repoURL": url, "path": dir}}
+	a, err := argocd.New(object{"apiVersion": argocd.APIVersion, "kind": argocd.Kind, "metadata": object{"name": n.name}, "spec": spec})
+	if err != nil {
+		return
+	}
+	sources, _, _ := a.Sources() // Its fields are strings.
+	n.side.run.loader.Load(ctx, n.reads, a, "", sources[0])
+}
+
+// fixedPart returns a path, or the folder before its first placeholder, variable or wildcard.
+func fixedPart(pattern string) string {
+	if i := strings.IndexAny(pattern, "{$*?["); i >= 0 {
+		pattern = pattern[:strings.LastIndex(pattern[:i], "/")+1]
+	}
+	return path.Join(".", pattern)
+}
+
+// setMay reports whether the applicationsSync policy of a set allows an action: update or delete.
+func setMay(set *node, action string) bool {
+	policy := kube.NestedString(set.tree, "spec", "syncPolicy", "applicationsSync")
+	return !strings.HasPrefix(policy, "create-") || strings.HasSuffix(policy, action)
+}

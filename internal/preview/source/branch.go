@@ -1,0 +1,104 @@
+package source
+
+import (
+	"cmp"
+	"context"
+	"strings"
+	"sync"
+)
+
+// head names the default branch if the clone does not know which that is.
+const head = "HEAD"
+
+// target decides which branches a change is for. Where git does not tell, a branch counts, so that no effect is missed.
+type target struct {
+	// named is the branch that --base names, and standard the default branch. Either is empty if it is not known.
+	named, standard string
+	// mayHoldBase reports whether a branch has the base commit, or is not in the clone.
+	mayHoldBase func(branch string) bool
+	// assumed holds the branches that count because no app follows one that does. If it is nil, all branches count.
+	assumed map[string]bool
+	// followed counts the branches that apps follow.
+	followed int
+}
+
+func (r *Repo) findTarget(ctx context.Context) *target {
+	t := &target{standard: r.own.branchOf(ctx, "refs/remotes/origin/HEAD")}
+	if base := r.options.Base; base != head && base != "@" { // HEAD is the branch of the change, not its target.
+		t.named = r.own.branchOf(ctx, base)
+	}
+	var answers sync.Map
+	t.mayHoldBase = func(branch string) bool {
+		_, err := once(&answers, branch, func() (string, error) {
+			ref, _ := r.own.resolve(branch)
+			if ref == "" || branch == head {
+				return "", nil
+			}
+			return r.own.git.Line(ctx, "merge-base", "--is-ancestor", r.Commit, ref)
+		})
+		return err == nil
+	}
+	return t
+}
+
+// branchOf returns the name of the local or remote branch that a revision names, or "".
+func (c *clone) branchOf(ctx context.Context, revision string) string {
+	ref, _ := c.git.Line(ctx, "rev-parse", "-q", "--verify", "--symbolic-full-name", "--end-of-options", revision) // It may be none.
+	if remote, ok := strings.CutPrefix(ref, "refs/remotes/"); ok {
+		_, branch, _ := strings.Cut(remote, "/")
+		return branch
+	}
+	if branch, ok := strings.CutPrefix(ref, "refs/heads/"); ok {
+		return branch
+	}
+	return ""
+}
+
+func (t *target) includes(branch string) bool {
+	return t.assumed == nil || t.assumed[branch] || t.mayBe(branch)
+}
+
+func (t *target) mayBe(branch string) bool {
+	if t.named == "" {
+		return t.mayHoldBase(branch)
+	}
+	return branch == t.named || branch == head
+}
+
+// Branch returns the branch of this repo that a source follows. It returns "" for a tag, a commit or another repo.
+func (r *Repo) Branch(url, revision string) string {
+	if !r.own.is(url) {
+		return ""
+	}
+	if revision == "" || revision == head {
+		return cmp.Or(r.target.standard, head)
+	}
+	if _, isBranch := r.own.resolve(revision); !isBranch {
+		return ""
+	}
+	return strings.TrimPrefix(revision, "refs/heads/")
+}
+
+// Follow takes the branches that the apps of the base follow, and from then on reads only those that the change is for
+// from the two sides. If it is for none of them, they all count: a reader wants to know what it will do once it gets
+// there. Call it before the sides are used concurrently.
+func (r *Repo) Follow(branches []string) {
+	if len(branches) == 0 {
+		return
+	}
+	r.target.followed = len(branches)
+	r.target.assumed = map[string]bool{}
+	for _, branch := range branches {
+		if r.target.mayBe(branch) {
+			clear(r.target.assumed)
+			return
+		}
+		r.target.assumed[branch] = true
+	}
+}
+
+// IsTarget reports whether there is no doubt that the change is for a branch.
+func (r *Repo) IsTarget(branch string) bool {
+	t := r.target
+	return branch == head || branch == cmp.Or(t.named, t.standard) || t.named == "" && t.followed <= 1
+}

@@ -1,0 +1,182 @@
+package source
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io/fs"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+)
+
+// Reader gives one app the repos of a side, and records what it reads of this repo. It implements render.Repos, and is
+// not safe for concurrent use.
+type Reader struct {
+	// Paths holds the files and links that were read, and the folders that were read whole.
+	Paths []string
+	// Branches holds the branches of this repo that were read from the side, and OtherBranches the rest.
+	Branches, OtherBranches []string
+	// Elsewhere holds what was read from repos that are not known to be this one.
+	Elsewhere []Place
+
+	side    *Side
+	content strings.Builder
+}
+
+// Place is a file or folder of a repo.
+type Place struct{ URL, Path string }
+
+// Reader returns a reader that has read nothing yet.
+func (s *Side) Reader() *Reader { return &Reader{side: s} }
+
+// Content identifies the names and the content of all that was read from the side. A file that was missing leaves no
+// trace, so it differs from one that exists.
+func (r *Reader) Content() string { return r.content.String() }
+
+// Source returns the files around a source.
+func (r *Reader) Source(ctx context.Context, src chart.Source) (render.Checkout, error) {
+	revision := src.Revision
+	if src.Chart == "" {
+		revision = r.follow(src.RepoURL, src.Revision)
+		r.noteElsewhere(src.RepoURL, path.Clean(src.Path))
+	}
+	folder, err := r.side.locate(ctx, src)
+	if err != nil {
+		return render.Checkout{}, err
+	}
+	checkout := render.Checkout{Files: r.watch(folder.files, src.RepoURL), Dir: folder.dir, Revision: revision}
+	checkout.Chart = func() render.Chart {
+		if folder.files == r.side.Tree {
+			r.Paths = append(r.Paths, folder.files.reached(folder.dir)...)
+			r.content.WriteString(folder.key())
+		}
+		load := func() (*chart.Chart, string, error) { return r.side.repo.load(folder) }
+		return render.Chart{Key: folder.key(), Files: folder.files, Folders: inputs(folder.files, folder.dir), Inexact: folder.inexact, Load: load}
+	}
+	return checkout, nil
+}
+
+// Repo returns a git repo. If it is not available, the error comes with each read, so that the path is recorded.
+func (r *Reader) Repo(ctx context.Context, url, revision string) (render.Checkout, error) {
+	checkout := render.Checkout{Dir: ".", Revision: r.follow(url, revision)}
+	tree, err := r.side.Files(ctx, url, revision)
+	if err != nil {
+		checkout.Files = missingRepo{r, url, err}
+		return checkout, nil //nolint:nilerr // the files return it
+	}
+	checkout.Files = r.watch(tree, url)
+	return checkout, nil
+}
+
+// follow records the branch of a source, and returns its commit. If that is not known, it returns a stand-in that
+// changes with the revision.
+func (r *Reader) follow(url, revision string) string {
+	branch := r.side.repo.Branch(url, revision)
+	switch {
+	case r.side.Own(url, revision):
+		r.Branches = append(r.Branches, branch)
+		return r.side.revision
+	case branch != "":
+		r.OtherBranches = append(r.OtherBranches, branch)
+		revision = branch
+	case commitID.MatchString(revision):
+		return revision
+	case revision == "":
+		revision = head
+	}
+	return fmt.Sprintf("f%x", sha256.Sum256([]byte(argo.ShortRevision(revision))))[:len(nextCommit)]
+}
+
+// noteElsewhere records a path of another repo. Every repo has a root, so that only counts if more suggests a match.
+func (r *Reader) noteElsewhere(url, name string) {
+	if r.side.repo.own.is(url) {
+		return
+	}
+	if _, isChart := r.side.Tree.files[chartFile]; name != "." || isChart || r.side.resembles(url) {
+		r.Elsewhere = append(r.Elsewhere, Place{url, name})
+	}
+}
+
+func (r *Reader) watch(tree *Tree, url string) fs.FS { return watched{tree, r, url} }
+
+// watched is a Tree that records the files whose content is read.
+type watched struct {
+	*Tree
+	reader *Reader
+	url    string
+}
+
+func (w watched) ReadFile(name string) ([]byte, error) {
+	w.record(name)
+	return w.Tree.ReadFile(name)
+}
+
+func (w watched) Open(name string) (fs.File, error) {
+	w.record(name)
+	return w.Tree.Open(name)
+}
+
+// ReadDir records a submodule, whose commit stands for all its files.
+func (w watched) ReadDir(name string) ([]fs.DirEntry, error) {
+	entries, err := w.Tree.ReadDir(name)
+	if errors.Is(err, errSubmodule) {
+		w.record(name)
+	}
+	return entries, err
+}
+
+func (w watched) record(name string) {
+	r := w.reader
+	if w.Tree != r.side.Tree {
+		r.noteElsewhere(w.url, name)
+		return
+	}
+	real, e, err := w.follow(name, func(link string) { r.Paths = append(r.Paths, link) })
+	if errors.Is(err, fs.ErrNotExist) || e.kind == fs.ModeDir {
+		return
+	}
+	if err == nil {
+		r.Paths = append(r.Paths, real)
+	}
+	r.content.WriteString(name + "\x00" + e.id + "\x00")
+}
+
+// missingRepo is a repo that could not be opened.
+type missingRepo struct {
+	reader *Reader
+	url    string
+	err    error
+}
+
+func (m missingRepo) Open(name string) (fs.File, error) {
+	m.reader.noteElsewhere(m.url, name)
+	if errors.Is(m.err, fs.ErrNotExist) { // It must not read as a file that the repo lacks.
+		return nil, fmt.Errorf("%w: %s", ErrUnavailable, m.err.Error())
+	}
+	return nil, m.err
+}
+
+// reached returns the folders of a chart and of its dependencies, and what their links lead to.
+func (t *Tree) reached(dir string) []string {
+	paths, _ := once(&t.chartPaths, dir, func() ([]string, error) {
+		paths := slices.Clone(inputs(t, dir))
+		add := func(name string) { paths = append(paths, name) }
+		for _, folder := range inputs(t, dir) {
+			_ = t.walk(folder, func(name, real string, _ entry, _ error) error { // Loading the chart reports an error.
+				if real != name {
+					_, _, _ = t.follow(name, add)
+					add(real)
+				}
+				return nil
+			})
+		}
+		return paths, nil
+	})
+	return paths
+}
