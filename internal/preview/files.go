@@ -76,6 +76,12 @@ func (c *changes) elsewhere(n *node) string {
 // pathSet holds files, and folders that stand for all their files.
 type pathSet map[string]bool
 
+func (s pathSet) add(names ...string) {
+	for _, name := range names {
+		s[name] = true
+	}
+}
+
 func (s pathSet) covers(name string) bool {
 	for ; !s[name]; name = path.Dir(name) {
 		if name == "." {
@@ -108,12 +114,12 @@ func (r *run) newLedger(pairs []*pair) ledger {
 func (l ledger) add(n *node) {
 	l.declarations[n.side][n.declared] = true
 	for _, reader := range n.readers() {
-		for _, name := range reader.Paths {
-			l.read[name] = true
-		}
+		l.read.add(reader.Paths...)
 	}
 	for _, name := range n.scope {
-		l.read[name] = l.read[name] || name != "."
+		if name != "." {
+			l.read.add(name)
+		}
 	}
 	for _, in := range n.inputs {
 		if len(in.reads.OtherBranches) > 0 && in.Path != "" {

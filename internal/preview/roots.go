@@ -189,11 +189,28 @@ func appliedBy(nodes ...*node) map[string]bool {
 	return folders
 }
 
+// isBrokenInput reports whether a node is a file that does not parse, and that a known app renders. That app fails, and
+// the file may be a value file with an Application in it.
+func isBrokenInput(n *node) bool {
+	if n.tree != nil {
+		return false
+	}
+	read := pathSet{}
+	for _, other := range n.side.nodes.Range {
+		for _, in := range other.(*node).inputs {
+			if in.Err == nil {
+				read.add(in.reads.Paths...)
+			}
+		}
+	}
+	return read.covers(n.file)
+}
+
 // findRoots picks the declarations that no other app applies. An app that nothing applies must not count as applying
 // others, so the roots are found in rounds, from the top.
 func (f *forest) findRoots() {
 	f.applied = appliedBy(slices.Concat(f.given, f.operated)...)
-	for open := slices.Clone(f.inFiles); ; {
+	for open := slices.DeleteFunc(slices.Clone(f.inFiles), isBrokenInput); ; {
 		open = slices.DeleteFunc(open, func(n *node) bool { return f.applied[path.Dir(n.file)] })
 		if len(open) == 0 {
 			return

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"io/fs"
 	"path"
@@ -17,6 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/yaml"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/limit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -108,6 +110,9 @@ func (d directory) render(ctx context.Context) ([]chart.Document, error) {
 	for _, file := range d {
 		if err := ctx.Err(); err != nil {
 			return nil, err
+		}
+		if err := limit.YAML(string(file.Text)); err != nil {
+			return nil, fmt.Errorf("%s: %w", file.Name, err)
 		}
 		objects, ok := file.objects()
 		if !ok {
