@@ -78,8 +78,8 @@ func (p *pair) fateInSet() fate {
 		return fate{condition: p.awaitedSync()}
 	}
 	f := p.inherited()
-	if !setMay(p.before, "delete") && len(kube.Nested[[]any](p.before.tree, "metadata", "finalizers")) > 0 {
-		f.condition = cmp.Or(f.condition, "unless its set is deleted in the background")
+	if !f.isFinal() && !setMay(p.before, "delete") { // The controller races the garbage collector.
+		f.condition = phrase.Join(", ", f.condition, "unless applicationsSync releases the app before its set is gone")
 	}
 	return f
 }
@@ -140,14 +140,18 @@ func (p *pair) awaitedSync() string {
 	return p.owner.awaitedSync()
 }
 
-// conditionOf returns all that the deletion of an object of the pair depends on.
+// conditionOf returns all that the deletion of an object of the pair depends on, and its cause if that is not plain.
 func (p *pair) conditionOf(f fate) (condition, detail string) {
 	race := f.race
 	for above := p; above != nil && above.after == nil; above = above.owner {
 		race = cmp.Or(race, above.fate.race)
 		detail = cmp.Or(detail, above.fate.detail)
 	}
-	return phrase.Join(", ", f.condition, race), detail
+	root := p
+	for root.owner != nil {
+		root = root.owner
+	}
+	return phrase.Join(", ", root.doubt, f.condition, race), detail
 }
 
 // heldBack holds the reasons for which an app deletes none of its objects by itself.

@@ -167,7 +167,7 @@ func escapingLink(name string) App {
 
 // onlyRootsChange reports whether all that differs in a file are Applications and sets that were compared.
 func (r *run) onlyRootsChange(name string, l ledger) bool {
-	if !isData(name) {
+	if !isData(name) || templatesOf(r.base.Tree, name) != "" {
 		return false
 	}
 	var others []string
@@ -177,10 +177,10 @@ func (r *run) onlyRootsChange(name string, l ledger) bool {
 			return false
 		}
 		for _, d := range parsed.declared {
-			if d.tree == nil && l.declarations[s][d] { // The file has an entry of its own.
+			switch compared := l.declarations[s][d]; {
+			case compared && d.tree == nil: // The file has an entry of its own.
 				return true
-			}
-			if d.tree != nil && !l.declarations[s][d] {
+			case !compared && (d.tree != nil || s == r.work):
 				return false
 			}
 		}

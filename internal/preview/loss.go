@@ -113,6 +113,7 @@ func (c *comparison) lossInPlace(id manifest.ID, before, after manifest.Object, 
 	if !app.Automated() {
 		condition = "at the next sync"
 	}
+	condition, _ = c.pair.conditionOf(fate{condition: condition})
 	if risk := deletionRisk(id, before.Tree); cause != "" && risk.Kind == DataLoss {
 		risks = append(risks, Risk{Kind: DataLoss, Detail: phrase.Join("; ", cause, risk.Detail), Condition: condition})
 	} else if hasClaims(id, before.Tree) && retention(after.Tree, "whenScaled") == "Delete" {

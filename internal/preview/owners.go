@@ -16,6 +16,8 @@ type pair struct {
 	owner         *pair // nil for a root
 	// fate tells whether the Application or set is deleted, if after is nil.
 	fate fate
+	// doubt is the condition under which a root exists at all, if there is a reason to think that it does not.
+	doubt string
 	// orphan marks an app that has lost its owner but stays, so that it goes on syncing the files of the work tree.
 	orphan bool
 	// frozen marks an app whose new spec its set does not apply.
@@ -182,6 +184,9 @@ func (w *pairing) pairRoots(ctx context.Context, base, work *forest) (added []*n
 		default:
 			added = append(added, n)
 			continue
+		}
+		if dir := path.Dir(p.node().file); p.after != nil && base.applied.covers(dir) && !base.applied[dir] { // such as apps/disabled
+			p.doubt = "if something applies " + dir + "/"
 		}
 		w.add(ctx, p)
 	}

@@ -20,7 +20,7 @@ type forest struct {
 	// given holds the Applications of -f, and operated those that apl-operator creates.
 	given, operated []*node
 	// applied holds the folders whose manifests a known app applies.
-	applied map[string]bool
+	applied pathSet
 }
 
 // findForests returns the forests of both sides. The base comes first, because only it decides which hosts get
