@@ -16,11 +16,11 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/environments"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
@@ -64,12 +64,17 @@ type Plan struct {
 	in       Input
 	old, new object
 	uids     map[string]string // by Application name
+	loader   *render.Loader
+	repos    *fetched
 }
 
 // New reads the cluster, and checks that the new set can take over.
 func New(ctx context.Context, in Input) (*Plan, error) {
 	p := &Plan{APIVersion: migrate.APIVersion, Kind: "AdoptPlan", Old: in.Old, New: in.New, in: in, uids: map[string]string{}}
 	p.Applications, p.Steps, p.Findings = []string{}, []Step{}, []finding.Finding{}
+	p.loader = &render.Loader{Helm: in.Helm, KubeVersion: in.KubeVersion, APIVersions: in.APIVersions, Namespace: in.Namespace}
+	p.repos = &fetched{store: in.Repos, charts: in.Charts, roots: map[string]*os.Root{}}
+	defer p.repos.close()
 	names, err := p.readSets(ctx)
 	if err != nil {
 		return nil, err
@@ -81,7 +86,7 @@ func New(ctx context.Context, in Input) (*Plan, error) {
 	generated, err := p.generate(ctx)
 	if err != nil {
 		p.add(ruleMissing, finding.Error, "", "cannot tell what "+p.New+" generates: "+err.Error(), "correct the set, or adopt by hand")
-		return p, nil //nolint:nilerr // the error is reported as a finding
+		return p, nil // The error is reported as a finding.
 	}
 	adopted := 0
 	for _, a := range live {
@@ -118,22 +123,10 @@ func New(ctx context.Context, in Input) (*Plan, error) {
 // generate returns the Applications of the new set, by name. The ApplicationSet controller cannot provide this list:
 // while another set owns the Applications, it reports only the first.
 func (p *Plan) generate(ctx context.Context) (map[string]*argocd.Application, error) {
-	var roots []*os.Root
 	list, err := Generate(ctx, p.new, func(ctx context.Context, url, revision string) (fs.FS, error) {
-		repo, err := p.in.Repos.Repo(ctx, chart.Source{RepoURL: url, Revision: revision})
-		if err != nil {
-			return nil, err
-		}
-		root, err := os.OpenRoot(repo.Dir()) // no symlink leads out of a root
-		if err != nil {
-			return nil, err
-		}
-		roots = append(roots, root)
-		return root.FS(), nil
+		checkout, err := p.repos.Repo(ctx, url, revision)
+		return checkout.Files, err
 	})
-	for _, root := range roots {
-		_ = root.Close() // it was only read
-	}
 	apps := map[string]*argocd.Application{}
 	for _, a := range list {
 		apps[a.Name()] = a

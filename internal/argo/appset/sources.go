@@ -4,94 +4,92 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"io/fs"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// part is one source of an Application that renders objects.
-type part struct {
+// source is a source of an Application that renders objects.
+type source struct {
 	argocd.Source
-	alone *argocd.Application // a copy of the Application with only this source and its ref sources
-	key   string              // equal for parts that render from the same input
+	app *argocd.Application
+	// spec is equal for sources that have the same fields, and whose Helm options name the same ref sources.
+	spec string
+	// refs is equal if the source can refer to the same ref sources, as an override file may.
+	refs string
+
+	loaded *render.Source // nil until load has run
 }
 
-// split returns the parts of an Application, in the order in which Argo CD renders them.
-func split(a *argocd.Application) (parts []part, err error) {
-	sources, _, err := a.Sources()
-	spec := kube.NestedMap(argo.NormalizeSpec(a.Object()), "spec")
-	if err != nil || spec["sourceHydrator"] != nil {
-		return nil, cmp.Or(err, errors.New("spec.sourceHydrator is not supported"))
+// sourcesOf returns the sources of an Application, in the order in which Argo CD renders them. It fetches nothing.
+func sourcesOf(a *argocd.Application) ([]*source, error) {
+	rendering, err := render.Sources(a)
+	if err != nil {
+		return nil, err
 	}
-	for i, s := range sources {
-		if !s.Renders() {
-			continue
-		}
-		own := object{"source": spec["source"]}
-		if a.HasSources() {
-			list := []any{values.Merge(kube.Nested[[]any](spec, "sources")[i].(object), object{"ref": ""})}
-			for _, other := range sources {
-				if other.Ref != "" && strings.Contains(phrase.JSON(s.Helm()), "$"+other.Ref) {
-					list = append(list, object{"ref": other.Ref, "repoURL": other.RepoURL, "targetRevision": cmp.Or(other.TargetRevision, "HEAD")})
-				}
-			}
-			own = object{"sources": list}
-		}
-		alone, err := argocd.New(object{"apiVersion": apiVersion, "kind": argocd.Kind, "metadata": object{"name": a.Name(), "namespace": a.Namespace()},
-			"spec": values.Merge(own, object{"project": a.Project(), "destination": spec["destination"]})})
+	all, _, err := a.Sources()
+	if err != nil {
+		return nil, err
+	}
+	var sources []*source
+	for _, s := range rendering {
+		at, err := values.ParsePath(s.At)
 		if err != nil {
 			return nil, err
 		}
-		parts = append(parts, part{s, alone, phrase.JSON(own)})
-	}
-	return parts, nil
-}
-
-func (p *Plan) load(ctx context.Context, s part) (side proof.Side, err error) {
-	if tool := s.OtherTool(); tool != "" {
-		return side, fmt.Errorf("the source is of type %s, not Helm", tool)
-	}
-	located, err := p.in.Repos.Locate(ctx, live.ChartSource(s.Source))
-	if err != nil {
-		return side, err
-	}
-	for _, name := range s.alone.OverrideFiles() {
-		if _, err := located.ReadFile(name); !errors.Is(err, fs.ErrNotExist) {
-			return side, fmt.Errorf("the source overrides in %s are not supported", name)
-		}
-	}
-	user := &values.Document{}
-	if from := s.alone.LiveValues(); from.Blocked() || !from.NoInline() {
-		var blocked error
-		reader := live.Reader{Application: s.alone, Helm: p.in.Helm, File: live.Places{Application: s.alone, Charts: p.in.Repos}.File}
-		reader.Add = func(f finding.Finding) {
-			if f.Severity == finding.Error {
-				blocked = errors.New(f.Message)
+		tree, _ := values.Lookup(a.Object(), at)
+		fields := argo.NormalizeSpec(values.Merge(kube.NestedMap(tree), object{"ref": ""}))
+		named := object{}
+		possible := object{}
+		for _, other := range all {
+			if other.Ref == "" || s.OtherTool() != "" {
+				continue
+			}
+			possible[other.Ref] = []string{other.RepoURL, cmp.Or(other.TargetRevision, "HEAD")}
+			if strings.Contains(phrase.JSON(s.Helm()), "$"+other.Ref) {
+				named[other.Ref] = possible[other.Ref]
 			}
 		}
-		if user, err = reader.Values(ctx); user == nil {
-			return side, cmp.Or(err, blocked)
-		}
+		sources = append(sources, &source{Source: s, app: a, spec: phrase.JSON([]any{fields, named}), refs: phrase.JSON(possible)})
 	}
-	id := app.ID{Namespace: s.alone.DestinationNamespace(), Release: s.alone.Release()}
-	side.Rendering = live.Rendering(s.alone, id, user.Values, p.in.KubeVersion, p.in.APIVersions)
-	side.Chart, err = p.in.Charts.Chart(ctx, live.ChartSource(s.Source))
-	return side, err
+	return sources, nil
+}
+
+func (s *source) sameSpec(other *source) bool { return s.spec == other.spec }
+
+// sameInput reports whether Argo CD renders both sources from the same input, whatever their repos hold.
+func (s *source) sameInput(other *source) bool { return s.sameSpec(other) && s.refs == other.refs }
+
+// load fetches and reads the files of the sources. An error stays with its source.
+func (p *Plan) load(ctx context.Context, sources []*source) {
+	for _, s := range sources {
+		s.loaded = p.loader.Load(ctx, p.repos, s.app, p.in.Namespace, s.Source)
+	}
+}
+
+// side returns the chart and the values of a loaded source, or else its manifests.
+func (s *source) side(ctx context.Context) (proof.Side, error) {
+	release, err := s.loaded.Release()
+	if err != nil {
+		return proof.Side{}, err
+	}
+	if release != nil {
+		return proof.Side{Chart: release.Chart, Rendering: release.Rendering}, nil
+	}
+	documents, err := s.loaded.Render(ctx)
+	return proof.Side{Static: documents}, err
 }
 
 type valueFile struct {
 	argocd.ValueFile
-	of   part
 	name string // for messages
 }
 
@@ -100,18 +98,28 @@ func (f valueFile) same(other valueFile) bool {
 	return f.name == other.name || f.Path != "" && f.Path == other.Path && f.Source.SameRepo(other.Source)
 }
 
-func valueFiles(parts []part) (files []valueFile) {
-	for _, s := range parts {
-		own, _, _ := s.alone.Sources() // the split function has already checked this error
-		for _, entry := range kube.Nested[[]any](s.Helm(), "valueFiles") {
-			file, refused := s.alone.ResolveValueFile(own[0], fmt.Sprint(entry))
-			file.Optional = refused == "" && s.Helm()["ignoreMissingValueFiles"] == true
+// valueFiles returns the value files that loaded sources name, also those that are missing or cannot be fetched.
+func valueFiles(sources []*source) (files []valueFile) {
+	for _, s := range sources {
+		for _, entry := range s.loaded.ValueFileEntries {
+			file, refused := s.app.ResolveValueFile(s.Source, entry)
+			file.Optional = refused == "" && s.loaded.IgnoresMissingValueFiles
 			name := file.Path + " of " + argocd.RedactURL(file.Source.RepoURL)
 			if refused != "" {
-				name = argocd.RedactURL(fmt.Sprint(entry))
+				name = argocd.RedactURL(entry)
 			}
-			files = append(files, valueFile{file, s, name})
+			files = append(files, valueFile{file, name})
 		}
 	}
 	return files
+}
+
+// isMissing reports whether the repo of a value file can be read, and lacks the file.
+func (p *Plan) isMissing(ctx context.Context, file valueFile) bool {
+	checkout, err := p.repos.Source(ctx, live.ChartSource(file.Source))
+	if err != nil {
+		return false
+	}
+	_, err = fs.Stat(checkout.Files, file.Path)
+	return errors.Is(err, fs.ErrNotExist)
 }

@@ -72,6 +72,8 @@ func (s *loading) loadHelm(ctx context.Context) {
 	for i, p := range options.Parameters {
 		options.Parameters[i].Value = s.substitute(p.Value)
 	}
+	s.ValueFileEntries = options.ValueFiles
+	s.IgnoresMissingValueFiles = options.IgnoreMissingValueFiles
 	s.ValueFiles = s.readValueFiles(ctx)
 	s.fail(s.checkHelmOptions())
 

@@ -73,6 +73,9 @@ type Source struct {
 	Options string
 	// Overrides and ValueFiles hold the override files and the value files, in the order in which they apply.
 	Overrides, ValueFiles []File
+	// ValueFileEntries is helm.valueFiles after the override files, and IgnoresMissingValueFiles the option beside it.
+	ValueFileEntries         []string
+	IgnoresMissingValueFiles bool
 	// Folders holds the folders whose manifests the source applies, and Manifests the files that it takes from them.
 	Folders   []string
 	Manifests []File

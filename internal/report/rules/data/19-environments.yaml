@@ -105,7 +105,7 @@ rules:
   meaning: an Application's objects were not compared
   cause: >-
     The new set changes its sources, and one side cannot be fetched or rendered, renders no object, or has a changed source that
-    is not a Helm chart. Its objects may change, so `adopt` asks.
+    is neither a Helm chart nor a folder of manifests. Its objects may change, so `adopt` asks.
   fix: Correct the source or your access to it. Or compare the objects yourself, and confirm.
   example: |-
     kubectl apl chart adopt old new.yaml --yes
