@@ -5,11 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"path"
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -157,19 +157,9 @@ func (s *loading) loadPlugin() {
 
 // substitute replaces the variables of Argo CD's build environment. An unknown one becomes empty.
 func (s *loading) substitute(text string) string {
-	revision := s.checkout.Revision
-	return os.Expand(text, func(name string) string {
-		return map[string]string{
-			"$":                                 "$",
-			"ARGOCD_APP_NAME":                   s.instance,
-			"ARGOCD_APP_NAMESPACE":              s.app.DestinationNamespace(),
-			"ARGOCD_APP_PROJECT_NAME":           s.app.Project(),
-			"ARGOCD_APP_REVISION":               revision,
-			"ARGOCD_APP_REVISION_SHORT":         revision[:min(7, len(revision))],
-			"ARGOCD_APP_REVISION_SHORT_8":       revision[:min(8, len(revision))],
-			"ARGOCD_APP_SOURCE_REPO_URL":        s.RepoURL,
-			"ARGOCD_APP_SOURCE_PATH":            s.Path,
-			"ARGOCD_APP_SOURCE_TARGET_REVISION": s.TargetRevision,
-		}[name]
-	})
+	environment := argo.Environment{
+		App: s.instance, Namespace: s.app.DestinationNamespace(), Project: s.app.Project(),
+		RepoURL: s.RepoURL, Path: s.Path, TargetRevision: s.TargetRevision, Revision: s.checkout.Revision,
+	}
+	return environment.Substitute(text).Text
 }

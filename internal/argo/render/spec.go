@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"regexp"
 
 	sigsjson "sigs.k8s.io/json"
 
@@ -86,8 +85,6 @@ func withoutValue(err error) error {
 	return errors.New("a field has the wrong type")
 }
 
-var refName = regexp.MustCompile(`^[a-zA-Z0-9_-]+$`)
-
 // checkSpec returns the error for which Argo CD syncs nothing of an Application.
 func checkSpec(a *argocd.Application, sources []argocd.Source) error {
 	if len(sources) == 0 {
@@ -107,7 +104,7 @@ func checkSpec(a *argocd.Application, sources []argocd.Source) error {
 		case s.Chart != "" && s.TargetRevision == "":
 			return fmt.Errorf("%s names a chart, but no targetRevision", s.At)
 		case s.Ref == "" || len(sources) == 1:
-		case !refName.MatchString(s.Ref):
+		case !argo.ValidRef(s.Ref):
 			return fmt.Errorf("%s.ref may only have letters, digits, _ and -", s.At)
 		case refs[s.Ref]:
 			return fmt.Errorf("%s has the same ref as another source", s.At)

@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"io/fs"
 	"net/url"
-	"path"
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
@@ -57,7 +57,7 @@ func (s *loading) readValueFile(ctx context.Context, entry string) (File, error)
 	if checkout.Files == nil {
 		return File{}, s.Err
 	}
-	name := resolve(checkout.Dir, entry)
+	name := argo.ValueFilePath(checkout.Dir, entry)
 	switch {
 	case !fs.ValidPath(name) || name == ".":
 		return File{}, fmt.Errorf("the value file %s is not a file inside its repo", phrase.Printable(entry))
@@ -74,14 +74,6 @@ func (s *loading) readValueFile(ctx context.Context, entry string) (File, error)
 	return File{name, text}, err
 }
 
-// resolve returns the path of an entry in its repo. A leading slash stands for the root of the repo.
-func resolve(dir, entry string) string {
-	if strings.HasPrefix(entry, "/") {
-		dir = "."
-	}
-	return path.Join(dir, entry)
-}
-
 // refuseURL returns the error for a value file that is a URL. A Helm plugin such as helm-secrets takes a path there,
 // perhaps after a key and a question mark, so that file counts as read.
 func (s *loading) refuseURL(entry, scheme string) error {
@@ -89,7 +81,7 @@ func (s *loading) refuseURL(entry, scheme string) error {
 		return Unsupported("a value file is a URL outside the Application's sources")
 	}
 	_, name, _ := strings.Cut(entry, "://")
-	name = resolve(s.checkout.Dir, name[strings.LastIndex(name, "?")+1:])
+	name = argo.ValueFilePath(s.checkout.Dir, name[strings.LastIndex(name, "?")+1:])
 	if s.has(name) {
 		_, err := fs.ReadFile(s.checkout.Files, name)
 		s.fail(err)

@@ -4,8 +4,8 @@ import (
 	"encoding/json"
 	"maps"
 	"slices"
-	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -103,17 +103,9 @@ func assignments(parameters []parameter, forceString bool) (list []values.Assign
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(byName)) {
-		list = append(list, values.Assignment{Name: name, Value: escapeCommas(byName[name]), String: forceString})
+		list = append(list, values.Assignment{Name: name, Value: argo.EscapeCommas(byName[name]), String: forceString})
 	}
 	return list
-}
-
-// escapeCommas escapes each comma that is not escaped yet. Like Argo CD, it leaves a list in braces alone.
-func escapeCommas(value string) string {
-	if strings.HasPrefix(value, "{") && strings.HasSuffix(value, "}") {
-		return value
-	}
-	return strings.NewReplacer(`\,`, `\,`, `,`, `\,`).Replace(value)
 }
 
 // withIntegers returns values in which the numbers that parameters set are int64, as Helm parses them. A number of a
