@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -86,11 +87,8 @@ func (r Reader) Values(ctx context.Context) (*values.Document, error) {
 		return nil, UnreadableError{err}
 	}
 	r.warn(inline)
-	doc := inline
-	if len(layers) > 0 {
-		doc = values.Overlay(inline.Name, append(layers, inline)...)
-	}
-	if doc, err = doc.Set(from.Parameters); err != nil {
+	doc, err := render.Merge(layers, inline, from.Parameters)
+	if err != nil {
 		return nil, UnreadableError{err}
 	}
 	return doc, nil
@@ -99,10 +97,7 @@ func (r Reader) Values(ctx context.Context) (*values.Document, error) {
 // inline parses the inline values. It returns an empty document if there are no inline values.
 func (r Reader) inline(from argocd.Live) (*values.Document, error) {
 	name := strings.TrimSpace(fmt.Sprintf("Application %s %s", r.Application.Name(), from.At))
-	if from.Origin == argocd.OriginObject {
-		return values.FromTree(name, from.Object)
-	}
-	return r.Helm.Parse(name, []byte(from.Text))
+	return render.ParseInline(r.Helm, name, from.Object, from.Text)
 }
 
 func contextError(ctx context.Context) error {

@@ -1,7 +1,7 @@
 package live
 
 import (
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -15,16 +15,5 @@ func Rendering(a *argocd.Application, id app.ID, user map[string]any, kubeVersio
 	if err != nil {
 		return out // no chart source, so no options
 	}
-	options := source.HelmOptions()
-	if options.Namespace != "" {
-		out.Namespace = options.Namespace
-	}
-	if options.KubeVersion != "" {
-		out.KubeVersion = argo.KubeVersion("", options.KubeVersion)
-	}
-	if len(options.APIVersions) > 0 {
-		out.APIVersions = options.APIVersions
-	}
-	out.SkipCRDs, out.SkipSchema = options.SkipCRDs, options.SkipSchemaValidation
-	return out
+	return render.WithOptions(out, source.HelmOptions())
 }

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
@@ -128,19 +129,30 @@ func (s *loading) newRelease(files Chart) (*Release, error) {
 	return release, nil
 }
 
-// rendering returns the flags of helm template. The options of the source win over the cluster's.
+// rendering returns the flags of helm template.
 func (s *loading) rendering(user map[string]any) chart.Rendering {
 	options := s.options.Helm
-	rendering := chart.Rendering{
-		Release: s.releaseName(), Namespace: cmp.Or(options.Namespace, s.app.DestinationNamespace()), Values: user,
+	defaults := chart.Rendering{
+		Release: s.releaseName(), Namespace: s.app.DestinationNamespace(), Values: user,
 		KubeVersion: s.loader.KubeVersion, APIVersions: s.loader.APIVersions,
-		SkipCRDs: options.SkipCRDs, SkipSchema: options.SkipSchemaValidation,
 	}
+	return WithOptions(defaults, argocd.HelmOptions{
+		Namespace: options.Namespace, KubeVersion: options.KubeVersion, APIVersions: options.APIVersions,
+		SkipCRDs: options.SkipCRDs, SkipSchemaValidation: options.SkipSchemaValidation,
+	})
+}
+
+// WithOptions applies the Helm options of a source to a render. They win over the destination's namespace and the
+// cluster's capabilities.
+func WithOptions(rendering chart.Rendering, options argocd.HelmOptions) chart.Rendering {
+	rendering.Namespace = cmp.Or(options.Namespace, rendering.Namespace)
 	if options.KubeVersion != "" {
 		rendering.KubeVersion = argo.KubeVersion("", options.KubeVersion)
 	}
 	if len(options.APIVersions) > 0 {
 		rendering.APIVersions = options.APIVersions
 	}
+	rendering.SkipCRDs = options.SkipCRDs
+	rendering.SkipSchema = options.SkipSchemaValidation
 	return rendering
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -25,8 +26,26 @@ const (
 	FieldParameters   = "parameters"
 )
 
-// layers parses the values of a source, and merges them in Argo CD's order: files, inline values, parameters.
+// Merge merges the values of a source in Argo CD's order: the value files, the inline values, the parameters. The result
+// has the name of the inline values, and the comments of the last document that has a text.
+func Merge(files []*values.Document, inline *values.Document, parameters []values.Assignment) (*values.Document, error) {
+	if len(files) == 0 {
+		return inline.Set(parameters)
+	}
+	return values.Overlay(inline.Name, append(slices.Clip(files), inline)...).Set(parameters)
+}
+
+// ParseInline parses helm.valuesObject or, if that is nil, the text of helm.values. Argo CD never merges them.
+func ParseInline(major helm.Major, name string, object map[string]any, text string) (*values.Document, error) {
+	if object != nil {
+		return values.FromTree(name, object)
+	}
+	return major.Parse(name, []byte(text))
+}
+
+// layers parses the values of a source, and merges them.
 func (s *loading) layers() (layers []Layer, merged map[string]any, err error) {
+	var files []*values.Document
 	for _, file := range s.ValueFiles {
 		if f, encrypted := valuesinput.Encrypted(file.Name, file.Text); encrypted {
 			return nil, nil, Unsupported("%s: %s", file.Name, f.Message)
@@ -35,6 +54,7 @@ func (s *loading) layers() (layers []Layer, merged map[string]any, err error) {
 		if err != nil {
 			return nil, nil, err
 		}
+		files = append(files, doc)
 		layers = append(layers, Layer{Document: doc})
 	}
 	inline, err := s.inline()
@@ -42,52 +62,49 @@ func (s *loading) layers() (layers []Layer, merged map[string]any, err error) {
 		return nil, nil, err
 	}
 	layers = append(layers, inline)
-	for _, layer := range layers {
-		merged = values.Merge(merged, layer.Values)
-	}
-	parameters := s.options.Helm.Parameters
-	if len(parameters) == 0 {
-		return layers, merged, nil
-	}
 	name := s.At + ".helm." + FieldParameters
-	all, err := set(&values.Document{Name: name, Values: merged}, parameters)
+	parameters := s.options.Helm.Parameters
+	// Only a parameter can make the merge fail, so its errors carry that name.
+	all, err := mergeInAnyOrder(files, &values.Document{Name: name, Values: inline.Values}, parameters)
 	if err != nil {
 		return nil, nil, err
 	}
-	own, err := set(&values.Document{Name: name}, parameters)
+	if len(parameters) == 0 {
+		return layers, all.Values, nil
+	}
+	own, err := mergeInAnyOrder(nil, &values.Document{Name: name}, parameters)
 	if err != nil {
 		return nil, nil, err
 	}
 	return append(layers, Layer{own, FieldParameters}), all.Values, nil
 }
 
-// inline parses helm.valuesObject or, if that is not set, helm.values. Argo CD never merges them.
 func (s *loading) inline() (Layer, error) {
 	options := s.options.Helm
 	var tree map[string]any
 	if len(options.ValuesObject) > 0 && jsonnum.Decode(options.ValuesObject, &tree) != nil {
 		return Layer{}, &values.Error{Name: s.At + ".helm." + FieldValuesObject, Message: "the values are not a map"}
 	}
+	field := FieldValues
 	if tree != nil {
-		doc, err := values.FromTree(s.At+".helm."+FieldValuesObject, tree)
-		return Layer{doc, FieldValuesObject}, err
+		field = FieldValuesObject
 	}
-	doc, err := s.loader.Helm.Parse(s.At+".helm."+FieldValues, []byte(options.Values))
-	return Layer{doc, FieldValues}, err
+	doc, err := ParseInline(s.loader.Helm, s.At+".helm."+field, tree, options.Values)
+	return Layer{doc, field}, err
 }
 
-// set applies parameters. Helm applies every --set before every --set-string, but Argo CD passes each group in random
-// order. So set tries two orders, and refuses parameters for which that matters.
-func set(doc *values.Document, parameters []parameter) (*values.Document, error) {
+// mergeInAnyOrder calls Merge. Helm applies every --set before every --set-string, but Argo CD passes each group in
+// random order. So it tries two orders, and refuses parameters for which that matters.
+func mergeInAnyOrder(files []*values.Document, inline *values.Document, parameters []parameter) (*values.Document, error) {
 	plain := assignments(parameters, false)
 	forced := assignments(parameters, true)
-	first, err := doc.Set(slices.Concat(plain, forced))
-	if err != nil {
-		return nil, err
+	first, err := Merge(files, inline, slices.Concat(plain, forced))
+	if err != nil || len(parameters) < 2 {
+		return first, err
 	}
 	slices.Reverse(plain)
 	slices.Reverse(forced)
-	second, err := doc.Set(slices.Concat(plain, forced))
+	second, err := Merge(files, inline, slices.Concat(plain, forced))
 	if err != nil || !values.Equal(first.Values, second.Values) {
 		return nil, Unsupported("some of helm.parameters overlap, and Argo CD applies them in random order; keep one of them")
 	}
