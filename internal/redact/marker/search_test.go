@@ -2,10 +2,12 @@ package marker_test
 
 import (
 	"context"
+	"crypto/sha256"
 	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 	"testing/fstest"
 
@@ -181,5 +183,30 @@ metadata: {name: job-{{ .Values.a }}}
 	}
 	if diff := cmp.Diff(want, r.Fields(t.Context(), marker.Values(r.Effective)[:2])); diff != "" {
 		t.Error(diff)
+	}
+}
+
+func TestCandidates(t *testing.T) {
+	const template = secret + "a: {{ .Values.login | default .Values.old | sha1sum }}"
+	const before = "{old: walnut, level: info, hidden: lantern, shown: meadow, hashed: heron, size: 512Mi}"
+	shown := &marker.Shown{}
+	shown.AddValue([]any{"bWVhZG93", "512Mi", fmt.Sprintf("%x", sha256.Sum256([]byte("heron")))})
+	shown.AddName("lantern")
+	for name, c := range map[string]struct {
+		from, to string
+		want     []string
+	}{
+		"a change that leaves the Secrets alone is its own marker": {"level: info", "level: debug", []string{"hashed", "shown"}},
+		"one that changes them is tested":                          {"old: walnut", "old: ferry", []string{"hashed", "old", "shown"}},
+		"a value that moves changes no Secret, but is in one":      {"old: walnut", "login: walnut", []string{"hashed", "login", "shown"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			was, _ := release(t, template, before, nil)
+			is, _ := release(t, template, strings.Replace(before, c.from, c.to, 1), nil)
+			got := is.Candidates(was, values.Differences(was.Supplied, is.Supplied, 10), shown)
+			if diff := cmp.Diff(c.want, paths(got)); diff != "" {
+				t.Error(diff)
+			}
+		})
 	}
 }

@@ -12,6 +12,8 @@ import (
 // Masker prepares the paths and values of a comparison for a report.
 type Masker struct {
 	Secrets
+	// Contents holds what is known to be in a Secret, whatever the detector finds.
+	Contents Contents
 	detector *secret.Detector
 }
 
@@ -19,6 +21,9 @@ type Masker struct {
 func New(detector *secret.Detector, trees ...map[string]any) *Masker {
 	return &Masker{Secrets: Find(detector, trees...), detector: detector}
 }
+
+// Hide masks the secrets in a name, a path or a sentence.
+func (m *Masker) Hide(text string) string { return m.Contents.HideTokens(m.Secrets.Hide(text)) }
 
 // Path returns a copy of path with the secrets in its keys masked.
 func (m *Masker) Path(path values.Path) values.Path {
@@ -66,10 +71,25 @@ func (m *Masker) Reveals(path values.Path, value any) bool {
 	return ok && len(m.detector.ScanText(text)) > 0
 }
 
-// Pair returns the two values of a changed field as short JSON. A nil value is absent, and gives an empty text. If
-// either value reveals a secret, both are masked, because one can give away the other.
-func (m *Masker) Pair(path values.Path, before, after any) (shownBefore, shownAfter string) {
+// Changed returns copies of the two values of a changed field, without secrets. It reports false if neither may be
+// shown: one is a secret, and can give away the other, or they differ only in secrets.
+func (m *Masker) Changed(path values.Path, before, after any) (shownBefore, shownAfter any, ok bool) {
 	if m.Reveals(path, before) || m.Reveals(path, after) {
+		return nil, nil, false
+	}
+	shownBefore = m.Contents.Conceal(before)
+	shownAfter = m.Contents.Conceal(after)
+	onlySecrets := values.Equal(shownBefore, shownAfter) && !values.Equal(before, after)
+	if shownBefore == redact.Mask || shownAfter == redact.Mask || onlySecrets {
+		return nil, nil, false
+	}
+	return shownBefore, shownAfter, true
+}
+
+// Pair is like Changed, but returns short JSON or two masks. A nil value is absent, and gives an empty text.
+func (m *Masker) Pair(path values.Path, before, after any) (shownBefore, shownAfter string) {
+	before, after, ok := m.Changed(path, before, after)
+	if !ok {
 		return redact.Mask, redact.Mask
 	}
 	shownBefore, shownAfter = Shorten(before, after)
