@@ -5,12 +5,54 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Fields holds paths in rendered objects. The empty path stands for an object whose name is concerned.
+// Fields holds paths in rendered objects. The empty path stands for a whole object.
 type Fields map[manifest.ID][]values.Path
+
+func (f Fields) of(id manifest.ID) []values.Path {
+	bare := id
+	bare.Namespace = "" // templates can omit the namespace
+	return slices.Concat(f[id], f[bare])
+}
+
+// Add adds the fields of another search.
+func (f Fields) Add(other Fields) {
+	for id, paths := range other {
+		f[id] = append(f[id], paths...)
+	}
+}
+
+// Conceal returns the value at a path of an object, with a mask in place of each of the fields.
+func (f Fields) Conceal(id manifest.ID, path values.Path, value any) any {
+	for _, field := range f.of(id) {
+		switch {
+		case value == nil:
+		case path.HasPrefix(field):
+			return redact.Mask
+		case field.HasPrefix(path):
+			if _, exists := lookup(value, field[len(path):]); exists {
+				value = put(value, value, field[len(path):], marked{marker: redact.Mask})
+			}
+		}
+	}
+	return value
+}
+
+// Renamed reports whether the name of an object depends on one of the values.
+func (f Fields) Renamed(id manifest.ID) bool {
+	return slices.ContainsFunc(f.of(id), func(field values.Path) bool {
+		return len(field) == 0 || field.String() == "metadata.name" || field.String() == "metadata.namespace"
+	})
+}
+
+// HasKey reports whether one of the fields of an object has the given key.
+func (f Fields) HasKey(id manifest.ID, key string) bool {
+	return slices.ContainsFunc(f.of(id), func(field values.Path) bool { return len(field) == 0 || field[len(field)-1].Key == key })
+}
 
 // Fields returns the fields that the given values are written to, in whatever form. It takes one render if the chart
 // accepts their markers. It cannot follow a key, nor a value for which the chart accepts no marker.
@@ -49,8 +91,11 @@ func (s *search) addFields(ctx context.Context, found Fields, markers ...marked)
 	if err != nil {
 		return err
 	}
-	for _, original := range originals {
+	for position, original := range originals {
 		i := slices.IndexFunc(changed, func(o manifest.Object) bool { return o.ID == original.ID })
+		if i < 0 && len(changed) == len(originals) && changed[position].ID.Kind == original.ID.Kind {
+			i = position // a marker has renamed it
+		}
 		if i < 0 {
 			found[original.ID] = append(found[original.ID], nil)
 			continue

@@ -179,7 +179,7 @@ metadata: {name: job-{{ .Values.a }}}
 	r, _ := release(t, template, "{a: walnut, fixed: only, public: ferry}", nil)
 	want := marker.Fields{
 		{Kind: "Pod", Name: "web"}:        {values.Path{}.Key("spec").Key("args").Index(1)},
-		{Kind: "Pod", Name: "job-walnut"}: {nil},
+		{Kind: "Pod", Name: "job-walnut"}: {values.Path{}.Key("metadata").Key("name")},
 	}
 	if diff := cmp.Diff(want, r.Fields(t.Context(), marker.Values(r.Effective)[:2])); diff != "" {
 		t.Error(diff)

@@ -1,28 +1,38 @@
 package marker
 
 import (
+	"encoding/base64"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Shown holds the texts that a report would show if nothing were masked. The zero value holds none.
+// Shown holds the texts that a report would show if nothing were masked. The zero value holds none. Once it is filled,
+// it is safe for concurrent use.
 type Shown struct {
-	content strings.Builder // the values, decoded
-	folded  strings.Builder // the values, names and messages, decoded and in lower case
-	hasHash bool
+	added map[string]bool
+	// content holds the values, and all also the names and messages. Both are decoded and in lower case.
+	content, all strings.Builder
+	hasHash      bool
+	// tokens holds the tokens of all texts. words holds the words of the values, also in base64.
+	tokens, words map[string]bool
 }
 
 var hash = regexp.MustCompile(`[0-9a-f]{8}`)
 
-// AddName adds a name, a path or a message. Only the tokens of a secret are masked there.
+// AddName adds a name, a path or a message. Only the tokens of a secret are looked for there.
 func (s *Shown) AddName(text string) {
+	if !s.isNew("name " + text) {
+		return
+	}
 	for _, decoded := range mask.Decodings(text) {
-		s.folded.WriteString(strings.ToLower(decoded) + "\n")
+		s.all.WriteString(strings.ToLower(decoded) + "\n")
 		s.hasHash = s.hasHash || hash.MatchString(decoded)
+		for _, token := range mask.Tokens(decoded) {
+			s.tokens[strings.ToLower(token)] = true
+		}
 	}
 }
 
@@ -40,70 +50,67 @@ func (s *Shown) AddValue(value any) {
 		}
 	}
 	for _, text := range mask.Spellings(value) {
-		s.AddName(text)
-		for _, decoded := range mask.Decodings(text) {
-			s.content.WriteString(decoded + "\n")
+		if s.isNew("value " + text) {
+			s.addContent(text)
 		}
 	}
 }
 
-// Has reports whether a value, or a token or hash of it, would be shown. An ordinary text such as 512Mi never counts.
-func (s *Shown) Has(v Value) bool {
-	if text, isText := v.Content.(string); isText && mask.Ordinary(text) && strings.Trim(text, "0123456789") != "" {
-		return false
+func (s *Shown) addContent(text string) {
+	s.AddName(text)
+	for _, decoded := range mask.Decodings(text) {
+		s.content.WriteString(strings.ToLower(decoded) + "\n")
+		for word := range mask.Words(decoded) {
+			if !isSetting(word) {
+				s.words[word] = true
+				s.words[base64.RawStdEncoding.EncodeToString([]byte(word))] = true
+			}
+		}
 	}
-	inFolded := func(text string) bool { return strings.Contains(s.folded.String(), strings.ToLower(text)) }
+}
+
+func (s *Shown) isNew(text string) bool {
+	if s.added == nil {
+		s.added = map[string]bool{}
+		s.tokens = map[string]bool{}
+		s.words = map[string]bool{}
+	}
+	known := s.added[text]
+	s.added[text] = true
+	return !known
+}
+
+// isSetting reports whether a text is ordinary, and is not a number that could be a PIN.
+func isSetting(text string) bool {
+	return mask.Ordinary(text) && !pin.MatchString(text)
+}
+
+var pin = regexp.MustCompile(`^\d{4,}$`)
+
+// Has reports whether a value, or a token or hash of it, would be shown. A setting such as 512Mi never counts.
+func (s *Shown) Has(v Value) bool {
+	const shortestPart = 6 // a shorter text is too often a part of another word
+	anywhere := func(text string) bool { return strings.Contains(s.all.String(), strings.ToLower(text)) }
 	return slices.ContainsFunc(mask.Spellings(v.Content), func(text string) bool {
-		return slices.ContainsFunc(mask.Tokens(text), inFolded) ||
-			mask.HasWord(s.content.String(), strings.TrimSpace(text)) ||
-			s.hasHash && slices.ContainsFunc(mask.Digests(text), inFolded)
+		folded := strings.ToLower(strings.TrimSpace(text))
+		inContent := strings.Contains(s.content.String(), folded) && (len(folded) >= shortestPart || mask.HasWord(s.content.String(), folded))
+		return inContent && !isSetting(folded) ||
+			slices.ContainsFunc(mask.Tokens(text), anywhere) ||
+			s.hasHash && slices.ContainsFunc(mask.Digests(text), anywhere)
 	})
 }
 
-// Candidates returns the values to test for a report that compares the release with another: those at or below the
-// changed paths, and those that the report shows. The other release may be the zero value.
-//
-// If both have the same Secrets, the change itself has served as the marker for each simple value that it replaces. So
-// most changes leave nothing to test.
-func (r Release) Candidates(other Release, changed []values.Path, shown *Shown) []Value {
-	changed = slices.SortedFunc(slices.Values(changed), values.Path.Compare)
-	sameSecrets := other.Rendered != nil && slices.Equal(Data(r.Rendered), Data(other.Rendered))
-	moved := map[any]bool{} // a value that only moves to another key changes no Secret either
-	for _, v := range Values(other.Effective) {
-		if overlaps(changed, v.Path) {
-			moved[v.Content] = true
-		}
-	}
-	var out []Value
-	for _, v := range Values(r.Effective) {
-		if !overlaps(changed, v.Path) {
-			if shown.Has(v) {
-				out = append(out, v)
-			}
-			continue
-		}
-		if sameSecrets && !v.IsKey && v.canSwitch() && !moved[v.Content] {
-			continue
-		}
-		if accepted, _ := values.Lookup(other.Effective, v.Path); len(mask.Spellings(accepted)) > 0 {
-			v.Accepted = accepted
-		}
-		out = append(out, v)
-	}
-	return out
-}
+// Empty reports whether nothing is shown that In could find.
+func (s *Shown) Empty() bool { return len(s.tokens)+len(s.words) == 0 }
 
-// overlaps reports whether a path is one of the sorted paths, or is above or below one.
-func overlaps(sorted []values.Path, path values.Path) bool {
-	i, _ := slices.BinarySearchFunc(sorted, path, values.Path.Compare)
-	return i < len(sorted) && sorted[i].HasPrefix(path) || i > 0 && path.HasPrefix(sorted[i-1])
-}
-
-// Texts returns all spellings of the values, for mask.NewContents.
-func Texts(found []Value) []string {
-	var out []string
-	for _, v := range found {
-		out = append(out, mask.Spellings(v.Content)...)
+// In searches a file without parsing it. It reports whether the file has a token that would be shown, and returns the
+// words that would be.
+func (s *Shown) In(file string) (hasToken bool, words []string) {
+	for word := range mask.Words(file) {
+		if s.words[word] && !slices.Contains(words, word) {
+			words = append(words, word)
+		}
 	}
-	return out
+	isShown := func(token string) bool { return s.tokens[strings.ToLower(token)] }
+	return len(s.tokens) > 0 && slices.ContainsFunc(mask.Tokens(file), isShown), words
 }

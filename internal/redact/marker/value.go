@@ -147,7 +147,7 @@ func put(supplied, effective any, path values.Path, m marked) any {
 		return m.marker
 	}
 	step := path[0]
-	below, _ := values.Lookup(map[string]any{"": effective}, values.Path{{}, step})
+	below, _ := lookup(effective, path[:1])
 	if step.IsIndex {
 		list, _ := supplied.([]any)
 		if step.Index >= len(list) {
@@ -166,4 +166,9 @@ func put(supplied, effective any, path values.Path, m marked) any {
 	}
 	tree[step.Key] = put(tree[step.Key], below, path[1:], m)
 	return tree
+}
+
+// lookup is like values.Lookup, but the root may also be a list.
+func lookup(root any, path values.Path) (any, bool) {
+	return values.Lookup(map[string]any{"": root}, slices.Concat(values.Path{{}}, path))
 }

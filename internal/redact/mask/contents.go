@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 )
@@ -121,10 +122,17 @@ func (c Contents) hasEncodedToken(text string) bool {
 // quoted matches what a message quotes.
 var quoted = regexp.MustCompile(`"(?:[^"\\]|\\.)*"|'[^']*'`)
 
-// HideInMessage is like HideTokens, and also masks each quotation that has a secret without a token. The message's own
-// words stay.
+// HideInMessage is like HideTokens, and also masks the secrets without a token. One that could be a word of the message
+// itself is masked only in quotes.
 func (c Contents) HideInMessage(text string) string {
-	return quoted.ReplaceAllStringFunc(c.HideTokens(text), func(quotation string) string {
+	text = messagePart.ReplaceAllStringFunc(c.HideTokens(text), func(part string) string {
+		word := strings.TrimRight(part, ".:")
+		if strings.ContainsFunc(word, func(r rune) bool { return !unicode.IsLetter(r) }) && slices.Contains(c.words, word) {
+			return redact.Mask + part[len(word):]
+		}
+		return part
+	})
+	return quoted.ReplaceAllStringFunc(text, func(quotation string) string {
 		if c.HasWord(quotation) {
 			return redact.Mask
 		}

@@ -62,6 +62,7 @@ func TestHideInMessage(t *testing.T) {
 	for text, want := range map[string]string{
 		"Job shop/run-k3j4h5g6f7-1 fails":            "Job shop/run-***-1 fails",
 		"got " + generated + ", want less":           "got ***, want less",
+		"a default of 482193.":                       "a default of ***.",
 		"got (cThXN2U2UjV0NC8rJg==)":                 "got (***)",
 		`the chart postgres rejects "walnut" or "x"`: `the chart postgres rejects *** or "x"`,
 	} {

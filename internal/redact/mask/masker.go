@@ -22,6 +22,14 @@ func New(detector *secret.Detector, trees ...map[string]any) *Masker {
 	return &Masker{Secrets: Find(detector, trees...), detector: detector}
 }
 
+// For returns a Masker for other trees, such as objects. It also knows the texts of m, but not its paths.
+func (m *Masker) For(trees ...map[string]any) *Masker {
+	other := New(m.detector, trees...)
+	other.AddTexts(m.texts)
+	other.Contents = m.Contents
+	return other
+}
+
 // Hide masks the secrets in a name, a path or a sentence.
 func (m *Masker) Hide(text string) string { return m.Contents.HideTokens(m.Secrets.Hide(text)) }
 

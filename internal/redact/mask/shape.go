@@ -1,6 +1,7 @@
 package mask
 
 import (
+	"iter"
 	"regexp"
 	"strings"
 	"unicode"
@@ -65,10 +66,33 @@ func isGenerated(run string) bool {
 
 func isAlphanumeric(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 
+// opens and closes hold the characters that can stand before and after a value in a longer text.
+const opens, closes = " \t\r\n\"'`=:,;([{<>", " \t\r\n\"'`@&,;)]}<>\\"
+
+// Words returns the words of a text that stand as values of their own. The keys of YAML are not among them.
+func Words(text string) iter.Seq[string] {
+	var delimits [256]bool
+	for _, c := range []byte(opens + closes) {
+		delimits[c] = true
+	}
+	return func(yield func(string) bool) {
+		start := 0
+		for end := range len(text) + 1 {
+			if end < len(text) && !delimits[text[end]] {
+				continue
+			}
+			isKey := end < len(text) && text[end] == ':'
+			if end-start >= shortest && !isKey && !yield(text[start:end]) {
+				return
+			}
+			start = end + 1
+		}
+	}
+}
+
 // HasWord reports whether a text has a word as a value of its own, as in "user: word", "--user=word" or ":word@host".
 // A part of a name, a path, a host or an image does not count.
 func HasWord(text, word string) bool {
-	const opens, closes = " \t\r\n\"'`=:,;([{<>", " \t\r\n\"'`@&,;)]}<>\\"
 	for from := 0; from < len(text); {
 		i := strings.Index(text[from:], word)
 		if i < 0 {
