@@ -123,7 +123,7 @@ func (v View) changesOf(a preview.App, listed map[string]bool) (out []change) {
 		case o.Recreated && len(o.Fields) == 0:
 			out = append(out, change{key: a.Name + name, effect: []string{"  " + name}})
 		case o.Change == manifest.Added:
-			out = append(out, change{key: a.Name + name, effect: []string{"+ " + name}})
+			out = append(out, change{key: a.Name + "+" + name, effect: []string{"+ " + name}})
 		case o.Change == manifest.Removed:
 			out = append(out, change{key: a.Name + name, effect: []string{"- " + phrase.Join(", but it stays: ", name, o.Kept)}})
 		case o.Kind == "CustomResourceDefinition" && len(o.Fields) > 0 && !v.Wide:
