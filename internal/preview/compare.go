@@ -26,6 +26,7 @@ const (
 type rendered struct {
 	*node
 	releases []*release // one for each chart that loads
+	probes   []*probe   // one for each input
 	texts    []manifest.Text
 	failed   error // why the objects are unknown
 }

@@ -23,7 +23,6 @@ const (
 
 // removed describes an object that is no longer rendered.
 func (c *comparison) removed(ctx context.Context, id manifest.ID, o manifest.Object) Object {
-	c.seal(o.Tree)
 	f := c.pair.fateOf(ctx, o.Tree)
 	if o.Hook && !isSkipped(o.Tree) && c.pair.after != nil {
 		f = fate{kept: "a hook is not pruned"}

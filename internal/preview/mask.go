@@ -1,61 +1,41 @@
 package preview
 
 import (
-	"encoding/base64"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/aymanbagabas/go-udiff"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
-	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // masker turns the differences of one app into Fields without secrets.
 type masker struct {
-	detector *secret.Detector
-	values   mask.Secrets // found in the values of both sides
-	// sealed holds the data of the Secrets that change. A value that ends up there is a secret, whatever its key.
-	sealed strings.Builder
+	// values knows what the detector finds in the values of both sides, and the secrets of all apps.
+	values *mask.Masker
+	// secretFields holds the fields that secret values are written to, and followed the texts of those values.
+	secretFields marker.Fields
+	followed     []string
 	// blind is true if the app did not render, so that any text may be meant for a Secret.
 	blind bool
 }
 
-// seal records the data of a Secret, or of the Secret templates in another object.
-func (m *masker) seal(tree object) {
-	for _, at := range manifest.SecretFields(tree) {
-		value, _ := values.Lookup(tree, at)
-		text := fmt.Sprint(value)
-		decoded, _ := base64.StdEncoding.DecodeString(text) // stringData is not encoded
-		fmt.Fprintln(&m.sealed, text, string(decoded))
-	}
-}
-
-func (m *masker) isSealed(value any) bool {
-	switch v := value.(type) {
-	case nil, bool:
-		return false
-	case []any:
-		return slices.ContainsFunc(v, m.isSealed)
-	case object:
-		return slices.ContainsFunc(values.Keys(v, nil), func(key string) bool { return m.isSealed(v[key]) })
-	}
-	const shortest = 4 // shorter texts would match everywhere
-	text := strings.TrimSpace(fmt.Sprint(value))
-	return len(text) >= shortest && (m.blind || strings.Contains(m.sealed.String(), text))
-}
+// inValues stands for the values of an app, among the IDs of its objects.
+var inValues manifest.ID //nolint:gochecknoglobals // a constant
 
 // value describes a difference between two trees of values.
 func (m *masker) value(at values.Path, before, after object) Field {
 	a, had := values.Lookup(before, at)
 	b, has := values.Lookup(after, at)
-	f := m.field(at, a, b, m.values, m.isSealed(a) || m.isSealed(b))
+	f := m.fieldOf(inValues, manifest.Difference{Path: at, Before: a, After: b, Secret: m.blind && (hasText(a) || hasText(b))}, m.values)
 	if had && a == nil {
 		f.Before = "null"
 	}
@@ -65,27 +45,117 @@ func (m *masker) value(at values.Path, before, after object) Field {
 	return f
 }
 
-// field describes a difference. The found argument holds the secrets of the trees that the path points into. If either
-// value is secret, both are masked, because one can reveal the other.
-func (m *masker) field(at values.Path, before, after any, found mask.Secrets, hide bool) Field {
-	at = m.detector.MaskPath(at)
-	f := Field{Path: found.Hide(m.values.Hide(at.String()))}
-	for _, v := range []any{before, after} {
-		hide = hide || v != nil && (found.Hides(at, v) || m.values.In(v) || proof.Reveals(m.detector, at, v))
+// hasText reports whether a value has a string or a number that is long enough to be a secret.
+func hasText(value any) bool {
+	const shortest = 4
+	isLong := func(v marker.Value) bool { return len(strings.TrimSpace(v.Text())) >= shortest }
+	return slices.ContainsFunc(marker.Values(values.Plain(object{"": value})), isLong)
+}
+
+// inlineValues matches the path or the JSON of an Application's values.
+var inlineValues = regexp.MustCompile(`helm\.(values|valuesObject|parameters)\b|"(values|valuesObject|parameters)":`)
+
+// isInline reports whether a difference is in the values of an Application. Only its own render shows which of them end
+// up in a Secret, so they are shown there, and not by the app that applies it.
+func isInline(d manifest.Difference) bool {
+	isApp := d.Object.Group == argoGroup && strings.HasPrefix(d.Object.Kind, argocd.Kind)
+	return isApp && inlineValues.MatchString(d.Path.String()+phrase.JSON([]any{d.Before, d.After}))
+}
+
+// objectField describes a difference of an object. The found argument holds the secrets of its two trees.
+func (m *masker) objectField(id manifest.ID, d manifest.Difference, found *mask.Masker) Field {
+	if d.Secret {
+		return Field{Path: found.PathText(d.Path), Before: redact.Mask, After: redact.Mask}
 	}
-	a, b := proof.Shorten(before, after)
-	if hide {
-		a, b = redact.Mask, redact.Mask
-	} else if len(a) > longValue || len(b) > longValue || strings.HasPrefix(a, "...") || strings.Contains(a+b, `\n`) {
-		f.Lines = changedLines(before, after)
+	d.Secret = isInline(d)
+	return m.fieldOf(id, d, found)
+}
+
+// fieldOf describes a difference in which the fields that secrets are written to are still to be masked.
+func (m *masker) fieldOf(id manifest.ID, d manifest.Difference, found *mask.Masker) Field {
+	d.Before = m.secretFields.Conceal(id, d.Path, d.Before)
+	d.After = m.secretFields.Conceal(id, d.Path, d.After)
+	return maskedField(d, found)
+}
+
+// maskedField describes a difference. The found argument holds the secrets of the trees that its path points into.
+func maskedField(d manifest.Difference, found *mask.Masker) Field {
+	f := Field{Path: found.Hide(found.Path(d.Path).String())}
+	a, b := redact.Mask, redact.Mask
+	before, after, ok := found.Changed(d.Path, d.Before, d.After)
+	onlySecretsDiffer := before != nil && values.Equal(before, after)
+	if ok && !d.Secret && !onlySecretsDiffer {
+		a, b = mask.Shorten(before, after)
+		if len(a) > longValue || len(b) > longValue || strings.HasPrefix(a, "...") || strings.Contains(a+b, `\n`) {
+			f.Lines = changedLines(before, after)
+		}
 	}
-	if before != nil {
+	if d.Before != nil {
 		f.Before = a
 	}
-	if after != nil {
+	if d.After != nil {
 		f.After = b
 	}
 	return f
+}
+
+// maskedID returns an ID without secrets. A secret that is a word is masked only in a name that was made from it.
+func (m *masker) maskedID(id manifest.ID) manifest.ID {
+	hide := m.values.Hide
+	if m.secretFields.Renamed(id) {
+		hide = m.hideFollowed
+	}
+	id.Name = hide(id.Name)
+	id.Namespace = hide(id.Namespace)
+	return id
+}
+
+// maskRisks masks the details of an object's risks. The found argument holds the secrets of its two trees.
+func (m *masker) maskRisks(o Object, found *mask.Masker) {
+	for i, r := range o.Risks {
+		if r.Kind == Image && m.secretFields.HasKey(o.ID, "image") {
+			r.Detail = m.hideFollowed(r.Detail)
+		}
+		o.Risks[i].Detail = found.Hide(r.Detail)
+	}
+}
+
+func (m *masker) hideFollowed(text string) string {
+	known := slices.Clone(m.followed)
+	for _, secret := range m.followed {
+		known = append(known, strings.ToLower(secret)) // Names are in lower case.
+	}
+	return m.values.Hide(redact.Text(text, known...))
+}
+
+// hideIn masks the secrets of an app that was not rendered in a text about it.
+func (r *run) hideIn(n *node, text string) string { return mask.Find(r.Detector, n.tree).Hide(text) }
+
+// hideInEntry masks the secrets of all apps in the names and sentences of an entry.
+func hideInEntry(a *App, secrets mask.Contents) {
+	for _, name := range []*string{&a.Name, &a.Application, &a.Set} {
+		*name = secrets.HideTokens(*name)
+	}
+	a.Reason = secrets.HideInMessage(a.Reason)
+	a.Kept = secrets.HideTokens(a.Kept)
+	hideInRisks := func(risks []Risk) {
+		for i, r := range risks {
+			risks[i].Detail = secrets.HideTokens(r.Detail)
+			risks[i].Condition = secrets.HideTokens(r.Condition)
+		}
+	}
+	hideInRisks(a.Risks)
+	for i, o := range a.Objects {
+		a.Objects[i].Kept = secrets.HideTokens(o.Kept)
+		hideInRisks(o.Risks)
+	}
+	for i := range a.Findings {
+		f := &a.Findings[i]
+		f.App = secrets.HideTokens(f.App)
+		f.Path = secrets.HideTokens(f.Path)
+		f.Message = secrets.HideInMessage(f.Message)
+		f.Next = secrets.HideTokens(f.Next)
+	}
 }
 
 // A value is shown line by line if its JSON is longer than longValue. maxLines and maxLine limit those lines.

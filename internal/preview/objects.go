@@ -4,15 +4,12 @@ import (
 	"cmp"
 	"context"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -58,8 +55,7 @@ func (c *comparison) objects(ctx context.Context) (out []Object) {
 	}
 	out = append(out, c.replacedAlong(out)...)
 	for i, o := range out {
-		out[i].Name = c.values.Hide(o.Name)
-		out[i].Namespace = c.values.Hide(o.Namespace)
+		out[i].ID = c.maskedID(o.ID)
 	}
 	return out
 }
@@ -117,13 +113,8 @@ func (r rendered) place(id manifest.ID) manifest.ID {
 }
 
 func (c *comparison) added(id manifest.ID, o manifest.Object) Object {
-	c.seal(o.Tree)
 	return Object{ID: id, Change: manifest.Added, Hook: o.Hook}
 }
-
-// inlineValues matches the path or the JSON of an Application's values. Only its own render shows which of them end up
-// in a Secret, so they are shown there, and not by the app that applies it.
-var inlineValues = regexp.MustCompile(`helm\.(values|valuesObject|parameters)\b|"(values|valuesObject|parameters)":`)
 
 func (c *comparison) changed(id manifest.ID, before, after manifest.Object, differences []manifest.Difference) Object {
 	out := Object{ID: id, Change: manifest.Changed, Hook: after.Hook}
@@ -132,19 +123,11 @@ func (c *comparison) changed(id manifest.ID, before, after manifest.Object, diff
 	if len(differences) == 0 {
 		return out
 	}
-	c.seal(before.Tree)
-	c.seal(after.Tree)
-	found := mask.Find(c.Detector, before.Tree, after.Tree)
+	found := c.values.For(before.Tree, after.Tree)
 	for _, d := range differences {
-		if d.Secret {
-			d.Before, d.After = true, true // the values are withheld, so show both masks
-		}
-		inline := id.Group == argoGroup && strings.HasPrefix(id.Kind, argocd.Kind) && inlineValues.MatchString(d.Path.String()+phrase.JSON([]any{d.Before, d.After}))
-		out.Fields = append(out.Fields, c.field(d.Path, d.Before, d.After, found, d.Secret || inline))
+		out.Fields = append(out.Fields, c.objectField(id, d, found))
 	}
 	out.Risks = append(out.Risks, c.risks(out, before.Tree, after.Tree, differences)...)
-	for i, r := range out.Risks {
-		out.Risks[i].Detail = found.Hide(c.values.Hide(r.Detail))
-	}
+	c.maskRisks(out, found)
 	return out
 }

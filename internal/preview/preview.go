@@ -20,6 +20,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
@@ -56,6 +57,7 @@ type run struct {
 	base, work *side
 	changes    *changes
 	platform   platform
+	secrets    mask.Contents
 	// parsed and generated hold the declarations of files, and those of sets and charts. Both sides share them, so a
 	// declaration that has not changed is parsed once, and is the same pointer.
 	parsed, generated sync.Map
@@ -90,6 +92,12 @@ func Run(ctx context.Context, repo *source.Repo, request Request) (*Report, erro
 	}
 	report.Apps = append(report.Apps, r.platform.entries...)
 	report.Notes = slices.Concat(r.platform.notes, r.notes(pairs))
+	for i := range report.Apps {
+		hideInEntry(&report.Apps[i], r.secrets)
+	}
+	for i, note := range report.Notes {
+		report.Notes[i] = r.secrets.HideTokens(note)
+	}
 	slices.SortStableFunc(report.Apps, func(a, b App) int {
 		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.File, b.File), cmp.Compare(a.Line, b.Line))
 	})
@@ -138,7 +146,7 @@ func (r *run) compareAll(ctx context.Context, pairs []*pair, report *Report) err
 			r.Progress(done, len(comparisons))
 		}
 	})
-	r.findSecrets(ctx, comparisons, unchanged)
+	r.secrets = r.findSecrets(ctx, comparisons, unchanged)
 	inParallel(ctx, comparisons, func(c *comparison) { c.describe(ctx) })
 	if err := ctx.Err(); err != nil { // An interrupted render is no failure of the app.
 		return err

@@ -2,24 +2,182 @@ package preview
 
 import (
 	"context"
+	"math"
 	"slices"
+	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// findSecrets gives each comparison its masker. The other pairs are those that were not rendered.
-func (r *run) findSecrets(_ context.Context, comparisons []*comparison, _ []*pair) {
+// findSecrets gives each comparison its masker, and returns the secrets of all apps as far as the report could show
+// them. The other pairs are those that were not rendered.
+func (r *run) findSecrets(ctx context.Context, comparisons []*comparison, others []*pair) mask.Contents {
+	shown := &marker.Shown{}
 	for _, c := range comparisons {
-		var trees []object
-		for _, loaded := range slices.Concat(c.before.releases, c.after.releases) {
-			trees = append(trees, values.Merge(merged(loaded.defaults), loaded.Values))
+		c.addShown(shown)
+	}
+	inParallel(ctx, comparisons, func(c *comparison) { c.search(ctx, shown) })
+	manifests, suspects := r.suspects(others, shown)
+	inParallel(ctx, suspects, func(p *probe) {
+		p.open(ctx)
+		p.search(ctx, nil, shown)
+	})
+
+	probes := suspects
+	for _, c := range comparisons {
+		probes = append(probes, slices.Concat(c.before.probes, c.after.probes)...)
+	}
+	var secrets []marker.Value
+	for _, p := range probes {
+		secrets = append(secrets, p.secrets...)
+	}
+	secrets = append(secrets, passedDown(probes, secrets)...)
+	texts := append(manifests, marker.Texts(secrets)...)
+	for _, p := range probes {
+		texts = append(texts, p.data...)
+	}
+	contents := mask.NewContents(texts)
+	inParallel(ctx, comparisons, func(c *comparison) { c.prepareMasker(ctx, contents, secrets) })
+	return contents
+}
+
+// addShown adds all that the entry of the app can show.
+func (c *comparison) addShown(shown *marker.Shown) {
+	if c.pair.interest != selected && c.before.failed == nil && c.after.failed == nil {
+		return
+	}
+	addDifferences := func(before, after object, passesDown bool) {
+		for _, at := range values.Differences(before, after, maxValues) {
+			was, _ := values.Lookup(before, at)
+			is, _ := values.Lookup(after, at)
+			shown.AddName(at.String())
+			shown.AddValue([]any{was, is})
+			if passesDown {
+				for _, v := range marker.Values(values.Plain(object{"before": was, "after": is})) {
+					shown.AddPart(v)
+				}
+			}
 		}
-		c.detector = r.Detector
-		c.values = mask.Find(r.Detector, trees...)
-		c.blind = c.before.failed != nil || c.after.failed != nil
+	}
+	c.pairCharts(func(before, after *release) {
+		isParent := len(before.of.children)+len(after.of.children) > 0
+		addDifferences(before.listed(), after.listed(), isParent)
+	})
+	if a, b := c.pair.before, c.pair.after; a != nil && b != nil && a.err == nil && b.err == nil {
+		addDifferences(settings(a), settings(b), false)
+	}
+	for _, d := range c.differences {
+		shown.AddName(d.Object.String() + " " + d.Path.String())
+		if !d.Secret && !isInline(d) {
+			shown.AddValue([]any{d.Before, d.After})
+		}
+	}
+	if c.before.node != nil && c.after.node != nil && !values.Equal(c.before.destination(), c.after.destination()) {
+		for id := range index(c.after.texts, nil, true) { // The report names each object that moves.
+			shown.AddName(id.String())
+		}
+	}
+	shown.AddName(c.Name)
+	for _, err := range []error{c.before.failed, c.after.failed} {
+		if err != nil {
+			shown.AddName(err.Error())
+		}
 	}
 }
 
-// hideIn masks the secrets of an app that was not rendered in a text about it.
-func (r *run) hideIn(n *node, text string) string { return mask.Find(r.Detector, n.tree).Hide(text) }
+// search finds the secrets among the values of both sides that change or are shown.
+func (c *comparison) search(ctx context.Context, shown *marker.Shown) {
+	c.before.probes = newProbes(c.pair.before, c.pair.after)
+	c.after.probes = newProbes(c.pair.after, c.pair.before)
+	probes := slices.Concat(c.before.probes, c.after.probes)
+	for _, p := range probes {
+		p.open(ctx)
+	}
+	counterparts := map[*probe]*probe{}
+	c.pairCharts(func(before, after *release) {
+		a := c.before.probes[slices.Index(c.before.inputs, before.in)]
+		b := c.after.probes[slices.Index(c.after.inputs, after.in)]
+		counterparts[a] = b
+		counterparts[b] = a
+		a.changed = values.Differences(before.listed(), after.listed(), maxValues)
+		if len(after.defaults) > 0 && len(a.data)+len(b.data) > 0 && before.Chart != after.Chart {
+			// The defaults of a subchart in this repo are never listed as a cause, but objects show them.
+			a.coalesce()
+			b.coalesce()
+			a.changed = append(a.changed, values.Differences(a.Effective, b.Effective, math.MaxInt)...)
+		}
+		b.changed = a.changed
+		for p, loaded := range map[*probe]*release{a: before, b: after} {
+			if !p.coalesced {
+				p.Effective = values.Plain(loaded.listed())
+			}
+		}
+	})
+	for _, p := range probes {
+		p.search(ctx, counterparts[p], shown)
+	}
+}
+
+// passedDown returns the values of parent apps that are a part of a secret. A parent writes them to the inline values of
+// an Application, whose own render has shown where they end up.
+func passedDown(probes []*probe, secrets []marker.Value) []marker.Value {
+	var decoded []string
+	for _, text := range marker.Texts(secrets) {
+		decoded = append(decoded, mask.Decodings(text)...)
+	}
+	all := strings.Join(decoded, "\n")
+	isPart := func(text string) bool { return strings.Contains(all, text) }
+	var out []marker.Value
+	for _, p := range probes {
+		if len(p.of.children) == 0 {
+			continue
+		}
+		for _, v := range p.exposed {
+			if text := strings.TrimSpace(v.Text()); !mask.Ordinary(text) && (isPart(text) || slices.ContainsFunc(mask.Digests(v.Text()), isPart)) {
+				out = append(out, v)
+			}
+		}
+	}
+	return out
+}
+
+// prepareMasker sets the masker of an app from the secrets of all apps.
+func (c *comparison) prepareMasker(ctx context.Context, contents mask.Contents, secrets []marker.Value) {
+	var trees []object
+	for _, loaded := range slices.Concat(c.before.releases, c.after.releases) {
+		trees = append(trees, loaded.listed())
+	}
+	c.values = mask.New(c.Detector, trees...)
+	c.values.Contents = contents
+	c.blind = c.before.failed != nil || c.after.failed != nil
+	c.secretFields = marker.Fields{}
+
+	// A secret too short for the contents is still the same secret where a second app has it at the same path.
+	places := map[string]bool{}
+	place := func(v marker.Value) string { return v.Path.String() + phrase.JSON(v.Content) }
+	for _, v := range secrets {
+		places[place(v)] = true
+	}
+	for _, p := range slices.Concat(c.before.probes, c.after.probes) {
+		var followed []marker.Value
+		for _, v := range p.exposed {
+			isSecret := places[place(v)] || contents.HasToken(v.Text()) || marker.Changes(p.changed, v) && contents.HasWord(v.Text())
+			if !isSecret || v.IsKey {
+				continue
+			}
+			if places[place(v)] {
+				c.secretFields[inValues] = append(c.secretFields[inValues], v.Path)
+			}
+			if !slices.Contains(p.of.names(), v.Text()) && v.Text() != p.of.app.DestinationNamespace() {
+				followed = append(followed, v)
+			}
+		}
+		if p.Rendered != nil && len(c.differences) > 0 {
+			c.secretFields.Add(p.Fields(ctx, followed))
+			c.followed = append(c.followed, marker.Texts(followed)...)
+		}
+	}
+}

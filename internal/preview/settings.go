@@ -6,8 +6,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -59,11 +59,11 @@ func pathOf(s argocd.Source) values.Path {
 
 func (c *comparison) changedSettings() (fields []Field) {
 	a, b := settings(c.pair.before), settings(c.pair.after)
-	found := mask.Find(c.Detector, a, b)
+	found := c.values.For(a, b)
 	for _, at := range values.Differences(a, b, maxValues) {
 		x, _ := values.Lookup(a, at)
 		y, _ := values.Lookup(b, at)
-		f := c.field(at, x, y, found, false)
+		f := maskedField(manifest.Difference{Path: at, Before: x, After: y}, found)
 		f.File = c.after.file
 		f.Line = c.after.lineOf(at)
 		fields = append(fields, f)

@@ -91,6 +91,9 @@ func merged(layers []layer) (tree object) {
 	return tree
 }
 
+// listed returns the values whose changes the report lists: the user's, and the defaults of a chart in this repo.
+func (r *release) listed() object { return values.Merge(merged(r.defaults), r.Values) }
+
 // managed returns how many layers the platform owns: 1 if the first is a managed file, and otherwise 0.
 func (r *release) managed() int {
 	if id, err := r.of.app.ID(); err == nil && r.layers[0].file == layout.ManagedFile(id) {
@@ -115,7 +118,7 @@ const maxValues = 1000
 // changedValues returns the values that differ between two loads of a chart, each with the place that was edited.
 func (m *masker) changedValues(before, after *release) (out []Field) {
 	was, is := slices.Concat(before.defaults, before.layers), slices.Concat(after.defaults, after.layers)
-	a, b := values.Merge(merged(before.defaults), before.Values), values.Merge(merged(after.defaults), after.Values)
+	a, b := before.listed(), after.listed()
 	for _, at := range values.Differences(a, b, maxValues) {
 		f := m.value(at, a, b)
 		// If a lower layer decides the value now, the edit removed it from a higher one.

@@ -8,8 +8,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
-	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // maxDifferences is the most differences that a Result lists. The same limit applies to its random fields.
@@ -60,12 +58,4 @@ func randomFields(noise []manifest.Difference, m *mask.Masker) []string {
 		out = append(out[:maxDifferences], fmt.Sprintf("and %d more", more))
 	}
 	return out
-}
-
-// Shorten calls mask.Shorten, for the preview.
-func Shorten(before, after any) (string, string) { return mask.Shorten(before, after) }
-
-// Reveals reports whether the value of a field looks like a secret, judging by the value and its path alone.
-func Reveals(detector *secret.Detector, path values.Path, v any) bool {
-	return mask.New(detector).Reveals(path, v)
 }

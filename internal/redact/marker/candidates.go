@@ -7,29 +7,25 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Candidates returns the values to test for a report that compares the release with another: those at or below the
-// changed paths, and those that the report shows. The other release may be the zero value.
-//
-// If both have the same Secrets, the change itself has served as the marker for each simple value that it replaces. So
-// most changes leave nothing to test.
-func (r Release) Candidates(other Release, changed []values.Path, shown *Shown) []Value {
-	changed = slices.SortedFunc(slices.Values(changed), values.Path.Compare)
+// Exposed returns the values that a report could give away: those at or below the changed paths, and those that it shows.
+func (r Release) Exposed(changed []values.Path, shown *Shown) []Value {
+	return slices.DeleteFunc(Values(r.Effective), func(v Value) bool { return !Changes(changed, v) && !shown.Has(v) })
+}
+
+// Uncleared returns the exposed values that are still to be tested after a comparison with another release. If both
+// have the same Secrets, the change itself has served as the marker for each simple value that it replaces. So most
+// changes leave nothing to test.
+func (r Release) Uncleared(other Release, changed []values.Path, exposed []Value) []Value {
 	sameSecrets := other.Rendered != nil && slices.Equal(Data(r.Rendered), Data(other.Rendered))
 	moved := map[any]bool{} // a value that only moves to another key changes no Secret either
 	for _, v := range Values(other.Effective) {
-		if overlaps(changed, v.Path) {
+		if Changes(changed, v) {
 			moved[v.Content] = true
 		}
 	}
 	var out []Value
-	for _, v := range Values(r.Effective) {
-		if !overlaps(changed, v.Path) {
-			if shown.Has(v) {
-				out = append(out, v)
-			}
-			continue
-		}
-		if sameSecrets && !v.IsKey && v.canSwitch() && !moved[v.Content] {
+	for _, v := range exposed {
+		if sameSecrets && Changes(changed, v) && !v.IsKey && v.canSwitch() && !moved[v.Content] {
 			continue
 		}
 		if accepted, _ := values.Lookup(other.Effective, v.Path); len(mask.Spellings(accepted)) > 0 {
@@ -40,10 +36,9 @@ func (r Release) Candidates(other Release, changed []values.Path, shown *Shown) 
 	return out
 }
 
-// overlaps reports whether a path is one of the sorted paths, or is above or below one.
-func overlaps(sorted []values.Path, path values.Path) bool {
-	i, _ := slices.BinarySearchFunc(sorted, path, values.Path.Compare)
-	return i < len(sorted) && sorted[i].HasPrefix(path) || i > 0 && path.HasPrefix(sorted[i-1])
+// Changes reports whether a value is at, above or below one of the changed paths.
+func Changes(changed []values.Path, v Value) bool {
+	return slices.ContainsFunc(changed, func(path values.Path) bool { return path.HasPrefix(v.Path) || v.Path.HasPrefix(path) })
 }
 
 // Texts returns all spellings of the values, for mask.NewContents.

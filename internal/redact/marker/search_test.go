@@ -203,7 +203,8 @@ func TestCandidates(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			was, _ := release(t, template, before, nil)
 			is, _ := release(t, template, strings.Replace(before, c.from, c.to, 1), nil)
-			got := is.Candidates(was, values.Differences(was.Supplied, is.Supplied, 10), shown)
+			changed := values.Differences(was.Supplied, is.Supplied, 10)
+			got := is.Uncleared(was, changed, is.Exposed(changed, shown))
 			if diff := cmp.Diff(c.want, paths(got)); diff != "" {
 				t.Error(diff)
 			}

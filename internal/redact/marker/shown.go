@@ -18,6 +18,7 @@ type Shown struct {
 	hasHash      bool
 	// tokens holds the tokens of all texts. words holds the words of the values, also in base64.
 	tokens, words map[string]bool
+	parts         []string
 }
 
 var hash = regexp.MustCompile(`[0-9a-f]{8}`)
@@ -69,6 +70,22 @@ func (s *Shown) addContent(text string) {
 	}
 }
 
+// AddPart adds a shown value that a template may write into the values of another release. Each value that contains
+// it then counts as shown.
+func (s *Shown) AddPart(v Value) {
+	if text := strings.TrimSpace(v.Text()); !isSetting(text) && s.isNew("part "+text) {
+		s.parts = append(s.parts, text)
+		s.parts = append(s.parts, mask.Digests(v.Text())...)
+	}
+}
+
+// HasPart reports whether a text contains one of the parts or its hash, in any encoding.
+func (s *Shown) HasPart(text string) bool {
+	return len(s.parts) > 0 && slices.ContainsFunc(mask.Decodings(text), func(decoded string) bool {
+		return slices.ContainsFunc(s.parts, func(part string) bool { return strings.Contains(decoded, part) })
+	})
+}
+
 func (s *Shown) isNew(text string) bool {
 	if s.added == nil {
 		s.added = map[string]bool{}
@@ -94,7 +111,7 @@ func (s *Shown) Has(v Value) bool {
 	return slices.ContainsFunc(mask.Spellings(v.Content), func(text string) bool {
 		folded := strings.ToLower(strings.TrimSpace(text))
 		inContent := strings.Contains(s.content.String(), folded) && (len(folded) >= shortestPart || mask.HasWord(s.content.String(), folded))
-		return inContent && !isSetting(folded) ||
+		return inContent && !isSetting(folded) || s.HasPart(text) ||
 			slices.ContainsFunc(mask.Tokens(text), anywhere) ||
 			s.hasHash && slices.ContainsFunc(mask.Digests(text), anywhere)
 	})
