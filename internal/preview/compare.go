@@ -143,7 +143,8 @@ func (r rendered) branches() (branches []string) {
 }
 
 func (c *comparison) compareObjects(ctx context.Context) {
-	if len(c.after.releases) > 0 && len(c.before.texts)+len(c.after.texts) == 0 { // A copy of a chart may lack its templates.
+	lacksTemplates := slices.ContainsFunc(c.after.releases, func(r *release) bool { return !r.Chart.HasTemplates() })
+	if lacksTemplates && len(c.before.texts)+len(c.after.texts) == 0 { // A copy of a chart may have only its values.
 		c.after.failed = render.Unsupported("the chart renders nothing on either side")
 		return
 	}
