@@ -9,7 +9,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
@@ -21,6 +20,7 @@ import (
 // baseFlags are the flags of "diff --base".
 type baseFlags struct {
 	revision, schemaDir string
+	helmfile            string
 	repos, failOn       []string
 	fetch, mergeBase    bool
 	target              objectFlags
@@ -33,6 +33,7 @@ func (b *baseFlags) add(f flags) {
 	f.complete("fail-on", cobra.FixedCompletions(preview.FailOnValues(), cobra.ShellCompDirectiveNoFileComp))
 	f.BoolVar(&b.fetch, "fetch", false, "with --base, fetch charts and repos that are not found locally")
 	f.StringArrayVar(&b.repos, "repo-map", nil, "with --base, read a repo from a clone, as URL=DIR; repeatable")
+	b.addHelmfile(f)
 	f.schemaDir(&b.schemaDir)
 	f.mark(rare, "schema-dir")
 	b.target.addTarget(f)
@@ -66,7 +67,7 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 		return err
 	}
 	defer repo.Close()
-	result, err := preview.Run(ctx, repo, preview.Request{
+	result, err := o.runPreview(ctx, repo, preview.Request{
 		Apps: names, Outside: outside, Helm: o.helm, Schemas: schemas, Detector: secret.New(),
 		KubeVersion: cmp.Or(b.target.KubeVersion, workflow.BuiltInKubernetes), APIVersions: b.target.APIVersions,
 		Ignored: o.ignoredInBase(repo), ArgoNamespace: o.connection.namedNamespace(),
@@ -87,9 +88,13 @@ func (o *diffOptions) parseFailOn() (preview.FailOn, error) {
 }
 
 func (o *diffOptions) openSides(ctx context.Context) (*source.Repo, error) {
+	charts, err := o.previewCharts()
+	if err != nil {
+		return nil, err
+	}
 	options := source.Options{
 		Dir: cmp.Or(o.repo.dir, "."), Base: o.base.revision, MergeBase: o.base.mergeBase, Map: map[string]string{},
-		Charts: o.charts.dir, Cache: o.charts.cacheDir(), Fetch: o.base.fetch, Helm: o.helm,
+		Charts: charts, Cache: o.charts.cacheDir(), Fetch: o.base.fetch, Helm: o.helm,
 	}
 	for _, entry := range o.base.repos {
 		url, dir, _ := strings.Cut(entry, "=")
@@ -98,13 +103,8 @@ func (o *diffOptions) openSides(ctx context.Context) (*source.Repo, error) {
 		}
 		options.Map[url] = dir
 	}
-	if options.Charts != "" {
-		if err := repotree.CheckFolder("charts", options.Charts); err != nil {
-			return nil, err
-		}
-	}
 	repo, err := source.Open(ctx, options)
-	if err == nil && options.Charts != "" && !o.cmd.Flags().Changed("charts") && !o.sameChartsInput(repo) {
+	if err == nil && o.charts.dir != "" && !o.cmd.Flags().Changed("charts") && !o.sameChartsInput(repo) {
 		repo.Close()
 		return nil, fmt.Errorf("%s: the change sets inputs.charts, which could name any folder of this machine; pass --charts", layout.ConfigFile)
 	}

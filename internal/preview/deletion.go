@@ -88,7 +88,7 @@ func (p *pair) fateInDeletion(ctx context.Context, tree object) fate {
 	f := p.inherited()
 	switch {
 	case f.isFinal():
-	case len(p.before.app.CascadeFinalizers()) == 0:
+	case len(p.before.app.CascadeFinalizers()) == 0 && !p.before.side.run.platform.deletes(p.before):
 		return fate{kept: "the Application has no resources finalizer"}
 	case hasOption(tree, neverDelete), keptByHelm(tree):
 		return fate{kept: "it is protected from deletion"}

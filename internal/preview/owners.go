@@ -140,9 +140,9 @@ func (w *pairing) add(ctx context.Context, p *pair) {
 			w.seen[n.side][n.declared] = true
 		}
 	}
-	if p.node().app != nil && w.platform.deleted[p.node().name] {
+	if w.platform.deletes(p.node()) {
+		p.fate = w.platform.deleted[p.node().name]
 		p.after = nil
-		p.fate = fate{}
 	}
 	if p.before != nil || p.after != nil {
 		w.pairs = append(w.pairs, p)

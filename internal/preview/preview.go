@@ -19,6 +19,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/operator"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -47,6 +48,8 @@ type Request struct {
 	Ignored func(path string) bool
 	// ArgoNamespace is the namespace of Argo CD, or "" if the user did not name it.
 	ArgoNamespace string
+	// Core is the clone of --helmfile, or nil.
+	Core operator.Core
 }
 
 // run is the state of one preview.
@@ -74,7 +77,7 @@ func Run(ctx context.Context, repo *source.Repo, request Request) (*Report, erro
 		return nil, err
 	}
 	files := r.accountForFiles(pairs)
-	if len(pairs)+len(files) == 0 {
+	if len(pairs)+len(files)+len(r.platform.inputs) == 0 {
 		return nil, fmt.Errorf("%s has no Argo CD Application or ApplicationSet; pass the clone that has them with --repo", repo.Root)
 	}
 	if err := r.selectPairs(pairs); err != nil {
@@ -90,8 +93,8 @@ func Run(ctx context.Context, repo *source.Repo, request Request) (*Report, erro
 	if len(r.Apps) == 0 {
 		report.Apps = append(report.Apps, files...)
 	}
-	report.Apps = append(report.Apps, r.platform.entries...)
-	report.Notes = slices.Concat(r.platform.notes, r.notes(pairs))
+	report.Notes = r.notes(pairs)
+	r.reportOperator(report, pairs)
 	for i := range report.Apps {
 		hideInEntry(&report.Apps[i], r.secrets)
 	}

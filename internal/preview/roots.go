@@ -26,8 +26,8 @@ type forest struct {
 // findForests returns the forests of both sides. The base comes first, because only it decides which hosts get
 // credentials, and which branch the change is for.
 func (r *run) findForests(ctx context.Context) (base, work *forest) {
-	base = r.base.findDeclarations(ctx, r.platform.base)
-	work = r.work.findDeclarations(ctx, r.platform.work)
+	base = r.base.findDeclarations(ctx, r.platform.Base.Applications)
+	work = r.work.findDeclarations(ctx, r.platform.Work.Applications)
 	for _, file := range slices.Sorted(maps.Keys(r.Outside)) {
 		for _, a := range r.Outside[file] {
 			d := &declared{name: a.Name(), file: file, tree: a.Object(), app: a}

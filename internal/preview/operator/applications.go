@@ -15,6 +15,9 @@ import (
 // defaultChartsURL is the operator's default for APPS_REPO_URL.
 const defaultChartsURL = "https://github.com/linode/apl-core.git"
 
+// InlineFile is the File of the Applications that are not in git: the folder from which the operator computes them.
+const InlineFile = "env"
+
 // applicationFile is the Application of an app that has moved to git.
 type applicationFile struct {
 	path        string
@@ -91,5 +94,6 @@ func (r *round) inlineApplication(id app.ID, chartsURL string) *argocd.Applicati
 	application := argocd.Made(id, chartsURL, computed.chart, r.version)
 	at := values.Path{}.Key("spec").Key("source").Key("helm").Key("values")
 	values.Put(application.Object(), at, string(computed.text))
+	application.File = InlineFile
 	return application
 }

@@ -87,6 +87,22 @@ func (r *Result) Setting(application string, at values.Path) (file string, line 
 	return "", 0
 }
 
+// Computes reports whether helmfile gave the values of an Application.
+func (r *Result) Computes(application string) bool {
+	_, computed := r.computed[application]
+	return computed
+}
+
+// Version returns the place of spec.version if the change edits it, and otherwise no file.
+func (r *Result) Version() (file string, line int) {
+	for _, e := range r.edits {
+		if e.file == layout.SettingsFile && e.path.String() == "spec.version" {
+			return e.file, e.line
+		}
+	}
+	return "", 0
+}
+
 // bestMatch returns the edit that makes the same change as that of a value, and shares the most trailing keys with it.
 func bestMatch(edits []edit, at values.Path, before, after any) (best edit, found bool) {
 	most := -1

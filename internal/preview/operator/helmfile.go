@@ -125,7 +125,7 @@ func (r *round) run(ctx context.Context, core Core, envFiles map[string][]byte, 
 	case errors.Is(err, release.ErrNoHelmfile):
 		return fmt.Errorf("--helmfile: %w; install helmfile and helm, or leave out the flag", release.ErrNoHelmfile)
 	case errors.Is(err, release.ErrHelmfile), errors.Is(err, release.ErrRegistry):
-		return refusal(fmt.Sprintf("helmfile fails for %s, at %s: %s", name, r.version, lastOutput(err)))
+		return refusal(fmt.Sprintf("helmfile fails for %s at %s (%s); kubectl apl reconcile --helmfile DIR --dry-run shows its output", name, r.version, lastOutput(err)))
 	case err != nil:
 		return err
 	}

@@ -57,11 +57,11 @@ func TestComputedSides(t *testing.T) {
 		},
 		"a release that is no longer listed stays": {
 			edits:  files{"env/teams/red/settings.yaml": gone},
-			before: []string{db, team}, after: []string{db, team}, note: "no longer lists: team-red/team-ns-red",
+			before: []string{db, team}, after: []string{db, team}, note: "no longer lists them: team-red/team-ns-red",
 		},
 		"an outdated managed file is no part of the change": {
 			base: files{harborManaged: "limits: {memory: 512Mi}\n"}, edits: files{harborSettings: moreMemory},
-			before: []string{harborManaged, db, team}, after: []string{harborManaged, db, team}, note: "managed files of: harbor/harbor",
+			before: []string{harborManaged, db, team}, after: []string{harborManaged, db, team}, note: "from the latter: harbor/harbor",
 		},
 		"the change can bring the computed values along": {
 			edits:  files{harborSettings: moreMemory, harborManaged: "limits:\n  memory: 2Gi\n"},
@@ -123,9 +123,10 @@ func TestGitSettingsComeFromTheBase(t *testing.T) {
 }
 
 func TestFailureOfHelmfileKeepsTheDeletions(t *testing.T) {
-	core := &smallCore{err: fmt.Errorf("%w: exit status 1; output:\n  Building\n  no key size\ncheck it", release.ErrHelmfile)}
+	core := &smallCore{err: fmt.Errorf("%w: exit status 1; output:\n  in harbor.gotmpl\ncheck it", release.ErrHelmfile)}
 	result := follow(t, platform(t), files{harborSettings: spec("enabled: false")}, core)
-	want := []operator.File{{Path: harborSettings, Reason: "helmfile fails for the base, at v1: no key size"}}
+	want := []operator.File{{Path: harborSettings, Reason: "helmfile fails for the base at v1 (in harbor.gotmpl); " +
+		"kubectl apl reconcile --helmfile DIR --dry-run shows its output"}}
 	if diff := cmp.Diff(want, result.NotCompared); diff != "" {
 		t.Error(diff)
 	}

@@ -25,7 +25,7 @@ const stepsInReason = 6
 func (r *Result) checkMigrations(before, after *round) {
 	upgrade := before.version != after.version
 	if upgrade {
-		r.Notes = append(r.Notes, "the hooks that apl-operator runs in the cluster before and after an upgrade are not previewed")
+		r.Notes = append(r.Notes, "The hooks that apl-operator runs in the cluster before and after an upgrade are not previewed.")
 	}
 	pending, err := after.pendingMigrations()
 	var text string
@@ -39,9 +39,10 @@ func (r *Result) checkMigrations(before, after *round) {
 		return
 	}
 	if upgrade || before.specVersion() != after.specVersion() {
+		r.Migrates = true
 		r.NotCompared = append(r.NotCompared, File{Path: layout.VersionsFile, Reason: text})
 	} else {
-		r.Notes = append(r.Notes, text)
+		r.Notes = append(r.Notes, text+".")
 	}
 }
 

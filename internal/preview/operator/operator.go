@@ -42,6 +42,8 @@ type Result struct {
 	// unknown unless an app reads them.
 	Unloaded []File
 	Notes    []string
+	// Migrates is true if the change makes the operator migrate the settings, so that it can compute other values.
+	Migrates bool
 	// ValuesRepoURL is the URL by which the computed values name this repo.
 	ValuesRepoURL string
 

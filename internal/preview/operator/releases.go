@@ -48,7 +48,7 @@ func (r *Result) applyRounds(before, after *round, repos repos) {
 		a.apply(id)
 	}
 	for _, text := range slices.Sorted(maps.Keys(a.noted)) {
-		r.Notes = append(r.Notes, text+": "+phrase.List(a.noted[text], namesInNote))
+		r.Notes = append(r.Notes, text+": "+phrase.List(a.noted[text], namesInNote)+".")
 	}
 }
 
@@ -72,7 +72,7 @@ func (a *applier) apply(id app.ID) {
 	_, wasInGit := a.before.inGit[id.Name()]
 	_, isInGit := a.after.inGit[id.Name()]
 	if was.installed && !isListed {
-		a.note(id, "apl-operator neither updates nor deletes the releases that helmfile no longer lists")
+		a.note(id, "apl-operator neither updates nor deletes these, because helmfile no longer lists them")
 	}
 	switch {
 	case isInGit && now.installed:
@@ -137,7 +137,7 @@ func (a *applier) update(id app.ID) {
 	file := a.after.inGit[id.Name()]
 	switch {
 	case a.isExcluded(id):
-		a.note(id, "the apps that "+layout.ConfigFile+" excludes keep their values and charts")
+		a.note(id, "These keep their values and charts, because "+layout.ConfigFile+" excludes them")
 		return
 	case !file.readsManaged(id):
 		a.skip(file.path, "apl-operator computes other values or another chart, but the Application does not read its managed file")
@@ -172,7 +172,7 @@ func (a *applier) overlayManaged(id app.ID) {
 	}
 	a.Base.Files[name] = was.text
 	if !valuesinput.SameMeaning(textBefore, was.text) {
-		a.note(id, "the base is compared with the values that helmfile computes for it, which differ from the managed files of")
+		a.note(id, "In the base, the managed files of these differ from what helmfile computes, and the comparison starts from the latter")
 	}
 }
 
@@ -216,6 +216,6 @@ func (a *applier) removeStaleCopies(id app.ID) {
 		a.Work.Files[name] = text
 	}
 	if _, removed := a.Work.Files[name]; removed {
-		a.note(id, "an edited raw value is shown in effect, as apl-controller removes its old copy (reconcile only reports it) from the custom file of")
+		a.note(id, "The custom files of these have the old copy of an edited raw value. The preview removes it, as apl-controller does; reconcile only reports it")
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -78,12 +79,32 @@ func (c *Core) Helmfile(ctx context.Context, core fs.FS, envFiles map[string][]b
 		return nil, release.Managed{}, err
 	}
 	environ := append(plainEnviron(), "ENV_DIR="+envDir, "HELMFILE_CACHE_HOME="+filepath.Join(absolute, "cache"))
-	options := append(slices.Clone(c.options), release.WithEnviron(environ), release.WithTimeout(helmfileTimeout))
+	options := append(slices.Clone(c.options), release.WithEnviron(environ), release.WithTimeout(helmfileTimeout), release.WithMask(lastPlace))
 	registry, managed, err := release.NewHelmfile(coreDir, options...).Read(ctx)
 	if errors.Is(err, release.ErrHelmfile) {
 		err = helmfileError(strings.ReplaceAll(err.Error(), absolute+string(filepath.Separator), ""))
 	}
 	return registry, managed, err
+}
+
+var (
+	templateFile = regexp.MustCompile(`[\w-]+\.gotmpl\b`)
+	expression   = regexp.MustCompile(`executing "\w+" at <[^<>\n]{1,100}>`)
+)
+
+// lastPlace reduces the output of a failed helmfile to the template and expression that it names last. The rest can
+// quote any setting, and a preview is often published.
+func lastPlace(output string) string {
+	files := templateFile.FindAllString(output, -1)
+	if len(files) == 0 {
+		return "its output names no template"
+	}
+	place := "in " + files[len(files)-1]
+	if expressions := expression.FindAllString(output, -1); len(expressions) > 0 {
+		_, code, _ := strings.Cut(expressions[len(expressions)-1], " at ")
+		place += ", at " + code
+	}
+	return place
 }
 
 // helmfileError is a failure of helmfile whose text does not name the temporary folder.

@@ -1,0 +1,42 @@
+package plugin
+
+import (
+	"context"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/pkg/release"
+)
+
+// addHelmfile adds --helmfile. It starts a program, so it has no default in .apl.yaml, which a change can edit.
+func (b *baseFlags) addHelmfile(f flags) {
+	f.dir(&b.helmfile, "helmfile", "with --base, compute the platform's values in this clone of apl-core")
+}
+
+// runPreview runs a preview, with the clone of --helmfile if that is set.
+func (o *diffOptions) runPreview(ctx context.Context, repo *source.Repo, request preview.Request) (*preview.Report, error) {
+	if o.base.helmfile == "" {
+		return preview.Run(ctx, repo, request)
+	}
+	core, err := source.OpenCore(ctx, o.base.helmfile, release.WithStage(o.streams.During))
+	if err != nil {
+		return nil, err
+	}
+	defer core.Close()
+	request.Core = core
+	return preview.Run(ctx, repo, request)
+}
+
+// previewCharts returns the folder of the platform's charts: that of --charts, or else the clone of --helmfile.
+func (o *diffOptions) previewCharts() (string, error) {
+	if o.base.helmfile != "" {
+		if err := repotree.CheckFolder("helmfile", o.base.helmfile); err != nil {
+			return "", err
+		}
+	}
+	if o.charts.dir == "" {
+		return o.base.helmfile, nil
+	}
+	return o.charts.dir, repotree.CheckFolder("charts", o.charts.dir)
+}
