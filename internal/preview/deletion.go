@@ -114,6 +114,8 @@ func (p *pair) fateInSync(ctx context.Context, tree object) fate {
 		return fate{kept: "the Application leaves its cluster"}
 	case hasOption(tree, neverPrune):
 		return fate{kept: "it has " + neverPrune}
+	case app != nil && p.before.app != nil && prunes(p.before.app) && !prunes(app):
+		return fate{condition: "if the app syncs before it gets its new policy, or else " + byHand}
 	case app == nil, !prunes(app):
 		return fate{kept: "automated sync does not prune it", condition: byHand}
 	case p.holdsBack(ctx).empty && app.Automation()["allowEmpty"] != true:
@@ -157,7 +159,7 @@ func (p *pair) conditionOf(f fate) (condition, detail string) {
 // heldBack holds the reasons for which an app deletes none of its objects by itself.
 type heldBack struct {
 	once sync.Once
-	// empty is true if no object is left, and confirm if one that goes must be confirmed.
+	// empty is true if only hooks are left, and confirm if one that goes must be confirmed.
 	empty, confirm bool
 }
 
@@ -170,8 +172,7 @@ func (p *pair) holdsBack(ctx context.Context) *heldBack {
 			option = confirmPrune
 			var err error
 			after, err = p.after.objects(ctx)
-			anyLeft, _ := manifest.Any(after) // The comparison reports an invalid document.
-			h.empty = err == nil && !anyLeft
+			h.empty = err == nil && hasOnlyHooks(after)
 		}
 		before, _ := p.before.objects(ctx)
 		for _, o := range objectsWith(before, option) {
@@ -180,6 +181,15 @@ func (p *pair) holdsBack(ctx context.Context) *heldBack {
 		}
 	})
 	return h
+}
+
+// hasOnlyHooks reports whether a sync has nothing but hooks to apply. It stops parsing at the first other object.
+func hasOnlyHooks(texts []manifest.Text) bool {
+	bySize := slices.SortedFunc(slices.Values(texts), func(a, b manifest.Text) int { return cmp.Compare(len(a.Content), len(b.Content)) })
+	return !slices.ContainsFunc(bySize, func(t manifest.Text) bool {
+		objects, _ := manifest.Objects([]manifest.Text{t}) // The comparison reports an invalid document.
+		return slices.ContainsFunc(objects, func(o manifest.Object) bool { return !o.Hook || isSkipped(o.Tree) })
+	})
 }
 
 // objectsWith parses only the documents that contain a text.

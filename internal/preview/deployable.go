@@ -14,13 +14,17 @@ import (
 var (
 	// documentation matches the paths of files that are written for people.
 	documentation = regexp.MustCompile(`(?i)(\.(md|markdown|rst|adoc)|(^|/)(readme|licen[cs]e|changelog|notice|owners|codeowners)(\.txt)?)$`)
-	// hidden matches the paths at which git, editors and CI systems keep their settings.
+	// toolFolder matches the folders in which CI systems and editors keep their settings.
+	toolFolder = regexp.MustCompile(`(^|/)\.(github|gitlab|gitea|forgejo|circleci|woodpecker|buildkite|tekton|devcontainer|vscode|idea)/`)
+	// hidden matches the paths with a dot file or a dot folder.
 	hidden = regexp.MustCompile(`(^|/)\.[^/]`)
-	// otherTool matches the names of the YAML files that well-known tools read, and otherFormat their first keys.
-	otherTool = regexp.MustCompile(`(?i)^(action|(docker-)?compose([.-].*)?|mkdocs|_config|taskfile.*|(azure|bitbucket)-pipelines.*|` +
-		`cloudbuild.*|buildspec.*|codecov|lefthook|goreleaser|pnpm-.*|renovate|dependabot|catalog-info|artifacthub-.*|aqua|ct|cr)\.ya?ml$`)
-	otherFormat = regexp.MustCompile(`(?m)^(openapi|swagger|AWSTemplateFormatVersion):|^- (hosts|name|import_playbook):`)
+	// otherTool matches the paths of the YAML files that well-known tools read, and otherFormat their first keys.
+	otherTool = regexp.MustCompile(`(?i)(^|/)((action|(docker-)?compose([.-][^/]*)?|mkdocs|_config|taskfile[^/]*|(azure|bitbucket)-pipelines[^/]*|` +
+		`cloudbuild[^/]*|buildspec[^/]*|codecov|lefthook|goreleaser|pnpm-[^/]*|artifacthub-[^/]*)\.ya?ml$|(ansible|group_vars|host_vars)/)|^docs/`)
+	otherFormat = regexp.MustCompile(`(?m)^(openapi|swagger|AWSTemplateFormatVersion):|^- (hosts|import_playbook):`)
 	manifestKey = regexp.MustCompile(`(?m)(^|[{,\s"'])apiVersion["']?\s*:`)
+	// program matches the names of the files that a tool or plugin turns into manifests.
+	program = regexp.MustCompile(`\.(jsonnet|libsonnet|gotmpl|cue)$`)
 )
 
 func isDocumentation(name string) bool { return documentation.MatchString(name) }
@@ -38,33 +42,37 @@ func isDeployable(tree *source.Tree, name string) bool {
 	if err != nil {
 		return false
 	}
-	base, ext := path.Base(name), path.Ext(name)
+	base := path.Base(name)
 	switch {
-	case strings.HasPrefix(base, render.OverridePrefix), render.IsKustomization(base), ext == ".jsonnet", ext == ".libsonnet":
-		return true
-	case isDocumentation(name):
+	case isDocumentation(name), toolFolder.MatchString(name):
 		return false
+	case strings.HasPrefix(base, render.OverridePrefix), render.IsKustomization(base), program.MatchString(base):
+		return true
 	case info.IsDir(): // A submodule can hold anything, but a clone that merely lies in the work tree is none.
 		modules, _ := tree.ReadFile(".gitmodules")
 		return bytes.Contains(modules, []byte(name))
 	case isInPackage(tree, name):
 		return true
-	case !isData(name) && ext != ".gotmpl":
-		return false
+	case !isData(name):
+		target, err := tree.Stat(name)
+		return err == nil && target.IsDir() // It is a link to a folder.
 	}
 	text, err := tree.ReadFile(name)
-	text = render.AsUTF8(text)
+	return err != nil || isDeployableData(name, render.AsUTF8(text))
+}
+
+// isDeployableData reports whether a YAML or JSON file can be a manifest, a value file or the input of a generator.
+func isDeployableData(name string, text []byte) bool {
+	base := path.Base(name)
 	switch {
-	case err != nil:
-		return true
-	case len(text) == 0, hidden.MatchString(name) && !strings.Contains(name, "argo"), otherTool.MatchString(base):
+	case len(text) == 0, strings.HasSuffix(base, ".schema.json"):
 		return false
-	case manifestKey.Match(text) && bytes.Contains(text, []byte("kind")) && !strings.HasSuffix(base, ".schema.json"):
+	case manifestKey.Match(text) && bytes.Contains(text, []byte("kind")), strings.Contains(base, "values"):
 		return true
-	case ext == ".json":
-		return strings.Contains(base, "values") && !strings.HasSuffix(base, ".schema.json") || base == "config.json"
+	case path.Ext(name) == ".json":
+		return base == "config.json" && !hidden.MatchString(name)
 	}
-	return !otherFormat.Match(text) && !strings.HasPrefix(name, "docs/")
+	return !hidden.MatchString(name) && !otherTool.MatchString(name) && !otherFormat.Match(text)
 }
 
 // isInPackage reports whether a file is part of a chart, or is named by a kustomization in a folder above it.

@@ -22,6 +22,9 @@ func IsKustomization(name string) bool { return slices.Contains(KustomizationFil
 // editsObjects matches the fields of a kustomization that can change the source of an Application.
 var editsObjects = regexp.MustCompile(`(?m)^(patch\w*|replacements|transformers|vars):`)
 
+// readsFiles matches the settings of a generator or transformer that names more files.
+var readsFiles = regexp.MustCompile(`(?m)^apiVersion: *["']?(builtin|viaduct\.ai)|config\.kubernetes\.io/function`)
+
 // kustomizeWalk reads the files that Kustomize may read. It takes every string of a kustomization for a path.
 type kustomizeWalk struct {
 	*loading
@@ -70,7 +73,7 @@ func (w *kustomizeWalk) path(name string) {
 func (w *kustomizeWalk) read(name string) {
 	text, _ := fs.ReadFile(w.checkout.Files, name) // The attempt counts as a read.
 	w.Declares = max(w.Declares, wordsOf(text).likelihood())
-	if !IsKustomization(path.Base(name)) {
+	if !IsKustomization(path.Base(name)) && !readsFiles.Match(text) {
 		return
 	}
 	w.edits = w.edits || editsObjects.Match(text)

@@ -270,7 +270,8 @@ func TestReadsOfWhatIsNotRendered(t *testing.T) {
 			"web/a.jsonnet": "import '../lib/b.libsonnet'", "lib/b.libsonnet": `importstr "c.txt"`, "vendor/c.txt": "",
 		}},
 		"Kustomize": {"kustomize: {components: [../extra]}", files{
-			"web/kustomization.yaml":  "{resources: [../base], configMapGenerator: [{files: [key=../app.ini]}]}",
+			"web/kustomization.yaml": "{resources: [../base], configMapGenerator: [{files: [key=../app.ini]}], generators: [ksops.yaml]}",
+			"web/ksops.yaml":         "apiVersion: viaduct.ai/v1\nfiles: [secret.env]", "web/secret.env": "",
 			"base/kustomization.yaml": "resources: [a.yaml]", "base/a.yaml": "", "app.ini": "", "extra/Kustomization": "",
 		}},
 	} {
