@@ -1,0 +1,123 @@
+package preview
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// pair is one Application or set on both sides, under one owner. A side on which the owner lacks it is nil.
+type pair struct {
+	before, after *node
+	owner         *pair // nil for a root
+	// fate tells whether the Application or set is deleted, if after is nil.
+	fate fate
+	// doubt is the condition under which a root exists at all, if there is a reason to think that it does not.
+	doubt string
+	// orphan marks an app that has lost its owner but stays, so that it goes on syncing the files of the work tree.
+	orphan bool
+	// frozen marks an app whose new spec its set does not apply.
+	frozen bool
+	// replaced marks a pair, and all that it owns, for which another pair stands.
+	replaced bool
+	interest interest
+
+	held heldBack
+}
+
+// node returns the node of the work tree, or else that of the base.
+func (p *pair) node() *node {
+	if p.after != nil {
+		return p.after
+	}
+	return p.before
+}
+
+func (p *pair) isSet() bool { return p.node().isSet() }
+
+// sameSpec reports whether the change leaves the manifest of the Application or set alone.
+func (p *pair) sameSpec() bool {
+	a, b := p.before, p.after
+	return a != nil && b != nil && (a.declared == b.declared || a.tree != nil && values.Equal(a.tree, b.tree))
+}
+
+// sameInput reports whether the change leaves the declaration and the files of an app alone.
+func (p *pair) sameInput() bool {
+	a, b := p.before, p.after
+	switch {
+	case a == nil || b == nil, fmt.Sprint(a.broken) != fmt.Sprint(b.broken), !sameInputs(a, b):
+		return false
+	case a.isSet() && b.isSet() && a.broken != nil && a.reads != nil && b.reads != nil:
+		return p.sameSpec() && a.reads.Content() == b.reads.Content()
+	case p.sameSpec():
+		return true
+	}
+	return a.app != nil && b.app != nil && a.broken == nil && values.Equal(settings(a), settings(b))
+}
+
+// isAtOrBelow reports whether a function holds for the pair or for one of its owners.
+func (p *pair) isAtOrBelow(holds func(*pair) bool) bool {
+	return p != nil && (holds(p) || p.owner.isAtOrBelow(holds))
+}
+
+// place identifies an Application or set among all clusters.
+func (p *pair) place() string {
+	for above := p.owner; above != nil; above = above.owner {
+		if !above.isSet() {
+			if p.after == nil {
+				return above.before.cluster() + p.node().id()
+			}
+			return above.after.cluster() + p.node().id()
+		}
+	}
+	return p.node().id()
+}
+
+// hiddenBy returns the error for which the children of one of the pair's nodes are not all known.
+func (p *pair) hiddenBy(ctx context.Context, n *node) error {
+	if n == nil {
+		return nil
+	}
+	if p.sameInput() {
+		return nil
+	}
+	_, err := n.objects(ctx)
+	return worse(n.hidden, err)
+}
+
+func fileAndID(n *node) string { return n.file + "\n" + n.id() }
+
+// match pairs the nodes of both sides by the first of the keys that is equal.
+func match(before, after []*node, keys ...func(*node) string) (pairs []*pair) {
+	before, after = slices.Clone(before), slices.Clone(after)
+	for _, key := range keys {
+		if len(before) == 0 || len(after) == 0 {
+			break
+		}
+		open := map[string][]*node{}
+		for _, n := range before {
+			open[key(n)] = append(open[key(n)], n)
+		}
+		taken := map[*node]bool{}
+		after = slices.DeleteFunc(after, func(n *node) bool {
+			same := open[key(n)]
+			if len(same) == 0 {
+				return false
+			}
+			pairs = append(pairs, &pair{before: same[0], after: n})
+			taken[same[0]] = true
+			open[key(n)] = same[1:]
+			return true
+		})
+		before = slices.DeleteFunc(before, func(n *node) bool { return taken[n] })
+	}
+	for _, n := range before {
+		pairs = append(pairs, &pair{before: n})
+	}
+	for _, n := range after {
+		pairs = append(pairs, &pair{after: n})
+	}
+	return pairs
+}
