@@ -49,7 +49,10 @@ func previewVerdict(p *preview.Report) string {
 	if files := appNames(p.Apps, func(a preview.App) bool { return a.IsFile() && !a.Untouched }); files != nil {
 		unknown += fmt.Sprintf(" The effect of %s is unknown.", finding.Count(len(files), "path"))
 	}
-	return phrase.Join(": ", finding.Count(len(apps)+p.Unchanged, "app"), strings.Join(parts, ", ")) + "." + unknown
+	if len(parts) == 0 {
+		return "No Application was found." + unknown
+	}
+	return finding.Count(len(apps)+p.Unchanged, "app") + ": " + strings.Join(parts, ", ") + "." + unknown
 }
 
 func appNames(apps []preview.App, wanted func(preview.App) bool) (names []string) {
@@ -170,7 +173,7 @@ func (v View) notCompared(apps []preview.App, untouched bool) report.Group {
 		if slices.ContainsFunc(same, func(a preview.App) bool { return a.Reason != reason }) {
 			reason = strings.TrimSpace(cause(same[0]))
 		}
-		g.Line("%s: %s", v.list(appNames(same, func(preview.App) bool { return true })), reason)
+		g.Line("%s: %s", v.list(report.Distinct(same, func(a preview.App) string { return a.Name })), reason)
 	}
 	return g
 }
