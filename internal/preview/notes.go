@@ -17,7 +17,7 @@ func (r *run) notes(pairs []*pair) (notes []string) {
 		if p.interest != selected || p.isSet() || p.orphan {
 			continue
 		}
-		name := entryOf(p).Name
+		name := p.node().name
 		if p.frozen {
 			frozen = append(frozen, name)
 		}

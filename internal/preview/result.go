@@ -30,9 +30,9 @@ func entryOf(p *pair) App {
 // unrendered returns the entry for an app with the same input on both sides, and reports whether it needs one. It does
 // if the app is known to fail or to be unsupported, or if the change can affect it in a way that we cannot follow.
 func (r *run) unrendered(p *pair) (App, bool) {
-	entry := entryOf(p)
-	entry.Result = NotCompared
 	if url := r.changes.elsewhere(p.after); url != "" {
+		entry := entryOf(p)
+		entry.Result = NotCompared
 		entry.Cause = CauseUnavailable
 		entry.Reason = fmt.Sprintf("%s matches no remote, but the app's files changed here; pass --repo-map %[1]s=. if it is this repo", argocd.RedactURL(url))
 		return entry, true
@@ -52,8 +52,10 @@ func (r *run) unrendered(p *pair) (App, bool) {
 		err = fmt.Errorf("the Applications that it renders are unknown: %w", n.hidden)
 	}
 	if err == nil {
-		return entry, false
+		return App{}, false
 	}
+	entry := entryOf(p)
+	entry.Result = NotCompared
 	entry.Reason = r.hideIn(n, err.Error())
 	entry.Cause = causeOf(err)
 	entry.Untouched = !skipped(err) || !r.changes.mayReach(n) && (!mayHideApps || !r.changes.anyDeployable())

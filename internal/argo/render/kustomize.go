@@ -1,6 +1,7 @@
 package render
 
 import (
+	"cmp"
 	"io/fs"
 	"maps"
 	"path"
@@ -8,6 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -19,8 +22,12 @@ func KustomizationFiles() []string {
 // IsKustomization reports whether a file name is one of those.
 func IsKustomization(name string) bool { return slices.Contains(KustomizationFiles(), name) }
 
-// editsObjects matches the fields of a kustomization that can change the source of an Application.
-var editsObjects = regexp.MustCompile(`(?m)^(patch\w*|replacements|transformers|vars):`)
+var (
+	// editsObjects matches the fields of a kustomization that can change other objects.
+	editsObjects = regexp.MustCompile(`^(patch\w*|replacements|transformers)$`)
+	// namesSource matches a patch for the source of an Application: as a path, or as a key in YAML or JSON.
+	namesSource = regexp.MustCompile(`spec[./]source|\bsources?\\?"?:`)
+)
 
 // readsFiles matches the settings of a generator or transformer that names more files.
 var readsFiles = regexp.MustCompile(`(?m)^apiVersion: *["']?(builtin|viaduct\.ai)|config\.kubernetes\.io/function`)
@@ -28,14 +35,16 @@ var readsFiles = regexp.MustCompile(`(?m)^apiVersion: *["']?(builtin|viaduct\.ai
 // kustomizeWalk reads the files that Kustomize may read. It takes every string of a kustomization for a path.
 type kustomizeWalk struct {
 	*loading
-	seen  map[string]bool
+	seen map[string]bool
+	// edits is true if a patch may change the source of an Application.
 	edits bool
 }
 
 // loadKustomize reads the files of a kustomization. It builds nothing.
 func (s *loading) loadKustomize() {
 	s.fail(Unsupported("Kustomize is not supported"))
-	walk := kustomizeWalk{loading: s, seen: map[string]bool{}, edits: s.options.Kustomize["patches"] != nil}
+	walk := kustomizeWalk{loading: s, seen: map[string]bool{}}
+	walk.notePatches(s.checkout.Dir, s.options.Kustomize)
 	walk.path(s.checkout.Dir)
 	walk.value(s.checkout.Dir, s.options.Kustomize)
 	// A patch can make an Application read other files than its manifest says.
@@ -76,11 +85,28 @@ func (w *kustomizeWalk) read(name string) {
 	if !IsKustomization(path.Base(name)) && !readsFiles.Match(text) {
 		return
 	}
-	w.edits = w.edits || editsObjects.Match(text)
 	tree, _ := values.DecodeObject(name, text) // An invalid file refers to nothing.
+	w.notePatches(path.Dir(name), tree)
 	w.value(path.Dir(name), tree)
 	if tree["helmCharts"] != nil {
 		w.path(path.Join(path.Dir(name), "charts"))
+	}
+}
+
+// notePatches looks at the patches of a kustomization, which are inline or in files.
+func (w *kustomizeWalk) notePatches(dir string, kustomization map[string]any) {
+	for _, key := range slices.Sorted(maps.Keys(kustomization)) {
+		if !editsObjects.MatchString(key) {
+			continue
+		}
+		for _, patch := range kube.Nested[[]any](kustomization, key) {
+			text := []byte(strings.ReplaceAll(phrase.JSON(patch), `\n`, " "))
+			file, _ := patch.(string)
+			if name := path.Join(dir, cmp.Or(file, kube.NestedString(patch, "path"))); w.has(name) {
+				text, _ = fs.ReadFile(w.checkout.Files, name) // The attempt counts as a read.
+			}
+			w.edits = w.edits || namesSource.Match(text)
+		}
 	}
 }
 

@@ -31,7 +31,7 @@ func (s *loading) nameInstance() error {
 		s.instance = plain
 	case s.has(s.file(overrideFile(plain))):
 		s.instance = plain
-		return Unsupported("Argo CD reads %s only if it runs in the namespace %s; pass --argocd-namespace", overrideFile(plain), s.namespace)
+		return Unsupported("Argo CD reads %s only if it runs in the namespace %s; name its namespace with --namespace", overrideFile(plain), s.namespace)
 	}
 	return nil
 }

@@ -284,6 +284,25 @@ func TestReadsOfWhatIsNotRendered(t *testing.T) {
 	}
 }
 
+func TestPatchedApplicationsCanReadAnything(t *testing.T) {
+	for patches, want := range map[string]bool{
+		`patches: [{patch: "- {op: replace, path: /spec/source/path, value: a}"}]`: true,
+		`patches: [{patch: "spec:\n  source:\n    path: a"}]`:                      true,
+		`patchesStrategicMerge: [patch.yaml]`:                                      true,
+		`patches: [{path: patch.yaml}]`:                                            true,
+		`patches: [{patch: "spec:\n  resources: {}"}]`:                             false,
+	} {
+		source, _, err := app{files: files{
+			"web/kustomization.yaml": "resources: [app.yaml]\n" + patches,
+			"web/app.yaml":           "{apiVersion: argoproj.io/v1alpha1, kind: Application}",
+			"web/patch.yaml":         "spec: {sources: []}",
+		}}.load(t)
+		if err != nil || source.ReadsAnything != want {
+			t.Errorf("%s: got %v, %v", patches, source.ReadsAnything, err)
+		}
+	}
+}
+
 func TestDeclares(t *testing.T) {
 	const application = "{apiVersion: argoproj.io/v1alpha1, kind: Application}"
 	for name, c := range map[string]struct {
