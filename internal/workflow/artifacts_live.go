@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render/random"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -89,22 +90,35 @@ func compare(
 	if managed != nil && values.Equal(managed.Values, doc.Values) {
 		return nil, nil
 	}
-	again := *renderer
-	again.Managed = fixedValues{doc}
-	again.Progress = nil
-	twice, err := again.Sources(ctx, []release.Release{entry, entry}) // render twice to find random fields
+	withLive := *renderer
+	withLive.Managed = fixedValues{doc}
+	deployed, err := pinned(ctx, withLive, entry)
 	if err != nil {
 		return nil, err
 	}
-	failed := slices.Concat(twice[0].Findings, twice[1].Findings)
-	if len(failed) > 0 {
-		return nil, errors.New(failed[0].Message)
-	}
-	noise, err := manifest.Noise(texts(twice[0]), texts(twice[1]))
+	planned, err := pinned(ctx, *renderer, entry)
 	if err != nil {
 		return nil, err
 	}
-	return manifest.Compare(texts(twice[0]), texts(s), noise...)
+	differences, _, err := random.Compare(ctx, deployed, planned)
+	return differences, err
+}
+
+// pinned renders a release with its random functions pinned.
+func pinned(ctx context.Context, renderer publish.Renderer, entry release.Release) (side random.Side, err error) {
+	renderer.Progress = nil
+	side.Render = func(ctx context.Context) ([]manifest.Text, error) {
+		sources, err := renderer.Sources(ctx, []release.Release{entry})
+		if err != nil {
+			return nil, err
+		}
+		if failed := sources[0].Findings; len(failed) > 0 {
+			return nil, errors.New(failed[0].Message)
+		}
+		return texts(sources[0]), nil
+	}
+	side.Output, err = random.Pinned(ctx, side.Render)
+	return side, err
 }
 
 // compareResources compares without rendering, since the "raw" chart only adds labels to each entry of "resources".

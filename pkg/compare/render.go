@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render/random"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -27,35 +28,36 @@ func (c *Manifests) chart(ctx context.Context, a *argocd.Application) (*chart.Ch
 	return located.LoadFor(c.Helm)
 }
 
-// render renders a chart twice. It returns the objects, and the fields that differ between the two renderings.
+// render returns the objects of a chart, and the fields that differ from render to render. The objects can go to a dry
+// run on the cluster, so their random functions are not pinned.
 func (c *Manifests) render(
 	ctx context.Context, loaded *chart.Chart, in chart.Rendering, warn func(finding.Finding),
-) (out []manifest.Object, random []manifest.Difference, err error) {
+) (out []manifest.Object, fields []manifest.Difference, err error) {
 	if in, err = (trial.App{Chart: loaded, Rendering: in}).Checked(warn); err != nil {
 		return nil, nil, err
 	}
-	var texts [2][]manifest.Text
-	for i := range texts {
-		documents, err := loaded.Render(ctx, in)
-		if err != nil {
-			return nil, nil, err
-		}
-		for _, d := range documents {
+	render := func(ctx context.Context) (texts []manifest.Text, err error) {
+		in.Known, err = loaded.Render(ctx, in)
+		for _, d := range in.Known {
 			// helm template adds a newline, which a block scalar with |+ keeps.
-			texts[i] = append(texts[i], manifest.Text{Source: d.Source, Content: d.Text + "\n", Namespace: in.Namespace})
+			texts = append(texts, manifest.Text{Source: d.Source, Content: d.Text + "\n", Namespace: in.Namespace})
 		}
-		in.Known = documents
+		return texts, err
 	}
-	if random, err = manifest.Noise(texts[:]...); err != nil {
+	output, err := random.Real(ctx, render)
+	if err != nil {
 		return nil, nil, err
 	}
-	if out, err = manifest.Objects(texts[0]); err != nil {
+	if fields, err = random.Fields(ctx, render, output); err != nil {
+		return nil, nil, err
+	}
+	if out, err = manifest.Objects(output.Texts); err != nil {
 		return nil, nil, err
 	}
 	if len(out) == 0 {
 		return nil, nil, errors.New("the chart renders no resources")
 	}
-	return out, random, nil
+	return out, fields, nil
 }
 
 // withNamespace sets an object's namespace as Argo CD does. A missing namespace becomes the app's namespace, and a

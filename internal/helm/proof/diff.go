@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render/random"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -16,16 +17,17 @@ type Delta struct {
 
 // Diff is like Run, but a side may render nothing. It returns the error of each side; the Delta is valid without one.
 func (c Comparison) Diff(ctx context.Context) (d Delta, errBefore, errAfter error) {
-	a, errBefore := c.Before.render(ctx)
-	c.After.Known = a
-	b, errAfter := c.After.render(ctx)
+	before, errBefore := c.Before.pinned(ctx)
+	c.After.Known = before.documents
+	after, errAfter := c.After.pinned(ctx)
 	if errBefore != nil || errAfter != nil {
 		return d, errBefore, errAfter
 	}
-	d.Before, _ = Applied(a, c.Before.Namespace)
-	d.After, _ = Applied(b, c.After.Namespace)
+	d.Before = before.Texts
+	d.After = after.Texts
 	var err error
-	if d.Differences, d.Noise, err = c.compare(ctx, d.Before, d.After, &Result{}); err == nil {
+	d.Differences, d.Noise, err = random.Compare(ctx, before.Side, after.Side)
+	if err == nil {
 		return d, nil, nil
 	}
 	_, errBefore = manifest.Objects(d.Before)

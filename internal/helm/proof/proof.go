@@ -3,15 +3,12 @@
 package proof
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
 	"strings"
 
-	"golang.org/x/sync/errgroup"
-
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/sdk"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render/random"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -28,15 +25,46 @@ type Side struct {
 	More   []Side           // the other sources of an Application
 }
 
-func (s Side) render(ctx context.Context) (documents []chart.Document, err error) {
-	if documents = s.Static; s.Chart != nil {
+// rendered is a side with its output, whose random functions are pinned.
+type rendered struct {
+	random.Side
+	documents []chart.Document
+}
+
+// pinned renders the side. Its Known documents, and later those of this render, are not checked again.
+func (s Side) pinned(ctx context.Context) (out rendered, err error) {
+	out.Render = func(ctx context.Context) ([]manifest.Text, error) {
+		documents, err := s.render(ctx)
+		if err != nil {
+			return nil, err
+		}
+		s.Known = documents
+		s.SkipSchema = true
+		texts, _ := Applied(documents, s.Namespace)
+		return texts, nil
+	}
+	out.Output, err = random.Pinned(ctx, out.Render)
+	out.documents = s.Known
+	return out, err
+}
+
+func (s Side) render(ctx context.Context) ([]chart.Document, error) {
+	documents := s.Static
+	if s.Chart != nil {
+		var err error
 		documents, err = s.Chart.Render(ctx, s.Rendering)
+		if err != nil {
+			return nil, err
+		}
 	}
 	for _, other := range s.More {
-		more, failed := other.render(ctx)
-		documents, err = slices.Concat(documents, more), cmp.Or(err, failed)
+		more, err := other.render(ctx)
+		if err != nil {
+			return nil, err
+		}
+		documents = slices.Concat(documents, more)
 	}
-	return documents, err
+	return documents, nil
 }
 
 // Comparison is the input of a proof.
@@ -53,7 +81,7 @@ type Result struct {
 	Hooks, Tests, Ignored int // hooks are also counted in Objects and ObjectsAfter; tests are not
 	Count                 int // the total number of differences; the list below may be cut short
 	Differences           []Difference
-	Random                []string // fields that were ignored because they change with each render
+	Random                []string // fields that change with each render, and in nothing else
 	Breaking, Immutable   []string // CRD changes that break stored objects, and changes to immutable fields
 }
 
@@ -69,32 +97,31 @@ type Difference struct {
 
 // Run compares the sides. A side that renders no object is an error, never "equal".
 func (c Comparison) Run(ctx context.Context) (Result, error) {
-	a, err := c.Before.render(ctx)
+	before, err := c.Before.pinned(ctx)
 	if err != nil {
 		return Result{}, fmt.Errorf("%s: %w", c.Before.Name, err)
 	}
-	c.After.Known = a
+	c.After.Known = before.documents
 	if c.Before.Chart == c.After.Chart && !c.Before.SkipSchema && values.Equal(c.Before.Values, c.After.Values) {
 		c.After.SkipSchema = true // the same chart and values were just validated
 	}
-	b, err := c.After.render(ctx)
+	after, err := c.After.pinned(ctx)
 	if err != nil {
 		return Result{}, fmt.Errorf("%s: %w", c.After.Name, err)
 	}
-	before, tests := Applied(a, c.Before.Namespace)
-	after, _ := Applied(b, c.After.Namespace)
-	anyA, errA := manifest.Any(before)
-	anyB, errB := manifest.Any(after)
-	if err := cmp.Or(errA, errB); err != nil {
-		return Result{}, fmt.Errorf("rendered manifests: %w", err)
+	if err := bothHaveObjects(before.Texts, after.Texts); err != nil {
+		return Result{}, err
 	}
-	if !anyA || !anyB {
-		return Result{}, fmt.Errorf("nothing is rendered: %s before, %s after", objects(anyA, before), objects(anyB, after))
-	}
-	r := Result{Objects: len(before), ObjectsAfter: len(after), Hooks: hooks(a), Tests: tests}
-	differences, noise, err := c.compare(ctx, before, after, &r)
+	differences, noise, err := random.Compare(ctx, before.Side, after.Side)
 	if err != nil {
 		return Result{}, fmt.Errorf("rendered manifests: %w", err)
+	}
+	r := Result{Objects: len(before.Texts), ObjectsAfter: len(after.Texts), Hooks: hooks(before.documents)}
+	_, r.Tests = Applied(before.documents, c.Before.Namespace)
+	if c.Ignore != nil {
+		all := len(differences)
+		differences = slices.DeleteFunc(differences, c.Ignore)
+		r.Ignored = all - len(differences)
 	}
 	if len(differences)+len(noise) == 0 {
 		return r, nil
@@ -113,98 +140,19 @@ func (c Comparison) Run(ctx context.Context) (Result, error) {
 	return r, nil
 }
 
-// rounds limits the extra renders of each side. One is not enough: a random value can repeat by chance.
-const rounds = 3
-
-// compare returns the real differences, and separately the noise: fields that change each time a side is rendered.
-// It needs an earlier render of each side, which records the variance of its charts.
-func (c Comparison) compare(ctx context.Context, before, after []manifest.Text, r *Result) (found, noise []manifest.Difference, err error) {
-	renderings := [2][][]manifest.Text{{before}, {after}}
-	for round, compared := 0, []manifest.Difference(nil); ; round++ {
-		if round == 0 || len(noise)+len(compared) > 0 { // without noise, the first result holds
-			found, err = manifest.Compare(before, after, noise...)
-			if all := len(found); c.Ignore != nil {
-				found = slices.DeleteFunc(found, c.Ignore)
-				r.Ignored = all - len(found)
-			}
-			compared = noise
-		}
-		if err != nil || len(found) == 0 || round == rounds {
-			return found, noise, err
-		}
-		if round == 0 && c.sameInput() {
-			noise, err = manifest.Noise(before, after)
-			return nil, noise, err
-		}
-		variance := max(c.Before.variance(), c.After.variance())
-		if variance == sdk.Steady || variance == sdk.Fresh && round > 0 && !shareField(found, noise) {
-			return found, noise, nil
-		}
-		var group errgroup.Group // generating keys can take a second
-		for i, s := range []Side{c.Before, c.After} {
-			group.Go(func() error {
-				texts, err := s.renderAgain(ctx, renderings[i][0])
-				renderings[i] = append(renderings[i], texts)
-				return err
-			})
-		}
-		if err := group.Wait(); err != nil {
-			return nil, nil, fmt.Errorf("second render: %w", err)
-		}
-		if noise, err = manifest.Shared(renderings[0], renderings[1]); err != nil {
-			return nil, nil, fmt.Errorf("second render: %w", err)
-		}
+func bothHaveObjects(before, after []manifest.Text) error {
+	anyBefore, err := manifest.Any(before)
+	if err != nil {
+		return fmt.Errorf("rendered manifests: %w", err)
 	}
-}
-
-// variance returns how much the renders of the side can differ.
-func (s Side) variance() (most sdk.Variance) {
-	if s.Chart != nil {
-		most = s.Chart.Variance()
+	anyAfter, err := manifest.Any(after)
+	if err != nil {
+		return fmt.Errorf("rendered manifests: %w", err)
 	}
-	for _, other := range s.More {
-		most = max(most, other.variance())
+	if !anyBefore || !anyAfter {
+		return fmt.Errorf("nothing is rendered: %s before, %s after", objects(anyBefore, before), objects(anyAfter, after))
 	}
-	return most
-}
-
-// renderAgain repeats the render that gave the texts, without checking the same values and documents again.
-func (s Side) renderAgain(ctx context.Context, first []manifest.Text) ([]manifest.Text, error) {
-	s.SkipSchema, s.Known = true, nil
-	for _, text := range first {
-		s.Known = append(s.Known, chart.Document{Source: text.Source, Text: text.Content})
-	}
-	documents, err := s.render(ctx)
-	texts, _ := Applied(documents, s.Namespace)
-	return texts, err
-}
-
-// shareField reports whether a difference is in a field with noise. A line of a new key can repeat, unlike the whole key.
-func shareField(found, noise []manifest.Difference) bool {
-	return slices.ContainsFunc(found, func(d manifest.Difference) bool {
-		return slices.ContainsFunc(noise, func(n manifest.Difference) bool {
-			return d.Object == n.Object && (d.Path.HasPrefix(n.Path) || n.Path.HasPrefix(d.Path))
-		})
-	})
-}
-
-// sameInput reports whether both sides have the same chart, options and effective values. If so, every difference is
-// random.
-func (c Comparison) sameInput() bool {
-	x, y := c.Before, c.After
-	if x.Chart == nil || x.Chart != y.Chart || len(x.More)+len(y.More) > 0 || x.Release != y.Release || x.Namespace != y.Namespace ||
-		x.KubeVersion != y.KubeVersion || x.SkipCRDs != y.SkipCRDs || !slices.Equal(x.APIVersions, y.APIVersions) {
-		return false
-	}
-	for _, at := range values.Differences(x.Values, y.Values, 1) { // an edited value saves coalescing, which is slow
-		was, _ := values.Lookup(x.Values, at)
-		if is, _ := values.Lookup(y.Values, at); was != nil && is != nil {
-			return false
-		}
-	}
-	a, errA := c.Before.Chart.Effective(c.Before.Values)
-	b, errB := c.After.Chart.Effective(c.After.Values)
-	return errA == nil && errB == nil && values.Equal(a, b)
+	return nil
 }
 
 // argoHook makes an object an Argo CD hook, and overrides Helm's hook annotation.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/limit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
@@ -15,13 +16,19 @@ const Kubernetes = "1.36.0"
 // becomes one that the chart supports. If the render fails without APIVersions, Try assumes that the cluster serves all
 // that the chart looks for. It returns the app as it was last rendered.
 func (a App) Try(ctx context.Context) (App, error) {
+	return a.try(func(a App) ([]chart.Document, error) { return a.Render(ctx) })
+}
+
+func (a App) try(render func(App) ([]chart.Document, error)) (App, error) {
 	a.KubeVersion = a.kubeVersion()
 	var err error
-	if a.Known, err = a.Render(ctx); !errors.Is(err, chart.ErrRender) || len(a.APIVersions) > 0 {
+	a.Known, err = render(a)
+	if !errors.Is(err, chart.ErrRender) || errors.Is(err, limit.ErrLimit) || len(a.APIVersions) > 0 {
 		return a, err
 	}
-	if a.APIVersions = a.Chart.APIVersions(); len(a.APIVersions) > 0 {
-		a.Known, err = a.Render(ctx)
+	a.APIVersions = a.Chart.APIVersions()
+	if len(a.APIVersions) > 0 {
+		a.Known, err = render(a)
 	}
 	return a, err
 }

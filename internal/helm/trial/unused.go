@@ -3,8 +3,8 @@ package trial
 import (
 	"context"
 	"slices"
-	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render/random"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -19,40 +19,49 @@ func (a App) Unused(ctx context.Context, keys []values.Path) []values.Path {
 		return nil
 	}
 	assumed := len(a.APIVersions) == 0
-	a, err := a.Try(ctx)
+	a, base, err := a.tryPinned(ctx)
 	if err != nil {
 		return nil
 	}
-	keys = a.unused(ctx, keys)
+	keys = a.unused(ctx, base, keys)
 	// A key may be read only where the cluster serves some API, such as that of ServiceMonitors.
-	if assumed && len(a.APIVersions) == 0 && len(keys) > 0 {
-		if a.APIVersions = a.Chart.APIVersions(); len(a.APIVersions) > 0 {
-			if a.Known, err = a.Render(ctx); err == nil {
-				keys = a.unused(ctx, keys)
-			}
-		}
+	if !assumed || len(a.APIVersions) > 0 || len(keys) == 0 {
+		return keys
 	}
-	return keys
+	a.APIVersions = a.Chart.APIVersions()
+	if len(a.APIVersions) == 0 {
+		return keys
+	}
+	base, err = a.pinned(ctx, nil)
+	if err != nil {
+		return keys
+	}
+	return a.unused(ctx, base, keys)
 }
 
-// unused returns the keys without which the app still renders a.Known.
-func (a App) unused(ctx context.Context, keys []values.Path) (unused []values.Path) {
-	base := a.texts(a.Known)
-	noise := sync.OnceValue(func() []manifest.Difference {
-		again, err := a.Render(ctx)
-		if err != nil {
-			return nil
+// tryPinned is like Try, and also returns the app's pinned output.
+func (a App) tryPinned(ctx context.Context) (App, random.Side, error) {
+	var base random.Side
+	a, err := a.try(func(a App) (_ []chart.Document, err error) {
+		base, err = a.pinned(ctx, nil)
+		var known []chart.Document
+		for _, text := range base.Texts {
+			known = append(known, chart.Document{Source: text.Source, Text: text.Content})
 		}
-		found, _ := manifest.Noise(base, a.texts(again)) // without it, random output counts as a change
-		return found
+		return known, err
 	})
+	return a, base, err
+}
+
+// unused returns the keys without which the app still renders the base.
+func (a App) unused(ctx context.Context, base random.Side, keys []values.Path) (unused []values.Path) {
 	same := func(without []values.Path) bool {
-		documents, err := a.Render(ctx, without...)
-		if err != nil || slices.Equal(a.Known, documents) {
-			return err == nil
+		other, err := a.pinned(ctx, without)
+		if err != nil {
+			return false
 		}
-		differences, err := manifest.Compare(base, a.texts(documents), noise()...)
-		return err == nil && len(differences) == 0
+		equal, err := random.Equal(ctx, base, other)
+		return err == nil && equal
 	}
 	var try func(group []values.Path)
 	try = func(group []values.Path) {
@@ -67,12 +76,17 @@ func (a App) unused(ctx context.Context, keys []values.Path) (unused []values.Pa
 	return unused
 }
 
-func (a App) texts(documents []chart.Document) []manifest.Text {
-	var out []manifest.Text
-	for _, d := range documents {
-		out = append(out, manifest.Text{Source: d.Source, Content: d.Text, Namespace: a.Namespace})
+// pinned renders the app without the given keys, and with its random functions pinned.
+func (a App) pinned(ctx context.Context, without []values.Path) (side random.Side, err error) {
+	side.Render = func(ctx context.Context) (texts []manifest.Text, err error) {
+		documents, err := a.Render(ctx, without...)
+		for _, d := range documents {
+			texts = append(texts, manifest.Text{Source: d.Source, Content: d.Text, Namespace: a.Namespace})
+		}
+		return texts, err
 	}
-	return out
+	side.Output, err = random.Pinned(ctx, side.Render)
+	return side, err
 }
 
 // Confirm filters the findings about one app: of those that call a key unused, it keeps the ones that Unused confirms.

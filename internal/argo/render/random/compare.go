@@ -42,6 +42,16 @@ func Compare(ctx context.Context, before, after Side) (differences, random []man
 	return differences, unchanged(random, differences), nil
 }
 
+// Equal reports whether Compare would find no difference. It renders again only if the pinned outputs have none.
+func Equal(ctx context.Context, before, after Side) (bool, error) {
+	differences, err := manifest.Compare(before.Texts, after.Texts)
+	if err != nil || len(differences) > 0 {
+		return false, err
+	}
+	differences, _, err = Compare(ctx, before, after)
+	return err == nil && len(differences) == 0, err
+}
+
 // unchanged returns each of the random fields once, unless it is among the differences.
 func unchanged(random, differences []manifest.Difference) (out []manifest.Difference) {
 	type place struct {

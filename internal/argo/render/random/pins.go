@@ -36,10 +36,8 @@ var sprigFunctions = sync.OnceValue(sprig.TxtFuncMap)
 
 // pins holds the pinned functions of one render, which can run several charts at once.
 type pins struct {
-	seed int
-	// numbered holds the calls whose result also depends on how often they were made before.
-	numbered map[string]bool
-	used     atomic.Bool
+	options
+	used atomic.Bool
 
 	mutex sync.Mutex
 	calls map[string]int
@@ -60,7 +58,9 @@ func (p *pins) functions() template.FuncMap {
 	}
 	maps.Copy(functions, p.clockFunctions())
 	maps.Copy(functions, p.hashFunctions())
-	maps.Copy(functions, p.certificateFunctions())
+	if !p.realKeys {
+		maps.Copy(functions, p.certificateFunctions())
+	}
 	return functions
 }
 

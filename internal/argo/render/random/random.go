@@ -23,27 +23,41 @@ type Render func(ctx context.Context) ([]manifest.Text, error)
 type Output struct {
 	Texts []manifest.Text
 
-	varies   bool            // a random function was called
-	real     bool            // the functions were not pinned
-	numbered map[string]bool // see pins.numbered
+	varies  bool // a random function was called
+	real    bool // the functions were not pinned
+	options options
+}
+
+// options says how the functions of a render are pinned.
+type options struct {
+	seed int
+	// numbered holds the calls whose result also depends on how often they were made before.
+	numbered map[string]bool
+	// realKeys leaves keys and certificates unpinned, so that they have as many lines as those of a real render.
+	realKeys bool
 }
 
 // Pinned returns the output of a render whose random functions are pinned.
 func Pinned(ctx context.Context, render Render) (Output, error) {
-	out, repeated, err := pinned(ctx, render, firstSeed, nil)
+	return withoutCollisions(ctx, render, options{})
+}
+
+// withoutCollisions renders so that objects with random names have different ones, although equal calls have equal
+// results. Numbering every call would do that, but a new call would then change all later results. So only the calls
+// that cause a collision are numbered.
+func withoutCollisions(ctx context.Context, render Render, o options) (Output, error) {
+	out, repeated, err := pinned(ctx, render, o)
 	if err != nil || len(repeated) == 0 {
 		return out, err
 	}
-	// Equal calls have equal results, so two objects with random names can collide. Numbering every call would mend that,
-	// but a new call would then change all later results. So only the calls that cause a collision are numbered.
 	collisions := duplicates(out.Texts)
 	for _, call := range repeated[:min(len(repeated), maxTries)] {
 		if collisions == 0 {
 			break
 		}
-		numbered := map[string]bool{call: true}
-		maps.Copy(numbered, out.numbered)
-		other, _, err := pinned(ctx, render, firstSeed, numbered)
+		o.numbered = map[string]bool{call: true}
+		maps.Copy(o.numbered, out.options.numbered)
+		other, _, err := pinned(ctx, render, o)
 		if err != nil {
 			return Output{}, err
 		}
@@ -59,13 +73,13 @@ func Pinned(ctx context.Context, render Render) (Output, error) {
 const maxTries = 16
 
 // pinned also returns the calls that were made more than once.
-func pinned(ctx context.Context, render Render, seed int, numbered map[string]bool) (Output, []string, error) {
-	p := &pins{seed: seed, numbered: numbered, calls: map[string]int{}}
+func pinned(ctx context.Context, render Render, o options) (Output, []string, error) {
+	p := &pins{options: o, calls: map[string]int{}}
 	texts, err := render(engine.WithFunctions(ctx, p.functions()))
 	if err != nil {
 		return Output{}, nil, err
 	}
-	return Output{Texts: texts, varies: p.used.Load(), numbered: numbered}, p.repeated(), nil
+	return Output{Texts: texts, varies: p.used.Load() || o.realKeys, options: o}, p.repeated(), nil
 }
 
 // duplicates counts the objects that have the ID of an earlier one. CRDs are slow to parse, and have no random names.
@@ -105,7 +119,7 @@ func Fields(ctx context.Context, render Render, out Output) ([]manifest.Differen
 	renderings := [][]manifest.Text{out.Texts}
 	if out.real {
 		var err error
-		out, err = Pinned(ctx, render)
+		out, err = withoutCollisions(ctx, render, options{realKeys: true})
 		if err != nil {
 			return nil, fmt.Errorf("second render: %w", err)
 		}
@@ -123,7 +137,8 @@ func reseeded(ctx context.Context, render Render, out Output) ([]manifest.Text, 
 	if !out.varies {
 		return out.Texts, nil
 	}
-	second, _, err := pinned(ctx, render, secondSeed, out.numbered)
+	out.options.seed = secondSeed
+	second, _, err := pinned(ctx, render, out.options)
 	if err != nil {
 		return nil, fmt.Errorf("second render: %w", err)
 	}
