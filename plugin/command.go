@@ -90,7 +90,7 @@ func (c *command) view() view.View {
 }
 
 func (c *command) warn(format string, args ...any) {
-	fmt.Fprint(c.streams.ErrOut, fitMessage(c.streams.ErrOut, "warning: "+finding.Visible(fmt.Sprintf(format, args...))))
+	fmt.Fprint(c.streams.ErrOut, fitMessage(c.streams.ErrOut, "warning: "+escaped(fmt.Sprintf(format, args...))))
 }
 
 // logStep prints a change to the cluster immediately, so that the log of a killed run shows its progress.

@@ -4,6 +4,9 @@ import (
 	"io"
 	"regexp"
 	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // helmWarnings prints each distinct log line of Helm's library once, without the values that Helm adds in parentheses.
@@ -14,6 +17,9 @@ type helmWarnings struct {
 
 // maxHelmWarnings limits the distinct lines that are stored and printed. A broken chart can log one for each key.
 const maxHelmWarnings = 100
+
+// maxHelmWarning limits the characters of one warning. A key can have any length.
+const maxHelmWarning = 1000
 
 var quotedInBrackets = regexp.MustCompile(`(?s) \(.*\)\s*$`)
 
@@ -28,8 +34,12 @@ func (w *helmWarnings) Write(line []byte) (int, error) {
 	}
 	w.seen[text] = true
 	text = strings.TrimPrefix(strings.TrimPrefix(text, "warning: "), "Warning: ")
-	if _, err := io.WriteString(w.out, fitMessage(w.out, "warning: Helm: "+text)); err != nil {
+	if _, err := io.WriteString(w.out, fitMessage(w.out, "warning: Helm: "+phrase.Cut(escaped(text), maxHelmWarning))); err != nil {
 		return 0, err
 	}
 	return len(line), nil
 }
+
+// escaped returns a text as one line. The keys and file names in it can come from a pull request, and could otherwise
+// forge a line of the log or a command to the CI system.
+func escaped(text string) string { return strings.ReplaceAll(finding.Visible(text), "\n", `\n`) }

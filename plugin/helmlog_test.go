@@ -26,6 +26,11 @@ func TestHelmWarnings(t *testing.T) {
 		lines  []string
 		want   string
 	}{
+		"Forged": {
+			reason: "a key cannot start a line, or turn the text around",
+			lines:  []string{"warning: skipped value for probe.x\n::error::forged\r\u202e\x1b[2K: Not a table."},
+			want:   `warning: Helm: skipped value for probe.x\n::error::forged\r\u202e\x1b[2K: Not a table.` + "\n",
+		},
 		"Plain": {
 			reason: "a line without a value is shown as it is",
 			lines:  []string{"warning: skipped value for probe.sub: Not a table."},
