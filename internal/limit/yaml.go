@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	yamlv3 "go.yaml.in/yaml/v3"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 )
 
 const (
@@ -25,6 +27,11 @@ func YAML(text string) error {
 		return Errorf("YAML aliases that expand to more than %d MiB", maxAliased>>20)
 	}
 	return nil
+}
+
+// TooDeep reports whether a YAML or JSON parser gave up at its own limit of 10,000 levels. Neither has a type for that.
+func TooDeep(err error) bool {
+	return err != nil && strings.Contains(err.Error(), "exceeded max depth")
 }
 
 // mostEntries returns an upper bound for the keys and list items of the largest document. It counts the marks that can
@@ -68,7 +75,7 @@ func expandedText(text string) (size int) {
 
 // MayHaveAliases reports whether the text may contain both an anchor and an alias.
 func MayHaveAliases(text string) bool {
-	isUTF16 := strings.HasPrefix(text, "\xff\xfe") || strings.HasPrefix(text, "\xfe\xff")
+	isUTF16 := charset.IsUTF16([]byte(text[:min(len(text), 4)]))
 	return isUTF16 || mayHold(text, '&') && mayHold(text, '*')
 }
 

@@ -41,6 +41,9 @@ func (in Rendering) documents(ctx context.Context, own *chart.Chart, files map[s
 				return nil, fmt.Errorf("%w: %s: %w", ErrRender, name, err)
 			}
 			d, keep, err := document(name, text, known)
+			if limit.TooDeep(err) {
+				return nil, fmt.Errorf("%w: %s: %w", ErrRender, name, limit.Errorf("its output is nested too deeply"))
+			}
 			if err != nil {
 				return nil, fmt.Errorf("%w: %w", ErrRender, redactYAMLError(err))
 			}

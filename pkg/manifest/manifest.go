@@ -13,9 +13,12 @@ import (
 	"github.com/argoproj/gitops-engine/pkg/utils/kube"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/limit"
 )
 
-// ErrObject is wrapped by the errors for documents that are not valid Kubernetes objects.
+// ErrObject is wrapped by the errors for documents that are not valid Kubernetes objects, or that are too large or too
+// deeply nested to compare.
 var ErrObject = errors.New("not a Kubernetes resource")
 
 // Text is one rendered document.
@@ -57,7 +60,10 @@ type object struct {
 
 // parse parses a document and expands lists, as Argo CD does. The error never quotes the document.
 func parse(t Text) ([]object, error) {
-	trees, err := split(t.Content)
+	trees, err := splitWithinLimits(t.Content)
+	if errors.Is(err, limit.ErrLimit) {
+		return nil, fmt.Errorf("%s: %w: %w", t.Source, ErrObject, err)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w: invalid YAML", t.Source, ErrObject)
 	}
