@@ -11,7 +11,7 @@ import (
 
 // The bounds of one render. The largest platform chart renders about 4 MB with its CRDs.
 const (
-	maxSteps   = 5_000_000 // rounds of loops, and calls of templates and functions
+	maxSteps   = 2_000_000 // rounds of loops, and calls of templates and functions
 	maxCalls   = 1000      // templates that run inside each other; Helm has this limit for include
 	maxNesting = 50_000    // the nesting of actions in all those templates, which takes stack
 	maxActions = 100_000   // of one template
@@ -21,7 +21,7 @@ const (
 	maxMemory  = 256 << 20 // what a render holds at one time
 	maxWork    = 8 << 30   // the bytes that functions and templates have taken or produced
 
-	tplSteps = 200 // tpl copies the set of templates
+	tplSteps = 100 // tpl copies the set of templates
 )
 
 // budget counts what a render has used. After one bound is exceeded, each of its methods fails.

@@ -25,7 +25,7 @@ func (r *render) functions(ctx context.Context, major helm.Major) template.FuncM
 	for name, function := range functions {
 		functions[name] = r.guard(name, function)
 	}
-	functions[printable] = r.printable
+	functions[measure] = r.measure
 	return functions
 }
 

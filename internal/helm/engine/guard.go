@@ -149,11 +149,3 @@ func argumentSize(name string, args []any) (n int) {
 	}
 	return n
 }
-
-// printable returns its argument, or an error if that is too large to print.
-func (r *render) printable(value reflect.Value) (reflect.Value, error) {
-	if !value.IsValid() {
-		return value, nil
-	}
-	return value, r.fits(addSize(0, 0, value.Interface()))
-}

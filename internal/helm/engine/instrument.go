@@ -19,7 +19,7 @@ var (
 
 // The names of the functions that instrument adds calls of.
 const (
-	printable     = "aplPrintable"
+	measure       = "aplMeasure"
 	unorderedKeys = "aplUnorderedKeys"
 )
 
@@ -109,21 +109,30 @@ func (w *walker) walk(node parse.Node, depth int) {
 	case *parse.ChainNode:
 		w.walk(n.Node, depth+1)
 	case *parse.PipeNode:
-		for i, command := range n.Cmds {
-			for j, arg := range command.Args {
-				w.walk(arg, depth+1)
-				command.Args[j] = checkReceiver(arg)
-			}
-			switch functionOf(command) {
-			case "eq", "ne":
-				checkOperands(command)
-			case "keys":
-				if losesOrder(n.Cmds[i+1:]) {
-					command.Args[0] = parse.NewIdentifier(unorderedKeys).SetPos(command.Pos)
-				}
-			}
+		w.pipeline(n, depth)
+	}
+}
+
+func (w *walker) pipeline(n *parse.PipeNode, depth int) {
+	var commands []*parse.CommandNode
+	for i, command := range n.Cmds {
+		for j, arg := range command.Args {
+			w.walk(arg, depth+1)
+			command.Args[j] = checkEncoder(arg)
+		}
+		name := functionOf(command)
+		if name == "keys" && losesOrder(n.Cmds[i+1:]) {
+			command.Args[0] = parse.NewIdentifier(unorderedKeys).SetPos(command.Pos)
+		}
+		if (name == "eq" || name == "ne") && checkOperands(command, i > 0) && i > 0 {
+			commands = append(commands, checkCommand(command.Pos))
+		}
+		commands = append(commands, command)
+		if _, method := splitField(command.Args[0]); method == "Get" || method == "Lines" {
+			commands = append(commands, checkCommand(command.Pos)) // these copy a file
 		}
 	}
+	n.Cmds = commands
 }
 
 func (w *walker) branch(n *parse.BranchNode, depth int) {
@@ -159,64 +168,4 @@ func losesOrder(rest []*parse.CommandNode) bool {
 		}
 	}
 	return false
-}
-
-func checkCommand(at parse.Pos, args ...parse.Node) *parse.CommandNode {
-	name := parse.NewIdentifier(printable).SetPos(at)
-	return &parse.CommandNode{NodeType: parse.NodeCommand, Pos: at, Args: append([]parse.Node{name}, args...)}
-}
-
-func checked(operand parse.Node) parse.Node {
-	at := operand.Position()
-	return &parse.PipeNode{NodeType: parse.NodePipe, Pos: at, Cmds: []*parse.CommandNode{checkCommand(at, operand)}}
-}
-
-// checkOperands guards a comparison of two values that can be maps, because Go prints those in its error.
-func checkOperands(command *parse.CommandNode) {
-	operands := command.Args[1:]
-	if len(operands) <= 2 && slices.ContainsFunc(operands, isLiteral) {
-		return
-	}
-	for i, operand := range operands {
-		if !isLiteral(operand) {
-			operands[i] = checked(operand)
-		}
-	}
-}
-
-func isLiteral(node parse.Node) bool {
-	kind := node.Type()
-	return kind == parse.NodeString || kind == parse.NodeNumber || kind == parse.NodeBool || kind == parse.NodeNil
-}
-
-// checkReceiver guards the method YAML of Helm's values, which encodes them as toYaml does.
-func checkReceiver(operand parse.Node) parse.Node {
-	const method = "YAML"
-	at := operand.Position()
-	var receiver parse.Node
-	switch n := operand.(type) {
-	case *parse.FieldNode:
-		if last := len(n.Ident) - 1; n.Ident[last] == method {
-			receiver = fields(&parse.DotNode{NodeType: parse.NodeDot, Pos: at}, n.Ident[:last])
-		}
-	case *parse.VariableNode:
-		if last := len(n.Ident) - 1; n.Ident[last] == method {
-			receiver = &parse.VariableNode{NodeType: parse.NodeVariable, Pos: at, Ident: n.Ident[:last]}
-		}
-	case *parse.ChainNode:
-		if last := len(n.Field) - 1; n.Field[last] == method {
-			receiver = fields(n.Node, n.Field[:last])
-		}
-	}
-	if receiver == nil {
-		return operand
-	}
-	return fields(checked(receiver), []string{method})
-}
-
-func fields(of parse.Node, names []string) parse.Node {
-	if len(names) == 0 {
-		return of
-	}
-	return &parse.ChainNode{NodeType: parse.NodeChain, Pos: of.Position(), Node: of, Field: names}
 }

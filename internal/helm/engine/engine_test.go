@@ -1,0 +1,43 @@
+package engine_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+	"text/template"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
+	"github.com/kubectl-apl/kubectl-apl/internal/limit"
+)
+
+func file(text string) engine.File { return engine.File{Text: text, Scope: func() any { return nil }} }
+
+func TestATemplateStopsWithItsContext(t *testing.T) {
+	errLate := errors.New("late")
+	ctx, cancel := context.WithCancelCause(t.Context())
+	defer cancel(nil)
+	rounds := 0
+	ctx = engine.WithFunctions(ctx, template.FuncMap{"hello": func() string {
+		rounds++
+		cancel(errLate)
+		return ""
+	}})
+	_, err := engine.Render(ctx, helm.V3, map[string]engine.File{"a": file("{{ range 1000 }}{{ hello }}{{ end }}")})
+	if !errors.Is(err, errLate) || rounds != 1 {
+		t.Errorf("got %v after %d rounds", err, rounds)
+	}
+}
+
+func TestTheOutputOfAllFilesIsLimited(t *testing.T) {
+	files := map[string]engine.File{}
+	for i := range 10 {
+		files[fmt.Sprint(i)] = file(`{{ repeat 10000000 "x" }}`)
+	}
+	_, err := engine.Render(t.Context(), helm.V3, files)
+	if !errors.Is(err, limit.ErrLimit) || !strings.Contains(err.Error(), "MiB of output") {
+		t.Errorf("got %v", err)
+	}
+}
