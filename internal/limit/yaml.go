@@ -20,8 +20,10 @@ const (
 // YAML returns an error if a parser would need too much memory for a text of YAML or JSON documents. It takes linear
 // time, and does not check the syntax.
 func YAML(text string) error {
-	if len(text) > maxEntries && mostEntries(text) > maxEntries {
-		return Errorf("a document of more than %d keys and list items", maxEntries)
+	if len(text) > maxEntries {
+		if _, most := Entries(text); most > maxEntries {
+			return Errorf("a document of more than %d keys and list items", maxEntries)
+		}
 	}
 	if MayHaveAliases(text) && expandedText(text) > len(text)+maxAliased {
 		return Errorf("YAML aliases that expand to more than %d MiB", maxAliased>>20)
@@ -34,26 +36,26 @@ func TooDeep(err error) bool {
 	return err != nil && strings.Contains(err.Error(), "exceeded max depth")
 }
 
-// mostEntries returns an upper bound for the keys and list items of the largest document. It counts the marks that can
-// introduce one, also inside strings.
-func mostEntries(text string) (most int) {
-	entries := 0
+// Entries returns upper bounds for the keys and list items of all documents in a text, and of the largest one. It counts
+// the marks that can introduce one, also inside strings.
+func Entries(text string) (all, most int) {
+	before := 0 // the entries of earlier documents
 	for i := 0; i+1 < len(text); i++ {
 		switch next := text[i+1]; text[i] {
 		case ',', '[', '{':
-			entries++
+			all++
 		case ':', '-', '?':
 			if next <= ' ' || next > '~' {
-				entries++
+				all++
 			}
 		case '\n':
 			if strings.HasPrefix(text[i:], "\n---\n") {
-				entries = 0
+				most = max(most, all-before)
+				before = all
 			}
 		}
-		most = max(most, entries)
 	}
-	return most
+	return all, max(most, all-before)
 }
 
 // expandedText returns the size of all documents with their aliases expanded, or an upper bound if one is invalid.

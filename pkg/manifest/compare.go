@@ -52,6 +52,9 @@ type Difference struct {
 // sides, so other items of the same list and other lines of the same string are still compared. Objects with random
 // names are paired by template, kind and order.
 //
+// Objects that would take the engine seconds, such as a Pod with thousands of variables, are compared without it. A field
+// that one side leaves to its default is then a difference.
+//
 // The error wraps ErrObject if a document is not a Kubernetes object.
 func Compare(before, after []Text, noise ...Difference) ([]Difference, error) {
 	before, after = withoutEqual(before, after)
@@ -68,8 +71,10 @@ func Compare(before, after []Text, noise ...Difference) ([]Difference, error) {
 	pairs, removed, added := pair(a, b)
 	more, removed, added := pairRenamed(removed, added, noise)
 	var out []Difference
+	var spent effort
+	fields := randomFields(noise)
 	for _, p := range append(pairs, more...) {
-		differences, err := p.compare(noise)
+		differences, err := p.compare(fields[p.id], &spent)
 		if err != nil {
 			return nil, err
 		}
@@ -141,6 +146,9 @@ func inferNamespaces(list, other []object) {
 }
 
 func parseAll(texts []Text) ([]object, error) {
+	if err := checkEntries(texts); err != nil {
+		return nil, err
+	}
 	var out []object
 	for _, t := range texts {
 		objects, err := parse(t)
@@ -148,6 +156,9 @@ func parseAll(texts []Text) ([]object, error) {
 			return nil, err
 		}
 		out = append(out, objects...)
+		if len(out) > maxObjects {
+			return nil, tooLarge(t, maxObjects, "objects")
+		}
 	}
 	return out, nil
 }

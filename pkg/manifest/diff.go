@@ -21,8 +21,8 @@ type objectPair struct {
 	renamed       bool // the name changes on every render
 }
 
-// compare returns the fields that differ, except for the random fields in the noise list.
-func (c objectPair) compare(noise []Difference) ([]Difference, error) {
+// compare returns the fields that differ, except for the given random fields.
+func (c objectPair) compare(noise []Difference, spent *effort) ([]Difference, error) {
 	fail := func(err error) ([]Difference, error) {
 		return nil, fmt.Errorf("%s: compare %s: %w", c.before.source, c.id, err)
 	}
@@ -37,28 +37,34 @@ func (c objectPair) compare(noise []Difference) ([]Difference, error) {
 	if err != nil {
 		return fail(err)
 	}
-	for _, n := range c.ownNoise(noise) {
+	for _, n := range slices.Concat(c.randomName(), noise) {
 		n.blank(before.Object)
 		n.blank(after.Object)
 	}
-	forward, err := normalised(after, before)
-	if err != nil {
-		return fail(err)
-	}
-	backward, err := normalised(before, after)
-	if err != nil {
-		return fail(err)
-	}
-	modified := forward.modified || backward.modified || before.GetAPIVersion() != after.GetAPIVersion()
-	a, b := forward.live, backward.live
+	a, b := before.Object, after.Object
 	var paths []values.Path
-	if modified {
-		paths = values.Differences(a, b, maxPaths)
-	} else {
-		a, b = before.Object, after.Object
-		if paths = missedByEngine(a, b); len(paths) == 0 {
-			return nil, nil
+	modified := false
+	if spent.allows(c) {
+		forward, err := normalised(after, before)
+		if err != nil {
+			return fail(err)
 		}
+		backward, err := normalised(before, after)
+		if err != nil {
+			return fail(err)
+		}
+		modified = forward.modified || backward.modified || before.GetAPIVersion() != after.GetAPIVersion()
+		if modified {
+			a, b = forward.live, backward.live
+			paths = values.Differences(a, b, maxPaths)
+		} else {
+			paths = missedByEngine(a, b)
+		}
+	} else {
+		paths = values.Differences(a, b, maxPaths)
+	}
+	if !modified && len(paths) == 0 {
+		return nil, nil
 	}
 	var out []Difference
 	for _, path := range paths {
@@ -110,17 +116,23 @@ func missedByEngine(before, after map[string]any) []values.Path {
 	})
 }
 
-// ownNoise returns the random fields that belong to this object.
-func (c objectPair) ownNoise(noise []Difference) []Difference {
+// randomName returns the fields of the object's name, if that is random.
+func (c objectPair) randomName() []Difference {
 	var out []Difference
 	if c.renamed {
 		for _, key := range []string{"name", "generateName"} {
 			out = append(out, Difference{Object: c.id, Path: values.Path{}.Key("metadata").Key(key)})
 		}
 	}
+	return out
+}
+
+// randomFields returns the random fields of each object.
+func randomFields(noise []Difference) map[ID][]Difference {
+	out := map[ID][]Difference{}
 	for _, n := range noise {
-		if n.Change == Changed && n.Object == c.id && len(n.Path) > 0 {
-			out = append(out, n)
+		if n.Change == Changed && len(n.Path) > 0 {
+			out[n.Object] = append(out[n.Object], n)
 		}
 	}
 	return out

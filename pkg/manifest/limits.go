@@ -1,14 +1,38 @@
 package manifest
 
 import (
+	"fmt"
+
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
 )
 
-// maxDepth limits the nesting of maps and lists, because a comparison takes more than quadratic time in it. An
-// Application can embed values of 128 levels, and the schemas of CRDs have fewer than that.
-const maxDepth = 200
+const (
+	// maxDepth limits the nesting of maps and lists. An Application can embed values of 128 levels, and the schemas of CRDs
+	// have fewer than that.
+	maxDepth = 200
+	// maxEntries limits the keys and list items of a rendering. That is about 40 MB of CRDs.
+	maxEntries = 1_000_000
+	maxObjects = 20_000 // of a rendering
+)
+
+func tooLarge(t Text, most int, what string) error {
+	return fmt.Errorf("%s: %w: %w", t.Source, ErrObject, limit.Errorf("the manifests have more than %d %s", most, what))
+}
+
+// checkEntries returns an error if a rendering is too large to hold in memory once it is parsed.
+func checkEntries(texts []Text) error {
+	total := 0
+	for _, t := range texts {
+		entries, _ := limit.Entries(t.Content)
+		total += entries
+		if total > maxEntries {
+			return tooLarge(t, maxEntries, "keys and list items")
+		}
+	}
+	return nil
+}
 
 // splitWithinLimits is like split, but refuses in linear time what would take too long to parse or compare.
 func splitWithinLimits(content string) ([]*unstructured.Unstructured, error) {

@@ -127,31 +127,47 @@ func (d Difference) overlaps(other Difference) bool {
 
 // pairRenamed pairs the remaining objects that have random names, by template, kind and order.
 func pairRenamed(a, b []object, noise []Difference) (pairs []objectPair, restA, restB []object) {
-	random := func(o object) bool {
-		return slices.ContainsFunc(noise, func(n Difference) bool {
-			id := n.Object
-			id.Name = n.name
-			return n.Change == Renamed && n.Source == o.source && id == o.id
-		})
+	type place struct {
+		source string
+		id     ID
 	}
-	seen := map[string]int{}
+	random := map[place]bool{}
+	for _, n := range noise {
+		if n.Change == Renamed {
+			random[place{n.Source, ID{n.Object.Group, n.Object.Kind, n.Object.Namespace, n.name}}] = true
+		}
+	}
+	unnamed := func(o object) place { return place{o.source, ID{o.id.Group, o.id.Kind, o.id.Namespace, ""}} }
+	open := map[place][]int{}
+	for i, o := range b {
+		if random[place{o.source, o.id}] {
+			open[unnamed(o)] = append(open[unnamed(o)], i)
+		}
+	}
+	used := make([]bool, len(b))
+	seen := map[place]int{}
 	for _, old := range a {
-		i := slices.IndexFunc(b, func(o object) bool {
-			return o.source == old.source && o.id.Kind == old.id.Kind && o.id.Group == old.id.Group && o.id.Namespace == old.id.Namespace && random(o)
-		})
-		if i < 0 || !random(old) {
+		candidates := open[unnamed(old)]
+		if len(candidates) == 0 || !random[place{old.source, old.id}] {
 			restA = append(restA, old)
 			continue
 		}
+		open[unnamed(old)] = candidates[1:]
+		used[candidates[0]] = true
 		// Number the objects of each template and kind. Unlike the name, the number is the same in every comparison.
-		id, place := old.id, old.source+"\x00"+old.id.Group+"\x00"+old.id.Kind
-		seen[place]++
+		kind := place{old.source, ID{Group: old.id.Group, Kind: old.id.Kind}}
+		seen[kind]++
+		id := old.id
 		id.Name = "*"
-		if n := seen[place]; n > 1 {
+		if n := seen[kind]; n > 1 {
 			id.Name += strconv.Itoa(n)
 		}
-		pairs = append(pairs, objectPair{id: id, before: old, after: b[i], renamed: true})
-		b = slices.Delete(slices.Clone(b), i, i+1)
+		pairs = append(pairs, objectPair{id: id, before: old, after: b[candidates[0]], renamed: true})
 	}
-	return pairs, restA, b
+	for i, o := range b {
+		if !used[i] {
+			restB = append(restB, o)
+		}
+	}
+	return pairs, restA, restB
 }

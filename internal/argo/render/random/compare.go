@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // Side is a render and its output from Pinned.
@@ -59,9 +60,10 @@ func unchanged(random, differences []manifest.Difference) (out []manifest.Differ
 		source, path string
 	}
 	seen := map[place]bool{}
+	changed := placesOf(differences)
 	for _, r := range random {
 		at := place{r.Object, r.Source, r.Path.String()}
-		if !seen[at] && !covers(differences, r) {
+		if !seen[at] && !changed.cover(r) {
 			out = append(out, r)
 		}
 		seen[at] = true
@@ -73,13 +75,20 @@ func unchanged(random, differences []manifest.Difference) (out []manifest.Differ
 // withHidden adds the differences that only the second seed shows. An object with a random name has another name with
 // that seed, so its differences are added only if its template has none yet.
 func withHidden(differences, hidden, random []manifest.Difference) []manifest.Difference {
-	found := slices.Clone(differences)
+	type template struct{ source, kind string }
+	renamed, differs := map[template]bool{}, map[template]bool{}
+	for _, r := range random {
+		if r.Change == manifest.Renamed {
+			renamed[template{r.Source, r.Object.Kind}] = true
+		}
+	}
+	for _, d := range differences {
+		differs[template{d.Source, d.Object.Kind}] = true
+	}
+	found := placesOf(differences)
 	for _, d := range hidden {
-		renamed := slices.ContainsFunc(random, func(r manifest.Difference) bool {
-			return r.Change == manifest.Renamed && r.Source == d.Source && r.Object.Kind == d.Object.Kind
-		})
-		known := slices.ContainsFunc(found, func(x manifest.Difference) bool { return x.Source == d.Source })
-		if !covers(found, d) && (!renamed || !known) {
+		of := template{d.Source, d.Object.Kind}
+		if !found.cover(d) && (!renamed[of] || !differs[of]) {
 			differences = append(differences, d)
 		}
 	}
@@ -91,9 +100,18 @@ func byPlace(a, b manifest.Difference) int {
 	return cmp.Or(cmp.Compare(a.Object.String(), b.Object.String()), a.Path.Compare(b.Path))
 }
 
-// covers reports whether one of the differences is at, above or below the place of d.
-func covers(differences []manifest.Difference, d manifest.Difference) bool {
-	return slices.ContainsFunc(differences, func(x manifest.Difference) bool {
-		return x.Object == d.Object && (x.Path.HasPrefix(d.Path) || d.Path.HasPrefix(x.Path))
-	})
+// places holds the paths of differences by object.
+type places map[manifest.ID][]values.Path
+
+func placesOf(differences []manifest.Difference) places {
+	out := places{}
+	for _, d := range differences {
+		out[d.Object] = append(out[d.Object], d.Path)
+	}
+	return out
+}
+
+// cover reports whether one of the places is at, above or below that of d.
+func (p places) cover(d manifest.Difference) bool {
+	return slices.ContainsFunc(p[d.Object], func(at values.Path) bool { return at.HasPrefix(d.Path) || d.Path.HasPrefix(at) })
 }

@@ -58,7 +58,7 @@ func side(t *testing.T, template string) random.Side {
 	return random.Side{Render: render, Output: out}
 }
 
-func places(differences []manifest.Difference) (out []string) {
+func pathsOf(differences []manifest.Difference) (out []string) {
 	for _, d := range differences {
 		out = append(out, string(d.Change)+" "+d.Path.String())
 	}
@@ -132,7 +132,7 @@ func TestEachFunctionIsPinnedInItsShape(t *testing.T) {
 				if err != nil || len(fields) == 0 {
 					t.Fatalf("got %v, %v", fields, err)
 				}
-				for _, place := range places(fields) {
+				for _, place := range pathsOf(fields) {
 					if place != "changed data.a" {
 						t.Errorf("%s is called random", place)
 					}
@@ -188,7 +188,7 @@ func TestCompare(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if diff := cmp.Diff([][]string{c.differ, c.random}, [][]string{places(differences), places(fields)}); diff != "" {
+			if diff := cmp.Diff([][]string{c.differ, c.random}, [][]string{pathsOf(differences), pathsOf(fields)}); diff != "" {
 				t.Errorf("differences and random fields (-want +got)\n%s", diff)
 			}
 		})
