@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -15,8 +16,8 @@ type Side struct {
 	Output
 }
 
-// Compare returns the differences between two sides, and the fields and names that are random on either and do not
-// differ. Unlike manifest.Compare of the two outputs, it also looks with the second seed. So it finds a fixed value that
+// Compare returns the differences between two sides, and the fields and names that are random on either and have not
+// changed. Unlike manifest.Compare of the two outputs, it also looks with the second seed. So it finds a fixed value that
 // equals the pinned one, and a change in a branch that the first seed does not take.
 func Compare(ctx context.Context, before, after Side) (differences, random []manifest.Difference, err error) {
 	differences, err = manifest.Compare(before.Texts, after.Texts)
@@ -40,8 +41,57 @@ func Compare(ctx context.Context, before, after Side) (differences, random []man
 		return nil, nil, err
 	}
 	differences = withHidden(differences, hidden, random)
-	return differences, unchanged(random, differences), nil
+	if len(differences) == 0 || len(random) > maxBlanked {
+		return differences, unchanged(random, differences), nil
+	}
+	// With different seeds, the sides differ in all that is random, as two real renders do.
+	blanked, err := manifest.Compare(before.Texts, seconds[1], random...)
+	if err != nil {
+		return nil, nil, err
+	}
+	inRandom := blank(differences, blanked)
+	return differences, unchanged(random, inRandom), nil
 }
+
+// maxBlanked limits the random fields and lines that are taken out of differences. Each line takes a pass over its text.
+const maxBlanked = 1000
+
+// blank replaces each difference with its form in blanked, which has no random lines, items or names. It returns those
+// that have no such form, because they are in a random part.
+func blank(differences, blanked []manifest.Difference) (inRandom []manifest.Difference) {
+	forms := map[place][]manifest.Difference{}
+	for _, d := range blanked {
+		at := placeOf(d)
+		if strings.HasPrefix(at.object.Name, anyName) {
+			at.object.Name = anyName
+		}
+		forms[at] = append(forms[at], d)
+	}
+	for i, d := range differences {
+		at := placeOf(d)
+		if len(forms[at]) == 0 {
+			at.object.Name = anyName
+		}
+		if len(forms[at]) == 0 || forms[at][0].Change != d.Change {
+			inRandom = append(inRandom, d)
+			continue
+		}
+		differences[i] = forms[at][0]
+		forms[at] = forms[at][1:]
+	}
+	slices.SortStableFunc(differences, byPlace)
+	return inRandom
+}
+
+// anyName is how a manifest.Difference starts a random name.
+const anyName = "*"
+
+type place struct {
+	object       manifest.ID
+	source, path string
+}
+
+func placeOf(d manifest.Difference) place { return place{d.Object, d.Source, d.Path.String()} }
 
 // Equal reports whether Compare would find no difference. It renders again only if the pinned outputs have none.
 func Equal(ctx context.Context, before, after Side) (bool, error) {
@@ -55,14 +105,10 @@ func Equal(ctx context.Context, before, after Side) (bool, error) {
 
 // unchanged returns each of the random fields once, unless it is among the differences.
 func unchanged(random, differences []manifest.Difference) (out []manifest.Difference) {
-	type place struct {
-		object       manifest.ID
-		source, path string
-	}
 	seen := map[place]bool{}
 	changed := placesOf(differences)
 	for _, r := range random {
-		at := place{r.Object, r.Source, r.Path.String()}
+		at := placeOf(r)
 		if !seen[at] && !changed.cover(r) {
 			out = append(out, r)
 		}
