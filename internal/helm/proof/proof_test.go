@@ -89,6 +89,16 @@ func TestRandomBesideAChange(t *testing.T) {
 	}
 }
 
+func TestAHashOfOtherValuesDiffers(t *testing.T) {
+	loaded := configMap(t, helm.V3, `{{ htpasswd "ann" .Values.password }}`, "")
+	paths, random := changed(t,
+		side(loaded, "web", map[string]any{"real": "a", "password": "one"}),
+		side(loaded, "web", map[string]any{"real": "a", "password": "two"}))
+	if diff := cmp.Diff([]string{"data.other"}, paths); diff != "" || len(random) > 0 {
+		t.Errorf("random are %q; (-want +got)\n%s", random, diff)
+	}
+}
+
 func TestAnotherReleaseNameIsNotRandom(t *testing.T) {
 	loaded, values := configMap(t, helm.V3, "{{ uuidv4 }}", ""), map[string]any{"real": "a"}
 	paths, _ := changed(t, side(loaded, "old", values), side(loaded, "new", values))
