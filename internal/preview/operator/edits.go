@@ -2,6 +2,7 @@ package operator
 
 import (
 	"math"
+	"path"
 	"slices"
 	"strings"
 
@@ -63,7 +64,7 @@ func (s *side) lines(name string) func(values.Path) int {
 
 // Setting returns the place of the edited setting behind a changed managed value of an Application. Helmfile does not
 // tell, so this is the edit that has the same value and the most similar key, or else the only edit that can be the
-// cause. The line is 0 if only the file is certain, and the file is "" if several can be the cause.
+// cause. If several can, it is the file or folder that has them all, without a line. The file is "" if none can.
 func (r *Result) Setting(application string, at values.Path) (file string, line int) {
 	pair, computed := r.computed[application]
 	before, _ := values.Lookup(pair.before, at)
@@ -81,10 +82,16 @@ func (r *Result) Setting(application string, at values.Path) (file string, line 
 		return "", 0
 	case len(others) == 1:
 		return others[0].file, others[0].line
-	case others[0].file == others[len(others)-1].file:
-		return others[0].file, 0
 	}
-	return "", 0
+	return commonPath(others[0].file, others[len(others)-1].file), 0
+}
+
+// commonPath returns a file if both names are equal, or else the folder that has both.
+func commonPath(first, last string) string {
+	for first != last && first != "." && !strings.HasPrefix(last, first+"/") {
+		first = path.Dir(first)
+	}
+	return first
 }
 
 // Computes reports whether helmfile gave the values of an Application.

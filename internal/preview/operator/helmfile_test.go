@@ -149,8 +149,8 @@ func TestSetting(t *testing.T) {
 		"the only edited file": {
 			files{harborSettings: spec("enabled: true", "database: big", "memory: 2Gi")}, "harbor-harbor-otomi-db", "name", harborSettings + ":0",
 		},
-		"no guess among several files": {
-			files{harborSettings: spec("enabled: true", "memory: 1Gi", "database: big"), "env/apps/loki.yaml": spec("a: b")}, "harbor-harbor-otomi-db", "name", ":0",
+		"the folder of several files": {
+			files{harborSettings: spec("enabled: true", "memory: 1Gi", "database: big"), "env/apps/loki.yaml": spec("a: b")}, "harbor-harbor-otomi-db", "name", "env/apps:0",
 		},
 		"a value that the platform does not change": {
 			files{harborSettings: spec("enabled: true", "memory: 2Gi")}, "harbor-harbor", "own", ":0",
