@@ -1,27 +1,54 @@
 package proof
 
 import (
+	"context"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // maxDifferences is the most differences that a Result lists. The same limit applies to its random fields.
 const maxDifferences = 50
 
-// masker returns a masker for the objects, which knows the literal secrets in the values of both sides.
-func (c Comparison) masker() *mask.Masker {
-	m := mask.New(c.Detector)
+// masker knows the secrets of both sides, and the fields that they are written to.
+type masker struct {
+	*mask.Masker
+	fields marker.Fields
+}
+
+// newMasker returns a masker for the differences. It knows the literal secrets in the values, and all that the
+// differences could show of what reaches a Secret.
+func (c Comparison) newMasker(ctx context.Context, differences []manifest.Difference) masker {
+	m := masker{Masker: mask.New(c.Detector), fields: marker.Fields{}}
 	m.AddTexts(c.Detector.Texts(append([]map[string]any{c.Before.Values, c.After.Values}, c.Layers...)...))
+	if len(differences) == 0 {
+		return m
+	}
+	shown := &marker.Shown{}
+	for _, x := range differences[:min(len(differences), maxDifferences)] {
+		shown.AddName(x.Object.String() + " " + x.Path.String())
+		shown.AddValue([]any{x.Before, x.After})
+	}
+	changed := values.Differences(c.Before.Values, c.After.Values, math.MaxInt)
+	var texts []string
+	for _, side := range []Side{c.Before, c.After} {
+		found, fields := side.Secrets(ctx, changed, shown)
+		texts = append(texts, found...)
+		m.fields.Add(fields)
+	}
+	m.Contents = mask.NewContents(texts)
 	return m
 }
 
 // maskedDifferences converts differences for display: masked, shortened and limited in number.
-func maskedDifferences(differences []manifest.Difference, m *mask.Masker) []Difference {
+func maskedDifferences(differences []manifest.Difference, m masker) []Difference {
 	var out []Difference
 	for i, x := range differences {
 		if i == maxDifferences {
@@ -34,7 +61,7 @@ func maskedDifferences(differences []manifest.Difference, m *mask.Masker) []Diff
 		case x.Secret:
 			shown.Before, shown.After = redact.Mask, redact.Mask
 		default:
-			shown.Before, shown.After = m.Pair(x.Path, x.Before, x.After)
+			shown.Before, shown.After = m.Pair(x.Path, m.fields.Conceal(x.Object, x.Path, x.Before), m.fields.Conceal(x.Object, x.Path, x.After))
 		}
 		out = append(out, shown)
 	}
@@ -42,13 +69,13 @@ func maskedDifferences(differences []manifest.Difference, m *mask.Masker) []Diff
 }
 
 // maskedField names the object and the path of a difference.
-func maskedField(x manifest.Difference, m *mask.Masker) string {
+func maskedField(x manifest.Difference, m masker) string {
 	return strings.TrimSpace(m.Hide(x.Object.String()) + " " + m.PathText(x.Path))
 }
 
 // randomFields lists the fields that differ between renders of the same values. Its input must be sorted by object and
 // path.
-func randomFields(noise []manifest.Difference, m *mask.Masker) []string {
+func randomFields(noise []manifest.Difference, m masker) []string {
 	var out []string
 	for _, n := range noise {
 		out = append(out, maskedField(n, m))

@@ -126,17 +126,17 @@ func (c Comparison) Run(ctx context.Context) (Result, error) {
 	if len(differences)+len(noise) == 0 {
 		return r, nil
 	}
-	masker := c.masker()
+	m := c.newMasker(ctx, differences)
 	for _, x := range differences {
 		if x.Immutable {
-			r.Immutable = append(r.Immutable, maskedField(x, masker))
+			r.Immutable = append(r.Immutable, maskedField(x, m))
 		}
 		if x.Breaking != "" {
 			r.Breaking = append(r.Breaking, x.Object.String()+": "+x.Breaking)
 		}
 	}
-	r.Count, r.Differences = len(differences), maskedDifferences(differences, masker)
-	r.Random = randomFields(noise, masker)
+	r.Count, r.Differences = len(differences), maskedDifferences(differences, m)
+	r.Random = randomFields(noise, m)
 	return r, nil
 }
 

@@ -106,3 +106,23 @@ func TestAnotherReleaseNameIsNotRandom(t *testing.T) {
 		t.Errorf("(-want +got)\n%s", diff)
 	}
 }
+
+func TestRunMasksWhatReachesASecret(t *testing.T) {
+	const template = "{{ .Values.word | upper }}'\n---\napiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringData:\n  a: '{{ .Values.word | sha1sum }}"
+	c := configMap(t, helm.V3, template, "")
+	r, err := proof.Comparison{
+		Before:   side(c, "web", map[string]any{"real": "one", "word": "walnut"}),
+		After:    side(c, "web", map[string]any{"real": "two", "word": "ferry"}),
+		Detector: secret.New(),
+	}.Run(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got []string
+	for _, d := range r.Differences {
+		got = append(got, d.Path+" "+d.Before+" "+d.After)
+	}
+	if diff := cmp.Diff([]string{"data.other *** ***", `data.real "one-web" "two-web"`, "data.a *** ***"}, got); diff != "" {
+		t.Error(diff)
+	}
+}

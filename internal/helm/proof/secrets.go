@@ -1,0 +1,49 @@
+package proof
+
+import (
+	"context"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render/random"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Secrets renders the side again to find what is in its Secrets. It returns their entries, and those of the changed or
+// shown values that reach one. It also returns the fields that these values are written to. A side that does not render
+// has none.
+func (s Side) Secrets(ctx context.Context, changed []values.Path, shown *marker.Shown) (texts []string, fields marker.Fields) {
+	fields = marker.Fields{}
+	for _, other := range s.More {
+		moreTexts, moreFields := other.Secrets(ctx, nil, shown)
+		texts = append(texts, moreTexts...)
+		fields.Add(moreFields)
+	}
+	s.More = nil
+	s.SkipSchema = true
+	release := marker.Release{Supplied: s.Values, Render: s.renderWith}
+	var err error
+	release.Rendered, err = s.renderWith(ctx, s.Values)
+	if err != nil {
+		return texts, fields
+	}
+	data := marker.Data(release.Rendered)
+	texts = append(texts, data...)
+	if s.Chart == nil || len(data) == 0 {
+		return texts, fields
+	}
+	release.Effective, _ = s.Chart.Effective(s.Values) // The render has coalesced the same values.
+	secrets := release.Secrets(ctx, release.Exposed(changed, shown))
+	fields.Add(release.Fields(ctx, secrets))
+	return append(texts, marker.Texts(secrets)...), fields
+}
+
+func (s Side) renderWith(ctx context.Context, supplied map[string]any) ([]manifest.Text, error) {
+	s.Values = supplied
+	output, err := random.Pinned(ctx, func(ctx context.Context) ([]manifest.Text, error) {
+		documents, err := s.render(ctx)
+		texts, _ := Applied(documents, s.Namespace)
+		return texts, err
+	})
+	return output.Texts, err
+}
