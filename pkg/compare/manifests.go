@@ -7,7 +7,10 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -77,9 +80,17 @@ func (c *Manifests) app(ctx context.Context, repo inventory.App, application *ar
 		o.ignored = append(o.ignored, rule)
 	}
 	silent := &appReader{Comparer: c.Comparer, id: repo.ID}
+	liveValues := rendering.Values
 	if doc, err := silent.live(ctx, application); err == nil && doc != nil {
+		liveValues = doc.Values
 		o.texts = append(o.texts, c.Detector.Texts(doc.Values)...)
 	}
+	o.masker = sync.OnceValue(func() *mask.Masker {
+		m := mask.New(c.Detector)
+		m.AddTexts(o.texts)
+		m.Contents = secretContents(ctx, proof.Side{Chart: loaded, Rendering: rendering}, liveValues)
+		return m
+	})
 	err = o.app(ctx, &out, r, rendered)
 	return out, err
 }

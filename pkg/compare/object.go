@@ -8,7 +8,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
-	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -24,13 +23,16 @@ type Object struct {
 }
 
 // object compares two versions of an object, and returns nil if they are equal. A nil version means that the object is
-// absent. The result masks the secrets that the detector finds, and every occurrence of the given secret texts.
-func (c *Comparer) object(id manifest.ID, live, repo map[string]any, known secret.Texts) *Object {
+// absent. The result masks the secrets that the detector finds, and those of the app's masker, which may be nil.
+func (c *Comparer) object(id manifest.ID, live, repo map[string]any, ofApp func() *mask.Masker) *Object {
 	if live != nil && repo != nil && values.Equal(live, repo) {
 		return nil
 	}
-	m := mask.New(c.Detector, live, repo)
-	m.AddTexts(known)
+	m := mask.New(c.Detector)
+	if ofApp != nil {
+		m = ofApp()
+	}
+	m = m.For(live, repo)
 	for _, tree := range []map[string]any{live, repo} {
 		for _, path := range manifest.SecretFields(tree) {
 			m.Add(m.Path(path))

@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -40,6 +41,8 @@ type objectComparer struct {
 	ignored []*manifest.Ignore
 	// texts are the secrets in the values. Templates can copy them into any field.
 	texts secret.Texts
+	// masker also knows what reaches a Secret. Finding that takes renders, so it waits for the first object that differs.
+	masker func() *mask.Masker
 }
 
 // outcome is the result of comparing one object. If both sides are equal, only id is set.
@@ -116,7 +119,7 @@ func (o *objectComparer) compareObject(ctx context.Context, r manifest.Object) (
 	found, err := o.Cluster.Live(ctx, r.Tree)
 	switch {
 	case errors.Is(err, cluster.ErrNotFound):
-		return o.object(r.ID, nil, manifest.Plain(r.Tree), o.texts), nil
+		return o.object(r.ID, nil, manifest.Plain(r.Tree), o.masker), nil
 	case err != nil:
 		return nil, err
 	}
@@ -126,7 +129,7 @@ func (o *objectComparer) compareObject(ctx context.Context, r manifest.Object) (
 		if err != nil {
 			return nil, err
 		}
-		return o.object(r.ID, before, after, o.texts), nil
+		return o.object(r.ID, before, after, o.masker), nil
 	}
 	if !o.ServerSide {
 		return predicted()
@@ -141,7 +144,7 @@ func (o *objectComparer) compareObject(ctx context.Context, r manifest.Object) (
 		return nil, err
 	}
 	before, after := left.Served(applied, found)
-	return o.object(r.ID, before, after, o.texts), nil
+	return o.object(r.ID, before, after, o.masker), nil
 }
 
 // withInstanceLabel returns a copy of the rendered object with the live object's tracking label, which Argo CD adds

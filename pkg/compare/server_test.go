@@ -45,12 +45,12 @@ spec: {selector: {app: web}, ports: [{port: 80}]}
 apiVersion: v1
 kind: Secret
 metadata: {name: web}
-stringData: {login: {{ .Values.password }}, token: {{ randAlphaNum 20 }}}
+stringData: {login: {{ .Values.password }}{{ with .Values.word }}{{ sha1sum . }}{{ end }}, token: {{ randAlphaNum 20 }}}
 ---
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: web}
-data: {url: "web?key={{ .Values.password }}", day: "{{ .Values.tag }}"}
+data: {url: "web?key={{ .Values.password }}", day: "{{ .Values.tag }}" {{- with .Values.word }}, word: {{ . }}{{ end }}}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -302,7 +302,12 @@ func TestObjects(t *testing.T) {
 			if relabelled, texts := o.run(t, c, "", before+"chart: 2\n", serverSide); len(relabelled.Objects) != 1 || !relabelled.Objects[0].Relabelled() || len(texts) > 0 {
 				t.Errorf("another version of the chart in a label alone: %v %v", changes(relabelled), texts)
 			}
-			shown, err := json.Marshal(got)
+			hashed, hashedTexts := o.run(t, c, "", before+"word: walnut\n", serverSide)
+			if !slices.ContainsFunc(changes(hashed), func(line string) bool { return strings.Contains(line, "data.word") }) {
+				t.Errorf("a value that is hashed into a Secret changes the ConfigMap too: %v", changes(hashed))
+			}
+			texts = append(texts, hashedTexts...)
+			shown, err := json.Marshal([]compare.App{got, hashed})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -310,7 +315,7 @@ func TestObjects(t *testing.T) {
 			for _, text := range texts {
 				all += text.Live + text.Repo
 			}
-			for _, secret := range []string{"Zq8", "Zq9", "WnE4", "WnE5"} { // in base64 too
+			for _, secret := range []string{"walnut", "Zq8", "Zq9", "WnE4", "WnE5"} { // in base64 too
 				if strings.Contains(all, secret) {
 					t.Errorf("%s is shown", secret)
 				}

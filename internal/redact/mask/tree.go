@@ -1,6 +1,8 @@
 package mask
 
 import (
+	"slices"
+
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -42,7 +44,7 @@ type counterpart struct {
 // masked returns a copy of v with its secrets masked. A changed secret is replaced by other.mark. A secret is unchanged
 // if the counterpart has an equal value at this path. If the counterpart lacks the path, any equal secret in it counts.
 func (m *Masker) masked(path values.Path, v any, other counterpart) any {
-	if m.isSecret(path, v) {
+	if m.isSecret(path, v) || m.changesContents(v, other) {
 		if other.mark == "" || other.present && values.Equal(v, other.value) || !other.present && other.secrets[phrase.JSON(v)] {
 			return redact.Mask
 		}
@@ -87,7 +89,18 @@ func (m *Masker) isSecret(path values.Path, v any) bool {
 	case map[string]any, []any:
 		return false
 	}
-	return m.In(v)
+	return m.In(v) || slices.ContainsFunc(Spellings(v), m.Contents.HasToken)
+}
+
+// changesContents reports whether a scalar differs from its counterpart, and either has the contents of a Secret. A
+// word that stays the same is left, because a whole object has it in many names and labels.
+func (m *Masker) changesContents(v any, other counterpart) bool {
+	if len(Spellings(v)) == 0 || values.Equal(v, other.value) {
+		return false
+	}
+	return slices.ContainsFunc(append(Spellings(v), Spellings(other.value)...), func(text string) bool {
+		return m.Contents.HasToken(text) || m.Contents.HasWord(text)
+	})
 }
 
 // secretsBelow returns the secrets below a path, as JSON.
