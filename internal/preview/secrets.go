@@ -54,7 +54,7 @@ func (c *comparison) addShown(shown *marker.Shown) {
 			was, _ := values.Lookup(before, at)
 			is, _ := values.Lookup(after, at)
 			shown.AddName(at.String())
-			shown.AddValue([]any{was, is})
+			shown.AddChange(was, is)
 			if passesDown {
 				for _, v := range marker.Values(values.Plain(object{"before": was, "after": is})) {
 					shown.AddPart(v)
@@ -72,7 +72,7 @@ func (c *comparison) addShown(shown *marker.Shown) {
 	for _, d := range c.differences {
 		shown.AddName(d.Object.String() + " " + d.Path.String())
 		if !d.Secret && !isInline(d) {
-			shown.AddValue([]any{d.Before, d.After})
+			shown.AddChange(d.Before, d.After)
 		}
 	}
 	if c.before.node != nil && c.after.node != nil && !values.Equal(c.before.destination(), c.after.destination()) {

@@ -34,7 +34,7 @@ func (c Comparison) newMasker(ctx context.Context, differences []manifest.Differ
 	shown := &marker.Shown{}
 	for _, x := range differences[:min(len(differences), maxDifferences)] {
 		shown.AddName(x.Object.String() + " " + x.Path.String())
-		shown.AddValue([]any{x.Before, x.After})
+		shown.AddChange(x.Before, x.After)
 	}
 	changed := values.Differences(c.Before.Values, c.After.Values, math.MaxInt)
 	var texts []string

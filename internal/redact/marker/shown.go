@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/aymanbagabas/go-udiff"
+
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 )
 
@@ -35,6 +37,35 @@ func (s *Shown) AddName(text string) {
 			s.tokens[strings.ToLower(token)] = true
 		}
 	}
+}
+
+// AddChange adds the two values of a changed field. Of two texts, a report shows the lines that differ, and what
+// mask.Shorten leaves around the first difference.
+func (s *Shown) AddChange(before, after any) {
+	const context = 100 // bytes
+	was, wasText := before.(string)
+	is, isText := after.(string)
+	if !wasText || !isText || !strings.Contains(was, "\n") {
+		s.AddValue([]any{before, after})
+		return
+	}
+	edits := udiff.Lines(was, is)
+	for _, edit := range edits {
+		s.AddValue([]any{was[edit.Start:edit.End], edit.New})
+	}
+	if len(edits) > 0 { // The texts are equal up to this point.
+		first := edits[0]
+		s.AddValue(wholeLines(was, first.Start-context, first.End+context))
+		s.AddValue(wholeLines(is, first.Start-context, first.Start+len(first.New)+context))
+	}
+}
+
+// wholeLines returns the lines of a text that lie at least partly between two offsets.
+func wholeLines(text string, from, to int) string {
+	from = strings.LastIndexByte(text[:max(from, 0)], '\n') + 1
+	to = min(to, len(text))
+	rest, _, _ := strings.Cut(text[to:], "\n")
+	return text[from:to] + rest
 }
 
 // AddValue adds all keys and scalars of a value.
@@ -106,15 +137,25 @@ var pin = regexp.MustCompile(`^\d{4,}$`)
 
 // Has reports whether a value, or a token or hash of it, would be shown. A setting such as 512Mi never counts.
 func (s *Shown) Has(v Value) bool {
-	const shortestPart = 6 // a shorter text is too often a part of another word
 	anywhere := func(text string) bool { return strings.Contains(s.all.String(), strings.ToLower(text)) }
 	return slices.ContainsFunc(mask.Spellings(v.Content), func(text string) bool {
-		folded := strings.ToLower(strings.TrimSpace(text))
-		inContent := strings.Contains(s.content.String(), folded) && (len(folded) >= shortestPart || mask.HasWord(s.content.String(), folded))
-		return inContent && !isSetting(folded) || s.HasPart(text) ||
+		return s.hasLineOf(text) || s.HasPart(text) ||
 			slices.ContainsFunc(mask.Tokens(text), anywhere) ||
 			s.hasHash && slices.ContainsFunc(mask.Digests(text), anywhere)
 	})
+}
+
+// hasLineOf reports whether a shown value has a line of a text, however it is indented.
+func (s *Shown) hasLineOf(text string) bool {
+	const shortestPart = 6 // a shorter text is too often a part of another word
+	content := s.content.String()
+	for line := range strings.Lines(strings.ToLower(text)) {
+		line = strings.TrimSpace(line)
+		if strings.Contains(content, line) && !isSetting(line) && (len(line) >= shortestPart || mask.HasWord(content, line)) {
+			return true
+		}
+	}
+	return false
 }
 
 // Empty reports whether nothing is shown that In could find.

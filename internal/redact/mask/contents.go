@@ -140,8 +140,7 @@ func (c Contents) HideInMessage(text string) string {
 	})
 }
 
-// Conceal returns a copy of a value without secrets. A string that has a token is masked whole. Of a string that has
-// another secret, only the lines with it are masked.
+// Conceal returns a copy of a value without secrets. Of a string, it masks the lines that have one.
 func (c Contents) Conceal(value any) any {
 	switch v := value.(type) {
 	case map[string]any:
@@ -158,15 +157,14 @@ func (c Contents) Conceal(value any) any {
 		return out
 	}
 	for _, text := range Spellings(value) {
-		switch {
-		case c.HasToken(text):
-			return redact.Mask
-		case c.HasWord(text):
+		if c.has(text) {
 			return c.concealLines(text)
 		}
 	}
 	return value
 }
+
+func (c Contents) has(text string) bool { return c.HasToken(text) || c.HasWord(text) }
 
 func (c Contents) concealLines(text string) string {
 	if slices.ContainsFunc(c.words, func(word string) bool { return strings.Contains(word, "\n") && strings.Contains(text, word) }) {
@@ -174,7 +172,7 @@ func (c Contents) concealLines(text string) string {
 	}
 	lines := strings.Split(text, "\n")
 	for i, line := range lines {
-		if c.HasWord(line) {
+		if c.has(line) {
 			lines[i] = redact.Mask
 		}
 	}

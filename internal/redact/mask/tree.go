@@ -98,9 +98,7 @@ func (m *Masker) changesContents(v any, other counterpart) bool {
 	if len(Spellings(v)) == 0 || values.Equal(v, other.value) {
 		return false
 	}
-	return slices.ContainsFunc(append(Spellings(v), Spellings(other.value)...), func(text string) bool {
-		return m.Contents.HasToken(text) || m.Contents.HasWord(text)
-	})
+	return slices.ContainsFunc(append(Spellings(v), Spellings(other.value)...), m.Contents.has)
 }
 
 // secretsBelow returns the secrets below a path, as JSON.
