@@ -47,6 +47,7 @@ func TestConceal(t *testing.T) {
 		"the password of a URL":                   {"ferry", "***"},
 		"a number":                                {482193.0, "***"},
 		"a word of a longer secret is no secret":  {"info", "info"},
+		"a key of JSON names a setting":           {`{"postgres": 1}`, `{"postgres": 1}`},
 		"a keyword is none":                       {"true", "true"},
 		"a word in an image or a host is a name":  {[]any{"postgres:16", "a/postgres", "postgres.db"}, []any{"postgres:16", "a/postgres", "postgres.db"}},
 		"a word takes only its line":              {"a: 1\nuser: postgres\nb: 2", "a: 1\n***\nb: 2"},

@@ -69,7 +69,7 @@ func isAlphanumeric(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit
 // opens and closes hold the characters that can stand before and after a value in a longer text.
 const opens, closes = " \t\r\n\"'`=:,;([{<>", " \t\r\n\"'`@&,;)]}<>\\"
 
-// Words returns the words of a text that stand as values of their own. The keys of YAML are not among them.
+// Words returns the words of a text that stand as values of their own. The keys of YAML and JSON are not among them.
 func Words(text string) iter.Seq[string] {
 	var delimits [256]bool
 	for _, c := range []byte(opens + closes) {
@@ -81,13 +81,16 @@ func Words(text string) iter.Seq[string] {
 			if end < len(text) && !delimits[text[end]] {
 				continue
 			}
-			isKey := end < len(text) && text[end] == ':'
-			if end-start >= shortest && !isKey && !yield(text[start:end]) {
+			if end-start >= shortest && !followsKey(text[end:]) && !yield(text[start:end]) {
 				return
 			}
 			start = end + 1
 		}
 	}
+}
+
+func followsKey(rest string) bool {
+	return strings.HasPrefix(rest, ":") || strings.HasPrefix(rest, `":`)
 }
 
 // HasWord reports whether a text has a word as a value of its own, as in "user: word", "--user=word" or ":word@host".
@@ -102,7 +105,7 @@ func HasWord(text, word string) bool {
 		end := start + len(word)
 		opened := start == 0 || strings.IndexByte(opens, text[start-1]) >= 0
 		closed := end == len(text) || strings.IndexByte(closes, text[end]) >= 0
-		if opened && closed {
+		if opened && closed && !followsKey(text[end:]) {
 			return true
 		}
 		from = start + 1
