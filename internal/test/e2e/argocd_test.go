@@ -40,7 +40,8 @@ type argoCD struct {
 	collector  *os.Process // the garbage collector
 }
 
-func startArgoCD(t *testing.T) *argoCD {
+// startArgoCD starts Argo CD. The variables in env replace those that its programs get by default.
+func startArgoCD(t *testing.T, env ...string) *argoCD {
 	t.Helper()
 	assets := os.Getenv("ARGOCD_ASSETS")
 	if assets == "" {
@@ -67,6 +68,7 @@ func startArgoCD(t *testing.T) *argoCD {
 		"ARGOCD_RECONCILIATION_TIMEOUT=" + argoCDPoll.String(), "ARGOCD_RECONCILIATION_JITTER=" + argoCDJitter.String(),
 		"ARGOCD_GPG_ENABLED=false", "ARGOCD_TLS_DATA_PATH=" + home, "ARGOCD_SSH_DATA_PATH=" + home,
 	}
+	a.env = append(a.env, env...)
 
 	redis, repoServer := a.freePort(), a.freePort()
 	a.serve("redis-server --bind 127.0.0.1 --save '' --appendonly no --port " + redis)

@@ -40,9 +40,9 @@ func startFleet(t *testing.T) *fleet {
 }
 
 // startSets starts Argo CD with its ApplicationSet controller, and leaves the scratch folder empty.
-func startSets(t *testing.T) *fleet {
+func startSets(t *testing.T, env ...string) *fleet {
 	t.Helper()
-	f := &fleet{platform: &platform{argoCD: startArgoCD(t)}}
+	f := &fleet{platform: &platform{argoCD: startArgoCD(t, env...)}}
 	f.apps = f.Dynamic.Resource(testcluster.Applications()).Namespace("argocd")
 	f.sets = f.Dynamic.Resource(testcluster.Applications().GroupVersion().WithResource("applicationsets")).Namespace("argocd")
 	f.controller = f.serve("env ARGOCD_BINARY_NAME=argocd-applicationset-controller argocd --namespace argocd --repo-server-plaintext" +

@@ -1,0 +1,153 @@
+package judge
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+)
+
+// Record is a change with what Argo CD did. A report can be judged against it without a cluster.
+type Record struct {
+	Change *Change
+	// Before and After are the cluster when Argo CD was quiet. If it then waited for a confirmation, Confirmed is the
+	// cluster after that was given.
+	Before, After Snapshot
+	Confirmed     Snapshot `json:",omitempty"`
+}
+
+// Snapshot holds the objects of one change, by keys such as "ConfigMap shop/settings".
+type Snapshot map[string]State
+
+// State is what the judge knows of a live object.
+type State struct {
+	UID      string
+	Digest   string // of all that a manifest can set
+	Deleting bool   `json:",omitempty"`
+	Hook     bool   `json:",omitempty"`
+	// Owners holds the keys of the Applications that deploy the object, and of its set or its StatefulSet.
+	Owners []string `json:",omitempty"`
+	// Reads holds the files and folders of the repository that an Application or a set names.
+	Reads []string `json:",omitempty"`
+	// Status is an Application's or a set's own account, for the reader of a failure.
+	Status string `json:",omitempty"`
+}
+
+// Key returns the key of an object in a Snapshot.
+func Key(kind, namespace, name string) string { return kind + " " + namespace + "/" + name }
+
+func applicationKey(name string) string { return Key(kindApplication, argoNamespace, name) }
+
+func setKey(name string) string { return Key(kindSet, argoNamespace, name) }
+
+func isKind(key, kind string) bool { return strings.HasPrefix(key, kind+" ") }
+
+// NewSnapshot returns the states of live objects.
+func NewSnapshot(objects []*unstructured.Unstructured) Snapshot {
+	// Argo CD does not annotate a CRD, but lists it in the Application's status.
+	listedBy := map[string][]string{}
+	for _, o := range objects {
+		for _, r := range kube.Nested[[]any](o.Object, "status", "resources") {
+			if kube.NestedString(r, "kind") == kindCRD {
+				key := Key(kindCRD, "", kube.NestedString(r, "name"))
+				listedBy[key] = append(listedBy[key], applicationKey(o.GetName()))
+			}
+		}
+	}
+	snapshot := Snapshot{}
+	for _, o := range objects {
+		key := Key(o.GetKind(), o.GetNamespace(), o.GetName())
+		annotations := o.GetAnnotations()
+		snapshot[key] = State{
+			UID:      string(o.GetUID()),
+			Digest:   digest(o),
+			Deleting: o.GetDeletionTimestamp() != nil,
+			Hook:     annotations[argoHook] != "" || annotations[helmHook] != "",
+			Owners:   append(listedBy[key], Owners(o)...),
+			Reads:    reads(o),
+			Status:   Status(o),
+		}
+	}
+	return snapshot
+}
+
+// Owners returns the keys of the Application that tracks a live object, and of its set or its StatefulSet.
+func Owners(o *unstructured.Unstructured) (keys []string) {
+	app, _, tracked := strings.Cut(o.GetAnnotations()["argocd.argoproj.io/tracking-id"], ":")
+	if tracked && (o.GetKind() != kindApplication || o.GetName() != app) {
+		keys = append(keys, applicationKey(app))
+	}
+	for _, owner := range o.GetOwnerReferences() {
+		if owner.Kind == kindSet {
+			keys = append(keys, setKey(owner.Name))
+		}
+	}
+	// A claim that is retained has no reference to its StatefulSet, but it has the labels of the selector.
+	if name := o.GetLabels()["app"]; name != "" && o.GetKind() == kindClaim {
+		keys = append(keys, Key(kindStatefulSet, o.GetNamespace(), name))
+	}
+	return keys
+}
+
+func digest(o *unstructured.Unstructured) string {
+	annotations := o.GetAnnotations()
+	for _, name := range []string{
+		"argocd.argoproj.io/refresh", "argocd.argoproj.io/application-set-refresh", "argocd.argoproj.io/deletion-approved",
+		"kubectl.kubernetes.io/last-applied-configuration",
+	} {
+		delete(annotations, name)
+	}
+	if len(annotations) == 0 {
+		annotations = nil
+	}
+	finalizers := where(o.GetFinalizers(), func(name string) bool { return strings.HasPrefix(name, resourcesFinalizer) })
+	content := []any{o.GetLabels(), annotations, strings.Join(finalizers, " "), o.Object["spec"], o.Object["data"]}
+	// Argo CD adds this empty field to a folder's options when it first syncs the Application.
+	text := strings.NewReplacer(`,"jsonnet":{}`, "", `"jsonnet":{},`, "").Replace(toJSON(content))
+	return fmt.Sprintf("%.6x", sha256.Sum256([]byte(text)))
+}
+
+func reads(o *unstructured.Unstructured) (paths []string) {
+	spec := kube.NestedMap(o.Object, "spec")
+	for _, src := range append(slices.Clone(kube.Nested[[]any](spec, "sources")), spec["source"]) {
+		dir := kube.NestedString(src, "path")
+		if dir == "" || kube.NestedString(src, "targetRevision") == OtherBranch {
+			continue
+		}
+		paths = append(paths, dir)
+		for _, file := range kube.Nested[[]any](src, "helm", "valueFiles") {
+			name := strings.TrimPrefix(fmt.Sprint(file), "$values")
+			if path.IsAbs(name) {
+				paths = append(paths, name[1:])
+			}
+		}
+	}
+	for _, generator := range kube.Nested[[]any](spec, "generators") {
+		for _, pattern := range slices.Concat(kube.Nested[[]any](generator, "git", "directories"), kube.Nested[[]any](generator, "git", "files")) {
+			paths = append(paths, path.Dir(kube.NestedString(pattern, "path")))
+		}
+	}
+	return slices.Compact(paths)
+}
+
+// Status returns the sync status, the last operation and the errors of an Application or a set.
+func Status(o *unstructured.Unstructured) string {
+	status := kube.NestedMap(o.Object, "status")
+	parts := []string{kube.NestedString(status, "sync", "status"), kube.NestedString(status, "operationState", "message")}
+	for _, condition := range kube.Nested[[]any](status, "conditions") {
+		if strings.Contains(kube.NestedString(condition, "type"), "Error") && kube.NestedString(condition, "status") != "False" {
+			parts = append(parts, kube.NestedString(condition, "message"))
+		}
+	}
+	return strings.Join(where(parts, func(part string) bool { return part != "" }), "; ")
+}
+
+// Deleted returns the sorted keys of the objects that lost their uid without a confirmation.
+func (r *Record) Deleted() []string {
+	return where(sortedKeys(r.Before), func(key string) bool { return r.Before[key].UID != r.After[key].UID })
+}

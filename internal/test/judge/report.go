@@ -1,0 +1,65 @@
+package judge
+
+import "slices"
+
+// report is what the judge reads of the output of "diff --base -o json".
+type report struct {
+	Kind string
+	Apps []entry
+}
+
+// entry is an Application, a set or a file.
+type entry struct {
+	Name, Set, File       string
+	Result, Reason, Cause string
+	Untouched             bool
+	Risks                 []risk
+	Objects               []listing
+}
+
+// listing is an object of an entry.
+type listing struct {
+	Kind, Namespace, Name string
+	Change, Kept          string
+	Hook, Recreated       bool
+	Risks                 []risk
+}
+
+type risk struct{ Kind, Condition string }
+
+// The results, changes and risks that the judge tells apart.
+const (
+	added    = "added"
+	removed  = "removed"
+	dataLoss = "data-loss"
+	prune    = "prune"
+)
+
+func (l listing) key() string { return Key(l.Kind, l.Namespace, l.Name) }
+
+// isAbout reports whether the entry is that of the Application or the set with this key.
+func (e entry) isAbout(key string) bool {
+	return key == applicationKey(e.Name) || key == setKey(e.Name)
+}
+
+// lists reports whether any app lists the object in a way that matches.
+func (r *report) lists(key string, matches func(listing) bool) bool {
+	return slices.ContainsFunc(r.Apps, func(e entry) bool {
+		return slices.ContainsFunc(e.Objects, func(l listing) bool { return l.key() == key && matches(l) })
+	})
+}
+
+// hasEntry reports whether an Application, a set or one of a set's apps has an entry with this result. An empty result
+// matches all.
+func (r *report) hasEntry(key, result string) bool {
+	return slices.ContainsFunc(r.Apps, func(e entry) bool {
+		return (e.isAbout(key) || key == setKey(e.Set)) && (result == "" || e.Result == result)
+	})
+}
+
+func hasRisk(risks []risk, kind string) bool {
+	return slices.ContainsFunc(risks, func(r risk) bool { return r.Kind == kind })
+}
+
+// isCertain reports whether there is a risk of this kind that has no condition.
+func isCertain(risks []risk, kind string) bool { return slices.Contains(risks, risk{Kind: kind}) }

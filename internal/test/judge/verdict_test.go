@@ -1,0 +1,125 @@
+package judge
+
+import (
+	"maps"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
+)
+
+func TestVerdict(t *testing.T) {
+	const (
+		root     = "Application argocd/root"
+		app      = "Application argocd/web"
+		settings = "ConfigMap shop/settings"
+		claim    = "PersistentVolumeClaim shop/data"
+		database = "StatefulSet shop/db"
+		volume   = "PersistentVolumeClaim shop/data-db-0"
+
+		aboutSettings = `"kind": "ConfigMap", "namespace": "shop", "name": "settings"`
+		aboutClaim    = `"kind": "PersistentVolumeClaim", "namespace": "shop", "name": "data"`
+		aboutDatabase = `"kind": "StatefulSet", "namespace": "shop", "name": "db"`
+		losesData     = `"risks": [{"kind": "data-loss"}]`
+	)
+	before := Snapshot{
+		root:     {UID: "1", Reads: []string{"apps"}},
+		app:      {UID: "2", Owners: []string{root}, Reads: []string{"web"}},
+		settings: {UID: "3", Owners: []string{app}},
+		claim:    {UID: "4", Owners: []string{app}},
+		database: {UID: "5", Owners: []string{app}},
+		volume:   {UID: "6", Owners: []string{database}},
+	}
+	listed := func(object string) string {
+		return `{"name": "web", "result": "changed", "objects": [{` + object + `}]}`
+	}
+	edited := Snapshot{settings: {UID: "3", Digest: "new"}}
+
+	for name, test := range map[string]struct {
+		after    Snapshot // a zero State deletes the object
+		apps     string
+		exitZero bool
+		want     []Fault
+		excused  int
+	}{
+		"a predicted change":  {after: edited, apps: listed(aboutSettings + `, "change": "changed"`)},
+		"exit 0 for a change": {after: edited, exitZero: true, want: []Fault{{faultExitZero, settings}, {"missed change", settings}}},
+		"a re-creation is no mere change": {
+			after: Snapshot{settings: {UID: "9"}}, apps: listed(aboutSettings + `, "change": "changed"`), want: []Fault{{"missed deletion", settings}},
+		},
+		"a predicted re-creation":       {after: Snapshot{settings: {UID: "9"}}, apps: listed(aboutSettings + `, "change": "changed", "recreated": true`)},
+		"a new object":                  {after: Snapshot{"Secret shop/new": {UID: "9"}}, want: []Fault{{"missed creation", "Secret shop/new"}}},
+		"a new spec deploys nothing":    {after: Snapshot{app: {UID: "2", Digest: "new"}}, apps: `{"name": "web", "result": "same"}`, exitZero: true},
+		"an owner that is not compared": {after: edited, apps: `{"name": "root", "result": "not-compared", "reason": "a plugin"}`, excused: 1},
+		"an untouched app is no excuse": {
+			after: edited, apps: `{"name": "web", "reason": "a plugin", "untouched": true}`, want: []Fault{{"missed change", settings}},
+		},
+		"an unowned file that the app reads":  {after: edited, apps: `{"file": "web/a.yaml", "reason": "unowned"}`, excused: 1},
+		"an unowned chart that the app reads": {after: edited, apps: `{"file": "web", "reason": "unowned"}`, excused: 1},
+		"a file that nobody has applied counts as a root": {
+			apps: `{"name": "old", "file": "drafts/old.yaml", "objects": [{"kind": "Secret", "name": "old", "change": "removed"}]}`, excused: 1,
+		},
+		"a file that a known app leaves out is no root": {
+			apps: `{"name": "old", "file": "apps/old.yaml", "objects": [{"kind": "Secret", "name": "old", "change": "removed"}]}`,
+			want: []Fault{{faultFalseLoss, "Secret /old"}},
+		},
+		"another unowned file is no excuse": {
+			after: edited, apps: `{"file": "website/a.yaml", "reason": "unowned"}`, want: []Fault{{"missed change", settings}},
+		},
+		"a deleted claim needs a risk": {
+			after: Snapshot{claim: {}}, apps: listed(aboutClaim + `, "change": "removed"`), want: []Fault{{faultMissedRisk, claim}},
+		},
+		"a removed app that is not compared needs a risk": {
+			after: Snapshot{claim: {}}, apps: `{"name": "web", "result": "removed", "reason": "a plugin"}`, want: []Fault{{faultMissedRisk, claim}}, excused: 1,
+		},
+		"a StatefulSet's risk covers its claims": {after: Snapshot{volume: {}}, apps: listed(aboutDatabase + `, "change": "changed", ` + losesData)},
+		"a StatefulSet that leaves its claims loses no data": {
+			after: Snapshot{database: {}}, apps: listed(aboutDatabase + `, "change": "removed", ` + losesData), want: []Fault{{faultFalseRisk, database}},
+		},
+		"a removed object stays":      {apps: listed(aboutSettings + `, "change": "removed"`), want: []Fault{{faultFalseLoss, settings}}},
+		"a conditional loss may stay": {apps: listed(aboutClaim + `, "change": "removed", "risks": [{"kind": "data-loss", "condition": "if synced"}]`)},
+		"a kept object goes": {
+			after: Snapshot{settings: {}}, apps: listed(aboutSettings + `, "change": "removed", "kept": "no prune"`), want: []Fault{{faultKeptWent, settings}},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			change := &Change{PassRoot: true, Before: Files{"apps/old.yaml": "", "drafts/old.yaml": ""}, After: Files{"web/a.yaml": "a", "website/a.yaml": "a"}}
+			record := &Record{Change: change, Before: before, After: maps.Clone(before)}
+			maps.Copy(record.After, test.after)
+			exitCode := 1
+			if test.exitZero {
+				exitCode = 0
+			}
+			verdict := record.Judge([]byte(`{"kind": "Preview", "apps": [`+test.apps+`]}`), exitCode)
+			if diff := cmp.Diff(test.want, verdict.Faults, cmpopts.EquateEmpty()); diff != "" {
+				t.Errorf("-want +got\n%s", diff)
+			}
+			excused := 0
+			for _, count := range verdict.Excused {
+				excused += count
+			}
+			if excused != test.excused {
+				t.Errorf("%d events were excused, want %d", excused, test.excused)
+			}
+		})
+	}
+}
+
+// A failure is reproduced from its name alone, and a run of as many seeds as there are edits tries them all.
+func TestSeeds(t *testing.T) {
+	seen := map[string]bool{}
+	for seed := range uint64(len(edits())) {
+		change := generate(seed, "file:///repo")
+		again, err := New(change.Name, change.URL)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if diff := cmp.Diff(change, again); diff != "" {
+			t.Errorf("%s gives two changes:\n%s", change.Name, diff)
+		}
+		seen[change.Edits[0]] = true
+	}
+	if len(seen) != len(edits()) {
+		t.Errorf("%d of %d kinds of edit were made", len(seen), len(edits()))
+	}
+}
