@@ -81,7 +81,8 @@ func TestRandomBesideAChange(t *testing.T) {
 				if diff := cmp.Diff([]string{"data.real"}, paths); diff != "" {
 					t.Errorf("(-want +got)\n%s", diff)
 				}
-				if got := loaded.Variance(); got != c.want || (len(random) > 0) != (c.want != sdk.Steady) {
+				got := loaded.Variance() //nolint:staticcheck // it is deprecated, and must keep working
+				if got != c.want || (len(random) > 0) != (c.want != sdk.Steady) {
 					t.Errorf("the variance is %d, want %d; random are %q", got, c.want, random)
 				}
 			})
