@@ -52,7 +52,8 @@ func (n *node) declaredBy(ctx context.Context, in *input) (found []*declared, er
 	for _, file := range in.Manifests { // Parsing these, in place of rendering them, keeps the lines.
 		found = append(found, r.parse(file).declared...)
 	}
-	if len(in.Manifests) > 0 && !slices.ContainsFunc(found, func(d *declared) bool { return d.tree == nil }) {
+	valid := slices.DeleteFunc(slices.Clone(found), func(d *declared) bool { return d.tree == nil })
+	if len(in.Manifests) > 0 && len(valid) == len(found) {
 		return found, in.Err
 	}
 	if n.depth >= maxDepth || n.side.count.Load() > maxNodes {
@@ -61,7 +62,7 @@ func (n *node) declaredBy(ctx context.Context, in *input) (found []*declared, er
 	}
 	texts, err := in.objects(ctx)
 	if err != nil {
-		return nil, err
+		return valid, err // Those that the owner has applied before go on syncing.
 	}
 	texts = slices.DeleteFunc(slices.Clone(texts), func(t manifest.Text) bool { return !declares([]byte(t.Content)) })
 	objects, err := manifest.Objects(texts)

@@ -2,10 +2,15 @@ package preview
 
 import (
 	"context"
+	"errors"
+	"fmt"
+	"maps"
 	"slices"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render/random"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -52,11 +57,33 @@ func (c *comparison) render(ctx context.Context) {
 	if was, is := c.before.branches(), c.after.branches(); len(was) > 0 && len(is) > 0 && !slices.Equal(was, is) {
 		c.after.failed = render.Unsupported("it moves to another branch of this repo; name the branch that the change is for in --base")
 	}
+	if hasCluster(c.pair.before) && c.after.destination() != nil && !hasCluster(c.pair.after) {
+		c.after.failed = errors.New("spec.destination has neither a name nor a server")
+	}
+	if c.after.failed == nil {
+		c.after.failed = checkAnnotations(c.after.texts, c.before.texts)
+	}
 	if c.before.failed == nil && c.after.failed == nil {
 		c.compareObjects(ctx)
 	} else if c.after.failed == nil {
 		_, c.after.failed = manifest.Objects(c.after.texts)
 	}
+}
+
+func hasCluster(n *node) bool {
+	return kube.NestedString(n.destination(), "name")+kube.NestedString(n.destination(), "server") != ""
+}
+
+// checkAnnotations checks the documents that the other side lacks. Parsing all would take as long as rendering them.
+func checkAnnotations(texts, others []manifest.Text) error {
+	texts = slices.DeleteFunc(slices.Clone(texts), func(t manifest.Text) bool { return !strings.Contains(t.Content, "annotations") })
+	objects := index(texts, others, false)
+	for _, id := range slices.SortedFunc(maps.Keys(objects), compareIDs) {
+		if err := render.CheckAnnotations(objects[id].Tree); err != nil {
+			return fmt.Errorf("%s: %w", id, err)
+		}
+	}
+	return nil
 }
 
 // renderSide renders the sources of a side. It leaves out one that it cannot render if the other side has it unchanged.

@@ -21,6 +21,8 @@ type fate struct {
 	condition string
 	// race is the condition of an app that another owner declares, and detail says so. All that the app owns shares them.
 	race, detail string
+	// finalized is true for an app that gets the resources finalizer just before it is deleted.
+	finalized bool
 }
 
 // isFinal reports whether the object stays for good.
@@ -88,7 +90,7 @@ func (p *pair) fateInDeletion(ctx context.Context, tree object) fate {
 	f := p.inherited()
 	switch {
 	case f.isFinal():
-	case len(p.before.app.CascadeFinalizers()) == 0 && !p.before.side.run.platform.deletes(p.before):
+	case !cascades(p.before) && !p.fate.finalized && !p.before.side.run.platform.deletes(p.before):
 		return fate{kept: "the Application has no resources finalizer"}
 	case hasOption(tree, neverDelete), keptByHelm(tree):
 		return fate{kept: "it is protected from deletion"}
@@ -98,9 +100,41 @@ func (p *pair) fateInDeletion(ctx context.Context, tree object) fate {
 	return f
 }
 
+// cascades reports whether deleting an Application or set deletes what it owns.
+func cascades(n *node) bool { return n.app == nil || len(n.app.CascadeFinalizers()) > 0 }
+
+// fateInPlace reports whether a sync of the pair deletes a child that both sides have, with all that the child owns.
+func (p *pair) fateInPlace(child *pair) (fate, bool) {
+	app := p.after.app
+	if app == nil || p.sameInput() || !cascades(child.before) {
+		return fate{}, false
+	}
+	f := fate{}
+	if !app.Automated() || child.sameSpec() {
+		f.condition = "at the next sync of " + p.after.name
+	}
+	switch {
+	case isHook(child.after.tree):
+		f.detail = child.after.name + " is a hook"
+		if !prunes(app) || isHook(child.before.tree) {
+			f.condition = "at the next sync of " + p.after.name
+		}
+	case isReplaced(manifest.ID{}, child.after.tree, app):
+		f.detail = child.after.name + " has " + force + " and " + replace
+	}
+	return f, f.detail != ""
+}
+
+// isHook reports whether a sync deletes an object and creates it again as a hook.
+func isHook(tree object) bool {
+	annotations := kube.NestedMap(tree, "metadata", "annotations")
+	return (annotations[argoHook] != nil || annotations["helm.sh/hook"] != nil) && !isSkipped(tree)
+}
+
 // inherited returns the fate that a deleted Application or set passes on to what it owns.
 func (p *pair) inherited() fate {
 	f := p.fate
+	f.finalized = false
 	if f.kept != "" {
 		f.kept = "its owner stays"
 	}
@@ -109,8 +143,9 @@ func (p *pair) inherited() fate {
 
 func (p *pair) fateInSync(ctx context.Context, tree object) fate {
 	const byHand = "at the next sync with pruning"
+	moves, unsure := p.movesCluster()
 	switch app := p.after.app; {
-	case p.before.cluster() != p.after.cluster():
+	case moves:
 		return fate{kept: "the Application leaves its cluster"}
 	case hasOption(tree, neverPrune):
 		return fate{kept: "it has " + neverPrune}
@@ -122,6 +157,8 @@ func (p *pair) fateInSync(ctx context.Context, tree object) fate {
 		return fate{kept: "automated sync does not prune all objects without allowEmpty", condition: byHand}
 	case p.holdsBack(ctx).confirm:
 		return fate{kept: "an object has " + confirmPrune, condition: "once the pruning is confirmed"}
+	case unsure:
+		return fate{condition: "if the old and the new destination are one cluster"}
 	}
 	return fate{condition: p.awaitedSync()}
 }
@@ -153,7 +190,22 @@ func (p *pair) conditionOf(f fate) (condition, detail string) {
 	for root.owner != nil {
 		root = root.owner
 	}
-	return phrase.Join(", ", root.doubt, f.condition, race), detail
+	return phrase.Join(", ", root.doubt, p.awaitedBranch(), f.condition, race), detail
+}
+
+// awaitedBranch returns the condition for an app that follows a branch which the change may not be for, or "".
+func (p *pair) awaitedBranch() string {
+	if p.after == nil || !p.sameSpec() {
+		return ""
+	}
+	for _, reader := range p.after.readers() {
+		for _, branch := range reader.Branches {
+			if !p.after.side.run.repo.IsTarget(branch) {
+				return "once " + branch + " has the change"
+			}
+		}
+	}
+	return ""
 }
 
 // heldBack holds the reasons for which an app deletes none of its objects by itself.

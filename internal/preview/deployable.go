@@ -5,6 +5,7 @@ import (
 	"io/fs"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
@@ -51,7 +52,7 @@ func isDeployable(tree *source.Tree, name string) bool {
 	case info.IsDir(): // A submodule can hold anything, but a clone that merely lies in the work tree is none.
 		modules, _ := tree.ReadFile(".gitmodules")
 		return bytes.Contains(modules, []byte(name))
-	case isInPackage(tree, name):
+	case isInChart(tree, name), isInKustomization(tree, name):
 		return true
 	case !isData(name):
 		target, err := tree.Stat(name)
@@ -75,21 +76,33 @@ func isDeployableData(name string, text []byte) bool {
 	return !hidden.MatchString(name) && !otherTool.MatchString(name) && !otherFormat.Match(text)
 }
 
-// isInPackage reports whether a file is part of a chart, or is named by a kustomization in a folder above it.
-func isInPackage(tree *source.Tree, name string) bool {
-	for dir := name; dir != "."; {
-		dir = path.Dir(dir)
-		below := strings.TrimPrefix(name, dir+"/")
-		if has(tree, path.Join(dir, render.ChartFile)) && (!hidden.MatchString(below) || below == ".helmignore") {
+// isInChart reports whether a file is part of a chart.
+func isInChart(tree *source.Tree, name string) bool {
+	return isBelow(name, func(dir, rest string) bool {
+		return has(tree, path.Join(dir, render.ChartFile)) && (!hidden.MatchString(rest) || rest == ".helmignore")
+	})
+}
+
+// isInKustomization reports whether a kustomization in a folder above a file names it.
+func isInKustomization(tree *source.Tree, name string) bool {
+	return isBelow(name, func(dir, rest string) bool {
+		return slices.ContainsFunc(render.KustomizationFiles(), func(base string) bool {
+			text, _ := tree.ReadFile(path.Join(dir, base)) // Most folders have none.
+			return bytes.Contains(text, []byte(rest))
+		})
+	})
+}
+
+// isBelow reports whether a function holds for a folder above a file, and the file's path from there.
+func isBelow(name string, holds func(dir, rest string) bool) bool {
+	for dir := path.Dir(name); ; dir = path.Dir(dir) {
+		if holds(dir, strings.TrimPrefix(name, dir+"/")) {
 			return true
 		}
-		for _, kustomization := range render.KustomizationFiles() {
-			if text, _ := tree.ReadFile(path.Join(dir, kustomization)); bytes.Contains(text, []byte(below)) { // Most folders have none.
-				return true
-			}
+		if dir == path.Dir(dir) {
+			return false
 		}
 	}
-	return false
 }
 
 // templatesOf returns the folder of the chart among whose templates a file is, or "".

@@ -2,6 +2,7 @@ package preview
 
 import (
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -16,7 +17,11 @@ type changes struct {
 	paths []string // sorted
 	// deployable returns those of them that an app could deploy.
 	deployable func() map[string]bool
+	// clusters reports whether one of them seems to hold the Secret of a cluster.
+	clusters func() bool
 }
+
+var clusterSecret = regexp.MustCompile(`argocd\.argoproj\.io/secret-type["']?\s*:\s*["']?cluster`)
 
 func newChanges(repo *source.Repo) *changes {
 	c := &changes{paths: repo.Changed()}
@@ -28,6 +33,16 @@ func newChanges(repo *source.Repo) *changes {
 			}
 		}
 		return found
+	})
+	c.clusters = sync.OnceValue(func() bool {
+		for name := range c.deployable() {
+			before, _ := repo.Base.Tree.ReadFile(name) // One side can lack the file.
+			after, _ := repo.Work.Tree.ReadFile(name)
+			if clusterSecret.Match(before) || clusterSecret.Match(after) {
+				return true
+			}
+		}
+		return false
 	})
 	return c
 }
@@ -57,7 +72,8 @@ func (c *changes) touch(name string) bool {
 // mayReach reports whether the change can affect a node through files that loading it does not read.
 func (c *changes) mayReach(n *node) bool {
 	readsAnything := slices.ContainsFunc(n.inputs, func(in *input) bool { return in.ReadsAnything })
-	return readsAnything && c.anyDeployable() || slices.ContainsFunc(n.scope, c.touch)
+	readsClusters := n.isSet() && n.broken != nil && strings.Contains(n.spec(), `"clusters":`)
+	return readsAnything && c.anyDeployable() || readsClusters && c.clusters() || slices.ContainsFunc(n.scope, c.touch)
 }
 
 // elsewhere returns the URL of another repo, if files changed here at a path that the node reads there. That repo may
@@ -106,6 +122,9 @@ func (r *run) newLedger(pairs []*pair) ledger {
 			if n != nil {
 				l.add(n)
 			}
+		}
+		if p.unplaced {
+			delete(l.declarations[r.work], p.after.declared)
 		}
 	}
 	return l

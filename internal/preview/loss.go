@@ -48,8 +48,10 @@ func (c *comparison) removed(ctx context.Context, id manifest.ID, o manifest.Obj
 	return out
 }
 
+const argoHook = "argocd.argoproj.io/hook"
+
 // isSkipped reports whether an object has the hook Skip, with which Argo CD does not apply it.
-func isSkipped(tree object) bool { return annotated(tree, "argocd.argoproj.io/hook", "Skip") }
+func isSkipped(tree object) bool { return annotated(tree, argoHook, "Skip") }
 
 // deletionRisk returns the risk of deleting an object.
 func deletionRisk(id manifest.ID, tree object) Risk {

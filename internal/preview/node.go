@@ -130,6 +130,9 @@ func (n *node) load(ctx context.Context) {
 
 func (n *node) loadApp(ctx context.Context) {
 	sources, err := render.Sources(n.app)
+	if err != nil && n.depth == 0 && isInKustomization(n.side.Tree, n.file) {
+		err = render.Unsupported("the Application is not complete, so it may be a Kustomize patch")
+	}
 	if err != nil {
 		n.broken = err
 		return

@@ -27,16 +27,20 @@ func (c *comparison) objects(ctx context.Context) (out []Object) {
 		all = all || d.Object.Kind == kindCRD && d.Change == manifest.Removed
 	}
 	before, after := index(c.before.texts, c.after.texts, all), index(c.after.texts, c.before.texts, all)
+	if !all {
+		c.addCopies(before, after)
+	}
+	movesCluster, _ := c.pair.movesCluster()
 	for id := range before {
 		if _, changed := byID[id]; !changed {
 			byID[id] = nil // it may move
 		}
 	}
-	for _, id := range slices.SortedFunc(maps.Keys(byID), func(a, b manifest.ID) int { return cmp.Compare(a.String(), b.String()) }) {
+	for _, id := range slices.SortedFunc(maps.Keys(byID), compareIDs) {
 		a, b, differences := lookup(before, id), lookup(after, id), byID[id]
 		from, to := c.before.place(id), c.after.place(id)
 		switch both := a.Tree != nil && b.Tree != nil; {
-		case both && (from != to || c.before.cluster() != c.after.cluster()):
+		case both && (from != to || movesCluster):
 			out = append(out, c.removed(ctx, from, a), c.added(to, b))
 		case both && slices.ContainsFunc(differences, func(d manifest.Difference) bool { return d.Change != manifest.Changed }):
 			// The object is rendered twice on one side, and the last copy wins.
@@ -58,6 +62,30 @@ func (c *comparison) objects(ctx context.Context) (out []Object) {
 		out[i].ID = c.maskedID(o.ID)
 	}
 	return out
+}
+
+func compareIDs(a, b manifest.ID) int { return cmp.Compare(a.String(), b.String()) }
+
+// addCopies adds the unchanged copy of an object that seems added or removed, if an app renders it twice.
+func (c *comparison) addCopies(before, after map[manifest.ID]manifest.Object) {
+	searched := map[string]bool{}
+	for _, d := range c.differences {
+		texts, objects := c.after.texts, after
+		if d.Change == manifest.Added {
+			texts, objects = c.before.texts, before
+		}
+		key := d.Object.Kind + string(d.Change)
+		if d.Change == manifest.Changed || d.Object.Kind == kindCRD || searched[key] {
+			continue
+		}
+		searched[key] = true
+		texts = slices.DeleteFunc(slices.Clone(texts), func(t manifest.Text) bool { return onlyCRDs(t.Content) })
+		for _, o := range objectsWith(texts, d.Object.Kind) {
+			if slices.ContainsFunc(c.differences, func(other manifest.Difference) bool { return other.Object == o.ID && other.Change == d.Change }) {
+				objects[o.ID] = o
+			}
+		}
+	}
 }
 
 func (r rendered) sources() int {

@@ -26,7 +26,7 @@ func (r *run) pairOwners(ctx context.Context) []*pair {
 	}
 	newRoots := w.pairRoots(ctx, base, work)
 	w.walk(ctx)
-	w.addNewRoots(ctx, newRoots, base)
+	w.addNewRoots(ctx, newRoots, base, work)
 	w.walk(ctx)
 	for w.handOver(ctx) {
 		w.walk(ctx)
@@ -91,7 +91,7 @@ func (w *pairing) pairChildren(ctx context.Context, owner *pair) []*pair {
 		after = nil
 	}
 	pairs := match(before, after, func(n *node) string { return n.id() })
-	if owner.before != nil && owner.after != nil && owner.before.cluster() != owner.after.cluster() {
+	if moves, _ := owner.movesCluster(); moves {
 		pairs = match(before, after)
 	}
 	for _, p := range pairs {
@@ -100,6 +100,12 @@ func (w *pairing) pairChildren(ctx context.Context, owner *pair) []*pair {
 			p.after = w.work.node(p.before.declared, owner.before)
 		case p.before == nil && errBefore != nil:
 			p.before = w.base.unknown(p.after, render.Unsupported("the objects that %s has in the base are unknown", owner.node().name))
+		case p.before != nil && p.after != nil && errAfter == nil:
+			if f, isDeleted := owner.fateInPlace(p); isDeleted {
+				pairs = append(pairs, &pair{after: p.after})
+				p.after = nil
+				p.fate = f
+			}
 		}
 	}
 	return pairs
@@ -109,7 +115,9 @@ func (w *pairing) pairChildren(ctx context.Context, owner *pair) []*pair {
 func (w *pairing) settle(ctx context.Context, p *pair) bool {
 	owner := p.owner
 	if p.after == nil {
-		p.fate = owner.fateOf(ctx, p.before.tree)
+		if p.fate.detail == "" {
+			p.fate = owner.fateOf(ctx, p.before.tree)
+		}
 		return !owner.isAtOrBelow(func(above *pair) bool { return above.before != nil && above.before.declared == p.before.declared })
 	}
 	if p.before != nil && owner.isSet() && !setMay(owner.after, "update") && !p.sameSpec() {
@@ -131,15 +139,20 @@ func (w *pairing) handOver(ctx context.Context) bool {
 	}
 	for _, p := range pairs {
 		next := added[p.place()]
+		isFromSet := p.hasSetAsOwner()
 		switch {
-		case p.after != nil || next == nil:
+		case p.after != nil || next == nil || next.owner == p.owner && p.owner != nil:
 		case p.fate.kept != "": // The app stays, and gets the new spec.
-			p.replaced = true
-			next.replaced = true
-			w.forget(p, next)
-			w.add(ctx, &pair{before: p.before, after: next.after, owner: next.owner})
+			w.join(ctx, p, next)
 			return true
-		case p.owner != nil && p.owner.isSet(): // An owner reference does not pass to another owner.
+		case isFromSet && !next.hasSetAsOwner() && !cascades(p.before) && cascades(next.after):
+			p.fate.detail = "its new owner adds the resources finalizer, and its set then deletes it"
+			p.fate.race = "unless the set is refreshed first"
+			p.fate.finalized = true
+		case !cascades(p.before):
+			w.join(ctx, p, next).recreated = true
+			return true
+		case isFromSet: // An owner reference does not pass to another owner.
 			p.fate.detail = "its owner changes"
 		default:
 			p.fate.detail = "its owner changes"
@@ -149,13 +162,18 @@ func (w *pairing) handOver(ctx context.Context) bool {
 	return false
 }
 
-// forget lets the nodes of two pairs, and all that those own, be paired again.
-func (w *pairing) forget(a, b *pair) {
+// join replaces a dropped and an added app, and all that they own, with one pair.
+func (w *pairing) join(ctx context.Context, dropped, added *pair) *pair {
+	dropped.replaced = true
+	added.replaced = true
 	for _, p := range w.pairs {
-		if p.isAtOrBelow(func(above *pair) bool { return above == a || above == b }) {
+		if p.isAtOrBelow(func(above *pair) bool { return above == dropped || above == added }) {
 			delete(w.seen[p.node().side], p.node().declared)
 		}
 	}
+	joined := &pair{before: dropped.before, after: added.after, owner: added.owner, doubt: added.doubt, unplaced: added.unplaced}
+	w.add(ctx, joined)
+	return joined
 }
 
 // followOrphans adds a pair for each app that stays although its owner drops it.

@@ -20,6 +20,12 @@ func (w *pairing) pairRoots(ctx context.Context, base, work *forest) (added []*n
 			broken[n.side][n.file] = p
 		}
 	}
+	adopted := map[string]*node{}
+	for _, n := range work.inFiles {
+		if work.applied[n.file] && !slices.Contains(work.roots, n) {
+			adopted[fileAndID(n)] = n
+		}
+	}
 	for _, p := range pairs {
 		switch n := p.node(); {
 		case p.before != nil && p.after != nil:
@@ -33,8 +39,10 @@ func (w *pairing) pairRoots(ctx context.Context, base, work *forest) (added []*n
 			p.after = w.work.node(n.declared, nil)
 		case p.after == nil:
 			p.fate = fateOfRoot(n)
-			if i := slices.IndexFunc(work.inFiles, func(other *node) bool { return fileAndID(other) == fileAndID(n) }); i >= 0 && !slices.Contains(work.roots, work.inFiles[i]) {
-				p.after = work.inFiles[i] // A known app now applies its folder.
+			p.after = adopted[fileAndID(n)]
+			if p.after != nil && base.doubt(n) != "" {
+				w.seen[w.base][n.declared] = true
+				continue // It may not have existed, so it is shown as added.
 			}
 		case broken[w.base][n.file] != nil:
 			p.before = w.base.unknown(n, broken[w.base][n.file].before.err)
@@ -42,8 +50,8 @@ func (w *pairing) pairRoots(ctx context.Context, base, work *forest) (added []*n
 			added = append(added, n)
 			continue
 		}
-		if dir := path.Dir(p.node().file); p.after != nil && base.applied.covers(dir) && !base.applied[dir] { // such as apps/disabled
-			p.doubt = "if something applies " + dir + "/"
+		if p.before != nil && p.after != nil {
+			p.doubt = base.doubt(p.before)
 		}
 		w.add(ctx, p)
 	}
@@ -59,13 +67,13 @@ func (w *pairing) brokenFile(n *node) *node {
 	return w.work.unknown(n, n.syntax)
 }
 
-// addNewRoots adds the roots that only the work tree has. It leaves out a file whose known owner is gone, and an app
-// that has moved to a folder which nothing is known to apply.
-func (w *pairing) addNewRoots(ctx context.Context, roots []*node, base *forest) {
-	existed := map[string]bool{}
+// addNewRoots adds the roots that only the work tree has. It leaves a file unowned if there is a reason to think that
+// nothing applies it: its known owner has dropped it or passes over it, or it has moved to a folder without roots.
+func (w *pairing) addNewRoots(ctx context.Context, roots []*node, base, work *forest) {
+	dropped := map[string]*pair{}
 	for _, p := range w.pairs {
 		if p.after == nil {
-			existed[p.before.id()] = true
+			dropped[p.before.id()] = p
 		}
 	}
 	hasRoots := map[string]bool{}
@@ -73,8 +81,12 @@ func (w *pairing) addNewRoots(ctx context.Context, roots []*node, base *forest) 
 		hasRoots[path.Dir(n.file)] = true
 	}
 	for _, n := range roots {
-		if dir := path.Dir(n.file); !base.applied[dir] && (hasRoots[dir] || !existed[n.id()]) {
+		switch old := dropped[n.id()]; {
+		case base.applied[n.file]:
+		case hasRoots[path.Dir(n.file)], old == nil && work.doubt(n) == "":
 			w.add(ctx, &pair{after: n})
+		case old != nil && old.owner == nil && !cascades(old.before): // If it is applied there, it inherits the objects.
+			w.add(ctx, &pair{after: n, doubt: "if something applies " + n.file, unplaced: true})
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -20,6 +21,10 @@ type pair struct {
 	orphan bool
 	// frozen marks an app whose new spec its set does not apply.
 	frozen bool
+	// recreated marks an Application that is deleted without its objects. Its successor of the same name inherits them.
+	recreated bool
+	// unplaced marks a root that has moved to a folder which nothing is known to apply.
+	unplaced bool
 	// replaced marks a pair, and all that it owns, for which another pair stands.
 	replaced bool
 	interest interest
@@ -37,6 +42,8 @@ func (p *pair) node() *node {
 
 func (p *pair) isSet() bool { return p.node().isSet() }
 
+func (p *pair) hasSetAsOwner() bool { return p.owner != nil && p.owner.isSet() }
+
 // sameSpec reports whether the change leaves the manifest of the Application or set alone.
 func (p *pair) sameSpec() bool {
 	a, b := p.before, p.after
@@ -47,7 +54,7 @@ func (p *pair) sameSpec() bool {
 func (p *pair) sameInput() bool {
 	a, b := p.before, p.after
 	switch {
-	case a == nil || b == nil, fmt.Sprint(a.broken) != fmt.Sprint(b.broken), !sameInputs(a, b):
+	case a == nil || b == nil, p.recreated, fmt.Sprint(a.broken) != fmt.Sprint(b.broken), !sameInputs(a, b):
 		return false
 	case a.isSet() && b.isSet() && a.broken != nil && a.reads != nil && b.reads != nil:
 		return p.sameSpec() && a.reads.Content() == b.reads.Content()
@@ -55,6 +62,17 @@ func (p *pair) sameInput() bool {
 		return true
 	}
 	return a.app != nil && b.app != nil && a.broken == nil && values.Equal(settings(a), settings(b))
+}
+
+// movesCluster reports whether the app gets another destination cluster. The move is unsure if one side names the
+// cluster and the other gives its URL, because git does not tell whether those are the same.
+func (p *pair) movesCluster() (moves, unsure bool) {
+	if p.before == nil || p.after == nil || p.before.cluster() == p.after.cluster() {
+		return false, false
+	}
+	byName := func(n *node) bool { return kube.NestedString(n.destination(), "name") != "" }
+	unsure = p.before.cluster() != "" && p.after.cluster() != "" && byName(p.before) != byName(p.after)
+	return !unsure, unsure
 }
 
 // isAtOrBelow reports whether a function holds for the pair or for one of its owners.

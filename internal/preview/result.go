@@ -48,6 +48,9 @@ func (r *run) unrendered(p *pair) (App, bool) {
 			err = worse(err, in.Err)
 		}
 	}
+	if !skipped(n.hidden) {
+		err = worse(err, n.hidden)
+	}
 	if mayHideApps {
 		err = fmt.Errorf("the Applications that it renders are unknown: %w", n.hidden)
 	}
@@ -58,7 +61,7 @@ func (r *run) unrendered(p *pair) (App, bool) {
 	entry.Result = NotCompared
 	entry.Reason = r.hideIn(n, err.Error())
 	entry.Cause = causeOf(err)
-	entry.Untouched = !skipped(err) || !r.changes.mayReach(n) && (!mayHideApps || !r.changes.anyDeployable())
+	entry.Untouched = !r.changes.mayReach(n) && (!mayHideApps || !r.changes.anyDeployable())
 	return entry, true
 }
 
@@ -103,6 +106,9 @@ func (c *comparison) setResult() {
 		if len(c.Objects) > 0 || !values.Equal(policy(a), policy(b)) {
 			c.Result = Changed
 		}
+		if c.pair.recreated {
+			c.Result = Added
+		}
 	}
 }
 
@@ -110,6 +116,9 @@ func (c *comparison) setResult() {
 func (c *comparison) explain(ctx context.Context) {
 	before, after := c.before.failed, c.after.failed
 	switch {
+	case before != nil && after != nil && before.Error() == after.Error() && c.onlyDocumentationChanges():
+		c.leaveOut(after, NotCompared)
+		c.Untouched = true
 	case after != nil && !skipped(after):
 		c.Result = Failed
 		if causeOf(after) == CauseLimit {
@@ -128,6 +137,23 @@ func (c *comparison) explain(ctx context.Context) {
 	if c.Result == Removed && before != nil {
 		c.Risks = c.unknownLoss(ctx)
 	}
+}
+
+// onlyDocumentationChanges reports whether the inputs of the app differ in nothing but files such as a chart's README.
+func (c *comparison) onlyDocumentationChanges() bool {
+	a, b := c.pair.before, c.pair.after
+	sameOptions := func(x, y *input) bool { return x.Options == y.Options }
+	if !c.pair.sameSpec() || c.pair.recreated || !slices.EqualFunc(a.inputs, b.inputs, sameOptions) || c.changes.mayReach(b) {
+		return false
+	}
+	for _, reader := range slices.Concat(a.readers(), b.readers()) {
+		for _, name := range reader.Paths {
+			if c.changes.touch(name) || c.platform.Work.Files[name] != nil || c.platform.Base.Files[name] != nil {
+				return false
+			}
+		}
+	}
+	return true
 }
 
 // leaveOut records the reason why objects are unknown, and the result if nothing else is known to differ.

@@ -9,18 +9,19 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
 // forest is the trees of owners of one side.
 type forest struct {
-	// inFiles holds all declarations in files, and roots those of them whose folder no known app applies.
+	// inFiles holds all declarations in files, and roots those of them that no known app applies.
 	inFiles, roots []*node
 	// given holds the Applications of -f, and operated those that apl-operator creates.
 	given, operated []*node
-	// applied holds the folders whose manifests a known app applies.
-	applied pathSet
+	// applied holds the manifests that known apps apply, and listed the folders in which they look for them.
+	applied, listed pathSet
 }
 
 // findForests returns the forests of both sides. The base comes first, because only it decides which hosts get
@@ -128,7 +129,10 @@ func (r *run) followedBranches(nodes []*node) (branches []string) {
 		sources := append(templateSources(n.tree), kube.NestedMap(n.tree, "spec", "source"))
 		for _, s := range append(sources, kube.Nested[[]any](n.tree, "spec", "sources")...) {
 			branch := r.repo.Branch(kube.NestedString(s, "repoURL"), kube.NestedString(s, "targetRevision"))
-			if branch != "" && !strings.Contains(branch, "{{") && !slices.Contains(branches, branch) {
+			if strings.Contains(branch, "{{") { // Its apps can follow any branch, so also the one that the change is for.
+				branch = source.Head
+			}
+			if branch != "" && !slices.Contains(branches, branch) {
 				branches = append(branches, branch)
 			}
 		}
@@ -166,9 +170,10 @@ func expand(ctx context.Context, level []*node) {
 	}
 }
 
-// appliedBy returns the folders of this repo whose manifests some nodes apply, or the nodes that they own.
-func appliedBy(nodes ...*node) map[string]bool {
-	folders := map[string]bool{}
+// appliedBy returns the manifests of this repo that some nodes apply, or the nodes that they own, at any revision. It
+// also returns the folders in which they look.
+func appliedBy(nodes ...*node) (files, folders pathSet) {
+	files, folders = pathSet{}, pathSet{}
 	seen := map[*node]bool{}
 	for queue := slices.Clone(nodes); len(queue) > 0; queue = queue[1:] {
 		n := queue[0]
@@ -178,15 +183,16 @@ func appliedBy(nodes ...*node) map[string]bool {
 		seen[n] = true
 		queue = append(queue, n.children...)
 		for _, in := range n.inputs {
-			if n.side.run.repo.Branch(in.RepoURL, in.TargetRevision) == "" {
+			if n.side.run.repo.Branch(in.RepoURL, source.Head) == "" {
 				continue
 			}
-			for _, folder := range in.Folders {
-				folders[folder] = true
+			folders.add(in.Folders...)
+			for _, file := range in.Manifests {
+				files.add(file.Name)
 			}
 		}
 	}
-	return folders
+	return files, folders
 }
 
 // isBrokenInput reports whether a node is a file that does not parse, and that a known app renders. That app fails, and
@@ -206,36 +212,48 @@ func isBrokenInput(n *node) bool {
 	return read.covers(n.file)
 }
 
+// doubt returns the condition under which a root exists, if a known app passes over its file, as in apps/disabled.
+func (f *forest) doubt(n *node) string {
+	_, own := appliedBy(n)
+	if dir := path.Dir(n.file); !f.listed.covers(dir) || own.covers(dir) {
+		return ""
+	}
+	return "if something applies " + n.file
+}
+
 // findRoots picks the declarations that no other app applies. An app that nothing applies must not count as applying
 // others, so the roots are found in rounds, from the top.
 func (f *forest) findRoots() {
-	f.applied = appliedBy(slices.Concat(f.given, f.operated)...)
+	f.applied, f.listed = appliedBy(slices.Concat(f.given, f.operated)...)
 	for open := slices.DeleteFunc(slices.Clone(f.inFiles), isBrokenInput); ; {
-		open = slices.DeleteFunc(open, func(n *node) bool { return f.applied[path.Dir(n.file)] })
+		open = slices.DeleteFunc(open, func(n *node) bool { return f.applied[n.file] })
 		if len(open) == 0 {
 			return
 		}
 		appliers := map[string][]*node{}
 		for _, n := range open {
-			for folder := range appliedBy(n) {
-				appliers[folder] = append(appliers[folder], n)
+			files, _ := appliedBy(n)
+			for file := range files {
+				appliers[file] = append(appliers[file], n)
 			}
 		}
 		var free, rest []*node
 		for _, n := range open {
-			if len(appliers[path.Dir(n.file)]) == 0 {
+			if len(appliers[n.file]) == 0 {
 				free = append(free, n)
 			} else {
 				rest = append(rest, n)
 			}
 		}
 		if len(free) == 0 { // Those that are left apply themselves, or each other.
-			i := max(0, slices.IndexFunc(open, func(n *node) bool { return slices.Contains(appliers[path.Dir(n.file)], n) }))
+			i := max(0, slices.IndexFunc(open, func(n *node) bool { return slices.Contains(appliers[n.file], n) }))
 			free = []*node{rest[i]}
 			rest = slices.Delete(rest, i, i+1)
 		}
 		f.roots = append(f.roots, free...)
-		maps.Copy(f.applied, appliedBy(free...))
+		files, folders := appliedBy(free...)
+		maps.Copy(f.applied, files)
+		maps.Copy(f.listed, folders)
 		open = rest
 	}
 }

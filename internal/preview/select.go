@@ -75,6 +75,10 @@ func entries(comparisons []*comparison) (apps []App) {
 		switch {
 		case isKnown && (p.interest == ifUnknown || shownByOthers), staysWithoutOwner:
 		case isOrphan && (c.Result == Failed || c.Result == Same): // Its files usually go with its manifest.
+		case p.recreated:
+			dropped := entryOf(&pair{before: p.before})
+			dropped.Result = Removed
+			apps = append(apps, dropped, c.App)
 		default:
 			apps = append(apps, c.App)
 		}

@@ -5,6 +5,7 @@ import (
 	"io/fs"
 	"maps"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -61,7 +62,7 @@ func (n *node) findScope(ctx context.Context) {
 		inThisRepo := dir != "" && (strings.Contains(url, "{{") || n.side.run.repo.Branch(url, "") != "")
 		if inThisRepo {
 			n.scope = append(n.scope, fixedPart(dir))
-			n.readFolder(ctx, url, dir)
+			n.readFolders(ctx, url, dir)
 		}
 		for _, item := range kube.Nested[[]any](s, "helm", "valueFiles") {
 			entry, _ := item.(string)
@@ -95,18 +96,24 @@ func (n *node) scopePatterns(value any) {
 	}
 }
 
-// readFolder reads what an Application with a fixed path reads beyond it, such as a base or a library chart.
-func (n *node) readFolder(ctx context.Context, url, dir string) {
-	if strings.Contains(url+dir, "{{") {
+// placeholder matches an action in the template of a set.
+var placeholder = regexp.MustCompile(`\{\{.*?\}\}`)
+
+// readFolders reads what the Applications of a path read beyond it, such as a base or a library chart.
+func (n *node) readFolders(ctx context.Context, url, pattern string) {
+	if strings.Contains(url, "{{") || fixedPart(pattern) == "." && pattern != "." {
 		return
 	}
-	spec := object{"source": object{"repoURL": url, "path": dir}}
-	a, err := argocd.New(object{"apiVersion": argocd.APIVersion, "kind": argocd.Kind, "metadata": object{"name": n.name}, "spec": spec})
-	if err != nil {
-		return
+	dirs, _ := fs.Glob(n.side.Tree, path.Clean(placeholder.ReplaceAllString(pattern, "*"))) // An invalid pattern matches nothing.
+	for _, dir := range dirs {
+		spec := object{"source": object{"repoURL": url, "path": dir}}
+		a, err := argocd.New(object{"apiVersion": argocd.APIVersion, "kind": argocd.Kind, "metadata": object{"name": n.name}, "spec": spec})
+		if err != nil {
+			return
+		}
+		sources, _, _ := a.Sources() // Its fields are strings.
+		n.side.run.loader.Load(ctx, n.reads, a, "", sources[0])
 	}
-	sources, _, _ := a.Sources() // Its fields are strings.
-	n.side.run.loader.Load(ctx, n.reads, a, "", sources[0])
 }
 
 // fixedPart returns a path, or the folder before its first placeholder, variable or wildcard.

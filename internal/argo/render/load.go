@@ -152,7 +152,9 @@ func (s *loading) loadPlugin() {
 	s.fail(refusalError{ErrPlugin, "plugins are not run"})
 	s.ReadsAnything = true
 	s.checkout.Chart()
-	s.loadKustomize()
+	if slices.ContainsFunc(KustomizationFiles(), func(name string) bool { return s.has(s.file(name)) }) {
+		s.loadKustomize()
+	}
 }
 
 // substitute replaces the variables of Argo CD's build environment. An unknown one becomes empty.

@@ -7,8 +7,8 @@ import (
 	"sync"
 )
 
-// head names the default branch if the clone does not know which that is.
-const head = "HEAD"
+// Head names the default branch if the clone does not know which that is.
+const Head = "HEAD"
 
 // target decides which branches a change is for. Where git does not tell, a branch counts, so that no effect is missed.
 type target struct {
@@ -24,14 +24,14 @@ type target struct {
 
 func (r *Repo) findTarget(ctx context.Context) *target {
 	t := &target{standard: r.own.branchOf(ctx, "refs/remotes/origin/HEAD")}
-	if base := r.options.Base; base != head && base != "@" { // HEAD is the branch of the change, not its target.
+	if base := r.options.Base; base != Head && base != "@" { // HEAD is the branch of the change, not its target.
 		t.named = r.own.branchOf(ctx, base)
 	}
 	var answers sync.Map
 	t.mayHoldBase = func(branch string) bool {
 		_, err := once(&answers, branch, func() (string, error) {
 			ref, _ := r.own.resolve(branch)
-			if ref == "" || branch == head {
+			if ref == "" || branch == Head {
 				return "", nil
 			}
 			return r.own.git.Line(ctx, "merge-base", "--is-ancestor", r.Commit, ref)
@@ -62,7 +62,7 @@ func (t *target) mayBe(branch string) bool {
 	if t.named == "" {
 		return t.mayHoldBase(branch)
 	}
-	return branch == t.named || branch == head
+	return branch == t.named || branch == Head
 }
 
 // Branch returns the branch of this repo that a source follows. It returns "" for a tag, a commit or another repo.
@@ -70,8 +70,8 @@ func (r *Repo) Branch(url, revision string) string {
 	if !r.own.is(url) {
 		return ""
 	}
-	if revision == "" || revision == head {
-		return cmp.Or(r.target.standard, head)
+	if revision == "" || revision == Head {
+		return cmp.Or(r.target.standard, Head)
 	}
 	if _, isBranch := r.own.resolve(revision); !isBranch {
 		return ""
@@ -97,8 +97,11 @@ func (r *Repo) Follow(branches []string) {
 	}
 }
 
-// IsTarget reports whether there is no doubt that the change is for a branch.
+// IsTarget reports whether there is little doubt that the change is for a branch.
 func (r *Repo) IsTarget(branch string) bool {
 	t := r.target
-	return branch == head || branch == cmp.Or(t.named, t.standard) || t.named == "" && t.followed <= 1
+	if branch == Head {
+		return t.followed <= 1 || t.named == "" || t.named == "main" || t.named == "master"
+	}
+	return branch == cmp.Or(t.named, t.standard) || t.named == "" && t.followed <= 1
 }

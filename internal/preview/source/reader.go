@@ -88,7 +88,7 @@ func (r *Reader) follow(url, revision string) string {
 	case commitID.MatchString(revision):
 		return revision
 	case revision == "":
-		revision = head
+		revision = Head
 	}
 	return fmt.Sprintf("f%x", sha256.Sum256([]byte(argo.ShortRevision(revision))))[:len(nextCommit)]
 }
