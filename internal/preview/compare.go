@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render/random"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
@@ -135,12 +134,7 @@ func (c *comparison) compareObjects(ctx context.Context) {
 	if c.before.node == nil || c.after.node == nil {
 		return
 	}
-	for _, in := range c.after.inputs {
-		if in.failed == nil {
-			fields, _ := random.Fields(ctx, in.applied, in.output) // After an error, only a count is missing.
-			c.Random += len(fields)
-		}
-	}
+	c.after.failed = c.compareReseeded(ctx)
 }
 
 // pairCharts calls a function for each chart that both sides have. Charts are matched by name, or else by position.

@@ -26,7 +26,7 @@ func Compare(ctx context.Context, before, after Side) (differences, random []man
 	}
 	var seconds [2][]manifest.Text
 	for i, side := range []Side{before, after} {
-		seconds[i], err = reseeded(ctx, side.Render, side.Output)
+		seconds[i], err = Reseeded(ctx, side.Render, side.Output)
 		if err != nil {
 			return nil, nil, err
 		}

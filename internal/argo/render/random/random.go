@@ -125,15 +125,15 @@ func Fields(ctx context.Context, render Render, out Output) ([]manifest.Differen
 		}
 		renderings = append(renderings, out.Texts)
 	}
-	second, err := reseeded(ctx, render, out)
+	second, err := Reseeded(ctx, render, out)
 	if err != nil {
 		return nil, err
 	}
 	return manifest.Noise(append(renderings, second)...)
 }
 
-// reseeded returns what a pinned output is with the second seed.
-func reseeded(ctx context.Context, render Render, out Output) ([]manifest.Text, error) {
+// Reseeded returns what a pinned output is with the second seed.
+func Reseeded(ctx context.Context, render Render, out Output) ([]manifest.Text, error) {
 	if !out.varies {
 		return out.Texts, nil
 	}
