@@ -111,13 +111,13 @@ func (p *pair) fateInPlace(child *pair) (fate, bool) {
 	}
 	f := fate{}
 	if !app.Automated() || child.sameSpec() {
-		f.condition = "at the next sync of " + p.after.name
+		f.condition = nextSync + " of " + p.after.name
 	}
 	switch {
 	case isHook(child.after.tree):
 		f.detail = child.after.name + " is a hook"
 		if !prunes(app) || isHook(child.before.tree) {
-			f.condition = "at the next sync of " + p.after.name
+			f.condition = nextSync + " of " + p.after.name
 		}
 	case isReplaced(manifest.ID{}, child.after.tree, app):
 		f.detail = child.after.name + " has " + force + " and " + replace
@@ -128,7 +128,7 @@ func (p *pair) fateInPlace(child *pair) (fate, bool) {
 // isHook reports whether a sync deletes an object and creates it again as a hook.
 func isHook(tree object) bool {
 	annotations := kube.NestedMap(tree, "metadata", "annotations")
-	return (annotations[argoHook] != nil || annotations["helm.sh/hook"] != nil) && !isSkipped(tree)
+	return (annotations[argoHook] != nil || annotations[helmHook] != nil) && !isSkipped(tree)
 }
 
 // inherited returns the fate that a deleted Application or set passes on to what it owns.

@@ -48,7 +48,14 @@ func (c *comparison) removed(ctx context.Context, id manifest.ID, o manifest.Obj
 	return out
 }
 
-const argoHook = "argocd.argoproj.io/hook"
+// The annotations that make an object a hook.
+const (
+	argoHook = "argocd.argoproj.io/hook"
+	helmHook = "helm.sh/hook"
+)
+
+// nextSync is the condition of a change that starts no sync by itself.
+const nextSync = "at the next sync"
 
 // isSkipped reports whether an object has the hook Skip, with which Argo CD does not apply it.
 func isSkipped(tree object) bool { return annotated(tree, argoHook, "Skip") }
@@ -95,11 +102,17 @@ func (c *comparison) lossInPlace(id manifest.ID, before, after manifest.Object, 
 	app := c.after.app
 	cause := ""
 	switch {
-	case id.Kind == kindCRD, before.Hook && after.Hook, isSkipped(after.Tree):
+	case id.Kind == kindCRD, isSkipped(after.Tree):
+	case before.Hook && after.Hook:
+		risk := deletionRisk(id, before.Tree)
+		if risk.Kind != DataLoss || !runsInSync(after.Tree) {
+			return false, nil
+		}
+		return false, []Risk{{Kind: DataLoss, Detail: "each sync deletes this hook", Condition: "if it exists"}}
 	case after.Hook:
 		cause = "it becomes a hook"
 		if !prunes(app) || hasOption(before.Tree, neverPrune) { // Nothing else makes the app sync.
-			condition = "at the next sync"
+			condition = nextSync
 		}
 	case isReplaced(id, after.Tree, app):
 		cause = "it has " + force + " and " + replace
@@ -112,7 +125,7 @@ func (c *comparison) lossInPlace(id manifest.ID, before, after manifest.Object, 
 		}
 	}
 	if !app.Automated() {
-		condition = "at the next sync"
+		condition = nextSync
 	}
 	condition, _ = c.pair.conditionOf(fate{condition: condition})
 	if risk := deletionRisk(id, before.Tree); cause != "" && risk.Kind == DataLoss {
@@ -136,38 +149,6 @@ func isReplaced(id manifest.ID, tree object, app *argocd.Application) bool {
 
 // withoutMetadata returns an object without its sync options, so that only the API server's rules apply to it.
 func withoutMetadata(tree object) object { return values.Merge(tree, object{"metadata": nil}) }
-
-// replacedAlong returns the unchanged objects that are deleted and created again, because other changes start a sync.
-func (c *comparison) replacedAlong(changed []Object) (out []Object) {
-	if c.before.node == nil || c.after.node == nil || c.after.app == nil || c.after.app.HasSyncOption("ApplyOutOfSyncOnly=true") {
-		return nil
-	}
-	startsSync := slices.ContainsFunc(changed, func(o Object) bool { return !o.Hook && o.Kept == "" })
-	if len(changed) == 0 && isSameOption(c.before.app, c.after.app, replace) {
-		return nil
-	}
-	for _, o := range objectsWith(c.after.texts, force) {
-		id := c.after.place(o.ID)
-		if o.Hook || !isReplaced(id, o.Tree, c.after.app) || slices.ContainsFunc(changed, func(other Object) bool { return other.ID == id }) {
-			continue
-		}
-		_, risks := c.lossInPlace(id, o, o, nil)
-		if !startsSync && risks == nil {
-			risks = []Risk{{Kind: Prune}}
-		}
-		for i := range risks {
-			if !startsSync {
-				risks[i].Condition = "at the next sync"
-			}
-		}
-		out = append(out, Object{ID: id, Change: manifest.Changed, Recreated: true, Risks: risks})
-	}
-	return out
-}
-
-func isSameOption(a, b *argocd.Application, option string) bool {
-	return a.HasSyncOption(option) == b.HasSyncOption(option)
-}
 
 // noteTakeovers adds a condition to the loss of each object that passes to another app. If that app syncs first, the
 // object is its own, and the old app leaves it alone.

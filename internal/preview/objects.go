@@ -57,7 +57,7 @@ func (c *comparison) objects(ctx context.Context) (out []Object) {
 			out = append(out, c.changed(to, a, b, differences))
 		}
 	}
-	out = append(out, c.replacedAlong(out)...)
+	out = slices.Concat(out, c.replacedAlong(out), c.hooksAlong(out))
 	for i, o := range out {
 		out[i].ID = c.maskedID(o.ID)
 	}

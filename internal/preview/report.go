@@ -81,9 +81,11 @@ type App struct {
 	// Risks holds the risks for objects that are unknown. Those of a known object are in Objects.
 	Risks []Risk `json:"risks,omitempty"`
 	// Settings lists the changed fields of the Application itself, apart from its values.
-	Settings []Field           `json:"settings,omitempty"`
-	Values   []Field           `json:"values,omitempty"`
-	Objects  []Object          `json:"objects,omitempty"`
+	Settings []Field  `json:"settings,omitempty"`
+	Values   []Field  `json:"values,omitempty"`
+	Objects  []Object `json:"objects,omitempty"`
+	// Hooks lists the unchanged hooks that run again, because other changes start a sync.
+	Hooks    []manifest.ID     `json:"hooks,omitempty"`
 	Random   int               `json:"random,omitempty"` // fields that differ in each render, and were left out
 	Findings []finding.Finding `json:"findings,omitempty"`
 }

@@ -209,6 +209,9 @@ func (v View) counted(p *preview.Report) (g report.Group) {
 	if relabelled > 0 {
 		g.Line("Only version labels change in %s.", finding.Count(relabelled, "object"))
 	}
+	if names := appNames(apps, func(a preview.App) bool { return a.Hooks != nil }); names != nil {
+		g.Line("The sync runs the unchanged hooks of %s again.", v.list(names))
+	}
 	if names := appNames(apps, func(a preview.App) bool { return a.Random > 0 }); random > 0 {
 		g.Line("Left out as random in each render: %s of %s.", finding.Count(random, "field"), v.list(names))
 	}

@@ -120,7 +120,7 @@ func (v View) changesOf(a preview.App, listed map[string]bool) (out []change) {
 			name += " (deleted and created again)"
 		}
 		switch {
-		case o.Recreated && len(o.Fields) == 0:
+		case len(o.Fields) == 0 && o.Change == manifest.Changed && !relabelledOnly(o):
 			out = append(out, change{key: a.Name + name, effect: []string{"  " + name}})
 		case o.Change == manifest.Added:
 			out = append(out, change{key: a.Name + "+" + name, effect: []string{"+ " + name}})
@@ -165,5 +165,5 @@ func orUnset(value string) string {
 }
 
 func relabelledOnly(o preview.Object) bool {
-	return o.Change == manifest.Changed && len(o.Fields) == 0 && !o.Recreated
+	return o.Change == manifest.Changed && len(o.Fields) == 0 && !o.Recreated && o.Risks == nil
 }

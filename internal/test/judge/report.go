@@ -14,7 +14,7 @@ type entry struct {
 	Result, Reason, Cause string
 	Untouched             bool
 	Risks                 []risk
-	Objects               []listing
+	Objects, Hooks        []listing
 }
 
 // listing is an object of an entry.
@@ -45,7 +45,8 @@ func (e entry) isAbout(key string) bool {
 // lists reports whether any app lists the object in a way that matches.
 func (r *report) lists(key string, matches func(listing) bool) bool {
 	return slices.ContainsFunc(r.Apps, func(e entry) bool {
-		return slices.ContainsFunc(e.Objects, func(l listing) bool { return l.key() == key && matches(l) })
+		isRun := func(hook listing) bool { return hook.key() == key && matches(listing{Hook: true}) }
+		return slices.ContainsFunc(e.Hooks, isRun) || slices.ContainsFunc(e.Objects, func(l listing) bool { return l.key() == key && matches(l) })
 	})
 }
 
