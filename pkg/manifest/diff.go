@@ -54,6 +54,9 @@ func (c objectPair) compare(noise []Difference, spent *effort) ([]Difference, er
 			return fail(err)
 		}
 		modified = forward.modified || backward.modified || before.GetAPIVersion() != after.GetAPIVersion()
+		if (forward.hadDirective || backward.hadDirective) && values.Equal(forward.live, backward.live) {
+			modified = false
+		}
 		if modified {
 			a, b = forward.live, backward.live
 			paths = values.Differences(a, b, maxPaths)
@@ -161,6 +164,8 @@ func canonical(object *unstructured.Unstructured) (out *unstructured.Unstructure
 type normalForm struct {
 	live     map[string]any
 	modified bool
+	// hadDirective is true if the engine left a directive beside a default, which it then counts as a modification.
+	hadDirective bool
 }
 
 // normalised runs gitops-engine's diff on two results of the canonical function. The result holds the live object with
@@ -179,7 +184,26 @@ func normalised(config, live *unstructured.Unstructured) (out normalForm, err er
 	if tree.UnmarshalJSON(result.NormalizedLive) != nil { // keeps integers exact
 		return normalForm{}, errNotComparable
 	}
-	return normalForm{live: tree.Object, modified: result.Modified}, nil
+	hadDirective := dropRetainKeys(tree.Object)
+	return normalForm{live: tree.Object, modified: result.Modified, hadDirective: hadDirective}, nil
+}
+
+// dropRetainKeys removes a directive of strategic merge patches, and reports whether it found one.
+func dropRetainKeys(value any) (found bool) {
+	const directive = "$retainKeys"
+	switch v := value.(type) {
+	case map[string]any:
+		_, found = v[directive]
+		delete(v, directive)
+		for _, child := range v {
+			found = dropRetainKeys(child) || found
+		}
+	case []any:
+		for _, item := range v {
+			found = dropRetainKeys(item) || found
+		}
+	}
+	return found
 }
 
 // errNotComparable replaces the engine's errors, which can quote secrets.
