@@ -95,7 +95,7 @@ func (c *comparison) renderSide(ctx context.Context, side *rendered, other *node
 		if loaded := c.newRelease(side.node, in); loaded != nil {
 			side.releases = append(side.releases, loaded)
 		}
-		texts, err := in.objects(ctx)
+		texts, err := in.objects(ctx, c.before.texts...)
 		side.texts = append(side.texts, texts...)
 		unchanged := other != nil && !in.ReadsAnything && slices.ContainsFunc(other.inputs, func(o *input) bool { return o.key == in.key })
 		if skipped(err) && unchanged && len(side.inputs) > 1 {

@@ -16,6 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -170,14 +171,26 @@ func sameInputs(a, b *node) bool {
 	return slices.EqualFunc(a.inputs, b.inputs, func(x, y *input) bool { return x.key == y.key })
 }
 
-// objects returns the documents that Argo CD applies, with their random parts pinned. It renders once.
-func (in *input) objects(ctx context.Context) ([]manifest.Text, error) {
-	in.rendering.Do(func() { in.output, in.failed = random.Pinned(ctx, in.applied) })
+// objects returns the documents that Argo CD applies, with their random parts pinned. It renders once. The known
+// documents are those of the other side, most of which are the same.
+func (in *input) objects(ctx context.Context, known ...manifest.Text) ([]manifest.Text, error) {
+	in.rendering.Do(func() {
+		in.output, in.failed = random.Pinned(ctx, func(ctx context.Context) ([]manifest.Text, error) { return in.renderBeside(ctx, known) })
+	})
 	return in.output.Texts, in.failed
 }
 
+// applied renders the source again.
 func (in *input) applied(ctx context.Context) ([]manifest.Text, error) {
-	documents, err := in.Render(ctx)
+	return in.renderBeside(ctx, in.output.Texts)
+}
+
+func (in *input) renderBeside(ctx context.Context, known []manifest.Text) ([]manifest.Text, error) {
+	var valid []chart.Document
+	for _, text := range known {
+		valid = append(valid, chart.Document{Source: text.Source, Text: text.Content})
+	}
+	documents, err := in.Render(ctx, valid...)
 	texts, _ := proof.Applied(documents, in.namespace)
 	return texts, err
 }

@@ -105,7 +105,7 @@ func AsUTF8(text []byte) []byte {
 }
 
 // render returns one document for each object, as JSON.
-func (d directory) render(ctx context.Context) ([]chart.Document, error) {
+func (d directory) render(ctx context.Context, _ []chart.Document) ([]chart.Document, error) {
 	var documents []chart.Document
 	for _, file := range d {
 		if err := ctx.Err(); err != nil {

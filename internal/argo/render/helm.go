@@ -56,12 +56,14 @@ type helmSource struct {
 	release func() (*Release, error)
 }
 
-func (h *helmSource) render(ctx context.Context) ([]chart.Document, error) {
+func (h *helmSource) render(ctx context.Context, known []chart.Document) ([]chart.Document, error) {
 	release, err := h.release()
 	if err != nil {
 		return nil, err
 	}
-	return release.Chart.Render(ctx, release.Rendering)
+	rendering := release.Rendering
+	rendering.Known = known
+	return release.Chart.Render(ctx, rendering)
 }
 
 // loadHelm reads the files of a chart and its value files. It reads those of other repos even if the chart is missing.

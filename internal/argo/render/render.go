@@ -95,16 +95,16 @@ type File struct {
 
 // renderer renders a source of one tool, from files that it has read before.
 type renderer interface {
-	render(ctx context.Context) ([]chart.Document, error)
+	render(ctx context.Context, known []chart.Document) ([]chart.Document, error)
 }
 
 // Render returns the documents of the source. An error that wraps neither ErrUnsupported nor an error of the Repos
-// means that Argo CD fails too.
-func (s *Source) Render(ctx context.Context) ([]chart.Document, error) {
+// means that Argo CD fails too. The syntax of documents that an earlier render has returned is not checked again.
+func (s *Source) Render(ctx context.Context, known ...chart.Document) ([]chart.Document, error) {
 	if s.Err != nil {
 		return nil, s.Err
 	}
-	return s.renderer.render(ctx)
+	return s.renderer.render(ctx, known)
 }
 
 // Sources returns the sources of an Application that render objects, in Argo CD's order. It returns an error if Argo CD
