@@ -95,10 +95,7 @@ func (p *pair) place() string {
 
 // hiddenBy returns the error for which the children of one of the pair's nodes are not all known.
 func (p *pair) hiddenBy(ctx context.Context, n *node) error {
-	if n == nil {
-		return nil
-	}
-	if p.sameInput() {
+	if n == nil || p.sameInput() {
 		return nil
 	}
 	_, err := n.objects(ctx)

@@ -44,7 +44,7 @@ func (r *run) unrendered(p *pair) (App, bool) {
 		if in.Declares == render.Likely && errors.Is(n.hidden, source.ErrUnavailable) {
 			mayHideApps = true
 		}
-		if !errors.Is(in.Err, source.ErrUnavailable) { // A chart that is not here is the same on both sides all the same.
+		if !errors.Is(in.Err, source.ErrUnavailable) { // A chart that is not here is still the same on both sides.
 			err = worse(err, in.Err)
 		}
 	}

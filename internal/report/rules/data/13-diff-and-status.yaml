@@ -21,8 +21,8 @@ rules:
   severity: error
   meaning: the app does not render after the change
   cause: >-
-    With `--base`: Helm fails, a value file or a folder is missing, or a file is invalid. Argo CD would stop syncing the
-    app. If one value is the cause, the finding points to it.
+    With `--base`: Helm fails, a value file or a folder is missing, a file or the Application is invalid, or the render
+    exceeds a limit. Argo CD would stop syncing the app. If one value is the cause, the finding points to it.
   fix: Correct the reported file. If the chart needs an API of your cluster, pass `--api-versions`.
   example: |-
     kubectl apl diff --base main --api-versions monitoring.coreos.com/v1
