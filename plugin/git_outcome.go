@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
@@ -44,7 +45,9 @@ func (c *command) commitOutcome(w workflow.Written) outcome {
 		return nothingToDo()
 	case workflow.Planned:
 		if w.Obstacle != nil {
-			c.warn("a run would be refused: %v", w.Obstacle)
+			for obstacle := range strings.SplitSeq(w.Obstacle.Error(), "\n") { // Joined errors take a line each.
+				c.warn("a run would be refused: %s", obstacle)
+			}
 		}
 		return outcome{text: "Dry run: nothing was written. " + count + " would change.", next: runForReal}
 	case workflow.InWorkTree:
