@@ -138,10 +138,10 @@ func TestProof(t *testing.T) {
 			differences: []migrate.ProofDifference{{Object: "Secret s", Source: "fixed/templates/s.yaml", Change: "changed", Path: "data.pw", Before: "***", After: "***"}}},
 		"RandomSince": {reason: "and something random in place of what was fixed is one with each sync", chart: "generated",
 			live: "size: 1", managed: "size: 0\nmore: x", options: accepting, action: migrate.Migrate, result: migrate.Differs, says: "1 difference in 1 object"},
-		"LineOfText": {reason: "a text with a random line is compared in its other lines", chart: "text",
+		"LineOfText": {reason: "a text with a random line is compared in its other lines, and masked since a Secret has it too", chart: "text",
 			live: "size: 1", managed: "size: 0\nmore: x", options: accepting, action: migrate.Migrate, result: migrate.Differs, random: []string{"ConfigMap c data.conf", "Secret s data.conf"},
 			differences: []migrate.ProofDifference{
-				{Object: "ConfigMap c", Source: "text/templates/c.yaml", Change: "changed", Path: "data.conf", Before: `"\nsize = 1\nmore =\n"`, After: `"\nsize = 1\nmore = x\n"`},
+				{Object: "ConfigMap c", Source: "text/templates/c.yaml", Change: "changed", Path: "data.conf", Before: "***", After: "***"},
 				{Object: "Secret s", Source: "text/templates/s.yaml", Change: "changed", Path: "data.conf", Before: "***", After: "***"}}},
 		"ItemOfList": {reason: "and a list with a random item in its other items", chart: "args",
 			live: "size: 1", managed: "size: 0\nmore: x", options: accepting, action: migrate.Migrate, result: migrate.Differs, random: []string{"Pod p spec.containers[0].args[0]"},
