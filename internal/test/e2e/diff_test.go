@@ -129,13 +129,14 @@ func (f *fleet) predict() (lines []string) {
 	}
 	var report struct {
 		Apps []struct {
-			Name, Set, Result string
-			Objects           []struct{ Kind, Namespace, Name, Change, Kept string }
+			Name, Set, Result, Cause string
+			Objects                  []struct{ Kind, Namespace, Name, Change, Kept string }
 		}
 	}
 	f.check(json.Unmarshal(out, &report))
 	for _, app := range report.Apps {
 		switch {
+		case app.Cause == "unowned" && app.Name == "tools/drafts/draft.yaml": // Its Application excludes it, so no app reads it.
 		case app.Result == "failed" || app.Result == "not-compared":
 			f.t.Errorf("%s: %s\n%s", app.Name, app.Result, out)
 		case app.Set != "" && (app.Result == "added" || app.Result == "removed"):
