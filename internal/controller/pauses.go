@@ -34,6 +34,8 @@ type pauser struct {
 	notFollowed map[string]pause.Chart
 	heldBefore  map[string]bool
 	lastPause   time.Time // when an app that Argo CD was working on was last paused
+	// written holds the last mark that this process has written to each Application. The watch may not have seen it yet.
+	written map[string]pause.Mark
 }
 
 func (c *controller) pauses() pause.Apps {
@@ -60,6 +62,12 @@ func (c *controller) tendPauses(ctx context.Context, active bool) error {
 	toPause, toRelease := map[string]pause.Mark{}, map[string]pause.Mark{}
 	for name, a := range apps {
 		mark, marked := pause.MarkOf(a.Application)
+		if !marked && !active { // A release checks that the Application has the mark.
+			mark, marked = p.written[name]
+			if marked && p.stands(a, mark, now) {
+				continue
+			}
+		}
 		wanted, needed := p.upgradeMark(a, now)
 		switch {
 		case marked && p.stands(a, mark, now):
@@ -67,6 +75,7 @@ func (c *controller) tendPauses(ctx context.Context, active bool) error {
 		case active && needed:
 		case marked:
 			toRelease[name] = mark
+			delete(p.written, name)
 			continue
 		default:
 			continue
@@ -119,6 +128,13 @@ func (c *controller) loadPauser(ctx context.Context) error {
 
 // pause writes marks. The caller holds the pauser's lock.
 func (c *controller) pause(ctx context.Context, before map[string]*liveApp, marks map[string]pause.Mark) error {
+	if c.pauser.written == nil {
+		c.pauser.written = map[string]pause.Mark{}
+	}
+	for name, mark := range marks {
+		mark.Until = mark.Until.UTC().Truncate(time.Second) // The annotation has it in this form.
+		c.pauser.written[name] = mark
+	}
 	changed, err := c.pauses().Pause(ctx, marks)
 	paused := slices.DeleteFunc(changed, func(name string) bool { return pause.Skipped(before[name].Application) })
 	if len(paused) > 0 {
