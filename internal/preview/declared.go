@@ -73,15 +73,12 @@ func (r *run) parse(file render.File) *parsedFile {
 	return parsed.(*parsedFile)
 }
 
-var (
-	kindField = regexp.MustCompile(`["']?kind["']?\s*:\s*["']?Application(Set)?\b`)
-	// bareAction matches an action of a template where YAML cannot have one. Those of a set stand in strings.
-	bareAction = regexp.MustCompile(`(?m)(^|^\s*-|^[^"'#\n]*:)[ \t]*\{[{%]`)
-)
+// bareAction matches an action of a template where YAML cannot have one. Those of a set stand in strings.
+var bareAction = regexp.MustCompile(`(?m)(^|^\s*-|^[^"'#\n]*:)[ \t]*\{[{%]`)
 
 // declares reports whether text that may be invalid YAML seems to declare an Application or an ApplicationSet.
 func declares(text []byte) bool {
-	return bytes.Contains(text, []byte(argoGroup+"/")) && kindField.Match(text)
+	return bytes.Contains(text, []byte(argoGroup+"/")) && render.HasKindField(text)
 }
 
 // parse passes over everything but declarations, even if that is invalid.

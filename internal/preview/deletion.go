@@ -110,17 +110,16 @@ func (p *pair) fateInPlace(child *pair) (fate, bool) {
 		return fate{}, false
 	}
 	f := fate{}
-	if !app.Automated() || child.sameSpec() {
-		f.condition = nextSync + " of " + p.after.name
-	}
+	waits := !app.Automated() || child.sameSpec()
 	switch {
 	case isHook(child.after.tree):
 		f.detail = child.after.name + " is a hook"
-		if !prunes(app) || isHook(child.before.tree) {
-			f.condition = nextSync + " of " + p.after.name
-		}
+		waits = waits || !prunes(app) || isHook(child.before.tree)
 	case isReplaced(manifest.ID{}, child.after.tree, app):
 		f.detail = child.after.name + " has " + force + " and " + replace
+	}
+	if waits {
+		f.condition = nextSync + " of " + p.after.name
 	}
 	return f, f.detail != ""
 }
@@ -181,7 +180,7 @@ func (p *pair) awaitedSync() string {
 
 // conditionOf returns all that the deletion of an object of the pair depends on, and its cause if that is not plain.
 func (p *pair) conditionOf(f fate) (condition, detail string) {
-	race := f.race
+	race := ""
 	for above := p; above != nil && above.after == nil; above = above.owner {
 		race = cmp.Or(race, above.fate.race)
 		detail = cmp.Or(detail, above.fate.detail)

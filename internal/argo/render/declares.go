@@ -28,6 +28,9 @@ type words struct{ group, kind, declaration, unsearched bool }
 
 var declaration = regexp.MustCompile(`kind["']?\s*:\s*["']?Application(Set)?\b`)
 
+// HasKindField reports whether a text gives the kind of an Application or an ApplicationSet. It need not be valid YAML.
+func HasKindField(text []byte) bool { return declaration.Match(text) }
+
 // appsChart is Argo's chart for Applications.
 const appsChart = "argocd-apps"
 
