@@ -58,7 +58,8 @@ func (w *pairing) pairRoots(ctx context.Context, base, work *forest) (added []*n
 	return added
 }
 
-// brokenFile returns the node for a file that no longer parses. If it did in the base, it is no template.
+// brokenFile returns the node for a file that does not parse in the work tree. If the file was valid in the base, the
+// node has the syntax error, even if the file looks like a template.
 func (w *pairing) brokenFile(n *node) *node {
 	wasValid := slices.ContainsFunc(w.base.parseFile(n.file).declared, func(d *declared) bool { return d.tree != nil })
 	if n.syntax == nil || !wasValid {

@@ -118,7 +118,7 @@ func (p *probe) unknown() []marker.Value {
 	})
 }
 
-// written returns the values that this repo and the Application give to a chart, even if that is not at hand.
+// written returns the values that this repo and the Application give to a chart. It does not need the chart.
 func (p *probe) written() (out []marker.Value) {
 	options := p.in.Helm()
 	inline, _ := options[render.FieldValues].(string)
