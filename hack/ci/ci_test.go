@@ -1,7 +1,7 @@
 //go:build e2e
 
 // Package ci tests action.yml, the GitLab template, the pre-commit hook and their scripts, against servers on loopback.
-// It needs kubectl-apl, curl, jq, shasum, pre-commit, shellcheck and actionlint on the PATH.
+// It needs kubectl-apl, go, curl, jq, shasum, pre-commit, shellcheck and actionlint on the PATH.
 package ci
 
 import (
@@ -120,11 +120,18 @@ type machine struct {
 	env []string
 }
 
+// newMachine turns off the background processes of Go and git. They outlive the command that starts them, and would
+// write to the test's folders while those are being removed.
 func newMachine(t *testing.T) *machine {
-	return &machine{t, []string{
-		"PATH=" + os.Getenv("PATH"), "HOME=" + t.TempDir(), "TMPDIR=" + t.TempDir(), "GIT_CONFIG_NOSYSTEM=1", "GOPROXY=off",
+	t.Helper()
+	home := t.TempDir()
+	m := &machine{t, []string{
+		"PATH=" + os.Getenv("PATH"), "HOME=" + home, "TMPDIR=" + t.TempDir(), "GIT_CONFIG_NOSYSTEM=1", "GOPROXY=off",
 		"GIT_AUTHOR_NAME=Test", "GIT_AUTHOR_EMAIL=test@example.test", "GIT_COMMITTER_NAME=Test", "GIT_COMMITTER_EMAIL=test@example.test",
 	}}
+	m.exits(0, home, "go", "telemetry", "off") // No environment variable does this.
+	m.git(home, "config", "--global", "maintenance.auto", "false")
+	return m
 }
 
 func (m *machine) with(env ...string) *machine {
