@@ -6,16 +6,17 @@ import (
 	"net"
 	"sync"
 	"testing"
-	"time"
+
+	"golang.org/x/time/rate"
 )
 
 // Link is a network path to a server that a test can slow down or stall. It forwards TCP, so it serves any protocol.
 type Link struct {
 	Address string // host:port
 
+	speed *rate.Limiter
 	mu    sync.Mutex
-	left  int           // the number of bytes until the link stalls, or -1
-	pause time.Duration // after each chunk
+	left  int // the number of bytes until the link stalls, or -1
 }
 
 const chunk = 16 << 10
@@ -28,7 +29,7 @@ func StartLink(t testing.TB, server string) *Link {
 		t.Fatal(err)
 	}
 	closeAfter(t.Context(), listener)
-	l := &Link{Address: listener.Addr().String(), left: -1}
+	l := &Link{Address: listener.Addr().String(), speed: rate.NewLimiter(rate.Inf, chunk), left: -1}
 	go func() {
 		for {
 			client, err := listener.Accept()
@@ -42,8 +43,8 @@ func StartLink(t testing.TB, server string) *Link {
 				continue
 			}
 			closeAfter(t.Context(), upstream)
-			go l.forward(upstream, client)
-			go l.forward(client, upstream)
+			go l.forward(t.Context(), upstream, client)
+			go l.forward(t.Context(), client, upstream)
 		}
 	}()
 	return l
@@ -61,36 +62,39 @@ func (l *Link) StallAfter(bytes int) {
 	l.left = bytes
 }
 
-// Throttle limits each connection to a number of bytes a second.
-func (l *Link) Throttle(rate int) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.pause = time.Second * chunk / time.Duration(rate)
+// Throttle limits the link to a number of bytes a second. It makes up for a delay of up to a second, so that the rate
+// also holds on a busy machine.
+func (l *Link) Throttle(bytes int) {
+	l.speed.SetBurst(max(bytes, chunk))
+	l.speed.SetLimit(rate.Limit(bytes))
 }
 
-func (l *Link) forward(to, from net.Conn) {
+func (l *Link) forward(ctx context.Context, to, from net.Conn) {
 	buffer := make([]byte, chunk)
 	for {
 		n, errRead := from.Read(buffer)
-		pause, open := l.admit(n)
-		if !open {
+		if !l.admit(n) {
 			return
+		}
+		err := l.speed.WaitN(ctx, n)
+		if err != nil {
+			return // The test has ended, which closes the connections.
 		}
 		_, errWrite := to.Write(buffer[:n])
 		if errRead != nil || errWrite != nil {
 			_ = to.Close()
 			return
 		}
-		time.Sleep(pause)
 	}
 }
 
-func (l *Link) admit(bytes int) (pause time.Duration, open bool) {
+// admit counts bytes, and reports whether the link had not stalled before them.
+func (l *Link) admit(bytes int) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	open = l.left != 0
+	open := l.left != 0
 	if l.left > 0 {
 		l.left = max(0, l.left-bytes)
 	}
-	return l.pause * time.Duration(bytes) / chunk, open
+	return open
 }
