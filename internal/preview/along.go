@@ -6,6 +6,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
+// along returns the unchanged objects that a sync deletes and creates again, beside the changed ones.
+func (c *comparison) along(changed []Object) []Object {
+	if c.before.node == nil || c.after.destination() == nil {
+		return nil
+	}
+	return append(c.replacedAlong(changed), c.hooksAlong(changed)...)
+}
+
 // startsSync reports whether the changed objects of an app make it out of sync. Hooks alone do not.
 func startsSync(changed []Object) bool {
 	return slices.ContainsFunc(changed, func(o Object) bool { return !o.Hook && o.Kept == "" || o.Recreated })
@@ -13,9 +21,6 @@ func startsSync(changed []Object) bool {
 
 // unlisted returns the objects of the work tree whose text has a word, apart from the changed ones.
 func (c *comparison) unlisted(word string, changed []Object) (objects []manifest.Object) {
-	if c.before.node == nil || c.after.destination() == nil {
-		return nil
-	}
 	texts := slices.DeleteFunc(slices.Clone(c.after.texts), func(t manifest.Text) bool { return onlyCRDs(t.Content) })
 	for _, o := range objectsWith(texts, word) {
 		o.ID = c.after.place(o.ID)
@@ -28,10 +33,15 @@ func (c *comparison) unlisted(word string, changed []Object) (objects []manifest
 
 // replacedAlong returns the unchanged objects that the next sync deletes and creates again, for their sync options.
 func (c *comparison) replacedAlong(changed []Object) (replaced []Object) {
+	app := c.after.app
+	if app.HasSyncOption("ApplyOutOfSyncOnly=true") {
+		return nil
+	}
+	if len(changed) == 0 && c.before.app.HasSyncOption(replace) == app.HasSyncOption(replace) {
+		return nil
+	}
 	for _, o := range c.unlisted(force, changed) {
-		app := c.after.app
-		isNew := c.before.app.HasSyncOption(replace) != app.HasSyncOption(replace)
-		if o.Hook || !isReplaced(o.ID, o.Tree, app) || app.HasSyncOption("ApplyOutOfSyncOnly=true") || len(changed) == 0 && !isNew {
+		if o.Hook || !isReplaced(o.ID, o.Tree, app) {
 			continue
 		}
 		_, risks := c.lossInPlace(o.ID, o, o, nil)

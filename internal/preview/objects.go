@@ -57,7 +57,7 @@ func (c *comparison) objects(ctx context.Context) (out []Object) {
 			out = append(out, c.changed(to, a, b, differences))
 		}
 	}
-	out = slices.Concat(out, c.replacedAlong(out), c.hooksAlong(out))
+	out = append(out, c.along(out)...)
 	for i, o := range out {
 		out[i].ID = c.maskedID(o.ID)
 	}
