@@ -8,7 +8,7 @@ import (
 	"sort"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
@@ -102,7 +102,7 @@ func (l *documentReader) object(item stream.Item) {
 	l.serverFields(item, metadata)
 	l.instance(o, item)
 	if _, excluded := l.in.Config.Excluded(o.release); !excluded && l.selected.touches(l.path) {
-		for _, p := range apicheck.Object(item.Object) {
+		for _, p := range apitypes.Object(item.Object) {
 			l.fault(ruleInvalid, finding.Error, l.at(slices.Concat(item.At, p.At), item.Line), "invalid resource: "+p.Message, p.Next)
 		}
 		l.secrets(o, item, place)

@@ -1,9 +1,9 @@
-package apicheck_test
+package apitypes_test
 
 import (
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -47,7 +47,7 @@ func TestObject(t *testing.T) {
 				t.Fatal(err)
 			}
 			got := ""
-			for _, p := range apicheck.Object(object) {
+			for _, p := range apitypes.Object(object) {
 				got += p.At.String()
 			}
 			if got != tc.refusedAt {
