@@ -63,7 +63,7 @@ func application(s *subject) []placed {
 	if s.chart >= 0 && !s.inline {
 		out = slices.Concat(out, s.tool(), s.reference(), s.inlineValues(), s.valueFiles())
 	}
-	wrong := wrongTypes(nil, s.Object(), applicationFields(), nil)
+	wrong := s.wrongTypes()
 	out = slices.Concat(wrong, slices.DeleteFunc(out, func(p placed) bool {
 		return slices.ContainsFunc(wrong, func(w placed) bool { return p.at.HasPrefix(w.at) })
 	}))
