@@ -54,7 +54,7 @@ linters:
           files:
             - "${config-path}/{cmd,config,internal,pkg,plugin,webhook}/**"
             - "!$test"
-            - &nouns "!${config-path}/{pkg/app,pkg/argocd,pkg/artifact,pkg/config,pkg/finding,pkg/layout,pkg/manifest,pkg/schema,pkg/secret,pkg/settings,pkg/stream,pkg/submission,pkg/valuefile,pkg/values,internal/argo,internal/argo/compareoptions,internal/argo/fieldtypes,internal/controller/manifests,internal/helm,internal/helm/valuesinput,internal/instances/api/apps,internal/instances/api/ops,internal/kube,internal/kube/apitypes,internal/kube/dryrun,internal/limit,internal/platform,internal/platform/githost,internal/platform/excepted,internal/platform/rawvalues,internal/redact,internal/redact/marker,internal/redact/mask,internal/text/charset,internal/text/jsonnum,internal/text/phrase,internal/text/suggest,internal/trust}/*.go"
+            - &nouns "!${config-path}/{pkg/app,pkg/argocd,pkg/artifact,pkg/config,pkg/finding,pkg/layout,pkg/manifest,pkg/schema,pkg/secret,pkg/settings,pkg/stream,pkg/submission,pkg/valuefile,pkg/values,internal/argo,internal/argo/compareoptions,internal/argo/syncrules,internal/argo/fieldtypes,internal/controller/manifests,internal/helm,internal/helm/valuesinput,internal/instances/api/apps,internal/instances/api/ops,internal/kube,internal/kube/apitypes,internal/kube/dryrun,internal/limit,internal/platform,internal/platform/githost,internal/platform/excepted,internal/platform/rawvalues,internal/redact,internal/redact/marker,internal/redact/mask,internal/text/charset,internal/text/jsonnum,internal/text/phrase,internal/text/suggest,internal/trust}/*.go"
             - &edges "!${config-path}/{pkg/backup,pkg/chart,pkg/cluster,pkg/gitrepo,pkg/gitrepo/internal/gitconfig,internal/git/gitmatch,pkg/live,pkg/release,internal/argo/liveapps,internal/argo/pause,internal/argo/render,internal/argo/render/random,internal/controller/state,internal/git/gitcmd,internal/git/procgroup,internal/git/stall,internal/helm/checkout,internal/helm/engine,internal/helm/sdk,internal/platform/operator,internal/platform/repofiles,internal/platform/valuesrepo,internal/preview/source}/*.go"
             - &rules "!${config-path}/{pkg/admission,pkg/catalog,pkg/check,pkg/inventory,pkg/scan,internal/helm/helmdiff,internal/helm/trial,internal/instances,internal/kube/apicheck,internal/platform/appgate,internal/platform/confignames,internal/platform/repotree}/*.go"
             - &views "!${config-path}/{pkg/compare,pkg/drift,pkg/origin,pkg/preflight,pkg/status,internal/helm/proof,internal/platform/applied}/*.go"
@@ -217,9 +217,9 @@ linters:
             - {pkg: github.com/zricethezav/gitleaks/v8/detect, desc: "gitleaks' rules only, docs/design/secrets.md; its engine is what tests measure them by"}
         gitops-engine:
           list-mode: lax
-          files: ["${config-path}/{cmd,config,internal,pkg,plugin,webhook}/**", "!${config-path}/pkg/manifest/**"]
+          files: ["${config-path}/{cmd,config,internal,pkg,plugin,webhook}/**", "!${config-path}/{internal/argo/syncrules,pkg/manifest}/**"]
           deny:
-            - {pkg: github.com/argoproj/gitops-engine, desc: "gitops-engine only in pkg/manifest"}
+            - {pkg: github.com/argoproj/gitops-engine, desc: "gitops-engine only in pkg/manifest and internal/argo/syncrules"}
         oci:
           list-mode: lax
           files: ["${config-path}/{cmd,config,internal,pkg,plugin,webhook}/**", "!${config-path}/pkg/chart/**"]

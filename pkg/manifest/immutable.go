@@ -4,12 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/argoproj/gitops-engine/pkg/sync/common"
-	"github.com/argoproj/gitops-engine/pkg/sync/hook"
-	"github.com/argoproj/gitops-engine/pkg/sync/ignore"
-	"github.com/argoproj/gitops-engine/pkg/sync/resource"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -17,24 +12,7 @@ import (
 // is deleted. It takes the old and the new version of the object. Only built-in kinds are covered. It returns
 // false for an object that Argo CD does not update in place, such as most hooks.
 func Immutable(id ID, before, after map[string]any, path values.Path) bool {
-	return immutableField(id, before, after, path) && updated(id, before, after)
-}
-
-// updated reports whether a sync updates the old object in place. It follows the sync of gitops-engine.
-func updated(id ID, before, after map[string]any) bool {
-	old, next := &unstructured.Unstructured{Object: before}, &unstructured.Unstructured{Object: after}
-	deletes := func(o *unstructured.Unstructured, policy common.HookDeletePolicy) bool {
-		return hook.IsHook(o) && (o.GetName() == "" || slices.Contains(hook.DeletePolicies(o), policy)) // generateName: a new one each sync
-	}
-	switch {
-	case hook.Skip(next), ignore.Ignore(next): // not applied by a sync, such as a Helm test or a pre-delete hook
-		return false
-	case deletes(next, common.HookDeletePolicyBeforeHookCreation), deletes(old, common.HookDeletePolicyHookSucceeded):
-		return false
-	case id.Kind == "CustomResourceDefinition", id.Kind == "PersistentVolumeClaim":
-		return true // forcing these would delete data, so the change stays a risk
-	}
-	return !resource.HasAnnotationOption(next, common.AnnotationSyncOptions, common.SyncOptionForce) // Replace=true alone is an update
+	return immutableField(id, before, after, path) && syncrules.Updated(before, after)
 }
 
 func immutableField(id ID, before, after map[string]any, path values.Path) bool {

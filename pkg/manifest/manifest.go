@@ -1,5 +1,5 @@
-// Package manifest parses rendered Kubernetes manifests and compares them object by object, as Argo CD does. It is the
-// only package that imports gitops-engine. It neither renders charts nor accesses a cluster.
+// Package manifest parses rendered Kubernetes manifests and compares them object by object, as Argo CD does, with
+// gitops-engine. It neither renders charts nor accesses a cluster.
 package manifest
 
 import (
