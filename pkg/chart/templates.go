@@ -13,6 +13,21 @@ import (
 // HasTemplates reports whether the chart or a subchart has a template. A chart from FromInterface has none.
 func (c *Chart) HasTemplates() bool { return len(templates(c.chart)) > 0 }
 
+// FilesWith returns the text of each template and other file of the chart and its subcharts that contains a word.
+func (c *Chart) FilesWith(word string) []string { return filesWith(c.chart, []byte(word)) }
+
+func filesWith(c *chart.Chart, word []byte) (texts []string) {
+	for _, file := range slices.Concat(c.Templates, c.Files) {
+		if bytes.Contains(file.Data, word) {
+			texts = append(texts, string(file.Data))
+		}
+	}
+	for _, sub := range c.Dependencies() {
+		texts = append(texts, filesWith(sub, word)...)
+	}
+	return texts
+}
+
 var quotedAPIVersion = regexp.MustCompile(`"([a-z0-9.-]+/v\d[a-z0-9]*(?:/[A-Z]\w*)?|v1/[A-Z]\w*)"`)
 
 // APIVersions returns the API versions, such as monitoring.coreos.com/v1, that the templates seem to look for in

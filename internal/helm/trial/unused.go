@@ -19,7 +19,7 @@ func (a App) Unused(ctx context.Context, keys []values.Path) []values.Path {
 		return nil
 	}
 	assumed := len(a.APIVersions) == 0
-	a, base, err := a.tryPinned(ctx)
+	a, base, err := a.TryPinned(ctx)
 	if err != nil {
 		return nil
 	}
@@ -32,18 +32,18 @@ func (a App) Unused(ctx context.Context, keys []values.Path) []values.Path {
 	if len(a.APIVersions) == 0 {
 		return keys
 	}
-	base, err = a.pinned(ctx, nil)
+	base, err = a.Pinned(ctx)
 	if err != nil {
 		return keys
 	}
 	return a.unused(ctx, base, keys)
 }
 
-// tryPinned is like Try, and also returns the app's pinned output.
-func (a App) tryPinned(ctx context.Context) (App, random.Side, error) {
+// TryPinned is like Try, but pins the random functions, and also returns the output.
+func (a App) TryPinned(ctx context.Context) (App, random.Side, error) {
 	var base random.Side
 	a, err := a.try(func(a App) (_ []chart.Document, err error) {
-		base, err = a.pinned(ctx, nil)
+		base, err = a.Pinned(ctx)
 		var known []chart.Document
 		for _, text := range base.Texts {
 			known = append(known, chart.Document{Source: text.Source, Text: text.Content})
@@ -56,7 +56,7 @@ func (a App) tryPinned(ctx context.Context) (App, random.Side, error) {
 // unused returns the keys without which the app still renders the base.
 func (a App) unused(ctx context.Context, base random.Side, keys []values.Path) (unused []values.Path) {
 	same := func(without []values.Path) bool {
-		other, err := a.pinned(ctx, without)
+		other, err := a.Pinned(ctx, without...)
 		if err != nil {
 			return false
 		}
@@ -76,8 +76,8 @@ func (a App) unused(ctx context.Context, base random.Side, keys []values.Path) (
 	return unused
 }
 
-// pinned renders the app without the given keys, and with its random functions pinned.
-func (a App) pinned(ctx context.Context, without []values.Path) (side random.Side, err error) {
+// Pinned renders the app without the given keys, and with its random functions pinned.
+func (a App) Pinned(ctx context.Context, without ...values.Path) (side random.Side, err error) {
 	side.Render = func(ctx context.Context) (texts []manifest.Text, err error) {
 		documents, err := a.Render(ctx, without...)
 		for _, d := range documents {

@@ -1,0 +1,36 @@
+package gate
+
+// Counts tells how many objects were judged.
+type Counts struct {
+	// Checked counts the objects that were fully checked, with or without problems.
+	Checked int
+	// Unchecked counts the others by reason, such as "no CRD".
+	Unchecked map[string]int
+}
+
+// Count adds one object, by the reason in its dryrun.Result.
+func (c *Counts) Count(unchecked string) {
+	if unchecked == "" {
+		c.Checked++
+		return
+	}
+	c.skip(unchecked, 1)
+}
+
+// Add adds other counts.
+func (c *Counts) Add(other Counts) {
+	c.Checked += other.Checked
+	for reason, n := range other.Unchecked {
+		c.skip(reason, n)
+	}
+}
+
+func (c *Counts) skip(reason string, n int) {
+	if n == 0 {
+		return
+	}
+	if c.Unchecked == nil {
+		c.Unchecked = map[string]int{}
+	}
+	c.Unchecked[reason] += n
+}

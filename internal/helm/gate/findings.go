@@ -1,0 +1,152 @@
+package gate
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// The rules of Result.Findings.
+const (
+	// RuleRefused is an error: the custom values make the API server refuse an object or its update.
+	RuleRefused = "values-refused"
+	// RuleDropped is a warning: the custom values give an object a field that the API server does not know.
+	RuleDropped = "values-dropped"
+	// RuleChart is a note: the chart and the managed values have either problem by themselves.
+	RuleChart = "chart-refused"
+)
+
+const (
+	maxFindings = 100   // It applies to each rule.
+	maxText     = 1_000 // It limits the bytes of a name or path.
+)
+
+// Findings describes some of the result's problems, with secrets masked. One cause makes one finding, however many objects
+// it hits. Rule and severity follow Problem.Custom and Problem.Type, not Problem.New, so pass only the problems that
+// matter. The caller sets App, and the position of a finding of RuleChart, which has no File.
+func (r Result) Findings(problems []Problem, detector *secret.Detector) []finding.Finding {
+	if len(problems) == 0 {
+		return nil
+	}
+	m := masker{detector, detector.Texts(r.App.Values, r.App.Below)}
+	var out []finding.Finding
+	count := map[string]int{}
+	for _, group := range byCause(problems) {
+		f := r.finding(group, m)
+		count[f.Rule]++
+		if count[f.Rule] == maxFindings+1 {
+			f = finding.Finding{Rule: f.Rule, Severity: f.Severity, File: f.File, Message: "more problems are not listed",
+				Next: "fix those listed and run again"}
+		}
+		if count[f.Rule] <= maxFindings+1 {
+			out = append(out, f)
+		}
+	}
+	return out
+}
+
+// byCause groups the problems that have the same reason, and the same key or else the same field.
+func byCause(problems []Problem) (groups [][]Problem) {
+	at := map[string]int{}
+	for _, p := range problems {
+		place := p.Key.String()
+		if p.Key == nil {
+			place = p.Object.Kind + p.At.String()
+		}
+		cause := fmt.Sprintln(p.Custom, p.Type, p.Message, place)
+		if _, known := at[cause]; !known {
+			at[cause] = len(groups)
+			groups = append(groups, nil)
+		}
+		groups[at[cause]] = append(groups[at[cause]], p)
+	}
+	return groups
+}
+
+func (r Result) finding(group []Problem, m masker) finding.Finding {
+	p := group[0]
+	f := finding.Finding{Rule: RuleRefused, Severity: finding.Error, Message: message(group, m), Next: m.secrets.Hide(p.Next)}
+	advice := "correct this value: Argo CD cannot sync the app"
+	switch {
+	case !p.Custom:
+		f.Rule = RuleChart
+		f.Severity = finding.Info
+		advice = "the custom file is not the cause; override the value there, or tell the chart's maintainers"
+	case p.Type == dryrun.Dropped:
+		f.Rule = RuleDropped
+		f.Severity = finding.Warning
+		advice = "check the field's name and indentation"
+	case p.Type == dryrun.Immutable:
+		advice = "keep the old value, or plan to delete the object and create it again"
+	case p.Key == nil:
+		advice = "correct the custom values: the object is accepted without them"
+	}
+	if f.Next == "" {
+		f.Next = advice
+	}
+	if p.Custom && r.App.Custom != nil {
+		f.File = r.App.Custom.Name
+		if p.Key != nil {
+			f.Path = m.path(p.Key)
+			f.Line, f.Column = r.App.Custom.Position(p.Key)
+		}
+	}
+	return f
+}
+
+// message names the first object of a group, its field, and the API server's reason.
+func message(group []Problem, m masker) string {
+	p := group[0]
+	subject := m.name(p.Object.Kind)
+	switch {
+	case p.Object.Kind == "":
+		return "Argo CD refuses the output of " + p.Source + ": " + p.Message
+	case p.At.String() == "metadata.name": // The name is the value at fault, and values are never shown.
+		subject += " of " + p.Source
+	default:
+		subject += " " + m.name(p.Object.Name)
+	}
+	objects := map[*object]bool{}
+	for _, other := range group {
+		objects[other.object] = true
+	}
+	if len(objects) > 1 {
+		subject += fmt.Sprintf(" and %d more", len(objects)-1)
+	}
+	reason := m.secrets.Hide(p.Message)
+	if len(p.At) > 0 {
+		reason = m.path(p.At) + ": " + reason
+	}
+	switch p.Type {
+	case dryrun.Dropped:
+		return "the API server drops a field of " + subject + ": " + reason
+	case dryrun.Immutable:
+		return "the API server refuses to update " + subject + ": " + reason
+	}
+	return "the API server refuses " + subject + ": " + reason
+}
+
+// masker hides what looks like a secret, and the secrets of the app's values.
+type masker struct {
+	detector *secret.Detector
+	secrets  secret.Texts
+}
+
+func (m masker) path(path values.Path) string {
+	return cut(m.secrets.Hide(m.detector.MaskPath(path).String()))
+}
+
+func (m masker) name(name string) string {
+	return cut(m.secrets.Hide(m.detector.MaskPath(values.Path{{Key: name}})[0].Key))
+}
+
+func cut(text string) string {
+	if len(text) <= maxText {
+		return text
+	}
+	return strings.ToValidUTF8(text[:maxText], "") + "…"
+}

@@ -1,0 +1,187 @@
+// Package gate renders an app and dry-runs its objects. It tells which problems the custom values cause and at which key,
+// and which ones a change brings. An app without problems costs one render, and one dry run for each object.
+package gate
+
+import (
+	"context"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/live"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Gate judges apps. It is safe for concurrent use. Repo.Gate returns one that knows the CRDs of a values repo.
+type Gate struct {
+	Server dryrun.Server
+	// Definitions finds the CRDs that an app does not render itself. It may be nil.
+	Definitions dryrun.Definitions
+	// KubeVersion is the version of the cluster, or "" if it is not known. Never pass one that is only assumed.
+	KubeVersion string
+
+	repo *Repo // It shares its renders, and may be nil.
+}
+
+// App is one state of an app. Its Values must be those of Custom, merged over Below.
+type App struct {
+	trial.App
+	// Custom is the layer in which causes are looked for. It may be nil.
+	Custom *values.Document
+	// ServerSide is true if the Application has syncrules.ServerSideOption.
+	ServerSide bool
+}
+
+// NewApp returns an app as Argo CD renders it for a cluster, whose version and APIs may be unknown. The app must have an
+// Application. The chart's schema is skipped, because package check has better findings for it.
+func NewApp(a inventory.App, loaded *chart.Chart, kubeVersion string, apiVersions []string) App {
+	out := App{Custom: a.Custom, ServerSide: a.Application.HasSyncOption(syncrules.ServerSideOption)}
+	out.Chart = loaded
+	if a.Managed != nil {
+		out.Below = a.Managed.Values
+	}
+	out.Rendering = live.Rendering(a.Application, a.ID, values.Merge(out.Below, out.custom()), kubeVersion, apiVersions)
+	out.SkipSchema = true
+	return out
+}
+
+func (a App) custom() map[string]any {
+	if a.Custom == nil {
+		return nil
+	}
+	return a.Custom.Values
+}
+
+// Result is the verdict on an app.
+type Result struct {
+	// App is the app as it was last rendered; see trial.App.Try. It is also set if the render fails.
+	App App
+	// Problems are in the order of the templates.
+	Problems []Problem
+	Counts
+}
+
+// Problem is one reason why the API server refuses a rendered object, or drops a field. Its names and paths are the
+// user's text: show them through Result.Findings, which masks secrets.
+type Problem struct {
+	dryrun.Problem
+	// Object is zero if the document is no Kubernetes object. Source is its template.
+	Object manifest.ID
+	Source string
+	// Custom is true if the custom values cause the problem: the app does not have it without them. For a change, both
+	// states go without their custom values. If the chart does not render that way, Custom is true only if Key is set.
+	Custom bool
+	// Key is the deepest path in the custom values that is known to cause the problem. It may lead into a list. It is nil
+	// if Custom is false, or if no single key is at fault.
+	Key values.Path
+	// New is false if the earlier state has the problem too, or may have it. Without an earlier state, it is true.
+	New bool
+
+	object *object
+}
+
+// Refuses reports whether the problem fails a sync, unlike a field that is only dropped.
+func (p Problem) Refuses() bool { return p.Type != dryrun.Dropped }
+
+// Check judges the objects of an app as if a sync created them. It leaves out those that a sync never applies, such as
+// Helm tests. The error is that of trial.App.Try, or of the context.
+func (g Gate) Check(ctx context.Context, app App) (Result, error) {
+	return g.check(ctx, nil, app)
+}
+
+// CheckChange is like Check for an app that goes from one state to another, with other values or another chart. An
+// object of both states is judged as an update, unless a sync creates it again. An earlier state that does not render is
+// no error: the objects then count as not checked, and a problem is new only if the value at its Key has changed.
+func (g Gate) CheckChange(ctx context.Context, before, after App) (Result, error) {
+	return g.check(ctx, &before, after)
+}
+
+func (g Gate) check(ctx context.Context, before *App, after App) (Result, error) {
+	r := newRun(g)
+	var err error
+	r.after, err = g.repo.render(ctx, after)
+	result := Result{App: r.after.App}
+	if err != nil {
+		return result, err
+	}
+	beforeFails := false
+	if before != nil {
+		earlier, err := g.repo.render(ctx, *before)
+		beforeFails = err != nil
+		if err == nil {
+			r.before = &earlier
+		}
+	}
+	result.Problems, result.Counts = r.judge(ctx, r.before, r.after)
+	if beforeFails {
+		result.skip("the earlier state does not render", result.Checked)
+		result.Checked = 0
+	}
+	if len(result.Problems) > 0 && len(after.APIVersions) == 0 {
+		result.Problems = r.onAnyCluster(ctx, result.Problems)
+	}
+	if len(result.Problems) > 0 {
+		r.blame(ctx, result.Problems)
+		r.markNew(ctx, result.Problems, before)
+	}
+	return result, ctx.Err()
+}
+
+// onAnyCluster drops the problems that come from not knowing the cluster's APIs. For example, a chart falls back to
+// policy/v1beta1 unless it is told that the cluster serves policy/v1/PodDisruptionBudget.
+func (r *run) onAnyCluster(ctx context.Context, problems []Problem) []Problem {
+	served := r.after.Chart.APIVersions()
+	if len(served) == 0 || len(r.after.APIVersions) > 0 {
+		return problems
+	}
+	other, err := r.vary(ctx, func(a *App) { a.APIVersions = served })
+	if err != nil {
+		return problems
+	}
+	var kept []Problem
+	for i, partner := range match(problems, other) {
+		if partner != nil {
+			kept = append(kept, problems[i])
+		}
+	}
+	return kept
+}
+
+// markNew sets Problem.New. It needs Problem.Key. before is nil without an earlier state.
+func (r *run) markNew(ctx context.Context, problems []Problem, before *App) {
+	var old []Problem
+	if r.before != nil {
+		old, _ = r.judge(ctx, nil, *r.before)
+	}
+	partners := match(problems, old)
+	hidden := hiddenBy(old, partners)
+	for i := range problems {
+		p := &problems[i]
+		switch {
+		case before == nil, p.Type == dryrun.Immutable:
+			p.New = true
+		case r.before == nil:
+			p.New = differs(before.custom(), r.after.custom(), p.Key)
+		case partners[i] != nil: // One wrong value in place of another is a new mistake.
+			p.New = !values.Equal(p.value(), partners[i].value()) && differs(before.custom(), r.after.custom(), p.Key)
+		default:
+			p.New = !hidden(*p)
+		}
+	}
+}
+
+// differs reports whether two trees differ at a key, which may be nil.
+func differs(a, b map[string]any, key values.Path) bool {
+	x, inA := values.Lookup(a, key)
+	y, inB := values.Lookup(b, key)
+	return key != nil && (inA != inB || !values.Equal(x, y))
+}
+
+// Refusals returns the problems that fail a sync and that the change brings, whether or not the custom values cause them.
+func (r Result) Refusals() []Problem {
+	return slices.DeleteFunc(slices.Clone(r.Problems), func(p Problem) bool { return !p.Refuses() || !p.New })
+}

@@ -1,0 +1,92 @@
+package gate_test
+
+import (
+	"cmp"
+	"slices"
+	"testing"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
+)
+
+func claimOf(size string) string {
+	return "apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: data}\n" +
+		"spec:\n  accessModes: [ReadWriteOnce]\n  resources:\n    requests:\n      storage: " + size + "\n"
+}
+
+func TestCheck(t *testing.T) {
+	const badClaim = "apiVersion: v1\nkind: PersistentVolumeClaim\nspec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1GB}}}\n"
+	for name, c := range map[string]struct {
+		template, managed, custom string
+		want                      []string
+	}{
+		"valid values have no problem": {custom: "resources: {limits: {memory: 1Gi}}"},
+		"a value inside a block":       {custom: "replicas: 2\nresources: {limits: {cpu: 1, memory: 1GB}}", want: []string{"resources.limits.memory"}},
+		"a value inside a list": {custom: "env: [{name: A, value: a}, {name: B, value: '1'}, {name: C, value: 1}]",
+			want: []string{"env[2].value"}},
+		"a managed value is not the custom file's fault": {managed: "resources: {limits: {memory: 1GB}}", custom: "replicas: 2", want: []string{"chart"}},
+		"nor is it after a new name and another index": {managed: "resources: {limits: {memory: 1GB}}",
+			custom: "name: other\nsidecars: [{name: proxy, image: proxy}]", want: []string{"chart"}},
+		"a switch that turns on a refused object": {template: "{{ if .Values.data.enabled }}\n" + badClaim + "metadata: {name: data}\n{{ end }}",
+			managed: "data: {enabled: false}", custom: "replicas: 2\ndata: {enabled: true, note: x}", want: []string{"data.enabled"}},
+		"a value that a template changes comes before its switch": {
+			template: "{{ if .Values.data.enabled }}\n" + claimOf("{{ .Values.data.size }}i") + "{{ end }}",
+			managed:  "data: {size: 1G}", custom: "data: {enabled: true, size: 1Gi}", want: []string{"data.size"}},
+		"a null": {template: claimOf("{{ .Values.size }}Gi{{ if not .Values.size }}B{{ end }}"), managed: "size: 1", custom: "size: null",
+			want: []string{"size"}},
+		"a key that the chart requires": {template: claimOf(`{{ required "a size" .Values.size }}`), custom: "replicas: 2\nsize: 1GB",
+			want: []string{"size"}},
+		"a chart that requires a key and has its own problem": {template: badClaim + `metadata: {name: {{ required "a name" .Values.claim }}}`,
+			custom: "claim: data", want: []string{"chart"}},
+		"a random name":                {template: badClaim + "metadata: {name: data-{{ randAlpha 5 | lower }}}", custom: "replicas: 2", want: []string{"chart"}},
+		"a Helm test is never applied": {template: badClaim + "metadata: {name: data, annotations: {helm.sh/hook: test}}"},
+		"nor is a skipped hook":        {template: badClaim + "metadata: {name: data, annotations: {argocd.argoproj.io/hook: Skip}}"},
+		"a document that is no object": {template: "{{ range .Values.extra }}\n---\n{{ toYaml . }}\n{{ end }}",
+			custom: "extra: [{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}, {apiVersion: v1, metadata: {name: b}}]", want: []string{"extra[1]"}},
+		"an old API that the chart takes only because the cluster is unknown": {custom: "budget: true", template: `{{ if .Values.budget }}
+apiVersion: policy/{{ .Capabilities.APIVersions.Has "policy/v1/PodDisruptionBudget" | ternary "v1" "v1beta1" }}
+kind: PodDisruptionBudget
+metadata: {name: web}
+{{ end }}`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			loaded := load(t, map[string]string{"templates/a.yaml": cmp.Or(c.template, deployment)})
+			result, err := gate.Gate{Server: &apicheck.Server{}}.Check(t.Context(), newApp(t, loaded, c.managed, c.custom))
+			if err != nil {
+				t.Fatal(err)
+			}
+			if got := causes(result.Problems); !slices.Equal(got, c.want) {
+				t.Errorf("the causes are %q, want %q: %+v", got, c.want, result.Problems)
+			}
+		})
+	}
+}
+
+func TestCheckChange(t *testing.T) {
+	const wrong = "resources: {limits: {memory: 1GB}}\n"
+	for name, c := range map[string]struct {
+		template, before, after string
+		want                    []string
+	}{
+		"a new mistake":                       {after: wrong, want: []string{"resources.limits.memory"}},
+		"an old mistake":                      {before: wrong, after: wrong + "replicas: 2", want: []string{"old resources.limits.memory"}},
+		"a mended mistake":                    {before: wrong, after: "resources: {limits: {memory: 1G}}"},
+		"one wrong value in place of another": {before: wrong, after: "resources: {limits: {memory: 2GB}}", want: []string{"resources.limits.memory"}},
+		"mending one mistake reveals another": {before: "replicas: many\n" + wrong, after: "replicas: 2\n" + wrong,
+			want: []string{"old resources.limits.memory"}},
+		"mending the render reveals a mistake": {template: `{{ $_ := required "a name" .Values.name }}` + deployment, before: wrong,
+			after: wrong + "name: web", want: []string{"old resources.limits.memory"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			loaded := load(t, map[string]string{"templates/a.yaml": cmp.Or(c.template, deployment)})
+			g := gate.Gate{Server: &apicheck.Server{}}
+			result, err := g.CheckChange(t.Context(), newApp(t, loaded, "", c.before), newApp(t, loaded, "", c.after))
+			if err != nil {
+				t.Fatal(err)
+			}
+			if got := causes(result.Problems); !slices.Equal(got, c.want) {
+				t.Errorf("the causes are %q, want %q: %+v", got, c.want, result.Problems)
+			}
+		})
+	}
+}

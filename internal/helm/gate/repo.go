@@ -1,0 +1,163 @@
+package gate
+
+import (
+	"context"
+	"io/fs"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/live"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Charts loads charts, each source only once. It must be safe for concurrent use.
+type Charts interface {
+	Chart(ctx context.Context, source chart.Source) (*chart.Chart, error)
+}
+
+// Repo finds the CRDs that a values repo holds in env/manifests, or that its apps render. It reads nothing until a kind is
+// asked for, and then renders only the apps whose chart has the words of that CRD. What cannot be read or rendered
+// defines nothing. A Repo keeps what it has read, so make one for each run. It is safe for concurrent use.
+type Repo struct {
+	// Files is the repo. Its Read must be safe for concurrent use if the Repo is used that way.
+	Files inventory.Repo
+	// Charts may be nil. Only the manifests count then.
+	Charts Charts
+	// KubeVersion and APIVersions describe the cluster, as far as it is known.
+	KubeVersion string
+	APIVersions []string
+
+	once    sync.Once
+	index   dryrun.Index
+	sources []source
+	found   memo[groupKind, []*dryrun.Definition]
+	files   memo[*chart.Chart, []string]
+
+	mutex   sync.Mutex
+	renders []sharedRender
+}
+
+// source is an app whose chart has CRDs.
+type source struct {
+	id    app.ID
+	chart *chart.Chart
+}
+
+type sharedRender struct {
+	app    App
+	result func() (rendered, error)
+}
+
+// Gate returns a gate that knows the repo's CRDs. It does not render an app again that the Repo has rendered, or the reverse.
+func (r *Repo) Gate(server dryrun.Server) Gate {
+	return Gate{Server: server, Definitions: r, KubeVersion: r.KubeVersion, repo: r}
+}
+
+// Find implements dryrun.Definitions.
+func (r *Repo) Find(ctx context.Context, group, kind string) []*dryrun.Definition {
+	r.once.Do(func() {
+		r.readManifests()
+		r.readSources(ctx)
+	})
+	return r.found.get(groupKind{group, kind}, func() []*dryrun.Definition {
+		mayDefine := func(text string) bool { return dryrun.MayDefine(text, group, kind) }
+		for _, s := range r.sources {
+			if !slices.ContainsFunc(r.definitionFiles(s.chart), mayDefine) {
+				continue
+			}
+			a, err := r.Files.App(s.id)
+			if err != nil || a.Application == nil {
+				continue
+			}
+			out, err := r.render(ctx, NewApp(a, s.chart, r.KubeVersion, r.APIVersions))
+			if err == nil {
+				addDefinitions(&r.index, out.side.Texts, group, kind)
+			}
+		}
+		return r.index.Find(ctx, group, kind)
+	})
+}
+
+func (r *Repo) readManifests() {
+	for _, file := range r.Files.Files {
+		if !strings.HasPrefix(file, layout.ManifestsDir+"/") || !repofiles.IsManifest(file) {
+			continue
+		}
+		text, err := r.Files.Read(file)
+		if err == nil {
+			r.index.Add(string(text))
+		}
+	}
+}
+
+func (r *Repo) readSources(ctx context.Context) {
+	if r.Charts == nil {
+		return
+	}
+	applications := r.Files
+	applications.Read = func(file string) ([]byte, error) { // Most apps' values are never needed.
+		if strings.HasPrefix(file, layout.ValuesDir+"/") {
+			return nil, fs.ErrNotExist
+		}
+		return r.Files.Read(file)
+	}
+	for _, id := range applications.Apps() {
+		a, err := applications.App(id)
+		if err != nil || a.Application == nil {
+			continue
+		}
+		from, err := a.Application.ChartSource()
+		if err != nil {
+			continue
+		}
+		loaded, err := r.Charts.Chart(ctx, live.ChartSource(from))
+		if err == nil && len(r.definitionFiles(loaded)) > 0 {
+			r.sources = append(r.sources, source{id, loaded})
+		}
+	}
+}
+
+// definitionFiles returns the files of a chart that may hold a CRD.
+func (r *Repo) definitionFiles(c *chart.Chart) []string {
+	return r.files.get(c, func() []string { return c.FilesWith(dryrun.DefinitionKind) })
+}
+
+// render renders an app. It keeps the output if the chart has CRDs, because Find may need it too. r may be nil.
+func (r *Repo) render(ctx context.Context, a App) (rendered, error) {
+	if r == nil || len(r.definitionFiles(a.Chart)) == 0 {
+		return render(ctx, a)
+	}
+	r.mutex.Lock()
+	i := slices.IndexFunc(r.renders, func(s sharedRender) bool { return sameInput(s.app, a) })
+	if i < 0 {
+		i = len(r.renders)
+		r.renders = append(r.renders, sharedRender{a, sync.OnceValues(func() (rendered, error) { return render(ctx, a) })})
+	}
+	shared := r.renders[i]
+	r.mutex.Unlock()
+	out, err := shared.result()
+	a.Rendering = out.Rendering
+	out.App = a // Equal values can come from other layers.
+	return out, err
+}
+
+func sameInput(a, b App) bool {
+	return a.Chart == b.Chart && a.Release == b.Release && a.Namespace == b.Namespace && a.KubeVersion == b.KubeVersion &&
+		a.SkipCRDs == b.SkipCRDs && a.SkipSchema == b.SkipSchema && slices.Equal(a.APIVersions, b.APIVersions) &&
+		values.Equal(a.Values, b.Values)
+}
+
+// memo computes the value of each key once. The zero value is empty, and it is safe for concurrent use.
+type memo[K comparable, V any] struct{ entries sync.Map }
+
+func (m *memo[K, V]) get(key K, compute func() V) V {
+	entry, _ := m.entries.LoadOrStore(key, sync.OnceValue(compute))
+	return entry.(func() V)()
+}

@@ -1,0 +1,149 @@
+package gate
+
+import (
+	"context"
+	"slices"
+	"sync"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render/random"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// run is the check of one app. It parses and dry-runs only once what several renders have in common.
+type run struct {
+	Gate
+	before *rendered // It is nil without an earlier state that renders.
+	after  rendered
+
+	parsed      map[manifest.Text][]*object
+	results     map[question]dryrun.Result
+	definitions map[*chart.Chart]*ownDefinitions
+}
+
+// question identifies a dry run. The chart stands for its CRDs.
+type question struct {
+	chart          *chart.Chart
+	before, object *object
+}
+
+func newRun(g Gate) *run {
+	return &run{Gate: g, parsed: map[manifest.Text][]*object{}, results: map[question]dryrun.Result{},
+		definitions: map[*chart.Chart]*ownDefinitions{}}
+}
+
+// judge dry-runs the objects of a state. before is nil if all are created.
+func (r *run) judge(ctx context.Context, before *rendered, after rendered) (problems []Problem, counts Counts) {
+	earlier := map[manifest.ID]*object{}
+	if before != nil {
+		for _, o := range r.objects(before.side.Texts) {
+			earlier[o.ID] = o
+		}
+	}
+	reseeded := sync.OnceValue(func() []*object {
+		texts, _ := random.Reseeded(ctx, after.side.Render, after.side.Output) // After an error, no name counts as fixed.
+		return r.objects(texts)
+	})
+	for _, o := range r.objects(after.side.Texts) {
+		if ctx.Err() != nil {
+			break
+		}
+		old := earlier[o.ID]
+		if old == nil || old == o || !o.named() || !syncrules.Updated(old.Tree, o.Tree) {
+			old = nil
+		}
+		result := r.dryRun(ctx, after, old, o)
+		if old != nil && slices.ContainsFunc(result.Problems, isImmutable) {
+			// The cluster never got an object that is refused, and a random name makes a new object in each sync.
+			fixedName := slices.ContainsFunc(reseeded(), func(other *object) bool { return other.ID == o.ID })
+			if !fixedName || r.dryRun(ctx, *before, nil, old).Refused() {
+				result = r.dryRun(ctx, after, nil, o)
+			}
+		}
+		counts.Count(result.Unchecked)
+		for _, p := range result.Problems {
+			problems = append(problems, Problem{Problem: p, Object: o.ID, Source: o.source, object: o})
+		}
+	}
+	return problems, counts
+}
+
+func isImmutable(p dryrun.Problem) bool { return p.Type == dryrun.Immutable }
+
+func (r *run) dryRun(ctx context.Context, state rendered, before, o *object) dryrun.Result {
+	if o.fixed != nil {
+		return *o.fixed
+	}
+	q := question{state.Chart, before, o}
+	if result, known := r.results[q]; known {
+		return result
+	}
+	if r.definitions[state.Chart] == nil {
+		r.definitions[state.Chart] = &ownDefinitions{texts: state.side.Texts, others: r.Definitions}
+	}
+	request := dryrun.Request{Object: o.Tree, ServerSide: syncrules.ServerSide(o.Tree, state.ServerSide),
+		KubeVersion: r.KubeVersion, Definitions: r.definitions[state.Chart]}
+	if before != nil {
+		request.Before = before.Tree
+	}
+	r.results[q] = r.Server.DryRun(ctx, request)
+	return r.results[q]
+}
+
+// vary returns the problems that the app has after the same edit of both its states.
+func (r *run) vary(ctx context.Context, edit func(*App)) ([]Problem, error) {
+	again := func(a App) (out rendered, err error) {
+		edit(&a)
+		out.App = a
+		out.side, err = a.Pinned(ctx)
+		return out, err
+	}
+	after, err := again(r.after.App)
+	if err != nil {
+		return nil, err
+	}
+	var before *rendered
+	if r.before != nil {
+		earlier, err := again(r.before.App)
+		if err != nil {
+			return nil, err
+		}
+		before = &earlier
+	}
+	problems, _ := r.judge(ctx, before, after)
+	return problems, ctx.Err()
+}
+
+// ownDefinitions finds the CRDs in an app's output, and asks others only for a kind that has none there.
+type ownDefinitions struct {
+	texts  []manifest.Text
+	others dryrun.Definitions
+	index  dryrun.Index
+	found  sync.Map // It maps a groupKind to its CRDs.
+}
+
+type groupKind struct{ group, kind string }
+
+// Find implements dryrun.Definitions.
+func (d *ownDefinitions) Find(ctx context.Context, group, kind string) []*dryrun.Definition {
+	if found, known := d.found.Load(groupKind{group, kind}); known {
+		return found.([]*dryrun.Definition)
+	}
+	addDefinitions(&d.index, d.texts, group, kind)
+	found := d.index.Find(ctx, group, kind)
+	if len(found) == 0 && d.others != nil {
+		found = d.others.Find(ctx, group, kind)
+	}
+	d.found.Store(groupKind{group, kind}, found)
+	return found
+}
+
+func addDefinitions(index *dryrun.Index, texts []manifest.Text, group, kind string) {
+	for _, text := range texts {
+		if dryrun.MayDefine(text.Content, group, kind) {
+			index.Add(text.Content)
+		}
+	}
+}
