@@ -1,117 +1,95 @@
-// Package apitypes checks objects of built-in kinds as an API server would, without a cluster. It checks the kind and
-// version, the names and types of fields, and the metadata. It does not check custom resources, or per-field rules such
-// as required fields.
+// Package apitypes checks objects of built-in kinds against their API types: the kind and version, the names and types
+// of fields, and the metadata. It is small enough for the webhook. Package apicheck adds the API server's validation.
 package apitypes
 
 import (
-	"encoding/json"
-	"errors"
 	"fmt"
-	"maps"
-	"reflect"
 	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/client-go/kubernetes/scheme"
-	kjson "sigs.k8s.io/json"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Problem is a reason why an API server would refuse an object. It quotes no key or value: either can be a secret.
-type Problem struct {
-	At            values.Path
-	Message, Next string
-}
+// OldestMinor is the oldest Kubernetes 1.x that the platform's charts install on.
+const OldestMinor = 29
 
-// oldestMinor is the oldest Kubernetes 1.x that the platform's charts install on.
-const oldestMinor = 29
-
-// Object returns the problems of an object. It reports only the first invalid field.
-func Object(object map[string]any) []Problem {
+// Object returns the problems of an object. It reports only the first invalid field, and quotes no key or value.
+func Object(object map[string]any) []dryrun.Problem {
 	u := &unstructured.Unstructured{Object: object}
-	gvk := u.GroupVersionKind()
-	typed, err := scheme.Scheme.New(gvk)
-	if err != nil {
-		return unknownKind(gvk)
+	typed, problems := New(u.GroupVersionKind(), OldestMinor)
+	if typed == nil {
+		return problems
 	}
-	if old, ok := typed.(interface{ APILifecycleRemoved() (int, int) }); ok {
-		if _, minor := old.APILifecycleRemoved(); minor <= oldestMinor {
-			message := fmt.Sprintf("Kubernetes 1.%d removed %s from %s", minor, gvk.Kind, gvk.GroupVersion())
-			return []Problem{{values.Path{}.Key("apiVersion"), message, "use the current apiVersion"}}
-		}
-	}
-	decode := func(v any) error {
-		data, err := json.Marshal(v)
-		if err != nil {
-			return err
-		}
-		unknown, err := kjson.UnmarshalStrict(data, typed.DeepCopyObject()) // the API server's own decoder
-		if err == nil && len(unknown) > 0 {
-			return errUnknownField
-		}
-		return err
-	}
-	if decode(object) != nil {
-		return []Problem{locate(object, nil, decode)}
+	problems = Decode(object, typed)
+	if len(problems) > 0 {
+		return problems[:1]
 	}
 	return names(u)
 }
 
-var errUnknownField = errors.New("unknown field")
+// New returns an empty object of a built-in kind. It returns nil and a problem if Kubernetes 1.minor does not serve the
+// kind in this version, and nil alone for a kind that it does not know, such as a custom resource.
+func New(gvk schema.GroupVersionKind, minor int) (runtime.Object, []dryrun.Problem) {
+	typed, err := scheme.Scheme.New(gvk)
+	removed := removedIn(gvk, typed)
+	if removed > 0 && removed <= minor {
+		message := fmt.Sprintf("Kubernetes 1.%d removed %s from %s", removed, gvk.Kind, gvk.GroupVersion())
+		return nil, []dryrun.Problem{{At: values.Path{}.Key("apiVersion"), Message: message, Next: "use the current apiVersion"}}
+	}
+	if err != nil && removed == 0 {
+		return nil, unknownKind(gvk)
+	}
+	return typed, nil
+}
 
-// locate finds the field that keeps a value from decoding. The decoder's own errors are unsuitable: they lack list
-// indexes and map keys, and can quote values.
-func locate(value any, at values.Path, decode func(any) error) Problem {
-	if m, ok := value.(map[string]any); ok && decode(map[string]any{}) == nil {
-		for _, key := range slices.Sorted(maps.Keys(m)) {
-			if alone := func(v any) error { return decode(map[string]any{key: v}) }; alone(m[key]) != nil {
-				return locate(m[key], at.Key(key), alone)
-			}
-		}
+// removedIn returns the first minor version of Kubernetes without the API, or 0. The typed object may be nil.
+func removedIn(gvk schema.GroupVersionKind, typed runtime.Object) int {
+	if old, ok := typed.(interface{ APILifecycleRemoved() (int, int) }); ok {
+		_, minor := old.APILifecycleRemoved()
+		return minor
 	}
-	if list, ok := value.([]any); ok && decode([]any{}) == nil {
-		for i, item := range list {
-			if alone := func(v any) error { return decode([]any{v}) }; alone(item) != nil {
-				return locate(item, at.Index(i), alone)
-			}
-		}
+	// client-go has no types for these.
+	switch gvk.GroupVersion().String() + " " + gvk.Kind {
+	case "extensions/v1beta1 PodSecurityPolicy":
+		return 16
+	case "apiextensions.k8s.io/v1beta1 CustomResourceDefinition", "apiregistration.k8s.io/v1beta1 APIService":
+		return 22
+	case "policy/v1beta1 PodSecurityPolicy", "autoscaling/v2beta1 HorizontalPodAutoscaler":
+		return 25
+	case "autoscaling/v2beta2 HorizontalPodAutoscaler":
+		return 26
 	}
-	err := decode(value)
-	wrong, isType := errors.AsType[*json.UnmarshalTypeError](err)
-	switch {
-	case errors.Is(err, errUnknownField):
-		return Problem{at, "unknown field", "check its spelling and indentation"}
-	case isType && wrong.Type.Kind() == reflect.String:
-		return Problem{at, "expected a string", "put it in quotes"}
-	}
-	return Problem{at, "wrong type or format", "kubectl explain shows what the field takes"}
+	return 0
 }
 
 // unknownKind reports a misspelt built-in kind. Other kinds pass as custom resources if their group has a dot.
-func unknownKind(gvk schema.GroupVersionKind) []Problem {
-	problem := Problem{values.Path{}.Key("kind"), "this apiVersion has no such kind", "kubectl api-resources lists both"}
+func unknownKind(gvk schema.GroupVersionKind) []dryrun.Problem {
+	problem := dryrun.Problem{At: values.Path{}.Key("kind"), Message: "this apiVersion has no such kind", Next: "kubectl api-resources lists both"}
 	for kind := range scheme.Scheme.KnownTypes(gvk.GroupVersion()) {
 		if strings.EqualFold(kind, gvk.Kind) {
 			problem.Next = "write kind: " + kind
-			return []Problem{problem}
+			return []dryrun.Problem{problem}
 		}
 	}
 	if strings.Contains(gvk.Group, ".") {
 		return nil
 	}
-	return []Problem{problem}
+	return []dryrun.Problem{problem}
 }
 
 // names validates the name and labels of an object. For a ConfigMap, it also validates the keys.
-func names(u *unstructured.Unstructured) (out []Problem) {
+func names(u *unstructured.Unstructured) (out []dryrun.Problem) {
 	check := func(what string, at values.Path, faults []string) {
 		if len(faults) > 0 {
 			rule, _, _ := strings.Cut(faults[0], " (e.g.")
-			out = append(out, Problem{at, "invalid " + what, rule})
+			out = append(out, dryrun.Problem{At: at, Message: "invalid " + what, Next: rule})
 		}
 	}
 	metadata := values.Path{}.Key("metadata")
@@ -130,6 +108,6 @@ func names(u *unstructured.Unstructured) (out []Problem) {
 			check("key", values.Path{}.Key("data").Key(key), validation.IsConfigMapKey(key))
 		}
 	}
-	slices.SortFunc(out, func(a, b Problem) int { return a.At.Compare(b.At) })
+	slices.SortFunc(out, func(a, b dryrun.Problem) int { return a.At.Compare(b.At) })
 	return out
 }
