@@ -236,12 +236,19 @@ linters:
           list-mode: lax
           files:
             - "${config-path}/{cmd/kubectl-apl,config,internal,pkg,plugin/printer}/**"
-            - "!${config-path}/{internal/controller,internal/kube/apicheck,internal/instances/controller,internal/instances/run,pkg/cluster}/**" # apicheck takes the API's types from it
+            - "!${config-path}/{internal/controller,internal/kube/apicheck,internal/kube/apitypes,internal/instances/controller,internal/instances/run,pkg/cluster}/**" # apicheck and apitypes take the API's types from it
             - "!${config-path}/cmd/kubectl-apl/internal/notranslations/**"
           deny:
             - {pkg: k8s.io/cli-runtime, desc: &client "client-go only in pkg/cluster, and in plugin's and webhook's wiring"}
             - {pkg: k8s.io/client-go, desc: *client}
             - {pkg: k8s.io/kubectl, desc: *client}
+        apiserver:
+          list-mode: lax
+          files: [*all, "!${config-path}/internal/kube/apicheck/**", "!$test"]
+          deny:
+            - {pkg: k8s.io/apiextensions-apiserver, desc: &apiserver "the API server's code only in internal/kube/apicheck"}
+            - {pkg: k8s.io/apiserver, desc: *apiserver}
+            - {pkg: k8s.io/kubernetes, desc: *apiserver}
         controller-runtime:
           list-mode: lax
           files: ["${config-path}/{cmd/kubectl-apl,config,internal,pkg,plugin}/**", "!${config-path}/internal/{controller,instances/controller}/**", "!$test"]
@@ -288,15 +295,19 @@ linters:
             - helm.sh/helm/v3
             - helm.sh/helm/v4
             - k8s.io/api/
+            - k8s.io/apiextensions-apiserver # validates custom resources
             - k8s.io/apimachinery
+            - k8s.io/apiserver/pkg/apis/cel # the limits of CEL rules
             - k8s.io/cli-runtime
             - k8s.io/client-go
             - k8s.io/klog/v2 # client-go's log
             - k8s.io/kubectl
+            - k8s.io/kubernetes/pkg/ # validates built-in kinds
             - oras.land/oras-go/v2
             - sigs.k8s.io/controller-runtime
             - sigs.k8s.io/json # decodes objects as the API server does
             - sigs.k8s.io/kustomize # config/ as one stream of manifests
+            - sigs.k8s.io/structured-merge-diff/v6/schema # the keys of lists, for server-side apply
             - sigs.k8s.io/yaml
           deny:
             - {pkg: testing, desc: &test "for tests only"}

@@ -1,21 +1,76 @@
-// Package apicheck tells without a cluster whether an API server would take an object.
+// Package apicheck tells without a cluster whether an API server would take an object, by running the server's own
+// decoding, defaulting and validation. It leaves out what depends on the cluster: admission, quotas, feature gates,
+// and the addresses and ports that are in use.
+//
+// The code is large, so the webhook must not link it: the rules get it from their caller, as a dryrun.Server.
 package apicheck
 
 import (
 	"context"
+	"slices"
+	"sync"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/version"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 )
 
-// Server implements dryrun.Server. The zero value is ready.
-type Server struct{}
+// The reasons why an object is not fully checked.
+const (
+	noDefinition       = "no CRD"
+	unusableDefinition = "unusable CRD"
+	noValidation       = "no rules for the kind"
+	featureGate        = "depends on a feature gate"
+	failed             = "the check failed"
+)
 
-// DryRun implements dryrun.Server. It checks the names and types of fields.
-func (s *Server) DryRun(_ context.Context, request dryrun.Request) dryrun.Result {
-	result := dryrun.Result{Unchecked: "only names and types are checked"}
-	for _, p := range apitypes.Object(request.Object) {
-		result.Problems = append(result.Problems, dryrun.Problem{At: p.At, Message: p.Message, Next: p.Next})
+// Server implements dryrun.Server. The zero value is ready. It keeps the CRDs that it has compiled.
+type Server struct {
+	schemas sync.Map // by schemaKey
+}
+
+// DryRun implements dryrun.Server.
+func (s *Server) DryRun(ctx context.Context, request dryrun.Request) (result dryrun.Result) {
+	// An API server recovers from a panic of this code too.
+	defer func() {
+		if recover() != nil {
+			result = dryrun.Result{Unchecked: failed}
+		}
+	}()
+	result = s.dispatch(ctx, request)
+	if ctx.Err() != nil {
+		// An interrupted CEL rule looks like a broken one.
+		return dryrun.Result{Unchecked: failed}
 	}
+	slices.SortStableFunc(result.Problems, func(a, b dryrun.Problem) int { return a.At.Compare(b.At) })
 	return result
+}
+
+func (s *Server) dispatch(ctx context.Context, request dryrun.Request) dryrun.Result {
+	gvk := (&unstructured.Unstructured{Object: request.Object}).GroupVersionKind()
+	typed, problems := apitypes.New(gvk, minorOf(request.KubeVersion))
+	if len(problems) > 0 {
+		return dryrun.Result{Problems: problems}
+	}
+	if gvk.Kind == dryrun.DefinitionKind && gvk.Group == "apiextensions.k8s.io" {
+		// Its validation would link gRPC, and compile every CEL rule of every chart.
+		return dryrun.Result{Unchecked: noValidation, Problems: checkMetadata(request.Object)}
+	}
+	request.Object = copyObject(request.Object)
+	request.Before = copyObject(request.Before)
+	if typed != nil {
+		return builtIn(request, gvk, typed)
+	}
+	return s.custom(ctx, request, gvk)
+}
+
+// minorOf returns the minor version of Kubernetes, or the oldest supported one if it is not known.
+func minorOf(kubeVersion string) int {
+	parsed, err := version.ParseGeneric(kubeVersion)
+	if err != nil {
+		return apitypes.OldestMinor
+	}
+	return int(parsed.Minor())
 }

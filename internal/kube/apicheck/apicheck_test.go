@@ -1,0 +1,258 @@
+package apicheck_test
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/wait"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// The manifests of these tests are YAML in flow style, without the outer braces. NAME stands for the name of the case.
+const (
+	named      = "metadata: {name: NAME, namespace: default}, "
+	service    = "apiVersion: v1, kind: Service, " + named
+	configMap  = "apiVersion: v1, kind: ConfigMap, " + named
+	secret     = "apiVersion: v1, kind: Secret, " + named
+	cache      = "apiVersion: example.test/v1, kind: Cache, " + named
+	autoscaler = "apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, " + named
+	container0 = "spec.template.spec.containers[0]"
+	password   = "Hunter2-hunter2"
+
+	cacheDefinition = `
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: caches.example.test}
+spec:
+  group: example.test
+  scope: Namespaced
+  names: {kind: Cache, plural: caches}
+  versions:
+    - name: v1
+      served: true
+      storage: true
+      schema:
+        openAPIV3Schema:
+          type: object
+          properties:
+            spec:
+              type: object
+              required: [size]
+              x-kubernetes-validations:
+                - {rule: self.size <= self.limit, message: size exceeds limit}
+                - {rule: "!has(self.token)", messageExpression: "'no token, but got ' + self.token"}
+              properties:
+                size: {type: integer}
+                limit: {type: integer, default: 10}
+                token: {type: string, maxLength: 100}
+                since: {type: string, format: date}
+                zone: {type: string, maxLength: 10, x-kubernetes-validations: [{rule: self == oldSelf, message: zone is fixed}]}
+`
+)
+
+// workload returns a workload with more fields in its spec, and in its container.
+func workload(kind, spec, container string) string {
+	return "apiVersion: apps/v1, kind: " + kind + ", " + named + "spec: {selector: {matchLabels: {app: a}}, " +
+		"template: {metadata: {labels: {app: a}}, spec: {containers: [{name: a, image: a, " + container + "}]}}, " + spec + "}"
+}
+
+func job(spec, image string) string {
+	return "apiVersion: batch/v1, kind: Job, " + named +
+		"spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: " + image + "}]}}, " + spec + "}"
+}
+
+func claimTemplate(head, size string) string {
+	return "volumeClaimTemplates: [{" + head + "metadata: {name: a}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: " + size + "}}}}]"
+}
+
+func volume(server string) string {
+	return "apiVersion: v1, kind: PersistentVolume, metadata: {name: NAME}, " +
+		"spec: {accessModes: [ReadWriteMany], capacity: {storage: 1Gi}, nfs: {path: /a, server: " + server + "}}"
+}
+
+func decodeFlow(t *testing.T, name, text string) map[string]any {
+	t.Helper()
+	if text == "" {
+		return nil
+	}
+	object, err := values.DecodeObject(name, []byte("{"+strings.ReplaceAll(text, "NAME", strings.ToLower(name))+"}"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return object
+}
+
+// summary lists the problems as "path", "immutable path" or "dropped path".
+func summary(result dryrun.Result) string {
+	prefixes := map[dryrun.Type]string{dryrun.Immutable: "immutable ", dryrun.Dropped: "dropped "}
+	var parts []string
+	for _, p := range result.Problems {
+		parts = append(parts, prefixes[p.Type]+p.At.String())
+	}
+	return strings.Join(parts, ", ")
+}
+
+// Each case goes to a real API server too, by server-side apply.
+func TestDryRun(t *testing.T) {
+	server := testcluster.Start(t)
+	server.Install(t, []byte(cacheDefinition))
+	served := func(context.Context) (bool, error) {
+		_, err := server.Client.Discovery().ServerResourcesForGroupVersion("example.test/v1")
+		return err == nil, nil
+	}
+	if err := wait.PollUntilContextTimeout(t.Context(), 50*time.Millisecond, time.Minute, true, served); err != nil {
+		t.Fatal(err)
+	}
+	client, err := cluster.New(server.Config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	apply := func(object map[string]any, dryRun bool) error {
+		_, err := client.ServerSideApply(t.Context(), object, cluster.WriteOptions{Manager: "test", DryRun: dryRun}, true)
+		return err
+	}
+	var definitions dryrun.Index
+	definitions.Add(cacheDefinition)
+	for name, tc := range map[string]struct{ before, object, want string }{
+		"Valid":      {"", workload("Deployment", "", "securityContext: {privileged: true}"), ""},
+		"Units":      {"", workload("Deployment", `replicas: "2"`, "resources: {limits: {memory: 1GB}}"), "spec.replicas, " + container0 + ".resources.limits.memory"},
+		"Unknown":    {"", workload("Deployment", "replica: 2", ""), "dropped spec.replica"},
+		"Request":    {"", workload("Deployment", "", "resources: {limits: {cpu: 1}, requests: {cpu: 2}}"), container0 + ".resources.requests.cpu"},
+		"Probe":      {"", workload("Deployment", "", "livenessProbe: {periodSeconds: 5}"), container0 + ".livenessProbe"},
+		"SameEnv":    {"", workload("Deployment", "", "env: [{name: A}, {name: A}]"), container0 + ".env[1].name"},
+		"SamePort":   {"", workload("Deployment", "", "ports: [{containerPort: 1}, {containerPort: 1, protocol: TCP}]"), container0 + ".ports[1].containerPort"},
+		"PodLabel":   {"", strings.Replace(workload("Deployment", "", ""), "{labels: {", "{labels: {a.b/c: x y, ", 1), `spec.template.metadata.labels["a.b/c"]`},
+		"Port":       {"", service + "spec: {ports: [{port: 70000}]}", "spec.ports[0].port"},
+		"PortName":   {"", service + "spec: {ports: [{port: 1, name: a}, {port: 2}]}", "spec.ports[1].name"},
+		"LocalLB":    {"", service + "spec: {type: LoadBalancer, externalTrafficPolicy: Local, ports: [{port: 1}]}", ""},
+		"SecretKey":  {"", secret + "type: kubernetes.io/tls, stringData: {tls.crt: a}", `data["tls.key"]`},
+		"Job":        {"", job("", "a"), ""},
+		"Defaulted":  {"", cache + "spec: {size: 10}", ""},
+		"CELRule":    {"", cache + "spec: {size: 11}", "spec"},
+		"Required":   {"", cache + "spec: {limit: 1}", "spec.size"},
+		"CustomType": {"", cache + `spec: {size: "1"}`, "spec.size"},
+		"Pruned":     {"", cache + "spec: {size: 1, sizes: 2}", "dropped spec.sizes"},
+		"Version":    {"", strings.Replace(cache, "v1", "v2", 1) + "spec: {size: 1}", "apiVersion"},
+
+		"Transition":  {cache + "spec: {size: 1, zone: a}", cache + "spec: {size: 2, zone: b}", "immutable spec.zone"},
+		"JobImage":    {job("", "a"), job("", "b"), "immutable " + container0 + ".image"},
+		"KeptDefault": {job("", "a"), job("parallelism: 2", "a"), ""},
+		"Recreate":    {workload("Deployment", "", ""), workload("Deployment", "strategy: {type: Recreate}", ""), "immutable spec.strategy"},
+		"ClaimSize": {
+			workload("StatefulSet", claimTemplate("", "1Gi"), ""), workload("StatefulSet", "replicas: 2, "+claimTemplate("", "2Gi"), ""),
+			"immutable spec.volumeClaimTemplates[0].spec.resources.requests.storage",
+		},
+		"ClaimKind": {
+			workload("StatefulSet", claimTemplate("", "1Gi"), ""),
+			workload("StatefulSet", claimTemplate("apiVersion: v1, kind: PersistentVolumeClaim, ", "1024Mi"), ""), "",
+		},
+		"DaemonImage": {workload("DaemonSet", "", ""), workload("DaemonSet", "", "args: [a]"), ""},
+		"NFSServer":   {volume("a"), volume("b"), "immutable spec.nfs.server"},
+		"ToHeadless":  {service + "spec: {ports: [{port: 1}]}", service + "spec: {clusterIP: None, ports: [{port: 1}]}", "immutable spec.clusterIP"},
+		"NoHeadless":  {service + "spec: {clusterIP: None, ports: [{port: 1}]}", service + "spec: {ports: [{port: 1}]}", ""},
+		"OldType": {
+			service + "spec: {type: LoadBalancer, externalTrafficPolicy: Local, ports: [{port: 1}]}",
+			service + "spec: {externalTrafficPolicy: Local, ports: [{port: 1}]}", "",
+		},
+		"Sealed": {configMap + "immutable: true, data: {a: x, b: x}", configMap + "immutable: true, data: {a: x, b: z}", "immutable data.b"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			request := dryrun.Request{Object: decodeFlow(t, name, tc.object), Before: decodeFlow(t, name, tc.before), ServerSide: true, Definitions: &definitions}
+			result := (&apicheck.Server{}).DryRun(t.Context(), request)
+			if summary(result) != tc.want || result.Unchecked != "" {
+				t.Errorf("got %q, want %q: %+v", summary(result), tc.want, result)
+			}
+			if request.Before != nil {
+				if err := apply(request.Before, false); err != nil {
+					t.Fatal(err)
+				}
+			}
+			err := apply(request.Object, true)
+			if (err != nil) != (tc.want != "") {
+				t.Errorf("the API server disagrees: %v", err)
+			}
+		})
+	}
+}
+
+func TestUnchecked(t *testing.T) {
+	const hpa = "spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: a}, maxReplicas: 2, minReplicas: 0, " +
+		"metrics: [{type: External, external: {metric: {name: a}, target: {type: Value, value: 1}}}]}"
+	const policy = "apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, " + named + "spec: {egress: [{to: [{ipBlock: {cidr: 10.0.0.1/8}}]}]}"
+	const flowSchema = "apiVersion: flowcontrol.apiserver.k8s.io/v1beta3, kind: FlowSchema, metadata: {name: a}"
+	const application = "apiVersion: argoproj.io/v1alpha1, kind: Application, " + named + "spec: {project: a, destination: {}, source: {repoURL: a, helm: {skipCrds: x}}}"
+	for name, tc := range map[string]struct{ object, kubeVersion, unchecked, want string }{
+		"NoCRD":        {cache + "spec: {size: x}", "", "no CRD", ""},
+		"LabelOfAny":   {strings.Replace(cache, "default", "default, labels: {a: b c}", 1), "", "no CRD", "metadata.labels.a"},
+		"Application":  {application, "", "no CRD", "spec.source.helm.skipCrds"},
+		"ScaleToZero":  {autoscaler + hpa, "", "depends on a feature gate", ""},
+		"LooseCIDR":    {policy, "", "depends on a feature gate", ""},
+		"MaybeServed":  {flowSchema, "", "no rules for the kind", ""},
+		"StillServed":  {flowSchema, "v1.31.4+lke1", "no rules for the kind", ""},
+		"Removed":      {flowSchema, "1.32", "", "apiVersion"},
+		"RemovedCRD":   {"apiVersion: apiextensions.k8s.io/v1beta1, kind: CustomResourceDefinition, metadata: {name: a}", "", "", "apiVersion"},
+		"HugeQuantity": {workload("Deployment", "", `resources: {limits: {cpu: "1e999999999"}, requests: {cpu: "1e-999999999"}}`), "", "", ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			result := (&apicheck.Server{}).DryRun(t.Context(), dryrun.Request{Object: decodeFlow(t, name, tc.object), KubeVersion: tc.kubeVersion})
+			if summary(result) != tc.want || result.Unchecked != tc.unchecked {
+				t.Errorf("got %+v, want %q and unchecked %q", result, tc.want, tc.unchecked)
+			}
+		})
+	}
+}
+
+// An earlier manifest that the API server refuses was never applied, so the change that mends it is no update.
+func TestMendedObject(t *testing.T) {
+	request := dryrun.Request{Before: decodeFlow(t, "a", job("backoffLimit: -1", "a")), Object: decodeFlow(t, "a", job("", "b"))}
+	result := (&apicheck.Server{}).DryRun(t.Context(), request)
+	if len(result.Problems) > 0 {
+		t.Errorf("got %+v", result)
+	}
+}
+
+func TestSeveralDefinitions(t *testing.T) {
+	var definitions dryrun.Index
+	definitions.Add(cacheDefinition)
+	definitions.Add(strings.Replace(cacheDefinition, "default: 10", "default: 20", 1))
+	for size, refused := range map[int]bool{15: false, 25: true} {
+		object := decodeFlow(t, "a", cache+fmt.Sprintf("spec: {size: %d}", size))
+		result := (&apicheck.Server{}).DryRun(t.Context(), dryrun.Request{Object: object, Definitions: &definitions})
+		if result.Refused() != refused {
+			t.Errorf("size %d: got %+v", size, result)
+		}
+	}
+}
+
+// The API server's message has the password in each of these cases.
+func TestMessagesQuoteNoValue(t *testing.T) {
+	const cronJob = "apiVersion: batch/v1, kind: CronJob, " + named +
+		"spec: {jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: a}]}}}}, "
+	var definitions dryrun.Index
+	definitions.Add(cacheDefinition)
+	for name, tc := range map[string]struct{ before, object, want string }{
+		"Enum":       {"", workload("Deployment", "", "imagePullPolicy: "+password), `supported values: "Always"`},
+		"Name":       {"", workload("Deployment", "", "volumeMounts: [{mountPath: /a, name: "+password+"}]"), "not found"},
+		"Schedule":   {"", cronJob + "schedule: '" + password + " * * * *'}", "failed to parse int"},
+		"TimeZone":   {"", cronJob + "schedule: '@daily', timeZone: " + password + "}", "unknown time zone"},
+		"Format":     {"", cache + "spec: {size: 1, since: " + password + "}", "must be of type date"},
+		"Expression": {"", cache + "spec: {size: 1, token: " + password + "}", "failed rule"},
+		"Difference": {volume("a"), volume(password), "immutable after creation"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			request := dryrun.Request{Object: decodeFlow(t, name, tc.object), Before: decodeFlow(t, name, tc.before), Definitions: &definitions}
+			got := fmt.Sprintf("%+v", (&apicheck.Server{}).DryRun(t.Context(), request))
+			if !strings.Contains(got, tc.want) || strings.Contains(strings.ToLower(got), "hunter") {
+				t.Errorf("got %s, want %q and no password", got, tc.want)
+			}
+		})
+	}
+}

@@ -1,0 +1,118 @@
+package apicheck
+
+import (
+	"fmt"
+	"maps"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/client-go/applyconfigurations"
+	"k8s.io/client-go/kubernetes/scheme"
+	smdschema "sigs.k8s.io/structured-merge-diff/v6/schema"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// applied returns the object that results from applying a manifest over a live object, which the earlier manifest has
+// created. An apply keeps the defaults of the live object, although the new manifest alone would get others.
+func applied(live runtime.Object, before, manifest map[string]any, serverSide bool) map[string]any {
+	tree, err := runtime.DefaultUnstructuredConverter.ToUnstructured(live)
+	if err != nil || before["apiVersion"] != manifest["apiVersion"] {
+		return manifest
+	}
+	// Client-side apply replaces this field whole, so a Deployment can go from RollingUpdate to Recreate.
+	if !serverSide && manifest["kind"] == "Deployment" {
+		delete(kube.NestedMap(tree, "spec"), "strategy")
+	}
+	return keepDefaults(tree, before, manifest)
+}
+
+// keepDefaults adds to a manifest the fields that only the live object has. It does not look into lists.
+func keepDefaults(live, before, manifest map[string]any) map[string]any {
+	out := maps.Clone(manifest)
+	for key, liveValue := range live {
+		value, inManifest := manifest[key]
+		_, inBefore := before[key]
+		child, isMap := value.(map[string]any)
+		if !inManifest && !inBefore {
+			out[key] = liveValue
+		} else if isMap {
+			out[key] = keepDefaults(kube.NestedMap(live, key), kube.NestedMap(before, key), child)
+		}
+	}
+	return out
+}
+
+// duplicateKeys returns the list items that server-side apply refuses, because an earlier item has the same key. The
+// errors of its own code name items by their values, so this reads only its schema.
+func duplicateKeys(manifest map[string]any, gvk schema.GroupVersionKind) []dryrun.Problem {
+	empty := &unstructured.Unstructured{}
+	empty.SetGroupVersionKind(gvk)
+	typed, err := applyconfigurations.NewTypeConverter(scheme.Scheme).ObjectToTyped(empty)
+	if err != nil {
+		return nil
+	}
+	walk := keyWalk{schema: typed.Schema()}
+	walk.visit(manifest, typed.TypeRef(), nil)
+	return walk.problems
+}
+
+type keyWalk struct {
+	schema   *smdschema.Schema
+	problems []dryrun.Problem
+}
+
+func (w *keyWalk) visit(value any, ref smdschema.TypeRef, at values.Path) {
+	atom, _ := w.schema.Resolve(ref)
+	if m, ok := value.(map[string]any); ok && atom.Map != nil {
+		for key, child := range m {
+			if field, known := atom.Map.FindField(key); known {
+				w.visit(child, field.Type, at.Key(key))
+			}
+		}
+	}
+	list, ok := value.([]any)
+	if !ok || atom.List == nil {
+		return
+	}
+	seen := map[string]bool{}
+	for i, item := range list {
+		w.visit(item, atom.List.ElementType, at.Index(i))
+		if atom.List.ElementRelationship != smdschema.Associative {
+			continue
+		}
+		key := w.keyOf(item, atom.List)
+		if seen[key] {
+			w.problems = append(w.problems, duplicate(at.Index(i), item, atom.List.Keys))
+		}
+		seen[key] = true
+	}
+}
+
+// keyOf returns what identifies a list item. A key field that is missing has its default.
+func (w *keyWalk) keyOf(item any, list *smdschema.List) string {
+	element, _ := w.schema.Resolve(list.ElementType)
+	if len(list.Keys) == 0 || element.Map == nil {
+		return fmt.Sprint(item)
+	}
+	key := ""
+	for _, name := range list.Keys {
+		value := kube.Nested[any](item, name)
+		if value == nil {
+			field, _ := element.Map.FindField(name)
+			value = field.Default
+		}
+		key += fmt.Sprintf("%q", fmt.Sprint(value))
+	}
+	return key
+}
+
+func duplicate(at values.Path, item any, keys []string) dryrun.Problem {
+	if len(keys) > 0 && kube.Nested[any](item, keys[0]) != nil {
+		at = at.Key(keys[0])
+	}
+	return dryrun.Problem{At: at, Message: "the list has this entry twice, which server-side apply refuses", Next: "keep only one of them"}
+}

@@ -1,0 +1,113 @@
+package apicheck
+
+import (
+	"encoding/json"
+	"errors"
+	"sync"
+
+	"k8s.io/apiextensions-apiserver/pkg/apis/apiextensions"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema"
+	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel"
+	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/defaulting"
+	"k8s.io/apiextensions-apiserver/pkg/apiserver/validation"
+	celconfig "k8s.io/apiserver/pkg/apis/cel"
+	kjson "sigs.k8s.io/json"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+)
+
+// customSchema is one version of a CRD, compiled.
+type customSchema struct {
+	served     []string           // all versions that the CRD serves
+	structural *schema.Structural // nil if this version is not among them
+	openAPI    validation.SchemaValidator
+	// rules compiles the CEL rules on first use. It returns nil if there are none.
+	rules      func() *cel.Validator
+	namespaced bool
+	hasStatus  bool // true if status is a subresource, which an apply cannot set
+}
+
+type schemaKey struct {
+	definition *dryrun.Definition
+	version    string
+}
+
+// schema compiles a version of a CRD once.
+func (s *Server) schema(definition *dryrun.Definition, version string) (*customSchema, error) {
+	once := sync.OnceValues(func() (*customSchema, error) { return compile(definition, version) })
+	first, _ := s.schemas.LoadOrStore(schemaKey{definition, version}, once)
+	return first.(func() (*customSchema, error))()
+}
+
+func compile(definition *dryrun.Definition, version string) (*customSchema, error) {
+	spec := definition.Object["spec"]
+	compiled := &customSchema{namespaced: kube.NestedString(spec, "scope") != string(apiextensions.ClusterScoped)}
+	var wanted any
+	for _, v := range kube.Nested[[]any](spec, "versions") {
+		if !kube.Nested[bool](v, "served") {
+			continue
+		}
+		name := kube.NestedString(v, "name")
+		compiled.served = append(compiled.served, name)
+		if name == version {
+			wanted = v
+		}
+	}
+	if wanted == nil {
+		return compiled, nil
+	}
+	compiled.hasStatus = kube.NestedMap(wanted, "subresources", "status") != nil
+	properties, err := decodeSchema(kube.NestedMap(wanted, "schema", "openAPIV3Schema"))
+	if err != nil {
+		return nil, err
+	}
+	compiled.structural, err = structuralSchema(properties)
+	if err != nil {
+		return nil, err
+	}
+	compiled.openAPI, _, err = validation.NewSchemaValidator(properties)
+	if err != nil {
+		return nil, err
+	}
+	compiled.rules = sync.OnceValue(func() *cel.Validator { return cel.NewValidator(compiled.structural, true, celconfig.PerCallLimit) })
+	return compiled, nil
+}
+
+func decodeSchema(tree map[string]any) (*apiextensions.JSONSchemaProps, error) {
+	if tree == nil {
+		return nil, errors.New("the version has no schema")
+	}
+	data, err := json.Marshal(tree)
+	if err != nil {
+		return nil, err
+	}
+	var versioned apiextensionsv1.JSONSchemaProps
+	if err := kjson.UnmarshalCaseSensitivePreserveInts(data, &versioned); err != nil {
+		return nil, err
+	}
+	var internal apiextensions.JSONSchemaProps
+	err = apiextensionsv1.Convert_v1_JSONSchemaProps_To_apiextensions_JSONSchemaProps(&versioned, &internal, nil)
+	return &internal, err
+}
+
+func structuralSchema(properties *apiextensions.JSONSchemaProps) (*schema.Structural, error) {
+	structural, err := schema.NewStructural(properties)
+	if err != nil {
+		return nil, err
+	}
+	if errs := schema.ValidateStructural(nil, structural); len(errs) > 0 {
+		return nil, errs.ToAggregate()
+	}
+	structural = structural.DeepCopy()
+	// A message expression can quote any value. Without it, a rule reports its fixed message or its own text.
+	visitor := schema.Visitor{Structural: func(s *schema.Structural) bool {
+		for i := range s.XValidations {
+			s.XValidations[i].MessageExpression = ""
+		}
+		return len(s.XValidations) > 0
+	}}
+	visitor.Visit(structural)
+	return structural, defaulting.PruneDefaults(structural)
+}

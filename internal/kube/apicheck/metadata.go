@@ -1,0 +1,65 @@
+package apicheck
+
+import (
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/validate/content"
+	apivalidation "k8s.io/apimachinery/pkg/api/validation"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+)
+
+// admit sets the metadata that Argo CD and the API server add or replace. It is the same for each object, so that an
+// update keeps it.
+func admit(object metav1.Object, namespaced bool) {
+	const longestPrefix = 58
+	prefix := object.GetGenerateName()
+	if object.GetName() == "" && prefix != "" {
+		object.SetName(prefix[:min(len(prefix), longestPrefix)] + "bcdfg")
+	}
+	if !namespaced {
+		object.SetNamespace("")
+	} else if object.GetNamespace() == "" {
+		object.SetNamespace(metav1.NamespaceDefault)
+	}
+	object.SetUID("00000000-0000-4000-8000-000000000000")
+	object.SetResourceVersion("1")
+	object.SetGeneration(1)
+	object.SetCreationTimestamp(metav1.Time{})
+	object.SetDeletionTimestamp(nil)
+	object.SetDeletionGracePeriodSeconds(nil)
+	object.SetManagedFields(nil)
+}
+
+// validateMetadata applies the rules that hold for all kinds.
+func validateMetadata(object metav1.Object) field.ErrorList {
+	name := func(name string, prefix bool) []string {
+		if prefix {
+			return content.IsPathSegmentPrefix(name)
+		}
+		return content.IsPathSegmentName(name)
+	}
+	return apivalidation.ValidateObjectMetaAccessor(object, object.GetNamespace() != "", name, field.NewPath("metadata"))
+}
+
+// decodeMetadata decodes only the metadata of a manifest.
+func decodeMetadata(manifest map[string]any) (*metav1.PartialObjectMetadata, []dryrun.Problem) {
+	decoded := &metav1.PartialObjectMetadata{}
+	problems := apitypes.Decode(map[string]any{"metadata": manifest["metadata"]}, decoded)
+	return decoded, problems
+}
+
+// checkMetadata returns the problems that an object has whatever its kind.
+func checkMetadata(manifest map[string]any) []dryrun.Problem {
+	decoded, problems := decodeMetadata(manifest)
+	if refuses(problems) {
+		return problems
+	}
+	admit(decoded, true)
+	return slices.Concat(problems, describeAll(validateMetadata(decoded), manifest))
+}
+
+func refuses(problems []dryrun.Problem) bool { return dryrun.Result{Problems: problems}.Refused() }
