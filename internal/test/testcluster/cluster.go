@@ -44,18 +44,40 @@ func Start(t testing.TB) *Cluster {
 	if err != nil {
 		t.Fatal(err)
 	}
-	assets, err := binaries(root)
+	c := start(t, &envtest.Environment{
+		CRDDirectoryPaths:     []string{filepath.Join(root, "testdata", "crds")},
+		CRDInstallOptions:     envtest.CRDInstallOptions{MaxTime: time.Minute},
+		ErrorIfCRDPathMissing: true,
+	})
+	c.Namespace(t, "argocd")
+	return c
+}
+
+// StartBare starts a server without CRDs, and without the admission plugins that look at other objects. So an object
+// needs no namespace, and a quota, a class or a webhook has no effect.
+func StartBare(t testing.TB) *Cluster {
+	t.Helper()
+	env := &envtest.Environment{}
+	// MutatingAdmissionPolicy stays on. If no plugin watches namespaces, the server often fails to create its own.
+	env.ControlPlane.GetAPIServer().Configure().Append("disable-admission-plugins",
+		"NamespaceLifecycle", "LimitRanger", "ResourceQuota", "PodSecurity", "Priority", "RuntimeClass",
+		"DefaultIngressClass", "DefaultStorageClass", "PersistentVolumeClaimResize",
+		"MutatingAdmissionWebhook", "ValidatingAdmissionWebhook", "ValidatingAdmissionPolicy")
+	return start(t, env)
+}
+
+func start(t testing.TB, env *envtest.Environment) *Cluster {
+	t.Helper()
+	root, err := root()
 	if err != nil {
 		t.Fatal(err)
 	}
-	env := &envtest.Environment{
-		BinaryAssetsDirectory:    assets,
-		CRDDirectoryPaths:        []string{filepath.Join(root, "testdata", "crds")},
-		CRDInstallOptions:        envtest.CRDInstallOptions{MaxTime: time.Minute},
-		ErrorIfCRDPathMissing:    true,
-		ControlPlaneStartTimeout: time.Minute,
-		ControlPlaneStopTimeout:  time.Minute,
+	env.BinaryAssetsDirectory, err = binaries(root)
+	if err != nil {
+		t.Fatal(err)
 	}
+	env.ControlPlaneStartTimeout = time.Minute
+	env.ControlPlaneStopTimeout = time.Minute
 	env.ControlPlane.GetAPIServer().ListenAddr = envtest.ListenAddr{Address: "127.0.0.1", Port: strconv.Itoa(FreePort(t))}
 	config, err := env.Start()
 	if err != nil {
@@ -75,7 +97,6 @@ func Start(t testing.TB) *Cluster {
 	if c.Dynamic, err = dynamic.NewForConfig(config); err != nil {
 		t.Fatal(err)
 	}
-	c.Namespace(t, "argocd")
 	return c
 }
 
