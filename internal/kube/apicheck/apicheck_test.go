@@ -142,6 +142,7 @@ func TestDryRun(t *testing.T) {
 		"Pruned":     {"", cache + "spec: {size: 1, sizes: 2}", "dropped spec.sizes"},
 		"Version":    {"", strings.Replace(cache, "v1", "v2", 1) + "spec: {size: 1}", "apiVersion"},
 
+		"NoImage":     {job("", "a"), job("", `""`), container0 + ".image"},
 		"Transition":  {cache + "spec: {size: 1, zone: a}", cache + "spec: {size: 2, zone: b}", "immutable spec.zone"},
 		"JobImage":    {job("", "a"), job("", "b"), "immutable " + container0 + ".image"},
 		"KeptDefault": {job("", "a"), job("parallelism: 2", "a"), ""},

@@ -30,13 +30,19 @@ func judge(kind validator, request dryrun.Request, onCreate field.ErrorList) dry
 	for _, err := range onCreate {
 		invalid[keyOf(err)] = true
 	}
-	onUpdate := func(err *field.Error) bool { return !invalid[keyOf(err)] }
-	result.Problems = describeAll(slices.DeleteFunc(slices.Clone(certain), onUpdate), request.Object)
+	// An update tolerates some of what a creation refuses, so the errors of both come first.
+	refused := slices.DeleteFunc(slices.Clone(certain), func(err *field.Error) bool { return !invalid[keyOf(err)] })
+	if len(refused) == 0 && len(certain) > 0 {
+		refused = withoutGated(onCreate)
+	}
+	// It would not help to create an invalid object again, so none of its fields is called immutable.
+	if len(refused) > 0 {
+		result.Problems = describeAll(refused, request.Object)
+		return result
+	}
 	search := newNarrowing(kind, request)
 	for _, err := range certain {
-		if onUpdate(err) {
-			result.Problems = append(result.Problems, search.problems(err)...)
-		}
+		result.Problems = append(result.Problems, search.problems(err)...)
 	}
 	result.Problems = unique(result.Problems)
 	return result
