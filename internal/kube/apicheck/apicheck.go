@@ -15,6 +15,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // The reasons why an object is not fully checked.
@@ -62,6 +63,10 @@ func (s *Server) dispatch(ctx context.Context, request dryrun.Request) dryrun.Re
 	request.Before = copyObject(request.Before)
 	if typed != nil {
 		return builtIn(request, gvk, typed)
+	}
+	if _, isBuiltIn := strategyOf(gvk.GroupKind()); isBuiltIn {
+		problem := dryrun.Problem{At: values.Path{}.Key("apiVersion"), Message: "the kind has no such version", Next: "kubectl api-resources lists both"}
+		return dryrun.Result{Problems: []dryrun.Problem{problem}}
 	}
 	return s.custom(ctx, request, gvk)
 }

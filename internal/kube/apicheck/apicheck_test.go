@@ -140,6 +140,7 @@ func TestDryRun(t *testing.T) {
 		"Required":   {"", cache + "spec: {limit: 1}", "spec.size"},
 		"CustomType": {"", cache + `spec: {size: "1"}`, "spec.size"},
 		"Pruned":     {"", cache + "spec: {size: 1, sizes: 2}", "dropped spec.sizes"},
+		"RoleV2":     {"", "apiVersion: rbac.authorization.k8s.io/v2, kind: Role, " + named, "apiVersion"},
 		"Version":    {"", strings.Replace(cache, "v1", "v2", 1) + "spec: {size: 1}", "apiVersion"},
 
 		"NoImage":     {job("", "a"), job("", `""`), container0 + ".image"},
