@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/version"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -44,6 +45,10 @@ func (s *Server) DryRun(ctx context.Context, request dryrun.Request) (result dry
 	if ctx.Err() != nil {
 		// An interrupted CEL rule looks like a broken one.
 		return dryrun.Result{Unchecked: failed}
+	}
+	if request.ServerSide && len(kube.Nested[[]any](request.Object, "metadata", "managedFields")) > 0 {
+		at := values.Path{}.Key("metadata").Key("managedFields")
+		result.Problems = append(result.Problems, dryrun.Problem{At: at, Message: "server-side apply refuses this field", Next: "remove it"})
 	}
 	slices.SortStableFunc(result.Problems, func(a, b dryrun.Problem) int { return a.At.Compare(b.At) })
 	return result

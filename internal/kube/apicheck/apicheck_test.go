@@ -141,6 +141,9 @@ func TestDryRun(t *testing.T) {
 		"CustomType": {"", cache + `spec: {size: "1"}`, "spec.size"},
 		"Pruned":     {"", cache + "spec: {size: 1, sizes: 2}", "dropped spec.sizes"},
 		"RoleV2":     {"", "apiVersion: rbac.authorization.k8s.io/v2, kind: Role, " + named, "apiVersion"},
+		"NullField":  {"", cache + "spec: {size: 1, limit: null, zone: null}", "spec.zone"},
+		"Status":     {"", workload("Deployment", "", "") + ", status: {replicas: 3000000000}", ""},
+		"NoKey":      {"", "apiVersion: v1, kind: ServiceAccount, " + named + "secrets: [{namespace: a}]", "secrets[0].name"},
 		"Version":    {"", strings.Replace(cache, "v1", "v2", 1) + "spec: {size: 1}", "apiVersion"},
 
 		"NoImage":     {job("", "a"), job("", `""`), container0 + ".image"},

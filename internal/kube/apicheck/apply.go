@@ -46,7 +46,7 @@ func keepDefaults(live, before, manifest map[string]any) map[string]any {
 	return out
 }
 
-// duplicateKeys returns the list items that server-side apply refuses, because an earlier item has the same key. The
+// duplicateKeys returns the list items that server-side apply refuses, because they lack a key or repeat one. The
 // errors of its own code name items by their values, so this reads only its schema.
 func duplicateKeys(manifest map[string]any, gvk schema.GroupVersionKind) []dryrun.Problem {
 	empty := &unstructured.Unstructured{}
@@ -85,18 +85,21 @@ func (w *keyWalk) visit(value any, ref smdschema.TypeRef, at values.Path) {
 			continue
 		}
 		key := w.keyOf(item, atom.List)
-		if seen[key] {
+		if key == "" {
+			w.problems = append(w.problems, dryrun.Problem{At: at.Index(i).Key(atom.List.Keys[0]), Message: "required value"})
+		} else if seen[key] {
 			w.problems = append(w.problems, duplicate(at.Index(i), item, atom.List.Keys))
 		}
 		seen[key] = true
 	}
 }
 
-// keyOf returns what identifies a list item. A key field that is missing has its default.
+// keyOf returns what identifies a list item. A key field that is missing has its default. It is empty if the
+// item has no key at all.
 func (w *keyWalk) keyOf(item any, list *smdschema.List) string {
 	element, _ := w.schema.Resolve(list.ElementType)
 	if len(list.Keys) == 0 || element.Map == nil {
-		return fmt.Sprint(item)
+		return fmt.Sprintf("%q", fmt.Sprint(item))
 	}
 	key := ""
 	for _, name := range list.Keys {
@@ -105,7 +108,9 @@ func (w *keyWalk) keyOf(item any, list *smdschema.List) string {
 			field, _ := element.Map.FindField(name)
 			value = field.Default
 		}
-		key += fmt.Sprintf("%q", fmt.Sprint(value))
+		if value != nil {
+			key += fmt.Sprintf("%s=%q", name, fmt.Sprint(value))
+		}
 	}
 	return key
 }

@@ -29,7 +29,14 @@ type object interface {
 
 // builtIn checks an object of a kind that client-go knows. The typed object is empty.
 func builtIn(request dryrun.Request, gvk schema.GroupVersionKind, typed runtime.Object) dryrun.Result {
-	problems := apitypes.Decode(request.Object, typed)
+	var problems []dryrun.Problem
+	// Server-side apply drops the status before it decodes the values.
+	if request.ServerSide && request.Object["status"] != nil {
+		problems = apitypes.Decode(map[string]any{"status": request.Object["status"]}, typed.DeepCopyObject())
+		problems = slices.DeleteFunc(problems, func(p dryrun.Problem) bool { return p.Type != dryrun.Dropped })
+		delete(request.Object, "status")
+	}
+	problems = append(problems, apitypes.Decode(request.Object, typed)...)
 	if refuses(problems) {
 		return dryrun.Result{Problems: problems}
 	}
@@ -45,7 +52,7 @@ func builtIn(request dryrun.Request, gvk schema.GroupVersionKind, typed runtime.
 	allowPrivileged()
 	kind := builtInKind{strategy: rules, serverSide: request.ServerSide}
 	result := judge(kind, request, kind.createTyped(typed))
-	result.Problems = append(problems, result.Problems...)
+	result.Problems = unique(append(problems, result.Problems...))
 	return result
 }
 

@@ -71,7 +71,7 @@ func (s *Server) customBy(ctx context.Context, request dryrun.Request, definitio
 	if request.Before["apiVersion"] != request.Object["apiVersion"] {
 		request.Before = nil
 	}
-	kind := &customKind{customSchema: compiled, ctx: ctx}
+	kind := &customKind{customSchema: compiled, ctx: ctx, serverSide: request.ServerSide}
 	prepared := kind.prepare(request.Object)
 	for _, path := range prepared.unknown[:min(len(prepared.unknown), maxErrors)] {
 		at, _ := resolve(path, request.Object)
@@ -88,7 +88,8 @@ func (s *Server) customBy(ctx context.Context, request dryrun.Request, definitio
 // customKind implements validator, for one request.
 type customKind struct {
 	*customSchema
-	ctx context.Context
+	ctx        context.Context
+	serverSide bool
 	// brokenRule is true if a CEL rule does not compile. A newer Kubernetes may know its functions.
 	brokenRule bool
 }
@@ -111,7 +112,10 @@ func (k *customKind) update(before, manifest map[string]any) field.ErrorList {
 func (k *customKind) prepare(manifest map[string]any) customResource {
 	resource := customResource{Unstructured: &unstructured.Unstructured{Object: copyObject(manifest)}}
 	resource.unknown = pruning.PruneWithOptions(resource.Object, k.structural, true, schema.UnknownFieldPathOptions{TrackUnknownFieldPaths: true})
-	defaulting.PruneNonNullableNullsWithoutDefaults(resource.Object, k.structural)
+	// Server-side apply keeps nulls, which the schema then refuses.
+	if !k.serverSide {
+		defaulting.PruneNonNullableNullsWithoutDefaults(resource.Object, k.structural)
+	}
 	coerceErr, unknown := objectmeta.CoerceWithOptions(nil, resource.Object, k.structural, false, objectmeta.CoerceOptions{ReturnUnknownFieldPaths: true})
 	resource.unknown = append(resource.unknown, unknown...)
 	if coerceErr != nil {
