@@ -146,7 +146,12 @@ func TestDryRun(t *testing.T) {
 		"NoKey":      {"", "apiVersion: v1, kind: ServiceAccount, " + named + "secrets: [{namespace: a}]", "secrets[0].name"},
 		"Version":    {"", strings.Replace(cache, "v1", "v2", 1) + "spec: {size: 1}", "apiVersion"},
 
-		"NoImage":     {job("", "a"), job("", `""`), container0 + ".image"},
+		"NoImage":    {job("", "a"), job("", `""`), container0 + ".image"},
+		"StringData": {secret + "immutable: true, stringData: {a: x}", secret + "immutable: true", ""},
+		"Emptied": {
+			workload("Deployment", "", "securityContext: {seccompProfile: {type: Unconfined}}"),
+			workload("Deployment", "", "securityContext: {seccompProfile: {}}"), "",
+		},
 		"Transition":  {cache + "spec: {size: 1, zone: a}", cache + "spec: {size: 2, zone: b}", "immutable spec.zone"},
 		"JobImage":    {job("", "a"), job("", "b"), "immutable " + container0 + ".image"},
 		"KeptDefault": {job("", "a"), job("parallelism: 2", "a"), ""},

@@ -3,6 +3,7 @@ package apicheck
 import (
 	"fmt"
 	"maps"
+	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -27,7 +28,48 @@ func applied(live runtime.Object, before, manifest map[string]any, serverSide bo
 	if !serverSide && manifest["kind"] == "Deployment" {
 		delete(kube.NestedMap(tree, "spec"), "strategy")
 	}
-	return keepDefaults(tree, before, manifest)
+	merged := keepDefaults(tree, before, manifest)
+	if manifest["kind"] == "Secret" {
+		keepStringData(merged, before)
+	}
+	return merged
+}
+
+// keepStringData gives a Secret the keys that were in stringData before. The API server has moved them to data, where
+// an apply does not remove them.
+func keepStringData(secret, before map[string]any) {
+	kept := map[string]any{}
+	for key, value := range kube.NestedMap(before, "stringData") {
+		if kube.Nested[any](secret, "data", key) == nil {
+			kept[key] = value
+		}
+	}
+	maps.Copy(kept, kube.NestedMap(secret, "stringData"))
+	secret["stringData"] = kept
+}
+
+// withoutEmptied returns a value of a manifest with null for each map that has lost all its fields. Server-side apply
+// removes such a map, unless it is atomic. List items are paired by their index.
+func withoutEmptied(before, value any) any {
+	switch v := value.(type) {
+	case map[string]any:
+		if len(v) == 0 && len(kube.NestedMap(before)) > 0 {
+			return nil
+		}
+		out := make(map[string]any, len(v))
+		for key, child := range v {
+			out[key] = withoutEmptied(kube.Nested[any](before, key), child)
+		}
+		return out
+	case []any:
+		old, _ := before.([]any)
+		out := slices.Clone(v)
+		for i := range min(len(old), len(v)) {
+			out[i] = withoutEmptied(old[i], v[i])
+		}
+		return out
+	}
+	return value
 }
 
 // keepDefaults adds to a manifest the fields that only the live object has. It does not look into lists.

@@ -14,6 +14,7 @@ import (
 	"k8s.io/kubernetes/pkg/api/legacyscheme"
 	"k8s.io/kubernetes/pkg/capabilities"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 )
@@ -79,6 +80,18 @@ func (k builtInKind) createTyped(typed runtime.Object) field.ErrorList {
 }
 
 func (k builtInKind) update(before, manifest map[string]any) field.ErrorList {
+	errs := k.updateTo(before, manifest)
+	if len(errs) == 0 || !k.serverSide {
+		return errs
+	}
+	pruned := kube.NestedMap(withoutEmptied(before, manifest))
+	if !reflect.DeepEqual(pruned, manifest) && len(k.updateTo(before, pruned)) == 0 {
+		return nil
+	}
+	return errs
+}
+
+func (k builtInKind) updateTo(before, manifest map[string]any) field.ErrorList {
 	oldTyped, errs := decodeTyped(before)
 	if len(errs) > 0 {
 		return errs
