@@ -144,6 +144,8 @@ func TestDryRun(t *testing.T) {
 		"NullField":  {"", cache + "spec: {size: 1, limit: null, zone: null}", "spec.zone"},
 		"Status":     {"", workload("Deployment", "", "") + ", status: {replicas: 3000000000}", ""},
 		"NoKey":      {"", "apiVersion: v1, kind: ServiceAccount, " + named + "secrets: [{namespace: a}]", "secrets[0].name"},
+		"NoSize":     {"", "apiVersion: v1, kind: PersistentVolumeClaim, " + named + "spec: {accessModes: [ReadWriteOnce]}", "spec.resources.requests.storage"},
+		"NoSuchPath": {"", "apiVersion: v1, kind: LimitRange, " + named + "spec: {limits: [{type: PersistentVolumeClaim}]}", "spec.limits[0]"},
 		"Version":    {"", strings.Replace(cache, "v1", "v2", 1) + "spec: {size: 1}", "apiVersion"},
 
 		"NoImage":    {job("", "a"), job("", `""`), container0 + ".image"},

@@ -7,8 +7,12 @@ import (
 	"strconv"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/validation/field"
+	"k8s.io/client-go/kubernetes/scheme"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -22,6 +26,10 @@ func describeAll(errs field.ErrorList, manifest map[string]any) []dryrun.Problem
 	for _, err := range errs[:min(len(errs), maxErrors)] {
 		message := reason(err, manifest)
 		paths, found := fieldsOf(err, manifest)
+		if err.Type == field.ErrorTypeRequired && !found {
+			_, rest := resolve(err.Field, manifest)
+			message = strings.TrimPrefix(rest, ".") + ": " + message
+		}
 		for _, at := range paths {
 			problem := dryrun.Problem{At: at, Message: message}
 			if found {
@@ -49,9 +57,15 @@ func fieldsOf(err *field.Error, manifest map[string]any) ([]values.Path, bool) {
 	if match := aboveLimit.FindStringSubmatch(err.Detail); match != nil {
 		path += "[" + match[1] + "]"
 	}
+	// The path of a claim's size lacks "requests".
+	path = strings.Replace(path, ".resources[storage]", ".resources.requests[storage]", 1)
 	at, rest := resolve(path, manifest)
 	if err.Type == field.ErrorTypeRequired {
-		return []values.Path{slices.Concat(at, missingSteps(rest))}, true
+		missing := slices.Concat(at, missingSteps(rest))
+		if rest == "" || typeHas(manifest, missing) {
+			return []values.Path{missing}, true
+		}
+		return []values.Path{at}, false
 	}
 	// The error for a label, for example, names all labels, and has the key or the value at fault.
 	bad, isString := badValue(err).(string)
@@ -140,6 +154,24 @@ func missingSteps(rest string) values.Path {
 		at = at.Key(strings.Trim(step, "[]"))
 	}
 	return at
+}
+
+// typeHas reports whether the kind of a manifest can have a field. Some paths of the API server skip a list, or name a
+// field that only its internal types have.
+func typeHas(manifest map[string]any, at values.Path) bool {
+	typed, err := scheme.Scheme.New((&unstructured.Unstructured{Object: manifest}).GroupVersionKind())
+	if err != nil {
+		return true
+	}
+	var tree any
+	for _, step := range slices.Backward(at) {
+		if step.IsIndex {
+			tree = []any{tree}
+		} else {
+			tree = map[string]any{step.Key: tree}
+		}
+	}
+	return len(apitypes.Decode(kube.NestedMap(tree), typed)) == 0
 }
 
 // findString returns the fields at or below a node that have the text as their value or their key.
