@@ -201,6 +201,8 @@ func TestUnchecked(t *testing.T) {
 	const policy = "apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, " + named + "spec: {egress: [{to: [{ipBlock: {cidr: 10.0.0.1/8}}]}]}"
 	const flowSchema = "apiVersion: flowcontrol.apiserver.k8s.io/v1beta3, kind: FlowSchema, metadata: {name: a}"
 	const application = "apiVersion: argoproj.io/v1alpha1, kind: Application, " + named + "spec: {project: a, destination: {}, source: {repoURL: a, helm: {skipCrds: x}}}"
+	const webhook = "apiVersion: admissionregistration.k8s.io/v1, kind: MutatingWebhookConfiguration, metadata: {name: a}, " +
+		"webhooks: [{name: a.example.test, admissionReviewVersions: [v1], sideEffects: None, clientConfig: {service: {name: a, namespace: a}}, timeoutSeconds: 60}]"
 	for name, tc := range map[string]struct{ object, kubeVersion, unchecked, want string }{
 		"NoCRD":        {cache + "spec: {size: x}", "", "no CRD", ""},
 		"LabelOfAny":   {strings.Replace(cache, "default", "default, labels: {a: b c}", 1), "", "no CRD", "metadata.labels.a"},
@@ -209,6 +211,7 @@ func TestUnchecked(t *testing.T) {
 		"LooseCIDR":    {policy, "", "depends on a feature gate", ""},
 		"MaybeServed":  {flowSchema, "", "no rules for the kind", ""},
 		"StillServed":  {flowSchema, "v1.31.4+lke1", "no rules for the kind", ""},
+		"Webhook":      {webhook, "", "no rules for the kind", "webhooks[0].timeoutSeconds"},
 		"Removed":      {flowSchema, "1.32", "", "apiVersion"},
 		"RemovedCRD":   {"apiVersion: apiextensions.k8s.io/v1beta1, kind: CustomResourceDefinition, metadata: {name: a}", "", "", "apiVersion"},
 		"HugeQuantity": {workload("Deployment", "", `resources: {limits: {cpu: "1e999999999"}, requests: {cpu: "1e-999999999"}}`), "", "", ""},
