@@ -49,6 +49,12 @@ func ServerSide(object map[string]any, byDefault bool) bool {
 	return byDefault || hasOption(object, ServerSideOption)
 }
 
+// Partial reports whether the object turns validation off, as Argo CD asks of a manifest that has only some fields of an
+// existing object.
+func Partial(object map[string]any) bool {
+	return hasOption(object, common.SyncOptionsDisableValidation)
+}
+
 func hasOption(object map[string]any, option string) bool {
 	return resource.HasAnnotationOption(&unstructured.Unstructured{Object: object}, common.AnnotationSyncOptions, option)
 }

@@ -47,22 +47,20 @@ func (r *run) blame(ctx context.Context, problems []Problem) {
 		if alone == remains {
 			continue
 		}
-		problems[i].Key = s.key(ctx, i)
+		problems[i].Key = s.key(ctx, i, alone)
 		problems[i].Custom = alone == cured || problems[i].Key != nil
 	}
 }
 
 // key returns the deepest key that causes a problem, or nil. It first tries the one that resembles the field most.
-func (s *search) key(ctx context.Context, problem int) values.Path {
+// alone is the effect of removing all keys.
+func (s *search) key(ctx context.Context, problem int, alone effect) values.Path {
 	likely, score := s.likeliest(s.problems[problem], nil)
 	if score >= sameValue {
-		switch s.without(ctx, []values.Path{likely})[problem] {
-		case cured:
+		removal := s.without(ctx, []values.Path{likely})[problem]
+		undecided := removal == unknown || alone == cured // The chart requires the key, or its removal leaves a like problem.
+		if removal == cured || undecided && s.reaches(ctx, likely, problem) {
 			return likely
-		case unknown:
-			if s.reaches(ctx, likely, problem) {
-				return likely
-			}
 		}
 	}
 	return s.among(ctx, problem, s.ranked(problem, nil))
@@ -115,7 +113,7 @@ func (s *search) without(ctx context.Context, keys []values.Path) []effect {
 	return effects
 }
 
-// reaches reports whether the value of a key ends up in the field of a problem. It is for a key that the chart requires.
+// reaches reports whether the value of a key ends up in the field of a problem.
 func (s *search) reaches(ctx context.Context, key values.Path, problem int) bool {
 	others, rendered := s.try(ctx, func(path values.Path, v any) (any, bool) {
 		if !slices.Equal(key, path) {

@@ -1,5 +1,7 @@
 package gate
 
+import "github.com/kubectl-apl/kubectl-apl/pkg/finding"
+
 // Counts tells how many objects were judged.
 type Counts struct {
 	// Checked counts the objects that were fully checked, with or without problems.
@@ -23,6 +25,14 @@ func (c *Counts) Add(other Counts) {
 	for reason, n := range other.Unchecked {
 		c.skip(reason, n)
 	}
+}
+
+// Report returns the counts for a report, or nil if there are no objects.
+func (c Counts) Report() *finding.Objects {
+	if c.Checked == 0 && len(c.Unchecked) == 0 {
+		return nil
+	}
+	return &finding.Objects{Checked: c.Checked, Unchecked: c.Unchecked}
 }
 
 func (c *Counts) skip(reason string, n int) {

@@ -3,6 +3,7 @@ package gate_test
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
@@ -24,6 +25,14 @@ func TestCheck(t *testing.T) {
 		"a value inside a block":       {custom: "replicas: 2\nresources: {limits: {cpu: 1, memory: 1GB}}", want: []string{"resources.limits.memory"}},
 		"a value inside a list": {custom: "env: [{name: A, value: a}, {name: B, value: '1'}, {name: C, value: 1}]",
 			want: []string{"env[2].value"}},
+		"several mistakes in one object": {
+			custom: "env: [{name: A, value: 1}, {name: B, value: 1}]\nports: [{containerPort: 80}, {containerPort: 80000}]\nlabels: {a: b, c: d e}",
+			want:   []string{"env[0].value", "env[1].value", "labels.c", "ports[1].containerPort"}},
+		"the later of two equal names": {custom: "ports: [{name: a, containerPort: 80}, {name: a, containerPort: 81}]", want: []string{"ports[1].name"}},
+		"a missing field":              {custom: "ports: [{containerPort: 80}, {name: a}]", want: []string{"ports[1]"}},
+		"an unknown field":             {custom: "probe: {tcpSocket: {port: 80}, period: 5}", want: []string{"probe.period"}},
+		"the same mistake as the chart's, in another container": {managed: "resources: {limits: {memory: 1GB}}",
+			custom: "sidecars: [{name: proxy, image: proxy, resources: {limits: {memory: 1GB}}}]", want: []string{"chart", "sidecars[0].resources.limits.memory"}},
 		"a managed value is not the custom file's fault": {managed: "resources: {limits: {memory: 1GB}}", custom: "replicas: 2", want: []string{"chart"}},
 		"nor is it after a new name and another index": {managed: "resources: {limits: {memory: 1GB}}",
 			custom: "name: other\nsidecars: [{name: proxy, image: proxy}]", want: []string{"chart"}},
@@ -55,7 +64,7 @@ metadata: {name: web}
 			if err != nil {
 				t.Fatal(err)
 			}
-			if got := causes(result.Problems); !slices.Equal(got, c.want) {
+			if got := slices.Sorted(slices.Values(causes(result.Problems))); !slices.Equal(got, c.want) {
 				t.Errorf("the causes are %q, want %q: %+v", got, c.want, result.Problems)
 			}
 		})
@@ -68,10 +77,16 @@ func TestCheckChange(t *testing.T) {
 		template, before, after string
 		want                    []string
 	}{
-		"a new mistake":                       {after: wrong, want: []string{"resources.limits.memory"}},
-		"an old mistake":                      {before: wrong, after: wrong + "replicas: 2", want: []string{"old resources.limits.memory"}},
-		"a mended mistake":                    {before: wrong, after: "resources: {limits: {memory: 1G}}"},
-		"one wrong value in place of another": {before: wrong, after: "resources: {limits: {memory: 2GB}}", want: []string{"resources.limits.memory"}},
+		"a new mistake":                          {after: wrong, want: []string{"resources.limits.memory"}},
+		"an old mistake":                         {before: wrong, after: wrong + "replicas: 2", want: []string{"old resources.limits.memory"}},
+		"a mended mistake":                       {before: wrong, after: "resources: {limits: {memory: 1G}}"},
+		"one wrong value in place of another":    {before: wrong, after: "resources: {limits: {memory: 2GB}}", want: []string{"resources.limits.memory"}},
+		"an immutable field":                     {before: "replicas: 2", after: "replicas: 2\napp: other", want: []string{"app"}},
+		"an immutable field, by a removed key":   {before: "app: other", want: []string{"app"}},
+		"a new name makes a new object":          {after: "app: other\nname: other"},
+		"so does a random name":                  {template: strings.Replace(deployment, `.Values.name | default "web"`, "randAlpha 5 | lower", 1), after: "app: other"},
+		"and a hook":                             {template: strings.Replace(deployment, "{token:", "{helm.sh/hook: pre-upgrade, token:", 1), after: "app: other"},
+		"the cluster never got a refused object": {before: "app: a b", after: "app: a-b"},
 		"mending one mistake reveals another": {before: "replicas: many\n" + wrong, after: "replicas: 2\n" + wrong,
 			want: []string{"old resources.limits.memory"}},
 		"mending the render reveals a mistake": {template: `{{ $_ := required "a name" .Values.name }}` + deployment, before: wrong,
@@ -88,5 +103,35 @@ func TestCheckChange(t *testing.T) {
 				t.Errorf("the causes are %q, want %q: %+v", got, c.want, result.Problems)
 			}
 		})
+	}
+}
+
+func TestUpdateThatTheManagedValuesBreak(t *testing.T) {
+	loaded := load(t, map[string]string{"templates/a.yaml": deployment})
+	g := gate.Gate{Server: &apicheck.Server{}}
+	result, err := g.CheckChange(t.Context(), newApp(t, loaded, "", "replicas: 2"), newApp(t, loaded, "app: other", "replicas: 2"))
+	if got := causes(result.Refusals()); err != nil || !slices.Equal(got, []string{"chart"}) {
+		t.Errorf("the causes are %q: %v", got, err)
+	}
+}
+
+func TestServerSideApply(t *testing.T) {
+	for name, c := range map[string]struct {
+		app     bool
+		option  string
+		refused bool
+	}{
+		"client-side":             {},
+		"by the Application":      {app: true, refused: true},
+		"by the object":           {option: "ServerSideApply=true", refused: true},
+		"the object turns it off": {app: true, option: "ServerSideApply=false"},
+	} {
+		template := strings.Replace(deployment, "{token:", "{argocd.argoproj.io/sync-options: '"+c.option+"', token:", 1)
+		a := newApp(t, load(t, map[string]string{"templates/a.yaml": template}), "", "env: [{name: A, value: a}, {name: A, value: b}]")
+		a.ServerSide = c.app
+		result, err := gate.Gate{Server: &apicheck.Server{}}.Check(t.Context(), a)
+		if err != nil || (len(result.Refusals()) > 0) != c.refused {
+			t.Errorf("%s: %+v, %v", name, result.Problems, err)
+		}
 	}
 }

@@ -39,6 +39,7 @@ type Repo struct {
 	sources []source
 	found   memo[groupKind, []*dryrun.Definition]
 	files   memo[*chart.Chart, []string]
+	groups  memo[chartGroup, []string]
 
 	mutex   sync.Mutex
 	renders []sharedRender
@@ -48,6 +49,11 @@ type Repo struct {
 type source struct {
 	id    app.ID
 	chart *chart.Chart
+}
+
+type chartGroup struct {
+	chart *chart.Chart
+	group string
 }
 
 type sharedRender struct {
@@ -69,7 +75,7 @@ func (r *Repo) Find(ctx context.Context, group, kind string) []*dryrun.Definitio
 	return r.found.get(groupKind{group, kind}, func() []*dryrun.Definition {
 		mayDefine := func(text string) bool { return dryrun.MayDefine(text, group, kind) }
 		for _, s := range r.sources {
-			if !slices.ContainsFunc(r.definitionFiles(s.chart), mayDefine) {
+			if !slices.ContainsFunc(r.groupFiles(s.chart, group), mayDefine) {
 				continue
 			}
 			a, err := r.Files.App(s.id)
@@ -127,6 +133,13 @@ func (r *Repo) readSources(ctx context.Context) {
 // definitionFiles returns the files of a chart that may hold a CRD.
 func (r *Repo) definitionFiles(c *chart.Chart) []string {
 	return r.files.get(c, func() []string { return c.FilesWith(dryrun.DefinitionKind) })
+}
+
+// groupFiles returns those that name an API group. Most groups have several kinds, and the files are megabytes.
+func (r *Repo) groupFiles(c *chart.Chart, group string) []string {
+	return r.groups.get(chartGroup{c, group}, func() []string {
+		return slices.DeleteFunc(slices.Clone(r.definitionFiles(c)), func(text string) bool { return !strings.Contains(text, group) })
+	})
 }
 
 // render renders an app. It keeps the output if the chart has CRDs, because Find may need it too. r may be nil.

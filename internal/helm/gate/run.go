@@ -7,9 +7,11 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render/random"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // run is the check of one app. It parses and dry-runs only once what several renders have in common.
@@ -55,12 +57,9 @@ func (r *run) judge(ctx context.Context, before *rendered, after rendered) (prob
 			old = nil
 		}
 		result := r.dryRun(ctx, after, old, o)
-		if old != nil && slices.ContainsFunc(result.Problems, isImmutable) {
-			// The cluster never got an object that is refused, and a random name makes a new object in each sync.
-			fixedName := slices.ContainsFunc(reseeded(), func(other *object) bool { return other.ID == o.ID })
-			if !fixedName || r.dryRun(ctx, *before, nil, old).Refused() {
-				result = r.dryRun(ctx, after, nil, o)
-			}
+		sameName := func(other *object) bool { return other.ID == o.ID }
+		if slices.ContainsFunc(result.Problems, isImmutable) && !slices.ContainsFunc(reseeded(), sameName) {
+			result = r.dryRun(ctx, after, nil, o) // A random name makes a new object in each sync.
 		}
 		counts.Count(result.Unchecked)
 		for _, p := range result.Problems {
@@ -88,8 +87,32 @@ func (r *run) dryRun(ctx context.Context, state rendered, before, o *object) dry
 	if before != nil {
 		request.Before = before.Tree
 	}
-	r.results[q] = r.Server.DryRun(ctx, request)
+	r.results[q] = r.allProblems(ctx, request)
 	return r.results[q]
+}
+
+// allProblems is like Server.DryRun, but also looks behind fields that do not decode, where an API server stops. It
+// validates the object without those fields, and keeps the problems of the parts that this leaves as they are.
+func (r *run) allProblems(ctx context.Context, request dryrun.Request) dryrun.Result {
+	result := r.Server.DryRun(ctx, request)
+	if !result.Refused() || len(apitypes.Object(request.Object)) == 0 {
+		return result
+	}
+	whole := request.Object
+	found := func(path values.Path) bool {
+		return slices.ContainsFunc(result.Problems, func(p dryrun.Problem) bool { return slices.Equal(p.At, path) })
+	}
+	withoutFound := editor(func(path values.Path, v any) (any, bool) {
+		return v, path[len(path)-1].IsIndex || !found(path) // Removing a list item would move the others.
+	})
+	request.Object = withoutFound.apply(whole, nil).(map[string]any)
+	for _, p := range r.Server.DryRun(ctx, request).Problems {
+		_, present := values.Lookup(request.Object, p.At)
+		if present && len(p.At) > 0 && !found(p.At) && !differs(whole, request.Object, p.At[:len(p.At)-1]) {
+			result.Problems = append(result.Problems, p)
+		}
+	}
+	return result
 }
 
 // vary returns the problems that the app has after the same edit of both its states.
