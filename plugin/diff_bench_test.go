@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"testing"
 	"time"
 
@@ -80,16 +81,25 @@ func moreMemory(tree map[string]any) map[string]any {
 	return out
 }
 
+// helmTemplate returns the arguments of helm for the app of an Application file without its custom file, and its two value files.
+func helmTemplate(b *testing.B, r *platformRepo, charts, file string) (args []string, managed, custom string) {
+	b.Helper()
+	spec := kube.NestedMap(readTree(b, file), "spec")
+	source := kube.NestedMap(kube.Nested[[]any](spec, "sources")[0])
+	release, namespace := kube.NestedString(source, "helm", "releaseName"), kube.NestedString(spec, "destination", "namespace")
+	dir := r.path(filepath.Join("env/values", namespace, release))
+	managed, custom = filepath.Join(dir, "values.managed.yaml"), filepath.Join(dir, "values.custom.yaml")
+	args = []string{"template", release, filepath.Join(charts, kube.NestedString(source, "path")),
+		"--namespace", namespace, "--include-crds", "--kube-version", benchKubernetes, "--values", managed}
+	return args, managed, custom
+}
+
 // changeAllApps edits each custom file of a migrated repo. It returns the arguments of helm for both sides of each app.
 func changeAllApps(b *testing.B, r *platformRepo, charts string) (commands [][]string) {
 	b.Helper()
 	files, _ := filepath.Glob(r.path("env/manifests/namespaces/argocd/applications/*.yaml"))
 	for _, file := range files {
-		spec := kube.NestedMap(readTree(b, file), "spec")
-		source := kube.NestedMap(kube.Nested[[]any](spec, "sources")[0])
-		release, namespace := kube.NestedString(source, "helm", "releaseName"), kube.NestedString(spec, "destination", "namespace")
-		dir := r.path(filepath.Join("env/values", namespace, release))
-		managed, custom := filepath.Join(dir, "values.managed.yaml"), filepath.Join(dir, "values.custom.yaml")
+		args, managed, custom := helmTemplate(b, r, charts, file)
 		edit := moreMemory(readTree(b, managed))
 		if len(edit) == 0 {
 			edit["podAnnotations"] = map[string]any{"revision": "2"}
@@ -98,8 +108,7 @@ func changeAllApps(b *testing.B, r *platformRepo, charts string) (commands [][]s
 			text, _ := yaml.Marshal(tree)
 			name := []string{filepath.Join(b.TempDir(), "before.yaml"), custom}[i]
 			r.write(b, name, string(text))
-			commands = append(commands, []string{"template", release, filepath.Join(charts, kube.NestedString(source, "path")),
-				"--namespace", namespace, "--include-crds", "--kube-version", benchKubernetes, "--values", managed, "--values", name})
+			commands = append(commands, append(slices.Clone(args), "--values", name))
 		}
 	}
 	return commands
