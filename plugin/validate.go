@@ -15,6 +15,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/environments"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
@@ -128,10 +129,10 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 	}
 	about := finding.Run{Version: o.env.Version, Rules: check.Rules(), Checked: result.Checked, FailOn: o.failOn}
 	run := finding.NewReport(about, result.Findings)
+	run.Summary.Rendered = result.Rendered
+	run.Summary.Objects = result.Objects.Report()
 	r := view.Validate(run, run.Fails(o.failOn), check.NewExcerpts(read, secret.New()).Line)
-	if run.Summary.Rendered = result.Rendered; run.Summary.Apps > 0 {
-		r.Outcome = fmt.Sprintf("Rendered %d of %s.", result.Rendered, finding.Count(run.Summary.Apps, "app"))
-	}
+	r.Outcome = view.Coverage(run.Summary)
 	data := printFunc(func(w io.Writer) error { return printer.Validate(w, o.format, printer.Style{}, run, nil) })
 	return o.finish(r, data, r.Failed, outcome{})
 }
@@ -148,6 +149,7 @@ func (o *validateOptions) checkPlatform(ctx context.Context, in check.Input, t *
 
 func (o *validateOptions) input(t *repotree.Tree) (in check.Input, err error) {
 	in.Read, in.Detector = t.Read, secret.New()
+	in.Server = &apicheck.Server{}
 	if in.Config, err = t.Config(); err != nil {
 		return in, err
 	}

@@ -27,7 +27,22 @@ const (
 	wikiCustom    = "env/values/docs/wiki/values.custom.yaml"
 	banner        = "env/manifests/namespaces/access/configmap/login-banner.yaml"
 	appsFile      = "env/settings/apps.yaml"
+	cache         = "env/manifests/namespaces/docs/cache/pages.yaml"
 )
+
+const cacheDefinition = `apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: caches.example.test}
+spec:
+  group: example.test
+  scope: Namespaced
+  names: {kind: Cache, plural: caches}
+  versions:
+  - name: v1
+    served: true
+    storage: true
+    schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object, properties: {size: {type: integer}}}}}}
+`
 
 // The files that guided writes.
 const (
@@ -127,6 +142,31 @@ func TestEachRule(t *testing.T) {
 			reason: "the chart has no schema, and its default is a string",
 			edit:   put(wikiCustom, "image:\n  tag: 2.10\n"),
 			rule:   "values-type", want: finding.Info, file: wikiCustom, at: "tag",
+		},
+		"values-refused": {
+			reason: "Kubernetes knows 1G and 1Gi",
+			edit:   put(wikiCustom, "resources:\n  limits:\n    memory: 1GB\n"),
+			rule:   "values-refused", want: finding.Error, file: wikiCustom, at: "memory",
+		},
+		"values-dropped": {
+			reason: "the chart copies a misspelled field into the container",
+			edit:   put(wikiCustom, "resources:\n  limit:\n    memory: 1Gi\n"),
+			rule:   "values-dropped", want: finding.Warning, file: wikiCustom, at: "limit",
+		},
+		"chart-refused": {
+			reason: "the chart has the problem with any custom file",
+			edit: func(t *testing.T, r *platformRepo) {
+				r.write(t, filepath.Join(r.charts, "charts/wiki/templates/port.yaml"), "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {port: 80}}")
+			},
+			rule: "chart-refused", want: finding.Info, file: wikiApp, at: "path: charts/wiki",
+		},
+		"manifest-unknown-field": {
+			reason: "the cluster's CRD may have the field",
+			edit: func(t *testing.T, r *platformRepo) {
+				put("env/manifests/global/customresourcedefinition/caches.example.test.yaml", cacheDefinition)(t, r)
+				put(cache, "apiVersion: example.test/v1\nkind: Cache\nmetadata: {name: pages, namespace: docs}\nspec: {sise: 1}\n")(t, r)
+			},
+			rule: "manifest-unknown-field", want: finding.Info, file: cache, at: "sise",
 		},
 		"shadowed-managed": {
 			reason: "custom overrides what the platform sets",

@@ -78,7 +78,12 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 	// --unset only restores the platform's own value, so it loads the chart only with --charts or --fetch.
 	o.skipCharts = o.skipCharts || len(o.unset) > 0 && !o.has("charts") && !o.has("fetch")
 	log.SetOutput(io.Discard) // Helm would warn about values that are never installed
-	subject, err := o.read(ctx, args[0])
+	tree, err := openTree(o.repo.dir)
+	if err != nil {
+		return err
+	}
+	defer tree.Close()
+	subject, err := o.read(ctx, tree, args[0])
 	if err != nil {
 		return err
 	}

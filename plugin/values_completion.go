@@ -25,7 +25,12 @@ func (o *valuesOptions) completePaths(format func(values.Path) string, end strin
 		log.SetOutput(io.Discard) // silence Helm's warnings
 		quiet := *o
 		quiet.streams.ErrOut, quiet.charts.offline = io.Discard, true
-		subject, err := quiet.read(ctx, args[0])
+		repo, err := openTree(o.repo.dir)
+		if err != nil {
+			return nil, directive
+		}
+		defer repo.Close()
+		subject, err := quiet.read(ctx, repo, args[0])
 		if err != nil {
 			return nil, directive
 		}

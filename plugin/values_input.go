@@ -6,8 +6,10 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -30,16 +32,12 @@ type valuesSubject struct {
 	source   argocd.Source
 	chart    *chart.Chart // nil if charts are skipped
 	rules    *check.Custom
+	repo     *gate.Repo // finds CRDs
 	detector *secret.Detector
 	hidden   secret.Texts // secrets to hide in addition to those in the parsed files
 }
 
-func (o *valuesOptions) read(ctx context.Context, name string) (*valuesSubject, error) {
-	tree, err := openTree(o.repo.dir)
-	if err != nil {
-		return nil, err
-	}
-	defer tree.Close()
+func (o *valuesOptions) read(ctx context.Context, tree *repotree.Tree, name string) (*valuesSubject, error) {
 	files, err := tree.Files(ctx)
 	if err != nil {
 		return nil, err
@@ -63,7 +61,7 @@ func (o *valuesOptions) read(ctx context.Context, name string) (*valuesSubject, 
 	if err != nil {
 		return nil, err
 	}
-	s := &valuesSubject{detector: secret.New()}
+	s := &valuesSubject{detector: secret.New(), repo: &gate.Repo{Files: repo}}
 	s.rules = check.NewCustom(config, s.detector, schemas)
 	repo.Read = func(file string) ([]byte, error) {
 		text, err := tree.Read(file)
@@ -130,8 +128,8 @@ func (o *valuesOptions) chart(ctx context.Context, s *valuesSubject) (err error)
 	if err != nil {
 		return err
 	}
-	charts := &workflow.ChartCache{Store: store, Helm: o.helm}
-	s.chart, err = charts.Chart(ctx, live.ChartSource(s.source))
+	s.repo.Charts = &workflow.ChartCache{Store: store, Helm: o.helm}
+	s.chart, err = s.repo.Charts.Chart(ctx, live.ChartSource(s.source))
 	if err != nil {
 		return fmt.Errorf("the chart of %s: %w: %s; %s", s.app.ID, err, workflow.NextForChart(err), without)
 	}

@@ -22,7 +22,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
-	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -108,7 +107,7 @@ func (o *valuesOptions) override(ctx context.Context, s *valuesSubject) error {
 	notes := s.rules.Notes(s.source, s.chart, s.app.ID, s.app.Custom, paths)
 	s.app.Custom = nil // free the memory before validateEdit parses the old and new text
 	report.Change = &origin.Change{File: file, Lines: s.lines(file, string(s.custom), string(set.Text))}
-	report.Change.Findings, report.Change.Refused = s.validateEdit(ctx, file, set)
+	s.validateEdit(ctx, set, report.Change)
 	if !report.Change.Refused {
 		report.Change.Findings = append(report.Change.Findings, notes...)
 	}
@@ -175,43 +174,6 @@ func (s *valuesSubject) lines(file, before, after string) []origin.Line {
 		}
 	}
 	return out
-}
-
-// validateEdit returns the warnings and errors that the edit adds to the custom file, and whether any is an error.
-func (s *valuesSubject) validateEdit(ctx context.Context, file string, set *origin.Override) (out []finding.Finding, refused bool) {
-	before := map[[3]string]bool{}
-	for _, f := range s.findings(ctx, file, s.custom) {
-		before[[3]string{f.Rule, f.Path, f.Message}] = true
-	}
-	for _, f := range s.findings(ctx, file, set.Text) {
-		known := before[[3]string{f.Rule, f.Path, f.Message}]
-		if known && !s.concerns(f, set.Paths) || f.Severity == finding.Info {
-			continue
-		}
-		out, refused = append(out, f), refused || f.Severity == finding.Error
-	}
-	return out, refused
-}
-
-// concerns reports whether a finding counts against the edit, although the old file had it too. An incomplete check
-// counts, because it has not validated the new values. So does a secret at an edited path that replaces another secret.
-func (s *valuesSubject) concerns(f finding.Finding, paths []values.Path) bool {
-	if f.Rule != check.RuleSecret {
-		return f.Rule == check.RuleSchemaUnusable
-	}
-	return strings.HasPrefix(f.Message, secret.RuleUnscanned) || slices.ContainsFunc(paths, func(p values.Path) bool {
-		rest, below := strings.CutPrefix(f.Path, s.detector.MaskPath(p).String())
-		return below && (rest == "" || strings.ContainsAny(rest[:1], ".[#"))
-	})
-}
-
-func (s *valuesSubject) findings(ctx context.Context, file string, text []byte) []finding.Finding {
-	a := s.app
-	custom, out := s.rules.Text(a.ID, file, text)
-	if custom == nil {
-		return out
-	}
-	return append(out, s.rules.Chart(ctx, a.Application, s.source, s.chart, a.ID, a.Managed, custom)...)
 }
 
 // commitCustom writes the custom file, in one commit or to the work tree.

@@ -28,7 +28,7 @@ func (o *valuesOptions) removeOverrides(ctx context.Context, s *valuesSubject) e
 	s.app.Custom = nil // free the memory before validateEdit parses the old and new text
 	report.Change = &origin.Change{File: file, Lines: s.lines(file, string(s.custom), string(edit.Text))}
 	if s.chart != nil {
-		report.Change.Findings, report.Change.Refused = s.validateEdit(ctx, file, edit)
+		s.validateEdit(ctx, edit, report.Change)
 	}
 	did := outcome{text: "Nothing was written.", next: "add --write to commit it"}
 	switch {

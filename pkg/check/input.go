@@ -3,6 +3,7 @@ package check
 import (
 	"context"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
@@ -26,6 +27,9 @@ type Input struct {
 	Registry *release.Registry
 	Detector *secret.Detector
 	Schemas  *schema.Cache
+	// Server judges rendered objects and manifests. If it is nil, manifests are checked for names and types only. It is
+	// an input because the webhook, which shares these rules, must not link the API server's code.
+	Server dryrun.Server
 }
 
 // File is a file of the repo.

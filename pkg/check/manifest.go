@@ -2,6 +2,7 @@ package check
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"io"
 	"path"
@@ -63,7 +64,7 @@ type manifestReader struct {
 	done        bool
 }
 
-func (m *manifestReader) readFile() {
+func (m *manifestReader) readFile(ctx context.Context) {
 	name, folder := argocd.FolderAppOf(m.path)
 	m.applied = name != ""
 	m.folder, _ = layout.DecodeName(folder)
@@ -76,7 +77,7 @@ func (m *manifestReader) readFile() {
 		m.jsonnet()
 	case m.parameters():
 	case m.skipped(), !m.applied && m.unapplied(), m.json():
-		m.documents()
+		m.documents(ctx)
 	}
 }
 
@@ -121,7 +122,7 @@ func (m *manifestReader) unapplied() bool {
 	return true
 }
 
-func (m *manifestReader) documents() {
+func (m *manifestReader) documents(ctx context.Context) {
 	documents := stream.New("", bytes.NewReader(m.text), values.MaxSize)
 	json, unparted := false, 0 // unparted: the line of the first document that follows a JSON document
 	for !m.done {
@@ -139,12 +140,12 @@ func (m *manifestReader) documents() {
 				unparted = d.First()
 			}
 			json = d.JSON
-			m.document(d) // parse blank documents too: they may hide an invalid invisible character
+			m.document(ctx, d) // parse blank documents too: they may hide an invalid invisible character
 		}
 	}
 }
 
-func (m *manifestReader) document(d stream.Document) {
+func (m *manifestReader) document(ctx context.Context, d stream.Document) {
 	tree, doc, err := d.Parse()
 	if err != nil {
 		m.unreadable(err)
@@ -161,7 +162,7 @@ func (m *manifestReader) document(d stream.Document) {
 	l.warn()
 	m.checkSeparators(d)
 	_ = d.Objects(tree, func(item stream.Item) error { // the callbacks never fail
-		l.object(item)
+		l.object(ctx, item)
 		return nil
 	}, func(bad *values.Error) error {
 		m.fault(RuleManifest, finding.Error, position{bad.Line, bad.Column}, bad.Message, "make each list item an object")

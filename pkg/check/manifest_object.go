@@ -2,13 +2,13 @@ package check
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"regexp"
 	"slices"
 	"sort"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
@@ -64,7 +64,7 @@ func (l *documentReader) warn() {
 	}
 }
 
-func (l *documentReader) object(item stream.Item) {
+func (l *documentReader) object(ctx context.Context, item stream.Item) {
 	identity, err := artifact.Identify(item.Object)
 	if err != nil {
 		var no *artifact.IdentityError
@@ -102,9 +102,7 @@ func (l *documentReader) object(item stream.Item) {
 	l.serverFields(item, metadata)
 	l.instance(o, item)
 	if _, excluded := l.in.Config.Excluded(o.release); !excluded && l.selected.touches(l.path) {
-		for _, p := range apitypes.Object(item.Object) {
-			l.fault(ruleInvalid, finding.Error, l.at(slices.Concat(item.At, p.At), item.Line), "invalid resource: "+p.Message, p.Next)
-		}
+		l.judge(ctx, item)
 		l.secrets(o, item, place)
 		o.searched = true
 	}

@@ -14,11 +14,11 @@ func (r *run) readManifests(ctx context.Context) error {
 	r.parsed = make([]*manifest, len(r.manifests)+len(r.applications))
 	return parallel(ctx, len(r.parsed), func(i int) {
 		if i >= len(r.manifests) {
-			r.parsed[i] = r.readApplication(r.applications[i-len(r.manifests)])
+			r.parsed[i] = r.readApplication(ctx, r.applications[i-len(r.manifests)])
 			return
 		}
 		r.parsed[i] = &manifest{path: r.manifests[i]}
-		(&manifestReader{run: r, manifest: r.parsed[i]}).readFile()
+		(&manifestReader{run: r, manifest: r.parsed[i]}).readFile(ctx)
 	})
 }
 
@@ -52,12 +52,12 @@ func (r *run) checkManifests(context.Context) error {
 }
 
 // readApplication reads the other documents of an Application file, which may contain secrets or duplicate objects.
-func (r *run) readApplication(a *applicationFile) *manifest {
+func (r *run) readApplication(ctx context.Context, a *applicationFile) *manifest {
 	if a.searched() && len(a.more) == 0 {
 		return &manifest{path: a.path, silent: true}
 	}
 	m := &manifestReader{run: r, manifest: &manifest{path: a.path, silent: true}, application: a.searched()}
-	m.readFile()
+	m.readFile(ctx)
 	m.objects = slices.DeleteFunc(m.objects, func(o *object) bool { return o.groupKind() == applicationKind() })
 	return m.manifest
 }

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmdiff"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
@@ -62,6 +63,8 @@ const (
 	RuleManifest = "manifest-parse"
 	// ruleInvalid reports an object that the API server would reject.
 	ruleInvalid = "manifest-invalid"
+	// ruleUnknownField reports a field of a custom resource that its CRD lacks.
+	ruleUnknownField = "manifest-unknown-field"
 	// ruleInstance reports an ApplicationInstance or Operation that apl-webhook would reject.
 	ruleInstance = "instance-invalid"
 	// RulePath reports an object in the wrong file.
@@ -94,6 +97,7 @@ func Rules() []finding.Rule {
 		{ID: RuleArtifactSecret, Severity: e, Summary: "a manifest contains a plaintext secret"},
 		{ID: RuleChart, Severity: e, Summary: "the chart is not available, so values are not validated"},
 		{ID: ruleDependencies, Severity: e, Summary: "Argo CD cannot build the chart's dependencies, or picks them at random"},
+		{ID: gate.RuleChart, Severity: i, Summary: "a rendered object has a problem also without the custom values"},
 		{ID: RuleDuplicate, Severity: e, Summary: "a resource is defined twice"},
 		{ID: RuleException, Severity: w, Summary: "an exception in .apl.yaml is unused"},
 		{ID: RuleCase, Severity: e, Summary: "two paths differ only in case"},
@@ -104,10 +108,11 @@ func Rules() []finding.Rule {
 		{ID: RuleEdited, Severity: e, Summary: "a managed file was edited by hand"},
 		{ID: ruleInvalid, Severity: e, Summary: "the API server would reject a resource"},
 		{ID: RuleManifest, Severity: e, Summary: "an invalid manifest stops Argo CD from syncing its folder"},
+		{ID: ruleUnknownField, Severity: i, Summary: "a custom resource has a field that its CRD lacks"},
 		{ID: RuleOrphanApplication, Severity: w, Summary: "an Application's app is not installed by the platform"},
 		{ID: RuleOrphanValues, Severity: w, Summary: "no Application reads these values"},
 		{ID: RuleOwnedTwice, Severity: e, Summary: "two Applications manage the same resources"},
-		{ID: RuleSchemaMissing, Severity: i, Summary: "the chart has no schema, so values are not validated"},
+		{ID: RuleSchemaMissing, Severity: i, Summary: "the chart has no schema"},
 		{ID: RuleSchemaUnchecked, Severity: w, Summary: "part of the chart's schema was skipped"},
 		{ID: RuleSchemaUnusable, Severity: e, Summary: "the chart's schema cannot be used"},
 		{ID: RuleSettings, Severity: e, Summary: "a settings file has invalid YAML or a duplicate key"},
@@ -117,7 +122,9 @@ func Rules() []finding.Rule {
 		{ID: RuleUnknownKey, Severity: w, Summary: "a key is unknown to the chart"},
 		{ID: RuleFileMissing, Severity: e, Summary: "an Application lists a value file that does not exist"},
 		{ID: RuleOrder, Severity: e, Summary: "valueFiles is not exactly the managed file, then the custom file"},
+		{ID: gate.RuleDropped, Severity: w, Summary: "a custom value renders a field that the API server does not know"},
 		{ID: RuleParse, Severity: e, Summary: "Helm cannot parse a value file, or misreads it"},
+		{ID: gate.RuleRefused, Severity: e, Summary: "a custom value makes the API server refuse an object"},
 		{ID: ruleRender, Severity: e, Summary: "the chart does not render with the values"},
 		{ID: RuleSchema, Severity: e, Summary: "the values do not match the chart's schema"},
 		{ID: RuleSecret, Severity: e, Summary: "a value file contains a plaintext secret"},

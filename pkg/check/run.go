@@ -8,6 +8,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
 )
@@ -17,6 +18,7 @@ type Result struct {
 	Findings []finding.Finding // sorted
 	Checked  []finding.Unit    // every checked file, with its app if it has one
 	Rendered int               // the apps whose chart was run, also if it failed
+	Objects  gate.Counts       // the rendered objects and manifests, if there is an Input.Server
 }
 
 // Run checks a values repo. It returns an error only if .apl.yaml names an unknown rule or ctx is done. Any file or
@@ -31,6 +33,7 @@ func Run(ctx context.Context, in Input, options Options) (*Result, error) {
 	if err := r.readInventory(ctx); err != nil {
 		return nil, err
 	}
+	r.gate = r.newGate()
 	for _, stage := range []func(context.Context) error{
 		r.checkApps, r.readManifests, r.checkOwners, r.checkApplications, r.checkOrphans,
 		r.checkManifests, r.checkSettings, r.checkRepo, r.checkExceptions,
@@ -39,7 +42,7 @@ func Run(ctx context.Context, in Input, options Options) (*Result, error) {
 			return nil, err
 		}
 	}
-	return &Result{Findings: severities.apply(r.found), Checked: r.checked, Rendered: int(r.rendered.Load())}, nil
+	return &Result{Findings: severities.apply(r.found), Checked: r.checked, Rendered: int(r.rendered.Load()), Objects: r.counts}, nil
 }
 
 type run struct {
@@ -50,6 +53,10 @@ type run struct {
 	known    sync.Map // the cached results of knownOf, by chart
 	missing  sync.Map // value files reported as missing; a misspelled copy is then not reported as unused
 	rendered atomic.Int64
+
+	gate        gate.Gate // its Server may be nil
+	counts      gate.Counts
+	countsMutex sync.Mutex
 
 	inventory
 	// searchedObjects records which objects were scanned for secrets, by "kind/namespace/name".

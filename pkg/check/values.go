@@ -43,7 +43,7 @@ type valueCheck struct {
 	files    []helmdiff.File // the files read so far
 	loaded   *chart.Chart    // nil if the chart was not loaded
 	findings []finding.Finding
-	refused  map[string]bool // custom paths that violate the schema, or break the render
+	refused  map[string]bool // custom paths that violate the schema, or break the render or an object
 }
 
 func (c *valueCheck) add(rule string, severity finding.Severity, f finding.Finding) {

@@ -36,15 +36,14 @@ func (c *valueCheck) chart(ctx context.Context, managed, custom *values.Document
 	}
 	j := &schemaCheck{check: c, source: source, loaded: loaded, layers: []*values.Document{managed, custom}}
 	j.validate(ctx)
-	renders := c.run.options.Render != nil
-	if renders {
+	if c.renders(source) {
 		c.render(ctx, source, managed, custom)
 	}
 	c.types(loaded, custom)
 	if c.run.options.StrictKeys && len(custom.Values) > 0 {
 		c.unknownKeys(loaded, managed, custom)
-		if renders {
-			c.findings = c.trial(managed, custom).Confirm(ctx, c.findings)
+		if c.run.options.Render != nil {
+			c.findings = c.app(managed, custom).Confirm(ctx, c.findings)
 		}
 	}
 }
@@ -122,6 +121,9 @@ func (c *valueCheck) schemas(source argocd.Source, report schema.ChartReport) {
 	if report.Schemas == 0 && len(report.Errors) == 0 {
 		f := c.atChart(source)
 		f.Path, f.Message = "", "the chart has no schema, so values are not validated" // no path, so reports can group it
+		if c.run.gate.Server != nil && c.renders(source) {
+			f.Message = "the chart has no schema, so only its rendered objects are checked"
+		}
 		c.add(RuleSchemaMissing, finding.Info, f)
 	}
 }

@@ -5,47 +5,107 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/live"
+	apps "github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// trial returns the app as Argo CD renders it. It skips the schema, for which schemaCheck gives better findings.
-func (c *valueCheck) trial(managed, custom *values.Document) trial.App {
-	target, user := c.run.options.Render, values.Merge(managed.Values, custom.Values)
-	a := trial.App{Chart: c.loaded, Below: managed.Values}
-	a.Rendering = live.Rendering(c.unit.application.app, c.unit.id, user, target.KubeVersion, target.APIVersions)
-	a.SkipSchema = true
-	return a
+// newGate returns a gate that knows the CRDs of the whole repo, whatever is selected.
+func (r *run) newGate() gate.Gate {
+	repo := &gate.Repo{Files: apps.Repo{Read: r.in.Read, Helm: r.in.Config.Helm}}
+	for _, file := range r.in.Files {
+		if !file.Irregular {
+			repo.Files.Files = append(repo.Files.Files, file.Path)
+		}
+	}
+	if target := r.options.Render; target != nil {
+		repo.Charts = r.in.Charts
+		repo.KubeVersion = target.KubeVersion
+		repo.APIVersions = target.APIVersions
+	}
+	return repo.Gate(r.in.Server)
 }
 
-// render reports a chart that fails with the app's values. It does not render if another rule reports why that could
-// fail: the values violate the schema, subcharts are missing, or the Application has values from elsewhere.
-func (c *valueCheck) render(ctx context.Context, source argocd.Source, managed, custom *values.Document) {
-	files, _ := source.Helm()["valueFiles"].([]any)
+func (r *run) count(objects gate.Counts) {
+	r.countsMutex.Lock()
+	defer r.countsMutex.Unlock()
+	r.counts.Add(objects)
+}
+
+// app returns the app as Argo CD renders it.
+func (c *valueCheck) app(managed, custom *values.Document) gate.App {
+	a := apps.App{ID: c.unit.id, Application: c.unit.application.app, Managed: managed, Custom: custom}
+	return gate.NewApp(a, c.loaded, c.run.options.Render.KubeVersion, c.run.options.Render.APIVersions)
+}
+
+// renders reports whether the app is rendered. It is not if another rule reports why that could fail, such as values that
+// violate the schema.
+func (c *valueCheck) renders(source argocd.Source) bool {
 	invalid := slices.ContainsFunc(c.findings, func(f finding.Finding) bool { return f.Rule == RuleSchema })
-	if invalid || !c.loaded.HasTemplates() || c.loaded.Incomplete() != nil || len(source.Inline()) > 0 || len(files) > 2 {
-		return
-	}
+	return c.run.options.Render != nil && !invalid && renderable(source, c.loaded)
+}
+
+// renderable reports whether the chart and the two value files are all that Argo CD renders the app from.
+func renderable(source argocd.Source, loaded *chart.Chart) bool {
+	files, _ := source.Helm()["valueFiles"].([]any)
+	return loaded.HasTemplates() && loaded.Incomplete() == nil && len(source.Inline()) == 0 && len(files) <= 2
+}
+
+// render reports a chart that fails with the app's values, and the objects that the API server would refuse.
+func (c *valueCheck) render(ctx context.Context, source argocd.Source, managed, custom *values.Document) {
 	c.run.rendered.Add(1)
-	a, err := c.trial(managed, custom).Try(ctx)
-	if err == nil {
+	result := gate.Result{App: c.app(managed, custom)}
+	var err error
+	if c.run.gate.Server == nil {
+		result.App.App, err = result.App.Try(ctx)
+	} else {
+		result, err = c.run.gate.Check(ctx, result.App)
+	}
+	if err != nil {
+		c.renderFailed(ctx, source, result.App, err)
 		return
 	}
+	c.run.count(result.Counts)
+	c.objects(source, result, result.Problems)
+}
+
+func (c *valueCheck) renderFailed(ctx context.Context, source argocd.Source, a gate.App, err error) {
 	f := c.atChart(source)
 	f.Message, f.Next = err.Error(), "fix the values or the chart: Argo CD cannot sync the app"
 	if errors.Is(err, chart.ErrRender) { // after a timeout, each further render would take as long
-		if key := a.Blame(ctx, custom.Values); key != nil {
-			f.File, f.Path, f.Next = custom.Name, c.run.safePath(key), "correct this value: the app renders without it"
-			f.Line, f.Column = custom.Position(key)
-			c.refused = map[string]bool{}
-			for n := range key {
-				c.refused[key[:n+1].String()] = true
-			}
+		if key := a.Blame(ctx, a.Custom.Values); key != nil {
+			f.File, f.Path, f.Next = a.Custom.Name, c.run.safePath(key), "correct this value: the app renders without it"
+			f.Line, f.Column = a.Custom.Position(key)
+			c.refuse(key)
 		}
 	}
 	c.add(ruleRender, finding.Error, f)
+}
+
+// objects reports problems of rendered objects. Those that the custom file does not cause stand at the chart's source.
+func (c *valueCheck) objects(source argocd.Source, result gate.Result, problems []gate.Problem) {
+	for _, f := range result.Findings(problems, c.run.in.Detector) {
+		if f.File == "" {
+			at := c.atChart(source)
+			f.File = at.File
+			f.Line, f.Column = at.Line, at.Column
+		}
+		c.add(f.Rule, f.Severity, f)
+	}
+	for _, p := range problems {
+		c.refuse(p.Key)
+	}
+}
+
+// refuse records that a custom key has a finding, so that the key and its parents get no second one.
+func (c *valueCheck) refuse(key values.Path) {
+	if c.refused == nil {
+		c.refused = map[string]bool{}
+	}
+	for n := range key {
+		c.refused[key[:n+1].String()] = true
+	}
 }

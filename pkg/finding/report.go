@@ -49,6 +49,15 @@ type Summary struct {
 	Files    int `json:"files"`
 	// Rendered counts the apps whose chart was run, also if it failed.
 	Rendered int `json:"rendered,omitempty"`
+	// Objects is nil if no object was rendered or read from a manifest.
+	Objects *Objects `json:"objects,omitempty"`
+}
+
+// Objects counts Kubernetes objects by whether they were checked as an API server would.
+type Objects struct {
+	Checked int `json:"checked"`
+	// Unchecked counts by reason the objects that were not checked, or only in part.
+	Unchecked map[string]int `json:"unchecked,omitempty"`
 }
 
 // NewReport returns a report with the findings sorted by Compare, deduplicated and counted. It counts the apps and

@@ -26,6 +26,11 @@ func ReportSchema() ([]byte, error) {
 			"apps":     number("Apps that were checked."),
 			"rendered": number("Apps whose chart was run, also if it failed. Absent if there are none."),
 			"files":    number("Files that were checked."),
+			"objects": object("Rendered objects and manifests. Absent if there are none.", map[string]any{
+				"checked": number("Objects that were checked as an API server would."),
+				"unchecked": map[string]any{"type": "object", "additionalProperties": number("Objects with this reason."),
+					"description": "The other objects, by the reason why they were not checked, or only in part. The reasons may change."},
+			}, "checked"),
 		}, "errors", "warnings", "infos", "apps", "files"),
 	}, "apiVersion", "kind", "findings", "summary")
 	schema["$schema"] = "http://json-schema.org/draft-07/schema#"

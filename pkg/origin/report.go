@@ -98,6 +98,8 @@ type Change struct {
 	// Findings are the results of validating the new file. Refused is true if they include an error.
 	Findings []finding.Finding `json:"findings,omitempty"`
 	Refused  bool              `json:"refused"`
+	// Objects counts the objects that the app renders with the new file. It is nil if the app was not rendered.
+	Objects *finding.Objects `json:"objects,omitempty"`
 	// Written is true if the file was changed. Commit is the commit, if one was made.
 	Written bool   `json:"written"`
 	Commit  string `json:"commit,omitempty"`

@@ -27,7 +27,7 @@ func (v View) Values(o *origin.Report) *report.Report {
 	}
 	verdict := o.App + ": showing " + tally(o.Values, "value", func(l origin.Leaf) string { return string(l.Origin.Layer) })
 	var findings []finding.Finding
-	var change report.Group
+	var change, judged report.Group
 	if c := o.Change; c != nil {
 		findings, change.Title = c.Findings, c.File
 		for _, l := range c.Lines {
@@ -36,6 +36,9 @@ func (v View) Values(o *origin.Report) *report.Report {
 				mark = "-"
 			}
 			change.Diff = append(change.Diff, fmt.Sprintf("%s %3d | %s", mark, l.Number, l.Text))
+		}
+		if c.Objects != nil {
+			judged.Line("%s", objectCounts(c.Objects))
 		}
 		switch {
 		case c.Refused:
@@ -46,7 +49,7 @@ func (v View) Values(o *origin.Report) *report.Report {
 			verdict = o.App + ": the override is valid."
 		}
 	}
-	return newReport(verdict, findings, change, table, removed,
+	return newReport(verdict, findings, change, table, removed, judged,
 		v.keys("CUSTOM KEYS WITHOUT EFFECT", o.Removable), v.keys("CUSTOM KEYS THAT THE CHART DOES NOT HAVE", o.Unknown))
 }
 

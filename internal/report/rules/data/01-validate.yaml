@@ -145,6 +145,20 @@ rules:
   example: |-
     kubectl apl validate --charts ../apl-core
 
+- id: chart-refused
+  severity: info
+  meaning: an object has a problem without any custom value
+  cause: >-
+    The API server would refuse an object that the app renders, or drop one of its fields. The chart and the managed
+    values have this problem by themselves, so it is not the custom file's fault. The app may still sync: a mutating
+    webhook can complete the object, and the cluster's CRD can differ from the repo's.
+  fix: >-
+    If the app syncs, nothing. Otherwise override the value in the custom file, and tell the chart's maintainers.
+  example: |-
+    resources:
+      limits:
+        memory: 1GB   # in values.managed.yaml
+
 - id: duplicate-object
   severity: error
   meaning: resource is defined twice
@@ -267,15 +281,13 @@ rules:
   severity: error
   meaning: the API server would reject a resource
   cause: >-
-    A built-in resource under `env/manifests` has a misspelled kind, an `apiVersion` that Kubernetes 1.29 does not
-    serve, an unknown field, a value of the wrong type, or an invalid name, label or ConfigMap key. With server-side
-    diff, one rejected resource stops its whole directory from syncing.
-
-
-    Custom resources, required fields and value ranges are not checked. Use `kubectl apply --dry-run=server` for those.
+    A resource under `env/manifests` fails the API server's validation: a misspelled kind, an `apiVersion` that is no
+    longer served, an unknown or missing field, or an invalid value. A custom resource is checked against the CRD that
+    the repo holds or renders. With server-side diff, one rejected resource stops its whole directory from syncing.
   fix: >-
-    Fix the field and validate again: only one field is reported per resource. The known fields are those of Kubernetes
-    1.36. If your cluster has newer ones, lower the rule's severity in `.apl.yaml`.
+    Fix the field. The known fields are those of Kubernetes 1.36. If your cluster has newer ones, lower the rule's
+    severity in `.apl.yaml`. If the manifest has only some fields of an existing object, give it the sync option
+    `Validate=false`: then only names and types are checked.
   example: |-
     kind: ConfigMap
     data:
@@ -305,6 +317,18 @@ rules:
     metadata:
       annotations:
         prometheus.io/scrape: true   # must be a string: "true"
+
+- id: manifest-unknown-field
+  severity: info
+  meaning: a custom resource has a field that its CRD lacks
+  cause: >-
+    A custom resource under `env/manifests` has a field that is not in the CRD that the repo holds or renders. If the
+    cluster has the same CRD, server-side apply refuses the resource.
+  fix: Check the field's spelling and indentation. To enforce this, raise the rule under `rules:` in `.apl.yaml`.
+  example: |-
+    kind: Certificate
+    spec:
+      dnsName: [wiki.example.test]   # the field is dnsNames
 
 - id: orphan-application
   severity: warning
@@ -356,8 +380,9 @@ rules:
   meaning: chart has no schema
   cause: >-
     Neither the chart nor an enabled subchart has a `values.schema.json`, so the types and keys of its values are not
-    validated. This is an info in `validate` and a warning in the webhook. `values --set` notes each value that no
-    schema describes, also in a chart that has one.
+    validated. `validate` and `values --set` still check the objects that the chart renders; the webhook does not. This
+    is an info in `validate` and a warning in the webhook. `values --set` notes each value that no schema describes, also
+    in a chart that has one.
   fix: No action is needed. `--strict-keys` still finds keys that the chart does not define.
   example: |-
     kubectl apl validate --charts ../apl-core --strict-keys
@@ -527,6 +552,20 @@ rules:
     - $values/env/values/shop/web/values.managed.yaml
     - $values/env/values/shop/web/values.custom.yaml
 
+- id: values-dropped
+  severity: warning
+  meaning: a custom value renders an unknown field
+  cause: >-
+    The chart copies the value into an object whose kind has no such field. The API server drops the field, so the value
+    has no effect. If the app uses server-side apply, the sync fails instead.
+  fix: >-
+    Check the field's spelling and indentation; `kubectl explain` lists the fields. The known fields are those of
+    Kubernetes 1.36 and of the repo's CRDs. If your cluster has newer ones, lower the rule's severity in `.apl.yaml`.
+  example: |-
+    resources:
+      limit:   # the field is limits
+        memory: 1Gi
+
 - id: values-parse
   severity: error, warning
   meaning: values cannot be read as written
@@ -554,6 +593,24 @@ rules:
     image: {repository: registry.example.com/web}
     replicas: 2
     image: {tag: "1.2"}   # replaces line 1, so repository is lost
+
+- id: values-refused
+  severity: error
+  meaning: a custom value makes the API server refuse an object
+  cause: >-
+    The chart renders, but an object fails the API server's validation, so the sync fails. The app does not have this
+    problem without the custom file. The finding points at the deepest key whose removal ends it. That can be a switch
+    that turns on an object which is invalid for another reason.
+
+
+    Commands that know the earlier values, such as `values --set`, also report a change to an immutable field.
+  fix: >-
+    Correct the value. To change an immutable field, edit the custom file by hand, and delete the object so that Argo CD
+    creates it again. `kubectl delete --cascade=orphan` keeps the pods of a StatefulSet.
+  example: |-
+    resources:
+      limits:
+        memory: 1GB   # Kubernetes knows 1G and 1Gi
 
 - id: values-render
   severity: error, warning

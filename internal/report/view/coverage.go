@@ -1,0 +1,41 @@
+package view
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
+
+// Coverage says how many apps validate has rendered, and how many objects it has checked.
+func Coverage(s finding.Summary) string {
+	var apps, objects string
+	if s.Apps > 0 {
+		apps = fmt.Sprintf("Rendered %d of %s.", s.Rendered, finding.Count(s.Apps, "app"))
+	}
+	if s.Objects != nil {
+		objects = objectCounts(s.Objects)
+	}
+	return phrase.Join(" ", apps, objects)
+}
+
+// objectCounts gives the reasons of unchecked objects, the most frequent first.
+func objectCounts(o *finding.Objects) string {
+	reasons := slices.SortedFunc(maps.Keys(o.Unchecked), func(a, b string) int {
+		return cmp.Or(o.Unchecked[b]-o.Unchecked[a], strings.Compare(a, b))
+	})
+	total := o.Checked
+	for i, reason := range reasons {
+		total += o.Unchecked[reason]
+		reasons[i] = fmt.Sprintf("%d (%s)", o.Unchecked[reason], reason)
+	}
+	text := fmt.Sprintf("Checked %d of %s as an API server would.", o.Checked, finding.Count(total, "object"))
+	if len(reasons) > 0 {
+		text += " Not checked: " + strings.Join(reasons, ", ") + "."
+	}
+	return text
+}

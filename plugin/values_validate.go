@@ -1,0 +1,61 @@
+package plugin
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
+	"github.com/kubectl-apl/kubectl-apl/pkg/check"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// validateEdit puts into a change the warnings and errors that the edit adds. An error refuses the edit.
+func (s *valuesSubject) validateEdit(ctx context.Context, set *origin.Override, change *origin.Change) {
+	before, old := s.findings(ctx, change.File, s.custom)
+	if before != nil {
+		before = &values.Document{Values: before.Values} // The positions of a large file take much memory.
+	}
+	known := map[[3]string]bool{}
+	for _, f := range old {
+		known[[3]string{f.Rule, f.Path, f.Message}] = true
+	}
+	edited := s.app
+	var found []finding.Finding
+	edited.Custom, found = s.findings(ctx, change.File, set.Text)
+	found = slices.DeleteFunc(found, func(f finding.Finding) bool {
+		return known[[3]string{f.Rule, f.Path, f.Message}] && !s.concerns(f, set.Paths)
+	})
+	if edited.Custom != nil && !finding.HasError(found) {
+		more, objects := s.rules.Edit(ctx, s.repo.Gate(&apicheck.Server{}), s.chart, edited, before)
+		found = append(found, more...)
+		change.Objects = objects.Report()
+	}
+	change.Findings = slices.DeleteFunc(found, func(f finding.Finding) bool { return f.Severity == finding.Info })
+	change.Refused = finding.HasError(found)
+}
+
+// concerns reports whether a finding counts against the edit, although the old file had it too. An incomplete check
+// counts, because it has not validated the new values. So does a secret at an edited path that replaces another secret.
+func (s *valuesSubject) concerns(f finding.Finding, paths []values.Path) bool {
+	if f.Rule != check.RuleSecret {
+		return f.Rule == check.RuleSchemaUnusable
+	}
+	return strings.HasPrefix(f.Message, secret.RuleUnscanned) || slices.ContainsFunc(paths, func(p values.Path) bool {
+		rest, below := strings.CutPrefix(f.Path, s.detector.MaskPath(p).String())
+		return below && (rest == "" || strings.ContainsAny(rest[:1], ".[#"))
+	})
+}
+
+// findings parses the text of a custom file, and checks it without rendering. The document is nil if Helm cannot parse it.
+func (s *valuesSubject) findings(ctx context.Context, file string, text []byte) (*values.Document, []finding.Finding) {
+	a := s.app
+	custom, out := s.rules.Text(a.ID, file, text)
+	if custom == nil {
+		return nil, out
+	}
+	return custom, append(out, s.rules.Chart(ctx, a.Application, s.source, s.chart, a.ID, a.Managed, custom)...)
+}
