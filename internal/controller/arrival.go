@@ -95,7 +95,7 @@ func (c *controller) lagOf(ctx context.Context, t target, live *liveApp, root *a
 	case !t.file.chart.Matches(live.chart) || reads.Differs(t.file.values):
 		lag.Reason = state.NotApplied
 		lag.Message = notApplied
-	case failing(live.Application):
+	case liveapps.Failing(live.Application):
 		lag.Reason = state.SyncFailing
 		lag.Message = "Argo CD fails to sync it"
 	case c.synced(ctx, t, live):
@@ -108,15 +108,6 @@ func (c *controller) lagOf(ctx context.Context, t target, live *liveApp, root *a
 		lag.Message = "Argo CD has not synced the values and the chart that git has"
 	}
 	return lag
-}
-
-// failing reports whether Argo CD cannot compare an app, or has tried in vain to sync it.
-func failing(a *argocd.Application) bool {
-	reported := a.Reported()
-	if len(reported.Errors) > 0 || liveapps.Retries(a) > 0 {
-		return true
-	}
-	return reported.Sync != "Synced" && (reported.Phase == "Failed" || reported.Phase == "Error")
 }
 
 // synced reports whether Argo CD has synced an app's chart together with the values of the target's commit, or newer ones.

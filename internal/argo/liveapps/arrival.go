@@ -23,6 +23,15 @@ func Retries(a *argocd.Application) int {
 // Branch is a branch of the values repo. An empty URL stands for any repo, and the revision HEAD for any branch.
 type Branch struct{ URL, Revision string }
 
+// Failing reports whether Argo CD cannot compare an app, or has tried in vain to sync it.
+func Failing(a *argocd.Application) bool {
+	reported := a.Reported()
+	if len(reported.Errors) > 0 || Retries(a) > 0 {
+		return true
+	}
+	return reported.Sync != "Synced" && (reported.Phase == "Failed" || reported.Phase == "Error")
+}
+
 // ValuesBranch returns where an Application reads its value files, or the zero Branch.
 func ValuesBranch(a *argocd.Application) Branch {
 	url, revision, _ := a.ValuesSource()
