@@ -9,12 +9,14 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
 type collectOptions struct {
 	command
 	catalog string
+	charts  chartFlags
 	accept  []string
 }
 
@@ -36,6 +38,7 @@ a submission is refused or conflicts with git; the others are still committed.`,
 	f.StringSliceVar(&o.accept, "accept-unseen", nil, "replace these apps' custom files even if the submitter never saw them")
 	f.complete("accept-unseen", completeApps(repoApps(&o.repo.dir)).list)
 	f.StringVar(&o.catalog, "webhook-namespace", catalog.Namespace, "namespace with the published schemas")
+	o.charts.add(f, false)
 	f.addPush()
 	f.writesRepo()
 	f.addDryRun()
@@ -48,8 +51,14 @@ func (o *collectOptions) run(ctx context.Context, _ []string) error {
 	if err = cmp.Or(err, o.excludes("push", "no-commit", "allow-detached")); err != nil {
 		return err
 	}
-	request := workflow.CollectRequest{Write: o.write(), Accept: accept, CatalogNamespace: o.catalog}
-	result, err := workflow.Collect(ctx, o.deps(), request)
+	request := workflow.CollectRequest{Write: o.write(), Accept: accept, CatalogNamespace: o.catalog, Helm: o.helm}
+	store, err := o.charts.store()
+	if err != nil {
+		return err
+	}
+	deps := o.deps()
+	deps.Charts = func() (*chart.Store, error) { return store, nil }
+	result, err := workflow.Collect(ctx, deps, request)
 	if result.Plan == nil {
 		return err
 	}

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -61,7 +62,11 @@ func (c *command) applyInputs() error {
 		for i, key := 1, in.key; file.Inputs[key].Value != ""; i, key = i+1, fmt.Sprintf("%s[%d]", in.key, i) {
 			input := file.Inputs[key]
 			if isPath := in.key == in.flag; isPath {
-				if input.Value, err = c.inputPath(input.Value); err != nil {
+				input.Value, err = c.inputPath(input.Value)
+				if errors.Is(err, fs.ErrNotExist) && c.cmd.Name() == "collect" { // It works without charts too.
+					continue
+				}
+				if err != nil {
 					return fmt.Errorf("%s:%d:%d: inputs.%s: %w; correct it, or pass --%s",
 						layout.ConfigFile, input.Line, input.Column, in.key, err, in.flag)
 				}

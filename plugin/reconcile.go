@@ -21,6 +21,7 @@ type reconcileOptions struct {
 	options                         reconcile.Options
 	platform                        platformFlags
 	objects                         objectFlags
+	charts                          chartFlags
 	rootApp                         string
 	filenames, accept, secrets      []string
 	artifacts, skipArtifacts, check bool
@@ -59,7 +60,7 @@ Exits 1 if an app is blocked or --check finds a change.`,
 	f.valuesRepo(&o.options.ValuesURL, &o.options.ValuesRevision)
 	o.platform.add(f)
 	o.objects.add(f)
-	o.objects.addCharts(f)
+	o.charts.add(f, false)
 	f.addPush()
 	f.addWait()
 	f.rootApp(&o.rootApp)
@@ -90,7 +91,8 @@ func (o *reconcileOptions) complete() (err error) {
 	if o.check {
 		o.dryRun = cluster.DryRunClient
 	}
-	o.objects.Checkout = cmp.Or(o.objects.Checkout, o.platform.helmfile)
+	o.charts.dir = cmp.Or(o.charts.dir, o.platform.helmfile)
+	o.objects.Checkout = o.charts.dir
 	if err == nil && o.artifacts && !o.objects.Available() {
 		return errors.New("--artifacts needs --charts or --rendered")
 	}
@@ -104,6 +106,7 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 		return err
 	}
 	deps := o.platformDeps(ctx, o.filenames, &o.platform)
+	deps.Charts = o.charts.store
 	if o.connection == nil {
 		deps.Cluster = func() (*cluster.Client, error) { return nil, o.requirePlatform("releases", "managed") }
 	}
@@ -112,7 +115,7 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 	}
 	result, err := workflow.Reconcile(ctx, deps, workflow.ReconcileRequest{
 		Write: o.write(), Options: o.options, Helm: o.helm, RootApp: o.rootApp,
-		Objects: o.objects.Objects, AddArtifacts: o.artifacts, SkipArtifacts: o.skipArtifacts,
+		Objects: o.objects.Objects, AddArtifacts: o.artifacts, SkipArtifacts: o.skipArtifacts, InCheckout: o.inCheckout,
 	})
 	if result.Plan == nil {
 		return err
@@ -123,4 +126,9 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 	}
 	differs := o.check && (plan.Summary.Files > 0 || result.OperatorStopped)
 	return o.finish(o.view().Reconcile(plan), plan, result.Status == workflow.Held || plan.Blocked() || differs, did)
+}
+
+func (o *reconcileOptions) inCheckout(ctx context.Context, revision string) bool {
+	problem, commit := o.checkout(o.charts.dir).Compare(ctx, revision)
+	return problem == "" || commit != ""
 }

@@ -32,6 +32,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/clone"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 )
@@ -87,6 +88,7 @@ type controller struct {
 	head      atomic.Value // string: the remote's head, as of the last fetch or push
 	cache     fileCache
 	published publication
+	verdicts  workflow.Verdicts
 	refresher refresher
 	reporter  reporter
 	pauser    pauser
@@ -161,12 +163,15 @@ func (c *controller) Reconcile(ctx context.Context, _ reconcile.Request) (reconc
 	r.interruptible, r.operatorWrote, done = c.watch.beginRound(ctx)
 	defer done()
 	err := r.run(ctx)
-	if errors.Is(err, errOperatorWrote) || ctx.Err() != nil {
+	if errors.Is(err, errOperatorWrote) || errors.Is(err, workflow.ErrInterrupted) || ctx.Err() != nil {
 		return reconcile.Result{RequeueAfter: c.QuietPeriod}, nil
 	}
 	c.watch.settled(start)
 	if err := r.report(ctx, err); err != nil {
 		return reconcile.Result{}, err
+	}
+	if r.mayRelease {
+		return reconcile.Result{RequeueAfter: max(c.QuietPeriod, time.Millisecond)}, nil
 	}
 	return reconcile.Result{RequeueAfter: c.published.nextRound(c.Now())}, nil
 }

@@ -42,12 +42,16 @@ type round struct {
 	notes       []finding.Finding    // other warnings about apps
 	inGit       []string             // the names of the Applications that have a file
 	inline      []app.ID             // the apps that reconcile advises to migrate, which leaves out the git host
+
+	// mayRelease is set if the round has collected a submission for a held app. Its own commits start no round.
+	mayRelease bool
 }
 
 func (r *round) deps() workflow.Deps {
 	return workflow.Deps{
 		Repo: r.clone.Open, Push: r.push, Observed: r.watch.observed, Namespace: argocd.Namespace, Now: r.Now,
-		Cluster: func() (*cluster.Client, error) { return r.cluster, nil },
+		Verdicts: &r.verdicts,
+		Cluster:  func() (*cluster.Client, error) { return r.cluster, nil },
 		Charts: func() (*chart.Store, error) {
 			return chart.NewStore(chart.WithGit(gitrepo.NewRemotes()), chart.WithCache(r.chartCache())), nil
 		},
@@ -202,7 +206,7 @@ func (r *round) record(a reconcile.App, pushed bool) {
 
 // collect commits the submissions. It does nothing unless the webhook is installed, which creates their namespace.
 func (r *round) collect(ctx context.Context) error {
-	request := workflow.CollectRequest{Write: r.write(), CatalogNamespace: r.WebhookNamespace, SkipCI: true}
+	request := workflow.CollectRequest{Write: r.write(), CatalogNamespace: r.WebhookNamespace, SkipCI: true, Helm: r.helm, Interrupt: r.interruptible}
 	result, err := workflow.Collect(ctx, r.deps(), request)
 	if result.Plan == nil {
 		return r.unlessNoWebhook("submissions are not collected", err)
@@ -210,6 +214,12 @@ func (r *round) collect(ctx context.Context) error {
 	for _, s := range result.Plan.Submissions {
 		if id, err := app.Parse(s.App); err == nil && s.Action == collect.Take && result.Pushed != nil {
 			r.refresher.names = append(r.refresher.names, id.Name())
+			r.mayRelease = r.mayRelease || r.plannedApps[id].Reason == state.Held
+		}
+		for _, f := range s.Findings {
+			if f.Rule == workflow.RuleUnchecked {
+				r.logOnce(slog.LevelInfo, "submission of "+describe(f))
+			}
 		}
 	}
 	r.logCommit(result.Written, result.Message)

@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow/recording"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
@@ -47,6 +48,17 @@ func (t Target) Capabilities(ctx context.Context, client *cluster.Client, namesp
 		out.Source = "the cluster"
 	}
 	return out, nil
+}
+
+// orRecorded returns the target with its empty fields read from a recording.
+func (t Target) orRecorded(recorded *recording.Cluster) Target {
+	if t.KubeVersion == "" {
+		t.KubeVersion = argo.KubeVersion(recorded.Facts.ArgoCD.Version, recorded.Capabilities.KubeVersion)
+	}
+	if len(t.APIVersions) == 0 {
+		t.APIVersions = recorded.Capabilities.APIVersions
+	}
+	return t
 }
 
 // ChartCache loads each chart once, for all apps that share its source. It is safe for concurrent use. It never

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/admission"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -21,6 +23,9 @@ import (
 // collectBudget limits the time for checking one app's values. Unlike in the webhook, no request is waiting.
 const collectBudget = time.Minute
 
+// ErrInterrupted means that Collect has given way to other work; see CollectRequest.Interrupt.
+var ErrInterrupted = errors.New("the check of a submission was interrupted")
+
 // CollectRequest is the input of Collect.
 type CollectRequest struct {
 	Write
@@ -30,6 +35,11 @@ type CollectRequest struct {
 	CatalogNamespace string
 	// SkipCI adds [ci skip] to the commit's subject, so that apl-operator starts no round for it.
 	SkipCI bool
+	// Helm is the Helm that renders the apps.
+	Helm helm.Major
+	// Interrupt is nil if a person runs the workflow. Otherwise the run has limited time for charts, and if it needs one
+	// after Interrupt has ended, it returns ErrInterrupted and writes nothing.
+	Interrupt context.Context
 }
 
 // CollectResult is the output of Collect.
@@ -55,6 +65,9 @@ func Collect(ctx context.Context, deps Deps, request CollectRequest) (result Col
 	in := collect.Input{Repo: r.repo, Config: r.config, Accept: request.Accept, WorkTree: request.NoCommit}
 	if err := r.readSubmissions(ctx, client, request.CatalogNamespace, &in); err != nil {
 		return result, err
+	}
+	if deps.Charts != nil {
+		in.Repo = reviewedRepo{r.repo, r.submissionReviewer(request, in)}
 	}
 	plan, err := collect.New(ctx, in)
 	if err != nil {
@@ -82,6 +95,15 @@ func Collect(ctx context.Context, deps Deps, request CollectRequest) (result Col
 		return result, errOutcomes
 	}
 	return result, errCopies
+}
+
+func (r *run) submissionReviewer(request CollectRequest, in collect.Input) repofiles.Reviewer {
+	review := &reviewer{run: r, helm: request.Helm, submitted: true, controller: request.Interrupt != nil, interrupt: request.Interrupt}
+	review.liveApp = func(ctx context.Context, id app.ID) *argocd.Application {
+		a, _ := in.Application(ctx, id.Name()) // The plan has just read it, and has reported any error.
+		return a
+	}
+	return review
 }
 
 func collectMessage(plan *collect.Plan, skipCI bool) string {

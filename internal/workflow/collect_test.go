@@ -1,6 +1,8 @@
 package workflow_test
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"net/http"
 	"strings"
@@ -14,6 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/submission"
@@ -145,6 +148,7 @@ func (c *collector) testSubmissions(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+	c.expectInterrupt(t)
 	if got := c.collect(t).Message; !strings.HasPrefix(got, "Take submitted custom values of shop/web [ci skip]\n") {
 		t.Errorf("apl-operator reads only the subject: %q", got)
 	}
@@ -153,6 +157,36 @@ func (c *collector) testSubmissions(t *testing.T) {
 		t.Errorf("a malformed submission gains only its outcome: %v, %v", live, err)
 	}
 	c.expectNoWrite(t, 3)
+}
+
+// expectInterrupt has newer work arrive while the chart of a submission is being fetched.
+func (c *collector) expectInterrupt(t *testing.T) {
+	t.Helper()
+	interrupt, newerWork := context.WithCancel(t.Context())
+	defer newerWork()
+	deps := c.deps()
+	deps.Namespace = "argocd"
+	deps.Cluster = func() (*cluster.Client, error) { return c.client, nil }
+	deps.Charts = func() (*chart.Store, error) {
+		return chart.NewStore(chart.WithCache(t.TempDir()), chart.WithGit(stalledGit{stalls: newerWork})), nil
+	}
+	c.methods = map[string]int{}
+	result, err := workflow.Collect(t.Context(), deps, workflow.CollectRequest{CatalogNamespace: "default", Interrupt: interrupt})
+	if !errors.Is(err, workflow.ErrInterrupted) || result.Commit != "" || len(c.methods) != 1 {
+		t.Errorf("an interrupted run returned %v, with commit %q and requests %v", err, result.Commit, c.methods)
+	}
+}
+
+// stalledGit is a host of charts that never answers.
+type stalledGit struct {
+	chart.Git
+	stalls func()
+}
+
+func (g stalledGit) Resolve(ctx context.Context, _, _ string) (string, error) {
+	g.stalls()
+	<-ctx.Done()
+	return "", ctx.Err()
 }
 
 func (c *collector) testManyApps(t *testing.T) {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow/recording"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
@@ -97,12 +96,7 @@ func (m *migration) readSnapshot(ctx context.Context, in *migrate.Input) error {
 func (m *migration) useRecording(ctx context.Context, in *migrate.Input, recorded *recording.Cluster) error {
 	in.ArgoCD = recorded.Facts.ArgoCD.Version
 	m.kinds = recorded.Kinds
-	if m.KubeVersion == "" {
-		m.KubeVersion = argo.KubeVersion(in.ArgoCD, recorded.Capabilities.KubeVersion)
-	}
-	if len(m.APIVersions) == 0 {
-		m.APIVersions = recorded.Capabilities.APIVersions
-	}
+	m.Target = m.orRecorded(recorded)
 	if !m.write.Push {
 		in.Cluster = &recorded.Facts
 		return nil

@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/appgate"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/githost"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow/recording"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -35,8 +36,10 @@ type ReconcileRequest struct {
 	// Objects updates the -artifacts releases that are in git. AddArtifacts adds the others; SkipArtifacts ignores all.
 	Objects                     Objects
 	AddArtifacts, SkipArtifacts bool
-	// History is the history of Deps.Repo. If it is set, the run is unattended: it applies changed raw values, checks
-	// custom values against the new chart, and writes a commit message that names the apps, the keys and the cause.
+	// InCheckout reports whether the local folder of Deps.Charts has a revision. It can be nil.
+	InCheckout func(ctx context.Context, revision string) bool
+	// History is the history of Deps.Repo. If it is set, the run is unattended: it applies changed raw values, has
+	// limited time for charts, and writes a commit message that names the apps, the keys and the cause.
 	History git.History
 }
 
@@ -65,9 +68,14 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 	if fromOperator {
 		platform.Observed = deps.Observed
 	}
+	review := &reviewer{run: r, helm: request.Helm, target: request.Objects.Target, controller: request.History != nil,
+		liveApp: in.liveApp, recorded: in.recorded, inCheckout: request.InCheckout}
+	if deps.Charts != nil {
+		in.Repo = reviewedRepo{r.repo, review}
+	}
 	var controller *unattended // nil if a person runs the command
 	if fromOperator && request.History != nil {
-		controller = &unattended{run: r, history: request.History, helm: request.Helm}
+		controller = &unattended{reviewer: review, history: request.History}
 		platform.Unattended = controller
 	}
 	request.Options.WorkTree = request.NoCommit
@@ -136,6 +144,13 @@ type planInput struct {
 	reconcile.Input
 	findings []finding.Finding
 	gitHost  []app.ID // the apps that serve the values repo
+	apps     []*argocd.Application
+	recorded *recording.Cluster // It is nil unless the input is a recording.
+}
+
+func (in *planInput) liveApp(_ context.Context, id app.ID) *argocd.Application {
+	a, _ := argocd.Find(in.apps, id.Name())
+	return a
 }
 
 // reconcileInput reads everything that the plan is made from.
@@ -158,6 +173,7 @@ func (r *run) reconcileInput(ctx context.Context, request ReconcileRequest) (in 
 	if apps == nil {
 		return in, nil
 	}
+	in.apps = apps
 	in.findValuesRepo(apps, request)
 	in.gitHost = githost.Serving(apps, r.repo.ReadFile)
 	in.Live = map[app.ID]bool{}
@@ -191,6 +207,7 @@ func (r *run) inputFromHelmfile(ctx context.Context, in *planInput) (_ []*argocd
 		return nil, nil
 	}
 	snapshot, err := r.Snapshot(ctx)
+	in.recorded = snapshot.Recording
 	return snapshot.Applications, err
 }
 
@@ -206,7 +223,7 @@ func (r *run) inputFromOperator(ctx context.Context, in *planInput) ([]*argocd.A
 	} else {
 		in.Gate = gates.Gate
 	}
-	apps, operator, err := r.applicationsAndOperator(ctx)
+	apps, operator, err := r.applicationsAndOperator(ctx, in)
 	if err != nil {
 		return nil, err
 	}
@@ -215,7 +232,7 @@ func (r *run) inputFromOperator(ctx context.Context, in *planInput) ([]*argocd.A
 }
 
 // applicationsAndOperator returns a nil operator for a snapshot that is not a recording.
-func (r *run) applicationsAndOperator(ctx context.Context) ([]*argocd.Application, *cluster.Operator, error) {
+func (r *run) applicationsAndOperator(ctx context.Context, in *planInput) ([]*argocd.Application, *cluster.Operator, error) {
 	if r.Snapshot != nil {
 		snapshot, err := r.Snapshot(ctx)
 		if err != nil {
@@ -224,6 +241,7 @@ func (r *run) applicationsAndOperator(ctx context.Context) ([]*argocd.Applicatio
 		if snapshot.Recording == nil {
 			return snapshot.Applications, nil, nil
 		}
+		in.recorded = snapshot.Recording
 		return snapshot.Applications, &snapshot.Recording.Facts.Operator, nil
 	}
 	client, err := r.Cluster()

@@ -36,6 +36,7 @@ type applied struct {
 	values, revision, repo, uid string
 	spec                        string // further fields
 	notOwned                    string // the field of spec that another manager has written since
+	status                      string // as Argo CD reports it
 	moved                       bool
 }
 
@@ -127,6 +128,9 @@ func (s *site) application(name string, a applied) *argocd.Application {
 	object := s.decode(fmt.Sprintf(`{apiVersion: argoproj.io/v1alpha1, kind: Application,
   metadata: {name: shop-%s, namespace: argocd, uid: %q, labels: {otomi.io/app: managed}}}`, name, a.uid))
 	object["spec"] = spec
+	if a.status != "" {
+		object["status"] = s.decode(a.status)
+	}
 	object["metadata"].(map[string]any)["managedFields"] = []any{
 		map[string]any{"manager": "apl-operator", "operation": "Apply", "fieldsV1": map[string]any{"f:spec": owned}},
 	}

@@ -92,8 +92,8 @@ func (u *unattended) describe(a reconcile.App, files map[string]gitrepo.Change, 
 	for _, f := range a.Files {
 		planned = append(planned, files[f.Path])
 	}
-	before := u.readApp(id, nil)
-	after := u.readApp(id, planned)
+	before := u.readApp(id, u.workTreeFile, nil)
+	after := u.readApp(id, u.workTreeFile, planned)
 	c := appChange{id: id, verb: "update"}
 	from := before.source.TargetRevision
 	to := after.source.TargetRevision

@@ -37,6 +37,8 @@ type Deps struct {
 	Push git.PushFunc
 	// Charts returns the source of charts. Each call should return a new store: a store resolves a branch only once.
 	Charts func() (*chart.Store, error)
+	// Verdicts carries the checks of apps against their charts from one run to the next. It can be nil.
+	Verdicts *Verdicts
 	// Cluster connects to the cluster.
 	Cluster func() (*cluster.Client, error)
 	// Namespace is the namespace of Argo CD.

@@ -10,6 +10,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -59,6 +60,9 @@ func New(ctx context.Context, in Input) (*Plan, error) {
 		return cmp.Or(app.Compare(a.id, b.id), strings.Compare(a.ConfigMap, b.ConfigMap))
 	})
 	if err := p.checkWritable(ctx, in); err != nil {
+		return nil, err
+	}
+	if err := p.review(ctx, in); err != nil {
 		return nil, err
 	}
 	p.checkDuplicates()
@@ -148,6 +152,40 @@ func (p *Plan) checkWritable(ctx context.Context, in Input) error {
 			if r.Path == s.File {
 				s.refuse(fault(RuleUnwritable, "cannot write the custom file: "+r.Why, r.Next))
 			}
+		}
+	}
+	return nil
+}
+
+// review refuses each submission with which its app cannot sync, if the repo can tell.
+func (p *Plan) review(ctx context.Context, in Input) error {
+	reviewer, ok := in.Repo.(repofiles.Reviewer)
+	if !ok {
+		return nil
+	}
+	for i := range p.Submissions {
+		s := &p.Submissions[i]
+		if s.Action != Take {
+			continue
+		}
+		findings, err := reviewer.Review(ctx, s.id, []gitrepo.Change{s.change()})
+		if err != nil {
+			return fmt.Errorf("check the values of %s: %w", s.App, err)
+		}
+		var faults []finding.Finding
+		for _, f := range findings {
+			f.App = s.App
+			if f.File == s.File {
+				f.File = submission.Key // The line is one of the submitted text.
+			}
+			if f.Severity == finding.Error {
+				faults = append(faults, f)
+			} else {
+				s.Findings = append(s.Findings, f)
+			}
+		}
+		if len(faults) > 0 {
+			s.refuse(faults...)
 		}
 	}
 	return nil

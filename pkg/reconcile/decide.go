@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -44,7 +45,23 @@ func (d *decision) run(ctx context.Context) error {
 	if err := d.guardApplication(ctx); err != nil {
 		return err
 	}
-	return d.decideUnattended(ctx)
+	if err := d.decideUnattended(ctx); err != nil {
+		return err
+	}
+	return d.review(ctx)
+}
+
+// review checks the planned files against the app's chart, if the repo can.
+func (d *decision) review(ctx context.Context) error {
+	reviewer, ok := d.in.Repo.(repofiles.Reviewer)
+	if !ok || d.Action != Add && d.Action != Update {
+		return nil
+	}
+	findings, err := reviewer.Review(ctx, d.id, d.changes)
+	for _, f := range findings {
+		d.add(f)
+	}
+	return err
 }
 
 // decide plans one release. It sets no action for apl-operator, artifacts and teams, or for a disabled release without

@@ -20,14 +20,7 @@ func (d *decision) decideUnattended(ctx context.Context) error {
 			return err
 		}
 	}
-	if err := d.removeStaleCopies(ctx); err != nil || d.Action != Add && d.Action != Update {
-		return err
-	}
-	findings, err := d.applied.Unattended.Review(ctx, d.id, d.changes)
-	for _, f := range findings {
-		d.add(f)
-	}
-	return err
+	return d.removeStaleCopies(ctx)
 }
 
 // skipDeletedFile drops the plan to restore an Application file that someone has deleted. A rollback begins that way,

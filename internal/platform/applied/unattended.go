@@ -4,8 +4,6 @@ import (
 	"context"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
-	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -14,6 +12,4 @@ type Unattended interface {
 	// StaleCopies returns those leaves of an app's custom file that migrate copied from raw values which have since been
 	// changed or removed.
 	StaleCopies(ctx context.Context, id app.ID, leaves []values.Leaf) ([]values.Leaf, error)
-	// Review checks the changes to an app's files. A finding that is an error holds back all of them.
-	Review(ctx context.Context, id app.ID, changes []gitrepo.Change) ([]finding.Finding, error)
 }

@@ -56,6 +56,16 @@ rules:
   example: |-
     kubectl apl values shop/web --unset replicas --write
 
+- id: objects-unchecked
+  severity: info
+  meaning: a change goes on without a check of the app's objects
+  cause: >-
+    `reconcile` and `collect` render each app with custom values that they change, and ask whether the API server would
+    take its objects. The chart was not available, or an object has a kind whose CRD is not known. The sync can still fail.
+  fix: Pass `--charts DIR` or `--fetch`, or run `kubectl apl validate --fetch` afterwards.
+  example: |-
+    kubectl apl collect --repo values --charts apl-core
+
 - id: chart-repo-differs
   severity: warning
   meaning: spec.source names another chart repository than git

@@ -1,0 +1,176 @@
+package workflow
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/config"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+const (
+	// RuleUnchecked is the rule of the note that objects of a changed app were not checked.
+	RuleUnchecked = "objects-unchecked"
+	ruleRender    = "values-render"
+)
+
+func unchecked(cause string) finding.Finding {
+	return finding.Finding{Rule: RuleUnchecked, Severity: finding.Info, Message: "objects are not checked: " + cause}
+}
+
+// judgeObjects renders an app and dry-runs its objects. The old chart may be nil. It returns an error if it cannot finish.
+func (r *reviewer) judgeObjects(ctx context.Context, c change, old, loaded *chart.Chart) ([]finding.Finding, error) {
+	valueFiles, _ := c.after.source.Helm()["valueFiles"].([]any)
+	switch {
+	case !loaded.HasTemplates():
+		return nil, nil
+	case loaded.Incomplete() != nil:
+		return nil, loaded.Incomplete()
+	case len(c.after.source.Inline()) > 0 || len(valueFiles) > 2:
+		return nil, errors.New("the Application has values besides its two files")
+	}
+	ctx, stop := r.within(ctx, judgeBudget, &r.judging)
+	defer stop()
+	var before *gate.App
+	var result gate.Result
+	var err error
+	if old == nil {
+		result, err = r.gate.Check(ctx, r.state(c, c.after, loaded))
+	} else {
+		before = new(r.state(c, c.before, old))
+		result, err = r.gate.CheckChange(ctx, *before, r.state(c, c.after, loaded))
+	}
+	var found []finding.Finding
+	switch {
+	case errors.Is(err, chart.ErrRender):
+		found = append(found, r.renderFailure(ctx, before, result.App, err))
+	case err == nil:
+		found = r.problems(c, result)
+		if !finding.HasError(found) {
+			found = append(found, gaps(c, result, old)...)
+		}
+	case ctx.Err() == nil:
+		return nil, err
+	}
+	if ctx.Err() != nil { // A search that was cut short cannot tell who causes a problem.
+		return nil, errors.New("the charts take more than " + judgeBudget.String() + " to render")
+	}
+	return r.configured(c, found), nil
+}
+
+func (r *reviewer) state(c change, files appFiles, loaded *chart.Chart) gate.App {
+	a := inventory.App{ID: c.id, Application: files.application, Managed: files.managed, Custom: files.custom}
+	return gate.NewApp(a, loaded, r.target.KubeVersion, r.target.APIVersions)
+}
+
+// problems returns the findings for what a change brings.
+func (r *reviewer) problems(c change, result gate.Result) []finding.Finding {
+	var certain, doubtful []gate.Problem
+	for _, p := range result.Problems {
+		switch {
+		case !p.New, !p.Custom && !p.Refuses():
+		case p.Type == dryrun.Immutable && c.stuck: // The change may go back to what the cluster has.
+			doubtful = append(doubtful, p)
+		default:
+			certain = append(certain, p)
+		}
+	}
+	detector := secret.New()
+	found := result.Findings(certain, detector)
+	for i := range found {
+		f := &found[i]
+		switch {
+		case f.Rule != gate.RuleChart:
+		case r.submitted:
+			f.Rule = gate.RuleRefused
+			f.Severity = finding.Error
+			f.File = c.after.custom.Name
+			f.Next = "override the value with a valid one: the chart and the managed values do not sync by themselves"
+		default:
+			f.Severity = finding.Warning
+		}
+	}
+	for _, f := range result.Findings(doubtful, detector) {
+		f.Severity = finding.Warning
+		f.Next = "the app fails to sync already, so the cluster may have another value than git; see kubectl apl status"
+		found = append(found, f)
+	}
+	return found
+}
+
+// gaps returns the notes on what a dry run has left out.
+func gaps(c change, result gate.Result, old *chart.Chart) (notes []finding.Finding) {
+	reasons := slices.Sorted(maps.Keys(result.Unchecked))
+	reasons = slices.DeleteFunc(reasons, func(reason string) bool { return reason == gate.IsDefinition })
+	if len(reasons) > 0 {
+		note := unchecked(strings.Join(reasons, ", "))
+		note.Message = "some " + note.Message
+		notes = append(notes, note)
+	}
+	if old == nil && c.before.application != nil {
+		note := unchecked("the chart at " + c.before.source.TargetRevision + " is not available")
+		note.Message = "updates of " + note.Message
+		notes = append(notes, note)
+	}
+	return notes
+}
+
+// renderFailure returns the finding for an app that does not render. before is nil if the earlier state is unknown.
+func (r *reviewer) renderFailure(ctx context.Context, before *gate.App, after gate.App, cause error) finding.Finding {
+	f := finding.Finding{Rule: ruleRender, Severity: finding.Warning, Message: cause.Error(),
+		Next: "fix the values or the chart: Argo CD cannot sync the app"}
+	renders := func(a gate.App) bool {
+		_, err := a.Try(ctx)
+		return err == nil
+	}
+	key := after.Blame(ctx, after.Custom.Values)
+	if key != nil {
+		f.File = after.Custom.Name
+		f.Path = secret.New().MaskPath(key).String()
+		f.Line, f.Column = after.Custom.Position(key)
+		f.Next = "correct this value: the app renders without it"
+	}
+	if before != nil && !renders(*before) && (key == nil || sameAt(key, before.Custom, after.Custom)) {
+		return f
+	}
+	withoutCustom := after
+	withoutCustom.Values = after.Below
+	if r.submitted || key != nil || renders(withoutCustom) {
+		f.Severity = finding.Error
+		f.File = after.Custom.Name
+	}
+	return f
+}
+
+func sameAt(key values.Path, a, b *values.Document) bool {
+	x, inA := values.Lookup(a.Values, key)
+	y, inB := values.Lookup(b.Values, key)
+	return inA == inB && values.Equal(x, y)
+}
+
+// configured applies the rules of .apl.yaml. They can let a change through, but cannot hold back any other.
+func (r *reviewer) configured(c change, found []finding.Finding) (out []finding.Finding) {
+	for _, f := range found {
+		for _, rule := range r.config.Rules {
+			if rule.Rule == f.Rule && rule.Severity != finding.Error {
+				f.Severity = rule.Severity
+			}
+		}
+		if f.Severity == finding.Error {
+			r.explain(&f, c)
+		}
+		if f.Severity != config.Off {
+			out = append(out, f)
+		}
+	}
+	return out
+}
