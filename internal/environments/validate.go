@@ -40,22 +40,22 @@ func (f *Fleet) Validate(ctx context.Context, r Renderer, settings *config.Confi
 			Message: fmt.Sprintf("the validator has tag %q, but the default chart is at %s", tag, f.defaults.Chart[Revision]),
 			Next:    "write " + name + ":" + f.defaults.Chart[Revision]}))
 	}
-	g := gate{Fleet: f, Renderer: r, rules: check.NewCustom(settings, r.Detector, schemas), rendered: &sync.Map{}}
-	g.strict = !slices.ContainsFunc(settings.Rules, func(set config.Rule) bool { return set.Rule == check.RuleUnknownKey })
+	c := checker{Fleet: f, Renderer: r, rules: check.NewCustom(settings, r.Detector, schemas), rendered: &sync.Map{}}
+	c.strict = !slices.ContainsFunc(settings.Rules, func(set config.Rule) bool { return set.Rule == check.RuleUnknownKey })
 	list := slices.DeleteFunc(slices.Clone(f.all), func(e *Environment) bool { return !e.exists() && e.request == nil })
 	units := make([][]finding.Unit, len(list))
-	found, err := each(ctx, list, func(i int, e *Environment) []finding.Finding { return g.environment(ctx, e, &units[i]) })
+	found, err := each(ctx, list, func(i int, e *Environment) []finding.Finding { return c.environment(ctx, e, &units[i]) })
 	slices.SortFunc(found, finding.Compare)
 	result.Findings = append(result.Findings, slices.Compact(found)...)
 	result.Checked = append(result.Checked, slices.Concat(units...)...)
-	for range g.rendered.Range {
+	for range c.rendered.Range {
 		result.Rendered++
 	}
 	return result, err
 }
 
-// gate checks environments with the same rules as the custom values of platform apps.
-type gate struct {
+// checker checks environments with the same rules as the custom values of platform apps.
+type checker struct {
 	*Fleet
 	Renderer
 	rules    *check.Custom
@@ -63,46 +63,46 @@ type gate struct {
 	rendered *sync.Map // the set of environments whose chart was run
 }
 
-func (g gate) environment(ctx context.Context, e *Environment, checked *[]finding.Unit) (found []finding.Finding) {
+func (c checker) environment(ctx context.Context, e *Environment, checked *[]finding.Unit) (found []finding.Finding) {
 	*checked = []finding.Unit{{App: e.ID()}}
 	if !e.exists() { // an environment that is only requested has no values yet
-		_, found = g.load(ctx, e, e.Resolved)
+		_, found = c.load(ctx, e, e.Resolved)
 		return found
 	}
-	files, err := g.valueFiles(ctx, g.Renderer, e)
-	if err != nil && (g.Charts != nil || !errors.Is(err, chart.ErrOffline)) {
+	files, err := c.valueFiles(ctx, c.Renderer, e)
+	if err != nil && (c.Charts != nil || !errors.Is(err, chart.ErrOffline)) {
 		return []finding.Finding{{Rule: ruleRender, Severity: finding.Error, App: e.ID(), File: cmp.Or(e.identity, e.declared).file.doc.Name,
 			Message: "cannot read the values: " + err.Error(), Next: "correct that; a gitops repo needs --fetch, or a clone in --apps"}}
 	}
 	if err == nil && len(files) == 0 && e.gitopsRepo() != "" { // Argo CD silently ignores a wrong folder
 		found = append(found, finding.Finding{Rule: ruleRender, Severity: finding.Warning, App: e.ID(), File: e.identity.file.doc.Name,
 			Message: "the gitops repo has no value file for this environment, so the chart's defaults apply",
-			Next:    "add " + g.clusterOf(e) + "/" + e.Name + "/values.yaml there, or correct clusterName"})
+			Next:    "add " + c.clusterOf(e) + "/" + e.Name + "/values.yaml there, or correct clusterName"})
 	}
 	var layers []*values.Document
 	var texts []helmdiff.File
 	for _, file := range files {
 		texts = append(texts, helmdiff.File{Name: file.name, Text: file.text})
-		doc, more := g.rules.Text(app.ID{Namespace: e.App, Release: e.Name}, file.name, file.text)
+		doc, more := c.rules.Text(app.ID{Namespace: e.App, Release: e.Name}, file.name, file.text)
 		if file.cached {
 			more = append(more, finding.Finding{Rule: ruleRender, Severity: finding.Warning, App: e.ID(),
 				Message: "the values are from an earlier fetch, and may be out of date", Next: "pass --fetch"})
 		}
-		g.texts.Store(file.name, file.text)
+		c.texts.Store(file.name, file.text)
 		layers, found = append(layers, doc), append(found, more...)
 		*checked = append(*checked, finding.Unit{App: e.ID(), File: file.name})
 	}
 	if slices.Contains(layers, nil) {
 		return found
 	}
-	found = append(found, g.checkChart(ctx, e, e.Resolved, layers)...)
-	if at := e.place(); g.Helm == helm.Both {
-		loaded, _ := g.load(ctx, e, e.Resolved) // checkChart has reported a missing chart
+	found = append(found, c.checkChart(ctx, e, e.Resolved, layers)...)
+	if at := e.place(); c.Helm == helm.Both {
+		loaded, _ := c.load(ctx, e, e.Resolved) // checkChart has reported a missing chart
 		place := finding.Finding{App: e.ID(), File: at.File, Line: at.Line}
-		found = append(found, helmdiff.Keys(place, loaded, texts, g.Detector)...)
+		found = append(found, helmdiff.Keys(place, loaded, texts, c.Detector)...)
 	}
 	if e.Pending != nil {
-		for _, f := range g.checkChart(ctx, e, *e.Pending, layers) {
+		for _, f := range c.checkChart(ctx, e, *e.Pending, layers) {
 			if !slices.Contains(found, f) {
 				f.Message += " (pending chart " + e.Pending.Chart[Revision] + ")"
 				found = append(found, f)
@@ -120,17 +120,17 @@ func failure(rule string, e *Environment, ref Resolved, err error, next string) 
 	}
 }
 
-// load returns a chart, or a finding if the chart cannot be loaded. It returns neither if g.Charts is nil.
-func (g gate) load(ctx context.Context, e *Environment, ref Resolved) (loaded *chart.Chart, _ []finding.Finding) {
-	if g.Charts == nil {
+// load returns a chart, or a finding if the chart cannot be loaded. It returns neither if c.Charts is nil.
+func (c checker) load(ctx context.Context, e *Environment, ref Resolved) (loaded *chart.Chart, _ []finding.Finding) {
+	if c.Charts == nil {
 		return nil, nil
 	}
 	err, source := chart.ErrNotFound, ref.Chart.Source()
-	if g.Checkout != nil && source.RepoURL == g.defaults.Chart[RepoURL] && source.Revision == g.defaults.Chart[Revision] {
-		loaded, err = g.Checkout.Chart(ctx, source)
+	if c.Checkout != nil && source.RepoURL == c.defaults.Chart[RepoURL] && source.Revision == c.defaults.Chart[Revision] {
+		loaded, err = c.Checkout.Chart(ctx, source)
 	}
 	if errors.Is(err, chart.ErrNotFound) {
-		loaded, err = g.Charts.Chart(ctx, source)
+		loaded, err = c.Charts.Chart(ctx, source)
 	}
 	next := "correct the chart reference, or check the connection"
 	switch {
@@ -143,24 +143,24 @@ func (g gate) load(ctx context.Context, e *Environment, ref Resolved) (loaded *c
 }
 
 // checkChart checks values against the schema and the keys of one chart, and then renders the chart.
-func (g gate) checkChart(ctx context.Context, e *Environment, ref Resolved, layers []*values.Document) []finding.Finding {
-	loaded, missing := g.load(ctx, e, ref)
+func (c checker) checkChart(ctx context.Context, e *Environment, ref Resolved, layers []*values.Document) []finding.Finding {
+	loaded, missing := c.load(ctx, e, ref)
 	if loaded == nil {
 		return missing
 	}
 	at, id := ref.place(), app.ID{Namespace: e.App, Release: e.Name}
-	rendering := g.rendering(g.Renderer, e, layers)
+	rendering := c.rendering(c.Renderer, e, layers)
 	merged := &values.Document{Name: "the environment's values", Values: rendering.Values}
-	found := g.rules.Chart(ctx, argocd.Made(id, "", "", ""), argocd.Source{}, loaded, id, nil, merged)
+	found := c.rules.Chart(ctx, argocd.Made(id, "", "", ""), argocd.Source{}, loaded, id, nil, merged)
 	refused := slices.ContainsFunc(found, func(f finding.Finding) bool { return f.Rule == check.RuleSchema })
-	release := trial.App{Chart: loaded, Rendering: rendering, Below: g.rendering(g.Renderer, e, nil).Values}
+	release := trial.App{Chart: loaded, Rendering: rendering, Below: c.rendering(c.Renderer, e, nil).Values}
 	release.SkipSchema = true // the schema was checked above, where findings get line numbers
-	unknown := g.rules.Unknown(loaded, id, &values.Document{Values: release.Below}, merged)
-	if !g.SkipRender {
+	unknown := c.rules.Unknown(loaded, id, &values.Document{Values: release.Below}, merged)
+	if !c.SkipRender {
 		unknown = release.Confirm(ctx, unknown)
 	}
 	for _, f := range unknown {
-		if g.strict && maps.Equal(ref.Chart, g.defaults.Chart) {
+		if c.strict && maps.Equal(ref.Chart, c.defaults.Chart) {
 			f.Severity = finding.Error
 		}
 		if !slices.ContainsFunc(found, func(other finding.Finding) bool { return other.Path == f.Path }) {
@@ -170,10 +170,10 @@ func (g gate) checkChart(ctx context.Context, e *Environment, ref Resolved, laye
 	for i := range found {
 		locate(&found[i], at, layers)
 	}
-	if refused || g.SkipRender {
+	if refused || c.SkipRender {
 		return found
 	}
-	g.rendered.Store(e, true)
+	c.rendered.Store(e, true)
 	release, err := release.Try(ctx)
 	texts, _ := proof.Applied(release.Known, rendering.Namespace)
 	objects, invalid := manifest.Objects(texts)
@@ -183,7 +183,7 @@ func (g gate) checkChart(ctx context.Context, e *Environment, ref Resolved, laye
 	f := failure(ruleRender, e, ref, cmp.Or(err, invalid, errors.New("the chart renders no object")), "correct the values or the chart")
 	if errors.Is(err, chart.ErrRender) {
 		if key := release.Blame(ctx, release.Values); key != nil {
-			f.Path = g.Detector.MaskPath(key).String()
+			f.Path = c.Detector.MaskPath(key).String()
 			locate(&f, at, layers)
 		}
 	}
