@@ -6,6 +6,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render/random"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
@@ -34,6 +35,8 @@ type App struct {
 	Custom *values.Document
 	// ServerSide is true if the Application has syncrules.ServerSideOption.
 	ServerSide bool
+	// Output is the app's pinned output, if the caller has rendered it already. It may be nil.
+	Output *random.Side
 }
 
 // NewApp returns an app as Argo CD renders it for a cluster, whose version and APIs may be unknown. The app must have an

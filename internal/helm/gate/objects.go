@@ -24,6 +24,9 @@ type rendered struct {
 }
 
 func render(ctx context.Context, a App) (rendered, error) {
+	if a.Output != nil {
+		return rendered{a, *a.Output}, nil
+	}
 	out := rendered{App: a}
 	var err error
 	out.App.App, out.side, err = a.TryPinned(ctx)
