@@ -169,7 +169,8 @@ func (o *chartOptions) newUpgrade() *cobra.Command {
 		Use:   "upgrade --to VERSION [--canary APP/ENV | --finish]",
 		Short: "Move the default chart, after showing what changes",
 		Long: `Renders each environment on the old and the new default chart, shows what
-differs, and commits. Exits 1 and writes nothing if one cannot be compared.`,
+differs, and commits. Exits 1 and writes nothing if one cannot be compared,
+or if the API server would refuse its new objects.`,
 		Example: `  # Show what would change
   kubectl apl chart upgrade --to v1.1.0 --dry-run
 

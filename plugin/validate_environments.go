@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/environments"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
@@ -49,6 +50,7 @@ func (o *validateOptions) checkEnvironments(ctx context.Context, in check.Input,
 	r := environments.Renderer{
 		Repos: store, Detector: in.Detector, Helm: o.helm, SkipRender: o.skipRender,
 		KubeVersion: cmp.Or(o.target.KubeVersion, workflow.BuiltInKubernetes), APIVersions: o.target.APIVersions,
+		Gate: gate.Gate{Server: in.Server, KubeVersion: o.target.KubeVersion},
 	}
 	if !o.skipCharts {
 		r.Charts, r.Checkout = &workflow.ChartCache{Store: store, Helm: o.helm}, in.Charts
@@ -56,6 +58,7 @@ func (o *validateOptions) checkEnvironments(ctx context.Context, in check.Input,
 	more, err := fleet.Validate(ctx, r, in.Config, in.Schemas)
 	result.Findings, result.Checked = append(result.Findings, more.Findings...), append(result.Checked, more.Checked...)
 	result.Rendered += more.Rendered
+	result.Objects.Add(more.Objects)
 	o.texts = fleet.Text
 	return err
 }

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render/random"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -13,6 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
+// compare fills in how an upgrade changes one environment, and returns what speaks against it.
 func (f *Fleet) compare(ctx context.Context, r Renderer, e *Environment, to string, out *Compared) (found []finding.Finding) {
 	add := func(rule string, severity finding.Severity, message, next string) {
 		found = append(found, finding.Finding{Rule: rule, Severity: severity, App: e.ID(), Message: message, Next: next})
@@ -23,10 +26,17 @@ func (f *Fleet) compare(ctx context.Context, r Renderer, e *Environment, to stri
 	}
 	warn := func(w finding.Finding) { add(w.Rule, w.Severity, w.Message, w.Next) }
 	result, err := f.prove(ctx, r, e, next.with(Revision, to), warn)
-	if err == nil && e.Pending != nil && e.Pending.Overrides()[Revision] == "" { // the pending chart is upgraded too
-		_, err = f.prove(ctx, r, e, e.Pending.Chart.with(Revision, to), warn)
+	var judged, pending judgement
+	if err == nil {
+		judged, err = result.judge(ctx, r)
 	}
-	switch out.Differences, out.Random = result.Differences, result.Random; {
+	if err == nil && e.Pending != nil && e.Pending.Overrides()[Revision] == "" { // the pending chart is upgraded too
+		pending, err = f.judgePending(ctx, r, e, to, warn)
+	}
+	out.Differences = result.Differences
+	out.Random = result.Random
+	out.Objects = judged.Report()
+	switch {
 	case err != nil:
 		out.Result = "unproven"
 		add(ruleUnproven, finding.Error, err.Error(), "correct the values or the chart, or pin the environment with chart set")
@@ -40,16 +50,32 @@ func (f *Fleet) compare(ctx context.Context, r Renderer, e *Environment, to stri
 	for _, text := range result.Breaking {
 		add(ruleBreaking, finding.Error, "breaking CRD change: "+text, "migrate the stored resources first")
 	}
-	for _, text := range result.Immutable {
-		add(ruleBreaking, finding.Warning, "the sync will fail on an immutable field: "+text, "plan to recreate the resource")
+	// The list of immutable fields is only asked where the API server's code had no answer.
+	if len(judged.Unchecked) > 0 && !slices.ContainsFunc(judged.Problems, isRefusedUpdate) {
+		for _, text := range result.Immutable {
+			add(ruleBreaking, finding.Warning, "the sync will fail on an immutable field: "+text, "plan to recreate the resource")
+		}
 	}
-	return slices.Compact(found)
+	found = append(found, judged.refusedUpdates(r, e)...)
+	for _, refusal := range slices.Concat(judged.refusedObjects(r, e), pending.refusedObjects(r, e)) {
+		if !slices.Contains(found, refusal) {
+			found = append(found, refusal)
+		}
+	}
+	return slices.Compact(append(found, judged.findings(r, e, e.place(), isNewDrop)...))
 }
 
-func (f *Fleet) prove(ctx context.Context, r Renderer, e *Environment, next Reference, warn func(finding.Finding)) (proof.Result, error) {
+// proven is an environment that was rendered on two charts.
+type proven struct {
+	proof.Result
+	before, after gate.App
+	layers        []*values.Document
+}
+
+func (f *Fleet) prove(ctx context.Context, r Renderer, e *Environment, next Reference, warn func(finding.Finding)) (proven, error) {
 	files, err := f.valueFiles(ctx, r, e)
 	if err != nil {
-		return proof.Result{}, err
+		return proven{}, err
 	}
 	c := proof.Comparison{Detector: r.Detector, Ignore: func(d manifest.Difference) bool {
 		return d.Path.String() == `metadata.labels["helm.sh/chart"]` // top level only: a changed pod label restarts pods
@@ -61,20 +87,49 @@ func (f *Fleet) prove(ctx context.Context, r Renderer, e *Environment, next Refe
 			err = fmt.Errorf("%s has more than one YAML document; Helm 3 reads the first, Helm 4 all", file.name)
 		}
 		if err != nil {
-			return proof.Result{}, err
+			return proven{}, err
 		}
 		layers, c.Layers = append(layers, doc), append(c.Layers, doc.Values)
 	}
 	before, errBefore := r.Charts.Chart(ctx, e.Chart.Source())
 	after, errAfter := r.Charts.Chart(ctx, next.Source())
 	if err := cmp.Or(errBefore, errAfter); err != nil {
-		return proof.Result{}, err
+		return proven{}, err
 	}
 	rendering := f.rendering(r, e, layers)
 	c.Before = proof.Side{Name: e.Chart[Revision], Chart: before, Rendering: rendering}
 	c.After = proof.Side{Name: next[Revision], Chart: after, Rendering: rendering}
 	if err := cmp.Or(c.Before.Prepare(r.Schemas, warn), c.After.Prepare(r.Schemas, warn)); err != nil {
-		return proof.Result{}, err
+		return proven{}, err
 	}
-	return c.Run(ctx)
+	out := proven{before: f.release(r, e, before, rendering), after: f.release(r, e, after, rendering), layers: layers}
+	c.Rendered = func(before, after random.Side) {
+		out.before.Output = &before
+		out.after.Output = &after
+	}
+	out.Result, err = c.Run(ctx)
+	return out, err
+}
+
+// judge dry-runs the objects of the new chart. The same text as before can bring no new problem, and is passed over.
+func (p proven) judge(ctx context.Context, r Renderer) (judgement, error) {
+	if p.before.Output != nil && slices.Equal(p.before.Output.Texts, p.after.Output.Texts) {
+		return judgement{}, nil
+	}
+	result, err := r.Gate.CheckChange(ctx, p.before, p.after)
+	return judgement{result, p.layers}, err
+}
+
+// judgePending compares the pending chart with itself at the old revision, if that has it. Otherwise the upgrade would be
+// blamed for the problems of the request.
+func (f *Fleet) judgePending(ctx context.Context, r Renderer, e *Environment, to string, warn func(finding.Finding)) (judgement, error) {
+	p, err := f.prove(ctx, r, e, e.Pending.Chart.with(Revision, to), warn)
+	if err != nil {
+		return judgement{}, err
+	}
+	if earlier, err := r.Charts.Chart(ctx, e.Pending.Chart.Source()); err == nil {
+		p.before.Chart = earlier
+		p.before.Output = nil
+	}
+	return p.judge(ctx, r)
 }

@@ -36,9 +36,11 @@ type Compared struct {
 	Result      string             `json:"result"`
 	Differences []proof.Difference `json:"differences,omitempty"`
 	Random      []string           `json:"random,omitempty"`
+	// Objects counts the dry runs. It is nil if the new chart renders the same text, or was not compared.
+	Objects *finding.Objects `json:"objects,omitempty"`
 }
 
-// Upgrade renders each affected environment with the old and the new chart, and plans the edits.
+// Upgrade renders each affected environment with the old and the new chart, dry-runs its objects, and plans the edits.
 func (f *Fleet) Upgrade(ctx context.Context, r Renderer, u Upgrade) (*Plan, error) {
 	return f.plan("Upgrade the default chart to "+u.To, func(p *Plan) (err error) {
 		list := f.Existing()

@@ -10,16 +10,14 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmdiff"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -44,7 +42,15 @@ func (f *Fleet) Validate(ctx context.Context, r Renderer, settings *config.Confi
 	c.strict = !slices.ContainsFunc(settings.Rules, func(set config.Rule) bool { return set.Rule == check.RuleUnknownKey })
 	list := slices.DeleteFunc(slices.Clone(f.all), func(e *Environment) bool { return !e.exists() && e.request == nil })
 	units := make([][]finding.Unit, len(list))
-	found, err := each(ctx, list, func(i int, e *Environment) []finding.Finding { return c.environment(ctx, e, &units[i]) })
+	objects := make([]gate.Counts, len(list))
+	found, err := each(ctx, list, func(i int, e *Environment) []finding.Finding {
+		own := c
+		own.objects = &objects[i]
+		return own.environment(ctx, e, &units[i])
+	})
+	for _, counts := range objects {
+		result.Objects.Add(counts)
+	}
 	slices.SortFunc(found, finding.Compare)
 	result.Findings = append(result.Findings, slices.Compact(found)...)
 	result.Checked = append(result.Checked, slices.Concat(units...)...)
@@ -59,8 +65,9 @@ type checker struct {
 	*Fleet
 	Renderer
 	rules    *check.Custom
-	strict   bool      // treat a key that the default chart does not know as an error
-	rendered *sync.Map // the set of environments whose chart was run
+	strict   bool         // treat a key that the default chart does not know as an error
+	rendered *sync.Map    // the set of environments whose chart was run
+	objects  *gate.Counts // those of one environment
 }
 
 func (c checker) environment(ctx context.Context, e *Environment, checked *[]finding.Unit) (found []finding.Finding) {
@@ -142,20 +149,17 @@ func (c checker) load(ctx context.Context, e *Environment, ref Resolved) (loaded
 	return nil, []finding.Finding{failure(check.RuleChart, e, ref, err, next)}
 }
 
-// checkChart checks values against the schema and the keys of one chart, and then renders the chart.
+// checkChart checks values against the schema and the keys of one chart, and then renders it and dry-runs its objects.
 func (c checker) checkChart(ctx context.Context, e *Environment, ref Resolved, layers []*values.Document) []finding.Finding {
 	loaded, missing := c.load(ctx, e, ref)
 	if loaded == nil {
 		return missing
 	}
 	at, id := ref.place(), app.ID{Namespace: e.App, Release: e.Name}
-	rendering := c.rendering(c.Renderer, e, layers)
-	merged := &values.Document{Name: "the environment's values", Values: rendering.Values}
-	found := c.rules.Chart(ctx, argocd.Made(id, "", "", ""), argocd.Source{}, loaded, id, nil, merged)
+	release := c.release(c.Renderer, e, loaded, c.rendering(c.Renderer, e, layers))
+	found := c.rules.Chart(ctx, argocd.Made(id, "", "", ""), argocd.Source{}, loaded, id, nil, release.Custom)
 	refused := slices.ContainsFunc(found, func(f finding.Finding) bool { return f.Rule == check.RuleSchema })
-	release := trial.App{Chart: loaded, Rendering: rendering, Below: c.rendering(c.Renderer, e, nil).Values}
-	release.SkipSchema = true // the schema was checked above, where findings get line numbers
-	unknown := c.rules.Unknown(loaded, id, &values.Document{Values: release.Below}, merged)
+	unknown := c.rules.Unknown(loaded, id, &values.Document{Values: release.Below}, release.Custom)
 	if !c.SkipRender {
 		unknown = release.Confirm(ctx, unknown)
 	}
@@ -173,31 +177,55 @@ func (c checker) checkChart(ctx context.Context, e *Environment, ref Resolved, l
 	if refused || c.SkipRender {
 		return found
 	}
+	return append(found, c.render(ctx, e, ref, release, layers)...)
+}
+
+// render reports why a release does not render, or else what the API server would refuse of it.
+func (c checker) render(ctx context.Context, e *Environment, ref Resolved, release gate.App, layers []*values.Document) []finding.Finding {
 	c.rendered.Store(e, true)
-	release, err := release.Try(ctx)
-	texts, _ := proof.Applied(release.Known, rendering.Namespace)
-	objects, invalid := manifest.Objects(texts)
-	if len(objects) > 0 && invalid == nil {
-		return found
+	result, err := c.Gate.Check(ctx, release)
+	if err == nil {
+		err = unusableOutput(result)
 	}
-	f := failure(ruleRender, e, ref, cmp.Or(err, invalid, errors.New("the chart renders no object")), "correct the values or the chart")
+	if err == nil {
+		c.objects.Add(result.Counts)
+		return judgement{result, layers}.findings(c.Renderer, e, ref.place(), func(gate.Problem) bool { return true })
+	}
+	f := failure(ruleRender, e, ref, err, "correct the values or the chart")
 	if errors.Is(err, chart.ErrRender) {
-		if key := release.Blame(ctx, release.Values); key != nil {
+		if key := result.App.Blame(ctx, release.Values); key != nil {
 			f.Path = c.Detector.MaskPath(key).String()
-			locate(&f, at, layers)
+			locateKey(&f, layers)
 		}
 	}
-	return append(found, f)
+	return []finding.Finding{f}
+}
+
+// unusableOutput returns an error for a render without objects, or with a document that is no object.
+func unusableOutput(result gate.Result) error {
+	for _, p := range result.Problems {
+		if p.Object.Kind == "" {
+			return fmt.Errorf("%s: %s", p.Source, p.Message)
+		}
+	}
+	if result.Report() == nil {
+		return errors.New("the chart renders no object")
+	}
+	return nil
 }
 
 // locate sets the position of a finding. A finding about a value points at the layer that matches the longest part of
 // the value's path; on a tie, the last layer wins. Other findings point at the chart reference.
 func locate(f *finding.Finding, reference Origin, layers []*values.Document) {
 	f.File, f.Line, f.Column = reference.File, reference.Line, 0
-	if f.Rule != check.RuleSchema && f.Rule != check.RuleUnknownKey && f.Rule != ruleRender {
+	if f.Rule != check.RuleSchema && f.Rule != check.RuleUnknownKey {
 		f.Path = ""
 		return
 	}
+	locateKey(f, layers)
+}
+
+func locateKey(f *finding.Finding, layers []*values.Document) {
 	path, _ := values.ParsePath(f.Path) // if the path is cut or masked, point at the top of the last file
 	best := 0
 	for _, doc := range layers {

@@ -73,6 +73,8 @@ type Comparison struct {
 	Detector      *secret.Detector
 	Layers        []map[string]any               // more values whose secrets are masked
 	Ignore        func(manifest.Difference) bool // may be nil
+	// Rendered receives the outputs of both sides, which can contain secrets. It may be nil.
+	Rendered func(before, after random.Side)
 }
 
 // Result describes how two sides differ. They are equal if Differences is empty.
@@ -111,6 +113,9 @@ func (c Comparison) Run(ctx context.Context) (Result, error) {
 	}
 	if err := bothHaveObjects(before.Texts, after.Texts); err != nil {
 		return Result{}, err
+	}
+	if c.Rendered != nil {
+		c.Rendered(before.Side, after.Side)
 	}
 	differences, noise, err := random.Compare(ctx, before.Side, after.Side)
 	if err != nil {

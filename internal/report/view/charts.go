@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
 	"github.com/kubectl-apl/kubectl-apl/internal/environments"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -90,12 +91,26 @@ func (v View) ChartPlan(p *environments.Plan) *report.Report {
 	if random > 0 && !v.Wide {
 		rest.Line("Fields that are random in each render were not compared in %s (-o wide).", finding.Count(random, "environment"))
 	}
+	if objects := sumObjects(p.Compared, func(c environments.Compared) *finding.Objects { return c.Objects }); objects != nil {
+		rest.Line("%s", objectCounts(objects))
+	}
 	verdict := p.Subject + ": " + finding.Count(len(p.Edits), "edit") + "."
 	if p.Compared != nil {
 		words := map[string]string{"differs": "with changes", "relabelled": "equal but for the chart label"}
 		verdict = p.Subject + ". " + tally(p.Compared, "environment", func(c environments.Compared) string { return cmp.Or(words[c.Result], c.Result) })
 	}
 	return newReport(verdict, p.Findings, append(v.mergeAlike(changes), rest, edits, kept)...)
+}
+
+// sumObjects adds up the objects of a list, whose items may have none. It returns nil if there are none at all.
+func sumObjects[T any](list []T, of func(T) *finding.Objects) *finding.Objects {
+	var sum gate.Counts
+	for _, item := range list {
+		if objects := of(item); objects != nil {
+			sum.Add(gate.Counts(*objects))
+		}
+	}
+	return sum.Report()
 }
 
 func changedObjects(title string, differences []proof.Difference, random []string) report.Group {
