@@ -77,10 +77,7 @@ func (o *schemaDiffOptions) run(ctx context.Context, args []string) (err error) 
 	if in.Schemas, err = schemaCache(o.schemaDir); err != nil {
 		return err
 	}
-	if err := o.readApps(ctx, &in, folders); err != nil {
-		return err
-	}
-	result, err := drift.Compare(ctx, in)
+	result, err := o.compare(ctx, in, folders)
 	if err != nil {
 		return err
 	}

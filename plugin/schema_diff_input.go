@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/drift"
@@ -107,27 +109,32 @@ func folderName(arg string) string {
 	return filepath.Base(absolute)
 }
 
-// readApps reads the files of the apps that use the chart, if there is a values repo.
-func (o *schemaDiffOptions) readApps(ctx context.Context, in *drift.Input, folders []string) error {
+// compare compares the charts, with the apps that use them if there is a values repo.
+func (o *schemaDiffOptions) compare(ctx context.Context, in drift.Input, folders []string) (*drift.Report, error) {
 	if _, err := findRepo(o.repo.dir); err != nil && o.repo.dir == "" {
 		if len(o.wanted) > 0 {
-			return fmt.Errorf("--app: %w", err)
+			return nil, fmt.Errorf("--app: %w", err)
 		}
-		return nil
+		return drift.Compare(ctx, in)
 	}
 	tree, err := openTree(o.repo.dir)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	defer tree.Close()
 	repo, err := tree.Repo(ctx)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	in.Repo = true
 	in.Apps, in.Unread, err = drift.Users(repo, drift.Names(in.Old.Chart, in.New.Chart, folders...), o.wanted)
 	if errors.Is(err, inventory.ErrNoApp) {
-		return fmt.Errorf("--app: %w; its Application file is not below %s", err, tree.Dir)
+		return nil, fmt.Errorf("--app: %w; its Application file is not below %s", err, tree.Dir)
 	}
-	return err
+	if err != nil {
+		return nil, err
+	}
+	definitions := &gate.Repo{Files: repo, KubeVersion: in.KubeVersion}
+	in.Gate = definitions.Gate(&apicheck.Server{})
+	return drift.Compare(ctx, in)
 }

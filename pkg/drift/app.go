@@ -22,6 +22,7 @@ type appCheck struct {
 	was, is         validation // the merged files, validated with the old and with the new chart
 	findings        []finding.Finding
 	refused         []values.Path // paths already reported as custom-breaks
+	objects         *finding.Objects
 }
 
 // app reports how the upgrade affects an app's value files.
@@ -44,7 +45,7 @@ func (c *comparison) app(ctx context.Context, a App) AppReport {
 		c.usage.incomplete = true
 	}
 	sortFindings(u.findings)
-	return AppReport{App: a.ID.String(), Findings: append([]finding.Finding{}, u.findings...)}
+	return AppReport{App: a.ID.String(), Findings: append([]finding.Finding{}, u.findings...), Objects: u.objects}
 }
 
 func (u *appCheck) add(f finding.Finding) {

@@ -8,6 +8,7 @@
 package drift
 
 import (
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -27,6 +28,8 @@ type Input struct {
 	KubeVersion string
 	Schemas     *schema.Cache
 	Secrets     *secret.Detector
+	// Gate judges the objects of the apps that are rendered. Its zero value leaves them unchecked.
+	Gate gate.Gate
 }
 
 // Source is a chart and the origin that the report shows for it.
@@ -42,6 +45,8 @@ type App struct {
 	// Rendering, if set, has the Application's options, with which the app is rendered on both charts. Its Values are
 	// ignored. A key is then reported as unused only if removing it changes no rendered object.
 	Rendering *chart.Rendering
+
+	serverSide bool // The Application uses server-side apply.
 }
 
 // File is a value file. Data is nil if the file does not exist.
@@ -126,6 +131,8 @@ const (
 type AppReport struct {
 	App      string            `json:"app"`
 	Findings []finding.Finding `json:"findings"` // sorted by position
+	// Objects counts the new chart's objects that were checked as the API server would. It is nil if the app was not rendered.
+	Objects *finding.Objects `json:"objects,omitempty"`
 }
 
 // Broken reports whether the upgrade breaks something, or whether there was nothing to compare.

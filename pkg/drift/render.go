@@ -28,7 +28,7 @@ func (u *appCheck) render(ctx context.Context) {
 	if rejected || u.is.err != nil || !next.HasTemplates() || !takes && u.in.KubeVersion != "" {
 		return
 	}
-	after, err := u.trial(u.in.New).Try(ctx)
+	after, err := u.tryNew(ctx)
 	if err == nil {
 		return
 	}

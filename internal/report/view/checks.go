@@ -85,6 +85,18 @@ func (v View) compared(d *drift.Report) (g report.Group) {
 	if len(d.Old.Schemas) == 0 || len(d.New.Schemas) == 0 {
 		g.Line("A schema is missing, so the charts' default values were compared.")
 	}
+	if objects := sumObjects(d.Apps, func(a drift.AppReport) *finding.Objects { return a.Objects }); objects != nil {
+		g.Line("%s", objectCounts(objects))
+	}
+	var unjudged []string
+	for _, a := range d.Apps {
+		if a.Objects == nil {
+			unjudged = append(unjudged, a.App)
+		}
+	}
+	if len(unjudged) > 0 {
+		g.Line("No objects were checked for %s.", v.list(unjudged))
+	}
 	if d.Cut {
 		g.Line("Not all changes are listed; breaking ones come first.")
 	}
