@@ -23,15 +23,17 @@ func TestDocumentedOutput(t *testing.T) {
 		Message: "expected integer, but got string", Next: "correct the value, or remove it",
 	}
 	one := []finding.Finding{found}
-	whole := checked(43, 221)
+	whole := finding.NewReport(checked(43, 221), one)
+	whole.Summary.Rendered = 42
+	whole.Summary.Objects = &finding.Objects{Checked: 512, Unchecked: map[string]int{"no CRD": 3}}
 	cases := map[string]struct {
 		format printer.Format
 		report *finding.Report
 	}{
-		"json":     {printer.JSON, finding.NewReport(whole, one)},
+		"json":     {printer.JSON, whole},
 		"junit":    {printer.JUnit, finding.NewReport(finding.Run{Checked: []finding.Unit{{App: "gitea/gitea", File: customFile}}}, one)},
-		"github":   {printer.GitHub, finding.NewReport(whole, one)},
-		"markdown": {printer.Markdown, finding.NewReport(whole, one)},
+		"github":   {printer.GitHub, whole},
+		"markdown": {printer.Markdown, whole},
 	}
 	for heading, tc := range cases {
 		t.Run(heading, func(t *testing.T) {
