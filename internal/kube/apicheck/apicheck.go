@@ -66,6 +66,11 @@ func (s *Server) dispatch(ctx context.Context, request dryrun.Request) dryrun.Re
 	}
 	request.Object = copyObject(request.Object)
 	request.Before = copyObject(request.Before)
+	// Argo CD replaces a namespace that is no string.
+	metadata := kube.NestedMap(request.Object, "metadata")
+	if kube.NestedString(metadata, "namespace") == "" {
+		delete(metadata, "namespace")
+	}
 	if typed != nil {
 		return builtIn(request, gvk, typed)
 	}

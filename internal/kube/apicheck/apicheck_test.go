@@ -142,7 +142,8 @@ func TestDryRun(t *testing.T) {
 		"Pruned":     {"", cache + "spec: {size: 1, sizes: 2}", "dropped spec.sizes"},
 		"RoleV2":     {"", "apiVersion: rbac.authorization.k8s.io/v2, kind: Role, " + named, "apiVersion"},
 		"NullField":  {"", cache + "spec: {size: 1, limit: null, zone: null}", "spec.zone"},
-		"Status":     {"", workload("Deployment", "", "") + ", status: {replicas: 3000000000}", ""},
+		"Overflow":   {"", workload("Deployment", "replicas: 4294967297", ""), ""},
+		"NullLimit":  {"", workload("Deployment", "", "resources: {limits: {cpu: null}, requests: {cpu: 1}}"), container0 + ".resources.requests.cpu"},
 		"NoKey":      {"", "apiVersion: v1, kind: ServiceAccount, " + named + "secrets: [{namespace: a}]", "secrets[0].name"},
 		"NoSize":     {"", "apiVersion: v1, kind: PersistentVolumeClaim, " + named + "spec: {accessModes: [ReadWriteOnce]}", "spec.resources.requests.storage"},
 		"NoSuchPath": {"", "apiVersion: v1, kind: LimitRange, " + named + "spec: {limits: [{type: PersistentVolumeClaim}]}", "spec.limits[0]"},
@@ -231,6 +232,25 @@ func TestMendedObject(t *testing.T) {
 	result := (&apicheck.Server{}).DryRun(t.Context(), request)
 	if len(result.Problems) > 0 {
 		t.Errorf("got %+v", result)
+	}
+}
+
+// Each of these mistakes is gone before the API server validates the object.
+func TestClientSideApply(t *testing.T) {
+	const port = "{name: a, containerPort: 1}"
+	for name, tc := range map[string]struct{ before, object string }{
+		"NullLimit": {"", workload("Deployment", "", "resources: {limits: {cpu: null}, requests: {cpu: 1}}")},
+		"Overflow":  {workload("Deployment", "", ""), workload("Deployment", "replicas: 4294967297", "")},
+		"Namespace": {"", strings.Replace(configMap, "default", "123", 1)},
+		"SamePort":  {workload("Deployment", "", "ports: ["+port+"]"), workload("Deployment", "", "ports: ["+port+", "+port+"]")},
+	} {
+		t.Run(name, func(t *testing.T) {
+			request := dryrun.Request{Object: decodeFlow(t, name, tc.object), Before: decodeFlow(t, name, tc.before)}
+			result := (&apicheck.Server{}).DryRun(t.Context(), request)
+			if len(result.Problems) > 0 || result.Unchecked != "" {
+				t.Errorf("got %+v", result)
+			}
+		})
 	}
 }
 

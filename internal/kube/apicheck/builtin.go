@@ -15,7 +15,6 @@ import (
 	"k8s.io/kubernetes/pkg/capabilities"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 )
 
@@ -30,14 +29,8 @@ type object interface {
 
 // builtIn checks an object of a kind that client-go knows. The typed object is empty.
 func builtIn(request dryrun.Request, gvk schema.GroupVersionKind, typed runtime.Object) dryrun.Result {
-	var problems []dryrun.Problem
-	// Server-side apply drops the status before it decodes the values.
-	if request.ServerSide && request.Object["status"] != nil {
-		problems = apitypes.Decode(map[string]any{"status": request.Object["status"]}, typed.DeepCopyObject())
-		problems = slices.DeleteFunc(problems, func(p dryrun.Problem) bool { return p.Type != dryrun.Dropped })
-		delete(request.Object, "status")
-	}
-	problems = append(problems, apitypes.Decode(request.Object, typed)...)
+	sent := delivery{serverSide: request.ServerSide, patch: request.ServerSide || request.Before != nil}
+	problems := sent.decodeInto(request.Object, typed)
 	if refuses(problems) {
 		return dryrun.Result{Problems: problems}
 	}
@@ -52,7 +45,7 @@ func builtIn(request dryrun.Request, gvk schema.GroupVersionKind, typed runtime.
 		return dryrun.Result{Unchecked: noValidation, Problems: unique(slices.Concat(problems, metadata, webhooks))}
 	}
 	allowPrivileged()
-	kind := builtInKind{strategy: rules, serverSide: request.ServerSide}
+	kind := builtInKind{strategy: rules, delivery: sent}
 	result := judge(kind, request, kind.createTyped(typed))
 	result.Problems = unique(append(problems, result.Problems...))
 	return result
@@ -61,11 +54,11 @@ func builtIn(request dryrun.Request, gvk schema.GroupVersionKind, typed runtime.
 // builtInKind implements validator.
 type builtInKind struct {
 	strategy
-	serverSide bool
+	delivery
 }
 
 func (k builtInKind) create(manifest map[string]any) field.ErrorList {
-	typed, errs := decodeTyped(manifest)
+	typed, errs := k.decode(manifest)
 	if len(errs) > 0 {
 		return errs
 	}
@@ -82,18 +75,27 @@ func (k builtInKind) createTyped(typed runtime.Object) field.ErrorList {
 
 func (k builtInKind) update(before, manifest map[string]any) field.ErrorList {
 	errs := k.updateTo(before, manifest)
-	if len(errs) == 0 || !k.serverSide {
-		return errs
+	if len(errs) == 0 {
+		return nil
 	}
-	pruned := kube.NestedMap(withoutEmptied(before, manifest))
-	if !reflect.DeepEqual(pruned, manifest) && len(k.updateTo(before, pruned)) == 0 {
+	// The merge with the live object can mend what is wrong with the manifest.
+	merged := k.merged(before, manifest)
+	if !reflect.DeepEqual(merged, manifest) && len(k.updateTo(before, merged)) == 0 {
 		return nil
 	}
 	return errs
 }
 
+// merged returns the manifest as the merge with the earlier one leaves it.
+func (k builtInKind) merged(before, manifest map[string]any) map[string]any {
+	if k.serverSide {
+		return kube.NestedMap(withoutEmptied(before, manifest))
+	}
+	return patched(before, manifest)
+}
+
 func (k builtInKind) updateTo(before, manifest map[string]any) field.ErrorList {
-	oldTyped, errs := decodeTyped(before)
+	oldTyped, errs := k.decode(before)
 	if len(errs) > 0 {
 		return errs
 	}
@@ -101,7 +103,7 @@ func (k builtInKind) updateTo(before, manifest map[string]any) field.ErrorList {
 	if len(errs) > 0 {
 		return errs
 	}
-	typed, errs := decodeTyped(applied(oldTyped, before, manifest, k.serverSide))
+	typed, errs := k.decode(applied(oldTyped, before, manifest, k.serverSide))
 	if len(errs) > 0 {
 		return errs
 	}
@@ -114,10 +116,10 @@ func (k builtInKind) updateTo(before, manifest map[string]any) field.ErrorList {
 	return append(k.validateUpdate(updated, old), validateMetadata(updated)...)
 }
 
-// decodeTyped decodes a manifest into the Go type of its API version. It passes over unknown fields.
-func decodeTyped(manifest map[string]any) (runtime.Object, field.ErrorList) {
+// decode decodes a manifest into the Go type of its API version. It passes over unknown fields.
+func (k builtInKind) decode(manifest map[string]any) (runtime.Object, field.ErrorList) {
 	typed, err := legacyscheme.Scheme.New((&unstructured.Unstructured{Object: manifest}).GroupVersionKind())
-	if err != nil || refuses(apitypes.Decode(manifest, typed)) {
+	if err != nil || refuses(k.decodeInto(manifest, typed)) {
 		return nil, field.ErrorList{field.Invalid(nil, nil, "the object does not decode")}
 	}
 	return typed, nil

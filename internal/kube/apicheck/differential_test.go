@@ -237,7 +237,8 @@ func (d *differential) run(ctx context.Context, tr *trial) {
 func (tr *trial) mayPointAt(p dryrun.Problem, before map[string]any) bool {
 	_, present := values.Lookup(tr.manifest, p.At)
 	_, removed := values.Lookup(before, p.At)
-	required := strings.Contains(strings.ToLower(p.Message), "required") && tr.schema.at(p.At).node != nil
+	embedded := len(p.At) > 0 && tr.schema.at(p.At[:len(p.At)-1]).node["x-kubernetes-embedded-resource"] == true
+	required := strings.Contains(strings.ToLower(p.Message), "required") && (embedded || tr.schema.at(p.At).node != nil)
 	return present || removed || required
 }
 
