@@ -51,6 +51,8 @@ spec:
                 - {rule: "!has(self.token)", messageExpression: "'no token, but got ' + self.token"}
               properties:
                 size: {type: integer}
+                tuning: {type: object, properties: {level: {type: integer, default: 1}, mode: {type: string}}}
+                extra: {type: object, x-kubernetes-preserve-unknown-fields: true, properties: {log: {type: object, properties: {a: {type: string}}}}}
                 limit: {type: integer, default: 10}
                 token: {type: string, maxLength: 100}
                 since: {type: string, format: date}
@@ -147,6 +149,7 @@ func TestDryRun(t *testing.T) {
 		"NoKey":      {"", "apiVersion: v1, kind: ServiceAccount, " + named + "secrets: [{namespace: a}]", "secrets[0].name"},
 		"NoSize":     {"", "apiVersion: v1, kind: PersistentVolumeClaim, " + named + "spec: {accessModes: [ReadWriteOnce]}", "spec.resources.requests.storage"},
 		"NoSuchPath": {"", "apiVersion: v1, kind: LimitRange, " + named + "spec: {limits: [{type: PersistentVolumeClaim}]}", "spec.limits[0]"},
+		"Preserved":  {"", cache + "spec: {size: 1, extra: {log: {b: x}}}", ""},
 		"Version":    {"", strings.Replace(cache, "v1", "v2", 1) + "spec: {size: 1}", "apiVersion"},
 
 		"NoImage":    {job("", "a"), job("", `""`), container0 + ".image"},
@@ -155,6 +158,7 @@ func TestDryRun(t *testing.T) {
 			workload("Deployment", "", "securityContext: {seccompProfile: {type: Unconfined}}"),
 			workload("Deployment", "", "securityContext: {seccompProfile: {}}"), "",
 		},
+		"NullMap":     {cache + "spec: {size: 1, tuning: {mode: a}}", cache + "spec: {size: 1, tuning: null}", ""},
 		"Transition":  {cache + "spec: {size: 1, zone: a}", cache + "spec: {size: 2, zone: b}", "immutable spec.zone"},
 		"JobImage":    {job("", "a"), job("", "b"), "immutable " + container0 + ".image"},
 		"KeptDefault": {job("", "a"), job("parallelism: 2", "a"), ""},

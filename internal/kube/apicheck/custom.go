@@ -75,7 +75,9 @@ func (s *Server) customBy(ctx context.Context, request dryrun.Request, definitio
 	prepared := kind.prepare(request.Object)
 	for _, path := range prepared.unknown[:min(len(prepared.unknown), maxErrors)] {
 		at, _ := resolve(path, request.Object)
-		problems = append(problems, apitypes.UnknownField(at))
+		if !request.ServerSide || !belowPreserved(compiled.structural, at) {
+			problems = append(problems, apitypes.UnknownField(at))
+		}
 	}
 	result := judge(kind, request, kind.validate(prepared, nil))
 	result.Problems = append(problems, result.Problems...)
@@ -106,7 +108,11 @@ func (k *customKind) create(manifest map[string]any) field.ErrorList {
 }
 
 func (k *customKind) update(before, manifest map[string]any) field.ErrorList {
-	return k.validate(k.prepare(manifest), k.prepare(before).Object)
+	live := k.prepare(before).Object
+	if k.serverSide {
+		manifest = keepDefaultedMaps(live, before, manifest)
+	}
+	return k.validate(k.prepare(manifest), live)
 }
 
 func (k *customKind) prepare(manifest map[string]any) customResource {
