@@ -258,6 +258,33 @@ func TestClientSideApply(t *testing.T) {
 	}
 }
 
+// The patch lets the integer overflow, but it would not help to create the object again.
+func TestOverflowIsNotImmutable(t *testing.T) {
+	const class = "apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: high}, value: "
+	request := dryrun.Request{Object: decodeFlow(t, "high", class+"4294967297"), Before: decodeFlow(t, "high", class+"1000")}
+	problems := (&apicheck.Server{}).DryRun(t.Context(), request).Problems
+	if len(problems) != 1 || problems[0].Type != dryrun.Invalid || problems[0].At.String() != "value" {
+		t.Errorf("got %+v, want an invalid value", problems)
+	}
+}
+
+func TestWebhooksOfOneName(t *testing.T) {
+	const (
+		configuration = "apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: a}, webhooks: "
+		hook          = "{name: a.example.com, sideEffects: None, admissionReviewVersions: [v1], clientConfig: {service: {namespace: a, name: a}}}"
+	)
+	request := dryrun.Request{Object: decodeFlow(t, "twice", configuration+"["+hook+", "+hook+"]")}
+	created := (&apicheck.Server{}).DryRun(t.Context(), request)
+	if summary(created) != "webhooks[1].name" {
+		t.Errorf("a creation got %+v, want a duplicate name", created)
+	}
+	request.Before = decodeFlow(t, "once", configuration+"["+hook+"]")
+	updated := (&apicheck.Server{}).DryRun(t.Context(), request)
+	if updated.Refused() {
+		t.Errorf("a client-side update got %+v, although its patch merges the two", updated)
+	}
+}
+
 func TestSeveralDefinitions(t *testing.T) {
 	var definitions dryrun.Index
 	definitions.Add(cacheDefinition)

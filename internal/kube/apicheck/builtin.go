@@ -30,6 +30,7 @@ type object interface {
 // builtIn checks an object of a kind that client-go knows. The typed object is empty.
 func builtIn(request dryrun.Request, gvk schema.GroupVersionKind, typed runtime.Object) dryrun.Result {
 	sent := delivery{serverSide: request.ServerSide, patch: request.ServerSide || request.Before != nil}
+	created := typed.DeepCopyObject()
 	problems := sent.decodeInto(request.Object, typed)
 	if refuses(problems) {
 		return dryrun.Result{Problems: problems}
@@ -41,12 +42,19 @@ func builtIn(request dryrun.Request, gvk schema.GroupVersionKind, typed runtime.
 	// The alpha and beta versions of these kinds had other rules.
 	if !found || strings.Contains(gvk.Version, "alpha") || strings.Contains(gvk.Version, "beta") {
 		metadata := slices.DeleteFunc(checkMetadata(request.Object), func(p dryrun.Problem) bool { return p.Type == dryrun.Dropped })
-		webhooks := describeAll(validateWebhooks(typed), request.Object)
+		webhooks := describeAll(validateWebhooks(typed, sent), request.Object)
 		return dryrun.Result{Unchecked: noValidation, Problems: unique(slices.Concat(problems, metadata, webhooks))}
 	}
 	allowPrivileged()
 	kind := builtInKind{strategy: rules, delivery: sent}
 	result := judge(kind, request, kind.createTyped(typed))
+	if result.Refused() {
+		// An integer that overflows in a patch does not decode in a creation, so its field is not called immutable.
+		onCreate := delivery{}.decodeInto(request.Object, created)
+		if refuses(onCreate) {
+			return dryrun.Result{Problems: onCreate}
+		}
+	}
 	result.Problems = unique(append(problems, result.Problems...))
 	return result
 }

@@ -14,7 +14,7 @@ import (
 
 // validateWebhooks restates the API server's rules for webhook configurations, because its own code for them would link
 // gRPC. It leaves out match conditions, and finds nothing in other kinds.
-func validateWebhooks(typed runtime.Object) field.ErrorList {
+func validateWebhooks(typed runtime.Object, sent delivery) field.ErrorList {
 	var hooks []admission.MutatingWebhook
 	switch configuration := typed.(type) {
 	case *admission.MutatingWebhookConfiguration:
@@ -28,11 +28,13 @@ func validateWebhooks(typed runtime.Object) field.ErrorList {
 			})
 		}
 	}
+	// The patch of client-side apply merges webhooks that have the same name.
+	merges := sent.patch && !sent.serverSide
 	var errs field.ErrorList
 	for i, hook := range hooks {
 		at := field.NewPath("webhooks").Index(i)
 		errs = append(errs, validateWebhook(hook, at)...)
-		if slices.ContainsFunc(hooks[:i], func(h admission.MutatingWebhook) bool { return h.Name == hook.Name }) {
+		if !merges && slices.ContainsFunc(hooks[:i], func(h admission.MutatingWebhook) bool { return h.Name == hook.Name }) {
 			errs = append(errs, field.Duplicate(at.Child("name"), hook.Name))
 		}
 	}
