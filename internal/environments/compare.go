@@ -50,13 +50,15 @@ func (f *Fleet) compare(ctx context.Context, r Renderer, e *Environment, to stri
 	for _, text := range result.Breaking {
 		add(ruleBreaking, finding.Error, "breaking CRD change: "+text, "migrate the stored resources first")
 	}
+	immutable := judged.Immutable(r.Detector)
 	// The list of immutable fields is only asked where the API server's code had no answer.
-	if len(judged.Unchecked) > 0 && !slices.ContainsFunc(judged.Problems, isRefusedUpdate) {
-		for _, text := range result.Immutable {
-			add(ruleBreaking, finding.Warning, "the sync will fail on an immutable field: "+text, "plan to recreate the resource")
-		}
+	if len(immutable) == 0 && len(judged.Unchecked) > 0 {
+		immutable = result.Immutable
 	}
-	found = append(found, judged.refusedUpdates(r, e)...)
+	// It is no error, because recreating the object is a way to upgrade.
+	for _, text := range immutable {
+		add(ruleBreaking, finding.Warning, "the sync will fail on an immutable field: "+text, "plan to recreate the resource")
+	}
 	for _, refusal := range slices.Concat(judged.refusedObjects(r, e), pending.refusedObjects(r, e)) {
 		if !slices.Contains(found, refusal) {
 			found = append(found, refusal)

@@ -45,26 +45,15 @@ func (j judgement) findings(r Renderer, e *Environment, reference Origin, keep f
 
 // refusedObjects returns an error for each refusal that an upgrade brings, whether the values or the chart cause it.
 func (j judgement) refusedObjects(r Renderer, e *Environment) []finding.Finding {
-	return breaking(j.findings(r, e, e.place(), isNewRefusal), "correct the values or the chart, or pin the environment with chart set")
-}
-
-// refusedUpdates is like refusedObjects for the objects that a sync could create, but cannot update.
-func (j judgement) refusedUpdates(r Renderer, e *Environment) []finding.Finding {
-	next := "keep the old value, or pin the environment to the new revision with chart set and recreate the object"
-	return breaking(j.findings(r, e, e.place(), isRefusedUpdate), next)
-}
-
-func breaking(found []finding.Finding, next string) []finding.Finding {
+	found := j.findings(r, e, e.place(), isNewRefusal)
 	for i := range found {
 		found[i].Rule = ruleBreaking
 		found[i].Severity = finding.Error
-		found[i].Next = next
+		found[i].Next = "correct the values or the chart, or pin the environment with chart set"
 	}
 	return found
 }
 
 func isNewRefusal(p gate.Problem) bool { return p.New && p.Type == dryrun.Invalid }
-
-func isRefusedUpdate(p gate.Problem) bool { return p.Type == dryrun.Immutable }
 
 func isNewDrop(p gate.Problem) bool { return p.New && p.Type == dryrun.Dropped }

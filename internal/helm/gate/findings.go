@@ -2,6 +2,7 @@ package gate
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
@@ -45,6 +46,23 @@ func (r Result) Findings(problems []Problem, detector *secret.Detector) []findin
 		if count[f.Rule] <= maxFindings+1 {
 			out = append(out, f)
 		}
+	}
+	return out
+}
+
+// Immutable lists each field that the API server refuses to update, with its object and the reason. Secrets are masked.
+func (r Result) Immutable(detector *secret.Detector) []string {
+	updates := slices.DeleteFunc(slices.Clone(r.Problems), func(p Problem) bool { return p.Type != dryrun.Immutable })
+	if len(updates) == 0 {
+		return nil
+	}
+	m := masker{detector, detector.Texts(r.App.Values, r.App.Below)}
+	var out []string
+	for _, p := range updates {
+		id := p.object.written
+		id.Name = m.name(id.Name)
+		field := strings.TrimSpace(m.secrets.Hide(id.String()) + " " + m.path(p.At))
+		out = append(out, field+": "+m.secrets.Hide(p.Message))
 	}
 	return out
 }

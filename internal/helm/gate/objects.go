@@ -37,6 +37,8 @@ func render(ctx context.Context, a App) (rendered, error) {
 type object struct {
 	manifest.Object
 	source string
+	// written is the ID as the manifest has it, without the namespace that a sync fills in.
+	written manifest.ID
 	// fixed is the result for a document that is not sent to the server.
 	fixed *dryrun.Result
 }
@@ -99,8 +101,9 @@ func parseDocument(text manifest.Text) []*object {
 	}
 	var out []*object
 	for _, o := range slices.DeleteFunc(parsed, func(o manifest.Object) bool { return !syncrules.Applied(o.Tree) }) {
+		written := o.ID
 		o.ID.Namespace = cmp.Or(o.ID.Namespace, text.Namespace)
-		out = append(out, &object{Object: o, source: text.Source})
+		out = append(out, &object{Object: o, source: text.Source, written: written})
 	}
 	return out
 }

@@ -74,13 +74,10 @@ rules:
   severity: error, warning
   meaning: the new chart cannot be applied as it is
   cause: >-
-    It drops or changes a stored version of a CRD, or the API server would refuse one of its objects or the update from the old one.
-    It is a warning for an immutable field of an object that could not be fully checked.
-  fix: >-
-    Correct the values or the chart, or migrate the stored resources. For an immutable field, pin the environment to the new
-    revision, and delete the object before the sync.
+    It drops or changes a stored version of a CRD, or the API server would refuse one of its objects (error).
+    Or it changes a field that the API server keeps immutable (warning).
+  fix: Correct the values or the chart, migrate the stored resources, or delete the object before the sync.
   example: |-
-    kubectl apl chart set shop/dev --revision v1.1.0
     kubectl delete deployment shop-dev -n app-shop-dev --cascade=orphan
 
 - id: adopt-not-generated
