@@ -30,8 +30,7 @@ type object interface {
 // builtIn checks an object of a kind that client-go knows. The typed object is empty.
 func builtIn(request dryrun.Request, gvk schema.GroupVersionKind, typed runtime.Object) dryrun.Result {
 	sent := delivery{serverSide: request.ServerSide, patch: request.ServerSide || request.Before != nil}
-	created := typed.DeepCopyObject()
-	problems := sent.decodeInto(request.Object, typed)
+	problems, onCreate := sent.decodeInto(request.Object, typed)
 	if refuses(problems) {
 		return dryrun.Result{Problems: problems}
 	}
@@ -48,12 +47,9 @@ func builtIn(request dryrun.Request, gvk schema.GroupVersionKind, typed runtime.
 	allowPrivileged()
 	kind := builtInKind{strategy: rules, delivery: sent}
 	result := judge(kind, request, kind.createTyped(typed))
-	if result.Refused() {
-		// An integer that overflows in a patch does not decode in a creation, so its field is not called immutable.
-		onCreate := delivery{}.decodeInto(request.Object, created)
-		if refuses(onCreate) {
-			return dryrun.Result{Problems: onCreate}
-		}
+	// An integer that overflows in a patch does not decode in a creation, so its field is not called immutable.
+	if result.Refused() && refuses(onCreate) {
+		return dryrun.Result{Problems: onCreate}
 	}
 	result.Problems = unique(append(problems, result.Problems...))
 	return result
@@ -127,7 +123,11 @@ func (k builtInKind) updateTo(before, manifest map[string]any) field.ErrorList {
 // decode decodes a manifest into the Go type of its API version. It passes over unknown fields.
 func (k builtInKind) decode(manifest map[string]any) (runtime.Object, field.ErrorList) {
 	typed, err := legacyscheme.Scheme.New((&unstructured.Unstructured{Object: manifest}).GroupVersionKind())
-	if err != nil || refuses(k.decodeInto(manifest, typed)) {
+	var problems []dryrun.Problem
+	if err == nil {
+		problems, _ = k.decodeInto(manifest, typed)
+	}
+	if err != nil || refuses(problems) {
 		return nil, field.ErrorList{field.Invalid(nil, nil, "the object does not decode")}
 	}
 	return typed, nil

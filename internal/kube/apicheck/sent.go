@@ -22,23 +22,24 @@ type delivery struct {
 }
 
 // decodeInto fills an empty typed object as it arrives in the API server. Client-side apply sends no nulls, which would
-// become zero quantities. In a patch, an integer can overflow without an error.
-func (d delivery) decodeInto(manifest map[string]any, typed runtime.Object) []dryrun.Problem {
+// become zero quantities. In a patch, an integer can overflow without an error. If one does, onCreate has the problems
+// of creating the object.
+func (d delivery) decodeInto(manifest map[string]any, typed runtime.Object) (problems, onCreate []dryrun.Problem) {
 	if !d.serverSide {
 		manifest = kube.NestedMap(withoutNulls(manifest))
 	}
-	problems := apitypes.Decode(manifest, typed)
+	problems = apitypes.Decode(manifest, typed)
 	if !d.patch || !refuses(problems) {
-		return problems
+		return problems, nil
 	}
 	others := slices.DeleteFunc(slices.Clone(problems), func(p dryrun.Problem) bool {
 		value, _ := values.Lookup(manifest, p.At)
 		return p.Type == dryrun.Invalid && isNumber(value)
 	})
 	if !refuses(others) && runtime.DefaultUnstructuredConverter.FromUnstructured(manifest, typed) == nil {
-		return others
+		return others, problems
 	}
-	return problems
+	return problems, nil
 }
 
 func isNumber(value any) bool {
