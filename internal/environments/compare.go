@@ -55,7 +55,7 @@ func (f *Fleet) compare(ctx context.Context, r Renderer, e *Environment, to stri
 	if len(immutable) == 0 && len(judged.Unchecked) > 0 {
 		immutable = result.Immutable
 	}
-	// It is no error, because recreating the object is a way to upgrade.
+	// A changed immutable field is only a warning. The user deletes the object, and the next sync creates it again.
 	for _, text := range immutable {
 		add(ruleBreaking, finding.Warning, "the sync will fail on an immutable field: "+text, "plan to recreate the resource")
 	}

@@ -33,7 +33,7 @@ func (r Result) Findings(problems []Problem, detector *secret.Detector) []findin
 	if len(problems) == 0 {
 		return nil
 	}
-	m := masker{detector, detector.Texts(r.App.Values, r.App.Below)}
+	m := r.masker(detector)
 	var out []finding.Finding
 	count := map[string]int{}
 	for _, group := range byCause(problems) {
@@ -56,7 +56,7 @@ func (r Result) Immutable(detector *secret.Detector) []string {
 	if len(updates) == 0 {
 		return nil
 	}
-	m := masker{detector, detector.Texts(r.App.Values, r.App.Below)}
+	m := r.masker(detector)
 	var out []string
 	for _, p := range updates {
 		id := p.object.written
@@ -152,6 +152,10 @@ func message(group []Problem, m masker) string {
 type masker struct {
 	detector *secret.Detector
 	secrets  secret.Texts
+}
+
+func (r Result) masker(detector *secret.Detector) masker {
+	return masker{detector, detector.Texts(r.App.Values, r.App.Below)}
 }
 
 func (m masker) path(path values.Path) string {
