@@ -5,6 +5,7 @@ package testcluster
 import (
 	"context"
 	"errors"
+	"net/url"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -79,6 +80,9 @@ func start(t testing.TB, env *envtest.Environment) *Cluster {
 	env.ControlPlaneStartTimeout = time.Minute
 	env.ControlPlaneStopTimeout = time.Minute
 	env.ControlPlane.GetAPIServer().ListenAddr = envtest.ListenAddr{Address: "127.0.0.1", Port: strconv.Itoa(FreePort(t))}
+	// envtest would pick ephemeral ports for etcd, which any connection can take before etcd has started.
+	env.ControlPlane.Etcd = &envtest.Etcd{URL: &url.URL{Scheme: "http", Host: "127.0.0.1:" + strconv.Itoa(FreePort(t))}}
+	env.ControlPlane.Etcd.Configure().Set("listen-peer-urls", "http://127.0.0.1:"+strconv.Itoa(FreePort(t)))
 	config, err := env.Start()
 	if err != nil {
 		t.Fatalf("start the API server: %v", err)
