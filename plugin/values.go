@@ -96,7 +96,7 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 	if len(o.assigned) > 0 {
 		return o.override(ctx, subject)
 	}
-	result, err := cancellable(ctx, func() (*origin.Report, error) { return subject.report(ctx, subject.app) })
+	result, err := cancellable(ctx, func() (*origin.Report, error) { return subject.report(ctx) })
 	if err != nil {
 		return err
 	}

@@ -1,13 +1,11 @@
 package plugin
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
@@ -17,7 +15,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
-	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -137,31 +134,4 @@ func (o *valuesOptions) chart(ctx context.Context, s *valuesSubject) (err error)
 		o.warn("the defaults of subcharts are not shown: %v", err)
 	}
 	return nil
-}
-
-// report traces the values of the given app, which is s.app or a pruned copy of it.
-func (s *valuesSubject) report(ctx context.Context, a inventory.App) (*origin.Report, error) {
-	in := origin.Input{App: a, Chart: s.chart, Detector: s.detector, Hidden: s.hidden}
-	if s.chart != nil {
-		in.Folder = cmp.Or(s.source.Path, s.chart.Name())
-		in.Unknown = s.unknown(ctx)
-	}
-	return origin.New(in)
-}
-
-// unknown returns the keys of the custom file that the chart neither has nor reads.
-func (s *valuesSubject) unknown(ctx context.Context) (keys []origin.Key) {
-	if s.app.Custom == nil {
-		return nil
-	}
-	release := trial.App{Chart: s.chart, Rendering: live.Rendering(s.app.Application, s.app.ID, s.app.User(), "", nil)}
-	release.SkipSchema = true
-	for _, f := range release.Confirm(ctx, s.rules.Unknown(s.chart, s.app.ID, s.app.Managed, s.app.Custom)) {
-		at, err := values.ParsePath(f.Path)
-		if err != nil {
-			at = nil // the finding's path was too long and is truncated
-		}
-		keys = append(keys, origin.Key{At: at, File: f.File, Line: f.Line, Reason: f.Next})
-	}
-	return keys
 }

@@ -1,10 +1,12 @@
 package plugin_test
 
 import (
+	"encoding/json"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -65,6 +67,38 @@ func TestEditOfLargeFile(t *testing.T) {
 		}
 		if shown[0] != shown[1] && !strings.Contains(edit, "login") { // there, the overridden values are left out
 			t.Errorf("%s: a small file shows %s\na large one %s", edit, shown[0], shown[1])
+		}
+	}
+}
+
+// An edit names its own unknown key, and no other, however many the file has. A key that a template reads is known.
+func TestEditAmongUnknownKeys(t *testing.T) {
+	const readsBanner = "{apiVersion: v1, kind: ConfigMap, metadata: {name: banner}, data: {text: '{{ .Values.banner }}'}}\n"
+	r := migratedPlatform(t)
+	r.write(t, filepath.Join(r.charts, "charts", "wiki", "templates", "banner.yaml"), readsBanner)
+	for name, size := range map[string]int{"small": 20_000, "large": 200_000} {
+		r.write(t, r.path(wikiCustom), "replicas: 2\n"+numbered("key%d: v\n", size))
+		for edit, want := range map[string][]string{
+			"--set=replicas=5": nil,
+			"--unset=replicas": nil,
+			"--set=banner=hi":  nil,
+			"--set=zone.id=a":  {"zone"},
+		} {
+			t.Run(name+" "+edit, func(t *testing.T) {
+				_, out, errOut := runMain(t, "values", "docs/wiki", "--repo", r.dir, "--charts", r.charts, edit, "-o", "json")
+				var report struct{ Unknown []struct{ Path string } }
+				err := json.Unmarshal([]byte(out), &report)
+				if err != nil {
+					t.Fatalf("%v\n%s", err, errOut)
+				}
+				var got []string
+				for _, key := range report.Unknown {
+					got = append(got, key.Path)
+				}
+				if !slices.Equal(got, want) {
+					t.Errorf("the unknown keys are %q, want %q", got, want)
+				}
+			})
 		}
 	}
 }

@@ -100,12 +100,11 @@ func (o *valuesOptions) override(ctx context.Context, s *valuesSubject) error {
 			paths = append(paths, leaf.Path)
 		}
 	}
-	report, err := cancellable(ctx, func() (*origin.Report, error) { return s.reportAt(ctx, paths) })
+	notes := s.rules.Notes(s.source, s.chart, s.app.ID, s.app.Custom, paths)
+	report, err := cancellable(ctx, func() (*origin.Report, error) { return s.reportEdit(ctx, paths) })
 	if err != nil {
 		return err
 	}
-	notes := s.rules.Notes(s.source, s.chart, s.app.ID, s.app.Custom, paths)
-	s.app.Custom = nil // free the memory before validateEdit parses the old and new text
 	report.Change = &origin.Change{File: file, Lines: s.lines(file, string(s.custom), string(set.Text))}
 	s.validateEdit(ctx, set, report.Change)
 	if !report.Change.Refused {

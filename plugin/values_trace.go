@@ -1,11 +1,14 @@
 package plugin
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -21,9 +24,35 @@ func (s *valuesSubject) releaseCustom() {
 	}
 }
 
-// reportAt reports the values at the given paths. For a large custom file, it traces only the keys that can affect
+// report reports all values of the app.
+func (s *valuesSubject) report(ctx context.Context) (*origin.Report, error) {
+	unknown := s.unread(ctx, s.undefined(s.app.Custom))
+	return s.trace(s.app, unknown)
+}
+
+// reportEdit reports the values at the edited paths, and frees the parsed custom file. Only the keys at those paths
+// can be reported as unknown, so an edit of keys that the chart defines needs no render for this.
+func (s *valuesSubject) reportEdit(ctx context.Context, paths []values.Path) (*origin.Report, error) {
+	edited := *s.app.Custom
+	edited.Values = pruned(edited.Values, paths)
+	undefined := s.undefined(&edited)
+	report, err := s.traceAt(paths, undefined)
+	if err != nil {
+		return nil, err
+	}
+	// A render copies the values twice, so the positions, which take more memory than the values, are freed first.
+	s.app.Custom = &values.Document{Values: s.app.Custom.Values}
+	unread := keysOf(s.unread(ctx, undefined))
+	s.app.Custom = nil
+	report.Unknown = slices.DeleteFunc(report.Unknown, func(key origin.Key) bool {
+		return !slices.ContainsFunc(unread, func(other origin.Key) bool { return slices.Equal(key.At, other.At) })
+	})
+	return report, nil
+}
+
+// traceAt traces the values at the given paths. For a large custom file, it traces only the keys that can affect
 // those paths. It then omits the removable keys, because finding them needs the whole file.
-func (s *valuesSubject) reportAt(ctx context.Context, paths []values.Path) (*origin.Report, error) {
+func (s *valuesSubject) traceAt(paths []values.Path, unknown []finding.Finding) (*origin.Report, error) {
 	a, part := s.app, *s
 	var secrets mask.Secrets
 	if len(s.custom) > maxTraced {
@@ -38,7 +67,7 @@ func (s *valuesSubject) reportAt(ctx context.Context, paths []values.Path) (*ori
 		secrets = mask.Find(s.detector, s.app.User()) // scan all values: a pruned sibling key can mark a secret
 		part.hidden = slices.Concat(s.hidden, s.detector.Texts(s.app.Custom.Values))
 	}
-	report, err := part.report(ctx, a)
+	report, err := part.trace(a, unknown)
 	if err != nil {
 		return nil, err
 	}
@@ -51,6 +80,15 @@ func (s *valuesSubject) reportAt(ctx context.Context, paths []values.Path) (*ori
 		}
 	}
 	return report, nil
+}
+
+// trace traces the values of the given app, which is s.app or a pruned copy of it.
+func (s *valuesSubject) trace(a inventory.App, unknown []finding.Finding) (*origin.Report, error) {
+	in := origin.Input{App: a, Chart: s.chart, Detector: s.detector, Hidden: s.hidden, Unknown: keysOf(unknown)}
+	if s.chart != nil {
+		in.Folder = cmp.Or(s.source.Path, s.chart.Name())
+	}
+	return origin.New(in)
 }
 
 // pruned returns the parts of a tree at or below the given paths. It also keeps the key "global" of each parent map.

@@ -21,11 +21,10 @@ func (o *valuesOptions) removeOverrides(ctx context.Context, s *valuesSubject) e
 		return err
 	}
 	s.app, edit.App.Custom = edit.App, nil
-	report, err := cancellable(ctx, func() (*origin.Report, error) { return s.reportAt(ctx, edit.Paths) })
+	report, err := cancellable(ctx, func() (*origin.Report, error) { return s.reportEdit(ctx, edit.Paths) })
 	if err != nil {
 		return err
 	}
-	s.app.Custom = nil // free the memory before validateEdit parses the old and new text
 	report.Change = &origin.Change{File: file, Lines: s.lines(file, string(s.custom), string(edit.Text))}
 	if s.chart != nil {
 		s.validateEdit(ctx, edit, report.Change)

@@ -33,14 +33,15 @@ func Set(a inventory.App, file string, text []byte, assignments []values.Assignm
 	if err != nil {
 		return nil, err
 	}
-	a.Custom = custom
+	want := custom.Values
+	a.Custom = &values.Document{Values: want} // This frees the nodes of the text before the values are copied.
 	now := a.User()
 	next, err := (&values.Document{Name: file, Values: now}).Set(assignments)
 	if err != nil {
 		return nil, err
 	}
 	out := &Override{App: a, Text: text}
-	want := custom.Values
+	out.App.Custom = nil // The old values must not stay in memory while the new text is parsed.
 	for _, path := range values.Differences(now, next.Values, maxSet) {
 		if i := slices.IndexFunc(path, func(s values.Step) bool { return s.IsIndex }); i >= 0 {
 			path = path[:i]
@@ -52,17 +53,18 @@ func Set(a inventory.App, file string, text []byte, assignments []values.Assignm
 		want = values.Merge(want, nested(path, v))
 		out.Paths = append(out.Paths, path)
 	}
-	if len(out.Paths) == 0 {
-		return out, nil
+	if len(out.Paths) > 0 {
+		a.Custom = &values.Document{Values: want}
+		if !values.Equal(a.User(), next.Values) {
+			return nil, fmt.Errorf("%s: %w: set each unwanted key to null", out.Paths[0], ErrNotAbove)
+		}
+		out.Text, err = values.Revise(file, text, want)
+		if err != nil {
+			return nil, err
+		}
 	}
-	out.App.Custom = &values.Document{Values: want} // also frees the old nodes before Revise parses the text
-	if !values.Equal(out.App.User(), next.Values) {
-		return nil, fmt.Errorf("%s: %w: set each unwanted key to null", out.Paths[0], ErrNotAbove)
-	}
-	if out.Text, err = values.Revise(file, text, want); err != nil {
-		return nil, err
-	}
-	if out.App.Custom, err = valuesinput.Parse(file, out.Text); err != nil {
+	out.App.Custom, err = valuesinput.Parse(file, out.Text)
+	if err != nil {
 		return nil, err
 	}
 	return out, nil

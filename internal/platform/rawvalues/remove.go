@@ -1,10 +1,10 @@
 package rawvalues
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -15,16 +15,15 @@ func Remove(doc *values.Document, text []byte, path values.Path) ([]byte, error)
 	if _, found := values.Lookup(doc.Values, path); !found {
 		return text, nil
 	}
-	want := argocd.Copy(doc.Values)
 	parent := func(path values.Path) map[string]any {
-		value, _ := values.Lookup(want, path[:len(path)-1])
+		value, _ := values.Lookup(doc.Values, path[:len(path)-1])
 		m, _ := value.(map[string]any)
 		return m
 	}
 	for len(path) > 1 && len(parent(path)) == 1 {
 		path = path[:len(path)-1]
 	}
-	delete(parent(path), path[len(path)-1].Key)
+	want := withoutKey(doc.Values, path)
 	line, column := doc.Position(path)
 	edited := withoutEntry(text, line, column)
 	name, ownLines := doc.Name, doc.OwnLines() // last use of doc, so it can be freed before the next parse
@@ -34,6 +33,21 @@ func Remove(doc *values.Document, text []byte, path values.Path) ([]byte, error)
 	}
 	return nil, &values.Error{Name: name, Line: line, Column: column,
 		Message: "cannot remove this key without affecting other content; edit the file by hand"}
+}
+
+// withoutKey returns the tree without the key at path. The result shares all other subtrees, which saves memory.
+func withoutKey(tree map[string]any, path values.Path) map[string]any {
+	tree = maps.Clone(tree)
+	key := path[0].Key
+	if len(path) == 1 {
+		delete(tree, key)
+		return tree
+	}
+	child, isMap := tree[key].(map[string]any)
+	if isMap {
+		tree[key] = withoutKey(child, path[1:])
+	}
+	return tree
 }
 
 // keepsDigits reports whether long numbers kept their digits. Removing an anchor can rebind an alias to another value.

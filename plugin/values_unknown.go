@@ -1,0 +1,41 @@
+package plugin
+
+import (
+	"context"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/live"
+	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// undefined returns a finding for each key of a custom file that the chart does not define. The file may be nil.
+func (s *valuesSubject) undefined(custom *values.Document) []finding.Finding {
+	if s.chart == nil || custom == nil {
+		return nil
+	}
+	return s.rules.Unknown(s.chart, s.app.ID, s.app.Managed, custom)
+}
+
+// unread keeps the findings of those undefined keys that no template reads either. It renders the app to find out.
+func (s *valuesSubject) unread(ctx context.Context, undefined []finding.Finding) []finding.Finding {
+	if len(undefined) == 0 {
+		return nil
+	}
+	release := trial.App{Chart: s.chart, Rendering: live.Rendering(s.app.Application, s.app.ID, s.app.User(), "", nil)}
+	release.SkipSchema = true
+	return release.Confirm(ctx, undefined)
+}
+
+// keysOf converts findings about unknown keys to the keys of a report.
+func keysOf(unknown []finding.Finding) (keys []origin.Key) {
+	for _, f := range unknown {
+		at, err := values.ParsePath(f.Path)
+		if err != nil {
+			at = nil // The finding's path was too long and is truncated.
+		}
+		keys = append(keys, origin.Key{At: at, File: f.File, Line: f.Line, Reason: f.Next})
+	}
+	return keys
+}
