@@ -30,11 +30,12 @@ func TestMemoryArtifacts(t *testing.T) {
 	gitRepo(t, filepath.Join("..", "testdata", "platform"), repo)
 	cmd := exec.CommandContext(t.Context(), program(t), "artifacts", "-f", filepath.Join(dir, "large.yaml"), "-n", "web", "--repo", repo, "--dry-run")
 	cmd.Env = append(os.Environ(), "KUBECONFIG="+os.DevNull, "HOME="+dir)
+	peak := watchMemory(t, cmd)
 	out, err := cmd.CombinedOutput()
 	if want := fmt.Sprintf(": %d to add.", objects); err != nil || !strings.Contains(string(out), want) {
 		t.Fatalf("%v, and %q is not in what is printed:\n%s", err, want, tail(out))
 	}
-	most := residentSet(cmd)
+	most := peak()
 	t.Logf("%d objects of %d MiB together: %d MiB at most", objects, largeStream>>20, most>>20)
 	if most > maxArtifactMemory {
 		t.Errorf("%d MiB at most; wanted are %d", most>>20, maxArtifactMemory>>20)

@@ -8,7 +8,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 )
@@ -33,6 +32,7 @@ func upgradeMany(tb testing.TB, dir string, n int) (took time.Duration, megabyte
 	tb.Helper()
 	cmd := exec.CommandContext(tb.Context(), "kubectl-apl", "chart", "upgrade", "--to", "v1.1.0", "--dry-run", "--apps", "many", "--tenants=")
 	cmd.Dir, cmd.Env = dir, []string{"HOME=" + tb.TempDir(), "PATH=" + os.Getenv("PATH")}
+	peak := watchMemory(tb, cmd)
 	start := time.Now()
 	out, err := cmd.CombinedOutput()
 	took = time.Since(start)
@@ -41,7 +41,7 @@ func upgradeMany(tb testing.TB, dir string, n int) (took time.Duration, megabyte
 			tb.Fatalf("want %q, and no fourth app: %v\n%s", want, err, out)
 		}
 	}
-	return took, cmd.ProcessState.SysUsage().(*syscall.Rusage).Maxrss >> 10
+	return took, peak() >> 20
 }
 
 func TestChartUpgradeOfManyApps(t *testing.T) { upgradeMany(t, appRepos(t, 200), 200) }

@@ -13,10 +13,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
-	"runtime"
 	"strings"
 	"sync"
-	"syscall"
 	"testing"
 
 	"go.yaml.in/yaml/v3"
@@ -56,6 +54,7 @@ func TestMemoryCluster(t *testing.T) {
 	cmd := exec.CommandContext(t.Context(), program(t), "migrate", "--server", server.URL, "--dry-run", "--keep-going", "--accept-introduced", "-o=wide",
 		"--releases", filepath.Join(dir, "releases.json"), "--managed", filepath.Join(dir, "managed"), "--charts", recorded, "--repo", repo)
 	cmd.Env = append(os.Environ(), "KUBECONFIG="+os.DevNull, "HOME="+dir)
+	peak := watchMemory(t, cmd)
 	out, err := cmd.CombinedOutput()
 	if cmd.ProcessState.ExitCode() > 1 {
 		t.Fatalf("migrate: %v\n%s", err, tail(out))
@@ -68,20 +67,11 @@ func TestMemoryCluster(t *testing.T) {
 	if got := server.lists(); got != want || total < manyApps {
 		t.Errorf("%d requests for %d Applications; want %d", got, total, want)
 	}
-	most := residentSet(cmd)
+	most := peak()
 	t.Logf("%d Applications in %d requests: %d MiB at most", total, want, most>>20)
 	if most > maxMemory {
 		t.Errorf("%d MiB at most; wanted are %d", most>>20, maxMemory>>20)
 	}
-}
-
-// residentSet returns the most memory that a process that ended has held, in bytes.
-func residentSet(cmd *exec.Cmd) int64 {
-	most := cmd.ProcessState.SysUsage().(*syscall.Rusage).Maxrss
-	if runtime.GOOS == "darwin" {
-		return most
-	}
-	return most << 10 // KiB elsewhere
 }
 
 func tail(out []byte) []byte { return out[max(0, len(out)-2000):] }

@@ -64,9 +64,14 @@ func TestMain(m *testing.M) {
 		Deps:     []*debug.Module{{Path: "helm.sh/helm/v3", Version: "v3.0.0"}, {Path: "k8s.io/client-go", Version: "v0.1.0"}},
 	}
 	apl := func() {
-		os.Exit(plugin.Main(context.Background(), plugin.Arguments(os.Args),
+		code := plugin.Main(context.Background(), plugin.Arguments(os.Args),
 			plugin.Streams{In: os.Stdin, Out: os.Stdout, ErrOut: os.Stderr},
-			plugin.Env{Lookup: os.LookupEnv, Now: time.Now, Version: "v0.0.0-script", Build: built}))
+			plugin.Env{Lookup: os.LookupEnv, Now: time.Now, Version: "v0.0.0-script", Build: built})
+		err := reportPeakMemory()
+		if err != nil {
+			fmt.Fprintln(os.Stderr, "report the peak memory:", err)
+		}
+		os.Exit(code)
 	}
 	withPlugin := func() {
 		if len(os.Args) > 1 && os.Args[1] == "apl" {

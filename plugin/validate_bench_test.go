@@ -87,10 +87,11 @@ func TestMemoryValidate(t *testing.T) {
 	apps := r.multiply(t, times)
 	cmd := exec.CommandContext(t.Context(), program(t), "validate", "--repo", r.dir, "--charts", r.charts, "--strict-keys", "-o", "json")
 	cmd.Env = append(os.Environ(), "HOME="+t.TempDir())
+	peak := watchMemory(t, cmd)
 	if out, err := cmd.Output(); err != nil {
 		t.Fatalf("%v\n%s", err, tail(out))
 	}
-	most := residentSet(cmd)
+	most := peak()
 	t.Logf("%d apps: %d MiB at most", len(apps), most>>20)
 	if most > maxValidateMemory {
 		t.Errorf("%d MiB at most; wanted are %d", most>>20, maxValidateMemory>>20)

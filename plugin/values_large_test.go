@@ -34,10 +34,13 @@ func TestMemoryValuesEdit(t *testing.T) {
 		for _, edit := range []string{"--set=replicas=5", "--unset=replicas"} {
 			cmd := exec.CommandContext(t.Context(), program(t), "values", "docs/wiki", "--repo", r.dir, "--charts", r.charts, edit, "--write", "--no-commit")
 			cmd.Env = append(os.Environ(), "HOME="+t.TempDir())
+			peak := watchMemory(t, cmd)
 			if out, err := cmd.CombinedOutput(); err != nil {
 				t.Fatalf("%s, %s: %v\n%s", name, edit, err, tail(out))
 			}
-			if most := residentSet(cmd); most > limit {
+			most := peak()
+			t.Logf("%s, %s: %d MiB at most", name, edit, most>>20)
+			if most > limit {
 				t.Errorf("%s, %s: %d MiB, want at most %d", name, edit, most>>20, limit>>20)
 			}
 		}
