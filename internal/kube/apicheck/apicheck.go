@@ -46,10 +46,7 @@ func (s *Server) DryRun(ctx context.Context, request dryrun.Request) (result dry
 		// An interrupted CEL rule looks like a broken one.
 		return dryrun.Result{Unchecked: failed}
 	}
-	if request.ServerSide && len(kube.Nested[[]any](request.Object, "metadata", "managedFields")) > 0 {
-		at := values.Path{}.Key("metadata").Key("managedFields")
-		result.Problems = append(result.Problems, dryrun.Problem{At: at, Message: "server-side apply refuses this field", Next: "remove it"})
-	}
+	result.Problems = append(result.Problems, refusedMetadata(request)...)
 	slices.SortStableFunc(result.Problems, func(a, b dryrun.Problem) int { return a.At.Compare(b.At) })
 	return result
 }

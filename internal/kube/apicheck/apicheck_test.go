@@ -150,6 +150,7 @@ func TestDryRun(t *testing.T) {
 		"NoSize":     {"", "apiVersion: v1, kind: PersistentVolumeClaim, " + named + "spec: {accessModes: [ReadWriteOnce]}", "spec.resources.requests.storage"},
 		"NoSuchPath": {"", "apiVersion: v1, kind: LimitRange, " + named + "spec: {limits: [{type: PersistentVolumeClaim}]}", "spec.limits[0]"},
 		"Preserved":  {"", cache + "spec: {size: 1, extra: {log: {b: x}}}", ""},
+		"Managed":    {"", strings.Replace(configMap, "default", "default, managedFields: [{}]", 1), "metadata.managedFields"},
 		"Version":    {"", strings.Replace(cache, "v1", "v2", 1) + "spec: {size: 1}", "apiVersion"},
 
 		"NoImage":    {job("", "a"), job("", `""`), container0 + ".image"},
@@ -159,6 +160,7 @@ func TestDryRun(t *testing.T) {
 			workload("Deployment", "", "securityContext: {seccompProfile: {}}"), "",
 		},
 		"NullMap":     {cache + "spec: {size: 1, tuning: {mode: a}}", cache + "spec: {size: 1, tuning: null}", ""},
+		"Deleted":     {configMap, strings.Replace(configMap, "default", "default, deletionGracePeriodSeconds: 1", 1), "metadata.deletionGracePeriodSeconds"},
 		"Transition":  {cache + "spec: {size: 1, zone: a}", cache + "spec: {size: 2, zone: b}", "immutable spec.zone"},
 		"JobImage":    {job("", "a"), job("", "b"), "immutable " + container0 + ".image"},
 		"KeptDefault": {job("", "a"), job("parallelism: 2", "a"), ""},
@@ -208,6 +210,7 @@ func TestUnchecked(t *testing.T) {
 	const application = "apiVersion: argoproj.io/v1alpha1, kind: Application, " + named + "spec: {project: a, destination: {}, source: {repoURL: a, helm: {skipCrds: x}}}"
 	const webhook = "apiVersion: admissionregistration.k8s.io/v1, kind: MutatingWebhookConfiguration, metadata: {name: a}, " +
 		"webhooks: [{name: a.example.test, admissionReviewVersions: [v1], sideEffects: None, clientConfig: {service: {name: a, namespace: a}}, timeoutSeconds: 60}]"
+	const binding = "apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: a}, spec: {policyName: a, validationActions: [deny]}"
 	for name, tc := range map[string]struct{ object, kubeVersion, unchecked, want string }{
 		"NoCRD":        {cache + "spec: {size: x}", "", "no CRD", ""},
 		"LabelOfAny":   {strings.Replace(cache, "default", "default, labels: {a: b c}", 1), "", "no CRD", "metadata.labels.a"},
@@ -217,6 +220,7 @@ func TestUnchecked(t *testing.T) {
 		"MaybeServed":  {flowSchema, "", "no rules for the kind", ""},
 		"StillServed":  {flowSchema, "v1.31.4+lke1", "no rules for the kind", ""},
 		"Webhook":      {webhook, "", "no rules for the kind", "webhooks[0].timeoutSeconds"},
+		"Binding":      {binding, "", "no rules for the kind", "spec.validationActions[0]"},
 		"Removed":      {flowSchema, "1.32", "", "apiVersion"},
 		"RemovedCRD":   {"apiVersion: apiextensions.k8s.io/v1beta1, kind: CustomResourceDefinition, metadata: {name: a}", "", "", "apiVersion"},
 		"HugeQuantity": {workload("Deployment", "", `resources: {limits: {cpu: "1e999999999"}, requests: {cpu: "1e-999999999"}}`), "", "", ""},

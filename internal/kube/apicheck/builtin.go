@@ -41,8 +41,8 @@ func builtIn(request dryrun.Request, gvk schema.GroupVersionKind, typed runtime.
 	// The alpha and beta versions of these kinds had other rules.
 	if !found || strings.Contains(gvk.Version, "alpha") || strings.Contains(gvk.Version, "beta") {
 		metadata := slices.DeleteFunc(checkMetadata(request.Object), func(p dryrun.Problem) bool { return p.Type == dryrun.Dropped })
-		webhooks := describeAll(validateWebhooks(typed, sent), request.Object)
-		return dryrun.Result{Unchecked: noValidation, Problems: unique(slices.Concat(problems, metadata, webhooks))}
+		admission := describeAll(append(validateWebhooks(typed, sent), validatePolicy(typed)...), request.Object)
+		return dryrun.Result{Unchecked: noValidation, Problems: unique(slices.Concat(problems, metadata, admission))}
 	}
 	allowPrivileged()
 	kind := builtInKind{strategy: rules, delivery: sent}

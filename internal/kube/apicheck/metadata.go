@@ -1,6 +1,7 @@
 package apicheck
 
 import (
+	"reflect"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/api/validate/content"
@@ -10,6 +11,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // admit sets the metadata that Argo CD and the API server add or replace. It is the same for each object, so that an
@@ -43,6 +45,26 @@ func validateMetadata(object metav1.Object) field.ErrorList {
 		return content.IsPathSegmentName(name)
 	}
 	return apivalidation.ValidateObjectMetaAccessor(object, object.GetNamespace() != "", name, field.NewPath("metadata"))
+}
+
+// refusedMetadata returns the fields of the API server's own metadata that an apply must not set.
+func refusedMetadata(request dryrun.Request) []dryrun.Problem {
+	var keys []string
+	if request.ServerSide {
+		keys = append(keys, "managedFields")
+	}
+	if request.Before != nil {
+		keys = append(keys, "deletionGracePeriodSeconds", "deletionTimestamp")
+	}
+	var problems []dryrun.Problem
+	for _, key := range keys {
+		at := values.Path{}.Key("metadata").Key(key)
+		value, _ := values.Lookup(request.Object, at)
+		if value != nil && !reflect.DeepEqual(value, []any{}) {
+			problems = append(problems, dryrun.Problem{At: at, Message: "only the API server sets this field", Next: "remove it"})
+		}
+	}
+	return problems
 }
 
 // decodeMetadata decodes only the metadata of a manifest.

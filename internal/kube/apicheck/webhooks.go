@@ -112,13 +112,7 @@ func validateClient(client admission.WebhookClientConfig, at *field.Path) field.
 }
 
 func validateServiceReference(service admission.ServiceReference, at *field.Path) field.ErrorList {
-	var errs field.ErrorList
-	if service.Name == "" {
-		errs = append(errs, field.Required(at.Child("name"), ""))
-	}
-	if service.Namespace == "" {
-		errs = append(errs, field.Required(at.Child("namespace"), ""))
-	}
+	errs := append(requiredIf(service.Name == "", at.Child("name")), requiredIf(service.Namespace == "", at.Child("namespace"))...)
 	if service.Port != nil {
 		errs = append(errs, invalid(at.Child("port"), *service.Port, validation.IsValidPortNum(int(*service.Port))...)...)
 	}
