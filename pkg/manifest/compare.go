@@ -45,8 +45,8 @@ type Difference struct {
 
 // Compare returns the differences between two renderings, sorted by object and path. It pairs objects by group, kind,
 // namespace and name, and compares the fields as gitops-engine normalises them. The diff runs in both directions,
-// because the engine only reports fields of the desired object. Byte-identical documents in the same order are not
-// parsed.
+// because the engine only reports fields of the desired object. Only fields in which the manifests differ are reported, so
+// no default that neither has. Byte-identical documents in the same order are not parsed.
 //
 // The noise argument lists random output to ignore, as returned by Noise or Shared. A random field is blanked on both
 // sides, so other items of the same list and other lines of the same string are still compared. Objects with random

@@ -37,43 +37,26 @@ func (c objectPair) compare(noise []Difference, spent *effort) ([]Difference, er
 	if err != nil {
 		return fail(err)
 	}
-	for _, n := range slices.Concat(c.randomName(), noise) {
+	random := slices.Concat(c.randomName(), noise)
+	for _, n := range random {
 		n.blank(before.Object)
 		n.blank(after.Object)
 	}
-	a, b := before.Object, after.Object
-	var paths []values.Path
-	modified := false
-	if spent.allows(c) {
-		forward, err := normalised(after, before)
-		if err != nil {
-			return fail(err)
-		}
-		backward, err := normalised(before, after)
-		if err != nil {
-			return fail(err)
-		}
-		modified = forward.modified || backward.modified || before.GetAPIVersion() != after.GetAPIVersion()
-		if (forward.hadDirective || backward.hadDirective) && values.Equal(forward.live, backward.live) {
-			modified = false
-		}
-		if modified {
-			a, b = forward.live, backward.live
-			paths = values.Differences(a, b, maxPaths)
-		} else {
-			paths = missedByEngine(a, b)
-		}
-	} else {
-		paths = values.Differences(a, b, maxPaths)
+	found, err := differingPaths(before, after, spent.allows(c))
+	if err != nil {
+		return fail(err)
 	}
-	if !modified && len(paths) == 0 {
+	a, b, paths := found.before, found.after, found.paths
+	if len(paths) > 0 {
+		paths = edited(paths, written(c.before.tree, random), written(c.after.tree, random))
+	}
+	if !found.modified && len(paths) == 0 {
 		return nil, nil
 	}
 	var out []Difference
 	for _, path := range paths {
 		d := Difference{Object: c.id, Source: c.before.source, Change: Changed, Path: path, Secret: c.secret(path), Immutable: Immutable(c.id, a, b, path)}
-		x, _ := values.Lookup(a, path)
-		y, _ := values.Lookup(b, path)
+		x, y := shownValue(before.Object, a, path), shownValue(after.Object, b, path)
 		d.lines = changedLines(x, y, d.encoded())
 		if !d.Secret {
 			d.Before, d.After = x, y
@@ -86,6 +69,41 @@ func (c objectPair) compare(noise []Difference, spent *effort) ([]Difference, er
 	}
 	out[0].Breaking = Breaking(c.id, c.before.tree.Object, c.after.tree.Object)
 	return out, nil
+}
+
+// differing holds the paths at which two objects differ, and the forms of the objects that the paths point into.
+type differing struct {
+	before, after map[string]any
+	paths         []values.Path
+	modified      bool // as gitops-engine says
+}
+
+// differingPaths compares two results of the canonical function. It does without the engine, and so without defaults, if
+// a field of the wrong type makes that fail on one of them.
+func differingPaths(before, after *unstructured.Unstructured, useEngine bool) (differing, error) {
+	a, b := before.Object, after.Object
+	if !useEngine {
+		return differing{a, b, values.Differences(a, b, math.MaxInt), false}, nil
+	}
+	forward, errForward := normalised(after, before)
+	backward, errBackward := normalised(before, after)
+	if errForward != nil || errBackward != nil {
+		if !engineReads(before) && !engineReads(after) {
+			return differing{}, errNotComparable
+		}
+		return differingPaths(before, after, false)
+	}
+	modified := forward.modified || backward.modified || before.GetAPIVersion() != after.GetAPIVersion()
+	onlyDirective := (forward.hadDirective || backward.hadDirective) && values.Equal(forward.live, backward.live)
+	if !modified || onlyDirective {
+		return differing{a, b, missedByEngine(a, b), false}, nil
+	}
+	return differing{forward.live, backward.live, values.Differences(forward.live, backward.live, math.MaxInt), true}, nil
+}
+
+func engineReads(object *unstructured.Unstructured) bool {
+	_, err := normalised(object, object)
+	return err == nil
 }
 
 // secret reports whether path is in a Secret, or in the data of a Secret template embedded in another object, such as a
@@ -107,17 +125,6 @@ func (c objectPair) secret(path values.Path) bool {
 }
 
 func isSecret(id ID) bool { return id.Group == "" && id.Kind == "Secret" }
-
-// missedByEngine returns the differing paths that gitops-engine misses. The engine pairs some list items by a key that
-// need not be unique, and reads long numbers as float64. A field that only one side has is skipped, because it is a
-// default or a null.
-func missedByEngine(before, after map[string]any) []values.Path {
-	return slices.DeleteFunc(values.Differences(before, after, math.MaxInt), func(path values.Path) bool {
-		x, _ := values.Lookup(before, path)
-		y, _ := values.Lookup(after, path)
-		return x == nil || y == nil
-	})
-}
 
 // randomName returns the fields of the object's name, if that is random.
 func (c objectPair) randomName() []Difference {

@@ -29,6 +29,9 @@ func immutableField(id ID, before, after map[string]any, path values.Path) bool 
 	case "Deployment.apps", "DaemonSet.apps", "ReplicaSet.apps":
 		return within("spec.selector")
 	case "StatefulSet.apps":
+		if len(path) == 4 && (path[3].Key == "apiVersion" || path[3].Key == "kind") { // The API server ignores those of a claim template.
+			return false
+		}
 		return within("spec") && !within("spec.replicas", "spec.ordinals", "spec.template", "spec.updateStrategy", "spec.revisionHistoryLimit",
 			"spec.persistentVolumeClaimRetentionPolicy", "spec.minReadySeconds")
 	case "Job.batch":

@@ -105,6 +105,12 @@ func (l Left) Applied(rendered, live map[string]any) (before, after map[string]a
 	if now.UnmarshalJSON(result.NormalizedLive) != nil || then.UnmarshalJSON(result.PredictedLive) != nil {
 		return nil, nil, errNotComparable
 	}
+	dropRetainKeys(now.Object)
+	dropRetainKeys(then.Object)
+	then, err = normaliseAroundMisfits(then)
+	if err != nil {
+		return nil, nil, err
+	}
 	return Plain(now.Object), Plain(then.Object), nil
 }
 
