@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
@@ -70,6 +71,7 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 	result, err := o.runPreview(ctx, repo, preview.Request{
 		Apps: names, Outside: outside, Helm: o.helm, Schemas: schemas, Detector: secret.New(),
 		KubeVersion: cmp.Or(b.target.KubeVersion, workflow.BuiltInKubernetes), APIVersions: b.target.APIVersions,
+		Server: &apicheck.Server{}, ClusterVersion: b.target.KubeVersion,
 		Ignored: o.ignoredInBase(repo), ArgoNamespace: o.connection.namedNamespace(),
 		Progress: func(done, total int) { o.streams.Progress("comparing", done, total) },
 	})

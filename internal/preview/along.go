@@ -3,6 +3,7 @@ package preview
 import (
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/refusal"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -44,7 +45,7 @@ func (c *comparison) replacedAlong(changed []Object) (replaced []Object) {
 		if o.Hook || !isReplaced(o.ID, o.Tree, app) {
 			continue
 		}
-		_, risks := c.lossInPlace(o.ID, o, o, nil)
+		_, risks := c.lossInPlace(o.ID, o, o, refusal.Answer{})
 		if !startsSync(changed) {
 			if risks == nil {
 				risks = []Risk{{Kind: Prune}}
@@ -65,7 +66,7 @@ func (c *comparison) hooksAlong(changed []Object) (withData []Object) {
 		if !runsInSync(o.Tree) {
 			continue
 		}
-		if _, risks := c.lossInPlace(o.ID, o, o, nil); risks != nil {
+		if _, risks := c.lossInPlace(o.ID, o, o, refusal.Answer{}); risks != nil {
 			withData = append(withData, Object{ID: o.ID, Change: manifest.Changed, Hook: true, Risks: risks})
 		} else {
 			c.Hooks = append(c.Hooks, c.maskedID(o.ID))

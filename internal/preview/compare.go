@@ -37,6 +37,7 @@ type comparison struct {
 	before, after rendered
 	// differences holds the differences of the objects, unmasked.
 	differences []manifest.Difference
+	edits       []edit
 	warnings    []string
 }
 

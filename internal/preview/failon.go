@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
 // FailOn holds the values of --fail-on: the kinds of risk and the results that block a change.
@@ -15,7 +16,7 @@ type FailOn []string
 // FailOnValues returns what --fail-on takes.
 func FailOnValues() []string {
 	return []string{
-		string(DataLoss), string(Immutable), string(BreakingCRD), string(Prune), string(Restart), string(Image),
+		string(DataLoss), string(Refused), string(Immutable), string(BreakingCRD), string(Prune), string(Restart), string(Image),
 		string(Failed), string(NotCompared), string(finding.FailOnNever),
 	}
 }
@@ -54,6 +55,13 @@ func (f FailOn) Found(r *Report) []string {
 		risks := slices.Clone(app.Risks)
 		for _, o := range app.Objects {
 			risks = append(risks, o.Risks...)
+			if o.mayRestart {
+				present[string(Restart)] = true
+			}
+			// What an invalid update would do is unknown, so it must not pass a gate on updates that fail.
+			if o.Change == manifest.Changed && slices.ContainsFunc(o.Risks, func(r Risk) bool { return r.Kind == Refused }) {
+				present[string(Immutable)] = true
+			}
 		}
 		for _, risk := range risks {
 			present[string(risk.Kind)] = true
@@ -62,6 +70,13 @@ func (f FailOn) Found(r *Report) []string {
 	// A pruned object that holds data has only the worse kind of risk, and must not pass a gate on pruning.
 	if present[string(DataLoss)] {
 		present[string(Prune)] = true
+	}
+	// An invalid object stops the sync as a failed render does.
+	if present[string(Refused)] {
+		present[string(Failed)] = true
+	}
+	if present[string(Immutable)] {
+		present[string(Refused)] = true
 	}
 	return slices.DeleteFunc(slices.Clone(f), func(value string) bool { return !present[value] })
 }

@@ -4,15 +4,15 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"slices"
 	"strconv"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/refusal"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // The sync options with which Argo CD deletes an object in order to change it.
@@ -97,7 +97,7 @@ func ordinals(tree object) (from, to int) {
 }
 
 // lossInPlace reports whether a sync deletes an object that both sides have, and returns the risks for its data.
-func (c *comparison) lossInPlace(id manifest.ID, before, after manifest.Object, differences []manifest.Difference) (recreated bool, risks []Risk) {
+func (c *comparison) lossInPlace(id manifest.ID, before, after manifest.Object, answer refusal.Answer) (recreated bool, risks []Risk) {
 	condition := c.pair.awaitedSync()
 	app := c.after.app
 	cause := ""
@@ -116,13 +116,11 @@ func (c *comparison) lossInPlace(id manifest.ID, before, after manifest.Object, 
 		}
 	case isReplaced(id, after.Tree, app):
 		cause = "it has " + force + " and " + replace
-	case hasOption(after.Tree, force) && slices.ContainsFunc(differences, func(d manifest.Difference) bool {
-		return manifest.Immutable(id, withoutMetadata(before.Tree), withoutMetadata(after.Tree), d.Path)
-	}):
+	case !hasOption(after.Tree, force), isServerSide(after.Tree, app): // Server-side apply cannot be forced.
+	case len(answer.Immutable) > 0:
 		cause = "it has " + force + ", and an immutable field changes"
-		if hasOption(after.Tree, "ServerSideApply=true") || app.HasSyncOption("ServerSideApply=true") { // That cannot be forced.
-			cause = ""
-		}
+	case len(answer.Invalid) > 0:
+		cause = "it has " + force + ", and its update is refused"
 	}
 	if !app.Automated() {
 		condition = nextSync
@@ -133,6 +131,9 @@ func (c *comparison) lossInPlace(id manifest.ID, before, after manifest.Object, 
 	} else if hasClaims(id, before.Tree) && retention(after.Tree, "whenScaled") == "Delete" {
 		wasFrom, wasTo := ordinals(before.Tree)
 		if from, to := ordinals(after.Tree); wasFrom < wasTo && (from > wasFrom || to < wasTo) {
+			if answer.Refused() && cause == "" {
+				condition = phrase.Join(", ", condition, "once the API server takes it")
+			}
 			risks = append(risks, Risk{Kind: DataLoss, Detail: "the claims of the pods that go (whenScaled: Delete)", Condition: condition})
 		}
 	}
@@ -147,8 +148,10 @@ func isReplaced(id manifest.ID, tree object, app *argocd.Application) bool {
 	return hasOption(tree, force) && (hasOption(tree, replace) || app.HasSyncOption(replace)) && id.Kind != kindCRD && id.Kind != "Namespace"
 }
 
-// withoutMetadata returns an object without its sync options, so that only the API server's rules apply to it.
-func withoutMetadata(tree object) object { return values.Merge(tree, object{"metadata": nil}) }
+// isServerSide reports whether an app sends an object by server-side apply.
+func isServerSide(tree object, app *argocd.Application) bool {
+	return !app.HasSyncOption(replace) && syncrules.ServerSide(tree, app.HasSyncOption(syncrules.ServerSideOption))
+}
 
 // noteTakeovers adds a condition to the loss of each object that passes to another app. If that app syncs first, the
 // object is its own, and the old app leaves it alone.

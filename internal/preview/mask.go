@@ -141,6 +141,8 @@ func hideInEntry(a *App, secrets mask.Contents) {
 	hideInRisks := func(risks []Risk) {
 		for i, r := range risks {
 			risks[i].Detail = secrets.HideTokens(r.Detail)
+			risks[i].Reason = secrets.HideTokens(r.Reason)
+			risks[i].Next = secrets.HideTokens(r.Next)
 			risks[i].Condition = secrets.HideTokens(r.Condition)
 		}
 	}

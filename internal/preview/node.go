@@ -186,13 +186,16 @@ func (in *input) applied(ctx context.Context) ([]manifest.Text, error) {
 }
 
 func (in *input) renderBeside(ctx context.Context, known []manifest.Text) ([]manifest.Text, error) {
-	var valid []chart.Document
-	for _, text := range known {
-		valid = append(valid, chart.Document{Source: text.Source, Text: text.Content})
-	}
-	documents, err := in.Render(ctx, valid...)
+	documents, err := in.Render(ctx, asDocuments(known)...)
 	texts, _ := proof.Applied(documents, in.namespace)
 	return texts, err
+}
+
+func asDocuments(texts []manifest.Text) (documents []chart.Document) {
+	for _, text := range texts {
+		documents = append(documents, chart.Document{Source: text.Source, Text: text.Content})
+	}
+	return documents
 }
 
 // objects returns the documents of the sources that render, and the error of another one. A failure comes first.

@@ -9,16 +9,33 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/refusal"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-const kindCRD = "CustomResourceDefinition"
+const (
+	kindCRD = "CustomResourceDefinition"
+	// oldCRDVersion is no longer served, which a dry run must get to say.
+	oldCRDVersion = "apiextensions.k8s.io/v1beta1"
+)
 
-// objects converts the differences of two renders to the objects that Argo CD would change.
-func (c *comparison) objects(ctx context.Context) (out []Object) {
+// edit is an object that the change adds, removes or gives another manifest.
+type edit struct {
+	// id has the namespace that the object gets in the cluster.
+	id     manifest.ID
+	change manifest.Change
+	// The trees are nil on a side that lacks the object, and for a CRD that was not parsed.
+	before, after manifest.Object
+	// differences is empty if Argo CD's diff finds the two equal. The API server may still refuse the new one.
+	differences []manifest.Difference
+	answer      refusal.Answer
+}
+
+// findEdits converts the differences of two renders to the objects that a sync would touch.
+func (c *comparison) findEdits() (edits []edit) {
 	byID := map[manifest.ID][]manifest.Difference{}
 	// Parsing is slow, so unchanged documents and CRDs are skipped where that cannot matter.
 	all := c.before.sources() > 1 || c.after.sources() > 1 || !values.Equal(c.before.destination(), c.after.destination())
@@ -39,22 +56,41 @@ func (c *comparison) objects(ctx context.Context) (out []Object) {
 	for _, id := range slices.SortedFunc(maps.Keys(byID), compareIDs) {
 		a, b, differences := lookup(before, id), lookup(after, id), byID[id]
 		from, to := c.before.place(id), c.after.place(id)
+		removed := edit{id: from, change: manifest.Removed, before: a}
+		added := edit{id: to, change: manifest.Added, after: b}
+		changed := edit{id: to, change: manifest.Changed, before: a, after: b, differences: differences}
 		switch both := a.Tree != nil && b.Tree != nil; {
 		case both && (from != to || movesCluster):
-			out = append(out, c.removed(ctx, from, a), c.added(to, b))
+			edits = append(edits, removed, added)
+		case both && values.Equal(a.Tree, b.Tree), !both && len(differences) == 0:
 		case both && slices.ContainsFunc(differences, func(d manifest.Difference) bool { return d.Change != manifest.Changed }):
 			// The object is rendered twice on one side, and the last copy wins.
-			differences, _ = manifest.Compare(asText(a), asText(b))
-			if len(differences) > 0 {
-				out = append(out, c.changed(to, a, b, differences))
-			}
-		case len(differences) == 0, both && values.Equal(a.Tree, b.Tree):
+			changed.differences, _ = manifest.Compare(asText(a), asText(b))
+			edits = append(edits, changed)
+		case both, differences[0].Change == manifest.Changed:
+			edits = append(edits, changed)
 		case differences[0].Change == manifest.Removed:
-			out = append(out, c.removed(ctx, from, a))
-		case differences[0].Change == manifest.Added:
-			out = append(out, c.added(to, b))
+			edits = append(edits, removed)
 		default:
-			out = append(out, c.changed(to, a, b, differences))
+			edits = append(edits, added)
+		}
+	}
+	return edits
+}
+
+// objects describes the objects that Argo CD would change.
+func (c *comparison) objects(ctx context.Context) (out []Object) {
+	for _, e := range c.edits {
+		switch {
+		case e.change == manifest.Removed:
+			out = append(out, c.removed(ctx, e.id, e.before))
+		case e.change == manifest.Added:
+			out = append(out, c.added(e))
+		case len(e.differences) > 0 || len(e.answer.Invalid) > 0:
+			out = append(out, c.changed(e))
+		}
+		if e.change != manifest.Removed {
+			c.noteAnswer(e.id.Kind+" "+c.maskedID(e.id).Name, e.answer, e.before.Tree, e.after.Tree)
 		}
 	}
 	out = append(out, c.along(out)...)
@@ -95,7 +131,7 @@ func (r rendered) sources() int {
 	return len(r.inputs)
 }
 
-// index parses the documents of one side. Unless all is set, it skips CRDs and the documents that the other side has.
+// index parses the documents of one side. Unless all is set, it skips current CRDs and the documents that the other side has.
 func index(texts, others []manifest.Text, all bool) map[manifest.ID]manifest.Object {
 	shared := map[manifest.Text]bool{}
 	for _, t := range others {
@@ -103,7 +139,7 @@ func index(texts, others []manifest.Text, all bool) map[manifest.ID]manifest.Obj
 	}
 	out := map[manifest.ID]manifest.Object{}
 	for _, t := range texts {
-		if all || !shared[t] && !onlyCRDs(t.Content) {
+		if all || !shared[t] && (!onlyCRDs(t.Content) || strings.Contains(t.Content, oldCRDVersion)) {
 			objects, _ := manifest.Objects([]manifest.Text{t}) // an invalid document is the same on both sides
 			for _, o := range objects {
 				out[o.ID] = o
@@ -140,22 +176,27 @@ func (r rendered) place(id manifest.ID) manifest.ID {
 	return id
 }
 
-func (c *comparison) added(id manifest.ID, o manifest.Object) Object {
-	return Object{ID: id, Change: manifest.Added, Hook: o.Hook}
+func (c *comparison) added(e edit) Object {
+	return Object{ID: e.id, Change: manifest.Added, Hook: e.after.Hook, Risks: c.refusalRisks(e.answer, e.after.Tree)}
 }
 
-func (c *comparison) changed(id manifest.ID, before, after manifest.Object, differences []manifest.Difference) Object {
-	out := Object{ID: id, Change: manifest.Changed, Hook: after.Hook}
-	out.Recreated, out.Risks = c.lossInPlace(id, before, after, differences)
-	differences = slices.DeleteFunc(slices.Clone(differences), func(d manifest.Difference) bool { return proof.VersionLabel(d.Path) })
+func (c *comparison) changed(e edit) Object {
+	before, after := e.before.Tree, e.after.Tree
+	out := Object{ID: e.id, Change: manifest.Changed, Hook: e.after.Hook}
+	out.Recreated, out.Risks = c.lossInPlace(e.id, e.before, e.after, e.answer)
+	if out.Recreated {
+		e.answer.Immutable = nil
+	}
+	out.Risks = append(out.Risks, c.refusalRisks(e.answer, before, after)...)
+	differences := slices.DeleteFunc(slices.Clone(e.differences), func(d manifest.Difference) bool { return proof.VersionLabel(d.Path) })
 	if len(differences) == 0 {
 		return out
 	}
-	found := c.values.For(before.Tree, after.Tree)
+	found := c.values.For(before, after)
 	for _, d := range differences {
-		out.Fields = append(out.Fields, c.objectField(id, d, found))
+		out.Fields = append(out.Fields, c.objectField(e.id, d, found))
 	}
-	out.Risks = append(out.Risks, c.risks(out, before.Tree, after.Tree, differences)...)
+	out.addRisks(e)
 	c.maskRisks(out, found)
 	return out
 }

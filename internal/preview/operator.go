@@ -155,7 +155,7 @@ func (p *platform) qualifyRisks(entry *App) {
 	}
 	for _, o := range entry.Objects {
 		for i, risk := range o.Risks {
-			if risk.Kind == DataLoss || risk.Kind == Immutable {
+			if risk.Kind == DataLoss || risk.Kind == Refused || risk.Kind == Immutable {
 				o.Risks[i].Condition = phrase.Join(", ", risk.Condition, "unless apl-operator's migration prevents it")
 			}
 		}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/refusal"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -28,6 +29,8 @@ type pair struct {
 	// replaced marks a pair, and all that it owns, for which another pair stands.
 	replaced bool
 	interest interest
+	// answer is what the API server has against the new manifest of the Application or set.
+	answer refusal.Answer
 
 	held heldBack
 }
@@ -63,6 +66,9 @@ func (p *pair) sameInput() bool {
 	}
 	return a.app != nil && b.app != nil && a.broken == nil && values.Equal(settings(a), settings(b))
 }
+
+// isCompared reports whether the pair is rendered on both sides.
+func (p *pair) isCompared() bool { return p.interest != none && (!p.sameInput() || p.answer.Refused()) }
 
 // movesCluster reports whether the app gets another destination cluster. The move is unsure if one side names the
 // cluster and the other gives its URL, because git does not tell whether those are the same.

@@ -18,6 +18,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/operator"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
@@ -50,17 +51,21 @@ type Request struct {
 	ArgoNamespace string
 	// Core is the clone of --helmfile, or nil.
 	Core operator.Core
+	// Server judges the added and changed objects. ClusterVersion is KubeVersion if the user gave that, or else "".
+	Server         dryrun.Server
+	ClusterVersion string
 }
 
 // run is the state of one preview.
 type run struct {
 	Request
-	repo       *source.Repo
-	loader     *render.Loader
-	base, work *side
-	changes    *changes
-	platform   platform
-	secrets    mask.Contents
+	repo        *source.Repo
+	loader      *render.Loader
+	base, work  *side
+	changes     *changes
+	platform    platform
+	secrets     mask.Contents
+	definitions *definitions
 	// parsed and generated hold the declarations of files, and those of sets and charts. Both sides share them, so a
 	// declaration that has not changed is parsed once, and is the same pointer.
 	parsed, generated sync.Map
@@ -121,10 +126,11 @@ func newRun(repo *source.Repo, request Request) *run {
 // compareAll adds the selected apps to the report. It renders them all before it describes one, because any of them can
 // make a value a secret.
 func (r *run) compareAll(ctx context.Context, pairs []*pair, report *Report) error {
+	r.askAboutDeclarations(ctx, pairs)
 	var comparisons []*comparison
 	var unchanged []*pair
 	for _, p := range pairs {
-		if p.interest != none && !p.sameInput() {
+		if p.isCompared() {
 			comparisons = append(comparisons, r.newComparison(p))
 			continue
 		}
@@ -149,6 +155,8 @@ func (r *run) compareAll(ctx context.Context, pairs []*pair, report *Report) err
 			r.Progress(done, len(comparisons))
 		}
 	})
+	r.definitions = &definitions{run: r, pairs: pairs}
+	inParallel(ctx, comparisons, func(c *comparison) { c.dryRun(ctx) })
 	r.secrets = r.findSecrets(ctx, comparisons, unchanged)
 	inParallel(ctx, comparisons, func(c *comparison) { c.describe(ctx) })
 	if err := ctx.Err(); err != nil { // An interrupted render is no failure of the app.

@@ -78,7 +78,8 @@ type App struct {
 	Untouched bool   `json:"untouched,omitempty"`
 	// Kept explains why a removed Application stays in the cluster.
 	Kept string `json:"kept,omitempty"`
-	// Risks holds the risks for objects that are unknown. Those of a known object are in Objects.
+	// Risks holds the risks for objects that are unknown, and the refusal of the Application or set itself. Those of a
+	// known object are in Objects.
 	Risks []Risk `json:"risks,omitempty"`
 	// Settings lists the changed fields of the Application itself, apart from its values.
 	Settings []Field  `json:"settings,omitempty"`
@@ -88,6 +89,8 @@ type App struct {
 	Hooks    []manifest.ID     `json:"hooks,omitempty"`
 	Random   int               `json:"random,omitempty"` // fields that differ in each render, and were left out
 	Findings []finding.Finding `json:"findings,omitempty"`
+	// Unchecked counts the added and changed objects of which it is unknown whether the API server takes them.
+	Unchecked int `json:"unchecked,omitempty"`
 }
 
 // IsFile reports whether the entry is a file or folder that belongs to no known app.
@@ -107,6 +110,9 @@ type Object struct {
 	// Fields omits the labels that hold the chart's version. It is empty if only those changed.
 	Fields []Field `json:"fields,omitempty"`
 	Risks  []Risk  `json:"risks,omitempty"`
+
+	// mayRestart is true for a workload that the API server refuses, and that can restart once it is corrected.
+	mayRestart bool
 }
 
 // Field is a changed field of an object, or a changed value.
@@ -126,6 +132,9 @@ type Field struct {
 type Risk struct {
 	Kind   RiskKind `json:"kind"`
 	Detail string   `json:"detail,omitempty"`
+	// Reason is why the API server refuses the fields in Detail, and Next is advice.
+	Reason string `json:"reason,omitempty"`
+	Next   string `json:"next,omitempty"`
 	// Condition is set if the effect depends on something that git does not tell, such as a sync by hand.
 	Condition string `json:"condition,omitempty"`
 }
@@ -136,6 +145,7 @@ type RiskKind string
 // The kinds of risk, worst first.
 const (
 	DataLoss    RiskKind = "data-loss"
+	Refused     RiskKind = "refused"
 	Immutable   RiskKind = "immutable"
 	BreakingCRD RiskKind = "breaking-crd"
 	Prune       RiskKind = "prune"

@@ -82,6 +82,8 @@ func (c *comparison) describe(ctx context.Context) {
 	}
 	c.setResult()
 	c.explain(ctx)
+	c.describeDeclaration()
+	c.awaitCorrection()
 }
 
 func (c *comparison) warn(message string) {

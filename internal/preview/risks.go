@@ -3,7 +3,6 @@ package preview
 import (
 	"maps"
 	"slices"
-	"strings"
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
@@ -15,32 +14,30 @@ import (
 //nolint:gochecknoglobals // a table, built on first use
 var scopes = sync.OnceValue(func() *artifact.Scopes { return artifact.NewScopes(nil) })
 
-// risks returns the risks of a changed object. Its fields and the differences are in the same order.
-func (c *comparison) risks(o Object, before, after object, differences []manifest.Difference) (out []Risk) {
-	var immutable []string
-	restarts := false
-	for _, d := range differences {
-		if d.Immutable && !o.Recreated {
-			immutable = append(immutable, c.Detector.MaskPath(d.Path[:min(2, len(d.Path))]).String())
-		}
+// addRisks adds the risks that follow from the fields of a changed object.
+func (o *Object) addRisks(e edit) {
+	before, after := e.before.Tree, e.after.Tree
+	restarts := o.Recreated
+	for _, d := range e.differences {
 		if d.Breaking != "" {
-			out = append(out, Risk{Kind: BreakingCRD, Detail: d.Breaking})
+			o.Risks = append(o.Risks, Risk{Kind: BreakingCRD, Detail: d.Breaking})
 		}
 		restarts = restarts || len(d.Path) > 1 && d.Path[0].Key == "spec" && d.Path[1].Key == "template"
 	}
-	if len(immutable) > 0 {
-		out = append(out, Risk{Kind: Immutable, Detail: strings.Join(slices.Compact(immutable), ", ")})
-	} else if (restarts || o.Recreated) && !o.Hook && rolls(o.ID, after) {
-		out = append(out, Risk{Kind: Restart})
+	switch {
+	case o.Hook, !rolls(o.ID, after):
+	case e.answer.Refused():
+		o.mayRestart = restarts || len(e.answer.Invalid) > 0
+	case restarts:
+		o.Risks = append(o.Risks, Risk{Kind: Restart})
 	}
 	was, is := images(before, "", map[string]string{}), images(after, "", map[string]string{})
 	for _, container := range slices.Sorted(maps.Keys(is)) {
 		risk := Risk{Kind: Image, Detail: phrase.Join(" → ", was[container], is[container])}
-		if was[container] != is[container] && !slices.Contains(out, risk) {
-			out = append(out, risk)
+		if was[container] != is[container] && !slices.Contains(o.Risks, risk) {
+			o.Risks = append(o.Risks, risk)
 		}
 	}
-	return out
 }
 
 // rolls reports whether an object replaces its pods when its pod template changes.

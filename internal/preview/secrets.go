@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/refusal"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -46,6 +47,7 @@ func (r *run) findSecrets(ctx context.Context, comparisons []*comparison, others
 
 // addShown adds all that the entry of the app can show.
 func (c *comparison) addShown(shown *marker.Shown) {
+	addProblems(shown, c.pair.answer)
 	if c.pair.interest != selected && c.before.failed == nil && c.after.failed == nil {
 		return
 	}
@@ -75,6 +77,9 @@ func (c *comparison) addShown(shown *marker.Shown) {
 			shown.AddChange(d.Before, d.After)
 		}
 	}
+	for _, e := range c.edits {
+		addProblems(shown, e.answer)
+	}
 	if c.before.node != nil && c.after.node != nil && !values.Equal(c.before.destination(), c.after.destination()) {
 		for id := range index(c.after.texts, nil, true) { // The report names each object that moves.
 			shown.AddName(id.String())
@@ -85,6 +90,12 @@ func (c *comparison) addShown(shown *marker.Shown) {
 		if err != nil {
 			shown.AddName(err.Error())
 		}
+	}
+}
+
+func addProblems(shown *marker.Shown, answer refusal.Answer) {
+	for _, p := range slices.Concat(answer.Invalid, answer.Immutable, answer.Dropped, answer.Inherited) {
+		shown.AddName(p.At.String())
 	}
 }
 

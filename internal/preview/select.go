@@ -68,7 +68,7 @@ func entries(comparisons []*comparison) (apps []App) {
 	}
 	for _, c := range comparisons {
 		p := c.pair
-		isKnown := c.Result != Failed && c.Reason == ""
+		isKnown := c.Result != Failed && c.Reason == "" && c.Risks == nil
 		shownByOthers := p.isSet() && (p.owner != nil || hasApps[p] && c.Result != Changed)
 		staysWithoutOwner := p.after == nil && p.fate.isFinal() && p.owner != nil && p.owner.after == nil
 		isOrphan := p.isAtOrBelow(func(above *pair) bool { return above.orphan })

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -70,6 +71,8 @@ func (c *Manifests) app(ctx context.Context, repo inventory.App, application *ar
 		return out, ctx.Err()
 	}
 	o := &objectComparer{Manifests: c, application: application, random: random, texts: c.Detector.Texts(rendering.Values)}
+	o.serverSideApply = source.HasSyncOption(syncrules.ServerSideOption)
+	o.definitions = &definitions{rendered: rendered, cluster: c.Cluster}
 	for _, i := range slices.Concat(c.Ignored, source.Ignored()) {
 		rule, err := manifest.NewIgnore(i.Group, i.Kind, i.Namespace, i.Name, i.Pointers, i.Expressions, i.Managers...)
 		if err != nil {
@@ -115,7 +118,10 @@ func (o *objectComparer) app(ctx context.Context, out *App, r *appReader, render
 	for _, outcome := range outcomes {
 		if outcome.differs != nil {
 			out.Objects = append(out.Objects, *outcome.differs)
-			o.reportImmutable(r, outcome.differs)
+			o.reportAnswer(r, outcome.differs)
+			if outcome.differs.answer.Unchecked {
+				out.Unchecked++
+			}
 		}
 	}
 	left, err := o.onlyLive(ctx, have)
@@ -146,20 +152,6 @@ func (o *objectComparer) app(ctx context.Context, out *App, r *appReader, render
 		out.Result = Same
 	}
 	return nil
-}
-
-// reportImmutable warns about a breaking CustomResourceDefinition change, or else about changed immutable fields.
-func (o *objectComparer) reportImmutable(r *appReader, object *Object) {
-	if breaks := manifest.Breaking(object.ID, object.live, object.repo); object.Change == Changed && breaks != "" {
-		r.add(finding.Finding{Rule: RuleDefinition, Severity: finding.Warning, Message: o.texts.Hide(object.ID.String()) + ": " + breaks,
-			Next: "migrate stored resources to a remaining version before the sync"})
-		return
-	}
-	for _, field := range object.immutable() {
-		r.add(finding.Finding{Rule: RuleImmutable, Severity: finding.Warning, Path: field,
-			Message: o.texts.Hide(object.ID.String()) + ": immutable field changed, so the sync would fail",
-			Next:    "revert the change, or delete the resource before the sync (--cascade=orphan keeps pods)"})
-	}
 }
 
 // reportUnknown adds one finding for each kind that has objects that could not be compared.

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/refusal"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -20,6 +21,7 @@ type Object struct {
 	Differences []Difference `json:"differences,omitempty"`
 
 	live, repo map[string]any // masked copies; nil if the cluster or the repo lacks the object
+	answer     refusal.Answer
 }
 
 // object compares two versions of an object, and returns nil if they are equal. A nil version means that the object is
@@ -65,20 +67,6 @@ func (o *Object) Relabelled() bool {
 	return o.Change == Changed && !slices.ContainsFunc(o.Differences, func(d Difference) bool {
 		return !proof.VersionLabel(d.At)
 	})
-}
-
-// immutable returns the immutable fields that differ.
-func (o *Object) immutable() []string {
-	if o == nil {
-		return nil
-	}
-	var fields []string
-	for _, d := range o.Differences {
-		if manifest.Immutable(o.ID, o.live, o.repo, d.At) {
-			fields = append(fields, d.At[:min(2, len(d.At))].String())
-		}
-	}
-	return slices.Compact(fields)
 }
 
 // source compares the chart and the rendering options of two Applications. It ignores all their other fields.

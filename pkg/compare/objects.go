@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -43,6 +44,10 @@ type objectComparer struct {
 	texts secret.Texts
 	// masker also knows what reaches a Secret. Finding that takes renders, so it waits for the first object that differs.
 	masker func() *mask.Masker
+	// serverSideApply is the Application's sync option.
+	serverSideApply bool
+	definitions     *definitions
+	server          apicheck.Server
 }
 
 // outcome is the result of comparing one object. If both sides are equal, only id is set.
@@ -119,7 +124,9 @@ func (o *objectComparer) compareObject(ctx context.Context, r manifest.Object) (
 	found, err := o.Cluster.Live(ctx, r.Tree)
 	switch {
 	case errors.Is(err, cluster.ErrNotFound):
-		return o.object(r.ID, nil, manifest.Plain(r.Tree), o.masker), nil
+		added := o.object(r.ID, nil, manifest.Plain(r.Tree), o.masker)
+		added.answer = o.ask(ctx, r, nil, nil, nil)
+		return added, nil
 	case err != nil:
 		return nil, err
 	}
@@ -127,17 +134,21 @@ func (o *objectComparer) compareObject(ctx context.Context, r manifest.Object) (
 	predicted := func() (*Object, error) {
 		before, after, err := left.Applied(desired, found)
 		if err != nil {
-			return nil, err
+			return nil, o.explain(ctx, r, err)
 		}
-		return o.object(r.ID, before, after, o.masker), nil
+		object := o.object(r.ID, before, after, o.masker)
+		if object != nil {
+			object.answer = o.ask(ctx, r, manifest.Plain(found), before, after)
+		}
+		return object, nil
 	}
 	if !o.ServerSide {
 		return predicted()
 	}
 	applied, err := o.Cluster.ServerSideApply(ctx, desired, cluster.WriteOptions{Manager: manager, DryRun: true}, true)
 	if errors.Is(err, cluster.ErrRefused) {
-		if object, _ := predicted(); object.immutable() != nil {
-			return object, nil // a changed immutable field explains why the dry run failed
+		if object, _ := predicted(); object != nil && object.answer.Refused() {
+			return object, nil // The answer explains why the dry run failed, without quoting a value.
 		}
 	}
 	if err != nil {

@@ -67,6 +67,8 @@ type App struct {
 	// Hooks counts the objects that were skipped because Argo CD creates them only during a sync.
 	Hooks    int               `json:"hooks,omitempty"`
 	Findings []finding.Finding `json:"findings,omitempty"`
+	// Unchecked counts the differing objects of which it is unknown whether the API server takes them.
+	Unchecked int `json:"unchecked,omitempty"`
 }
 
 // Clean reports whether every app has the result Same.

@@ -98,6 +98,10 @@ spec:
         {{- end }}
   volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]
 {{- end }}
+{{- range .Values.extra }}
+---
+{{ toJson . }}
+{{- end }}
 {{- if .Values.other }}
 ---
 apiVersion: other.example.test/v1
@@ -326,6 +330,7 @@ func TestObjects(t *testing.T) {
 		})
 	}
 	t.Run("AppliedServerSide", func(t *testing.T) { o.appliedServerSide(t, c) })
+	t.Run("Refused", func(t *testing.T) { o.refused(t, c) })
 	t.Run("Trusted", func(t *testing.T) { o.trusted(t, c) })
 	t.Run("Forbidden", func(t *testing.T) {
 		got, _ := o.run(t, c, "nobody", before, false)

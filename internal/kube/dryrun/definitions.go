@@ -39,17 +39,28 @@ type document struct {
 	parse func() *Definition
 }
 
-var separator = regexp.MustCompile(`(?m)^---[ \t]*(#.*)?\r?$`)
+var separator = regexp.MustCompile(`^---[ \t]*(#.*)?\r?\n?$`)
+
+// split returns the documents of a text. It goes by lines, because a regular expression takes long to search megabytes.
+func split(text string) []string {
+	var parts []string
+	var start, end int
+	for line := range strings.Lines(text) {
+		if strings.HasPrefix(line, "---") && separator.MatchString(line) {
+			parts = append(parts, text[start:end])
+			start = end + len(line)
+		}
+		end += len(line)
+	}
+	return append(parts, text[start:])
+}
 
 // Add adds the CRDs among the YAML or JSON documents of a text. It passes over all others, and those that it has.
 func (x *Index) Add(text string) {
 	if !strings.Contains(text, DefinitionKind) {
 		return
 	}
-	parts := []string{text}
-	if strings.Contains(text, "\n---") {
-		parts = separator.Split(text, -1)
-	}
+	parts := split(text)
 	x.mutex.Lock()
 	defer x.mutex.Unlock()
 	if x.added == nil {

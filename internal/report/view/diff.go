@@ -104,6 +104,9 @@ func Diff(c *compare.Report, diffs report.Group) *report.Report {
 		if len(a.OnlyLive) > 0 {
 			notes.Line("%s: only the cluster has %s", a.App, strings.Join(a.OnlyLive, ", "))
 		}
+		if a.Unchecked > 0 {
+			notes.Line("%s: %s not checked for what the API server refuses", a.App, finding.Count(a.Unchecked, "object"))
+		}
 		if a.Hooks > 0 {
 			notes.Line("%s: %s not compared", a.App, finding.Count(a.Hooks, "hook"))
 		}

@@ -64,17 +64,24 @@ func appNames(apps []preview.App, wanted func(preview.App) bool) (names []string
 	return names
 }
 
+// risk is a risk of an app, in the words of its table.
+type risk struct{ app, object, detail, reason string }
+
 // risks returns a sentence that counts the risks, and a table for each kind. The severe kinds are never cut short.
 func (v View) risks(apps []preview.App) (summary string, tables []report.Group, severe bool) {
-	type risk struct{ app, object, detail string }
 	found := map[preview.RiskKind][]risk{}
 	for _, a := range apps {
 		for _, r := range a.Risks {
-			found[r.Kind] = append(found[r.Kind], risk{a.Name, "", phrase.Join(", ", r.Detail, r.Condition)})
+			name := ""
+			if r.Reason != "" {
+				name = declaredKind(a) + " " + cmp.Or(a.Application, a.Name)
+			}
+			found[r.Kind] = append(found[r.Kind], risk{a.Name, name, phrase.Join(", ", r.Detail, r.Condition), phrase.Join("; ", r.Reason, r.Next)})
 		}
 		for _, o := range a.Objects {
 			for _, r := range o.Risks {
-				found[r.Kind] = append(found[r.Kind], risk{a.Name, shortName(o, r.Kind), phrase.Join("; ", r.Detail, r.Condition)})
+				detail := phrase.Join("; ", r.Detail, r.Condition)
+				found[r.Kind] = append(found[r.Kind], risk{a.Name, shortName(o, r.Kind), detail, phrase.Join("; ", r.Reason, r.Next)})
 			}
 		}
 	}
@@ -85,6 +92,7 @@ func (v View) risks(apps []preview.App) (summary string, tables []report.Group, 
 		most              int // rows without -o wide; 0 is all
 	}{
 		{preview.DataLoss, "object", "with data pruned", "PRUNED, WITH ITS DATA", 0},
+		{preview.Refused, "object", "refused", "THE SYNC WILL FAIL ON AN INVALID OBJECT", 0},
 		{preview.Immutable, "object", "with an immutable change", "THE SYNC WILL FAIL ON AN IMMUTABLE FIELD", 0},
 		{preview.BreakingCRD, "CRD", "with a breaking change", "CRD CHANGES THAT BREAK", 0},
 		{preview.Prune, "object", "pruned", "PRUNED", report.Few},
@@ -93,22 +101,29 @@ func (v View) risks(apps []preview.App) (summary string, tables []report.Group, 
 	} {
 		list, count := found[kind.RiskKind], len(found[kind.RiskKind])
 		table := report.Table(kind.title)
-		key := func(r risk) string { return r.app + "\n" + r.detail }
-		if kind.RiskKind == preview.Image {
+		key := func(r risk) string { return r.app + "\n" + r.detail + "\n" + r.reason }
+		switch kind.RiskKind {
+		case preview.Image:
 			key = func(r risk) string { return r.detail }
 			count = len(report.GroupBy(list, key))
+		case preview.Restart:
+			key = func(r risk) string { return r.app }
+		case preview.Refused, preview.Immutable: // An object has a risk for each reason.
+			count = len(report.Distinct(list, func(r risk) string { return r.app + "\n" + r.object }))
 		}
 		for _, same := range report.GroupBy(list, key) {
-			objects := report.Distinct(same, func(r risk) string { return r.object })
 			switch where := v.list(report.Distinct(same, func(r risk) string { return r.app })); {
 			case kind.RiskKind == preview.Image:
 				table.Row(where, shortImages(same[0].detail))
 			case kind.most == 0:
-				for _, name := range objects {
+				for _, name := range report.Distinct(same, func(r risk) string { return r.object }) {
 					table.Row(where, phrase.Join(": ", name, same[0].detail))
 				}
+				if same[0].reason != "" {
+					table.Row("", same[0].reason)
+				}
 			default:
-				table.Row(where, phrase.Join(": ", v.pick(phrase.List(objects, 2), v.list(objects)), same[0].detail))
+				table.Row(where, v.objectsByDetail(same))
 			}
 		}
 		if more := len(table.Rows) - kind.most; kind.most > 0 && more > 1 && !v.Wide {
@@ -130,6 +145,16 @@ func (v View) risks(apps []preview.App) (summary string, tables []report.Group, 
 		return "", nil, false
 	}
 	return "Risks: " + strings.Join(parts, ", ") + ".", tables, severe
+}
+
+// objectsByDetail names the objects of some risks in one line, with each detail once.
+func (v View) objectsByDetail(risks []risk) string {
+	var parts []string
+	for _, same := range report.GroupBy(risks, func(r risk) string { return r.detail }) {
+		objects := report.Distinct(same, func(r risk) string { return r.object })
+		parts = append(parts, phrase.Join(": ", v.pick(phrase.List(objects, 2), v.list(objects)), same[0].detail))
+	}
+	return strings.Join(parts, "; ")
 }
 
 // shortImages drops the repository from the second image of "old → new", if it is the same.
@@ -197,8 +222,10 @@ func (v View) pick(short, wide string) string {
 
 // counted reports the differences that are not listed, and how charts were rendered.
 func (v View) counted(p *preview.Report) (g report.Group) {
-	apps, random, relabelled := p.Apps, 0, 0
+	apps := p.Apps
+	var random, relabelled, unchecked int
 	for _, a := range apps {
+		unchecked += a.Unchecked
 		random += a.Random
 		for _, o := range a.Objects {
 			if relabelledOnly(o) {
@@ -214,6 +241,9 @@ func (v View) counted(p *preview.Report) (g report.Group) {
 	}
 	if names := appNames(apps, func(a preview.App) bool { return a.Random > 0 }); random > 0 {
 		g.Line("Left out as random in each render: %s of %s.", finding.Count(random, "field"), v.list(names))
+	}
+	if names := appNames(apps, func(a preview.App) bool { return a.Unchecked > 0 }); unchecked > 0 {
+		g.Line("Not checked for what the API server refuses: %s of %s.", finding.Count(unchecked, "object"), v.list(names))
 	}
 	if slices.ContainsFunc(apps, func(a preview.App) bool { return a.Result != preview.NotCompared }) {
 		g.Line("Rendered with Helm %s for Kubernetes %s.", p.Helm, p.KubeVersion)

@@ -93,11 +93,7 @@ func (v View) first(lines []string, most int) []string {
 func (v View) changesOf(a preview.App, listed map[string]bool) (out []change) {
 	switch {
 	case a.Result == preview.Added || a.Result == preview.Removed:
-		kind := "Application"
-		if a.Application == "" && a.Set != "" {
-			kind = "ApplicationSet"
-		}
-		cause := phrase.Join(", but it stays: ", "The "+kind+" is "+string(a.Result), a.Kept) + "."
+		cause := phrase.Join(", but it stays: ", "The "+declaredKind(a)+" is "+string(a.Result), a.Kept) + "."
 		out = append(out, change{key: a.File + a.Name + cause, cause: cause})
 	case a.Result == preview.Same && len(a.Values) > 0:
 		out = append(out, change{key: a.File + a.Name, cause: "These values change no object:"})
@@ -139,6 +135,13 @@ func (v View) changesOf(a preview.App, listed map[string]bool) (out []change) {
 		}
 	}
 	return slices.Concat(out, fields, crds)
+}
+
+func declaredKind(a preview.App) string {
+	if a.Application == "" && a.Set != "" {
+		return "ApplicationSet"
+	}
+	return "Application"
 }
 
 func (v View) fieldLines(f preview.Field) (lines []string) {

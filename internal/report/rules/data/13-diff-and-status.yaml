@@ -70,6 +70,27 @@ rules:
   example: |-
     kubectl delete statefulset web -n shop --cascade=orphan
 
+- id: object-refused
+  severity: warning, info
+  meaning: the API server refuses a resource
+  cause: >-
+    A field has the wrong type or an invalid value, a required one is missing, or server-side apply meets an unknown
+    one, so the sync will fail. This is a warning in `diff --manifests`. With `--base`, it is a note about a changed
+    resource that the base has with the same problem; a new problem is the risk `refused`.
+  fix: Correct the value that becomes the reported field.
+  example: |-
+    kubectl explain deployment.spec.template.spec.containers.resources
+
+- id: object-dropped
+  severity: warning
+  meaning: the API server drops an unknown field
+  cause: >-
+    With `--base` or `--manifests`: a resource gains a field that its kind does not have. The sync succeeds, but the
+    field has no effect.
+  fix: Check the field's spelling and indentation.
+  example: |-
+    kubectl explain deployment.spec
+
 - id: object-pruned
   severity: warning
   meaning: a sync could prune a resource worth keeping

@@ -1,0 +1,106 @@
+package preview
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/refusal"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// dryRun finds the edits of an app, and asks the API server's code about each object that a sync would apply.
+func (c *comparison) dryRun(ctx context.Context) {
+	if c.before.failed != nil || c.after.failed != nil {
+		return
+	}
+	c.edits = c.findEdits()
+	for i, e := range c.edits {
+		switch {
+		case ctx.Err() != nil, e.change == manifest.Removed, e.after.Hook && !runsInSync(e.after.Tree):
+		case e.after.Tree == nil, e.change == manifest.Changed && e.before.Tree == nil:
+			c.edits[i].answer = answerFromList(e.differences)
+		default:
+			c.edits[i].answer = c.withoutStandIns(c.ask(ctx, e), e.after.Tree)
+		}
+	}
+}
+
+// answerFromList is for a CRD that was not parsed. It is large, and a dry run does not check its spec.
+func answerFromList(differences []manifest.Difference) refusal.Answer {
+	answer := refusal.Answer{Unchecked: true}
+	for _, d := range differences {
+		if d.Immutable {
+			answer.Immutable = append(answer.Immutable, refusal.Immutable(d.Path))
+		}
+	}
+	return answer
+}
+
+func (c *comparison) ask(ctx context.Context, e edit) refusal.Answer {
+	app := c.after.app
+	change := refusal.Change{ID: e.id}
+	change.Object = e.after.In(e.id.Namespace).Tree
+	change.ServerSide = isServerSide(e.after.Tree, app)
+	change.KubeVersion = c.ClusterVersion
+	change.Definitions = c.definitions
+	for _, d := range e.differences {
+		change.Fields = append(change.Fields, d.Path)
+	}
+	if e.before.Tree != nil {
+		change.Earlier = e.before.In(e.id.Namespace).Tree
+		// With Force alone, a sync first tries an update, and deletes the object only if that is refused.
+		triesUpdate := !e.after.Hook && !isReplaced(e.id, e.after.Tree, app)
+		if triesUpdate || syncrules.Updated(e.before.Tree, e.after.Tree) {
+			change.Before = change.Earlier
+		}
+	}
+	answer := refusal.Ask(ctx, c.Server, change)
+	if slices.ContainsFunc(slices.Concat(answer.Invalid, answer.Inherited), isAboutVersion) && c.asksForAPI(e.id.Kind) {
+		return refusal.Answer{Unchecked: true}
+	}
+	return answer
+}
+
+func isAboutVersion(p dryrun.Problem) bool { return p.At.String() == "apiVersion" }
+
+// asksForAPI reports whether a chart of the app asks which versions of a kind the cluster serves, without being told. It
+// then falls back to an old version here, but not in the cluster.
+func (c *comparison) asksForAPI(kind string) bool {
+	isOfKind := func(api string) bool { return strings.HasSuffix(api, "/"+kind) }
+	return slices.ContainsFunc(c.after.releases, func(r *release) bool {
+		return !slices.ContainsFunc(r.Rendering.APIVersions, isOfKind) && slices.ContainsFunc(r.Chart.APIVersions(), isOfKind)
+	})
+}
+
+// askAboutDeclarations dry-runs the Applications and sets that the change edits or adds. No app need have them among its
+// objects: one can be a root, or come from a set.
+func (r *run) askAboutDeclarations(ctx context.Context, pairs []*pair) {
+	inParallel(ctx, pairs, func(p *pair) {
+		n := p.after
+		if p.interest == none || n == nil || n.tree == nil || p.sameSpec() || skipped(n.err) {
+			return
+		}
+		if p.owner == nil && n.broken != nil && isInKustomization(n.side.Tree, n.file) { // It may be a patch.
+			return
+		}
+		var change refusal.Change
+		change.Object = n.tree
+		if p.before != nil {
+			change.Earlier = p.before.tree
+		}
+		if p.owner != nil && p.owner.after.destination() != nil {
+			change.ServerSide = isServerSide(n.tree, p.owner.after.app)
+		}
+		p.answer = refusal.Ask(ctx, r.Server, change)
+		if p.hasSetAsOwner() { // The set's controller writes a required field that its template lacks, as an empty one.
+			p.answer.Invalid = slices.DeleteFunc(p.answer.Invalid, func(problem dryrun.Problem) bool {
+				_, isThere := values.Lookup(n.tree, problem.At)
+				return !isThere
+			})
+		}
+	})
+}

@@ -1,0 +1,123 @@
+package compare
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/refusal"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+const (
+	maxProblems = 5    // of one rule and one object
+	maxFields   = 1000 // of one object, that are looked up in the list of immutable fields
+)
+
+const willFail = "the sync will fail: "
+
+// ask tells what the API server has against a rendered object. before and after are the live object without and with the
+// apply, or nil if the cluster lacks it.
+func (o *objectComparer) ask(ctx context.Context, rendered manifest.Object, live, before, after map[string]any) refusal.Answer {
+	change := refusal.Change{ID: rendered.ID, Earlier: live}
+	change.Object = rendered.Tree
+	change.ServerSide = syncrules.ServerSide(rendered.Tree, o.serverSideApply)
+	change.KubeVersion = o.Capabilities.KubeVersion
+	change.Definitions = o.definitions
+	answer := refusal.Ask(ctx, &o.server, change)
+	if live == nil || !syncrules.Updated(live, rendered.Tree) {
+		return answer
+	}
+	// The manifest lacks what the cluster has filled in, such as the volume of a claim, so it cannot stand for the update.
+	change.Object = after
+	change.Before = before
+	change.Earlier = nil
+	change.Fields = values.Differences(before, after, maxFields)
+	answer.Immutable = refusal.Ask(ctx, &o.server, change).Immutable
+	return answer
+}
+
+// explain names the invalid field for which an object cannot be compared. If it finds none, it returns err.
+func (o *objectComparer) explain(ctx context.Context, rendered manifest.Object, err error) error {
+	invalid := o.ask(ctx, rendered, nil, nil, nil).Invalid
+	if len(invalid) == 0 {
+		return err
+	}
+	return fmt.Errorf("%s%s: %s", willFail, o.masker().PathText(invalid[0].At), invalid[0].Message)
+}
+
+// reportAnswer warns about a breaking CustomResourceDefinition change, or else about what the API server refuses or drops.
+func (o *objectComparer) reportAnswer(r *appReader, object *Object) {
+	name := o.texts.Hide(object.ID.String())
+	if breaks := manifest.Breaking(object.ID, object.live, object.repo); object.Change == Changed && breaks != "" {
+		r.add(finding.Finding{Rule: RuleDefinition, Severity: finding.Warning, Message: name + ": " + breaks,
+			Next: "migrate stored resources to a remaining version before the sync"})
+		return
+	}
+	warn := func(rule string, at values.Path, message, next string) {
+		m := o.masker()
+		r.add(finding.Finding{Rule: rule, Severity: finding.Warning, Path: m.PathText(at), Message: m.Hide(name + ": " + message), Next: m.Hide(next)})
+	}
+	first := func(problems []dryrun.Problem) []dryrun.Problem { return problems[:min(len(problems), maxProblems)] }
+	for _, p := range first(object.answer.Invalid) {
+		warn(refusal.RuleRefused, p.At, willFail+p.Message, p.Next)
+	}
+	for _, p := range first(object.answer.Immutable) {
+		warn(RuleImmutable, p.At[:min(2, len(p.At))], willFail+phrase.Join(": ", o.masker().PathText(p.At), p.Message),
+			"revert the change, or delete the resource before the sync (--cascade=orphan keeps pods)")
+	}
+	for _, p := range first(object.answer.Dropped) {
+		warn(refusal.RuleDropped, p.At, refusal.DropsField, p.Next)
+	}
+}
+
+// definitions finds the CRDs of an app's custom resources: the one that the app renders, or else the cluster's.
+type definitions struct {
+	rendered []manifest.Object
+	cluster  Cluster
+	found    sync.Map // by group and kind
+}
+
+// Find implements dryrun.Definitions.
+func (d *definitions) Find(ctx context.Context, group, kind string) []*dryrun.Definition {
+	search, _ := d.found.LoadOrStore([2]string{group, kind}, sync.OnceValue(func() []*dryrun.Definition {
+		if object := d.search(ctx, group, kind); object != nil {
+			return []*dryrun.Definition{{Object: object}}
+		}
+		return nil
+	}))
+	return search.(func() []*dryrun.Definition)()
+}
+
+func (d *definitions) search(ctx context.Context, group, kind string) map[string]any {
+	defines := func(object map[string]any) bool {
+		return object["kind"] == dryrun.DefinitionKind &&
+			kube.NestedString(object, "spec", "group") == group && kube.NestedString(object, "spec", "names", "kind") == kind
+	}
+	for _, o := range d.rendered {
+		if defines(o.Tree) {
+			return o.Tree
+		}
+	}
+	// A CRD is named after its plural. One with an unusual plural, or that the user may not read, leaves its kind unchecked.
+	guess, _ := meta.UnsafeGuessKindToResource(schema.GroupVersionKind{Kind: kind})
+	for _, plural := range slices.Compact([]string{guess.Resource, strings.ToLower(kind) + "s"}) {
+		metadata := map[string]any{"name": phrase.Join(".", plural, group)}
+		live, err := d.cluster.Live(ctx, map[string]any{"apiVersion": "apiextensions.k8s.io/v1", "kind": dryrun.DefinitionKind, "metadata": metadata})
+		if err == nil && defines(live) {
+			return live
+		}
+	}
+	return nil
+}
