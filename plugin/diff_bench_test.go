@@ -35,8 +35,11 @@ func aplCore(b *testing.B) string {
 	return dir
 }
 
+// timing is what a program took, by the clock and of the CPU.
+type timing struct{ wall, cpu time.Duration }
+
 // diffBase runs the built program, and returns its time and the number of apps for each result.
-func diffBase(b *testing.B, repo, charts string, major helm.Major) (time.Duration, map[string]int) {
+func diffBase(b *testing.B, repo, charts string, major helm.Major) (timing, map[string]int) {
 	b.Helper()
 	cmd := exec.CommandContext(b.Context(), "../bin/kubectl-apl", "diff", "--base", "HEAD", "--repo", repo, "--charts", charts,
 		"--helm", string(major), "--kube-version", benchKubernetes, "-o", "json")
@@ -52,7 +55,7 @@ func diffBase(b *testing.B, repo, charts string, major helm.Major) (time.Duratio
 	for _, a := range report.Apps {
 		results[a.Result]++
 	}
-	return took, results
+	return timing{wall: took, cpu: spentCPU(cmd)}, results
 }
 
 func readTree(b *testing.B, name string) (tree map[string]any) {
@@ -114,8 +117,8 @@ func changeAllApps(b *testing.B, r *platformRepo, charts string) (commands [][]s
 	return commands
 }
 
-// BenchmarkDiffAllApps compares diff --base, after a change to every app of a real platform, with two runs of helm
-// template for each app. The best time of each counts.
+// BenchmarkDiffAllApps compares the CPU time of diff --base, after a change to every app of a real platform, with two
+// runs of helm template for each app. The best time of each counts.
 func BenchmarkDiffAllApps(b *testing.B) {
 	charts, r := aplCore(b), migratedCorpus(b)
 	commands := changeAllApps(b, r, charts)
@@ -134,19 +137,20 @@ func BenchmarkDiffAllApps(b *testing.B) {
 					if results["changed"]+results["same"] != len(commands)/2 || results["same"] > 5 {
 						b.Fatalf("%d apps were edited, and the results are %v", len(commands)/2, results)
 					}
-					start := time.Now()
+					var sum time.Duration
 					for _, args := range commands {
-						if out, err := exec.CommandContext(b.Context(), filepath.Join(bin, "helm"), args...).Output(); err != nil || len(out) == 0 {
-							b.Fatalf("helm %v: %v", args, err)
-						}
+						_, cpu := cpuOf(b, filepath.Join(bin, "helm"), args...)
+						sum += cpu
 					}
-					ours, rival = min(ours, took), min(rival, time.Since(start))
+					ours = min(ours, took.cpu)
+					rival = min(rival, sum)
 				}
 			}
-			faster := float64(rival) / float64(ours)
-			b.ReportMetric(ours.Seconds(), "s/diff")
-			if b.ReportMetric(faster, "x-faster-than-helm"); faster < 3 {
-				b.Errorf("%.1f times as fast as helm template, want at least 3", faster)
+			share := float64(ours) / float64(rival)
+			b.ReportMetric(ours.Seconds(), "cpu-s/diff")
+			b.ReportMetric(share, "of-helm")
+			if share > 0.25 {
+				b.Errorf("diff --base takes %.2f of the CPU time of helm template (%s), want at most a quarter", share, rival)
 			}
 		})
 	}
@@ -208,7 +212,7 @@ func BenchmarkDiffOneApp(b *testing.B) {
 					if len(results) != 1 || results["changed"] != 1 {
 						b.Fatalf("one app was edited, and the results are %v", results)
 					}
-					best[i%2] = min(best[i%2], took)
+					best[i%2] = min(best[i%2], took.wall)
 				}
 			}
 			growth := float64(best[1]) / float64(best[0])

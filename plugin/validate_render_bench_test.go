@@ -21,7 +21,11 @@ func cpuOf(b *testing.B, program string, args ...string) ([]byte, time.Duration)
 	if err != nil {
 		b.Fatalf("%s %v: %v; run make bench\n%.2000s", program, args, err, out)
 	}
-	return out, cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
+	return out, spentCPU(cmd)
+}
+
+func spentCPU(ended *exec.Cmd) time.Duration {
+	return ended.ProcessState.UserTime() + ended.ProcessState.SystemTime()
 }
 
 // BenchmarkRenderedObjects compares the CPU time of validate, which renders every app of a real platform and checks its
@@ -59,6 +63,6 @@ func BenchmarkRenderedObjects(b *testing.B) {
 	b.ReportMetric(ours.Seconds(), "cpu-s/validate")
 	b.ReportMetric(share, "of-helm")
 	if share > 0.5 {
-		b.Errorf("validate takes %.2f of the CPU time of helm template, want at most half", share)
+		b.Errorf("validate takes %.2f of the CPU time of helm template (%s), want at most half", share, rival)
 	}
 }

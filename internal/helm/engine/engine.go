@@ -54,17 +54,11 @@ func Render(ctx context.Context, major helm.Major, files map[string]File) (resul
 		}
 	}()
 	r := &render{budget: newBudget(ctx), called: map[string]bool{}}
-	set := template.New("gotpl").Option(missingKey).Funcs(r.functions(ctx, major))
-	r.bind(set)
-	names := slices.SortedFunc(maps.Keys(files), deepestFirst)
-	for _, name := range names {
-		if err := r.parse(set.New(name), files[name].Text); err != nil {
-			return Result{}, r.failure(name, parseError(name, err))
-		}
-	}
-	if err := r.instrument(set); err != nil {
+	set, err := r.templates(ctx, major, files)
+	if err != nil {
 		return Result{}, err
 	}
+	names := slices.SortedFunc(maps.Keys(files), deepestFirst)
 	result.Files = make(map[string]string, len(names))
 	for _, name := range names {
 		if strings.HasPrefix(path.Base(name), "_") {

@@ -41,3 +41,33 @@ func TestTheOutputOfAllFilesIsLimited(t *testing.T) {
 		t.Errorf("got %v", err)
 	}
 }
+
+func TestReusedTemplatesRunWithTheirOwnTextFunctionsAndBounds(t *testing.T) {
+	shared := engine.WithReuse(t.Context())
+	run := func(greeting, partial string, rounds int) (string, error) {
+		ctx := engine.WithFunctions(shared, template.FuncMap{"hello": func() string { return greeting }})
+		result, err := engine.Render(ctx, helm.V3, map[string]engine.File{
+			"_a": file(`{{ define "a" }}` + partial + `{{ end }}`),
+			"b": {
+				Text:  `{{ range . }}{{ end }}{{ include "a" . }}/{{ tpl "{{ define \"a\" }}own{{ end }}{{ hello }}" . }}`,
+				Scope: func() any { return rounds },
+			},
+		})
+		return result.Files["b"], err
+	}
+	for _, c := range []struct{ greeting, partial, want string }{
+		{"one", "{{ hello }}", "one/one"},
+		{"two", "{{ hello }}", "two/two"},
+		{"two", "other", "other/two"},
+	} {
+		// Together, the renders take more steps than one may.
+		got, err := run(c.greeting, c.partial, 1_500_000)
+		if got != c.want || err != nil {
+			t.Errorf("got %q and %v, want %q", got, err, c.want)
+		}
+	}
+	_, err := run("one", "{{ hello }}", 3_000_000)
+	if !errors.Is(err, limit.ErrLimit) {
+		t.Errorf("got %v, want the limit of steps", err)
+	}
+}

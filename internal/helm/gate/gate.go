@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render/random"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -104,6 +105,7 @@ func (g Gate) CheckChange(ctx context.Context, before, after App) (Result, error
 }
 
 func (g Gate) check(ctx context.Context, before *App, after App) (Result, error) {
+	ctx = engine.WithReuse(ctx)
 	r := newRun(g)
 	var err error
 	r.after, err = g.repo.render(ctx, after)

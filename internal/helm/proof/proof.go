@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render/random"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -99,6 +100,7 @@ type Difference struct {
 
 // Run compares the sides. A side that renders no object is an error, never "equal".
 func (c Comparison) Run(ctx context.Context) (Result, error) {
+	ctx = engine.WithReuse(ctx)
 	before, err := c.Before.pinned(ctx)
 	if err != nil {
 		return Result{}, fmt.Errorf("%s: %w", c.Before.Name, err)

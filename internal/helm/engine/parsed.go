@@ -1,0 +1,84 @@
+package engine
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"sync"
+	"text/template"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+)
+
+type parsedKey struct{}
+
+// WithReuse returns a context in which Render parses the same templates only once. It keeps them as long as the context
+// lives, so make one for the renders of a single app.
+func WithReuse(ctx context.Context) context.Context {
+	return context.WithValue(ctx, parsedKey{}, &parsedSets{})
+}
+
+// parsedSets holds instrumented templates, which nothing changes any more. A nil pointer keeps nothing.
+type parsedSets struct {
+	mutex sync.Mutex
+	sets  []parsedSet
+}
+
+type parsedSet struct {
+	major helm.Major // Each version has its own functions, and a call of an unknown one does not parse.
+	texts map[string]string
+	set   *template.Template
+}
+
+func (p *parsedSets) find(major helm.Major, texts map[string]string) *template.Template {
+	if p == nil {
+		return nil
+	}
+	p.mutex.Lock()
+	defer p.mutex.Unlock()
+	i := slices.IndexFunc(p.sets, func(s parsedSet) bool { return s.major == major && maps.Equal(s.texts, texts) })
+	if i < 0 {
+		return nil
+	}
+	return p.sets[i].set
+}
+
+func (p *parsedSets) keep(set parsedSet) {
+	if p == nil {
+		return
+	}
+	p.mutex.Lock()
+	defer p.mutex.Unlock()
+	p.sets = append(p.sets, set)
+}
+
+// templates returns the files as a set that is parsed, instrumented, and has the functions of this render.
+func (r *render) templates(ctx context.Context, major helm.Major, files map[string]File) (*template.Template, error) {
+	texts := make(map[string]string, len(files))
+	for name, file := range files {
+		texts[name] = file.Text
+	}
+	kept, _ := ctx.Value(parsedKey{}).(*parsedSets)
+	if earlier := kept.find(major, texts); earlier != nil {
+		set, err := earlier.Clone()
+		if err != nil {
+			return nil, err
+		}
+		r.bind(set.Option(missingKey).Funcs(r.functions(ctx, major)))
+		return set, nil
+	}
+	set := template.New("gotpl").Option(missingKey).Funcs(r.functions(ctx, major))
+	r.bind(set)
+	for _, name := range slices.SortedFunc(maps.Keys(texts), deepestFirst) {
+		err := r.parse(set.New(name), texts[name])
+		if err != nil {
+			return nil, r.failure(name, parseError(name, err))
+		}
+	}
+	err := r.instrument(set)
+	if err != nil {
+		return nil, err
+	}
+	kept.keep(parsedSet{major: major, texts: texts, set: set})
+	return set, nil
+}
