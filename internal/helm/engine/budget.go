@@ -2,8 +2,6 @@ package engine
 
 import (
 	"context"
-	"runtime"
-	"runtime/metrics"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
@@ -33,11 +31,11 @@ type budget struct {
 	nestings      []int // for each running template, its nesting and that of its callers
 	work          int64
 	nextWeighing  int64 // the work at which the heap is looked at again
-	heapAtStart   int64
+	heapAtStart   limit.Heap
 }
 
 func newBudget(ctx context.Context) *budget {
-	return &budget{ctx: ctx, nextWeighing: maxMemory, heapAtStart: heap("/gc/heap/live:bytes")}
+	return &budget{ctx: ctx, nextWeighing: maxMemory, heapAtStart: limit.MarkHeap()}
 }
 
 func (b *budget) refuse(format string, args ...any) error {
@@ -86,24 +84,13 @@ func (b *budget) spend(n int) error {
 	return b.weigh()
 }
 
-// weigh returns an error if the heap has grown too much. Only the garbage collector knows which results are still held.
-// It knows that for the whole process, so only a render that has itself produced as much is asked.
+// weigh returns an error if the heap has grown too much. That is known only for the whole process, so only a render that
+// has itself produced as much is asked.
 func (b *budget) weigh() error {
-	const objects = "/memory/classes/heap/objects:bytes"
-	if heap(objects)-b.heapAtStart <= maxMemory {
-		return nil
+	if b.heapAtStart.GrewBy(maxMemory) {
+		return b.refuse("more than %d MiB of memory", maxMemory>>20)
 	}
-	runtime.GC()
-	if heap(objects)-b.heapAtStart <= maxMemory {
-		return nil
-	}
-	return b.refuse("more than %d MiB of memory", maxMemory>>20)
-}
-
-func heap(metric string) int64 {
-	samples := []metrics.Sample{{Name: metric}}
-	metrics.Read(samples)
-	return int64(samples[0].Value.Uint64())
+	return nil
 }
 
 // emit counts the output of a file.
