@@ -16,30 +16,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/trust"
 )
 
-const (
-	// maxDownload is the size limit of a package in bytes. The largest platform charts have about 1 MB.
-	maxDownload = 100 << 20
-	// maxRedirects is the default limit of Go's HTTP client.
-	maxRedirects = 10
-)
+// maxDownload is the size limit of a package in bytes. The largest platform charts have about 1 MB.
+const maxDownload = 100 << 20
 
-// withSafeRedirects returns a client that drops credentials on a redirect to another scheme or host. Go's default
-// client forwards them to subdomains.
+// withSafeRedirects returns a copy of a client that keeps credentials from other hosts.
 func withSafeRedirects(client *http.Client) *http.Client {
 	out := *client
-	out.CheckRedirect = func(req *http.Request, via []*http.Request) error {
-		first := via[0].URL
-		switch {
-		case len(via) >= maxRedirects:
-			return fmt.Errorf("more than %d redirects", maxRedirects)
-		case req.URL.Scheme != "https" && req.URL.Scheme != first.Scheme:
-			return errors.New("refusing a redirect away from https")
-		case req.URL.Scheme != first.Scheme || req.URL.Host != first.Host:
-			req.Header.Del("Authorization")
-			req.Header.Del("Cookie")
-		}
-		return nil
-	}
+	out.CheckRedirect = trust.CheckRedirect
 	return &out
 }
 
