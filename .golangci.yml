@@ -55,7 +55,7 @@ linters:
             - "${config-path}/{cmd,config,internal,pkg,plugin,webhook}/**"
             - "!$test"
             - &nouns "!${config-path}/{pkg/app,pkg/argocd,pkg/artifact,pkg/config,pkg/finding,pkg/layout,pkg/manifest,pkg/schema,pkg/secret,pkg/settings,pkg/stream,pkg/submission,pkg/valuefile,pkg/values,internal/argo,internal/argo/compareoptions,internal/argo/syncrules,internal/argo/fieldtypes,internal/controller/manifests,internal/helm,internal/helm/valuesinput,internal/instances/api/apps,internal/instances/api/ops,internal/kube,internal/kube/apitypes,internal/kube/dryrun,internal/kube/refusal,internal/limit,internal/platform,internal/platform/githost,internal/platform/excepted,internal/platform/rawvalues,internal/redact,internal/redact/marker,internal/redact/mask,internal/text/charset,internal/text/jsonnum,internal/text/phrase,internal/text/suggest,internal/trust}/*.go"
-            - &edges "!${config-path}/{pkg/backup,pkg/chart,pkg/cluster,pkg/gitrepo,pkg/gitrepo/internal/gitconfig,internal/git/gitmatch,pkg/live,pkg/release,internal/argo/liveapps,internal/argo/pause,internal/argo/render,internal/argo/render/random,internal/controller/state,internal/git/gitcmd,internal/git/procgroup,internal/git/stall,internal/helm/checkout,internal/helm/engine,internal/helm/sdk,internal/platform/operator,internal/platform/repofiles,internal/platform/valuesrepo,internal/preview/source}/*.go"
+            - &edges "!${config-path}/{pkg/backup,pkg/chart,pkg/cluster,pkg/gitrepo,pkg/gitrepo/internal/gitconfig,internal/git/gitmatch,pkg/live,pkg/release,internal/argo/jsonnet,internal/argo/jsonnet/vm,internal/argo/kustomize,internal/argo/liveapps,internal/argo/pause,internal/argo/render,internal/argo/render/random,internal/controller/state,internal/git/gitcmd,internal/git/procgroup,internal/git/stall,internal/helm/checkout,internal/helm/engine,internal/helm/sdk,internal/platform/operator,internal/platform/repofiles,internal/platform/valuesrepo,internal/preview/source}/*.go"
             - &rules "!${config-path}/{pkg/admission,pkg/catalog,pkg/check,pkg/inventory,pkg/scan,internal/helm/gate,internal/helm/helmdiff,internal/helm/trial,internal/instances,internal/kube/apicheck,internal/platform/appgate,internal/platform/confignames,internal/platform/repotree}/*.go"
             - &views "!${config-path}/{pkg/compare,pkg/drift,pkg/origin,pkg/preflight,pkg/status,internal/helm/proof,internal/platform/applied}/*.go"
             - &moves "!${config-path}/{pkg/bootstrap,pkg/collect,pkg/export,pkg/handoff,pkg/handover,pkg/migrate,pkg/publish,pkg/reconcile,pkg/remove,pkg/rollback,internal/argo/appset,internal/argo/rootapp,internal/environments,internal/git,internal/git/clone,internal/instances/controller,internal/instances/run,internal/kube/steps,internal/preview,internal/preview/operator}/*.go"
@@ -76,6 +76,9 @@ linters:
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/git/gitmatch$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/live$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/release$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/argo/jsonnet$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/argo/jsonnet/vm$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/argo/pause$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/argo/render$, desc: *upward}
@@ -195,6 +198,7 @@ linters:
             - "!${config-path}/internal/helm/engine/functions.go" # the same, as Helm has them
             - "!${config-path}/internal/limit/yaml.go" # measures aliases
             - "!${config-path}/internal/argo/render/directory.go" # manifests, with the decoder of Argo CD
+            - "!${config-path}/internal/argo/kustomize/parse.go" # plugins and values, with the decoder of Kustomize
             - "!$test"
           deny:
             - {pkg: go.yaml.in/yaml, desc: &yaml "YAML is read and written by pkg/values only; pkg/config and pkg/secret read nodes, for places and for embedded documents; internal/platform/valuesrepo reads YAML 1.2"}
@@ -205,6 +209,11 @@ linters:
           files: ["${config-path}/{cmd,config,internal,pkg,plugin,webhook}/**", "!${config-path}/pkg/schema/**"]
           deny:
             - {pkg: github.com/santhosh-tekuri/jsonschema, desc: "jsonschema only in pkg/schema"}
+        jsonnet:
+          list-mode: lax
+          files: ["${config-path}/{cmd,config,internal,pkg,plugin,webhook}/**", "!${config-path}/internal/argo/jsonnet/vm/**"]
+          deny:
+            - {pkg: github.com/google/go-jsonnet, desc: "go-jsonnet only in internal/argo/jsonnet/vm, which the webhook does not link"}
         gitleaks:
           list-mode: lax
           files: ["${config-path}/{cmd,config,internal,pkg,plugin,webhook}/**", "!${config-path}/pkg/secret/**"]
@@ -272,6 +281,7 @@ linters:
             - github.com/kubectl-apl/kubectl-apl
             - github.com/argoproj/gitops-engine
             - github.com/aymanbagabas/go-udiff # which lines two texts do not have in common
+            - github.com/bmatcuk/doublestar/v4 # patterns of value files, as Argo CD has them
             - github.com/BurntSushi/toml # toToml and fromToml, as Helm has them
             - github.com/evanphx/json-patch/v5 # the valuesPatch of an Upgrade
             - github.com/go-git/
@@ -279,6 +289,7 @@ linters:
             - github.com/Masterminds/semver/v3 # ranges of versions as Helm and Argo CD take them
             - github.com/Masterminds/sprig/v3 # the functions of templates, in charts and ApplicationSets
             - github.com/gobwas/glob # Argo CD's patterns
+            - github.com/google/go-jsonnet # the version that Argo CD has
             - github.com/itchyny/gojq # the paths of jq in an Application's ignoreDifferences
             - github.com/mattn/go-runewidth # how many columns of a terminal a character takes
             - github.com/open-policy-agent/cert-controller # keeps the webhook's certificate
@@ -306,7 +317,7 @@ linters:
             - oras.land/oras-go/v2
             - sigs.k8s.io/controller-runtime
             - sigs.k8s.io/json # decodes objects as the API server does
-            - sigs.k8s.io/kustomize # config/ as one stream of manifests
+            - sigs.k8s.io/kustomize # config/ as one stream of manifests, and the kustomizations of a preview
             - sigs.k8s.io/structured-merge-diff/v6/schema # the keys of lists, for server-side apply
             - sigs.k8s.io/yaml
           deny:

@@ -25,15 +25,15 @@ func limitMemory(ctx context.Context, env Env) {
 	}
 }
 
-// growMemoryLimit raises the soft limit to twice the live heap after each collection, until ctx is done. Otherwise a
-// run that needs more than the limit would collect continuously, and take quadratic time.
+// growMemoryLimit raises the soft limit to twice the live heap and stacks after each collection, until ctx is done.
+// Otherwise a run that needs more than the limit would collect continuously, and take quadratic time.
 func growMemoryLimit(ctx context.Context) {
 	if ctx.Err() != nil {
 		return
 	}
-	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
+	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}, {Name: "/memory/classes/heap/stacks:bytes"}}
 	metrics.Read(live)
-	debug.SetMemoryLimit(max(debug.SetMemoryLimit(-1), 2*int64(live[0].Value.Uint64())))
+	debug.SetMemoryLimit(max(debug.SetMemoryLimit(-1), 2*int64(live[0].Value.Uint64()+live[1].Value.Uint64())))
 	runtime.AddCleanup(new(*int), growMemoryLimit, ctx)
 }
 
