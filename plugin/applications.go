@@ -1,12 +1,15 @@
 package plugin
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -17,10 +20,38 @@ const maxOtherKinds = 10
 
 // readApplications reads the Applications in the files of -f. It is an error if there are none: the command that wrote
 // the input has probably failed, or has listed the Applications of another API group.
-func (c *command) readApplications(ctx context.Context, filenames []string) (apps []*argocd.Application, err error) {
+func (c *command) readApplications(ctx context.Context, filenames []string) ([]*argocd.Application, error) {
+	return c.readApplicationsWith(ctx, filenames, argocd.Read, func() bool { return false })
+}
+
+// readWithClusters is like readApplications, but also reads cluster Secrets, which can be all that the files hold.
+func (c *command) readWithClusters(ctx context.Context, filenames []string) (apps []*argocd.Application, clusters []appset.Cluster, err error) {
+	read := func(name string, r io.Reader, each func(*argocd.Application) error) (argocd.Summary, error) {
+		var text bytes.Buffer
+		summary, err := argocd.Read(name, io.TeeReader(r, &text), each)
+		secrets := slices.IndexFunc(summary.Others, func(o argocd.OtherKind) bool { return o.APIVersion == "v1" && o.Kind == "Secret" })
+		if err != nil || secrets < 0 {
+			return summary, err
+		}
+		found := appset.ReadClusters(text.Bytes())
+		clusters = append(clusters, found...)
+		summary.Others[secrets].Count -= len(found)
+		summary.Others = slices.DeleteFunc(summary.Others, func(o argocd.OtherKind) bool { return o.Count == 0 })
+		return summary, nil
+	}
+	apps, err = c.readApplicationsWith(ctx, filenames, read, func() bool { return clusters != nil })
+	return apps, clusters, err
+}
+
+// applicationReader is argocd.Read, or a function that wraps it.
+type applicationReader func(name string, r io.Reader, each func(*argocd.Application) error) (argocd.Summary, error)
+
+// readApplicationsWith reads each file with a function. If hasMore holds after that, the files need no Application.
+func (c *command) readApplicationsWith(ctx context.Context, filenames []string, read applicationReader, hasMore func() bool) ([]*argocd.Application, error) {
+	var apps []*argocd.Application
 	documents, others, empty := 0, 0, ""
-	err = eachInput(ctx, "-f", filenames, c.streams.In, func(name string, r io.Reader) error {
-		summary, err := argocd.Read(name, r, func(a *argocd.Application) error { apps = append(apps, a); return nil })
+	err := eachInput(ctx, "-f", filenames, c.streams.In, func(name string, r io.Reader) error {
+		summary, err := read(name, r, func(a *argocd.Application) error { apps = append(apps, a); return nil })
 		if documents, others = documents+summary.Documents, others+len(summary.Others); summary.Documents == 0 {
 			empty = cmp.Or(empty, name)
 		}
@@ -39,6 +70,7 @@ func (c *command) readApplications(ctx context.Context, filenames []string) (app
 		err = errEmptyInput
 	case empty != "":
 		err = fmt.Errorf("-f %s: it is empty; did the command that wrote it fail?", empty)
+	case len(apps) == 0 && hasMore():
 	case len(apps) == 0 && others > 0:
 		err = errors.New("the input of -f holds objects, and none is an Application (argoproj.io/v1alpha1)")
 	case len(apps) == 0:

@@ -86,7 +86,7 @@ func exactArgs(names ...string) cobra.PositionalArgs {
 func (c *command) dry() bool { return c.dryRun != cluster.DryRunNone }
 
 func (c *command) view() view.View {
-	return view.View{Wide: c.format == printer.Wide || c.format == formatHTML}
+	return view.View{Wide: c.format == printer.Wide || c.format == formatHTML, Page: c.format == printer.Markdown || c.format == formatHTML}
 }
 
 func (c *command) warn(format string, args ...any) {

@@ -48,7 +48,7 @@ a cluster. Exits 1 if there are differences.`,
 	f.BoolVar(&o.server, "server-side", false, "with --manifests, use a dry run on the API server")
 	o.base.add(f)
 	f.liveFiles(&o.filenames)
-	f.Lookup("filename").Usage += "; with --base, those that are not in git"
+	f.Lookup("filename").Usage += "; with --base, those that are not in git, and cluster Secrets"
 	o.charts.add(f, true)
 	f.readsRepo()
 	f.output(append(printer.DiffFormats(), "wide", "markdown", "html")...)
@@ -65,7 +65,7 @@ func (o *diffOptions) run(ctx context.Context, names []string) error {
 		return fmt.Errorf("-o %s needs --base", o.format)
 	}
 	if err := cmp.Or(o.onlyWith("manifests", "server-side"), o.excludes("manifests", "filename"),
-		o.onlyWith("base", "merge-base", "fail-on", "fetch", "helmfile", "repo-map", "schema-dir", "kube-version", "api-versions")); err != nil {
+		o.onlyWith("base", "merge-base", "fail-on", "fetch", "helmfile", "repo-map", buildOptionsFlag, "schema-dir", "kube-version", "api-versions")); err != nil {
 		return err
 	}
 	tree, err := openTree(o.repo.dir)

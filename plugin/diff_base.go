@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
@@ -22,10 +23,13 @@ import (
 type baseFlags struct {
 	revision, schemaDir string
 	helmfile            string
+	buildOptions        string
 	repos, failOn       []string
 	fetch, mergeBase    bool
 	target              objectFlags
 }
+
+const buildOptionsFlag = "build-options"
 
 func (b *baseFlags) add(f flags) {
 	f.StringVar(&b.revision, "base", "", "compare the work tree with this git revision, without a cluster")
@@ -34,6 +38,8 @@ func (b *baseFlags) add(f flags) {
 	f.complete("fail-on", cobra.FixedCompletions(preview.FailOnValues(), cobra.ShellCompDirectiveNoFileComp))
 	f.BoolVar(&b.fetch, "fetch", false, "with --base, fetch charts and repos that are not found locally")
 	f.StringArrayVar(&b.repos, "repo-map", nil, "with --base, read a repo from a clone, as URL=DIR; repeatable")
+	f.StringVar(&b.buildOptions, buildOptionsFlag, "", "with --base, kustomize.buildOptions of argocd-cm (default: from the repo)")
+	f.mark(rare, buildOptionsFlag)
 	b.addHelmfile(f)
 	f.schemaDir(&b.schemaDir)
 	f.mark(rare, "schema-dir")
@@ -58,10 +64,14 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 	}
 	tuneGCForSmallHeap(o.env)
 	outside := map[string][]*argocd.Application{}
+	var clusters []appset.Cluster
 	for _, file := range o.filenames {
-		if outside[file], err = o.readApplications(ctx, []string{file}); err != nil {
+		apps, found, err := o.readWithClusters(ctx, []string{file})
+		if err != nil {
 			return err
 		}
+		outside[file] = apps
+		clusters = append(clusters, found...)
 	}
 	repo, err := o.openSides(ctx)
 	if err != nil {
@@ -69,7 +79,7 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 	}
 	defer repo.Close()
 	result, err := o.runPreview(ctx, repo, preview.Request{
-		Apps: names, Outside: outside, Helm: o.helm, Schemas: schemas, Detector: secret.New(),
+		Apps: names, Outside: outside, Clusters: clusters, Helm: o.helm, Schemas: schemas, Detector: secret.New(),
 		KubeVersion: cmp.Or(b.target.KubeVersion, workflow.BuiltInKubernetes), APIVersions: b.target.APIVersions,
 		Server: &apicheck.Server{}, ClusterVersion: b.target.KubeVersion,
 		Ignored: o.ignoredInBase(repo), ArgoNamespace: o.connection.namedNamespace(),
@@ -78,7 +88,7 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 	if err != nil {
 		return err
 	}
-	return o.finishPreview(result, failOn)
+	return o.finishPreview(result, repo.Root, failOn)
 }
 
 // parseFailOn returns nil if --fail-on is not set.
@@ -104,6 +114,11 @@ func (o *diffOptions) openSides(ctx context.Context) (*source.Repo, error) {
 			return nil, fmt.Errorf("--repo-map %s: write it as URL=DIR", argocd.RedactURL(entry))
 		}
 		options.Map[url] = dir
+	}
+	if o.cmd.Flags().Changed(buildOptionsFlag) {
+		if err := options.Kustomize.Add("--"+buildOptionsFlag, o.base.buildOptions); err != nil {
+			return nil, err
+		}
 	}
 	repo, err := source.Open(ctx, options)
 	if err == nil && o.charts.dir != "" && !o.cmd.Flags().Changed("charts") && !o.sameChartsInput(repo) {

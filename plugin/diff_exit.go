@@ -3,6 +3,7 @@ package plugin
 import (
 	"errors"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -10,13 +11,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 )
 
-// finishPreview prints a preview, and returns the error that sets the exit code. The failOn argument is nil without
-// --fail-on.
-func (o *diffOptions) finishPreview(result *preview.Report, failOn preview.FailOn) error {
+// finishPreview prints a preview, and returns the error that sets the exit code. The root argument is the top of
+// the work tree, and failOn is nil without --fail-on.
+func (o *diffOptions) finishPreview(result *preview.Report, root string, failOn preview.FailOn) error {
 	if result.Behind != nil && !o.humanReadable() {
 		o.warn("%s", view.Behind(result))
 	}
 	r := o.view().Preview(result)
+	r.Subject = fmt.Sprintf("%s: the work tree against %s (%.12s)", filepath.Base(root), o.base.revision, result.Base)
 	r.Failed = r.Failed || result.Incomplete()
 	if failOn != nil {
 		found := failOn.Found(result)
@@ -28,7 +30,7 @@ func (o *diffOptions) finishPreview(result *preview.Report, failOn preview.FailO
 	case result.Differs():
 		return errFindings
 	case result.Incomplete():
-		return errors.New("no difference was found, but the change can affect apps that were not compared")
+		return errors.New("no difference was found, but the change can affect apps that were not compared, or only under an assumption")
 	}
 	return nil
 }

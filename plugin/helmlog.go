@@ -23,10 +23,13 @@ const maxHelmWarning = 1000
 
 var quotedInBrackets = regexp.MustCompile(`(?s) \(.*\)\s*$`)
 
+// kustomizeVariables matches what Kustomize's library logs about vars. It can quote the data of a Secret.
+var kustomizeVariables = regexp.MustCompile(`^(MakePrimitiveReplacer|well-defined vars)`)
+
 // Write handles one line of the standard logger.
 func (w *helmWarnings) Write(line []byte) (int, error) {
 	text := strings.TrimSpace(quotedInBrackets.ReplaceAllString(string(line), ""))
-	if w.seen[text] || len(w.seen) >= maxHelmWarnings {
+	if kustomizeVariables.MatchString(text) || w.seen[text] || len(w.seen) >= maxHelmWarnings {
 		return len(line), nil
 	}
 	if w.seen == nil {

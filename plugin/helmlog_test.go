@@ -120,3 +120,11 @@ func TestHelmWarningsReportAClosedStream(t *testing.T) {
 type failing struct{ err error }
 
 func (f failing) Write([]byte) (int, error) { return 0, f.err }
+
+func TestKustomizeVariablesAreNotLogged(t *testing.T) {
+	var out strings.Builder
+	_, err := (&helmWarnings{out: &out}).Write([]byte("MakePrimitiveReplacer: bad replacement type=map val=map[password:hunter2]\n"))
+	if err != nil || out.Len() > 0 {
+		t.Errorf("got %q, %v", out.String(), err)
+	}
+}

@@ -138,9 +138,9 @@ func TestActionKeepsTextAsText(t *testing.T) {
 	const warning = "::warning file=env/manifests/namespaces/a%0A%3A%3Aerror%3A%3Aplanted"
 	r.annotates(t, warning, warning)
 	body := api.one(t)
-	contains(t, body, "+   "+text, `env/manifests/namespaces/a ::error::planted\\r`)
+	contains(t, body, "+   "+text, `<summary><code>gitops-ns-a ::error::planted\r`)
 	// Outside of code, none of it may be markup.
-	prose := regexp.MustCompile("(?ms)^````diff\n.*?^````$").ReplaceAllString(body, "")
+	prose := regexp.MustCompile("(?ms)^````diff\n.*?^````$|^<summary><code>[^<>\n]*</code></summary>$").ReplaceAllString(body, "")
 	lacks(t, prose, "@planted", "<img", "[planted](", "\n::error", "`touch ran`")
 
 	// An error quotes the pull request too.

@@ -4,6 +4,7 @@ package argo
 
 import (
 	"encoding/json"
+	"slices"
 )
 
 // NormalizeSpec prepares a spec for comparison: it drops fields with default values and shortens revisions. Argo CD
@@ -21,7 +22,7 @@ func NormalizeSpec(spec map[string]any) map[string]any {
 func normalize(key string, value any) any {
 	switch v := value.(type) {
 	case map[string]any:
-		if key != "valuesObject" && key != "labels" && key != "annotations" { // these maps hold user data
+		if !slices.Contains([]string{"valuesObject", "labels", "annotations", "commonLabels", "commonAnnotations"}, key) { // these maps hold user data
 			return NormalizeSpec(v)
 		}
 	case []any:

@@ -53,7 +53,7 @@ func (n *node) declaredBy(ctx context.Context, in *input) (found []*declared, er
 		found = append(found, r.parse(file).declared...)
 	}
 	valid := slices.DeleteFunc(slices.Clone(found), func(d *declared) bool { return d.tree == nil })
-	if len(in.Manifests) > 0 && len(valid) == len(found) {
+	if len(in.Manifests) > 0 && !in.HasJsonnet && len(valid) == len(found) {
 		return found, in.Err
 	}
 	if n.depth >= maxDepth || n.side.count.Load() > maxNodes {
@@ -68,7 +68,7 @@ func (n *node) declaredBy(ctx context.Context, in *input) (found []*declared, er
 	objects, err := manifest.Objects(texts)
 	found = nil
 	for _, o := range objects {
-		if d := r.generate(o.Tree, n.declared); d != nil {
+		if d := n.declaration(o.Tree, in); d != nil {
 			found = append(found, d)
 		}
 	}

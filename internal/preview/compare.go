@@ -39,6 +39,7 @@ type comparison struct {
 	differences []manifest.Difference
 	edits       []edit
 	warnings    []string
+	apis        apis
 }
 
 func (r *run) newComparison(p *pair) *comparison {
@@ -63,6 +64,7 @@ func (c *comparison) render(ctx context.Context) {
 	if c.after.failed == nil {
 		c.after.failed = checkAnnotations(c.after.texts, c.before.texts)
 	}
+	c.doubtClusters()
 	if c.before.failed == nil && c.after.failed == nil {
 		c.compareObjects(ctx)
 	} else if c.after.failed == nil {

@@ -32,6 +32,8 @@ type declared struct {
 	app        *argocd.Application // nil for a set or an error
 	set        string              // the name of the set that this is, or that generates it
 	err        error
+	// guessed marks an Application that is only assumed to exist. Its file is the folder that it applies.
+	guessed bool
 	// syntax is the parser's error if err only says that the file looks like a template.
 	syntax error
 	// locate returns the line of a field of the Application. It is nil if the Application is generated.

@@ -94,6 +94,8 @@ func (p *pair) fateInDeletion(ctx context.Context, tree object) fate {
 		return fate{kept: "the Application has no resources finalizer"}
 	case hasOption(tree, neverDelete), keptByHelm(tree):
 		return fate{kept: "it is protected from deletion"}
+	case p.losesCluster():
+		return p.fateWithoutCluster(f)
 	case f.kept == "" && p.holdsBack(ctx).confirm:
 		return fate{kept: "an object has " + confirmDelete, condition: "once the deletion is confirmed"}
 	}

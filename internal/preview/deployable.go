@@ -68,12 +68,16 @@ func isDeployableData(name string, text []byte) bool {
 	switch {
 	case len(text) == 0, strings.HasSuffix(base, ".schema.json"):
 		return false
-	case manifestKey.Match(text) && bytes.Contains(text, []byte("kind")), strings.Contains(base, "values"):
+	case isManifest(text), strings.Contains(base, "values"):
 		return true
 	case path.Ext(name) == ".json":
 		return base == "config.json" && !hidden.MatchString(name)
 	}
 	return !hidden.MatchString(name) && !otherTool.MatchString(name) && !otherFormat.Match(text)
+}
+
+func isManifest(text []byte) bool {
+	return manifestKey.Match(text) && bytes.Contains(text, []byte("kind"))
 }
 
 // isInChart reports whether a file is part of a chart.

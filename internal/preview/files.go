@@ -1,6 +1,7 @@
 package preview
 
 import (
+	"fmt"
 	"path"
 	"regexp"
 	"slices"
@@ -111,12 +112,14 @@ func (s pathSet) covers(name string) bool {
 type ledger struct {
 	// read holds what they read, and onOtherBranch the folders of their sources that follow another branch.
 	read, onOtherBranch pathSet
+	// listed holds the folders in which they look for manifests.
+	listed pathSet
 	// declarations holds the declarations that were compared, by side.
 	declarations map[*side]map[*declared]bool
 }
 
 func (r *run) newLedger(pairs []*pair) ledger {
-	l := ledger{pathSet{}, pathSet{}, map[*side]map[*declared]bool{r.base: {}, r.work: {}}}
+	l := ledger{pathSet{}, pathSet{}, pathSet{}, map[*side]map[*declared]bool{r.base: {}, r.work: {}}}
 	for _, p := range pairs {
 		for _, n := range []*node{p.before, p.after} {
 			if n != nil {
@@ -135,38 +138,57 @@ func (l ledger) add(n *node) {
 	for _, reader := range n.readers() {
 		l.read.add(reader.Paths...)
 	}
-	for _, name := range n.scope {
-		if name != "." {
-			l.read.add(name)
-		}
-	}
+	l.read.add(n.scopedPaths()...)
+	l.onOtherBranch.add(n.foldersOnOtherBranches()...)
 	for _, in := range n.inputs {
-		if len(in.reads.OtherBranches) > 0 && in.Path != "" {
-			l.onOtherBranch[path.Clean(in.Path)] = true
+		if n.side.Own(in.RepoURL, in.TargetRevision) {
+			l.listed.add(in.Folders...)
 		}
 	}
 }
 
-// accountForFiles returns an entry for each changed file that an app could deploy, but that no known app reads. It adds
-// the charts that render Applications without a known one of their own, and the links that Argo CD refuses.
+// scopedPaths returns the paths that a set accounts for without reading them. It never accounts for the whole repo.
+func (n *node) scopedPaths() []string {
+	return slices.DeleteFunc(slices.Clone(n.scope), func(name string) bool { return name == "." })
+}
+
+func (n *node) foldersOnOtherBranches() (dirs []string) {
+	for _, in := range n.inputs {
+		if len(in.reads.OtherBranches) > 0 && in.Path != "" {
+			dirs = append(dirs, path.Clean(in.Path))
+		}
+	}
+	return dirs
+}
+
+func (r *run) ignores(name string) bool { return r.Ignored != nil && r.Ignored(name) }
+
+// isUnowned reports whether an app could deploy a changed file, and none of those in the ledger reads it.
+func (r *run) isUnowned(name string, l ledger) bool {
+	return !r.platform.inputs[name] && !l.read.covers(name) && r.changes.deployable()[name] && !r.ignores(name) && !r.onlyRootsChange(name, l)
+}
+
+// accountForFiles returns an entry for each changed file that an app could deploy, but that no app reads. It adds the
+// charts whose Applications are unknown, and the links that Argo CD refuses.
 func (r *run) accountForFiles(pairs []*pair) (entries []App) {
+	const advice = "no known Application reads it; if one that is not in git does, pass that with -f, or else add the path to preview.ignore in .apl.yaml"
 	l := r.newLedger(pairs)
-	ignored := func(name string) bool { return r.Ignored != nil && r.Ignored(name) }
 	for _, name := range r.changes.paths {
 		switch {
 		case r.work.Tree.Escapes(name) && !r.base.Tree.Escapes(name):
 			entries = append(entries, escapingLink(name))
-		case r.platform.inputs[name], l.read.covers(name), !r.changes.deployable()[name], ignored(name), r.onlyRootsChange(name, l):
+		case r.failedGuesses[name] != nil:
+			entries = append(entries, unowned(name, fmt.Sprintf("%s (%v)", advice, r.failedGuesses[name])))
+		case !r.isUnowned(name, l):
 		case l.onOtherBranch.covers(name):
 			entries = append(entries, unowned(name, "only apps that follow another branch are known to read it"))
 		default:
-			entries = append(entries, unowned(name,
-				"no known Application reads it; if one that is not in git does, pass that with -f, or else add the path to preview.ignore in .apl.yaml"))
+			entries = append(entries, unowned(name, advice))
 		}
 	}
 	for _, dir := range r.work.topCharts() {
-		if chart := path.Join(dir, render.ChartFile); !l.read.covers(chart) && !ignored(chart) && render.DeclaresApps(r.work.Tree, dir) {
-			entry := unowned(dir, "the chart renders Applications, but its own Application is not in git; pass that with -f")
+		if chart := path.Join(dir, render.ChartFile); !l.read.covers(chart) && !r.ignores(chart) && render.DeclaresApps(r.work.Tree, dir) {
+			entry := unowned(dir, "the chart renders Applications, but not with its default values, and its own Application is not in git; pass that with -f")
 			entry.Untouched = !r.changes.anyDeployable()
 			entries = append(entries, entry)
 		}
@@ -210,14 +232,15 @@ func (r *run) onlyRootsChange(name string, l ledger) bool {
 
 // topCharts returns the folders of the charts that are no subcharts.
 func (s *side) topCharts() (dirs []string) {
-	charts := pathSet{}
 	for _, name := range s.Tree.Paths() {
-		if path.Base(name) == render.ChartFile {
-			charts[path.Dir(name)] = true
+		if path.Base(name) == render.ChartFile && s.isTopChart(path.Dir(name)) {
 			dirs = append(dirs, path.Dir(name))
 		}
 	}
-	return slices.DeleteFunc(dirs, func(dir string) bool {
-		return path.Base(path.Dir(dir)) == "charts" && charts[path.Dir(path.Dir(dir))]
-	})
+	return dirs
+}
+
+func (s *side) isTopChart(dir string) bool {
+	isSubchart := path.Base(path.Dir(dir)) == "charts" && has(s.Tree, path.Join(dir, "../..", render.ChartFile))
+	return !isSubchart && has(s.Tree, path.Join(dir, render.ChartFile))
 }

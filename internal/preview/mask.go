@@ -138,6 +138,10 @@ func hideInEntry(a *App, secrets mask.Contents) {
 	}
 	a.Reason = secrets.HideInMessage(a.Reason)
 	a.Kept = secrets.HideTokens(a.Kept)
+	for i, assumption := range a.Assumptions {
+		a.Assumptions[i].Detail = secrets.HideTokens(assumption.Detail)
+		a.Assumptions[i].Flag = secrets.HideTokens(assumption.Flag)
+	}
 	hideInRisks := func(risks []Risk) {
 		for i, r := range risks {
 			risks[i].Detail = secrets.HideTokens(r.Detail)

@@ -57,6 +57,10 @@ type node struct {
 	// reads holds what a set has read, and scope what it may read if it cannot be generated.
 	reads *source.Reader
 	scope []string
+	// clusters is nil unless the node is a set that has run a cluster generator.
+	clusters clusters
+	// assumptions holds what was taken for granted to load the node. They hold for all that it owns too.
+	assumptions []Assumption
 }
 
 // input is a source of an Application, with what it has read.
@@ -76,8 +80,10 @@ type input struct {
 func (s *side) node(d *declared, owner *node) *node {
 	n := &node{declared: d, side: s, namespace: kube.NestedString(d.tree, "metadata", "namespace")}
 	if owner != nil {
-		n.namespace = cmp.Or(n.namespace, kube.NestedString(owner.destination(), "namespace"))
 		n.depth = owner.depth + 1
+	}
+	if owner != nil && !owner.guessed {
+		n.namespace = cmp.Or(n.namespace, kube.NestedString(owner.destination(), "namespace"))
 	}
 	known, isOld := s.nodes.LoadOrStore(nodeKey{d, n.namespace}, n)
 	if !isOld {
@@ -144,6 +150,7 @@ func (n *node) loadApp(ctx context.Context) {
 		in.Source = n.side.run.loader.Load(ctx, in.reads, n.app, n.namespace, s)
 		in.key = fmt.Sprintln(identity, s.RepoURL, s.Chart, s.Path, s.TargetRevision, in.Options, in.reads.Content(), in.Err)
 		n.inputs = append(n.inputs, in)
+		n.assumptions = append(n.assumptions, assumptionsOf(in.Source)...)
 	}
 	if twin := n.twin(ctx); twin != nil {
 		n.hidden = twin.hidden

@@ -29,6 +29,8 @@ type edit struct {
 	change manifest.Change
 	// The trees are nil on a side that lacks the object, and for a CRD that was not parsed.
 	before, after manifest.Object
+	// replaces is the generated object whose place an added one takes, with another hash in its name.
+	replaces manifest.Object
 	// differences is empty if Argo CD's diff finds the two equal. The API server may still refuse the new one.
 	differences []manifest.Difference
 	answer      refusal.Answer
@@ -75,7 +77,7 @@ func (c *comparison) findEdits() (edits []edit) {
 			edits = append(edits, added)
 		}
 	}
-	return edits
+	return c.joinRehashed(edits)
 }
 
 // objects describes the objects that Argo CD would change.
@@ -84,6 +86,8 @@ func (c *comparison) objects(ctx context.Context) (out []Object) {
 		switch {
 		case e.change == manifest.Removed:
 			out = append(out, c.removed(ctx, e.id, e.before))
+		case e.replaces.Tree != nil:
+			out = append(out, c.rehashed(e))
 		case e.change == manifest.Added:
 			out = append(out, c.added(e))
 		case len(e.differences) > 0 || len(e.answer.Invalid) > 0:

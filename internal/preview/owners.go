@@ -15,13 +15,16 @@ type pairing struct {
 	walked int
 	// seen holds the declarations that a pair has, by side. An app can apply its own file, and two can apply one.
 	seen map[*side]map[*declared]bool
+	// kustomizations holds what the kustomizations above unowned files read, by folder.
+	kustomizations map[string]pathSet
 }
 
 // pairOwners returns every Application and set of both sides, each after its owner.
 func (r *run) pairOwners(ctx context.Context) []*pair {
 	base, work := r.findForests(ctx)
-	w := &pairing{run: r, seen: map[*side]map[*declared]bool{r.base: {}, r.work: {}}}
+	w := &pairing{run: r, seen: map[*side]map[*declared]bool{r.base: {}, r.work: {}}, kustomizations: map[string]pathSet{}}
 	for _, p := range match(slices.Concat(base.given, base.operated), slices.Concat(work.given, work.operated), (*node).id, fileAndID) {
+		p.doubt = p.node().doubtOfGuess()
 		w.add(ctx, p)
 	}
 	newRoots := w.pairRoots(ctx, base, work)
@@ -33,6 +36,7 @@ func (r *run) pairOwners(ctx context.Context) []*pair {
 	}
 	w.followOrphans(ctx)
 	w.walk(ctx)
+	w.assumeOwners(ctx)
 	return w.current()
 }
 

@@ -15,8 +15,10 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/jsonnet/vm"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
@@ -37,7 +39,9 @@ type Request struct {
 	// Apps holds names of Applications, ApplicationSets or releases. If it is empty, all apps are compared.
 	Apps []string
 	// Outside holds Applications that are not in git, by the file that has them. They count for both sides.
-	Outside     map[string][]*argocd.Application
+	Outside map[string][]*argocd.Application
+	// Clusters holds the cluster Secrets of -f. With them, the clusters of a generator are no assumption.
+	Clusters    []appset.Cluster
 	Helm        helm.Major
 	KubeVersion string
 	APIVersions []string
@@ -59,13 +63,16 @@ type Request struct {
 // run is the state of one preview.
 type run struct {
 	Request
-	repo        *source.Repo
-	loader      *render.Loader
-	base, work  *side
-	changes     *changes
-	platform    platform
-	secrets     mask.Contents
-	definitions *definitions
+	repo            *source.Repo
+	loader          *render.Loader
+	base, work      *side
+	changes         *changes
+	platform        platform
+	secrets         mask.Contents
+	definitions     *definitions
+	clustersInFiles func() clusters
+	// failedGuesses holds why the Application that was assumed for a file is of no use.
+	failedGuesses map[string]error
 	// parsed and generated hold the declarations of files, and those of sets and charts. Both sides share them, so a
 	// declaration that has not changed is parsed once, and is the same pointer.
 	parsed, generated sync.Map
@@ -92,7 +99,8 @@ func Run(ctx context.Context, repo *source.Repo, request Request) (*Report, erro
 		APIVersion: compare.APIVersion, Kind: "ChangeReport", Base: repo.Commit, Behind: repo.Behind,
 		Helm: r.Helm.Version(), KubeVersion: r.KubeVersion, Apps: []App{},
 	}
-	if err := r.compareAll(ctx, pairs, report); err != nil {
+	comparisons, err := r.compareAll(ctx, pairs, report)
+	if err != nil {
 		return nil, err
 	}
 	if len(r.Apps) == 0 {
@@ -100,6 +108,7 @@ func Run(ctx context.Context, repo *source.Repo, request Request) (*Report, erro
 	}
 	report.Notes = r.notes(pairs)
 	r.reportOperator(report, pairs)
+	r.reportClusters(ctx, report, pairs, comparisons)
 	for i := range report.Apps {
 		hideInEntry(&report.Apps[i], r.secrets)
 	}
@@ -113,10 +122,13 @@ func Run(ctx context.Context, repo *source.Repo, request Request) (*Report, erro
 }
 
 func newRun(repo *source.Repo, request Request) *run {
-	r := &run{Request: request, repo: repo, changes: newChanges(repo)}
+	r := &run{Request: request, repo: repo, changes: newChanges(repo), failedGuesses: map[string]error{}}
 	r.base = &side{Side: repo.Base, run: r}
 	r.work = &side{Side: repo.Work, run: r}
-	r.loader = &render.Loader{Helm: r.Helm, KubeVersion: r.KubeVersion, APIVersions: r.APIVersions, Namespace: r.ArgoNamespace}
+	r.clustersInFiles = sync.OnceValue(r.findClusters)
+	r.loader = &render.Loader{
+		Helm: r.Helm, KubeVersion: r.KubeVersion, APIVersions: r.APIVersions, Namespace: r.ArgoNamespace, Jsonnet: vm.New(), Assume: true,
+	}
 	r.loader.Prepare = func(c *chart.Chart, rendering chart.Rendering) (chart.Rendering, string, error) {
 		return trial.App{Chart: c, Rendering: rendering, Schemas: r.Schemas}.Prepare()
 	}
@@ -125,7 +137,7 @@ func newRun(repo *source.Repo, request Request) *run {
 
 // compareAll adds the selected apps to the report. It renders them all before it describes one, because any of them can
 // make a value a secret.
-func (r *run) compareAll(ctx context.Context, pairs []*pair, report *Report) error {
+func (r *run) compareAll(ctx context.Context, pairs []*pair, report *Report) ([]*comparison, error) {
 	r.askAboutDeclarations(ctx, pairs)
 	var comparisons []*comparison
 	var unchanged []*pair
@@ -144,10 +156,13 @@ func (r *run) compareAll(ctx context.Context, pairs []*pair, report *Report) err
 			report.Unchanged++
 		}
 	}
+	r.assumeAPIs(ctx, pairs, comparisons)
 	var lock sync.Mutex
 	done := 0
 	inParallel(ctx, comparisons, func(c *comparison) {
-		c.render(ctx)
+		reusing := engine.WithReuse(ctx)
+		c.render(reusing)
+		c.checkAPIs(reusing)
 		lock.Lock()
 		defer lock.Unlock()
 		done++
@@ -160,11 +175,12 @@ func (r *run) compareAll(ctx context.Context, pairs []*pair, report *Report) err
 	r.secrets = r.findSecrets(ctx, comparisons, unchanged)
 	inParallel(ctx, comparisons, func(c *comparison) { c.describe(ctx) })
 	if err := ctx.Err(); err != nil { // An interrupted render is no failure of the app.
-		return err
+		return nil, err
 	}
-	noteTakeovers(comparisons)
+	isGuessed := func(c *comparison) bool { return c.pair.node().guessed }
+	noteTakeovers(slices.DeleteFunc(slices.Clone(comparisons), isGuessed))
 	report.Apps = append(report.Apps, entries(comparisons)...)
-	return nil
+	return comparisons, nil
 }
 
 // inParallel calls a function for each item, until the context is done.

@@ -19,7 +19,6 @@ func (c *comparison) compareReseeded(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	sameField := func(a, b manifest.Difference) bool { return a.Object == b.Object && a.Path.Compare(b.Path) == 0 }
 	c.Random = len(slices.CompactFunc(noise, sameField))
 	if len(c.differences) > 0 {
 		return nil
@@ -37,6 +36,10 @@ func (c *comparison) compareReseeded(ctx context.Context) error {
 		c.after.texts = after
 	}
 	return err
+}
+
+func sameField(a, b manifest.Difference) bool {
+	return a.Object == b.Object && a.Path.Compare(b.Path) == 0
 }
 
 // reseeded returns the documents of a side with the second seed. Only a source with random output is rendered again.

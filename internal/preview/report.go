@@ -30,9 +30,9 @@ func (r *Report) Differs() bool {
 	return slices.ContainsFunc(r.Apps, func(a App) bool { return a.Result != Same && a.Result != NotCompared })
 }
 
-// Incomplete reports whether the change can affect an app that was not compared.
+// Incomplete reports whether the change can affect an app that was not compared, or only under an assumption.
 func (r *Report) Incomplete() bool {
-	return slices.ContainsFunc(r.Apps, func(a App) bool { return a.Reason != "" && !a.Untouched })
+	return slices.ContainsFunc(r.Apps, func(a App) bool { return (a.Reason != "" || a.Assumptions != nil) && !a.Untouched })
 }
 
 // Result is the outcome for one app.
@@ -76,6 +76,8 @@ type App struct {
 	Reason    string `json:"reason,omitempty"`
 	Cause     Cause  `json:"cause,omitempty"`
 	Untouched bool   `json:"untouched,omitempty"`
+	// Assumptions holds what the result rests on, although git does not tell it.
+	Assumptions []Assumption `json:"assumptions,omitempty"`
 	// Kept explains why a removed Application stays in the cluster.
 	Kept string `json:"kept,omitempty"`
 	// Risks holds the risks for objects that are unknown, and the refusal of the Application or set itself. Those of a

@@ -18,7 +18,7 @@ import (
 func entryOf(p *pair) App {
 	n := p.node()
 	entry := App{Name: n.name, Set: n.set, File: n.file, Line: n.line}
-	if n.app != nil {
+	if n.app != nil && !n.guessed {
 		entry.Application = n.name
 		if form, moved := n.app.InNewForm(); moved {
 			entry.Name = form.ID.String()
@@ -54,6 +54,12 @@ func (r *run) unrendered(p *pair) (App, bool) {
 	if mayHideApps {
 		err = fmt.Errorf("the Applications that it renders are unknown: %w", n.hidden)
 	}
+	if err == nil && n.guessed && r.changes.anyDeployable() { // With its real values, it may own more apps.
+		entry := entryOf(p)
+		entry.Result = Same
+		entry.assume(n.assumptions...)
+		return entry, true
+	}
 	if err == nil {
 		return App{}, false
 	}
@@ -82,6 +88,8 @@ func (c *comparison) describe(ctx context.Context) {
 	}
 	c.setResult()
 	c.explain(ctx)
+	c.noteEncryptedChanges()
+	c.stateAssumptions()
 	c.describeDeclaration()
 	c.awaitCorrection()
 }

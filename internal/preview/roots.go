@@ -18,7 +18,7 @@ import (
 type forest struct {
 	// inFiles holds all declarations in files, and roots those of them that no known app applies.
 	inFiles, roots []*node
-	// given holds the Applications of -f, and operated those that apl-operator creates.
+	// given holds the Applications of -f and of root charts, and operated those that apl-operator creates.
 	given, operated []*node
 	// applied holds the manifests that known apps apply, and listed the folders in which they look for them.
 	applied, listed pathSet
@@ -42,8 +42,10 @@ func (r *run) findForests(ctx context.Context) (base, work *forest) {
 	r.repo.Follow(r.followedBranches(base.tops()))
 	for _, f := range []*forest{base, work} {
 		expand(ctx, f.tops())
-		f.findRoots()
 	}
+	r.assumeRootCharts(ctx, base, work)
+	base.findRoots()
+	work.findRoots()
 	return base, work
 }
 
@@ -188,6 +190,12 @@ func appliedBy(nodes ...*node) (files, folders pathSet) {
 			}
 			folders.add(in.Folders...)
 			for _, file := range in.Manifests {
+				files.add(file.Name)
+			}
+			if n.hidden != nil { // The Applications of a kustomization that is not built stay roots.
+				continue
+			}
+			for _, file := range in.Parts {
 				files.add(file.Name)
 			}
 		}

@@ -70,6 +70,9 @@ func entries(comparisons []*comparison) (apps []App) {
 		p := c.pair
 		isKnown := c.Result != Failed && c.Reason == "" && c.Risks == nil
 		shownByOthers := p.isSet() && (p.owner != nil || hasApps[p] && c.Result != Changed)
+		if c.Assumptions != nil && !hasApps[p] { // The set may have apps that the assumption hides.
+			shownByOthers = false
+		}
 		staysWithoutOwner := p.after == nil && p.fate.isFinal() && p.owner != nil && p.owner.after == nil
 		isOrphan := p.isAtOrBelow(func(above *pair) bool { return above.orphan })
 		switch {

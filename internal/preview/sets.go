@@ -21,11 +21,14 @@ func (n *node) loadSet(ctx context.Context) {
 	r := n.side.run
 	n.reads = n.side.Reader()
 	set := values.Merge(n.tree, object{"metadata": object{"namespace": n.namespace}})
-	apps, err := appset.Generate(ctx, set, func(ctx context.Context, url, revision string) (fs.FS, error) {
+	apps, err := appset.GenerateForClusters(ctx, set, func(ctx context.Context, url, revision string) (fs.FS, error) {
 		n.side.trust(url)
 		checkout, err := n.reads.Repo(ctx, url, revision)
 		return checkout.Files, err
-	})
+	}, n.readClusters)
+	if (len(apps) > 0 || err != nil) && n.missesMetadata() {
+		err = clustersError("it uses the labels or annotations of its clusters, and the repo has no cluster Secret")
+	}
 	if err == nil && n.side.count.Load()+int64(len(apps)) > maxNodes {
 		err = errTooMany
 	}

@@ -61,7 +61,7 @@ func (r *run) suspects(pairs []*pair, shown *marker.Shown) (data []string, probe
 // read it from the same file with the same chart, or a default of a shared chart would have them all rendered.
 func (s *scan) chooses(p *probe) (chosen bool) {
 	in := p.in
-	if len(in.Folders) > 0 && len(in.Manifests) > 0 {
+	if len(in.Folders) > 0 && len(in.Manifests) > 0 && !in.HasJsonnet {
 		for _, file := range in.Manifests {
 			s.match(file)
 		}

@@ -24,6 +24,7 @@ func HTML(r *Report) (string, error) {
 	t, err := template.New("page").Funcs(template.FuncMap{
 		"text":   finding.Visible,
 		"tone":   tone,
+		"diff":   diffTone,
 		"causes": func(g Group) []cause { return causes(g.Findings, math.MaxInt) },
 		"script": func() template.JS { return template.JS(source) },
 		"digest": func() string { return base64.StdEncoding.EncodeToString(digest[:]) },

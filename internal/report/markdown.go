@@ -69,7 +69,11 @@ func (m *markdown) groups(r *Report, groups []Group) {
 		switch {
 		case g.Folded: // <summary> holds HTML, in which Markdown's escapes do not work
 			title := html.EscapeString(phrase.Cut(oneLine(phrase.Join(": ", g.Title, strings.Join(g.Badges, ", "))), maxCode))
-			folded = m.write("\n<details>\n<summary><code>" + title + "</code></summary>\n")
+			tag := "<details>"
+			if g.Open {
+				tag = "<details open>"
+			}
+			folded = m.write("\n" + tag + "\n<summary><code>" + title + "</code></summary>\n")
 		case g.Title != "":
 			m.write("\n#### " + prose(g.Title) + "\n")
 		}

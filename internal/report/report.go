@@ -19,13 +19,19 @@ type Report struct {
 	Verdict string
 	Failed  bool   // marks the verdict as a failure
 	Outcome string // what was written, and where
-	Groups  []Group
-	Next    []string
-	Undo    []string
+	// Only HTML shows these three: what the report is about, the sections that a reader must not miss, and a list to jump by.
+	Subject       string
+	Alerts, Index []Link
+	Groups        []Group
+	Next          []string
+	Undo          []string
 	// Excerpt returns the source line of a finding. RuleURL returns the link to a rule's page. Both functions may be nil.
 	Excerpt func(finding.Finding) (line string, ok bool)
 	RuleURL func(id string) string
 }
+
+// Link leads to the group that has its Anchor. State is a word or two, which also chooses the colour.
+type Link struct{ Text, State, Anchor string }
 
 // Group is a section of a report. Its parts are shown in the order of the fields.
 type Group struct {
@@ -39,8 +45,10 @@ type Group struct {
 	Findings []finding.Finding
 	Groups   []Group
 
-	Folded bool // Markdown and HTML show only the title until it is clicked
-	Brief  bool // for notes, show only fixes that have a command; on a terminal, print warnings like notes
+	Folded bool   // Markdown and HTML show only the title until it is clicked
+	Open   bool   // a folded group starts unfolded
+	Anchor string // identifies the group for a Link
+	Brief  bool   // for notes, show only fixes that have a command; on a terminal, print warnings like notes
 }
 
 // Add appends the groups that are not empty.
@@ -117,11 +125,12 @@ func Distinct[T any](list []T, field func(T) string) (values []string) {
 // tone returns the colour class of a state, such as an action or a severity.
 func tone(word string) string {
 	switch word {
-	case "error", "blocked", "refused", "conflict", "differs":
+	case "error", "blocked", "refused", "conflict", "differs", "data loss", "failed", "removed":
 		return "bad"
-	case "warning", "remove", "orphan", "unproven", "waiting", "managed", "leftover source", "changing", "not checked":
+	case "warning", "remove", "orphan", "unproven", "waiting", "managed", "leftover source", "changing", "not checked",
+		"not compared", "effect unknown", "assumed":
 		return "warn"
-	case "migrate", "add", "create", "change", "update", "take", "restore", "equal", "custom", "handed off":
+	case "migrate", "add", "create", "change", "update", "take", "restore", "equal", "custom", "handed off", "added":
 		return "good"
 	}
 	return ""

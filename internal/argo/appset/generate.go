@@ -31,19 +31,25 @@ var ErrUnsupported = errors.New("not supported")
 // generation holds the state of one call of Generate.
 type generation struct {
 	*renderer
-	spec  object
-	files Files
-	repos map[[2]string]*repo // by URL and revision
-	merge func(object, ...object) (any, error)
+	spec     object
+	clusters Clusters
+	files    Files
+	repos    map[[2]string]*repo // by URL and revision
+	mergo    func(object, ...object) (any, error)
 }
 
-// Generate returns the Applications that the controller of Argo CD 3.2 generates for a set with list, git and matrix
-// generators, sorted by name. An error that wraps neither ErrUnsupported nor an error of files means that the
+// Generate returns the Applications that the controller of Argo CD 3.2 generates for a set with list, git, matrix and
+// merge generators, sorted by name. An error that wraps neither ErrUnsupported nor an error of files means that the
 // controller fails too. The set may be untrusted. Errors name files and Applications, and quote no other parameter.
 func Generate(ctx context.Context, set map[string]any, files Files) ([]*argocd.Application, error) {
+	return GenerateForClusters(ctx, set, files, nil)
+}
+
+// GenerateForClusters is like Generate, and also runs cluster generators. Only those call clusters.
+func GenerateForClusters(ctx context.Context, set map[string]any, files Files, clusters Clusters) ([]*argocd.Application, error) {
 	spec := kube.NestedMap(set, "spec")
-	g := generation{renderer: newRenderer(ctx, spec), spec: spec, files: files, repos: map[[2]string]*repo{}}
-	g.merge = sprig.TxtFuncMap()["mustMergeOverwrite"].(func(object, ...object) (any, error)) // mergo, as in the controller
+	g := generation{renderer: newRenderer(ctx, spec), spec: spec, files: files, clusters: clusters, repos: map[[2]string]*repo{}}
+	g.mergo = sprig.TxtFuncMap()["mustMergeOverwrite"].(func(object, ...object) (any, error)) // as in the controller
 	defer g.timer.Stop()
 	apps := map[string]*argocd.Application{}
 	for i, item := range kube.Nested[[]any](spec, "generators") {

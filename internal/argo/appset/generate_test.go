@@ -31,6 +31,7 @@ func generate(ctx context.Context, t *testing.T, spec string) error {
 			".gitmodules":  {Data: []byte("[submodule \"x\"]\n\tpath = vendor/x\n")},
 			"aliases.yaml": {Data: []byte("a: &a " + strings.Repeat("x", 100_000) + "\nb: [" + strings.Repeat("*a,", 100) + "]")},
 			"broken.yaml":  {Data: []byte("a: 1\nb: *hunter2")},
+			"dir/file":     {},
 			"text.yaml":    {Data: []byte("hunter2")},
 		}, nil
 	})
@@ -51,10 +52,12 @@ func TestGenerateRefuses(t *testing.T) {
 		return withTemplate(`{{ $a := .secret }}{{ range 64 }}{{ $a = ` + call + ` }}{{ end }}`)
 	}
 	for name, tc := range map[string]struct{ spec, want string }{
-		"Clusters":     {`generators: [{clusters: {}}]`, "spec.generators[0]: clusters is not supported"},
-		"InMatrix":     {`generators: [{matrix: {generators: [` + list + `, {plugin: {}}]}}]`, "matrix.generators[1]: plugin is"},
-		"NewerField":   {`generators: [{git: {newer: 1}}]`, "git.newer is"},
-		"TwoInOne":     {`generators: [{git: {}, list: {}}]`, "one list, git or matrix"},
+		"Clusters":   {`generators: [{clusters: {}}]`, "spec.generators[0]: clusters is not supported"},
+		"InMatrix":   {`generators: [{matrix: {generators: [` + list + `, {plugin: {}}]}}]`, "matrix.generators[1]: plugin is"},
+		"NewerField": {`generators: [{git: {newer: 1}}]`, "git.newer is"},
+		"TwoInOne":   {`generators: [{git: {}, list: {}}]`, "exactly one generator"},
+		"MergeCrash": {`goTemplate: true, generators: [{matrix: {generators: [{list: {elements: [{values: {a: b}}]}}, ` +
+			`{git: {directories: [{path: "*"}], values: {a: c}}}]}}]`, "the controller crashes"},
 		"Pathspec":     {`generators: [{git: {files: [{path: ":(glob)*"}]}}]`, "git.files"},
 		"OutsideRepo":  {`generators: [{git: {files: [{path: "../*"}]}}]`, "outside the repo"},
 		"Submodule":    {`generators: [{git: {directories: [{path: "v*/x/*"}]}}]`, "submodules"},
@@ -98,6 +101,7 @@ func TestGenerateQuotesNoValue(t *testing.T) {
 		"Elements":    {`generators: [{list: {elements: [hunter2]}}]`, "list.elements"},
 		"File":        {`generators: [{git: {files: [{path: broken.yaml}]}}]`, "broken.yaml: invalid YAML"},
 		"Scalar":      {`generators: [{git: {files: [{path: text.yaml}]}}]`, "text.yaml: the YAML is not"},
+		"MergeKeys":   {`generators: [{merge: {mergeKeys: [a], generators: [{list: {elements: [{a: hunter2}, {a: hunter2}]}}, {}]}}]`, "same mergeKeys"},
 		"Conflict":    {`generators: [{matrix: {generators: [{list: {elements: [{a: hunter2}]}}, {list: {elements: [{a: b}]}}]}}]`, "set a;"},
 	} {
 		t.Run(name, func(t *testing.T) {

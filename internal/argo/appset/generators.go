@@ -11,8 +11,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation"
 	sigsjson "sigs.k8s.io/json"
-
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 )
 
 // generator has the supported fields of an item of spec.generators.
@@ -20,7 +18,19 @@ type generator struct {
 	List     *listGenerator        `json:"list"`
 	Git      *gitGenerator         `json:"git"`
 	Matrix   *matrixGenerator      `json:"matrix"`
+	Merge    *mergeGenerator       `json:"merge"`
+	Clusters *clusterGenerator     `json:"clusters"`
 	Selector *metav1.LabelSelector `json:"selector"`
+}
+
+// count returns the number of generators in the item.
+func (gen generator) count() (n int) {
+	for _, isSet := range []bool{gen.List != nil, gen.Git != nil, gen.Matrix != nil, gen.Merge != nil, gen.Clusters != nil} {
+		if isSet {
+			n++
+		}
+	}
+	return n
 }
 
 type listGenerator struct {
@@ -35,29 +45,71 @@ type matrixGenerator struct {
 }
 
 // parameters runs a generator. In a matrix, outer holds the parameters that the first generator gives to the second.
-func (g *generation) parameters(item any, outer object, depth int) (list []object, err error) {
-	original, err := readGenerator(item)
-	gen := original
-	if err == nil && len(outer) > 0 {
-		if item, err = g.tree(item, outer, ""); err == nil {
-			gen, err = readGenerator(item)
+func (g *generation) parameters(item any, outer object, depth int) ([]object, error) {
+	gen, err := readGenerator(item)
+	if err != nil {
+		return nil, err
+	}
+	selector := gen.Selector // The controller does not expand it.
+	if len(outer) > 0 {
+		item, err = g.tree(item, outer, "")
+		if err != nil {
+			return nil, err
+		}
+		gen, err = readGenerator(item)
+		if err != nil {
+			return nil, err
 		}
 	}
+	list, err := g.run(gen, depth)
+	if err != nil || selector == nil {
+		return list, err
+	}
+	return g.selected(list, selector)
+}
+
+// run returns the parameters of the one generator in an item. The depth counts the matrices and merges around it.
+func (g *generation) run(gen generator, depth int) ([]object, error) {
+	const maxDepth = 2
+	if depth == maxDepth { // Argo CD's type for this level lacks both fields.
+		gen.Matrix = nil
+		gen.Merge = nil
+	}
 	switch {
-	case err != nil:
-	case gen.List != nil && gen.Git == nil && gen.Matrix == nil:
-		list, err = g.list(gen.List)
-	case gen.Git != nil && gen.List == nil && gen.Matrix == nil:
-		list, err = g.git(gen.Git)
-	case gen.Matrix != nil && gen.List == nil && gen.Git == nil && depth < 2:
-		list, err = g.matrix(gen.Matrix.Generators, depth)
-	default:
-		err = fmt.Errorf("anything but one list, git or matrix generator, at most two matrices deep, is %w", ErrUnsupported)
+	case gen.count() != 1 && depth == 0:
+		return nil, fmt.Errorf("an item that does not have exactly one generator is %w", ErrUnsupported)
+	case gen.count() != 1:
+		return nil, errors.New("the item needs exactly one generator, and a matrix or merge can be nested only once")
+	case gen.List != nil:
+		return g.list(gen.List)
+	case gen.Git != nil:
+		return g.git(gen.Git)
+	case gen.Clusters != nil:
+		return g.cluster(gen.Clusters)
+	case gen.Matrix != nil:
+		return g.matrix(gen.Matrix.Generators, depth)
 	}
-	if err == nil && original.Selector != nil {
-		list, err = g.selected(list, original.Selector)
+	return g.merge(gen.Merge, depth)
+}
+
+// addValues expands the values of a git or cluster generator, and adds them to params. They cannot refer to each other.
+func (g *generation) addValues(params object, values map[string]string) error {
+	expanded := map[string]string{}
+	for key, text := range values {
+		value, err := g.expand(text, params)
+		if err != nil {
+			return fmt.Errorf("values.%s: %w", key, err)
+		}
+		expanded[key] = value
 	}
-	return list, err
+	for key, value := range expanded {
+		if g.goTemplate {
+			params["values"] = expanded
+		} else {
+			params["values."+key] = value
+		}
+	}
+	return nil
 }
 
 func readGenerator(item any) (gen generator, err error) {
@@ -67,7 +119,7 @@ func readGenerator(item any) (gen generator, err error) {
 	}
 	unknown, err := sigsjson.UnmarshalStrict(text, &generator{}, sigsjson.DisallowUnknownFields)
 	if field, ok := errors.AsType[sigsjson.FieldError](errors.Join(unknown...)); ok {
-		return gen, fmt.Errorf("%s is %w, only list, git and matrix generators", field.FieldPath(), ErrUnsupported)
+		return gen, fmt.Errorf("%s is %w, only list, git, clusters, matrix and merge generators", field.FieldPath(), ErrUnsupported)
 	}
 	return gen, cmp.Or(err, json.Unmarshal(text, &gen)) // templates see numbers as float64
 }
@@ -123,11 +175,7 @@ func (g *generation) matrix(pair []any, depth int) (list []object, err error) {
 // combine merges the parameters of a matrix's generators. With goTemplate the first wins; without, they must agree.
 func (g *generation) combine(a, b object) (object, error) {
 	if g.goTemplate {
-		if kube.NestedMap(a, "values") != nil && kube.Nested[map[string]string](b, "values") != nil {
-			return nil, fmt.Errorf("git.values after a parameter named values is %w: the controller crashes on it", ErrUnsupported)
-		}
-		merged, err := g.merge(object{}, b, a)
-		return kube.NestedMap(merged), err
+		return g.override(b, a)
 	}
 	out := object{}
 	for _, params := range []object{a, b} {

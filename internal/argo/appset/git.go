@@ -155,19 +155,8 @@ func (g *generation) gitParameters(gen *gitGenerator, r *repo, name string) ([]o
 	where["basename"], where["basenameNormalized"] = path.Base(dir), normalize(path.Base(dir))
 	for i, content := range list {
 		params := g.withPath(content, gen.PathParamPrefix, dir, maps.Clone(where))
-		extra := map[string]string{} // values cannot refer to each other
-		for key, text := range gen.Values {
-			var err error
-			if extra[key], err = g.expand(text, params); err != nil {
-				return nil, fmt.Errorf("git.values.%s: %w", key, err)
-			}
-		}
-		for key, value := range extra {
-			if g.goTemplate {
-				params["values"] = extra
-			} else {
-				params["values."+key] = value
-			}
+		if err := g.addValues(params, gen.Values); err != nil {
+			return nil, fmt.Errorf("git.%w", err)
 		}
 		if err := g.spend(size(params)); err != nil {
 			return nil, err

@@ -18,6 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/yaml"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/jsonnet"
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -31,8 +32,12 @@ const skipMarker = "+argocd:skip-file-rendering"
 
 var manifestName = regexp.MustCompile(`\.(yaml|yml|json|jsonnet)$`)
 
-// directory renders a folder of manifests.
-type directory []File
+// directory renders a folder of manifests and Jsonnet files.
+type directory struct {
+	files     []File           // in the order in which Argo CD takes them
+	program   *jsonnet.Program // nil if none of them is Jsonnet
+	evaluator JsonnetEvaluator
+}
 
 // loadDirectory reads the manifests of a folder.
 func (s *loading) loadDirectory() {
@@ -42,7 +47,7 @@ func (s *loading) loadDirectory() {
 	options := s.options.Directory
 	s.fail(s.refuseLink())
 	takes := options.filter()
-	size := 0
+	d := &directory{evaluator: s.loader.Jsonnet}
 	s.fail(fs.WalkDir(s.checkout.Files, s.checkout.Dir, func(name string, entry fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
@@ -52,14 +57,28 @@ func (s *loading) loadDirectory() {
 		case entry.IsDir():
 			s.Folders = append(s.Folders, name)
 		case takes(strings.TrimPrefix(name, s.checkout.Dir+"/")):
-			size += s.readManifest(name)
+			d.files = append(d.files, s.readManifest(name)...)
 		}
 		return nil
 	}))
+	size := 0
+	var main []string
+	for _, file := range d.files {
+		if file.isJsonnet() {
+			main = append(main, file.Name)
+			continue
+		}
+		size += len(file.Text)
+		s.Manifests = append(s.Manifests, file)
+		s.Declares = max(s.Declares, wordsOf(file.Text).likelihood())
+	}
+	if len(main) > 0 {
+		d.program = s.loadJsonnet(main)
+	}
 	if size > maxManifests {
 		s.fail(Unsupported("its manifests have over %d MB, which Argo CD refuses unless its limit is raised", maxManifests/1_000_000))
 	}
-	s.renderer = directory(s.Manifests)
+	s.renderer = d
 }
 
 // filter returns a function that reports whether Argo CD takes a file, given its path below the folder.
@@ -74,29 +93,25 @@ func (o *directoryOptions) filter() func(name string) bool {
 	}
 }
 
-// readManifest adds a file to the manifests, unless Argo CD passes over it. It returns the bytes that it added.
-func (s *loading) readManifest(name string) int {
+// readManifest returns a file, or none if Argo CD passes over it.
+func (s *loading) readManifest(name string) []File {
 	info, err := fs.Stat(s.checkout.Files, name)
 	if errors.Is(err, fs.ErrNotExist) || err == nil && info.IsDir() { // It is a link to nothing, or to a folder.
-		return 0
+		return nil
 	}
 	text, err := fs.ReadFile(s.checkout.Files, name)
 	if err != nil {
 		s.fail(err)
-		return 0
+		return nil
 	}
 	text = AsUTF8(text)
 	if bytes.Contains(text, []byte(skipMarker)) {
-		return 0
+		return nil
 	}
-	if path.Ext(name) == ".jsonnet" {
-		s.loadJsonnet(File{name, text})
-		return 0
-	}
-	s.Manifests = append(s.Manifests, File{name, text})
-	s.Declares = max(s.Declares, wordsOf(text).likelihood())
-	return len(text)
+	return []File{{name, text}}
 }
+
+func (f File) isJsonnet() bool { return path.Ext(f.Name) == ".jsonnet" }
 
 // AsUTF8 decodes a file by its byte order mark, as Argo CD does. It replaces what it cannot decode.
 func AsUTF8(text []byte) []byte {
@@ -105,9 +120,16 @@ func AsUTF8(text []byte) []byte {
 }
 
 // render returns one document for each object, as JSON.
-func (d directory) render(ctx context.Context, _ []chart.Document) ([]chart.Document, error) {
+func (d *directory) render(ctx context.Context, _ []chart.Document) ([]chart.Document, error) {
+	outputs, err := d.evaluate(ctx)
+	if err != nil {
+		return nil, err
+	}
 	var documents []chart.Document
-	for _, file := range d {
+	for _, file := range d.files {
+		if file.isJsonnet() {
+			file.Text = outputs[file.Name]
+		}
 		if err := ctx.Err(); err != nil {
 			return nil, err
 		}
@@ -132,6 +154,9 @@ func (d directory) render(ctx context.Context, _ []chart.Document) ([]chart.Docu
 // objects decodes a file, and reports whether Argo CD accepts it. A JSON file must be exactly one object. A YAML file
 // that does not decode is passed over, unless it starts with an object or has the three keys of one.
 func (f File) objects() (objects []*unstructured.Unstructured, ok bool) {
+	if f.isJsonnet() {
+		return jsonnetObjects(f.Text)
+	}
 	if path.Ext(f.Name) == ".json" {
 		object := &unstructured.Unstructured{}
 		decoder := json.NewDecoder(bytes.NewReader(f.Text))
@@ -157,6 +182,9 @@ func (f File) objects() (objects []*unstructured.Unstructured, ok bool) {
 
 // explain returns the error for a file that Argo CD refuses. Its decoders quote the file, and give no line.
 func (f File) explain() error {
+	if f.isJsonnet() {
+		return &values.Error{Name: f.Name, Message: "a Jsonnet file must yield a Kubernetes object or an array of them; name a library *.libsonnet"}
+	}
 	if path.Ext(f.Name) == ".json" {
 		wrong := &values.Error{Name: f.Name, Line: 1, Message: "a JSON file must hold exactly one Kubernetes object"}
 		if syntax, ok := errors.AsType[*json.SyntaxError](json.Unmarshal(f.Text, new(any))); ok {

@@ -53,10 +53,20 @@ func (s *Source) Release() (*Release, error) {
 
 // helmSource renders a chart.
 type helmSource struct {
+	files   Chart
 	release func() (*Release, error)
+	loading *loading
 }
 
 func (h *helmSource) render(ctx context.Context, known []chart.Document) ([]chart.Document, error) {
+	documents, err := h.template(ctx, known)
+	if err != nil {
+		return nil, h.loading.doubtStandIns(ctx, h.files, err)
+	}
+	return documents, nil
+}
+
+func (h *helmSource) template(ctx context.Context, known []chart.Document) ([]chart.Document, error) {
 	release, err := h.release()
 	if err != nil {
 		return nil, err
@@ -78,6 +88,8 @@ func (s *loading) loadHelm(ctx context.Context) {
 	s.ValueFileEntries = options.ValueFiles
 	s.IgnoresMissingValueFiles = options.IgnoreMissingValueFiles
 	s.ValueFiles = s.readValueFiles(ctx)
+	s.replaceEncrypted()
+	s.parameterFiles = s.readParameterFiles(ctx)
 	s.fail(s.checkHelmOptions())
 
 	found := wordsOf(fmt.Appendf(nil, "%s %s %v", options.Values, options.ValuesObject, options.Parameters))
@@ -85,10 +97,13 @@ func (s *loading) loadHelm(ctx context.Context) {
 	for _, file := range s.ValueFiles {
 		found = found.with(wordsOf(file.Text))
 	}
+	for _, file := range s.parameterFiles {
+		found = found.with(wordsOf(file.Text))
+	}
 	if s.checkout.Files != nil {
 		files := s.checkout.Chart()
 		found = found.with(s.loader.chartWords(files))
-		s.renderer = &helmSource{sync.OnceValues(func() (*Release, error) { return s.newRelease(files) })}
+		s.renderer = &helmSource{files, sync.OnceValues(func() (*Release, error) { return s.newRelease(files) }), s}
 	}
 	s.Declares = found.likelihood()
 }

@@ -2,6 +2,9 @@ package render
 
 import (
 	"cmp"
+	"context"
+	"errors"
+	"fmt"
 	"io/fs"
 	"maps"
 	"path"
@@ -9,9 +12,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"sigs.k8s.io/kustomize/api/types"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize"
+	"github.com/kubectl-apl/kubectl-apl/internal/limit"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
 // KustomizationFiles returns the names that make a folder a kustomization.
@@ -22,106 +27,124 @@ func KustomizationFiles() []string {
 // IsKustomization reports whether a file name is one of those.
 func IsKustomization(name string) bool { return slices.Contains(KustomizationFiles(), name) }
 
-var (
-	// editsObjects matches the fields of a kustomization that can change other objects.
-	editsObjects = regexp.MustCompile(`^(patch\w*|replacements|transformers)$`)
-	// namesSource matches a patch for the source of an Application: as a path, or as a key in YAML or JSON.
-	namesSource = regexp.MustCompile(`spec[./]source|\bsources?\\?"?:`)
-)
-
-// readsFiles matches the settings of a generator or transformer that names more files.
-var readsFiles = regexp.MustCompile(`(?m)^apiVersion: *["']?(builtin|viaduct\.ai)|config\.kubernetes\.io/function`)
-
-// kustomizeWalk reads the files that Kustomize may read. It takes every string of a kustomization for a path.
-type kustomizeWalk struct {
-	*loading
-	seen map[string]bool
-	// edits is true if a patch may change the source of an Application.
-	edits bool
+// KustomizeRepos is implemented by the Repos that can serve all that a kustomization needs. With others, the build
+// options are unknown, and a file at a URL is not supported.
+type KustomizeRepos interface {
+	BuildOptions() kustomize.Flags
+	Download(ctx context.Context, url string) ([]byte, error)
 }
 
-// loadKustomize reads the files of a kustomization. It builds nothing.
-func (s *loading) loadKustomize() {
-	s.fail(Unsupported("Kustomize is not supported"))
-	walk := kustomizeWalk{loading: s, seen: map[string]bool{}}
-	walk.notePatches(s.checkout.Dir, s.options.Kustomize)
-	walk.path(s.checkout.Dir)
-	walk.value(s.checkout.Dir, s.options.Kustomize)
-	// A patch can make an Application read other files than its manifest says.
-	s.ReadsAnything = s.ReadsAnything || walk.edits && s.Declares == Likely
+// helmTest matches the annotation of a hook that only helm test runs, as the library writes it.
+var helmTest = regexp.MustCompile(`(?m)^    helm\.sh/hook: test(-success|-failure)?$`)
+
+// kustomizeSource renders a kustomization.
+type kustomizeSource struct {
+	snapshot kustomize.Snapshot
+	// dir is the folder of the source in the snapshot, and file the name of its kustomization in the repo.
+	dir, file string
+	// parsed holds the texts that the library parses as YAML.
+	parsed []File
+	// generated holds the files of the snapshot that are made for each render, by their paths.
+	generated map[string]func(context.Context) ([]byte, error)
 }
 
-// path reads a file, or the kustomization of a folder. Of a folder without one, such as a chart, it reads all files.
-func (w *kustomizeWalk) path(name string) {
-	if w.seen[name] || !fs.ValidPath(name) {
-		return
+func (k *kustomizeSource) render(ctx context.Context, _ []chart.Document) ([]chart.Document, error) {
+	for _, file := range k.parsed {
+		if err := limit.YAML(string(file.Text)); err != nil {
+			return nil, fmt.Errorf("%s: %w", file.Name, err)
+		}
 	}
-	w.seen[name] = true
-	info, err := fs.Stat(w.checkout.Files, name)
+	snapshot := k.snapshot
+	snapshot.Files = maps.Clone(snapshot.Files)
+	for _, name := range slices.Sorted(maps.Keys(k.generated)) {
+		text, err := k.generated[name](ctx)
+		if err != nil {
+			return nil, err
+		}
+		snapshot.Files[name] = text
+	}
+	objects, err := snapshot.Build(ctx, k.dir)
 	if err != nil {
-		return
+		return nil, fmt.Errorf("%s: %w", k.file, err)
 	}
-	if !info.IsDir() {
-		w.read(name)
-		return
+	documents := make([]chart.Document, len(objects))
+	for i, text := range objects {
+		documents[i] = chart.Document{Source: k.file, Text: text, Test: helmTest.MatchString(text)}
 	}
-	for _, base := range KustomizationFiles() {
-		if file := path.Join(name, base); w.has(file) {
-			w.path(file)
-			return
-		}
+	return documents, nil
+}
+
+// loadKustomize reads all that the kustomization of the source refers to. It builds nothing.
+func (s *loading) loadKustomize(ctx context.Context) {
+	s.options.Kustomize = cmp.Or(s.options.Kustomize, &kustomize.Options{})
+	options := s.options.Kustomize
+	options.Substitute(s.substitute)
+	w := newKustomizeWalk(s)
+	own := &kustomizeRepo{files: s.checkout.Files, mount: "/repo", url: s.RepoURL, revision: s.TargetRevision}
+	if top := w.open(nil, own, s.checkout.Dir); top != nil {
+		w.edit(top)
+		w.follow(ctx, top)
+		w.checkAnnotations(top)
+		w.result.dir = top.path()
+		w.result.file = top.file.Name
 	}
-	entries, _ := fs.ReadDir(w.checkout.Files, name) // Kustomize cannot read such a folder either.
-	for _, entry := range entries {
-		if entry.Type() != fs.ModeSymlink {
-			w.path(path.Join(name, entry.Name()))
-		}
+	if options.Version != "" && !strings.HasPrefix(strings.TrimPrefix(options.Version, "v"), "5.") {
+		w.skip(Unsupported("%s.kustomize.version names another program than Kustomize 5", s.At))
+	}
+	s.fail(w.refused)
+	s.fail(w.skipped)
+	s.renderer = w.result
+	// The Applications of a source that is not built are taken as their files have them. A patch can make them read others.
+	if s.Err != nil && s.Declares == Likely && w.patchesSource {
+		s.ReadsAnything = true
 	}
 }
 
-func (w *kustomizeWalk) read(name string) {
-	text, _ := fs.ReadFile(w.checkout.Files, name) // The attempt counts as a read.
-	w.Declares = max(w.Declares, wordsOf(text).likelihood())
-	if !IsKustomization(path.Base(name)) && !readsFiles.Match(text) {
-		return
+// edit applies the options of the source to its kustomization.
+func (w *kustomizeWalk) edit(top *kustomization) {
+	options := w.options.Kustomize
+	switch err := options.Edit(top.Kustomization); {
+	case errors.Is(err, kustomize.ErrDependsOnVersion):
+		w.skip(Unsupported("%s.kustomize.%s", w.At, err))
+	case err != nil:
+		w.refuse(fmt.Errorf("%s.kustomize.%w", w.At, err))
 	}
-	tree, _ := values.DecodeObject(name, text) // An invalid file refers to nothing.
-	w.notePatches(path.Dir(name), tree)
-	w.value(path.Dir(name), tree)
-	if tree["helmCharts"] != nil {
-		w.path(path.Join(path.Dir(name), "charts"))
-	}
-}
-
-// notePatches looks at the patches of a kustomization, which are inline or in files.
-func (w *kustomizeWalk) notePatches(dir string, kustomization map[string]any) {
-	for _, key := range slices.Sorted(maps.Keys(kustomization)) {
-		if !editsObjects.MatchString(key) {
+	for _, entry := range options.Components {
+		name := path.Join(top.dir, entry)
+		if _, err := fs.Stat(top.repo.files, name); err != nil && options.IgnoreMissingComponents {
 			continue
 		}
-		for _, patch := range kube.Nested[[]any](kustomization, key) {
-			text := []byte(strings.ReplaceAll(phrase.JSON(patch), `\n`, " "))
-			file, _ := patch.(string)
-			if name := path.Join(dir, cmp.Or(file, kube.NestedString(patch, "path"))); w.has(name) {
-				text, _ = fs.ReadFile(w.checkout.Files, name) // The attempt counts as a read.
+		for _, component := range expandPattern(top, entry) {
+			if !slices.Contains(top.Components, component) {
+				top.Components = append(top.Components, component)
 			}
-			w.edits = w.edits || namesSource.Match(text)
 		}
+	}
+	if w.flags.Has(kustomize.ManagedByLabel) {
+		top.BuildMetadata = append(top.BuildMetadata, types.ManagedByLabelOption)
+		w.buildFlags += kustomize.ManagedByLabel
 	}
 }
 
-// value follows the strings of a value. A generator writes a file as KEY=PATH.
-func (w *kustomizeWalk) value(dir string, value any) {
-	switch v := value.(type) {
-	case map[string]any:
-		for _, key := range slices.Sorted(maps.Keys(v)) {
-			w.value(dir, v[key])
-		}
-	case []any:
-		for _, item := range v {
-			w.value(dir, item)
-		}
-	case string:
-		w.path(path.Join(dir, v[strings.Index(v, "=")+1:]))
+// expandPattern returns the paths that an entry matches, or else the entry.
+func expandPattern(from *kustomization, entry string) []string {
+	if !strings.ContainsAny(entry, "*?[") || strings.Contains(entry, "?ref=") {
+		return []string{entry}
+	}
+	matches, _ := fs.Glob(from.repo.files, path.Join(from.dir, entry)) // An invalid pattern matches nothing.
+	if len(matches) == 0 {
+		return []string{entry}
+	}
+	for i, match := range matches {
+		matches[i] = path.Clean(from.relative(path.Join(from.repo.mount, match)))
+	}
+	return matches
+}
+
+// checkAnnotations skips a source whose objects would be annotated with paths of the snapshot that its repo lacks.
+func (w *kustomizeWalk) checkAnnotations(top *kustomization) {
+	namesFiles := slices.Contains(top.BuildMetadata, types.OriginAnnotations) || slices.Contains(top.BuildMetadata, types.TransformerAnnotations)
+	if namesFiles && w.mounts > 0 {
+		w.skip(Unsupported("buildMetadata is not supported together with remote bases, charts or plugins"))
 	}
 }

@@ -26,8 +26,11 @@ type loading struct {
 	app       *argocd.Application
 	namespace string // of the Application
 
-	checkout Checkout // Files is nil if the repo is not available
-	options  options
+	checkout       Checkout // Files is nil if the repo is not available
+	options        options
+	parameterFiles []parameterFile
+	// buildFlags holds those build options of Kustomize that change the objects.
+	buildFlags string
 	// instance is Argo CD's name for the Application, which includes the namespace unless that is its own.
 	instance string
 }
@@ -56,11 +59,11 @@ func (s *loading) load(ctx context.Context) {
 	case tool == toolDirectory:
 		s.loadDirectory()
 	case tool == toolKustomize:
-		s.loadKustomize()
+		s.loadKustomize(ctx)
 	case tool == toolPlugin:
-		s.loadPlugin()
+		s.loadPlugin(ctx)
 	}
-	s.Options = phrase.JSON(s.options)
+	s.Options = phrase.JSON(s.options) + s.buildFlags
 }
 
 // open finds the folder of the source.
@@ -145,16 +148,6 @@ func (s *loading) refuseLink() error {
 	}
 	s.checkout.Chart()
 	return Unsupported("%s.path is a symbolic link, in which Argo CD may find no files; name the folder itself", s.At)
-}
-
-// loadPlugin reads what a plugin is likely to read: its folder, and what a chart or kustomization there refers to.
-func (s *loading) loadPlugin() {
-	s.fail(refusalError{ErrPlugin, "plugins are not run"})
-	s.ReadsAnything = true
-	s.checkout.Chart()
-	if slices.ContainsFunc(KustomizationFiles(), func(name string) bool { return s.has(s.file(name)) }) {
-		s.loadKustomize()
-	}
 }
 
 // substitute replaces the variables of Argo CD's build environment. An unknown one becomes empty.

@@ -16,6 +16,9 @@ const OverridePrefix = ".argocd-source"
 // usualNamespace matches the namespaces in which people run Argo CD.
 var usualNamespace = regexp.MustCompile(`argo|gitops`)
 
+// IsUsualNamespace reports whether a namespace is taken for Argo CD's own, if the user has named none.
+func IsUsualNamespace(namespace string) bool { return usualNamespace.MatchString(namespace) }
+
 func overrideFile(instance string) string { return OverridePrefix + "-" + instance + ".yaml" }
 
 // nameInstance finds Argo CD's name for the Application. That depends on where Argo CD runs, which git does not say.
@@ -27,7 +30,7 @@ func (s *loading) nameInstance() error {
 	case s.namespace == "" || s.namespace == own:
 		s.instance = plain
 	case own != "", s.has(s.file(overrideFile(qualified))):
-	case usualNamespace.MatchString(s.namespace):
+	case IsUsualNamespace(s.namespace):
 		s.instance = plain
 	case s.has(s.file(overrideFile(plain))):
 		s.instance = plain

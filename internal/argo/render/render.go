@@ -58,10 +58,15 @@ type Loader struct {
 	APIVersions []string
 	// Namespace is the namespace that Argo CD runs in. If it is empty, the loader decides by the files that it finds.
 	Namespace string
+	// Jsonnet may be nil, and a source with Jsonnet files is then not supported.
+	Jsonnet JsonnetEvaluator
+	// Assume lets a plugin's source be rendered by the tool of its folder, and an encrypted file with stand-ins.
+	Assume bool
 	// Prepare may be nil. It can refuse the input of a chart, or change it and return a warning.
 	Prepare func(*chart.Chart, chart.Rendering) (chart.Rendering, string, error)
 
-	scanned sync.Map // the words of each chart, by its key
+	scanned     sync.Map // the words of each chart, by its key
+	definitions sync.Map // the files of each chart that can have a CRD, by its key
 }
 
 // Source is a source of an Application, with the files that it reads.
@@ -79,8 +84,18 @@ type Source struct {
 	// Folders holds the folders whose manifests the source applies, and Manifests the files that it takes from them.
 	Folders   []string
 	Manifests []File
+	// HasJsonnet is true if those folders also have Jsonnet files, whose objects are not among the Manifests.
+	HasJsonnet bool
+	// Parts holds the resources and patches that a kustomization takes from the repo of the source.
+	Parts []File
+	// BuildOptions holds the options of kustomize build that the source needs, if it is unknown whether Argo CD has them.
+	BuildOptions []string
 	// ReadsAnything is true if the source can read more files than Load did, as a plugin can.
 	ReadsAnything bool
+	// PluginRuns is the tool that is assumed to stand for the plugin of the source, or "".
+	PluginRuns string
+	// Encrypted holds the files whose values are not the real ones.
+	Encrypted []EncryptedFile
 	// Declares tells whether Applications or ApplicationSets can be among the objects.
 	Declares Likelihood
 
@@ -104,7 +119,8 @@ func (s *Source) Render(ctx context.Context, known ...chart.Document) ([]chart.D
 	if s.Err != nil {
 		return nil, s.Err
 	}
-	return s.renderer.render(ctx, known)
+	documents, err := s.renderer.render(ctx, known)
+	return documents, s.inPlugin(err)
 }
 
 // Sources returns the sources of an Application that render objects, in Argo CD's order. It returns an error if Argo CD

@@ -13,6 +13,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/jsonnet/vm"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -90,7 +91,7 @@ func (a app) load(t *testing.T) (*render.Source, *repo, error) {
 	if err != nil {
 		return nil, r, err
 	}
-	loader := &render.Loader{KubeVersion: "1.34.0", Namespace: a.argoNamespace}
+	loader := &render.Loader{KubeVersion: "1.34.0", Namespace: a.argoNamespace, Jsonnet: vm.New()}
 	return loader.Load(t.Context(), r, application, a.namespace, sources[0]), r, nil
 }
 
@@ -171,8 +172,7 @@ func TestDirectory(t *testing.T) {
 		"an override file":        {"", files{"web/.argocd-source.yaml": "directory: {exclude: a.yaml}"}, "."},
 		"two tools":               {"directory: {recurse: true}, helm: {releaseName: a}", nil, "fails: spec.source has options for directory and helm"},
 		"empty options":           {"helm: {}, kustomize: {}, directory: {recurse: false}", nil, "a=one."},
-		"Jsonnet":                 {"", files{"web/b.jsonnet": "{}"}, "unsupported: Jsonnet"},
-		"a kustomization":         {"", files{"web/kustomization.yml": ""}, "unsupported: Kustomize"},
+		"a kustomization":         {"", files{"web/kustomization.yml": ""}, "fails: web/kustomization.yml:1: the kustomization is empty"},
 		"a plugin":                {"plugin: {}", nil, "unsupported: plugins"},
 		"too many bytes":          {"", files{"web/b.yaml": strings.Repeat("#\n", 5_000_001)}, "unsupported: its manifests have over 10 MB"},
 	} {
@@ -266,16 +266,13 @@ func TestReadsOfWhatIsNotRendered(t *testing.T) {
 		source string
 		files  files // all of them are read
 	}{
-		"Jsonnet": {"directory: {jsonnet: {libs: [vendor]}}", files{
-			"web/a.jsonnet": "import '../lib/b.libsonnet'", "lib/b.libsonnet": `importstr "c.txt"`, "vendor/c.txt": "",
-		}},
 		"Kustomize": {"kustomize: {components: [../extra]}", files{
 			"web/kustomization.yaml": "{resources: [../base], configMapGenerator: [{files: [key=../app.ini]}], generators: [ksops.yaml]}",
-			"web/ksops.yaml":         "apiVersion: viaduct.ai/v1\nfiles: [secret.env]", "web/secret.env": "",
+			"web/ksops.yaml":         "apiVersion: viaduct.ai/v1\nkind: ksops\nmetadata: {name: a}\nfiles: [secret.env]", "web/secret.env": "",
 			"base/kustomization.yaml": "resources: [a.yaml]", "base/a.yaml": "", "app.ini": "", "extra/Kustomization": "",
 		}},
 	} {
-		all := files{"base/unused.yaml": "", "lib/unused.libsonnet": ""}
+		all := files{"base/unused.yaml": ""}
 		maps.Copy(all, c.files)
 		_, r, err := app{source: c.source, files: all}.load(t)
 		if diff := cmp.Diff(slices.Sorted(maps.Keys(c.files)), slices.Sorted(maps.Keys(r.read))); diff != "" || err != nil {
@@ -284,7 +281,7 @@ func TestReadsOfWhatIsNotRendered(t *testing.T) {
 	}
 }
 
-func TestPatchedApplicationsCanReadAnything(t *testing.T) {
+func TestPatchedApplicationsThatAreNotBuiltCanReadAnything(t *testing.T) {
 	for patches, want := range map[string]bool{
 		`patches: [{patch: "- {op: replace, path: /spec/source/path, value: a}"}]`: true,
 		`patches: [{patch: "spec:\n  source:\n    path: a"}]`:                      true,
@@ -293,7 +290,7 @@ func TestPatchedApplicationsCanReadAnything(t *testing.T) {
 		`patches: [{patch: "spec:\n  resources: {}"}]`:                             false,
 	} {
 		source, _, err := app{files: files{
-			"web/kustomization.yaml": "resources: [app.yaml]\n" + patches,
+			"web/kustomization.yaml": "resources: [app.yaml, missing.yaml]\n" + patches,
 			"web/app.yaml":           "{apiVersion: argoproj.io/v1alpha1, kind: Application}",
 			"web/patch.yaml":         "spec: {sources: []}",
 		}}.load(t)

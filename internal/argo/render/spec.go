@@ -8,6 +8,8 @@ import (
 	sigsjson "sigs.k8s.io/json"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/jsonnet"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -16,10 +18,10 @@ import (
 // options has the shape of Argo CD's ApplicationSource, without the fields that locate it. The shape matters, because
 // an override file is decoded over it.
 type options struct {
-	Helm      *helmOptions      `json:"helm,omitempty"`
-	Kustomize map[string]any    `json:"kustomize,omitzero"`
-	Directory *directoryOptions `json:"directory,omitempty"`
-	Plugin    map[string]any    `json:"plugin,omitzero"`
+	Helm      *helmOptions       `json:"helm,omitempty"`
+	Kustomize *kustomize.Options `json:"kustomize,omitempty"`
+	Directory *directoryOptions  `json:"directory,omitempty"`
+	Plugin    map[string]any     `json:"plugin,omitzero"`
 }
 
 type helmOptions struct {
@@ -50,12 +52,10 @@ type fileParameter struct {
 }
 
 type directoryOptions struct {
-	Recurse bool `json:"recurse,omitempty"`
-	Jsonnet struct {
-		Libs []string `json:"libs,omitempty"`
-	} `json:"jsonnet,omitzero"`
-	Exclude string `json:"exclude,omitempty"`
-	Include string `json:"include,omitempty"`
+	Recurse bool            `json:"recurse,omitempty"`
+	Jsonnet jsonnet.Options `json:"jsonnet,omitzero"`
+	Exclude string          `json:"exclude,omitempty"`
+	Include string          `json:"include,omitempty"`
 }
 
 // readOptions returns the options of a source as the repo server gets them. The API server has dropped unknown fields,

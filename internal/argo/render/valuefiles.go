@@ -14,45 +14,63 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
-// readValueFiles returns the value files in order. It also reads the files of fileParameters.
+// readValueFiles returns the value files in order.
 func (s *loading) readValueFiles(ctx context.Context) (files []File) {
 	options := s.options.Helm
+	found := make([][]File, len(options.ValueFiles))
+	var named []File
 	for i, entry := range options.ValueFiles {
 		if slices.Contains(options.ValueFiles[:i], entry) {
 			s.fail(Unsupported("helm.valueFiles names a file twice, so its precedence depends on the version of Argo CD"))
 		}
-		file, err := s.readValueFile(ctx, entry)
+		var err error
+		if isPattern(entry) {
+			found[i], err = s.readMatches(ctx, entry)
+		} else {
+			var file File
+			file, err = s.readValueFile(ctx, entry)
+			found[i] = []File{file}
+			named = append(named, file)
+		}
 		if errors.Is(err, errMissing) && options.IgnoreMissingValueFiles {
+			found[i] = nil
 			continue
 		}
 		s.fail(err)
-		files = append(files, file)
 	}
-	for _, p := range options.FileParameters {
-		_, err := s.readValueFile(ctx, p.Path)
-		s.fail(err)
-		s.fail(Unsupported("helm.fileParameters are not supported"))
+	for i, entry := range options.ValueFiles {
+		if isPattern(entry) {
+			files = withMatches(files, found[i], named)
+		} else {
+			files = append(files, found[i]...)
+		}
 	}
 	return files
 }
 
 var errMissing = errors.New("does not exist")
 
+// checkoutOf returns the repo that a path in the Helm options means, and the path without its ref and variables.
+func (s *loading) checkoutOf(ctx context.Context, entry string) (Checkout, string, error) {
+	if !strings.HasPrefix(entry, "$") || !s.app.HasSources() {
+		return s.checkout, s.substitute(entry), nil
+	}
+	ref, rest, _ := strings.Cut(entry[1:], "/")
+	referred, err := s.refer(ctx, ref)
+	return referred, s.substitute("/" + rest), err
+}
+
 // readValueFile reads an entry of helm.valueFiles. The error wraps errMissing if the repo lacks the file.
 func (s *loading) readValueFile(ctx context.Context, entry string) (File, error) {
-	checkout := s.checkout
-	if strings.HasPrefix(entry, "$") && s.app.HasSources() {
-		ref, rest, _ := strings.Cut(entry[1:], "/")
-		referred, err := s.refer(ctx, ref)
-		if err != nil {
-			return File{}, err
-		}
-		checkout = referred
-		entry = "/" + rest
+	checkout, entry, err := s.checkoutOf(ctx, entry)
+	if err != nil {
+		return File{}, err
 	}
-	entry = s.substitute(entry)
 	if address, err := url.Parse(entry); err == nil && address.Scheme != "" {
-		return File{}, s.refuseURL(entry, address.Scheme)
+		if address.Scheme == "http" || address.Scheme == "https" {
+			return File{}, Unsupported("a value file is a URL outside the Application's sources")
+		}
+		return s.readSecretsFile(entry, address.Scheme)
 	}
 	if checkout.Files == nil {
 		return File{}, s.Err
@@ -61,32 +79,23 @@ func (s *loading) readValueFile(ctx context.Context, entry string) (File, error)
 	switch {
 	case !fs.ValidPath(name) || name == ".":
 		return File{}, fmt.Errorf("the value file %s is not a file inside its repo", phrase.Printable(entry))
-	case strings.ContainsAny(name, "*?["):
+	case isPattern(name): // The folder of the source, or a variable, has made it one.
 		s.ReadsAnything = true
-		return File{}, Unsupported("helm.valueFiles has a glob pattern, whose meaning depends on the version of Argo CD")
-	case strings.ContainsAny(name, ",\"\r\n"):
-		return File{}, fmt.Errorf("the value file %s has a comma, quote or line break, at which Helm splits it", phrase.Printable(entry))
+		return File{}, Unsupported("the path of a value file has *, ? or [, whose meaning depends on the version of Argo CD")
 	}
-	text, err := fs.ReadFile(checkout.Files, name)
+	return readForHelm(checkout.Files, name)
+}
+
+// readForHelm reads a file that Helm gets as --values.
+func readForHelm(files fs.FS, name string) (File, error) {
+	if strings.ContainsAny(name, ",\"\r\n") {
+		return File{}, fmt.Errorf("the value file %s has a comma, quote or line break, at which Helm splits it", phrase.Printable(name))
+	}
+	text, err := fs.ReadFile(files, name)
 	if errors.Is(err, fs.ErrNotExist) {
 		return File{}, fmt.Errorf("the value file %s %w", phrase.Printable(name), errMissing)
 	}
 	return File{name, text}, err
-}
-
-// refuseURL returns the error for a value file that is a URL. A Helm plugin such as helm-secrets takes a path there,
-// perhaps after a key and a question mark, so that file counts as read.
-func (s *loading) refuseURL(entry, scheme string) error {
-	if scheme == "http" || scheme == "https" {
-		return Unsupported("a value file is a URL outside the Application's sources")
-	}
-	_, name, _ := strings.Cut(entry, "://")
-	name = argo.ValueFilePath(s.checkout.Dir, name[strings.LastIndex(name, "?")+1:])
-	if s.has(name) {
-		_, err := fs.ReadFile(s.checkout.Files, name)
-		s.fail(err)
-	}
-	return refusalError{ErrPlugin, "a value file with the scheme " + scheme + " needs a Helm plugin, and plugins are not run"}
 }
 
 // refer returns the repo of the source with a ref. An Application needs two sources for that.

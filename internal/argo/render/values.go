@@ -12,7 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Layer is a value file, the inline values or the parameters of a source.
+// Layer is a value file, the inline values, the parameters or the file of one parameter of a source.
 type Layer struct {
 	*values.Document
 	// Field is the field of the Helm options that holds the layer. It is empty for a file, which is the Name.
@@ -65,18 +65,25 @@ func (s *loading) layers() (layers []Layer, merged map[string]any, err error) {
 	name := s.At + ".helm." + FieldParameters
 	parameters := s.options.Helm.Parameters
 	// Only a parameter can make the merge fail, so its errors carry that name.
-	all, err := mergeInAnyOrder(files, &values.Document{Name: name, Values: inline.Values}, parameters)
+	all, err := mergeInAnyOrder(files, &values.Document{Name: name, Values: inline.Values}, parameters, s.parameterFiles)
 	if err != nil {
 		return nil, nil, err
 	}
-	if len(parameters) == 0 {
-		return layers, all.Values, nil
+	if len(parameters) > 0 {
+		own, err := mergeInAnyOrder(nil, &values.Document{Name: name}, parameters, nil)
+		if err != nil {
+			return nil, nil, err
+		}
+		layers = append(layers, Layer{own, FieldParameters})
 	}
-	own, err := mergeInAnyOrder(nil, &values.Document{Name: name}, parameters)
-	if err != nil {
-		return nil, nil, err
+	for _, file := range s.parameterFiles {
+		layer, err := file.layer()
+		if err != nil {
+			return nil, nil, err
+		}
+		layers = append(layers, layer)
 	}
-	return append(layers, Layer{own, FieldParameters}), all.Values, nil
+	return layers, all.Values, nil
 }
 
 func (s *loading) inline() (Layer, error) {
@@ -93,20 +100,28 @@ func (s *loading) inline() (Layer, error) {
 	return Layer{doc, field}, err
 }
 
-// mergeInAnyOrder calls Merge. Helm applies every --set before every --set-string, but Argo CD passes each group in
-// random order. So it tries two orders, and refuses parameters for which that matters.
-func mergeInAnyOrder(files []*values.Document, inline *values.Document, parameters []parameter) (*values.Document, error) {
+// mergeInAnyOrder calls Merge. Helm applies every --set before every --set-string, and --set-file last, but Argo CD
+// passes each group in random order. So it tries two orders, and refuses parameters for which that matters.
+func mergeInAnyOrder(files []*values.Document, inline *values.Document, parameters []parameter, parameterFiles []parameterFile) (*values.Document, error) {
 	plain := assignments(parameters, false)
 	forced := assignments(parameters, true)
-	first, err := Merge(files, inline, slices.Concat(plain, forced))
-	if err != nil || len(parameters) < 2 {
+	var read []values.Assignment
+	for _, file := range parameterFiles {
+		read = append(read, file.assignment())
+	}
+	first, err := Merge(files, inline, slices.Concat(plain, forced, read))
+	if len(parameters) < 2 && len(read) < 2 {
 		return first, err
 	}
 	slices.Reverse(plain)
 	slices.Reverse(forced)
-	second, err := Merge(files, inline, slices.Concat(plain, forced))
-	if err != nil || !values.Equal(first.Values, second.Values) {
-		return nil, Unsupported("some of helm.parameters overlap, and Argo CD applies them in random order; keep one of them")
+	slices.Reverse(read)
+	second, errSecond := Merge(files, inline, slices.Concat(plain, forced, read))
+	if err != nil && errSecond != nil {
+		return nil, err
+	}
+	if err != nil || errSecond != nil || !values.Equal(first.Values, second.Values) {
+		return nil, Unsupported("some of helm.parameters or fileParameters overlap, and Argo CD applies them in random order; keep one of them")
 	}
 	return first, nil
 }
@@ -128,11 +143,11 @@ func assignments(parameters []parameter, forceString bool) (list []values.Assign
 // withIntegers returns values in which the numbers that parameters set are int64, as Helm parses them. A number of a
 // file is a float64 to a template, which prints a million as 1e+06.
 func withIntegers(user map[string]any, layers []Layer) map[string]any {
-	last := layers[len(layers)-1]
-	if last.Field != FieldParameters {
+	i := slices.IndexFunc(layers, func(l Layer) bool { return l.Field == FieldParameters })
+	if i < 0 {
 		return user
 	}
-	return integersOf(user, last.Values).(map[string]any)
+	return integersOf(user, layers[i].Values).(map[string]any)
 }
 
 func integersOf(value, parameter any) any {

@@ -10,6 +10,9 @@ import (
 // Head names the default branch if the clone does not know which that is.
 const Head = "HEAD"
 
+// Here is a URL for this repo at the branch that the change is for, even if the clone has no remote.
+const Here = "(this repo)"
+
 // target decides which branches a change is for. Where git does not tell, a branch counts, so that no effect is missed.
 type target struct {
 	// named is the branch that --base names, and standard the default branch. Either is empty if it is not known.
@@ -67,6 +70,9 @@ func (t *target) mayBe(branch string) bool {
 
 // Branch returns the branch of this repo that a source follows. It returns "" for a tag, a commit or another repo.
 func (r *Repo) Branch(url, revision string) string {
+	if url == Here {
+		return cmp.Or(r.target.named, Head)
+	}
 	if !r.own.is(url) {
 		return ""
 	}

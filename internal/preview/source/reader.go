@@ -41,6 +41,7 @@ func (r *Reader) Content() string { return r.content.String() }
 
 // Source returns the files around a source.
 func (r *Reader) Source(ctx context.Context, src chart.Source) (render.Checkout, error) {
+	r.vouchFor(src.RepoURL)
 	revision := src.Revision
 	if src.Chart == "" {
 		revision = r.follow(src.RepoURL, src.Revision)
@@ -64,6 +65,7 @@ func (r *Reader) Source(ctx context.Context, src chart.Source) (render.Checkout,
 
 // Repo returns a git repo. If it is not available, the error comes with each read, so that the path is recorded.
 func (r *Reader) Repo(ctx context.Context, url, revision string) (render.Checkout, error) {
+	r.vouchFor(url)
 	checkout := render.Checkout{Dir: ".", Revision: r.follow(url, revision)}
 	tree, err := r.side.Files(ctx, url, revision)
 	if err != nil {
@@ -72,6 +74,13 @@ func (r *Reader) Repo(ctx context.Context, url, revision string) (render.Checkou
 	}
 	checkout.Files = r.watch(tree, url)
 	return checkout, nil
+}
+
+// vouchFor lets a host get the user's credentials if the base names it, as it can in a kustomization.
+func (r *Reader) vouchFor(url string) {
+	if r.side == r.side.repo.Base {
+		r.side.repo.Trust(url)
+	}
 }
 
 // follow records the branch of a source, and returns its commit. If that is not known, it returns a stand-in that
@@ -95,7 +104,7 @@ func (r *Reader) follow(url, revision string) string {
 
 // noteElsewhere records a path of another repo. Every repo has a root, so that only counts if more suggests a match.
 func (r *Reader) noteElsewhere(url, name string) {
-	if r.side.repo.own.is(url) {
+	if url == Here || r.side.repo.own.is(url) {
 		return
 	}
 	if _, isChart := r.side.Tree.files[chartFile]; name != "." || isChart || r.side.resembles(url) {

@@ -15,6 +15,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -36,6 +37,7 @@ type Options struct {
 	Charts, Cache string            // --charts, and the chart cache if it is not the default one
 	Fetch         bool              // allows the network
 	Helm          helm.Major
+	Kustomize     kustomize.Flags // replaces the build options that the repo sets, unless From is empty
 }
 
 // Repo is a clone with the two sides of a change.
@@ -54,9 +56,9 @@ type Repo struct {
 	store       *chart.Store
 	target      *target
 
-	trusted         sync.Map  // by audience
-	baseCharts      sync.Once // trusts the dependencies of the charts in Base
-	folders, loaded sync.Map  // results of once
+	trusted                    sync.Map  // by audience
+	baseCharts                 sync.Once // trusts the dependencies of the charts in Base
+	folders, loaded, downloads sync.Map  // results of once
 }
 
 // Open lists the files of the base and of the work tree. It changes nothing in the clone. The caller must call Close.

@@ -24,9 +24,12 @@ func (v View) Preview(p *preview.Report) *report.Report {
 	r.Outcome = phrase.Join(" ", Behind(p), r.Outcome)
 	r.Add(report.Group{Findings: errs})
 	r.Add(risks...)
-	r.Add(report.Group{Findings: rest}, v.notCompared(p.Apps, false), v.changedFiles(p.Apps), report.Group{Lines: p.Notes})
-	r.Add(v.changes(p.Apps)...)
-	r.Add(v.notCompared(p.Apps, true), v.counted(p))
+	r.Add(report.Group{Findings: rest}, v.notCompared(p.Apps, false), v.changedFiles(p.Apps), v.assumed(p.Apps), report.Group{Lines: p.Notes})
+	changes, anchors := v.changes(p.Apps)
+	r.Add(changes...)
+	r.Add(v.untouched(p.Apps), v.counted(p))
+	r.Alerts = gaps(p.Apps)
+	r.Index = appLinks(p.Apps, anchors)
 	return r
 }
 
@@ -48,6 +51,9 @@ func previewVerdict(p *preview.Report) string {
 	}
 	if files := appNames(p.Apps, func(a preview.App) bool { return a.IsFile() && !a.Untouched }); files != nil {
 		unknown += fmt.Sprintf(" The effect of %s is unknown.", finding.Count(len(files), "path"))
+	}
+	if names := appNames(apps, func(a preview.App) bool { return a.Assumptions != nil && !a.Untouched }); names != nil {
+		unknown += fmt.Sprintf(" For %s, that rests on an assumption.", finding.Count(len(names), "app"))
 	}
 	if len(parts) == 0 {
 		return "No Application was found." + unknown
@@ -101,6 +107,9 @@ func (v View) risks(apps []preview.App) (summary string, tables []report.Group, 
 	} {
 		list, count := found[kind.RiskKind], len(found[kind.RiskKind])
 		table := report.Table(kind.title)
+		if v.Page {
+			table.Header = []string{"App", strings.ToUpper(kind.noun[:1]) + kind.noun[1:]}
+		}
 		key := func(r risk) string { return r.app + "\n" + r.detail + "\n" + r.reason }
 		switch kind.RiskKind {
 		case preview.Image:
@@ -184,9 +193,9 @@ func objectName(o preview.Object) string { return o.Kind + " " + phrase.Join("/"
 
 // notCompared lists, by reason, the apps whose objects are unknown: those that the change can affect, or the others.
 func (v View) notCompared(apps []preview.App, untouched bool) report.Group {
-	g := report.Group{Title: "NOT COMPARED, AND THE CHANGE CAN AFFECT THEM"}
+	g := report.Group{Title: "NOT COMPARED, AND THE CHANGE CAN AFFECT THEM", Anchor: anchorNotCompared}
 	if untouched {
-		g.Title = "NOT COMPARED, BUT THE CHANGE TOUCHES NONE OF THEIR FILES"
+		g = report.Group{Title: "NOT COMPARED, BUT THE CHANGE TOUCHES NONE OF THEIR FILES"}
 	}
 	apps = slices.DeleteFunc(slices.Clone(apps), func(a preview.App) bool {
 		return a.Reason == "" || a.Untouched != untouched || a.IsFile() && !untouched
@@ -205,10 +214,33 @@ func (v View) notCompared(apps []preview.App, untouched bool) report.Group {
 
 // changedFiles lists, by reason, the changed files whose effect is unknown.
 func (v View) changedFiles(apps []preview.App) report.Group {
-	g := report.Group{Title: "PATHS WHOSE EFFECT IS UNKNOWN"}
+	g := report.Group{Title: "PATHS WHOSE EFFECT IS UNKNOWN", Anchor: anchorPaths}
 	files := slices.DeleteFunc(slices.Clone(apps), func(a preview.App) bool { return !a.IsFile() || a.Untouched })
 	for _, same := range report.GroupBy(files, func(a preview.App) string { return a.Reason }) {
 		g.Line("%s: %s", v.list(report.Distinct(same, func(a preview.App) string { return a.Name })), same[0].Reason)
+	}
+	return g
+}
+
+// assumed lists each assumption once, with the apps whose results rest on it.
+func (v View) assumed(apps []preview.App) report.Group {
+	type use struct{ app, text string }
+	var uses []use
+	for _, a := range apps {
+		if a.Untouched {
+			continue
+		}
+		for _, assumption := range a.Assumptions {
+			text := assumption.Detail
+			if assumption.Flag != "" {
+				text += "; to replace this assumption, pass " + assumption.Flag
+			}
+			uses = append(uses, use{a.Name, text})
+		}
+	}
+	g := report.Group{Title: "ASSUMED, BECAUSE GIT DOES NOT TELL", Anchor: anchorAssumed}
+	for _, same := range report.GroupBy(uses, func(u use) string { return u.text }) {
+		g.Line("%s: %s", v.list(report.Distinct(same, func(u use) string { return u.app })), same[0].text)
 	}
 	return g
 }

@@ -15,6 +15,9 @@ import (
 // Without -o wide, these limit the values and the diff lines of a group, and the lines of one field.
 const maxValueLines, maxDiffLines, maxFieldLines = 10, 40, 10
 
+// maxOpen is the number of groups of changes up to which a page shows them unfolded.
+const maxOpen = 3
+
 // change is one changed value, object or field of an app.
 type change struct {
 	app    int    // an index, because names can repeat
@@ -24,8 +27,10 @@ type change struct {
 	effect []string
 }
 
-// changes returns a group for each set of apps that share changes, largest first, and then one for each app.
-func (v View) changes(apps []preview.App) (groups []report.Group) {
+// changes returns a group for each set of apps that share changes, largest first, and then one for each app. It also
+// returns the anchor of each app's last group, by the index of the app.
+func (v View) changes(apps []preview.App) (groups []report.Group, anchors map[int]string) {
+	anchors = map[int]string{}
 	listed := map[string]bool{}
 	for _, a := range apps {
 		listed[a.Application] = true
@@ -48,18 +53,23 @@ func (v View) changes(apps []preview.App) (groups []report.Group) {
 	bySet := report.GroupBy(all, func(c change) string { return sets[c.key] })
 	slices.SortStableFunc(bySet, func(a, b []change) int { return len(owners[b[0].key]) - len(owners[a[0].key]) })
 	for _, same := range bySet {
+		g := v.changeGroup(same)
+		g.Anchor = fmt.Sprint("change-", len(groups)+1)
+		g.Folded = true
+		g.Open = len(bySet) <= maxOpen
 		var names []string
 		for _, i := range owners[same[0].key] {
 			names = append(names, apps[i].Name)
+			anchors[i] = g.Anchor
 		}
-		g := v.changeGroup(same)
-		if g.Title = finding.Count(len(names), "app") + ": " + v.list(names); len(names) == 1 {
-			g.Title = names[0] + " (" + apps[same[0].app].File + ")"
+		g.Title = finding.Count(len(names), "app") + ": " + v.list(names)
+		if a := apps[same[0].app]; len(names) == 1 {
+			g.Title = a.Name + " (" + a.File + ")"
+			g.Badges = []string{stateOf(a)}
 		}
-		g.Folded = len(bySet) > 3
 		groups = append(groups, g)
 	}
-	return groups
+	return groups, anchors
 }
 
 // changeGroup lists each distinct change once, with the places at which it occurs.

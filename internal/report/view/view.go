@@ -17,6 +17,8 @@ import (
 type View struct {
 	// Wide lists all entries, including those that need no attention.
 	Wide bool
+	// Page is true for Markdown and HTML, where each table of a preview needs a header.
+	Page bool
 }
 
 // maxRows limits the rows of tables that are only informational.

@@ -117,7 +117,7 @@ func TestDiff(t *testing.T) {
 			}
 		})
 	}
-	f.stage("Generators", func(*platform) { f.generators() })
+	f.stage("Generators", func(*platform) { f.generators(charts.URL) })
 	f.stage("Charts", func(*platform) { f.charts(charts.URL) })
 }
 

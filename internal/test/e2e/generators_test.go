@@ -33,19 +33,24 @@ func (a *argoCD) extract(name, dir string, replace ...string) string {
 }
 
 // generators demands that appset.Generate and the controller make the same Applications, and fail on the same sets.
-func (f *fleet) generators() {
-	dir := f.extract("generators.txtar", "generators")
+// The clusters get addresses below server, and no Application is deployed to them.
+func (f *fleet) generators(server string) {
+	dir := f.extract("generators.txtar", "generators", "$SERVER", server)
 	f.run("cd generators; git init -q -b main; git add -A; git commit -qm Start")
 	specs, err := values.DecodeObject("sets.yaml", f.read(dir+"/sets.yaml"))
 	f.check(err)
+	secrets := f.read(dir + "/clusters.txt")
+	f.Install(f.t, secrets)
 	sets := map[string]map[string]any{}
 	for name, spec := range specs {
 		sets[name] = map[string]any{"apiVersion": "argoproj.io/v1alpha1", "kind": "ApplicationSet",
 			"metadata": map[string]any{"name": name, "namespace": "argocd"}, "spec": complete(spec, "file://"+dir)}
 		f.Install(f.t, []byte(phrase.JSON(sets[name])))
 	}
+	files := func(context.Context, string, string) (fs.FS, error) { return os.DirFS(dir), nil }
+	clusters := func() ([]appset.Cluster, error) { return appset.ReadClusters(secrets), nil }
 	for name, set := range sets {
-		apps, err := appset.Generate(f.t.Context(), set, func(context.Context, string, string) (fs.FS, error) { return os.DirFS(dir), nil })
+		apps, err := appset.GenerateForClusters(f.t.Context(), set, files, clusters)
 		fails := strings.HasPrefix(name, "fails")
 		if fails != (err != nil) || errors.Is(err, appset.ErrUnsupported) || !fails && len(apps) == 0 {
 			f.t.Errorf("%s: %d Applications, error %v", name, len(apps), err)

@@ -13,6 +13,7 @@ type entry struct {
 	Name, Set, File       string
 	Result, Reason, Cause string
 	Untouched             bool
+	Assumptions           []assumption
 	Risks                 []risk
 	Objects, Hooks        []listing
 }
@@ -26,6 +27,14 @@ type listing struct {
 }
 
 type risk struct{ Kind, Condition string }
+
+type assumption struct{ Kind string }
+
+// assumesApplication reports whether the entry rests on an Application that is not in git, whose namespace and values are
+// unknown.
+func (e entry) assumesApplication() bool {
+	return slices.Contains(e.Assumptions, assumption{"application"})
+}
 
 // The results, changes and risks that the judge tells apart.
 const (

@@ -89,7 +89,11 @@ func (c *comparison) checkEvent(e event) {
 		return
 	}
 	if excuse := c.excuse(e.key); excuse != nil {
-		c.verdict.Excused[cmp.Or(excuse.Cause, excuse.Result)]++
+		cause := cmp.Or(excuse.Cause, excuse.Result)
+		if excuse.Reason == "" {
+			cause = "an assumed Application"
+		}
+		c.verdict.Excused[cause]++
 		return
 	}
 	switch {
@@ -128,7 +132,7 @@ func (c *comparison) excuse(key string) *entry {
 	for _, owner := range c.lineage(key) {
 		for _, e := range c.report.Apps {
 			// A fixed change must test its rule. Only the objects of a removed app may be unknown there.
-			if e.Reason == "" || e.Untouched || c.Change.Fixed && e.Result != removed {
+			if e.Reason == "" && !e.assumesApplication() || e.Untouched || c.Change.Fixed && e.Result != removed {
 				continue
 			}
 			// The entry of an app also has a file, but it speaks for that app alone.

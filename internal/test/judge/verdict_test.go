@@ -56,6 +56,7 @@ func TestVerdict(t *testing.T) {
 		},
 		"an unowned file that the app reads":  {after: edited, apps: `{"file": "web/a.yaml", "reason": "unowned"}`, excused: 1},
 		"an unowned chart that the app reads": {after: edited, apps: `{"file": "web", "reason": "unowned"}`, excused: 1},
+		"an assumed app of its folder":        {after: edited, apps: `{"file": "web", "assumptions": [{"kind": "application"}]}`, excused: 1},
 		"a file that nobody has applied counts as a root": {
 			apps: `{"name": "old", "file": "drafts/old.yaml", "objects": [{"kind": "Secret", "name": "old", "change": "removed"}]}`, excused: 1,
 		},

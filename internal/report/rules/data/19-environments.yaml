@@ -84,8 +84,8 @@ rules:
   severity: error
   meaning: the new set may not generate every Application
   cause: >-
-    An Application that the new set does not generate under the same name would be left without an owner. Only list, git and
-    matrix generators can be checked.
+    An Application that the new set does not generate under the same name would be left without an owner. Only list, git,
+    matrix and merge generators can be checked.
   fix: Correct the new set. For another generator, compare the names yourself and do the two steps by hand.
   example: |-
     argocd appset generate new.yaml

@@ -1,0 +1,94 @@
+package appset
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+)
+
+const localServer = "https://kubernetes.default.svc"
+
+// Clusters returns the clusters that have a Secret in Argo CD's namespace.
+type Clusters func() ([]Cluster, error)
+
+type clusterGenerator struct {
+	Selector metav1.LabelSelector `json:"selector"`
+	Values   map[string]string    `json:"values"`
+	FlatList bool                 `json:"flatList"`
+	Template object               `json:"template"`
+}
+
+// cluster runs a cluster generator.
+func (g *generation) cluster(gen *clusterGenerator) ([]object, error) {
+	if g.clusters == nil {
+		return nil, fmt.Errorf("clusters is %w by this command", ErrUnsupported)
+	}
+	registered, err := g.clusters()
+	if err != nil {
+		return nil, err
+	}
+	list, err := g.selectClusters(registered, gen.Selector)
+	if err != nil {
+		return nil, err
+	}
+	for _, params := range list {
+		if err := g.addValues(params, gen.Values); err != nil {
+			return nil, fmt.Errorf("clusters.%w", err)
+		}
+		if err := g.spend(size(params)); err != nil {
+			return nil, err
+		}
+	}
+	if gen.FlatList {
+		return []object{{"clusters": list}}, nil
+	}
+	return list, nil
+}
+
+// selectClusters returns the parameters of the clusters that a selector matches, in the order of the names of their
+// Secrets. A local cluster without a Secret comes first, and only if the selector is empty.
+func (g *generation) selectClusters(registered []Cluster, selector metav1.LabelSelector) (list []object, err error) {
+	isEmpty := len(selector.MatchLabels)+len(selector.MatchExpressions) == 0
+	matcher, err := metav1.LabelSelectorAsSelector(metav1.AddLabelToSelector(&selector, SecretTypeLabel, ClusterType))
+	if err != nil {
+		return nil, errors.New("clusters.selector: not a valid label selector")
+	}
+	if isEmpty && !slices.ContainsFunc(registered, func(c Cluster) bool { return strings.TrimRight(c.Server, "/") == localServer }) {
+		list = append(list, object{"name": argocd.InClusterName, "nameNormalized": argocd.InClusterName, "server": localServer, "project": ""})
+	}
+	for _, c := range slices.SortedFunc(slices.Values(registered), func(a, b Cluster) int { return cmp.Compare(a.Secret, b.Secret) }) {
+		if c.BadConfig {
+			return nil, fmt.Errorf("the config of the cluster Secret %s is not a JSON object; correct it", c.Secret)
+		}
+		if matcher.Matches(labels.Set(c.Labels)) {
+			list = append(list, g.clusterParameters(c))
+		}
+	}
+	return list, nil
+}
+
+func (g *generation) clusterParameters(c Cluster) object {
+	params := object{"name": c.Name, "nameNormalized": normalize(c.Name), "server": c.Server, "project": c.Project}
+	metadata := object{}
+	for field, texts := range map[string]map[string]string{"labels": c.Labels, "annotations": c.Annotations} {
+		if !g.goTemplate {
+			for key, text := range texts {
+				params["metadata."+field+"."+key] = text
+			}
+		} else if len(texts) > 0 {
+			metadata[field] = maps.Clone(texts) // A merge writes to it.
+		}
+	}
+	if g.goTemplate {
+		params["metadata"] = metadata
+	}
+	return params
+}

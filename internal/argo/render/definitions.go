@@ -1,0 +1,58 @@
+package render
+
+import (
+	"bytes"
+	"io/fs"
+	"slices"
+	"sync"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+)
+
+// MayDefine reports whether the files of a source have the words of a CRD for a kind. It neither renders the source nor
+// loads its chart, unless that has a packed subchart.
+func (l *Loader) MayDefine(s *Source, group, kind string) bool {
+	defines := func(text string) bool { return dryrun.MayDefine(text, group, kind) }
+	if s.Err != nil {
+		return false
+	}
+	textDefines := func(text []byte) bool { return hasDefinitionKind(text) && defines(string(text)) }
+	fileDefines := func(f File) bool { return textDefines(f.Text) }
+	switch r := s.renderer.(type) {
+	case *helmSource:
+		scan, _ := l.definitions.LoadOrStore(r.files.Key, sync.OnceValue(func() []string {
+			return definitionTexts(r.files, l.chartWords(r.files).unsearched)
+		}))
+		return slices.ContainsFunc(scan.(func() []string)(), defines)
+	case *kustomizeSource:
+		return slices.ContainsFunc(r.parsed, fileDefines)
+	case *directory:
+		if r.program != nil && slices.ContainsFunc(slices.Collect(r.program.Texts()), textDefines) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(s.Manifests, fileDefines)
+}
+
+func hasDefinitionKind(text []byte) bool { return bytes.Contains(text, []byte(dryrun.DefinitionKind)) }
+
+// definitionTexts returns the files of a chart that can have a CRD.
+func definitionTexts(c Chart, isPacked bool) (texts []string) {
+	if isPacked {
+		loaded, _, err := c.Load()
+		if err != nil {
+			return nil
+		}
+		return loaded.FilesWith(dryrun.DefinitionKind)
+	}
+	for _, folder := range c.Folders {
+		_ = fs.WalkDir(c.Files, folder, func(name string, _ fs.DirEntry, _ error) error { // It never fails.
+			text, _ := fs.ReadFile(c.Files, name) // A folder has no text.
+			if hasDefinitionKind(text) {
+				texts = append(texts, string(text))
+			}
+			return nil
+		})
+	}
+	return texts
+}

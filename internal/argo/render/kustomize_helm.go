@@ -1,0 +1,192 @@
+package render
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io/fs"
+	"path"
+	"slices"
+	"strings"
+
+	"sigs.k8s.io/kustomize/api/types"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// inflatedChart is an entry of helmCharts, with the files that it reads.
+type inflatedChart struct {
+	types.HelmChart
+	loader    *Loader
+	files     Chart
+	rendering chart.Rendering
+	// valueFiles starts with valuesFile, or with the chart's own values if that is not set.
+	valueFiles []File
+}
+
+// followCharts replaces the charts of a kustomization with a first component that has their output. So their objects
+// appear when Kustomize would add them: after those of the other generators.
+func (w *kustomizeWalk) followCharts(ctx context.Context, k *kustomization) {
+	var charts []kustomize.Chart
+	globals := cmp.Or(k.HelmGlobals, &types.HelmGlobals{})
+	for _, entry := range k.HelmCharts {
+		charts = append(charts, kustomize.Chart{HelmGlobals: *globals, HelmChart: entry})
+	}
+	charts = append(charts, k.charts...)
+	k.HelmCharts = nil
+	k.charts = nil
+	if len(charts) == 0 {
+		return
+	}
+	dir := w.newMount()
+	component := &types.Kustomization{TypeMeta: types.TypeMeta{APIVersion: types.ComponentVersion, Kind: types.ComponentKind}}
+	for i, entry := range charts {
+		w.need(kustomize.EnableHelm, k, entry.Name)
+		if inflated := w.loadChart(ctx, k, entry.HelmChart, cmp.Or(entry.ChartHome, types.HelmDefaultHome)); inflated != nil {
+			name := fmt.Sprintf("./%d/%s.yaml", i, path.Base(entry.Name))
+			component.Resources = append(component.Resources, name)
+			w.result.generated[path.Join(dir, name)] = inflated.render
+		}
+	}
+	w.result.snapshot.Kustomizations[dir] = component
+	k.Components = slices.Insert(k.Components, 0, k.relative(dir))
+}
+
+// loadChart reads a chart and its value files. It reads those even if the chart is missing, and then returns nil.
+func (w *kustomizeWalk) loadChart(ctx context.Context, k *kustomization, entry types.HelmChart, home string) *inflatedChart {
+	if entry.Version != "" && entry.Repo != "" {
+		home = path.Join(home, entry.Name+"-"+entry.Version)
+	}
+	dir := path.Join(home, entry.Name)
+	checkout, isPulled := w.findChart(ctx, k, entry, dir)
+	c := &inflatedChart{HelmChart: entry, loader: w.loader, rendering: w.chartRendering(entry)}
+	found := wordsOf([]byte(phrase.JSON(entry.ValuesInline)))
+	for i, name := range slices.Concat([]string{cmp.Or(entry.ValuesFile, path.Join(dir, "values.yaml"))}, entry.AdditionalValuesFiles) {
+		file := File{Name: name}
+		switch inChart, isInChart := strings.CutPrefix(path.Clean(name), dir+"/"); {
+		case i == 0 && !kustomize.ReadsValuesFile(entry):
+		case !isInChart || !isPulled:
+			if included := w.include(ctx, k, name); included != nil {
+				file = included.File
+			}
+		case checkout.Files != nil:
+			var err error
+			file.Text, err = fs.ReadFile(checkout.Files, path.Join(checkout.Dir, inChart))
+			if err != nil {
+				w.refuseEntry(k, name, "is not in the chart")
+			}
+			w.restrict(k, name, path.Join(k.dir, name))
+		}
+		found = found.with(wordsOf(file.Text))
+		c.valueFiles = append(c.valueFiles, file)
+	}
+	found.declaration = found.declaration || entry.Name == appsChart
+	if checkout.Files == nil {
+		w.Declares = max(w.Declares, found.likelihood())
+		return nil
+	}
+	c.files = checkout.Chart()
+	w.Declares = max(w.Declares, found.with(w.loader.chartWords(c.files)).likelihood())
+	return c
+}
+
+// findChart returns a chart from its folder below the kustomization, or else from its repo. After an error, the checkout
+// has no files.
+func (w *kustomizeWalk) findChart(ctx context.Context, k *kustomization, entry types.HelmChart, dir string) (checkout Checkout, isPulled bool) {
+	source := chart.Source{RepoURL: k.repo.url, Revision: k.repo.revision, Path: path.Join(k.dir, dir)}
+	switch info, err := fs.Stat(k.repo.files, source.Path); {
+	case entry.Name == "":
+		w.refuseEntry(k, "helmCharts", "has an entry without a name")
+		return Checkout{}, true
+	case path.IsAbs(dir) || !fs.ValidPath(source.Path):
+		w.skip(Unsupported("%s: the folder of the chart %s is outside the repo", k.file.Name, phrase.Printable(entry.Name)))
+		return Checkout{}, true
+	case err == nil && info.IsDir():
+	case entry.Repo == "":
+		w.refuseEntry(k, entry.Name, "has no repo, and is not in "+phrase.Printable(source.Path))
+		return Checkout{}, true
+	default:
+		isPulled = true
+		source = chart.Source{RepoURL: strings.TrimPrefix(strings.TrimSuffix(entry.Repo, "/"), "oci://"), Chart: entry.Name, Revision: entry.Version}
+		source.Revision = cmp.Or(source.Revision, "*")
+	}
+	if strings.Contains(entry.NameTemplate, "{{") || entry.Devel && entry.Version == "" {
+		w.skip(Unsupported("%s: a template in nameTemplate, and devel without a version, are not supported", k.file.Name))
+	}
+	checkout, err := w.loading.repos.Source(ctx, source)
+	w.skip(err)
+	return checkout, isPulled
+}
+
+// chartRendering returns the flags of helm template. Kustomize 5.7 passes no namespace but that of the entry.
+func (w *kustomizeWalk) chartRendering(entry types.HelmChart) chart.Rendering {
+	options := w.options.Kustomize
+	rendering := chart.Rendering{
+		Release: cmp.Or(entry.ReleaseName, entry.NameTemplate, "release-name"), Namespace: cmp.Or(entry.Namespace, "default"),
+		KubeVersion: w.loader.KubeVersion, APIVersions: w.loader.APIVersions, SkipCRDs: !entry.IncludeCRDs,
+	}
+	if version := cmp.Or(entry.KubeVersion, options.KubeVersion); version != "" {
+		rendering.KubeVersion = argo.KubeVersion("", version)
+	}
+	if len(options.APIVersions) > 0 {
+		rendering.APIVersions = options.APIVersions
+	}
+	rendering.APIVersions = slices.Concat(w.flags.APIVersions, rendering.APIVersions)
+	w.buildFlags += strings.Join(w.flags.APIVersions, " ")
+	if len(entry.ApiVersions) > 0 {
+		rendering.APIVersions = entry.ApiVersions
+	}
+	return rendering
+}
+
+// render returns the output of helm template.
+func (c *inflatedChart) render(ctx context.Context) ([]byte, error) {
+	loaded, _, err := c.files.Load()
+	if err != nil {
+		return nil, err
+	}
+	rendering := c.rendering
+	rendering.Values, err = c.values()
+	if err != nil {
+		return nil, err
+	}
+	if c.loader.Prepare != nil {
+		rendering, _, err = c.loader.Prepare(loaded, rendering)
+		if err != nil {
+			return nil, err
+		}
+	}
+	documents, err := loaded.Render(ctx, rendering)
+	if err != nil {
+		return nil, err
+	}
+	var text []byte
+	for _, d := range documents {
+		isSkipped := d.Hook && c.SkipHooks || d.Test && c.SkipTests
+		if !isSkipped {
+			text = fmt.Appendf(text, "---\n%s\n", d.Text)
+		}
+	}
+	return text, nil
+}
+
+func (c *inflatedChart) values() (merged map[string]any, err error) {
+	for i, file := range c.valueFiles {
+		if i == 0 {
+			file.Text, err = kustomize.ChartValues(c.HelmChart, file.Text)
+			if err != nil {
+				return nil, fmt.Errorf("chart %s: %w", c.Name, err)
+			}
+		}
+		document, err := c.loader.Helm.Parse(file.Name, file.Text)
+		if err != nil {
+			return nil, err
+		}
+		merged = values.Merge(merged, document.Values)
+	}
+	return merged, nil
+}

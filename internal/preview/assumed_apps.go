@@ -1,0 +1,165 @@
+package preview
+
+import (
+	"cmp"
+	"context"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// guess is an Application that is not in git, and that is assumed to apply a folder.
+type guess struct {
+	dir string
+	// what names the folder in the assumption, as in "the chart apps with its default values".
+	what string
+	// valueFile is the value file of a chart, from its folder, or "".
+	valueFile string
+	// isFolder is true if the folder is neither a chart nor a kustomization.
+	isFolder bool
+	// files holds the files that it is meant to account for.
+	files []string
+
+	before, after *node
+	failed        error
+}
+
+// notInName matches what a release name cannot have.
+var notInName = regexp.MustCompile(`[^a-z0-9]+`)
+
+// releaseName returns a name for the release of a folder that Helm takes.
+func releaseName(dir string) string {
+	const longest = 40
+	name := notInName.ReplaceAllString(strings.ToLower(path.Base(dir)), "-")
+	return cmp.Or(strings.Trim(name[:min(len(name), longest)], "-"), "release")
+}
+
+// declare returns the Application. It prunes all that it can, so that the report shows the worst case.
+func (g *guess) declare(namespace string) *declared {
+	src := object{"repoURL": source.Here, "path": g.dir}
+	if g.isFolder {
+		src["directory"] = object{"include": includePattern(g.files)}
+	}
+	if g.valueFile != "" {
+		src["helm"] = object{"valueFiles": []any{g.valueFile}, "ignoreMissingValueFiles": true}
+	}
+	d := declare(object{
+		"apiVersion": argocd.APIVersion, "kind": argocd.Kind, "metadata": object{"name": releaseName(g.dir)},
+		"spec": object{
+			"project": "default", "source": src,
+			"destination": object{"name": argocd.InClusterName, "namespace": namespace},
+			"syncPolicy":  object{"automated": object{"prune": true, "allowEmpty": true}},
+		},
+	}, g.dir, 0)
+	d.name = path.Join(g.dir, g.valueFile)
+	d.guessed = true
+	return d
+}
+
+// place gives the guess a node on each side. On a side without the folder, the node has no objects.
+func (g *guess) place(r *run, before, after *declared) {
+	nodeOn := func(s *side, d *declared) *node {
+		n := s.node(d, nil)
+		n.assumptions = []Assumption{{AssumedApplication, "an Application that is not in git applies " + g.what, "-f with that Application"}}
+		if !slices.ContainsFunc(g.needs(), func(name string) bool { return has(s.Tree, name) }) {
+			n.loading.Do(func() {})
+		}
+		return n
+	}
+	g.before = nodeOn(r.base, before)
+	g.after = nodeOn(r.work, after)
+}
+
+// needs returns the paths of which a side must have one to have objects.
+func (g *guess) needs() []string {
+	if g.isFolder {
+		return []string{g.dir}
+	}
+	names := []string{path.Join(g.dir, render.ChartFile)}
+	for _, name := range render.KustomizationFiles() {
+		names = append(names, path.Join(g.dir, name))
+	}
+	return names
+}
+
+// loadGuesses loads the guesses and all that they own, the base first.
+func loadGuesses(ctx context.Context, guesses []*guess) {
+	var before, after []*node
+	for _, g := range guesses {
+		before = append(before, g.before)
+		after = append(after, g.after)
+	}
+	expand(ctx, before)
+	expand(ctx, after)
+}
+
+// failure returns why a node of a guess is of no use. The real Application may well render, so that is no failure of
+// the change. What is only not available is no reason, since a flag would give it.
+func failure(ctx context.Context, n *node) error {
+	texts, err := n.objects(ctx)
+	if err == nil {
+		_, err = manifest.Objects(texts)
+	}
+	if err != nil && causeOf(err) == CauseUnavailable {
+		return nil
+	}
+	return err
+}
+
+// withOwned returns some nodes and all that they own.
+func withOwned(nodes ...*node) (all []*node) {
+	seen := map[*node]bool{}
+	for queue := slices.Clone(nodes); len(queue) > 0; queue = queue[1:] {
+		if n := queue[0]; !seen[n] {
+			seen[n] = true
+			all = append(all, n)
+			queue = append(queue, n.children...)
+		}
+	}
+	return all
+}
+
+// readBy returns what some nodes have read.
+func readBy(nodes ...*node) pathSet {
+	read := pathSet{}
+	for _, n := range nodes {
+		for _, reader := range n.readers() {
+			read.add(reader.Paths...)
+		}
+	}
+	return read
+}
+
+// withoutOwned drops each guess whose files are all read by the apps that another guess declares.
+func withoutOwned(guesses []*guess) []*guess {
+	owned := map[*guess]pathSet{}
+	for _, g := range guesses {
+		owned[g] = readBy(withOwned(slices.Concat(g.before.children, g.after.children)...)...)
+	}
+	var kept []*guess
+	for _, g := range guesses {
+		isOwner := func(other *guess) bool {
+			return other != g && !slices.ContainsFunc(g.files, func(name string) bool { return !owned[other].covers(name) })
+		}
+		if slices.ContainsFunc(guesses, isOwner) {
+			delete(owned, g) // Of two that own each other, one must stay.
+			continue
+		}
+		kept = append(kept, g)
+	}
+	return kept
+}
+
+// doubtOfGuess returns the condition under which a root exists, if it is a guess.
+func (d *declared) doubtOfGuess() string {
+	if !d.guessed {
+		return ""
+	}
+	return "if an Application applies " + d.file + " and prunes"
+}

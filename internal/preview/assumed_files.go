@@ -1,0 +1,215 @@
+package preview
+
+import (
+	"context"
+	"fmt"
+	"io/fs"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/gobwas/glob"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+)
+
+// defaultNamespace is the destination of a guess, as it is that of helm template and kubectl apply.
+const defaultNamespace = "default"
+
+// assumeOwners adds a pair for the chart, kustomization or folder that is nearest to each unowned file. It runs when all
+// known apps are paired, so that a guess never changes what happens to those.
+func (w *pairing) assumeOwners(ctx context.Context) {
+	if len(w.Apps) > 0 {
+		return
+	}
+	known := w.current()
+	guesses := w.guessOwners(ctx, known)
+	for _, g := range guesses {
+		d := g.declare(defaultNamespace)
+		g.place(w.run, d, d)
+	}
+	loadGuesses(ctx, guesses)
+	inParallel(ctx, guesses, func(g *guess) { g.failed = worse(failure(ctx, g.before), failure(ctx, g.after)) })
+	var useful []*guess
+	for _, g := range guesses {
+		if g.failed == nil {
+			useful = append(useful, g)
+			continue
+		}
+		for _, name := range g.files {
+			w.failedGuesses[name] = fmt.Errorf("%s does not render: %w", g.what, g.failed)
+		}
+	}
+	first := len(w.pairs)
+	for _, g := range withoutOwned(useful) {
+		w.add(ctx, &pair{before: g.before, after: g.after, doubt: g.after.doubtOfGuess()})
+	}
+	w.walk(ctx)
+	dropRepeated(known, w.pairs[first:])
+}
+
+// dropRepeated hides the added pairs that have the same Application or set as a known one, on both sides.
+func dropRepeated(known, added []*pair) {
+	if len(added) == 0 {
+		return
+	}
+	key := func(p *pair) (text string) {
+		for _, n := range []*node{p.before, p.after} {
+			if n != nil {
+				text += n.name + n.spec()
+			}
+			text += "\n"
+		}
+		return text
+	}
+	isKnown := map[string]bool{}
+	for _, p := range known {
+		isKnown[key(p)] = true
+	}
+	for _, p := range added {
+		p.replaced = isKnown[key(p)]
+	}
+}
+
+// guessOwners returns one guess for all the unowned files of a chart, a kustomization or a folder.
+func (w *pairing) guessOwners(ctx context.Context, known []*pair) (guesses []*guess) {
+	// A root chart with its default values does not show what its other value files do.
+	rootCharts := pathSet{}
+	l := w.newLedger(slices.DeleteFunc(slices.Clone(known), func(p *pair) bool {
+		if p.node().guessed {
+			rootCharts.add(p.node().file)
+		}
+		return p.node().guessed
+	}))
+	for _, name := range w.changes.paths {
+		if !w.isUnowned(name, l) || l.onOtherBranch.covers(name) {
+			continue
+		}
+		g := w.guessOwner(ctx, name, l)
+		if g == nil || g.valueFile == "" && rootCharts.covers(name) {
+			continue
+		}
+		i := slices.IndexFunc(guesses, func(other *guess) bool { return other.what == g.what })
+		if i < 0 {
+			i = len(guesses)
+			guesses = append(guesses, g)
+		}
+		guesses[i].files = append(guesses[i].files, name)
+	}
+	return guesses
+}
+
+// guessOwner returns nil for a file that nothing near it reads, such as a value file far from its chart.
+func (w *pairing) guessOwner(ctx context.Context, name string, l ledger) *guess {
+	s := w.work
+	if !has(s.Tree, name) {
+		s = w.base
+	}
+	dir, found := nearest(name, func(dir string) bool {
+		if s.hasKustomization(dir) {
+			return w.kustomizationReads(ctx, dir, name)
+		}
+		return s.isTopChart(dir)
+	})
+	switch {
+	case found && s.hasKustomization(dir):
+		return &guess{dir: dir, what: "the kustomization " + dir}
+	case found:
+		return guessChart(dir, name)
+	}
+	dir = path.Dir(name)
+	switch path.Ext(name) {
+	case ".jsonnet":
+	case ".libsonnet":
+		dir, found = nearest(name, s.hasJsonnet)
+		if !found {
+			return nil
+		}
+	default:
+		if !w.isLooseManifest(s, name, l) {
+			return nil
+		}
+	}
+	if l.listed[dir] || s.hasKustomization(dir) { // What applies the folder passes over the file.
+		return nil
+	}
+	return &guess{dir: dir, what: "the folder " + dir, isFolder: true}
+}
+
+// guessChart passes a changed value file to the chart, since its default values would not show that change.
+func guessChart(dir, name string) *guess {
+	rest := strings.TrimPrefix(name, dir+"/")
+	top, _, _ := strings.Cut(rest, "/")
+	isPart := slices.Contains([]string{"values.yaml", "templates", "crds", "charts"}, top) || path.Ext(rest) == ".json"
+	if isPart || !isData(rest) || !strings.Contains(rest, "values") {
+		return &guess{dir: dir, what: chartWithDefaults(dir)}
+	}
+	return &guess{dir: dir, what: "the chart " + dir + " with " + rest, valueFile: rest}
+}
+
+// kustomizationReads reports whether the kustomization of a folder reads a file, on either side.
+func (w *pairing) kustomizationReads(ctx context.Context, dir, name string) bool {
+	if w.kustomizations[dir] == nil {
+		g := &guess{dir: dir}
+		d := g.declare(defaultNamespace)
+		read := pathSet{}
+		for _, s := range []*side{w.base, w.work} {
+			sources, _ := render.Sources(d.app) // The Application of a guess is valid.
+			reader := s.Reader()
+			w.loader.Load(ctx, reader, d.app, "", sources[0])
+			read.add(reader.Paths...)
+		}
+		w.kustomizations[dir] = read
+	}
+	return w.kustomizations[dir].covers(name)
+}
+
+// isLooseManifest reports whether a file is a manifest that a folder's app could apply. It is none if it is encrypted,
+// or has an Application that was not compared: there is a reason then to think that nothing applies it.
+func (r *run) isLooseManifest(s *side, name string, l ledger) bool {
+	text, _ := s.Tree.ReadFile(name) // A file that cannot be read is no manifest.
+	text = render.AsUTF8(text)
+	_, isEncrypted := valuesinput.Encrypted(name, text)
+	if !isData(name) || !isManifest(text) || isEncrypted {
+		return false
+	}
+	for _, s := range []*side{r.base, r.work} {
+		if slices.ContainsFunc(s.parseFile(name).declared, func(d *declared) bool { return !l.declarations[s][d] }) {
+			return false
+		}
+	}
+	return true
+}
+
+// includePattern returns the directory.include for some changed files. It leaves out the other files of the folder,
+// which change nothing and need not render. Any Jsonnet file can import a library.
+func includePattern(files []string) string {
+	var patterns []string
+	for _, name := range files {
+		if path.Ext(name) == ".libsonnet" {
+			patterns = append(patterns, "*.jsonnet")
+			continue
+		}
+		patterns = append(patterns, strings.ReplaceAll(glob.QuoteMeta(path.Base(name)), ",", `\,`))
+	}
+	return "{" + strings.Join(patterns, ",") + "}"
+}
+
+// nearest returns the first folder above a file for which a function holds.
+func nearest(name string, holds func(dir string) bool) (found string, ok bool) {
+	ok = isBelow(name, func(dir, _ string) bool {
+		found = dir
+		return holds(dir)
+	})
+	return found, ok
+}
+
+func (s *side) hasKustomization(dir string) bool {
+	return slices.ContainsFunc(render.KustomizationFiles(), func(base string) bool { return has(s.Tree, path.Join(dir, base)) })
+}
+
+func (s *side) hasJsonnet(dir string) bool {
+	entries, _ := s.Tree.ReadDir(dir) // What cannot be listed has none.
+	return slices.ContainsFunc(entries, func(entry fs.DirEntry) bool { return path.Ext(entry.Name()) == ".jsonnet" })
+}

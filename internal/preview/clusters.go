@@ -1,0 +1,167 @@
+package preview
+
+import (
+	"cmp"
+	"fmt"
+	"reflect"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+)
+
+const clustersFlag = "-f with the cluster Secrets"
+
+// clustersError is the error of a set whose result depends on clusters that are not known.
+type clustersError string
+
+func (e clustersError) Error() string { return string(e) + "; pass " + clustersFlag }
+func (e clustersError) Unwrap() error { return appset.ErrUnsupported }
+
+// clusters holds the clusters that have a Secret, for each side.
+type clusters map[*side][]appset.Cluster
+
+// findClusters reads the cluster Secrets that are plain manifests of the repo.
+func (r *run) findClusters() clusters {
+	found := clusters{}
+	byDigest := map[string][]appset.Cluster{}
+	for _, s := range []*side{r.work, r.base} {
+		for _, name := range s.Tree.Paths() {
+			if !isData(name) || toolFolder.MatchString(name) || templatesOf(s.Tree, name) != "" || r.ignores(name) {
+				continue
+			}
+			digest := s.Tree.Digest(name)
+			if _, known := byDigest[digest]; !known {
+				text, _ := s.Tree.ReadFile(name) // Argo CD does not read a huge file or a link out of the repo either.
+				byDigest[digest] = appset.ReadClusters(render.AsUTF8(text))
+			}
+			found[s] = append(found[s], byDigest[digest]...)
+		}
+	}
+	return found
+}
+
+// clustersOf returns the clusters that the generators of a set see. A Secret of -f stands for the one in the repo,
+// unless the change edits that.
+func (r *run) clustersOf(set *node) clusters {
+	namespace := r.ArgoNamespace
+	if namespace == "" && render.IsUsualNamespace(set.namespace) {
+		namespace = set.namespace
+	}
+	visible := func(list []appset.Cluster) (kept []appset.Cluster) {
+		for _, c := range list {
+			inNamespace := namespace == "" || cmp.Or(c.Namespace, namespace) == namespace
+			if inNamespace && !hasEqual(kept, c) {
+				kept = append(kept, c)
+			}
+		}
+		return kept
+	}
+	base := visible(r.clustersInFiles()[r.base])
+	work := visible(r.clustersInFiles()[r.work])
+	for _, given := range visible(r.Clusters) {
+		isSame := func(c appset.Cluster) bool { return c.Name == given.Name }
+		isOther := func(c appset.Cluster) bool { return !isSame(c) }
+		before := slices.DeleteFunc(slices.Clone(base), isOther)
+		after := slices.DeleteFunc(slices.Clone(work), isOther)
+		if slices.EqualFunc(before, after, equalClusters) {
+			base = append(slices.DeleteFunc(base, isSame), given)
+			work = append(slices.DeleteFunc(work, isSame), given)
+		} else if len(before) == 0 {
+			base = append(base, given)
+		}
+	}
+	return clusters{r.base: base, r.work: work}
+}
+
+func equalClusters(a, b appset.Cluster) bool { return a.Secret == b.Secret && reflect.DeepEqual(a, b) }
+
+func hasEqual(list []appset.Cluster, c appset.Cluster) bool {
+	return slices.ContainsFunc(list, func(other appset.Cluster) bool { return equalClusters(c, other) })
+}
+
+// names returns the names of the clusters of both sides, sorted.
+func (c clusters) names() (names []string) {
+	for _, list := range c {
+		for _, cluster := range list {
+			names = append(names, cluster.Name)
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+// readClusters gives a set the clusters of its side, and states the assumption.
+func (n *node) readClusters() ([]appset.Cluster, error) {
+	r := n.side.run
+	if n.clusters == nil {
+		n.clusters = r.clustersOf(n)
+		detail := "the only cluster is the local one"
+		if names := n.clusters.names(); names != nil {
+			const few = 3
+			detail = "the clusters are the local one and those with a Secret in the repo (" + phrase.List(names, few) + ")"
+		}
+		if r.Clusters == nil {
+			n.assumptions = append(n.assumptions, Assumption{Kind: AssumedClusters, Detail: detail, Flag: clustersFlag})
+		}
+	}
+	seen := map[string]bool{}
+	for _, c := range n.clusters[n.side] {
+		if seen[c.Name] { // They are usually meant for different installations of Argo CD.
+			return nil, clustersError(fmt.Sprintf("several Secrets describe the cluster %q", c.Name))
+		}
+		seen[c.Name] = true
+	}
+	return n.clusters[n.side], nil
+}
+
+// assumesClusters reports whether the node, which may be nil, is a set with a cluster generator and no clusters of -f.
+func (n *node) assumesClusters() bool {
+	return n != nil && n.clusters != nil && n.side.run.Clusters == nil
+}
+
+// knowsNoSecret is like assumesClusters, but only holds if the repo has no cluster Secret either.
+func (n *node) knowsNoSecret() bool {
+	return n.assumesClusters() && len(n.clusters[n.side.run.base])+len(n.clusters[n.side.run.work]) == 0
+}
+
+// metadataParameter matches an action of a set's template that uses the labels or annotations of a cluster.
+var metadataParameter = regexp.MustCompile(`\{\{[^}]*\bmetadata\b`)
+
+// missesMetadata reports whether a set was made for clusters with a Secret, so that the local one cannot stand in.
+func (n *node) missesMetadata() bool {
+	return n.knowsNoSecret() && metadataParameter.MatchString(n.spec())
+}
+
+// losesCluster reports whether a set drops an app whose destination has no Secret any more. The controller then removes
+// the finalizer, since it can no longer reach the objects.
+func (p *pair) losesCluster() bool {
+	if !p.hasSetAsOwner() || p.owner.after == nil {
+		return false
+	}
+	r := p.before.side.run
+	destination := p.before.destination()
+	isDestination := func(c appset.Cluster) bool {
+		if name := kube.NestedString(destination, "name"); name != "" {
+			return c.Name == name
+		}
+		return strings.TrimRight(c.Server, "/") == strings.TrimRight(kube.NestedString(destination, "server"), "/")
+	}
+	known := p.owner.after.clusters
+	return p.before.cluster() != "" && slices.ContainsFunc(known[r.base], isDestination) && !slices.ContainsFunc(known[r.work], isDestination)
+}
+
+// fateWithoutCluster returns the fate of the objects of an app that loses its cluster. If the change also edits the set
+// or its files, the set can drop the app while the cluster is still there.
+func (p *pair) fateWithoutCluster(f fate) fate {
+	set := p.owner
+	if set.sameSpec() && set.before.reads != nil && set.before.reads.Content() == set.after.reads.Content() {
+		return fate{kept: "Argo CD no longer knows its cluster"}
+	}
+	f.condition = phrase.Join(", ", f.condition, "unless its cluster Secret is deleted first")
+	return f
+}

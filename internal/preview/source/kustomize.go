@@ -1,0 +1,89 @@
+package source
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"path"
+	"time"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/trust"
+)
+
+const (
+	downloadTime = time.Minute
+	maxDownload  = 32 << 20
+)
+
+// BuildOptions returns the options with which Argo CD runs Kustomize: those of the user, or else those that the files of
+// the side set. A repo can hold several installations, so an option counts if one of them has it.
+func (r *Reader) BuildOptions() kustomize.Flags {
+	side := r.side
+	flags, _ := once(&side.located, "kustomize.buildOptions", func() (kustomize.Flags, error) {
+		flags := side.repo.options.Kustomize
+		if flags.From != "" {
+			return flags, nil
+		}
+		for _, name := range side.Tree.paths {
+			if ext := path.Ext(name); ext == ".yaml" || ext == ".yml" {
+				text, _ := side.Tree.ReadFile(name) // Argo CD does not read a huge file or a link out of the repo either.
+				flags.Find(name, text)
+			}
+		}
+		return flags, nil
+	})
+	return flags
+}
+
+// Download returns a file that a kustomization names by its URL. Both sides get the same text. Like Kustomize, it sends
+// no credentials but those in the URL.
+func (r *Reader) Download(ctx context.Context, address string) ([]byte, error) {
+	repo := r.side.repo
+	if !repo.options.Fetch {
+		return nil, fmt.Errorf("%s is %w; pass --fetch", redact.URL(address), ErrUnavailable)
+	}
+	return once(&repo.downloads, address, func() ([]byte, error) {
+		text, err := download(ctx, address)
+		if failed, ok := errors.AsType[*url.Error](err); ok { // It quotes the URL, which can have a token.
+			err = failed.Err
+		}
+		switch {
+		case errors.Is(err, errNoFile):
+			return nil, fmt.Errorf("%s: %w", redact.URL(address), err)
+		case err != nil:
+			return nil, fmt.Errorf("%s is %w: %w", redact.URL(address), ErrUnavailable, err)
+		}
+		return text, nil
+	})
+}
+
+var errNoFile = errors.New("the server has no such file")
+
+func download(ctx context.Context, address string) ([]byte, error) {
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address, nil)
+	if err != nil {
+		return nil, errors.New("it is not a valid URL")
+	}
+	client := &http.Client{Timeout: downloadTime, CheckRedirect: trust.CheckRedirect}
+	response, err := client.Do(request)
+	if err != nil {
+		return nil, err
+	}
+	defer response.Body.Close()
+	if response.StatusCode == http.StatusNotFound {
+		return nil, errNoFile
+	}
+	if response.StatusCode != http.StatusOK {
+		return nil, fmt.Errorf("the server returned %d %s", response.StatusCode, http.StatusText(response.StatusCode))
+	}
+	text, err := io.ReadAll(io.LimitReader(response.Body, maxDownload+1))
+	if len(text) > maxDownload {
+		return nil, fmt.Errorf("it is larger than %d MiB", maxDownload>>20)
+	}
+	return text, err
+}

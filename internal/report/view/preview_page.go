@@ -1,0 +1,76 @@
+package view
+
+import (
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
+
+// The anchors of the sections that tell what a preview does not know.
+const (
+	anchorNotCompared = "not-compared"
+	anchorPaths       = "paths"
+	anchorAssumed     = "assumed"
+)
+
+// gaps returns a link to each section that tells what the preview does not know, with the first names in it.
+func gaps(apps []preview.App) (links []report.Link) {
+	for _, section := range []struct {
+		anchor, label string
+		has           func(preview.App) bool
+	}{
+		{anchorNotCompared, "not compared", func(a preview.App) bool { return a.Reason != "" && !a.IsFile() }},
+		{anchorPaths, "effect unknown", preview.App.IsFile},
+		{anchorAssumed, "assumed", func(a preview.App) bool { return a.Assumptions != nil }},
+	} {
+		if names := appNames(apps, func(a preview.App) bool { return section.has(a) && !a.Untouched }); names != nil {
+			links = append(links, report.Link{Text: phrase.List(slices.Compact(names), report.Few), State: section.label, Anchor: section.anchor})
+		}
+	}
+	return links
+}
+
+// appLinks returns a link for each app that has an anchor, which is that of a group with its changes.
+func appLinks(apps []preview.App, anchors map[int]string) (links []report.Link) {
+	for i, a := range apps {
+		if anchors[i] != "" {
+			links = append(links, report.Link{Text: a.Name, State: stateOf(a), Anchor: anchors[i]})
+		}
+	}
+	return links
+}
+
+// stateOf returns the worst that happens to an app, in a word or two.
+func stateOf(a preview.App) string {
+	risks := slices.Clone(a.Risks)
+	for _, o := range a.Objects {
+		risks = append(risks, o.Risks...)
+	}
+	has := func(kinds ...preview.RiskKind) bool {
+		return slices.ContainsFunc(risks, func(r preview.Risk) bool { return slices.Contains(kinds, r.Kind) })
+	}
+	switch {
+	case has(preview.DataLoss):
+		return "data loss"
+	case has(preview.Refused, preview.Immutable):
+		return "refused"
+	case a.Result == preview.NotCompared:
+		return "not compared"
+	}
+	return string(a.Result)
+}
+
+// untouched reports the apps that were not compared, and that the change cannot affect. A page folds them, or only
+// counts them if it is not wide.
+func (v View) untouched(apps []preview.App) report.Group {
+	g := v.notCompared(apps, true)
+	g.Folded = true
+	if !v.Page || v.Wide || g.Lines == nil {
+		return g
+	}
+	names := appNames(apps, func(a preview.App) bool { return a.Reason != "" && a.Untouched })
+	return report.Group{Lines: []string{"Not compared, and untouched by the change: " + finding.Count(len(names), "app") + "."}}
+}

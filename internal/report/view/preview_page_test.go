@@ -1,0 +1,68 @@
+package view
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+func pageSample() *preview.Report {
+	workload := func(name, condition string) preview.Object {
+		return preview.Object{
+			ID: manifest.ID{Kind: "Deployment", Name: name}, Change: manifest.Changed,
+			Fields: []preview.Field{{Path: name, Before: "1", After: "2"}}, Risks: []preview.Risk{{Kind: preview.Restart, Condition: condition}},
+		}
+	}
+	claim := preview.Object{ID: manifest.ID{Kind: "PersistentVolumeClaim", Name: "data"}, Change: manifest.Removed, Risks: []preview.Risk{{Kind: preview.DataLoss}}}
+	return &preview.Report{Apps: []preview.App{
+		{Name: "shop", File: "shop.yaml", Result: preview.Changed, Objects: []preview.Object{workload("web", ""), workload("jobs", "by hand"), workload("api", "")}},
+		{Name: "db", File: "db.yaml", Result: preview.Changed, Objects: []preview.Object{claim}},
+		{Name: "wiki", Result: preview.NotCompared, Reason: "plugins are not run"},
+		{Name: "blog", Result: preview.NotCompared, Reason: "plugins are not run", Untouched: true},
+	}}
+}
+
+func TestPreviewAsMarkdown(t *testing.T) {
+	got := report.Markdown(View{Page: true}.Preview(pageSample()))
+	for _, want := range []string{
+		"| App | Workload |\n|---|---|\n| shop | web, api; jobs: by hand |\n\n",
+		"<details open>\n<summary><code>db (db.yaml): data loss</code>",
+		"untouched by the change: 1 app.",
+	} {
+		if !strings.Contains(got, want) {
+			t.Errorf("%q is missing:\n%s", want, got)
+		}
+	}
+	if strings.Contains(got, "|  |  |") || strings.Contains(got, "blog") {
+		t.Errorf("a header is blank, or an untouched app is listed:\n%s", got)
+	}
+}
+
+func TestPreviewAsHTML(t *testing.T) {
+	got, err := report.HTML(View{Page: true, Wide: true}.Preview(pageSample()))
+	if err != nil {
+		t.Fatal(err)
+	}
+	header, body, _ := strings.Cut(got, "</header>")
+	if !strings.Contains(header, `<b>not compared</b> <a href="#not-compared">wiki</a>`) {
+		t.Errorf("the header does not name what was not compared:\n%s", header)
+	}
+	for _, want := range []string{`<pre class="bad">- web: 1`, `<pre class="good">&#43; web: 2`, `class="bad">db <small>data loss`, "blog"} {
+		if !strings.Contains(body, want) {
+			t.Errorf("%q is missing:\n%s", want, body)
+		}
+	}
+	links := regexp.MustCompile(`href="#([^"]*)"`).FindAllStringSubmatch(got, -1)
+	if len(links) != 3 {
+		t.Errorf("got %d links, want those to wiki, shop and db", len(links))
+	}
+	for _, link := range links {
+		if strings.Count(got, ` id="`+link[1]+`"`) != 1 {
+			t.Errorf("the link to %s does not lead to one section", link[1])
+		}
+	}
+}
