@@ -5,6 +5,7 @@
 package e2e
 
 import (
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"net"
@@ -67,6 +68,8 @@ func startArgoCD(t *testing.T, env ...string) *argoCD {
 		// Argo CD's chart passes these from argocd-cm. The first is also how long the repo server caches a branch's head.
 		"ARGOCD_RECONCILIATION_TIMEOUT=" + argoCDPoll.String(), "ARGOCD_RECONCILIATION_JITTER=" + argoCDJitter.String(),
 		"ARGOCD_GPG_ENABLED=false", "ARGOCD_TLS_DATA_PATH=" + home, "ARGOCD_SSH_DATA_PATH=" + home,
+		// By default, all repo servers of a machine share this socket. Only the newest can then log in to a git server.
+		"ARGOCD_ASK_PASS_SOCK=" + socketPath(t),
 	}
 	a.env = append(a.env, env...)
 
@@ -83,6 +86,14 @@ func startArgoCD(t *testing.T, env ...string) *argoCD {
 	a.serve("env ARGOCD_BINARY_NAME=argocd-application-controller argocd --namespace argocd --self-heal-timeout-seconds 2" +
 		" --repo-server-plaintext --repo-server 127.0.0.1:" + repoServer + " --redis 127.0.0.1:" + redis + " --metrics-port " + a.freePort())
 	return a
+}
+
+// socketPath returns a path for a Unix socket. One in t.TempDir has the test's name, and can exceed the limit of 104 bytes.
+func socketPath(t *testing.T) string {
+	t.Helper()
+	path := filepath.Join(os.TempDir(), "argocd-"+rand.Text()[:8]+".sock")
+	t.Cleanup(func() { _ = os.Remove(path) })
+	return path
 }
 
 func (a *argoCD) command(line string) *exec.Cmd {
