@@ -74,7 +74,10 @@ func TestController(t *testing.T) {
 		{"SyncPolicy", u.changeSyncPolicy},
 		{"DeletedApplication", u.deleteApplication},
 	} {
-		u.stage(stage.name, func(*platform) { stage.run() })
+		u.stage(stage.name, func(*platform) {
+			defer u.logControllerIfFailed()
+			stage.run()
+		})
 	}
 
 	var life []watch.EventType

@@ -95,6 +95,7 @@ func (p *platform) stage(name string, run func(*platform)) {
 	parent := p.t
 	passed := parent.Run(name, func(t *testing.T) {
 		p.t = t
+		defer p.logApplicationsIfFailed()
 		run(p)
 	})
 	if p.t = parent; !passed {
