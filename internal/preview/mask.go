@@ -142,6 +142,9 @@ func hideInEntry(a *App, secrets mask.Contents) {
 		a.Assumptions[i].Detail = secrets.HideTokens(assumption.Detail)
 		a.Assumptions[i].Flag = secrets.HideTokens(assumption.Flag)
 	}
+	for i, file := range a.Files {
+		a.Files[i].File = secrets.HideTokens(file.File)
+	}
 	hideInRisks := func(risks []Risk) {
 		for i, r := range risks {
 			risks[i].Detail = secrets.HideTokens(r.Detail)

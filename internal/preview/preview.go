@@ -70,6 +70,7 @@ type run struct {
 	platform        platform
 	secrets         mask.Contents
 	definitions     *definitions
+	causes          causes
 	clustersInFiles func() clusters
 	// failedGuesses holds why the Application that was assumed for a file is of no use.
 	failedGuesses map[string]error
@@ -173,6 +174,7 @@ func (r *run) compareAll(ctx context.Context, pairs []*pair, report *Report) ([]
 	r.definitions = &definitions{run: r, pairs: pairs}
 	inParallel(ctx, comparisons, func(c *comparison) { c.dryRun(ctx) })
 	r.secrets = r.findSecrets(ctx, comparisons, unchanged)
+	r.causes = r.newCauses(pairs)
 	inParallel(ctx, comparisons, func(c *comparison) { c.describe(ctx) })
 	if err := ctx.Err(); err != nil { // An interrupted render is no failure of the app.
 		return nil, err

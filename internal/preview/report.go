@@ -87,6 +87,8 @@ type App struct {
 	Settings []Field  `json:"settings,omitempty"`
 	Values   []Field  `json:"values,omitempty"`
 	Objects  []Object `json:"objects,omitempty"`
+	// Files lists the changed files that an added, removed or changed app reads.
+	Files []ChangedFile `json:"files,omitempty"`
 	// Hooks lists the unchanged hooks that run again, because other changes start a sync.
 	Hooks    []manifest.ID     `json:"hooks,omitempty"`
 	Random   int               `json:"random,omitempty"` // fields that differ in each render, and were left out
@@ -128,6 +130,21 @@ type Field struct {
 	// File and Line are the place of a value: in the work tree or, if it was removed, in the base.
 	File string `json:"file,omitempty"`
 	Line int    `json:"line,omitempty"`
+}
+
+// ChangedFile is a file that the change adds, removes or edits. Only an edited text file has lines.
+type ChangedFile struct {
+	File   string          `json:"file"`
+	Change manifest.Change `json:"change"`
+	// Lines holds the new and edited lines of the work tree, and RemovedLines those of the base that nothing replaces.
+	Lines        []LineRange `json:"lines,omitempty"`
+	RemovedLines []LineRange `json:"removedLines,omitempty"`
+}
+
+// LineRange holds the numbers of a first and a last line, counted from 1.
+type LineRange struct {
+	From int `json:"from"`
+	To   int `json:"to"`
 }
 
 // Risk is an effect of a change that a reviewer should see first.

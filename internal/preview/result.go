@@ -92,6 +92,7 @@ func (c *comparison) describe(ctx context.Context) {
 	c.stateAssumptions()
 	c.describeDeclaration()
 	c.awaitCorrection()
+	c.Files = c.changedFiles()
 }
 
 func (c *comparison) warn(message string) {

@@ -27,10 +27,14 @@ type change struct {
 	effect []string
 }
 
-// changes returns a group for each set of apps that share changes, largest first, and then one for each app. It also
-// returns the anchor of each app's last group, by the index of the app.
-func (v View) changes(apps []preview.App) (groups []report.Group, anchors map[int]string) {
-	anchors = map[int]string{}
+// changeSet holds the changes that exactly the same apps have.
+type changeSet struct {
+	apps    []int
+	changes []change
+}
+
+// changeSets returns the changes of each set of apps that share some, largest first, and then those of each app.
+func (v View) changeSets(apps []preview.App) (sets []changeSet) {
 	listed := map[string]bool{}
 	for _, a := range apps {
 		listed[a.Application] = true
@@ -46,30 +50,64 @@ func (v View) changes(apps []preview.App) (groups []report.Group, anchors map[in
 	for _, c := range all {
 		owners[c.key] = slices.Compact(append(owners[c.key], c.app))
 	}
-	sets := map[string]string{}
+	names := map[string]string{}
 	for key, indexes := range owners {
-		sets[key] = fmt.Sprint(indexes)
+		names[key] = fmt.Sprint(indexes)
 	}
-	bySet := report.GroupBy(all, func(c change) string { return sets[c.key] })
-	slices.SortStableFunc(bySet, func(a, b []change) int { return len(owners[b[0].key]) - len(owners[a[0].key]) })
-	for _, same := range bySet {
-		g := v.changeGroup(same)
-		g.Anchor = fmt.Sprint("change-", len(groups)+1)
+	for _, same := range report.GroupBy(all, func(c change) string { return names[c.key] }) {
+		sets = append(sets, changeSet{apps: owners[same[0].key], changes: same})
+	}
+	slices.SortStableFunc(sets, func(a, b changeSet) int { return len(b.apps) - len(a.apps) })
+	return sets
+}
+
+// changes returns a group for each set of changes. It also returns the anchor of each app's last group, by the index of
+// the app. A group has the changed files that all its apps read, and an app's last group all that this app reads.
+func (v View) changes(apps []preview.App) (groups []report.Group, anchors map[int]string) {
+	sets := v.changeSets(apps)
+	anchorOf := func(set int) string { return fmt.Sprint("change-", set+1) }
+	anchors = map[int]string{}
+	for n, set := range sets {
+		for _, i := range set.apps {
+			anchors[i] = anchorOf(n)
+		}
+	}
+	for n, set := range sets {
+		g := v.changeGroup(set.changes)
+		g.Anchor = anchorOf(n)
 		g.Folded = true
-		g.Open = len(bySet) <= maxOpen
-		var names []string
-		for _, i := range owners[same[0].key] {
-			names = append(names, apps[i].Name)
-			anchors[i] = g.Anchor
+		g.Open = len(sets) <= maxOpen
+		var members []preview.App
+		var files []preview.ChangedFile
+		for _, i := range set.apps {
+			members = append(members, apps[i])
+			if anchors[i] == g.Anchor {
+				files = append(files, unexplainedFiles(apps[i])...)
+			}
 		}
-		g.Title = finding.Count(len(names), "app") + ": " + v.list(names)
-		if a := apps[same[0].app]; len(names) == 1 {
-			g.Title = a.Name + " (" + a.File + ")"
-			g.Badges = []string{stateOf(a)}
+		if g.Diff != nil {
+			files = append(sharedFiles(members), files...)
 		}
+		g.Lines = append(g.Lines, v.fileLines(files)...)
+		v.nameGroup(&g, members)
 		groups = append(groups, g)
 	}
 	return groups, anchors
+}
+
+// nameGroup gives a group of changes the title of its apps.
+func (v View) nameGroup(g *report.Group, apps []preview.App) {
+	if len(apps) == 1 {
+		a := apps[0]
+		g.Title = a.Name + " (" + a.File + ")"
+		g.Badges = []string{stateOf(a)}
+		return
+	}
+	var names []string
+	for _, a := range apps {
+		names = append(names, a.Name)
+	}
+	g.Title = finding.Count(len(names), "app") + ": " + v.list(names)
 }
 
 // changeGroup lists each distinct change once, with the places at which it occurs.

@@ -1,0 +1,80 @@
+package view
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// unexplainedFiles returns the changed files of an app, apart from those that its changed values already name.
+func unexplainedFiles(a preview.App) []preview.ChangedFile {
+	return slices.DeleteFunc(slices.Clone(a.Files), func(file preview.ChangedFile) bool {
+		return slices.ContainsFunc(a.Values, func(f preview.Field) bool { return f.File == file.File })
+	})
+}
+
+// sharedFiles returns the changed files that all of the apps read.
+func sharedFiles(apps []preview.App) []preview.ChangedFile {
+	readers := map[string]int{}
+	for _, a := range apps {
+		for _, file := range unexplainedFiles(a) {
+			readers[file.File]++
+		}
+	}
+	return slices.DeleteFunc(unexplainedFiles(apps[0]), func(file preview.ChangedFile) bool { return readers[file.File] < len(apps) })
+}
+
+// fileLines returns a line for each distinct file, edited ones first: it is their lines that a reviewer looks for.
+func (v View) fileLines(files []preview.ChangedFile) []string {
+	var lines []string
+	for _, change := range []manifest.Change{manifest.Changed, manifest.Added, manifest.Removed} {
+		alike := slices.DeleteFunc(slices.Clone(files), func(file preview.ChangedFile) bool { return file.Change != change })
+		lines = append(lines, report.Distinct(alike, v.fileLine)...)
+	}
+	if more := len(lines) - report.Few; more > 1 && !v.Wide {
+		return append(lines[:report.Few], fmt.Sprintf("… and %s (-o wide)", finding.Count(more, "more file")))
+	}
+	return lines
+}
+
+func (v View) fileLine(file preview.ChangedFile) string {
+	if file.Change != manifest.Changed {
+		return file.File + "  file " + string(file.Change)
+	}
+	var what []string
+	if file.Lines != nil || file.RemovedLines == nil {
+		what = append(what, "edited")
+	}
+	if removed := file.RemovedLines; removed != nil {
+		noun := "lines"
+		if len(removed) == 1 && removed[0].From == removed[0].To {
+			noun = "line"
+		}
+		what = append(what, noun+" "+v.ranges(removed)+" removed")
+	}
+	return phrase.Join(":", file.File, v.ranges(file.Lines)) + "  " + strings.Join(what, ", ")
+}
+
+// ranges formats line numbers as one word, such as "3-5,12".
+func (v View) ranges(ranges []preview.LineRange) string {
+	var parts []string
+	for i, r := range ranges {
+		if i == report.Few && !v.Wide {
+			parts = append(parts, "…")
+			break
+		}
+		part := strconv.Itoa(r.From)
+		if r.To > r.From {
+			part += "-" + strconv.Itoa(r.To)
+		}
+		parts = append(parts, part)
+	}
+	return strings.Join(parts, ",")
+}
