@@ -23,6 +23,8 @@ type guess struct {
 	valueFile string
 	// isFolder is true if the folder is neither a chart nor a kustomization.
 	isFolder bool
+	// variables holds the external variables of the folder's Jsonnet files. Each gets a stand-in.
+	variables []string
 	// files holds the files that it is meant to account for.
 	files []string
 
@@ -44,7 +46,11 @@ func releaseName(dir string) string {
 func (g *guess) declare(namespace string) *declared {
 	src := object{"repoURL": source.Here, "path": g.dir}
 	if g.isFolder {
-		src["directory"] = object{"include": includePattern(g.files)}
+		var standIns []any
+		for _, name := range g.variables {
+			standIns = append(standIns, object{"name": name, "value": releaseName(name)})
+		}
+		src["directory"] = object{"include": includePattern(g.files), "jsonnet": object{"extVars": standIns}}
 	}
 	if g.valueFile != "" {
 		src["helm"] = object{"valueFiles": []any{g.valueFile}, "ignoreMissingValueFiles": true}
@@ -154,6 +160,28 @@ func withoutOwned(guesses []*guess) []*guess {
 		kept = append(kept, g)
 	}
 	return kept
+}
+
+// withoutNewBases drops each new kustomization that another guess builds on, since that one shows its objects. A base
+// that existed before stays: an overlay that has not changed may use what the changed one leaves out.
+func withoutNewBases(ctx context.Context, guesses []*guess) []*guess {
+	built := map[*guess]pathSet{}
+	for _, g := range guesses {
+		if _, err := g.after.objects(ctx); err == nil {
+			built[g] = readBy(g.after)
+		}
+	}
+	return slices.DeleteFunc(guesses, func(g *guess) bool {
+		if len(g.before.inputs) > 0 || !g.after.side.hasKustomization(g.dir) {
+			return false
+		}
+		for other, read := range built {
+			if other != g && slices.ContainsFunc(g.needs(), read.covers) && !slices.ContainsFunc(other.needs(), built[g].covers) {
+				return true
+			}
+		}
+		return false
+	})
 }
 
 // doubtOfGuess returns the condition under which a root exists, if it is a guess.

@@ -12,6 +12,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
 // defaultNamespace is the destination of a guess, as it is that of helm template and kubectl apply.
@@ -26,6 +27,7 @@ func (w *pairing) assumeOwners(ctx context.Context) {
 	known := w.current()
 	guesses := w.guessOwners(ctx, known)
 	for _, g := range guesses {
+		w.assumeVariables(ctx, g)
 		d := g.declare(defaultNamespace)
 		g.place(w.run, d, d)
 	}
@@ -42,11 +44,29 @@ func (w *pairing) assumeOwners(ctx context.Context) {
 		}
 	}
 	first := len(w.pairs)
-	for _, g := range withoutOwned(useful) {
+	for _, g := range withoutOwned(withoutNewBases(ctx, useful)) {
 		w.add(ctx, &pair{before: g.before, after: g.after, doubt: g.after.doubtOfGuess()})
 	}
 	w.walk(ctx)
 	dropRepeated(known, w.pairs[first:])
+}
+
+// assumeVariables gives a guessed folder the external variables that its Jsonnet files ask for, on either side.
+func (r *run) assumeVariables(ctx context.Context, g *guess) {
+	if !g.isFolder {
+		return
+	}
+	d := g.declare(defaultNamespace)
+	sources, _ := render.Sources(d.app) // The Application of a guess is valid.
+	for _, s := range []*side{r.base, r.work} {
+		g.variables = append(g.variables, r.loader.Load(ctx, s.Reader(), d.app, "", sources[0]).ExternalVariables...)
+	}
+	slices.Sort(g.variables)
+	g.variables = slices.Compact(g.variables)
+	if len(g.variables) > 0 {
+		const few = 3
+		g.what += ", with a stand-in for each external variable (" + phrase.List(g.variables, few) + ")"
+	}
 }
 
 // dropRepeated hides the added pairs that have the same Application or set as a known one, on both sides.

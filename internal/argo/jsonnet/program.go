@@ -9,6 +9,7 @@ import (
 	"iter"
 	"maps"
 	"path"
+	"regexp"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -191,3 +192,16 @@ func (p *Program) Code(name string) ([]byte, error) {
 
 // Texts yields the content of all files, in no order.
 func (p *Program) Texts() iter.Seq[[]byte] { return maps.Values(p.texts) }
+
+var externalVariable = regexp.MustCompile(`std\.extVar\(\s*["']([\w.-]+)["']\s*\)`)
+
+// ExternalVariables returns the sorted names that the files pass to std.extVar. It misses a name that is computed.
+func (p *Program) ExternalVariables() (names []string) {
+	for text := range p.Texts() {
+		for _, call := range externalVariable.FindAllSubmatch(text, -1) {
+			names = append(names, string(call[1]))
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}

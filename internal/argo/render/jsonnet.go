@@ -37,6 +37,7 @@ func (s *loading) loadJsonnet(main []string) *jsonnet.Program {
 		found = found.with(wordsOf(text))
 	}
 	s.Declares = max(s.Declares, found.likelihood())
+	s.ExternalVariables = program.ExternalVariables()
 	if s.loader.Jsonnet == nil {
 		s.fail(Unsupported("Jsonnet is not supported"))
 	}

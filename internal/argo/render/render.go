@@ -86,6 +86,8 @@ type Source struct {
 	Manifests []File
 	// HasJsonnet is true if those folders also have Jsonnet files, whose objects are not among the Manifests.
 	HasJsonnet bool
+	// ExternalVariables holds the names that those files pass to std.extVar as literals, sorted.
+	ExternalVariables []string
 	// Parts holds the resources and patches that a kustomization takes from the repo of the source.
 	Parts []File
 	// BuildOptions holds the options of kustomize build that the source needs, if it is unknown whether Argo CD has them.
