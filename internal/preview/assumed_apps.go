@@ -21,6 +21,8 @@ type guess struct {
 	what string
 	// valueFile is the value file of a chart, from its folder, or "".
 	valueFile string
+	// isEnvironment is true if the Application only exists on a side that has the value file.
+	isEnvironment bool
 	// isFolder is true if the folder is neither a chart nor a kustomization.
 	isFolder bool
 	// variables holds the external variables of the folder's Jsonnet files. Each gets a stand-in.
@@ -65,6 +67,9 @@ func (g *guess) declare(namespace string) *declared {
 	}, g.dir, 0)
 	d.name = path.Join(g.dir, g.valueFile)
 	d.guessed = true
+	if g.isEnvironment { // The file tells apart the apps of one name in a report.
+		d.file = d.name
+	}
 	return d
 }
 
@@ -86,6 +91,9 @@ func (g *guess) place(r *run, before, after *declared) {
 func (g *guess) needs() []string {
 	if g.isFolder {
 		return []string{g.dir}
+	}
+	if g.isEnvironment {
+		return []string{path.Join(g.dir, g.valueFile)}
 	}
 	names := []string{path.Join(g.dir, render.ChartFile)}
 	for _, name := range render.KustomizationFiles() {
@@ -151,7 +159,8 @@ func withoutOwned(guesses []*guess) []*guess {
 	var kept []*guess
 	for _, g := range guesses {
 		isOwner := func(other *guess) bool {
-			return other != g && !slices.ContainsFunc(g.files, func(name string) bool { return !owned[other].covers(name) })
+			isSibling := g.isEnvironment && other.dir == g.dir
+			return other != g && !isSibling && !slices.ContainsFunc(g.files, func(name string) bool { return !owned[other].covers(name) })
 		}
 		if slices.ContainsFunc(guesses, isOwner) {
 			delete(owned, g) // Of two that own each other, one must stay.

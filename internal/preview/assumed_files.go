@@ -95,19 +95,24 @@ func dropRepeated(known, added []*pair) {
 // guessOwners returns one guess for all the unowned files of a chart, a kustomization or a folder.
 func (w *pairing) guessOwners(ctx context.Context, known []*pair) (guesses []*guess) {
 	// A root chart with its default values does not show what its other value files do.
-	rootCharts := pathSet{}
+	rootCharts, environments := pathSet{}, pathSet{}
 	l := w.newLedger(slices.DeleteFunc(slices.Clone(known), func(p *pair) bool {
-		if p.node().guessed {
-			rootCharts.add(p.node().file)
+		n := p.node()
+		switch {
+		case n.guessed && environmentFile.MatchString(path.Base(n.file)):
+			environments.add(n.file)
+			rootCharts.add(path.Dir(n.file))
+		case n.guessed:
+			rootCharts.add(n.file)
 		}
-		return p.node().guessed
+		return n.guessed
 	}))
 	for _, name := range w.changes.paths {
 		if !w.isUnowned(name, l) || l.onOtherBranch.covers(name) {
 			continue
 		}
 		g := w.guessOwner(ctx, name, l)
-		if g == nil || g.valueFile == "" && rootCharts.covers(name) {
+		if g == nil || environments[name] || g.valueFile == "" && rootCharts.covers(name) {
 			continue
 		}
 		i := slices.IndexFunc(guesses, func(other *guess) bool { return other.what == g.what })

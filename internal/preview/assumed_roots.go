@@ -15,13 +15,16 @@ import (
 func (r *run) assumeRootCharts(ctx context.Context, base, work *forest) {
 	guesses := r.rootCharts(base, work)
 	loadGuesses(ctx, guesses)
+	guesses = r.byEnvironment(ctx, guesses)
 	guesses = slices.DeleteFunc(guesses, func(g *guess) bool {
 		isUnavailable := g.after.hidden != nil && causeOf(g.after.hidden) == CauseUnavailable
 		return len(g.before.children)+len(g.after.children) == 0 && !isUnavailable
 	})
 	guesses = withoutOwned(guesses)
 	for _, g := range guesses {
-		g.takeOwnRoot(r)
+		if !g.isEnvironment {
+			g.takeOwnRoot(r)
+		}
 	}
 	loadGuesses(ctx, guesses)
 	for _, g := range guesses {

@@ -65,6 +65,7 @@ func (c *comparison) render(ctx context.Context) {
 		c.after.failed = checkAnnotations(c.after.texts, c.before.texts)
 	}
 	c.doubtClusters()
+	c.doubtGuessedOwner()
 	if c.before.failed == nil && c.after.failed == nil {
 		c.compareObjects(ctx)
 	} else if c.after.failed == nil {

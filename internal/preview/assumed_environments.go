@@ -1,0 +1,90 @@
+package preview
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+)
+
+// environmentFile matches the names of the value files that a chart has for its environments, such as values-prod.yaml.
+var environmentFile = regexp.MustCompile(`^(values[-_.].+|.+[-_.]values)\.ya?ml$`)
+
+// byEnvironment replaces each root chart that does not work with its default values by a guess for each of its
+// environments. It keeps the chart if none of those yields an Application. The guesses must have been loaded.
+func (r *run) byEnvironment(ctx context.Context, guesses []*guess) (replaced []*guess) {
+	for _, g := range guesses {
+		var environments []*guess
+		if !g.before.yieldsWorkingApps() && !g.after.yieldsWorkingApps() {
+			environments = r.environmentsOf(ctx, g)
+		}
+		if len(environments) == 0 {
+			replaced = append(replaced, g)
+		}
+		replaced = append(replaced, environments...)
+	}
+	return replaced
+}
+
+// yieldsWorkingApps reports whether a node has children, and the files of none show that Argo CD would fail on it.
+func (n *node) yieldsWorkingApps() bool {
+	fails := func(child *node) bool {
+		err := child.broken
+		for _, in := range child.inputs {
+			err = worse(err, in.Err)
+		}
+		return err != nil && !skipped(err)
+	}
+	return len(n.children) > 0 && !slices.ContainsFunc(n.children, fails)
+}
+
+// environmentsOf returns a loaded guess for each value file of a chart with which it renders Applications.
+func (r *run) environmentsOf(ctx context.Context, chart *guess) (guesses []*guess) {
+	var names []string
+	for _, s := range []*side{r.base, r.work} {
+		entries, _ := s.Tree.ReadDir(chart.dir) // One side can lack the chart.
+		for _, entry := range entries {
+			if environmentFile.MatchString(entry.Name()) {
+				names = append(names, entry.Name())
+			}
+		}
+	}
+	slices.Sort(names)
+	for _, name := range slices.Compact(names) {
+		g := guessChart(chart.dir, path.Join(chart.dir, name))
+		g.files = chart.files
+		g.isEnvironment = true
+		d := g.declare(cmp.Or(r.ArgoNamespace, argocd.Namespace))
+		g.place(r, d, d)
+		guesses = append(guesses, g)
+	}
+	loadGuesses(ctx, guesses)
+	return slices.DeleteFunc(guesses, func(g *guess) bool { return len(g.before.children)+len(g.after.children) == 0 })
+}
+
+// guessedOwner returns the guess that is the topmost owner of a pair, or nil.
+func (p *pair) guessedOwner() *node {
+	top := p
+	for top.owner != nil {
+		top = top.owner
+	}
+	if top == p || !top.node().guessed {
+		return nil
+	}
+	return top.node()
+}
+
+// doubtGuessedOwner leaves out an app that fails alike on both sides if its spec comes from a guess. The real owner
+// most likely has other values, with which the app renders.
+func (c *comparison) doubtGuessedOwner() {
+	before, after := c.before.failed, c.after.failed
+	if c.pair.guessedOwner() == nil || before == nil || after == nil || skipped(after) || before.Error() != after.Error() {
+		return
+	}
+	c.after.failed = fmt.Errorf("%w: %w", render.Unsupported("it fails on both sides with the spec that its assumed owner gives it"), after)
+}
