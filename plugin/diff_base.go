@@ -81,7 +81,7 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 	result, err := o.runPreview(ctx, repo, preview.Request{
 		Apps: names, Outside: outside, Clusters: clusters, Helm: o.helm, Schemas: schemas, Detector: secret.New(),
 		KubeVersion: cmp.Or(b.target.KubeVersion, workflow.BuiltInKubernetes), APIVersions: b.target.APIVersions,
-		Server: &apicheck.Server{}, ClusterVersion: b.target.KubeVersion,
+		Server: &apicheck.Server{}, ClusterVersion: b.target.KubeVersion, Manifests: o.view().Wide,
 		Ignored: o.ignoredInBase(repo), ArgoNamespace: o.connection.namedNamespace(),
 		Progress: func(done, total int) { o.streams.Progress("comparing", done, total) },
 	})

@@ -89,7 +89,11 @@ func (c *comparison) objects(ctx context.Context) (out []Object) {
 		case e.replaces.Tree != nil:
 			out = append(out, c.rehashed(e))
 		case e.change == manifest.Added:
-			out = append(out, c.added(e))
+			o := c.added(e)
+			if c.showsManifest(e) {
+				o.Manifest = c.maskedManifest(e.id, e.after.Tree)
+			}
+			out = append(out, o)
 		case len(e.differences) > 0 || len(e.answer.Invalid) > 0:
 			out = append(out, c.changed(e))
 		}

@@ -48,6 +48,8 @@ type Request struct {
 	Schemas     *schema.Cache
 	Detector    *secret.Detector
 	Progress    func(done, total int) // may be nil; calls never overlap
+	// Manifests asks for the text of added objects. The search for secrets then has more to cover, and takes longer.
+	Manifests bool
 	// Ignored reports whether the base's .apl.yaml keeps a file from being listed as unowned. The path starts at the
 	// top of the work tree. It may be nil.
 	Ignored func(path string) bool

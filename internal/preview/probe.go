@@ -26,8 +26,8 @@ type probe struct {
 	failed    bool
 	// data holds the entries of the source's Secrets.
 	data []string
-	// changed holds the paths of the values that the change edits.
-	changed []values.Path
+	// changed holds the paths of the values that the change edits, and inManifests those that added objects can show.
+	changed, inManifests []values.Path
 	// exposed holds the values that change or that the report shows, and secrets those that are or may be in a Secret.
 	exposed, secrets []marker.Value
 }
@@ -91,7 +91,7 @@ func (p *probe) search(ctx context.Context, counterpart *probe, shown *marker.Sh
 	if len(p.data) > 0 {
 		p.coalesce()
 	}
-	p.exposed = p.Exposed(p.changed, shown)
+	p.exposed = p.Exposed(slices.Concat(p.changed, p.inManifests), shown)
 	switch {
 	case p.failed:
 		p.secrets = p.unknown()

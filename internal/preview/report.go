@@ -115,6 +115,9 @@ type Object struct {
 	Fields []Field `json:"fields,omitempty"`
 	Risks  []Risk  `json:"risks,omitempty"`
 
+	// Manifest holds an added object as lines of YAML, if the request asks for that. It is meant for people only.
+	Manifest []string `json:"-"`
+
 	// mayRestart is true for a workload that the API server refuses, and that can restart once it is corrected.
 	mayRestart bool
 }

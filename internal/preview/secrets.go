@@ -79,6 +79,9 @@ func (c *comparison) addShown(shown *marker.Shown) {
 	}
 	for _, e := range c.edits {
 		addProblems(shown, e.answer)
+		if c.showsManifest(e) {
+			shown.AddValue(e.after.Tree)
+		}
 	}
 	if c.before.node != nil && c.after.node != nil && !values.Equal(c.before.destination(), c.after.destination()) {
 		for id := range index(c.after.texts, nil, true) { // The report names each object that moves.
@@ -128,6 +131,7 @@ func (c *comparison) search(ctx context.Context, shown *marker.Shown) {
 		}
 	})
 	for _, p := range probes {
+		p.inManifests = c.pathsInManifests(p)
 		p.search(ctx, counterparts[p], shown)
 	}
 }

@@ -80,7 +80,7 @@ func (m *markdown) groups(r *Report, groups []Group) {
 		for _, line := range g.Lines {
 			m.write("\n" + prose(line) + "\n")
 		}
-		m.diff(g.Diff)
+		m.diff(g.wholeDiff())
 		m.table(g)
 		for _, c := range causes(g.Findings, maxPlaces) {
 			m.cause(r, c)

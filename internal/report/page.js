@@ -1,4 +1,4 @@
-const cards = [...document.querySelectorAll("details")];
+const cards = [...document.querySelectorAll("details:not(.listing)")];
 const texts = cards.map((card) => card.textContent.toLowerCase());
 const startsOpen = new Set(cards.filter((card) => card.open));
 const search = document.querySelector("#search");
@@ -33,7 +33,7 @@ reveal(location.hash);
 // Paper cannot be clicked.
 let folded = [];
 addEventListener("beforeprint", () => {
-  folded = cards.filter((card) => !card.open);
+  folded = [...document.querySelectorAll("details:not([open])")];
   folded.forEach((card) => (card.open = true));
 });
 addEventListener("afterprint", () => folded.forEach((card) => (card.open = false)));

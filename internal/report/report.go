@@ -39,6 +39,7 @@ type Group struct {
 	Badges   []string // short states, shown after the title of a folded group
 	Lines    []string
 	Diff     []string // lines that keep their spacing, and are never cut
+	Listings []Listing
 	Header   []string
 	Rows     [][]string     // a cell that is too wide for the terminal breaks at its first "\n"
 	Columns  map[int]Column // keyed by column index; at most one column may be a Key or a File
@@ -51,13 +52,29 @@ type Group struct {
 	Brief  bool   // for notes, show only fixes that have a command; on a terminal, print warnings like notes
 }
 
+// Listing is a part of a diff that HTML folds, and shows by its first line.
+type Listing struct {
+	Title string
+	Lines []string
+}
+
+// wholeDiff returns the diff of a group with its listings unfolded.
+func (g Group) wholeDiff() []string {
+	lines := slices.Clone(g.Diff)
+	for _, listing := range g.Listings {
+		lines = append(lines, listing.Title)
+		lines = append(lines, listing.Lines...)
+	}
+	return lines
+}
+
 // Add appends the groups that are not empty.
 func (r *Report) Add(groups ...Group) { r.Groups = append(r.Groups, NonEmpty(groups...)...) }
 
 // NonEmpty returns the groups that have content other than a title and a header.
 func NonEmpty(groups ...Group) []Group {
 	return slices.DeleteFunc(slices.Clone(groups), func(g Group) bool {
-		return len(g.Lines)+len(g.Diff)+len(g.Rows)+len(g.Findings)+len(g.Groups) == 0
+		return len(g.Lines)+len(g.Diff)+len(g.Listings)+len(g.Rows)+len(g.Findings)+len(g.Groups) == 0
 	})
 }
 

@@ -81,7 +81,7 @@ func (t *Text) groups(r *Report, groups []Group) {
 		for _, line := range g.Lines {
 			t.prose(indent, line, false)
 		}
-		for _, line := range g.Diff {
+		for _, line := range g.wholeDiff() {
 			t.line(indent + t.paint(diffTone(line), strings.ReplaceAll(finding.Visible(line), "\n", " ")))
 		}
 		t.grid = grid{}

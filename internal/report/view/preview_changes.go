@@ -25,6 +25,8 @@ type change struct {
 	place  string // the file and line of a value, or the object of a field
 	cause  string // describes a value
 	effect []string
+	// manifest holds the lines of an added object, which the effect names.
+	manifest []string
 }
 
 // changeSet holds the changes that exactly the same apps have.
@@ -120,6 +122,10 @@ func (v View) changeGroup(changes []change) (g report.Group) {
 			g.Lines = append(g.Lines, phrase.Join("  ", where, first.cause))
 			continue
 		}
+		if first.manifest != nil {
+			g.Listings = append(g.Listings, listing(first))
+			continue
+		}
 		if where != heading && where != "" {
 			g.Diff = append(g.Diff, "@@ "+where)
 		}
@@ -127,6 +133,14 @@ func (v View) changeGroup(changes []change) (g report.Group) {
 	}
 	g.Lines, g.Diff = v.first(g.Lines, maxValueLines), v.first(g.Diff, maxDiffLines)
 	return g
+}
+
+func listing(added change) report.Listing {
+	l := report.Listing{Title: added.effect[0]}
+	for _, line := range added.manifest {
+		l.Lines = append(l.Lines, "+   "+line)
+	}
+	return l
 }
 
 func (v View) first(lines []string, most int) []string {
@@ -167,7 +181,7 @@ func (v View) changesOf(a preview.App, listed map[string]bool) (out []change) {
 		case len(o.Fields) == 0 && o.Change == manifest.Changed && !relabelledOnly(o):
 			out = append(out, change{key: a.Name + name, effect: []string{"  " + name}})
 		case o.Change == manifest.Added:
-			out = append(out, change{key: a.Name + "+" + name, effect: []string{"+ " + name}})
+			out = append(out, change{key: a.Name + "+" + name, effect: []string{"+ " + name}, manifest: o.Manifest})
 		case o.Change == manifest.Removed:
 			out = append(out, change{key: a.Name + name, effect: []string{"- " + phrase.Join(", but it stays: ", name, o.Kept)}})
 		case o.Kind == "CustomResourceDefinition" && len(o.Fields) > 0 && !v.Wide:
