@@ -82,6 +82,7 @@ func (c *comparison) findEdits() (edits []edit) {
 
 // objects describes the objects that Argo CD would change.
 func (c *comparison) objects(ctx context.Context) (out []Object) {
+	ignored := c.findIgnoring()
 	for _, e := range c.edits {
 		switch {
 		case e.change == manifest.Removed:
@@ -95,13 +96,15 @@ func (c *comparison) objects(ctx context.Context) (out []Object) {
 			}
 			out = append(out, o)
 		case len(e.differences) > 0 || len(e.answer.Invalid) > 0:
-			out = append(out, c.changed(e))
+			out = append(out, c.changed(e, ignored))
 		}
 		if e.change != manifest.Removed {
 			c.noteAnswer(e.id.Kind+" "+c.maskedID(e.id).Name, e.answer, e.before.Tree, e.after.Tree)
 		}
 	}
-	out = append(out, c.along(out)...)
+	along := c.along(out)
+	c.awaitSync(out, along)
+	out = append(out, along...)
 	for i, o := range out {
 		out[i].ID = c.maskedID(o.ID)
 	}
@@ -188,7 +191,7 @@ func (c *comparison) added(e edit) Object {
 	return Object{ID: e.id, Change: manifest.Added, Hook: e.after.Hook, Risks: c.refusalRisks(e.answer, e.after.Tree)}
 }
 
-func (c *comparison) changed(e edit) Object {
+func (c *comparison) changed(e edit, ignored ignoring) Object {
 	before, after := e.before.Tree, e.after.Tree
 	out := Object{ID: e.id, Change: manifest.Changed, Hook: e.after.Hook}
 	out.Recreated, out.Risks = c.lossInPlace(e.id, e.before, e.after, e.answer)
@@ -205,6 +208,7 @@ func (c *comparison) changed(e edit) Object {
 		out.Fields = append(out.Fields, c.objectField(e.id, d, found))
 	}
 	out.addRisks(e)
+	ignored.mark(&out, e, differences)
 	c.maskRisks(out, found)
 	return out
 }

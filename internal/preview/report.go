@@ -120,6 +120,8 @@ type Object struct {
 
 	// mayRestart is true for a workload that the API server refuses, and that can restart once it is corrected.
 	mayRestart bool
+	// onlyIgnored is true if ignoreDifferences covers all fields that change.
+	onlyIgnored bool
 }
 
 // Field is a changed field of an object, or a changed value.
@@ -133,6 +135,10 @@ type Field struct {
 	// File and Line are the place of a value: in the work tree or, if it was removed, in the base.
 	File string `json:"file,omitempty"`
 	Line int    `json:"line,omitempty"`
+	// Ignored is true if ignoreDifferences covers the field of an object, so that it starts no sync. NotSynced is true if
+	// RespectIgnoreDifferences also keeps a sync from applying it.
+	Ignored   bool `json:"ignored,omitempty"`
+	NotSynced bool `json:"notSynced,omitempty"`
 }
 
 // ChangedFile is a file that the change adds, removes or edits. Only an edited text file has lines.

@@ -188,10 +188,10 @@ func (v View) changesOf(a preview.App, listed map[string]bool) (out []change) {
 			crds = append(crds, change{key: a.Name + o.Kind, place: name, effect: []string{"  the definition changes (-o wide)"}})
 		default:
 			for _, f := range o.Fields {
-				if o.Kind == "Application" && listed[o.Name] && o.Name != a.Application {
+				if o.Kind == "Application" && listed[o.Name] && o.Name != a.Application && !f.Ignored {
 					continue
 				}
-				lines := v.fieldLines(f)
+				lines := append(v.fieldLines(f), ignoredNote(f)...)
 				fields = append(fields, change{key: strings.Join(lines, "\n"), place: name, effect: lines})
 			}
 		}
@@ -220,6 +220,16 @@ func (v View) fieldLines(f preview.Field) (lines []string) {
 		lines = append(lines, "+ "+f.Path+": "+f.After)
 	}
 	return lines
+}
+
+func ignoredNote(f preview.Field) []string {
+	switch {
+	case f.NotSynced:
+		return []string{"  (in ignoreDifferences: a sync keeps the live value)"}
+	case f.Ignored:
+		return []string{"  (in ignoreDifferences: it starts no sync, but a sync applies it)"}
+	}
+	return nil
 }
 
 func orUnset(value string) string {

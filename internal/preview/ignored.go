@@ -1,0 +1,153 @@
+package preview
+
+import (
+	"encoding/base64"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+const (
+	respectOption = "RespectIgnoreDifferences=true"
+	// syncWithoutRespect is the condition of a change that the app's own syncs leave out. One by hand can have other options.
+	syncWithoutRespect = "in a sync without RespectIgnoreDifferences"
+)
+
+// ignoring is what the ignoreDifferences of an app do.
+type ignoring struct {
+	rules []*manifest.Ignore
+	// respected is true if a sync keeps the live value of an ignored field. Otherwise the field only starts no sync.
+	respected bool
+}
+
+// findIgnoring returns the rules that both sides have. The app can sync before it gets a new one, and the jq expressions
+// of a change are not to be run.
+func (c *comparison) findIgnoring() ignoring {
+	if c.before.destination() == nil || c.after.destination() == nil {
+		return ignoring{}
+	}
+	before, after := c.before.app, c.after.app
+	found := ignoring{respected: before.HasSyncOption(respectOption) && after.HasSyncOption(respectOption)}
+	old := before.Ignored()
+	for _, entry := range after.Ignored() {
+		isSame := func(other argocd.Ignored) bool { return phrase.JSON(other) == phrase.JSON(entry) }
+		if !slices.ContainsFunc(old, isSame) {
+			continue
+		}
+		// Only the cluster knows the fields of a manager. A rule that is invalid marks nothing.
+		rule, err := manifest.NewIgnore(entry.Group, entry.Kind, entry.Namespace, entry.Name, entry.Pointers, entry.Expressions)
+		if err == nil {
+			found.rules = append(found.rules, rule)
+		}
+	}
+	return found
+}
+
+// compared returns an edit as Argo CD compares it, without the ignored fields. Hooks are not compared, but applied whole.
+func (g ignoring) compared(e edit) edit {
+	if g.rules == nil || e.before.Tree == nil || e.after.Tree == nil || e.before.Hook || e.after.Hook {
+		return e
+	}
+	before, after := withEncodedData(e.id, e.before.Tree), withEncodedData(e.id, e.after.Tree)
+	var whole, left versions
+	whole.before, whole.after = manifest.Left{ID: e.id}.Served(after, before)
+	e.before.Tree, e.after.Tree = manifest.Left{ID: e.id, Ignored: g.rules}.Served(after, before)
+	left.before = e.before.Tree
+	left.after = e.after.Tree
+	e.differences = slices.DeleteFunc(slices.Clone(e.differences), func(d manifest.Difference) bool { return isIgnored(d.Path, whole, left) })
+	return e
+}
+
+// withEncodedData moves the stringData of a Secret to its data, as Argo CD does before it applies the rules.
+func withEncodedData(id manifest.ID, tree object) object {
+	plain := kube.NestedMap(tree, "stringData")
+	if !isSecretID(id) || plain == nil {
+		return tree
+	}
+	data := object{}
+	maps.Copy(data, kube.NestedMap(tree, "data"))
+	for key, value := range plain {
+		data[key] = base64.StdEncoding.EncodeToString(fmt.Append(nil, value))
+	}
+	tree = maps.Clone(tree)
+	tree["data"] = data
+	delete(tree, "stringData")
+	return tree
+}
+
+// versions holds a value on both sides.
+type versions struct{ before, after any }
+
+func (v versions) equal() bool { return values.Equal(v.before, v.after) }
+
+// isIgnored reports whether the whole objects differ at a path, and what the rules leave of them does not.
+func isIgnored(at values.Path, whole, left versions) bool {
+	for _, step := range at {
+		if step.IsIndex && (length(whole.before) != length(left.before) || length(whole.after) != length(left.after)) {
+			break // A rule has removed an item, so that the index may name another one.
+		}
+		below := func(value any) any {
+			found, _ := values.Lookup(object{"": value}, values.Path{{}, step})
+			return found
+		}
+		whole = versions{below(whole.before), below(whole.after)}
+		left = versions{below(left.before), below(left.after)}
+	}
+	return !whole.equal() && left.equal()
+}
+
+func length(value any) int {
+	list, _ := value.([]any)
+	return len(list)
+}
+
+// mark marks the fields of a changed object that the rules ignore. The differences are those of its fields, in order.
+// It removes no field and no risk, since some sync can always apply them.
+func (g ignoring) mark(o *Object, e edit, differences []manifest.Difference) {
+	compared := g.compared(e)
+	if len(compared.differences) == len(e.differences) {
+		return
+	}
+	o.onlyIgnored = len(compared.differences) == 0
+	for i, d := range differences {
+		isCompared := slices.ContainsFunc(compared.differences, func(other manifest.Difference) bool { return sameField(d, other) })
+		o.Fields[i].Ignored = !isCompared
+		o.Fields[i].NotSynced = !isCompared && g.respected
+	}
+	if !g.respected || o.Recreated {
+		return
+	}
+	synced := Object{ID: o.ID}
+	synced.addRisks(compared)
+	for i, risk := range o.Risks {
+		followsFromOthers := risk.Kind != Restart && risk.Kind != Image || slices.ContainsFunc(synced.Risks, func(r Risk) bool { return r.Kind == risk.Kind })
+		if o.onlyIgnored || !followsFromOthers {
+			o.Risks[i].Condition = phrase.Join(", ", risk.Condition, syncWithoutRespect)
+		}
+	}
+}
+
+// awaitSync makes the effects of a sync depend on the next one, if only ignored fields would start it.
+func (c *comparison) awaitSync(changed, along []Object) {
+	compared := slices.DeleteFunc(slices.Clone(changed), func(o Object) bool { return o.onlyIgnored })
+	if !startsSync(changed) || startsSync(compared) {
+		return
+	}
+	c.Hooks = nil
+	for _, o := range slices.Concat(changed, along) {
+		if o.Change == manifest.Removed {
+			continue
+		}
+		for i, risk := range o.Risks {
+			if risk.Condition == "" {
+				o.Risks[i].Condition = nextSync
+			}
+		}
+	}
+}
