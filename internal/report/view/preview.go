@@ -197,6 +197,7 @@ func (v View) notCompared(apps []preview.App, untouched bool) report.Group {
 	if untouched {
 		g = report.Group{Title: "NOT COMPARED, BUT THE CHANGE TOUCHES NONE OF THEIR FILES"}
 	}
+	g.Header = []string{"App", "Reason"}
 	apps = slices.DeleteFunc(slices.Clone(apps), func(a preview.App) bool {
 		return a.Reason == "" || a.Untouched != untouched || a.IsFile() && !untouched
 	})
@@ -207,40 +208,49 @@ func (v View) notCompared(apps []preview.App, untouched bool) report.Group {
 		if slices.ContainsFunc(same, func(a preview.App) bool { return a.Reason != reason }) {
 			reason = strings.TrimSpace(cause(same[0]))
 		}
-		g.Line("%s: %s", v.list(report.Distinct(same, func(a preview.App) string { return a.Name })), reason)
+		v.addReason(&g, report.Distinct(same, func(a preview.App) string { return a.Name }), reason)
 	}
 	return g
 }
 
 // changedFiles lists, by reason, the changed files whose effect is unknown.
 func (v View) changedFiles(apps []preview.App) report.Group {
-	g := report.Group{Title: "PATHS WHOSE EFFECT IS UNKNOWN", Anchor: anchorPaths}
+	g := report.Group{Title: "PATHS WHOSE EFFECT IS UNKNOWN", Anchor: anchorPaths, Header: []string{"Path", "Reason"}}
 	files := slices.DeleteFunc(slices.Clone(apps), func(a preview.App) bool { return !a.IsFile() || a.Untouched })
 	for _, same := range report.GroupBy(files, func(a preview.App) string { return a.Reason }) {
-		g.Line("%s: %s", v.list(report.Distinct(same, func(a preview.App) string { return a.Name })), same[0].Reason)
+		v.addReason(&g, report.Distinct(same, func(a preview.App) string { return a.Name }), same[0].Reason)
 	}
 	return g
 }
 
 // assumed lists each assumption once, with the apps whose results rest on it.
 func (v View) assumed(apps []preview.App) report.Group {
-	type use struct{ app, text string }
+	// An assumption that names its own app is like that of another app in its general form.
+	type use struct{ app, text, general string }
 	var uses []use
 	for _, a := range apps {
 		if a.Untouched {
 			continue
 		}
 		for _, assumption := range a.Assumptions {
-			text := assumption.Detail
+			advice := ""
 			if assumption.Flag != "" {
-				text += "; to replace this assumption, pass " + assumption.Flag
+				advice = "; to replace this assumption, pass " + assumption.Flag
 			}
-			uses = append(uses, use{a.Name, text})
+			general := assumption.Detail
+			if assumption.Kind == preview.AssumedApplication {
+				general = strings.TrimSuffix(general, " "+a.Name)
+			}
+			uses = append(uses, use{a.Name, assumption.Detail + advice, general + advice})
 		}
 	}
-	g := report.Group{Title: "ASSUMED, BECAUSE GIT DOES NOT TELL", Anchor: anchorAssumed}
-	for _, same := range report.GroupBy(uses, func(u use) string { return u.text }) {
-		g.Line("%s: %s", v.list(report.Distinct(same, func(u use) string { return u.app })), same[0].text)
+	g := report.Group{Title: "ASSUMED, BECAUSE GIT DOES NOT TELL", Anchor: anchorAssumed, Header: []string{"App", "Assumption"}}
+	for _, same := range report.GroupBy(uses, func(u use) string { return u.general }) {
+		text := same[0].text
+		if slices.ContainsFunc(same, func(u use) bool { return u.text != text }) {
+			text = same[0].general
+		}
+		v.addReason(&g, report.Distinct(same, func(u use) string { return u.app }), text)
 	}
 	return g
 }

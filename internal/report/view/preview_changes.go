@@ -2,10 +2,12 @@ package view
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -25,6 +27,8 @@ type change struct {
 	place  string // the file and line of a value, or the object of a field
 	cause  string // describes a value
 	effect []string
+	// inAnyItem is the effect on a field, without the indexes in its path.
+	inAnyItem []string
 	// manifest holds the lines of an added object, which the effect names.
 	manifest []string
 }
@@ -69,9 +73,11 @@ func (v View) changes(apps []preview.App) (groups []report.Group, anchors map[in
 	sets := v.changeSets(apps)
 	anchorOf := func(set int) string { return fmt.Sprint("change-", set+1) }
 	anchors = map[int]string{}
+	groupsOf := map[int]int{}
 	for n, set := range sets {
 		for _, i := range set.apps {
 			anchors[i] = anchorOf(n)
+			groupsOf[i]++
 		}
 	}
 	for n, set := range sets {
@@ -91,6 +97,9 @@ func (v View) changes(apps []preview.App) (groups []report.Group, anchors map[in
 			files = append(sharedFiles(members), files...)
 		}
 		g.Lines = append(g.Lines, v.fileLines(files)...)
+		if v.Page && len(members) == 1 && groupsOf[set.apps[0]] > 1 { // A reader can open this group alone.
+			g.Line("It has more changes above, which other apps share.")
+		}
 		v.nameGroup(&g, members)
 		groups = append(groups, g)
 	}
@@ -101,7 +110,10 @@ func (v View) changes(apps []preview.App) (groups []report.Group, anchors map[in
 func (v View) nameGroup(g *report.Group, apps []preview.App) {
 	if len(apps) == 1 {
 		a := apps[0]
-		g.Title = a.Name + " (" + a.File + ")"
+		g.Title = a.Name
+		if a.File != a.Name { // An assumed app is named after its folder.
+			g.Title += " (" + a.File + ")"
+		}
 		g.Badges = []string{stateOf(a)}
 		return
 	}
@@ -109,14 +121,23 @@ func (v View) nameGroup(g *report.Group, apps []preview.App) {
 	for _, a := range apps {
 		names = append(names, a.Name)
 	}
-	g.Title = finding.Count(len(names), "app") + ": " + v.list(names)
+	shown := v.list(names)
+	if v.Page && v.Wide && len(names) > fewNames { // The title of a folded group stays short.
+		g.Lines = slices.Insert(g.Lines, 0, "Apps: "+shown)
+		shown = phrase.List(names, fewNames)
+	}
+	g.Title = finding.Count(len(names), "app") + ": " + shown
 }
 
 // changeGroup lists each distinct change once, with the places at which it occurs.
 func (v View) changeGroup(changes []change) (g report.Group) {
 	heading := ""
-	for _, same := range report.GroupBy(changes, func(c change) string { return c.key }) {
+	effectOf := func(c change) string { return strings.Join(c.effect, "\n") }
+	for _, same := range report.GroupBy(changes, func(c change) string { return v.pick(c.key, c.key+effectOf(c)) }) {
 		first, places := same[0], report.Distinct(same, func(c change) string { return c.place })
+		if len(report.Distinct(same, effectOf)) > 1 {
+			first.effect = first.inAnyItem
+		}
 		where := v.pick(phrase.List(places, 1), v.list(places))
 		if first.cause != "" {
 			g.Lines = append(g.Lines, phrase.Join("  ", where, first.cause))
@@ -191,12 +212,24 @@ func (v View) changesOf(a preview.App, listed map[string]bool) (out []change) {
 				if o.Kind == "Application" && listed[o.Name] && o.Name != a.Application && !f.Ignored {
 					continue
 				}
-				lines := append(v.fieldLines(f), ignoredNote(f)...)
-				fields = append(fields, change{key: strings.Join(lines, "\n"), place: name, effect: lines})
+				fields = append(fields, v.fieldChange(name, f))
 			}
 		}
 	}
 	return slices.Concat(out, fields, crds)
+}
+
+var listIndex = regexp.MustCompile(`\[\d+\]`)
+
+// fieldChange describes a changed field of an object. The same edit in another item of a list has the same key.
+func (v View) fieldChange(object string, f preview.Field) change {
+	c := change{place: object, effect: append(v.fieldLines(f), ignoredNote(f)...)}
+	if !strings.Contains(f.Before+f.After, redact.Mask) { // Two masks can stand for different values.
+		f.Path = listIndex.ReplaceAllString(f.Path, "[*]")
+	}
+	c.inAnyItem = append(v.fieldLines(f), ignoredNote(f)...)
+	c.key = strings.Join(c.inAnyItem, "\n")
+	return c
 }
 
 func declaredKind(a preview.App) string {

@@ -2,6 +2,7 @@ package view
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
@@ -27,10 +28,23 @@ func gaps(apps []preview.App) (links []report.Link) {
 		{anchorAssumed, "assumed", func(a preview.App) bool { return a.Assumptions != nil }},
 	} {
 		if names := appNames(apps, func(a preview.App) bool { return section.has(a) && !a.Untouched }); names != nil {
-			links = append(links, report.Link{Text: phrase.List(slices.Compact(names), report.Few), State: section.label, Anchor: section.anchor})
+			links = append(links, report.Link{Text: phrase.List(slices.Compact(names), fewNames), State: section.label, Anchor: section.anchor})
 		}
 	}
 	return links
+}
+
+// addReason adds what some apps or paths have in common: as a sentence, or on a page as a row of a table.
+func (v View) addReason(g *report.Group, names []string, reason string) {
+	if !v.Page {
+		g.Line("%s: %s", v.list(names), reason)
+		return
+	}
+	if v.Wide {
+		g.Row(strings.Join(names, ",\n"), reason)
+		return
+	}
+	g.Row(v.list(names), reason)
 }
 
 // appLinks returns a link for each app that has an anchor, which is that of a group with its changes.
@@ -68,7 +82,7 @@ func stateOf(a preview.App) string {
 func (v View) untouched(apps []preview.App) report.Group {
 	g := v.notCompared(apps, true)
 	g.Folded = true
-	if !v.Page || v.Wide || g.Lines == nil {
+	if !v.Page || v.Wide || g.Rows == nil {
 		return g
 	}
 	names := appNames(apps, func(a preview.App) bool { return a.Reason != "" && a.Untouched })

@@ -31,6 +31,7 @@ func TestPreviewAsMarkdown(t *testing.T) {
 	for _, want := range []string{
 		"| App | Workload |\n|---|---|\n| shop | web, api; jobs: by hand |\n\n",
 		"<details open>\n<summary><code>db (db.yaml): data loss</code>",
+		"| App | Reason |\n|---|---|\n| wiki | plugins are not run |\n",
 		"untouched by the change: 1 app.",
 	} {
 		if !strings.Contains(got, want) {
@@ -39,6 +40,26 @@ func TestPreviewAsMarkdown(t *testing.T) {
 	}
 	if strings.Contains(got, "|  |  |") || strings.Contains(got, "blog") {
 		t.Errorf("a header is blank, or an untouched app is listed:\n%s", got)
+	}
+}
+
+func TestPreviewShowsOneCauseOnce(t *testing.T) {
+	app := func(name, path string) preview.App {
+		job := preview.Object{ID: manifest.ID{Kind: "Job", Name: name}, Change: manifest.Changed, Fields: []preview.Field{{Path: path, After: "2"}}}
+		assumption := preview.Assumption{Kind: preview.AssumedApplication, Detail: "something applies the folder " + name}
+		return preview.App{Name: name, File: name, Result: preview.Changed, Objects: []preview.Object{job}, Assumptions: []preview.Assumption{assumption}}
+	}
+	result := &preview.Report{Apps: []preview.App{app("a", "steps[1].image"), app("b", "steps[4].image")}}
+	for view, wanted := range map[View][]string{
+		{}:           {"a, b: something applies the folder\n", "2 apps: a, b\n  @@ Job a and 1 more\n  + steps[*].image: 2\n"},
+		{Wide: true}: {"2 apps: a, b\n  @@ Job a\n  + steps[1].image: 2\n  @@ Job b\n  + steps[4].image: 2\n"},
+	} {
+		got := (&report.Text{}).Render(view.Preview(result))
+		for _, want := range wanted {
+			if !strings.Contains(got, want) {
+				t.Errorf("%+v: %q is missing:\n%s", view, want, got)
+			}
+		}
 	}
 }
 

@@ -24,12 +24,15 @@ type View struct {
 // maxRows limits the rows of tables that are only informational.
 const maxRows = 20
 
+// fewNames is how many names a sentence or a title lists.
+const fewNames = 3
+
 // list joins the first three names and counts the rest. With Wide, it joins all names.
 func (v View) list(names []string) string {
 	if v.Wide {
 		return strings.Join(names, ", ")
 	}
-	return phrase.List(names, 3)
+	return phrase.List(names, fewNames)
 }
 
 // limit keeps the first rows of a table, and counts the rest.
