@@ -117,6 +117,9 @@ func (v View) risks(apps []preview.App) (summary string, tables []report.Group, 
 			count = len(report.GroupBy(list, key))
 		case preview.Restart:
 			key = func(r risk) string { return r.app }
+			if !v.Wide { // A terminal cuts the row, where it would wrap another.
+				table = table.With(report.Name, report.Prose)
+			}
 		case preview.Refused, preview.Immutable: // An object has a risk for each reason.
 			count = len(report.Distinct(list, func(r risk) string { return r.app + "\n" + r.object }))
 		}

@@ -2,6 +2,7 @@ package view
 
 import (
 	"fmt"
+	"path"
 	"slices"
 	"strconv"
 	"strings"
@@ -39,9 +40,32 @@ func (v View) fileLines(files []preview.ChangedFile) []string {
 		lines = append(lines, report.Distinct(alike, v.fileLine)...)
 	}
 	if more := len(lines) - report.Few; more > 1 && !v.Wide {
-		return append(lines[:report.Few], fmt.Sprintf("… and %s (-o wide)", finding.Count(more, "more file")))
+		lines = append(lines[:report.Few], fmt.Sprintf("… and %s (-o wide)", finding.Count(more, "more file")))
 	}
-	return lines
+	folder := commonFolder(files)
+	if len(lines) < 2 || len(folder) < longFolder {
+		return lines
+	}
+	for i, line := range lines {
+		lines[i] = strings.TrimPrefix(line, folder)
+	}
+	return slices.Insert(lines, 0, "In "+folder)
+}
+
+// longFolder is the length from which the folder of several files is named once, so that their lines fit a terminal.
+const longFolder = 30
+
+// commonFolder returns the deepest folder that has all the files, with its final slash.
+func commonFolder(files []preview.ChangedFile) (folder string) {
+	for i, file := range files {
+		if i == 0 {
+			folder, _ = path.Split(file.File)
+		}
+		for !strings.HasPrefix(file.File, folder) {
+			folder, _ = path.Split(strings.TrimSuffix(folder, "/"))
+		}
+	}
+	return folder
 }
 
 func (v View) fileLine(file preview.ChangedFile) string {

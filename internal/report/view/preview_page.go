@@ -2,7 +2,6 @@ package view
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
@@ -38,10 +37,6 @@ func gaps(apps []preview.App) (links []report.Link) {
 func (v View) addReason(g *report.Group, names []string, reason string) {
 	if !v.Page {
 		g.Line("%s: %s", v.list(names), reason)
-		return
-	}
-	if v.Wide {
-		g.Row(strings.Join(names, ",\n"), reason)
 		return
 	}
 	g.Row(v.list(names), reason)

@@ -63,6 +63,22 @@ func TestPreviewShowsOneCauseOnce(t *testing.T) {
 	}
 }
 
+func TestPreviewFitsATerminal(t *testing.T) {
+	const folder = "clusters/production/europe-west/applications/shop/"
+	app := preview.App{Name: "shop", File: "shop.yaml", Result: preview.Changed}
+	for _, name := range []string{"the-frontend-for-customers-in-europe", "the-backend-for-partners-in-europe", "jobs"} {
+		workload := preview.Object{ID: manifest.ID{Kind: "Deployment", Name: name}, Change: manifest.Changed, Risks: []preview.Risk{{Kind: preview.Restart}}}
+		app.Objects = append(app.Objects, workload)
+		app.Files = append(app.Files, preview.ChangedFile{File: folder + name + "/all.yaml", Change: manifest.Changed, Lines: []preview.LineRange{{From: 3, To: 4}}})
+	}
+	got := (&report.Text{Width: 80}).Render(View{}.Preview(&preview.Report{Apps: []preview.App{app}}))
+	for _, want := range []string{`RESTARTED\n  shop +the-frontend.*\n\n`, `\n  In ` + folder + `\n`, `\n  jobs/all.yaml:3-4  edited\n`} {
+		if !regexp.MustCompile(want).MatchString(got) {
+			t.Errorf("nothing matches %s:\n%s", want, got)
+		}
+	}
+}
+
 func TestPreviewAsHTML(t *testing.T) {
 	got, err := report.HTML(View{Page: true, Wide: true}.Preview(pageSample()))
 	if err != nil {
