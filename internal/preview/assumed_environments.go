@@ -57,6 +57,7 @@ func (r *run) environmentsOf(ctx context.Context, chart *guess) (guesses []*gues
 	slices.Sort(names)
 	for _, name := range slices.Compact(names) {
 		g := guessChart(chart.dir, path.Join(chart.dir, name))
+		g.what = "the chart " + chart.dir + " for each environment that it has a value file for"
 		g.files = chart.files
 		g.isEnvironment = true
 		d := g.declare(cmp.Or(r.ArgoNamespace, argocd.Namespace))
