@@ -24,6 +24,13 @@ import (
 // finishTime is how long requests in flight may take during shutdown. Their deadline is usually 3 seconds, at most 30.
 const finishTime = 15 * time.Second
 
+// A replica that loses the Lease exits, and its requests in flight fail. So the leader bears with a slow API server for
+// longer than is usual. One that shuts down hands over at once.
+const (
+	leaseDuration = time.Minute
+	renewDeadline = 40 * time.Second
+)
+
 // Run serves until ctx is done, continues for Options.ShutdownDelay, and then finishes the requests in flight. Any
 // number of replicas can run at once. Run returns an error if the options are invalid, an address is in use, or a
 // component of the server fails.
@@ -96,7 +103,7 @@ func (s *server) setup(ctx context.Context) (err error) {
 		GracefulShutdownTimeout: &finish,
 		// Every replica serves the webhooks, and one runs the reconcilers.
 		LeaderElection: o.Instances, LeaderElectionID: "apl-instances", LeaderElectionNamespace: o.Namespace,
-		LeaderElectionReleaseOnCancel: true,
+		LeaderElectionReleaseOnCancel: true, LeaseDuration: new(leaseDuration), RenewDeadline: new(renewDeadline),
 	})
 	if err != nil {
 		return fmt.Errorf("create the manager: %w", err)
