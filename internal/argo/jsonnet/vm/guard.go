@@ -19,6 +19,9 @@ var (
 	errNesting = limit.Errorf("a function calls itself without end, or over %d expressions are nested", maxNesting)
 	errString  = limit.Errorf("a string of more than %d million characters", maxString/1_000_000)
 	errItems   = limit.Errorf("an array of more than %d million items", maxItems/1_000_000)
+	errLayers  = limit.Errorf("a sum of more than %d objects", maxLayers)
+
+	errComparison = limit.Errorf("a compared value contains itself, or is nested over %d deep", maxCompared)
 )
 
 // watch runs an evaluation, and stops it when it exceeds its time or memory.
@@ -47,7 +50,7 @@ func (e *Evaluator) watch(ctx context.Context, run *evaluation) ([]string, error
 			}
 		}
 	}
-	for range 50 { // A comparison of huge values sees none of this, and is left behind.
+	for range 50 { // A slow function of go-jsonnet, such as std.stripChars, sees none of this and is left behind.
 		select {
 		case <-done:
 			return nil, run.err()
@@ -67,6 +70,10 @@ type guard struct {
 
 	node    ast.Node // the expression that was begun last
 	nesting int
+	// comparisons holds those that have begun and not ended, with the innermost last.
+	comparisons []comparison
+	// aborted is the error with which a hook has ended the evaluation.
+	aborted error
 }
 
 // hooks has the layout of go-jsonnet's EvalHook.
@@ -134,6 +141,9 @@ func (g *guard) before(interpreter *byte, node ast.Node) {
 	}
 	g.node = node
 	g.nesting++
+	if binary, ok := node.(*ast.Binary); ok && isComparison(binary.Op) {
+		g.comparisons = append(g.comparisons, comparison{node: binary, nesting: g.nesting})
+	}
 	if g.nesting > maxNesting {
 		g.stop(errNesting)
 	}
@@ -142,32 +152,33 @@ func (g *guard) before(interpreter *byte, node ast.Node) {
 	}
 }
 
-func (g *guard) after(_ *byte, node ast.Node, result value, err error) {
+func (g *guard) after(interpreter *byte, node ast.Node, result value, err error) {
+	last := len(g.comparisons) - 1
+	if last >= 0 && g.comparisons[last].nesting == g.nesting {
+		g.comparisons = g.comparisons[:last]
+	}
 	g.nesting--
+	if err != nil {
+		return
+	}
 	switch node.(type) {
 	case *ast.Binary, *ast.Apply:
-		if err != nil {
-			return
-		}
-		if err := checkLength(result); err != nil {
+		if err := checkSize(result); err != nil {
 			g.stop(err)
-			panic(err) //nolint:forbidigo // Nothing else keeps the value from its user. go-jsonnet recovers.
+			g.abort(err)
+		}
+	}
+	if len(g.comparisons) > 0 {
+		if err := g.noteOperand(interpreter, result); err != nil {
+			g.abort(err)
 		}
 	}
 }
 
-// checkLength returns an error for a string or an array that is too long. Both can double at each step, and the sum of
-// two strings is a tree, which takes no memory until it is used, and then all at once.
-func checkLength(result any) error {
-	v := reflect.Indirect(reflect.ValueOf(result))
-	last := func() reflect.Value { return v.Field(v.NumField() - 1) }
-	switch name := v.Type().Name(); {
-	case name == "valueStringTree" && last().Int() > maxString, name == "valueFlatString" && last().Len() > maxString:
-		return errString
-	case name == "valueArray" && last().Len() > maxItems:
-		return errItems
-	}
-	return nil
+// abort ends the evaluation from inside a hook.
+func (g *guard) abort(err error) {
+	g.aborted = err
+	panic(err) //nolint:forbidigo // Nothing else keeps a value from its user. go-jsonnet recovers.
 }
 
 // refuseCalls sets the VM's limit of calls to zero. That also ends the encoding of a value whose parts are shared,

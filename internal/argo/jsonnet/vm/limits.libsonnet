@@ -7,7 +7,30 @@ function(plain)
   // Unlike the other encoders, toString can be stopped, and it notices a value that contains itself.
   local encodable(value, indent) = characters(length(plain.toString([value])) * (1 + length(indent)) / 8);
 
+  // The guard bounds the operators that compare, but not the functions. So these first compare with an operator.
+  local searchable(arr, x) =
+    !(plain.isArray(arr) && (plain.isArray(x) || plain.isObject(x))) ||
+    plain.isBoolean(plain.foldl(function(found, item) found || item == x, arr, false));
+  local shallow(key) = !plain.isArray(key) || plain.foldl(function(_, item) shallow(item), key, true);
+  local checked(keyF) = function(x) local key = keyF(x); assert shallow(key); key;
+  local id(x) = x;
+  local extreme(find, arr, keyF, onEmpty) =
+    if plain.isFunction(onEmpty) then find(arr, checked(keyF)) else find(arr, checked(keyF), onEmpty);
+
   plain {
+    equals(x, y):: x == y,
+    member(arr, x)::
+      assert searchable(arr, x);
+      plain.member(arr, x),
+    contains(arr, elem)::
+      assert searchable(arr, elem);
+      plain.contains(arr, elem),
+    remove(arr, elem)::
+      assert searchable(arr, elem);
+      plain.remove(arr, elem),
+    sort(arr, keyF=id):: plain.sort(arr, checked(keyF)),
+    minArray(arr, keyF=id, onEmpty=id):: extreme(plain.minArray, arr, keyF, onEmpty),
+    maxArray(arr, keyF=id, onEmpty=id):: extreme(plain.maxArray, arr, keyF, onEmpty),
     range(from, to)::
       assert items(to - from);
       plain.range(from, to),

@@ -26,6 +26,9 @@ const (
 	maxOutput = 64 << 20
 	maxString = 16 << 20 // characters
 	maxItems  = 2_000_000
+	maxLayers = 100_000 // of an object that is a sum
+	// maxCompared limits the nesting of values that are compared. Jsonnet cannot output one of over 500 levels.
+	maxCompared = 10_000
 	// maxNesting limits the expressions that are evaluated inside each other. Jsonnet's own limit does not count the calls
 	// with tailstrict, which take Go's stack all the same.
 	maxNesting = 100_000
@@ -121,7 +124,11 @@ func (e *evaluation) evaluate(name string) (output string, err error) {
 	if err != nil {
 		return "", err
 	}
-	return e.vm.Evaluate(node)
+	output, err = e.vm.Evaluate(node)
+	if e.aborted != nil {
+		return "", e.aborted
+	}
+	return output, err
 }
 
 //go:embed limits.libsonnet

@@ -48,6 +48,8 @@ func TestLimits(t *testing.T) {
 		"a string that doubles":    {"std.foldl(function(s, _) s + s, std.range(1, 60), 'a')", "a string of more"},
 		"wide indentation":         {"std.manifestJsonEx(std.range(1, 1e4), std.repeat(' ', 1e4))", "a string of more"},
 		"aliases of YAML":          {"std.parseYaml('a: &a ' + std.repeat('a', 1e4) + '\\nb: [' + std.repeat('*a,', 1e4) + ']')", "YAML aliases"},
+		"an object that doubles":   {"std.foldl(function(o, _) o + o, std.range(1, 60), {})", "a sum of more"},
+		"an array without end":     {"local f(n) = [f(n + 1)]; f(0) == f(0)", "nested"},
 		"deep brackets":            {strings.Repeat("[", 1e6), "nested or chained"},
 		"a long chain":             {strings.Repeat("local a = 1, b = 2; ", 1e5) + "a", "nested or chained"},
 		"many tokens":              {"[" + strings.Repeat("1,", 1e6) + "]", "million tokens"},
@@ -58,6 +60,38 @@ func TestLimits(t *testing.T) {
 				t.Errorf("got %v, want a limit with %q", err, c.want)
 			}
 		})
+	}
+}
+
+func TestValueThatContainsItself(t *testing.T) {
+	const values = "local a = [a], o = {o: o}; "
+	const compared, calls = "a compared value contains itself", "max stack frames exceeded"
+	for want, expressions := range map[string][]string{
+		compared: {
+			"a == a", "o != o", "a < a", "[1, a] >= [1, a, 2]", "[[a] == [a]] == [true]", "std.equals(a, a)",
+			"std.member([1, a], a)", "std.contains([a], a)", "std.remove([a], a)", "std.assertEqual(a, a)", "std.count([a], a)",
+		},
+		calls: {
+			"a", "o", "'' + o", "'%s' % [a]", "std.sort([a, a])", "std.set([1, 2], function(_) a)", "std.minArray([a, a])", "std.maxArray([a, a])",
+			"std.manifestJson(o)", "std.manifestYamlDoc(a)", "std.manifestYamlStream(a)", "std.manifestToml(o)", "std.manifestPython(o)",
+			"std.prune(o)", "std.mergePatch(o, o)", "std.deepJoin(a)", "std.flattenDeepArray(a)", "error o",
+			"local f(n) = [f(n + 1)] == [1]; f(0)",
+		},
+	} {
+		for _, expression := range expressions {
+			_, err := New().Evaluate(t.Context(), program(t, values+expression))
+			if !strings.HasPrefix(fmt.Sprint(err), "a.jsonnet") || !strings.Contains(err.Error(), want) {
+				t.Errorf("%s: got %v, want %q", expression, err, want)
+			}
+		}
+	}
+}
+
+func TestStopEndsAComparison(t *testing.T) {
+	run := newEvaluation(program(t, "local a = "+shared+"; a == a"))
+	time.AfterFunc(50*time.Millisecond, func() { run.stop(context.Canceled) })
+	if _, err := run.run(); !errors.Is(err, context.Canceled) {
+		t.Errorf("got %v", err)
 	}
 }
 
@@ -121,6 +155,12 @@ func TestAgreesWithThePlainVM(t *testing.T) {
 		"local v = {a: [1, {b: 'x\\n'}], c:: error 'hidden'}; [std.manifestJson(v), std.manifestJsonMinified(v), std.manifestYamlStream([v])]",
 		"[std.manifestYamlDoc({a: [1]}, quote_keys=false), std.manifestYamlDoc({a: [1]}, true), std.manifestToml({a: {b: 1}})]",
 		"[std.objectFields(std), std.objectFieldsAll(std), std.thisFile, std.native('exec'), std.trace('a', 1)]",
+		"local a = [a], e = error 'unused'; [a == [], a != 1, [1, e] == [2, e], {a: e} == {}, {a:: e} == {}, [1, e] < [2], [[1]] <= [[1], e]]",
+		"[{a: 1, b: error 'unused'} == {a: 2, b: 1}, {a: [{b: 'x'}]} == {a: [{b: 'x'}]}, [[1] == [1]] == [true], std.equals(y=[], x=[])]",
+		"[error 'used'] == [1]", "{assert false, a: 1} == {a: 1}", "[std.id] == [std.id]", "[{}] < [{}]", "std.sort([1, 'a'])",
+		"[std.member([[1], error 'unused'], [1]), std.member('ab', 'b'), std.contains([{}], {a: 1}), std.remove([[1], [2]], [1])]",
+		"[std.sort([[2], [1, 3]]), std.sort(['b', 'a']), std.set([1, 2], function(x) -x), std.minArray([], onEmpty=1), std.maxArray([1, 2])]",
+		"std.minArray([])", "std.member(1, [])",
 		"local std = {range: 1}; std.range", "function(a=1) a", "// only a comment", "",
 		"std.length((std.repeat('text ', 200) + '%s') % 'a')",
 	} {
@@ -142,6 +182,7 @@ func TestErrorsQuoteNoValue(t *testing.T) {
 		"std.parseInt('hunter2')":            "a.jsonnet:1:1: " + hidden,
 		"std.assertEqual('hunter2', 1)":      "a.jsonnet:1:1: Jsonnet: Assertion failed",
 		"{}[importstr 'secret.txt']":         "a.jsonnet:1:1: Jsonnet: Field does not exist",
+		"[{}.a] == [1]":                      "a.jsonnet:1:2: Jsonnet: Field does not exist: a",
 		"{}.replicas":                        "a.jsonnet:1:1: Jsonnet: Field does not exist: replicas",
 		"std.extVar('stage')":                "a.jsonnet:1:1: Jsonnet: Undefined external variable: stage",
 		"{password: hunter2}":                "a.jsonnet:1:12: Jsonnet: Unknown variable",
