@@ -303,6 +303,7 @@ linters:
             - go.yaml.in/yaml/v2 # the parser under sigs.k8s.io/yaml: how Helm reads one scalar
             - go.yaml.in/yaml/v3
             - golang.org/x/
+            - gopkg.in/evanphx/json-patch.v4 # Kustomize's JSON patches, to limit what they copy
             - helm.sh/helm/v3
             - helm.sh/helm/v4
             - k8s.io/api/

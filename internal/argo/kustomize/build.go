@@ -9,7 +9,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"sync"
@@ -29,10 +28,12 @@ const Version = "v5.7.0"
 const maxBuildTime = time.Minute
 
 // Build returns the objects of the kustomization in a folder, as YAML. Its errors quote no value. It returns after one
-// minute, or when ctx is done; the library then goes on until it next reads a file.
+// minute, or when ctx is done; the library then goes on until its next file or transformer.
 func (s Snapshot) Build(ctx context.Context, dir string) ([]string, error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, maxBuildTime, limit.Errorf("Kustomize needs more than %s", maxBuildTime))
 	defer cancel()
+	ctx, stop := context.WithCancelCause(ctx)
+	defer stop(nil)
 	type result struct {
 		objects []string
 		err     error
@@ -41,7 +42,7 @@ func (s Snapshot) Build(ctx context.Context, dir string) ([]string, error) {
 	go func() {
 		var r result
 		r.err = useLibrary(s.hasOwnSchema(), func() (err error) {
-			r.objects, err = s.build(ctx, dir)
+			r.objects, err = s.build(&budget{ctx: ctx, stop: stop}, dir)
 			return err
 		})
 		done <- r
@@ -65,13 +66,22 @@ func (s Snapshot) hasOwnSchema() bool {
 	return false
 }
 
-func (s Snapshot) build(ctx context.Context, dir string) ([]string, error) {
+func (s Snapshot) build(b *budget, dir string) ([]string, error) {
+	if err := s.checkSchemas(); err != nil {
+		return nil, err
+	}
+	for _, k := range s.Kustomizations {
+		b.vars = append(b.vars, k.Vars...) //nolint:staticcheck // Kustomize still reads it.
+	}
 	options := krusty.MakeDefaultOptions() // They turn off Helm, and all plugins but the built-in ones.
 	options.Reorder = krusty.ReorderOptionUnspecified
 	options.LoadRestrictions = types.LoadRestrictionsNone
-	built, err := krusty.MakeKustomizer(options).Run(fileSystem{Snapshot: s, stopped: ctx.Err}, filepath.FromSlash(dir))
+	built, err := krusty.MakeKustomizer(options).Run(fileSystem{Snapshot: s, top: dir, budget: b}, filepath.FromSlash(dir))
 	if err != nil {
 		return nil, withoutValues(err)
+	}
+	if objectsSize(built) > maxMemory { // Each reference to a long name has a copy of it once it is written.
+		return nil, errMemory
 	}
 	hasVersionLabel := slices.Contains(s.Kustomizations[dir].BuildMetadata, types.ManagedByLabelOption)
 	var objects []string
@@ -96,14 +106,12 @@ func (s Snapshot) build(ctx context.Context, dir string) ([]string, error) {
 var library struct { //nolint:gochecknoglobals // The state that it guards is global.
 	// schema is held for reading while the built-in OpenAPI schema is in use, and for writing while another one is.
 	schema sync.RWMutex
-
-	mutex  sync.Mutex
-	users  int
-	stderr *os.File
+	hooks  sync.Once
 }
 
 // useLibrary runs a function that can use the library's schema. Those that use the built-in one run in parallel.
 func useLibrary(hasOwnSchema bool, use func() error) (err error) {
+	library.hooks.Do(installHooks)
 	if hasOwnSchema {
 		library.schema.Lock()
 		defer library.schema.Unlock()
@@ -114,33 +122,10 @@ func useLibrary(hasOwnSchema bool, use func() error) (err error) {
 		defer library.schema.RUnlock()
 		openapi.Schema() // The library would parse it on first use, while others read it without a lock.
 	}
-	defer silence()()
 	defer func() {
 		if recover() != nil {
 			err = errors.New("the input crashes Kustomize; " + seeDetails)
 		}
 	}()
 	return use()
-}
-
-// silence hides the warnings about deprecated fields, which the library writes to os.Stderr for each build and without
-// a file name. The commands write to the stream that they were given at the start.
-//
-//nolint:forbidigo // The library has no other way to turn them off.
-func silence() (restore func()) {
-	library.mutex.Lock()
-	defer library.mutex.Unlock()
-	if library.users == 0 {
-		library.stderr = os.Stderr
-		os.Stderr = nil // Writing to a nil file only returns an error.
-	}
-	library.users++
-	return func() {
-		library.mutex.Lock()
-		defer library.mutex.Unlock()
-		library.users--
-		if library.users == 0 {
-			os.Stderr = library.stderr
-		}
-	}
 }

@@ -69,7 +69,7 @@ func IsInline(entry string) bool {
 
 // Plugins decodes the configurations in a text.
 func Plugins(text []byte) ([]Plugin, error) {
-	if err := limit.YAML(string(text)); err != nil {
+	if err := checkText(text); err != nil {
 		return nil, err
 	}
 	nodes, err := provider.NewDepProvider().GetResourceFactory().RNodesFromBytes(text)
@@ -170,7 +170,7 @@ func ChartValues(chart types.HelmChart, file []byte) (text []byte, err error) {
 	case mode == onlyInline:
 		return yaml.Marshal(chart.ValuesInline)
 	}
-	if err := limit.YAML(string(file)); err != nil {
+	if err := checkText(file); err != nil {
 		return nil, err
 	}
 	err = useLibrary(false, func() error {

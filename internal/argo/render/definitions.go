@@ -18,14 +18,17 @@ func (l *Loader) MayDefine(s *Source, group, kind string) bool {
 	}
 	textDefines := func(text []byte) bool { return hasDefinitionKind(text) && defines(string(text)) }
 	fileDefines := func(f File) bool { return textDefines(f.Text) }
-	switch r := s.renderer.(type) {
-	case *helmSource:
-		scan, _ := l.definitions.LoadOrStore(r.files.Key, sync.OnceValue(func() []string {
-			return definitionTexts(r.files, l.chartWords(r.files).unsearched)
+	chartDefines := func(c Chart) bool {
+		scan, _ := l.definitions.LoadOrStore(c.Key, sync.OnceValue(func() []string {
+			return definitionTexts(c, l.chartWords(c).unsearched)
 		}))
 		return slices.ContainsFunc(scan.(func() []string)(), defines)
+	}
+	switch r := s.renderer.(type) {
+	case *helmSource:
+		return chartDefines(r.files)
 	case *kustomizeSource:
-		return slices.ContainsFunc(r.parsed, fileDefines)
+		return slices.ContainsFunc(r.parsed, fileDefines) || slices.ContainsFunc(r.charts, chartDefines)
 	case *directory:
 		if r.program != nil && slices.ContainsFunc(slices.Collect(r.program.Texts()), textDefines) {
 			return true

@@ -44,6 +44,8 @@ type kustomizeSource struct {
 	dir, file string
 	// parsed holds the texts that the library parses as YAML.
 	parsed []File
+	// charts holds those that its kustomizations render.
+	charts []Chart
 	// generated holds the files of the snapshot that are made for each render, by their paths.
 	generated map[string]func(context.Context) ([]byte, error)
 }
@@ -141,10 +143,16 @@ func expandPattern(from *kustomization, entry string) []string {
 	return matches
 }
 
-// checkAnnotations skips a source whose objects would be annotated with paths of the snapshot that its repo lacks.
+// checkAnnotations skips a source whose objects would be annotated with paths of the snapshot that its repo lacks, or
+// with the transformer that bounds vars.
 func (w *kustomizeWalk) checkAnnotations(top *kustomization) {
 	namesFiles := slices.Contains(top.BuildMetadata, types.OriginAnnotations) || slices.Contains(top.BuildMetadata, types.TransformerAnnotations)
 	if namesFiles && w.mounts > 0 {
 		w.skip(Unsupported("buildMetadata is not supported together with remote bases, charts or plugins"))
+	}
+	for _, k := range w.result.snapshot.Kustomizations {
+		if len(k.Vars) > 0 && slices.Contains(top.BuildMetadata, types.TransformerAnnotations) { //nolint:staticcheck // Kustomize still reads it.
+			w.skip(Unsupported("transformerAnnotations is not supported together with vars"))
+		}
 	}
 }

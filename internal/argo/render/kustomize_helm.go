@@ -49,6 +49,7 @@ func (w *kustomizeWalk) followCharts(ctx context.Context, k *kustomization) {
 		if inflated := w.loadChart(ctx, k, entry.HelmChart, cmp.Or(entry.ChartHome, types.HelmDefaultHome)); inflated != nil {
 			name := fmt.Sprintf("./%d/%s.yaml", i, path.Base(entry.Name))
 			component.Resources = append(component.Resources, name)
+			w.result.charts = append(w.result.charts, inflated.files)
 			w.result.generated[path.Join(dir, name)] = inflated.render
 		}
 	}
