@@ -149,6 +149,8 @@ func references() []string {
 		"patches: [{path: REF}]", "PATCHES: [{PATH: REF}]", "patchesStrategicMerge: [REF]", "patchesJson6902: [{path: REF, target: {name: a}}]",
 		"replacements: [{path: REF}]", "generators: [REF]", "transformers: [REF]", "validators: [REF]",
 		"configMapGenerator: [{name: g, files: [REF]}]", "configMapGenerator: [{name: g, env: REF}]", "secretGenerator: [{name: g, envs: [REF]}]",
+		"secretGenerator: [{name: g, files: [REF]}]", "configMapGenerator: [{name: g, envs: [REF]}]", "secretGenerator: [{name: g, env: REF}]",
+		"helmChartInflationGenerator: [{chartName: c, chartHome: REF}]",
 		"helmCharts: [{name: c, valuesFile: REF}]", "helmCharts: [{name: c, additionalValuesFiles: [REF]}]",
 		"helmChartInflationGenerator: [{chartName: c, values: REF}]", "{helmGlobals: {chartHome: REF}, helmCharts: [{name: c}]}",
 	}
@@ -157,6 +159,8 @@ func references() []string {
 		"PatchJson6902Transformer, target: {name: a}, path: REF", "PatchStrategicMergeTransformer, paths: [REF]",
 		"ReplacementTransformer, replacements: [{path: REF}]", "ValueAddTransformer, targetFilePath: REF",
 		"ConfigMapGenerator, files: [REF]", "SecretGenerator, envs: [REF]", "HelmChartInflationGenerator, name: c, valuesFile: REF",
+		"ConfigMapGenerator, envs: [REF]", "SecretGenerator, files: [REF]", "HelmChartInflationGenerator, name: c, additionalValuesFiles: [REF]",
+		"HelmChartInflationGenerator, name: c, chartHome: REF", "List, items: [{apiVersion: builtin, kind: PatchTransformer, metadata: {name: p}, path: REF}]",
 	} {
 		for _, field := range []string{"generators", "transformers", "validators"} {
 			all = append(all, field+": ['{apiVersion: builtin, metadata: {name: p}, kind: "+config+"}']")
@@ -172,15 +176,19 @@ func TestKustomizeStaysInTheRepo(t *testing.T) {
 	dir := t.TempDir()
 	started := filepath.Join(dir, "started")
 	outside := filepath.Join(dir, "outside.yaml")
-	for name, text := range map[string]string{"git": "", "helm": "", "docker": "", "plugin": "", "outside.yaml": configMap} {
+	for name, text := range map[string]string{"git": "", "helm": "", "docker": "", "plugin": "", "a/v1/own/Own": "", "outside.yaml": configMap} {
 		if text == "" {
 			text = "#!/bin/sh\necho $0 >> " + started
+		}
+		if err := os.MkdirAll(filepath.Dir(filepath.Join(dir, name)), 0o700); err != nil {
+			t.Fatal(err)
 		}
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o700); err != nil {
 			t.Fatal(err)
 		}
 	}
 	t.Setenv("PATH", dir)
+	t.Setenv("KUSTOMIZE_PLUGIN_HOME", dir)
 	host := strings.TrimPrefix(server.URL, "http://")
 	more := files{
 		"web/link.yaml": "-> " + outside, "web/git@" + host + "/o/r": "not an object",
@@ -203,6 +211,7 @@ func TestKustomizeStaysInTheRepo(t *testing.T) {
 		for _, fields := range references() {
 			refused("", strings.ReplaceAll(fields, "REF", quoted))
 		}
+		refused("", `configMapGenerator: [{name: g, files: ["key=`+target+`"]}]`)
 		refused("components: ["+quoted+"]", "resources: []")
 		refused("patches: [{path: "+quoted+"}]", "resources: []")
 	}
@@ -213,7 +222,23 @@ func TestKustomizeStaysInTheRepo(t *testing.T) {
 		for _, field := range []string{"generators: ", "transformers: ", "validators: "} {
 			check(t, kustomized("", field+config, nil), "unsupported: the Kustomize plugin Own is not run")
 		}
+		builtIn := strings.Replace(config, "a/v1, kind: Own", "builtin, kind: LabelTransformer", 1)
+		check(t, kustomized("", "resources: [a.yaml]\ntransformers: "+builtIn, nil), "a=one.")
+		refused("", "transformers: "+strings.Replace(config, "a/v1", "builtin", 1))
 	}
+	for _, target := range []string{server.URL + "/schema.json#/definitions/T", "file://" + outside} { // A $ref is looked up only in its own file.
+		reference := `{"$ref": "` + target + `"}`
+		schemas := files{
+			"web/a.yaml": configMap + "list: # " + reference + "\n- a\n",
+			"web/crd":    `{"ConfigMap": {"Schema": {"properties": {"kind": {}, "apiVersion": {}, "metadata": {}, "data": ` + reference + `}}}}`,
+			"web/openapi": `{"definitions": {"T": {"x-kubernetes-group-version-kind": [{"group": "", "version": "v1", "kind": "ConfigMap"}],` +
+				` "properties": {"list": ` + strings.Replace(reference, "/T", "/U", 1) + `}}}}`,
+		}
+		const patch = "patches: [{patch: '{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, list: [b]}'}]"
+		check(t, kustomized("", "{resources: [a.yaml], crds: [crd], openapi: {path: openapi}, "+patch+"}", schemas), "a=one.")
+	}
+	more["web/charts/c/templates/a.yaml"] = configMap
+	check(t, kustomized("", "{helmGlobals: {configHome: "+dir+"/home}, helmCharts: [{name: c, debug: true}]}", more), "a=one.")
 	t.Setenv("v", "from the environment")
 	check(t, kustomized("", "configMapGenerator: [{name: g, envs: [e], options: {disableNameSuffixHash: true}}]", files{"web/e": "v"}), "g=.")
 	if programs, err := os.ReadFile(started); err == nil || requests.Load() > 0 {
