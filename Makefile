@@ -241,6 +241,7 @@ test-pods: build image-binary $(KUBECTL) ## Build the image, and run webhook, co
 
 .PHONY: bench
 bench: build controlplane $(KUBECONFORM) $(KUBECTL) $(ARGOCD)/argocd ## Run all benchmarks, one package after the other (BENCH=regexp)
+	@hack/tools.sh kustomize
 	KUBECTL='$(CURDIR)/$(KUBECTL)' HELM='$(CURDIR)/$(ARGOCD)/helm' KUBECONFORM='$(CURDIR)/$(KUBECONFORM)' $(GO) test -p 1 -run '^$$' -bench '$(BENCH)' -benchmem -timeout 30m \
 		$$(grep -rl --include='*_test.go' '^func Benchmark' . | sed 's|/[^/]*$$||' | sort -u)
 

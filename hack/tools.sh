@@ -11,6 +11,7 @@ package() {
 	cosign) echo cosign=3.0.4 ;;
 	goreleaser) echo goreleaser=2.11.2 ;;
 	helm) echo kubernetes-helm=4.2.0 ;;
+	kustomize) echo kustomize=5.7.1 ;; # Argo CD 3.2 ships 5.7
 	pre-commit) echo pre-commit=4.7.0 ;;
 	shellcheck) echo shellcheck=0.11.0 ;;
 	syft) echo syft=1.44.0 ;;

@@ -1,0 +1,81 @@
+package plugin_test
+
+import (
+	"fmt"
+	"io/fs"
+	"math"
+	"os"
+	"os/exec"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+)
+
+// writeKustomizedApps writes the services of testdata/kustomized, each with an Application for each overlay. It returns
+// the folders of the overlays.
+func writeKustomizedApps(b *testing.B, r *platformRepo, services int, tag string) (overlays []string) {
+	b.Helper()
+	template := os.DirFS("../testdata/kustomized")
+	for i := range services {
+		service := fmt.Sprintf("service-%d", i)
+		fill := strings.NewReplacer("SERVICE", service, "TAG", tag)
+		err := fs.WalkDir(template, ".", func(name string, entry fs.DirEntry, err error) error {
+			if err != nil || entry.IsDir() {
+				return err
+			}
+			text, err := fs.ReadFile(template, name)
+			r.write(b, r.path(service+"/"+name), fill.Replace(string(text)))
+			return err
+		})
+		if err != nil {
+			b.Fatal(err)
+		}
+		for _, stage := range []string{"staging", "production"} {
+			name := service + "-" + stage
+			r.write(b, r.path("apps/"+name+".yaml"), fmt.Sprintf(kustomizedApplication, name, service+"/"+stage))
+			overlays = append(overlays, r.path(service+"/"+stage))
+		}
+	}
+	return overlays
+}
+
+// BenchmarkDiffKustomize compares the CPU time of diff --base, after a new image for each of 50 Kustomize apps, with
+// kustomize build of both sides. The best time of each counts.
+func BenchmarkDiffKustomize(b *testing.B) {
+	const services = 25
+	kustomize, err := exec.LookPath("kustomize")
+	if err != nil {
+		b.Fatalf("%v; run make bench", err)
+	}
+	base := &platformRepo{dir: b.TempDir()}
+	overlays := writeKustomizedApps(b, base, services, "1.4.0")
+	r := &platformRepo{dir: b.TempDir()}
+	writeKustomizedApps(b, r, services, "1.4.0")
+	commitApps(b, r.dir)
+	overlays = append(overlays, writeKustomizedApps(b, r, services, "1.5.0")...)
+
+	ours, rival := time.Duration(math.MaxInt64), time.Duration(math.MaxInt64)
+	for b.Loop() {
+		for range 3 {
+			took, results := diffBase(b, r.dir, b.TempDir(), helm.V3)
+			if len(results) != 1 || results["changed"] != len(overlays)/2 {
+				b.Fatalf("%d apps were edited, and the results are %v", len(overlays)/2, results)
+			}
+			var sum time.Duration
+			for _, dir := range overlays {
+				_, cpu := cpuOf(b, kustomize, "build", dir)
+				sum += cpu
+			}
+			ours = min(ours, took.cpu)
+			rival = min(rival, sum)
+		}
+	}
+	share := float64(ours) / float64(rival)
+	b.ReportMetric(ours.Seconds(), "cpu-s/diff")
+	b.ReportMetric(share, "of-kustomize")
+	if share > 0.5 {
+		b.Errorf("diff --base takes %.2f of the CPU time of kustomize build (%s), want at most half", share, rival)
+	}
+}
