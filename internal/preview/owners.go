@@ -36,8 +36,25 @@ func (r *run) pairOwners(ctx context.Context) []*pair {
 	}
 	w.followOrphans(ctx)
 	w.walk(ctx)
+	w.dropRepeatedByGiven()
 	w.assumeOwners(ctx)
 	return w.current()
+}
+
+// dropRepeatedByGiven hides the apps of a root of -f that a root in git has too. That happens if the live root differs a
+// little from its file. An app that the root drops stays, since its fate depends on the root.
+func (w *pairing) dropRepeatedByGiven() {
+	isGiven := func(p *pair) bool { return p.owner == nil && w.Outside[p.node().file] != nil }
+	var inGit, given []*pair
+	for _, p := range w.current() {
+		switch {
+		case !p.isAtOrBelow(isGiven):
+			inGit = append(inGit, p)
+		case p.owner != nil && p.after != nil:
+			given = append(given, p)
+		}
+	}
+	dropRepeated(inGit, given)
 }
 
 func (w *pairing) current() []*pair {
