@@ -82,8 +82,9 @@ type differing struct {
 // a field of the wrong type makes that fail on one of them.
 func differingPaths(before, after *unstructured.Unstructured, useEngine bool) (differing, error) {
 	a, b := before.Object, after.Object
-	if !useEngine {
-		return differing{a, b, values.Differences(a, b, math.MaxInt), false}, nil
+	paths := values.Differences(a, b, math.MaxInt)
+	if !useEngine || onlyStringsChange(a, b, paths) {
+		return differing{a, b, paths, false}, nil
 	}
 	forward, errForward := normalised(after, before)
 	backward, errBackward := normalised(before, after)
@@ -99,6 +100,13 @@ func differingPaths(before, after *unstructured.Unstructured, useEngine bool) (d
 		return differing{a, b, missedByEngine(a, b), false}, nil
 	}
 	return differing{forward.live, backward.live, values.Differences(forward.live, backward.live, math.MaxInt), true}, nil
+}
+
+// onlyStringsChange reports whether there are paths, and both objects have a string that is not empty at each. No default
+// can make up for such a change, so the engine, which is slow, would find the same paths.
+func onlyStringsChange(before, after map[string]any, paths []values.Path) bool {
+	isOther := func(path values.Path) bool { return !hasString(before, path) || !hasString(after, path) }
+	return len(paths) > 0 && !slices.ContainsFunc(paths, isOther)
 }
 
 func engineReads(object *unstructured.Unstructured) bool {
