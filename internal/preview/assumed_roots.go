@@ -33,14 +33,20 @@ func (r *run) assumeRootCharts(ctx context.Context, base, work *forest) {
 	}
 }
 
-// rootCharts returns a guess for each chart of either side that is written for Applications, and that nothing reads.
-func (r *run) rootCharts(base, work *forest) (guesses []*guess) {
+// reachOf returns the paths that the known apps and sets of both sides read, or may read.
+func reachOf(base, work *forest) pathSet {
 	known := withOwned(slices.Concat(base.tops(), work.tops())...)
 	read := readBy(known...)
 	for _, n := range known {
 		read.add(n.scopedPaths()...)
 		read.add(n.foldersOnOtherBranches()...)
 	}
+	return read
+}
+
+// rootCharts returns a guess for each chart of either side that is written for Applications, and that nothing reads.
+func (r *run) rootCharts(base, work *forest) (guesses []*guess) {
+	read := reachOf(base, work)
 	dirs := slices.Concat(r.base.topCharts(), r.work.topCharts())
 	slices.Sort(dirs)
 	for _, dir := range slices.Compact(dirs) {

@@ -46,6 +46,7 @@ func (r *run) findForests(ctx context.Context) (base, work *forest) {
 	r.assumeRootCharts(ctx, base, work)
 	base.findRoots()
 	work.findRoots()
+	r.assumeRootKustomizations(ctx, base, work)
 	return base, work
 }
 
