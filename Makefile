@@ -211,11 +211,13 @@ E2E_TEST = $(ASSETS) ARGOCD_ASSETS='$(CURDIR)/$(ARGOCD)' PATH='$(CURDIR)/bin':"$
 .PHONY: test-e2e
 test-e2e: build controlplane $(ARGOCD)/argocd ## Move the test platform on a real Argo CD, which is built on first use
 	@command -v redis-server >/dev/null || { echo 'redis-server not found; install it, Argo CD needs it'; exit 1; }
+	@hack/tools.sh kustomize
 	$(E2E_TEST) -timeout 35m ./internal/test/e2e
 	HELM='$(CURDIR)/$(ARGOCD)/helm' $(GO) test -tags e2e -count 1 -run '^TestHelmProgram' ./pkg/chart
 
 .PHONY: test-judge
 test-judge: build controlplane $(ARGOCD)/argocd ## Hold diff --base to a real Argo CD on generated changes (JUDGE_CHANGES=300, JUDGE_SEED=1, JUDGE_DIR=DIR)
+	@hack/tools.sh kustomize
 	JUDGE_CHANGES=$(or $(JUDGE_CHANGES),300) JUDGE_DIR='$(abspath $(JUDGE_DIR))' JUDGE_PLUGIN='$(abspath $(JUDGE_PLUGIN))' \
 		$(E2E_TEST) -timeout 0 -v -run '^TestJudge$$' ./internal/test/e2e
 

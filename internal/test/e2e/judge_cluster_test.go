@@ -24,9 +24,10 @@ import (
 
 // The entries of a change's folder.
 const (
-	recordFile = "record.json"
-	rootFile   = "root.yaml"
-	cloneDir   = "clone"
+	recordFile   = "record.json"
+	rootFile     = "root.yaml"
+	clustersFile = "clusters.yaml"
+	cloneDir     = "clone"
 )
 
 // recorder is an Argo CD that runs many changes at once. It never polls git, so a change that is done costs nothing, and
@@ -38,6 +39,9 @@ type recorder struct {
 
 func startRecorder(t *testing.T) *recorder {
 	t.Helper()
+	if _, err := exec.LookPath("kustomize"); err != nil {
+		t.Fatal("kustomize is not on the PATH; run make test-judge")
+	}
 	t.Setenv("GOGC", "400") // for the API server
 	r := &recorder{fleet: startSets(t,
 		"ARGOCD_RECONCILIATION_TIMEOUT=24h", "ARGOCD_APPLICATIONSET_CONTROLLER_REQUEUE_AFTER=24h",
@@ -74,6 +78,7 @@ func (r *recorder) record(t *testing.T, name, dir string) {
 	must(t, os.RemoveAll(dir))
 	must(t, os.MkdirAll(dir, 0o755))
 	must(t, os.WriteFile(filepath.Join(dir, rootFile), []byte(change.Root), 0o644))
+	must(t, os.WriteFile(filepath.Join(dir, clustersFile), []byte(change.Clusters), 0o644))
 	run.git("", "init", "--quiet", "--bare", "--template=", "--initial-branch=main", origin)
 	run.git(history(change), "-C", origin, "fast-import", "--quiet")
 	run.git("", "clone", "--quiet", "--template=", "--branch=change", change.URL, filepath.Join(dir, cloneDir))
@@ -84,7 +89,11 @@ func (r *recorder) record(t *testing.T, name, dir string) {
 		_, err := r.Client.CoreV1().Namespaces().Create(t.Context(), &corev1.Namespace{ObjectMeta: meta}, metav1.CreateOptions{})
 		must(t, err)
 	}
-	run.applyRoot()
+	if change.Registry != "" {
+		run.applyRoot(change.Registry)
+		run.awaitSynced()
+	}
+	run.applyRoot(change.Root)
 	run.awaitSynced()
 	record := judge.Record{Change: change, Before: run.settle()}
 
@@ -125,9 +134,9 @@ func (r *trial) git(input string, args ...string) {
 	}
 }
 
-// applyRoot creates the root as kubectl apply does, so that a root that manages itself can later drop a field.
-func (r *trial) applyRoot() {
-	manifest, err := yaml.YAMLToJSON([]byte(r.change.Root))
+// applyRoot creates a root as kubectl apply does, so that a root that manages itself can later drop a field.
+func (r *trial) applyRoot(text string) {
+	manifest, err := yaml.YAMLToJSON([]byte(text))
 	must(r.t, err)
 	root := &unstructured.Unstructured{}
 	must(r.t, root.UnmarshalJSON(manifest))

@@ -91,7 +91,10 @@ func (r *trial) refreshInOrder() {
 	for {
 		all := r.declarations()
 		rank := func(o *unstructured.Unstructured) int {
-			if o.GetName() == r.change.First {
+			if r.change.IsFirst(o.GetName()) {
+				return -2
+			}
+			if o.GetName() == r.change.RegistryName() { // A set must find its clusters as soon as it asks for them.
 				return -1
 			}
 			return len(ancestors(o, all))

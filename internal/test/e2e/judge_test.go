@@ -105,6 +105,9 @@ func judgeRecord(t *testing.T, dir string) (*judge.Change, judge.Verdict) {
 	if change.PassRoot {
 		args = append(args, "-f", filepath.Join("..", rootFile))
 	}
+	if change.Clusters != "" {
+		args = append(args, "-f", filepath.Join("..", clustersFile))
+	}
 	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
 	defer cancel()
 	var stdout, stderr bytes.Buffer

@@ -1,6 +1,9 @@
 package judge
 
-import "maps"
+import (
+	"maps"
+	"strings"
+)
 
 const (
 	argoAPI            = "argoproj.io/v1alpha1"
@@ -19,7 +22,7 @@ type source interface {
 }
 
 func (r *repo) randomSource(a *app) source {
-	return oneOf(r, randomFolder, randomFolder, randomFolder, randomChart, randomChart)(r, a)
+	return oneOf(r, randomFolder, randomFolder, randomFolder, randomChart, randomChart, randomKustomization, randomKustomization, randomProgram)(r, a)
 }
 
 // app is an Application. None has selfHeal: with an object that it may not prune, it would sync for ever.
@@ -29,6 +32,7 @@ type app struct {
 	source source
 	items  []item
 	parent bool // it is meant for Applications and sets
+	inSet  bool // a set generates it, so the fields of its source are not used
 
 	namespace         string
 	revision          string
@@ -110,7 +114,7 @@ func (r *repo) populate() {
 	r.root.annotations = nil
 	switch oneOf(r, "self-managed", "self-managed", "in git", "passed", "passed", "unknown", "unknown") {
 	case "self-managed":
-		r.root.source = randomFolder(r, r.root)
+		r.root.source = oneOf(r, randomFolder, randomFolder, randomKustomization)(r, r.root)
 		r.root.file = rootFile
 		r.root.items = append(r.root.items, r.root)
 	case "in git":
@@ -164,6 +168,19 @@ func (a *app) spec(r *repo) tree {
 		spec["source"] = src
 	}
 	return spec
+}
+
+// commonDir holds the files that any app can read.
+const commonDir = "common"
+
+// sharedDir returns the folder for what an app reads outside its own, such as a base or a library.
+func (a *app) sharedDir() string { return sharedDir(a.dir) }
+
+func sharedDir(dir string) string { return "shared/" + dir }
+
+// relative returns a path of the repository as seen from the app's folder.
+func (a *app) relative(name string) string {
+	return strings.Repeat("../", strings.Count(a.dir, "/")+1) + name
 }
 
 // overrideFile returns the path of the override file for all apps of a folder, or for this app alone.

@@ -33,6 +33,10 @@ type Change struct {
 	// Root is the Application that an administrator applies. PassRoot is true if the preview gets it with -f.
 	Root     string
 	PassRoot bool
+	// Registry is the Application that applies the cluster Secrets, if there are any. The administrator applies it too.
+	Registry string `json:",omitempty"`
+	// Clusters holds the cluster Secrets of the base, if the preview gets them with -f.
+	Clusters string `json:",omitempty"`
 	// First names an Application that gives something away. It is refreshed before the one that takes it, because that
 	// order loses most.
 	First string `json:",omitempty"`
@@ -43,6 +47,14 @@ type Change struct {
 
 // Namespaces returns the namespaces that must exist before the root is applied.
 func (c *Change) Namespaces() []string { return []string{c.Name, c.Name + "-b"} }
+
+// RegistryName returns the name of the Application in Registry.
+func (c *Change) RegistryName() string { return c.Name + "-registry" }
+
+// IsFirst reports whether an Application is the one that First names. A kustomization can have added to its name.
+func (c *Change) IsFirst(name string) bool {
+	return c.First != "" && strings.Contains("-"+name+"-", "-"+c.First+"-")
+}
 
 // rootIsKnown reports whether the preview can find the root.
 func (c *Change) rootIsKnown() bool {
@@ -92,6 +104,7 @@ func generate(seed uint64, url string) *Change {
 		c.After = r.files()
 		c.First = r.first
 		if len(c.ChangedFiles()) > 0 {
+			r.addRegistry(c)
 			return c
 		}
 	}
@@ -106,8 +119,8 @@ func (r *repo) begin() *Change {
 	return c
 }
 
-func sortedKeys[M ~map[string]V, V any](all ...M) []string {
-	var keys []string
+func sortedKeys[M ~map[K]V, K ~string, V any](all ...M) []K {
+	var keys []K
 	for _, m := range all {
 		keys = slices.AppendSeq(keys, maps.Keys(m))
 	}

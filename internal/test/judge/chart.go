@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// layer is a place that can hold a chart's values.
+// layer is a place that can hold the values or settings of a source.
 type layer string
 
 const (
@@ -54,19 +54,21 @@ func (c *chart) editOption(r *repo, a *app) {
 			place = randomLayer(r)
 		}
 	}
-	c.editLayer(r, a, place)
+	editValues(r, a, c.layers, place)
 }
 
-func (c *chart) editOverride(r *repo, a *app) { c.editLayer(r, a, oneOf(r, folderFile, appFile)) }
+func (c *chart) editOverride(r *repo, a *app) {
+	editValues(r, a, c.layers, oneOf(r, folderFile, appFile))
+}
 
-func (c *chart) editLayer(r *repo, a *app, place layer) {
+func editValues(r *repo, a *app, layers map[layer]tree, place layer) {
 	switch {
-	case c.layers[place] != nil && r.chance(25):
-		delete(c.layers, place)
+	case layers[place] != nil && r.chance(25):
+		delete(layers, place)
 	case len(a.items) > 0 && r.chance(50):
-		c.layers[place] = tree{"without": pick(r, a.items).meta().name}
+		layers[place] = tree{"without": pick(r, a.items).meta().name}
 	default:
-		c.layers[place] = tree{"suffix": r.newValue()}
+		layers[place] = tree{"suffix": r.newValue()}
 	}
 }
 

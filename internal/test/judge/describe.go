@@ -12,6 +12,9 @@ func (c *Change) String() string {
 	var text strings.Builder
 	fmt.Fprintf(&text, "== %s: %s\n", c.Name, strings.Join(c.Edits, ", "))
 	fmt.Fprintf(&text, "== the root, applied by hand (passed with -f: %t)\n%s", c.PassRoot, c.Root)
+	if c.Clusters != "" {
+		text.WriteString("== the cluster Secrets of the base are passed with -f\n")
+	}
 	for _, name := range sortedKeys(c.Before) {
 		fmt.Fprintf(&text, "== %s\n%s", name, c.Before[name])
 	}

@@ -19,29 +19,29 @@ type edit struct {
 func edits() []edit {
 	return []edit{
 		{name: "change an object", apply: on(find[*object], func(r *repo, o placed[*object]) { o.item.value = r.newValue() })},
-		{name: "change an object's options", apply: on(find[*object], changeOptions)},
-		{name: "scale a StatefulSet", apply: on(statefulSets, func(r *repo, o placed[*object]) { o.item.replicas = oneOf(r, 0, 1, 1, 3) })},
-		{name: "add an object", apply: on((*repo).apps, func(r *repo, a *app) { a.items = append(a.items, r.randomObject()) })},
-		{name: "remove an object", apply: on(find[*object], func(_ *repo, o placed[*object]) { o.remove() })},
 		{name: "remove an object with options", apply: on(objectsWithOptions, func(_ *repo, o placed[*object]) { o.remove() })},
-		{name: "rename an object", apply: on(find[*object], func(r *repo, o placed[*object]) { o.item.name = r.unique("renamed") })},
 		{name: "move an item in its folder", apply: on(find[item], moveItem)},
 		{name: "pass an object between apps", apply: passObject, alone: true},
 
-		{name: "change a source's options", apply: on((*repo).apps, func(r *repo, a *app) { a.source.editOption(r, a) })},
-		{name: "change a chart's values", apply: on(charts, func(r *repo, a *app) { a.source.editOption(r, a) })},
+		{name: "change a chart's values", apply: on(using[*chart], editSource)},
+		{name: "change a kustomization", apply: on(using[*kustomization], editSource)},
+		{name: "change Kustomize's options", apply: on(declaredKustomizations, editKustomizeOptions)},
+		{name: "change a generated object", apply: on(withGenerated, func(r *repo, a sourced[*kustomization]) { a.tool.editGenerated(r) })},
+		{name: "patch an app or a set", apply: on(kustomizedDeclarations, patchDeclaration)},
+		{name: "change a Jsonnet input", apply: on(using[*program], editSource)},
+		{name: "change a file that apps share", apply: changeCommonValue},
 		{name: "change an override file", apply: on((*repo).apps, func(r *repo, a *app) { a.source.editOverride(r, a) })},
 		{name: "change a source's tool", apply: on(children, func(r *repo, a placed[*app]) { a.item.source = r.randomSource(a.item) })},
 
 		{name: "change an app", apply: on(find[*app], func(r *repo, a placed[*app]) { changeApp(r, a.item) })},
-		{name: "add an app or a set", apply: on(parents, func(r *repo, a *app) { a.items = append(a.items, r.randomChild()) })},
 		{name: "remove an app", apply: on(find[*app], removeApp)},
 		{name: "rename an app", apply: on(children, func(r *repo, a placed[*app]) { a.item.name = r.unique(r.name + "-renamed") })},
 		{name: "move an app's folder", apply: on(children, func(_ *repo, a placed[*app]) { a.item.dir = "moved/" + a.item.name })},
 		{name: "pass an app between parents", apply: passBetweenParents, alone: true},
 
 		{name: "change a set", apply: on(find[*set], changeSet)},
-		{name: "add a set's app", apply: on(find[*set], func(r *repo, s placed[*set]) { s.item.add(r.randomLeaf()) })},
+		{name: "change a cluster", apply: on(tunings[*clustersGenerator], changeCluster), alone: true},
+		{name: "change a merge or a selector", apply: on(mergesAndSelectors, tune)},
 		{name: "remove a set's app", apply: on(filledSets, removeMember)},
 		{name: "rename a set", apply: on(find[*set], func(r *repo, s placed[*set]) { s.item.name = r.unique(r.name + "-renamed") })},
 		{name: "remove a set", apply: on(find[*set], func(_ *repo, s placed[*set]) { s.remove() })},
@@ -53,7 +53,17 @@ func edits() []edit {
 		{name: "move a file to backup", apply: on(deployedFiles, moveToBackup), alone: true},
 		{name: "remove a file", apply: on(deployedFiles, removeFile), alone: true},
 		{name: "break a file", apply: on(deployedFiles, breakFile), alone: true},
+
+		// make test-e2e does not reach these as first edits. The fixed changes and second edits cover most of them.
 		{name: "change a README", apply: changeReadme},
+		{name: "change an object's options", apply: on(find[*object], changeOptions)},
+		{name: "scale a StatefulSet", apply: on(statefulSets, func(r *repo, o placed[*object]) { o.item.replicas = oneOf(r, 0, 1, 1, 3) })},
+		{name: "add an object", apply: on((*repo).apps, func(r *repo, a *app) { a.items = append(a.items, r.randomObject()) })},
+		{name: "remove an object", apply: on(find[*object], func(_ *repo, o placed[*object]) { o.remove() })},
+		{name: "rename an object", apply: on(find[*object], func(r *repo, o placed[*object]) { o.item.name = r.unique("renamed") })},
+		{name: "change a source's options", apply: on((*repo).apps, func(r *repo, a *app) { a.source.editOption(r, a) })},
+		{name: "add an app or a set", apply: on(parents, func(r *repo, a *app) { a.items = append(a.items, r.randomChild()) })},
+		{name: "add a set's app", apply: on(find[*set], func(r *repo, s placed[*set]) { s.item.add(r.randomLeaf()) })},
 	}
 }
 
@@ -74,13 +84,6 @@ func statefulSets(r *repo) []placed[*object] {
 
 func objectsWithOptions(r *repo) []placed[*object] {
 	return where(find[*object](r), func(o placed[*object]) bool { return len(o.item.annotations) > 0 })
-}
-
-func charts(r *repo) []*app {
-	return where(r.apps(), func(a *app) bool {
-		_, isChart := a.source.(*chart)
-		return isChart
-	})
 }
 
 func parents(r *repo) []*app { return where(r.apps(), func(a *app) bool { return a.parent }) }
@@ -147,6 +150,7 @@ func changeSet(r *repo, s placed[*set]) {
 	case 3:
 		s.item.applicationsSync = r.randomApplicationsSync()
 	case 4:
+		r.keepClusters(s.item)
 		s.item.generator = r.randomGenerator()
 		for _, member := range s.item.members {
 			s.item.generator.admit(s.item, member)
@@ -158,6 +162,7 @@ func changeSet(r *repo, s placed[*set]) {
 func takeMember(r *repo, s *set) *app {
 	member := pick(r, s.members)
 	s.members = slices.DeleteFunc(s.members, func(a *app) bool { return a == member })
+	member.inSet = false
 	return member
 }
 

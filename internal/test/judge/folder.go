@@ -50,18 +50,21 @@ func (f *folder) write(r *repo, a *app, files Files) {
 		own = Files{}
 	}
 	for _, it := range a.items {
-		name := it.meta().file
-		if path.Ext(name) == ".json" {
-			own[name] = toJSON(it.manifest(r))
-		} else {
-			own[name] += "---\n" + toYAML(it.manifest(r))
-		}
+		own.addManifest(it.meta().file, it.manifest(r))
 	}
 	for name, content := range own {
 		files[a.dir+"/"+name] = content
 	}
 	if len(f.override) > 0 {
 		files[a.overrideFile(f.overrideThisApp)] = toYAML(tree{"directory": f.override})
+	}
+}
+
+func (f Files) addManifest(name string, manifest tree) {
+	if path.Ext(name) == ".json" {
+		f[name] = toJSON(manifest)
+	} else {
+		f[name] += "---\n" + toYAML(manifest)
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -87,12 +88,14 @@ func Owners(o *unstructured.Unstructured) (keys []string) {
 			keys = append(keys, setKey(owner.Name))
 		}
 	}
-	// A claim that is retained has no reference to its StatefulSet, but it has the labels of the selector.
-	if name := o.GetLabels()["app"]; name != "" && o.GetKind() == kindClaim {
-		keys = append(keys, Key(kindStatefulSet, o.GetNamespace(), name))
+	// A claim that is retained has no reference to its StatefulSet, but its name tells.
+	if match := claimOfStatefulSet.FindStringSubmatch(o.GetName()); match != nil && o.GetKind() == kindClaim {
+		keys = append(keys, Key(kindStatefulSet, o.GetNamespace(), match[1]))
 	}
 	return keys
 }
+
+var claimOfStatefulSet = regexp.MustCompile(`^data-(.+)-\d+$`)
 
 func digest(o *unstructured.Unstructured) string {
 	annotations := o.GetAnnotations()
@@ -119,7 +122,7 @@ func reads(o *unstructured.Unstructured) (paths []string) {
 		if dir == "" || kube.NestedString(src, "targetRevision") == OtherBranch {
 			continue
 		}
-		paths = append(paths, dir)
+		paths = append(paths, dir, sharedDir(dir), commonDir)
 		for _, file := range kube.Nested[[]any](src, "helm", "valueFiles") {
 			name := strings.TrimPrefix(fmt.Sprint(file), "$values")
 			if path.IsAbs(name) {
@@ -127,12 +130,22 @@ func reads(o *unstructured.Unstructured) (paths []string) {
 			}
 		}
 	}
-	for _, generator := range kube.Nested[[]any](spec, "generators") {
+	return slices.Compact(append(paths, generatorReads(spec)...))
+}
+
+// generatorReads returns the folders that the generators of a set, a matrix or a merge read.
+func generatorReads(parent any) (paths []string) {
+	for _, generator := range kube.Nested[[]any](parent, "generators") {
+		if kube.NestedMap(generator, "clusters") != nil {
+			paths = append(paths, registryDir)
+		}
+		paths = append(paths, generatorReads(kube.NestedMap(generator, "matrix"))...)
+		paths = append(paths, generatorReads(kube.NestedMap(generator, "merge"))...)
 		for _, pattern := range slices.Concat(kube.Nested[[]any](generator, "git", "directories"), kube.Nested[[]any](generator, "git", "files")) {
 			paths = append(paths, path.Dir(kube.NestedString(pattern, "path")))
 		}
 	}
-	return slices.Compact(paths)
+	return paths
 }
 
 // Status returns the sync status, the last operation and the errors of an Application or a set.

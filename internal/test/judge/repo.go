@@ -26,6 +26,8 @@ type repo struct {
 	passRoot bool
 	first    string // see Change.First
 
+	commonValue string // what the files of commonDir hold
+
 	loose     Files  // files that belong to no app
 	leftovers []*app // apps that nothing declares any more, but whose files stay
 	// patches are edits of the written files, for what the model cannot express.
@@ -58,7 +60,7 @@ func (m *metadata) header(r *repo, apiVersion, kind string, more tree) tree {
 }
 
 func newRepo(name, url string, random *rand.Rand) *repo {
-	return &repo{name: name, url: url, random: random, serial: 1, loose: Files{"README.md": "# Deployments\n"}}
+	return &repo{name: name, url: url, random: random, serial: 1, commonValue: firstValue, loose: Files{"README.md": "# Deployments\n"}}
 }
 
 func (r *repo) files() Files {
@@ -67,7 +69,7 @@ func (r *repo) files() Files {
 		a.source.write(r, a, files)
 	}
 	for _, s := range find[*set](r) {
-		s.item.generator.write(s.item, files)
+		s.item.generator.write(r, s.item, files)
 	}
 	for _, patch := range r.patches {
 		patch(files)

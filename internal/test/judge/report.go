@@ -1,6 +1,9 @@
 package judge
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // report is what the judge reads of the output of "diff --base -o json".
 type report struct {
@@ -24,7 +27,10 @@ type listing struct {
 	Change, Kept          string
 	Hook, Recreated       bool
 	Risks                 []risk
+	Fields                []field
 }
+
+type field struct{ Path, Before string }
 
 type risk struct{ Kind, Condition string }
 
@@ -46,6 +52,23 @@ const (
 
 func (l listing) key() string { return Key(l.Kind, l.Namespace, l.Name) }
 
+// formerKey returns the key of the generated object that this one replaces with another hash in its name, or "".
+func (l listing) formerKey() string {
+	for _, f := range l.Fields {
+		if f.Path == "metadata.name" {
+			return Key(l.Kind, l.Namespace, strings.Trim(f.Before, `"`))
+		}
+	}
+	return ""
+}
+
+// wasHook reports whether the object stops being a hook. It does not exist yet if no sync has run that hook.
+func (l listing) wasHook() bool {
+	return slices.ContainsFunc(l.Fields, func(f field) bool {
+		return f.Before != "" && (strings.Contains(f.Path, argoHook) || strings.Contains(f.Path, helmHook))
+	})
+}
+
 // isAbout reports whether the entry is that of the Application or the set with this key.
 func (e entry) isAbout(key string) bool {
 	return key == applicationKey(e.Name) || key == setKey(e.Name)
@@ -56,6 +79,13 @@ func (r *report) lists(key string, matches func(listing) bool) bool {
 	return slices.ContainsFunc(r.Apps, func(e entry) bool {
 		isRun := func(hook listing) bool { return hook.key() == key && matches(listing{Hook: true}) }
 		return slices.ContainsFunc(e.Hooks, isRun) || slices.ContainsFunc(e.Objects, func(l listing) bool { return l.key() == key && matches(l) })
+	})
+}
+
+// supersedes reports whether any app lists a generated object that takes the place of the one with this key.
+func (r *report) supersedes(key string) bool {
+	return slices.ContainsFunc(r.Apps, func(e entry) bool {
+		return slices.ContainsFunc(e.Objects, func(l listing) bool { return l.formerKey() == key })
 	})
 }
 

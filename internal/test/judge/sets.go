@@ -2,19 +2,6 @@ package judge
 
 import "strings"
 
-// generator is how a set learns of its members. A new generator implements it, and gets a line in randomGenerator.
-type generator interface {
-	// spec returns the entry of spec.generators, and the parameters that hold a member's name and folder.
-	spec(r *repo, s *set) (spec tree, name, dir string)
-	// admit gives a new member the folder that the generator needs.
-	admit(s *set, member *app)
-	write(s *set, files Files)
-}
-
-func (r *repo) randomGenerator() generator {
-	return oneOf[generator](r, listGenerator{}, directoriesGenerator{}, filesGenerator{oneOf(r, ".json", ".yaml")})
-}
-
 // set is an ApplicationSet. Of a member, only the name, the folder and the files count; the rest is in the template.
 type set struct {
 	metadata
@@ -46,6 +33,11 @@ func (r *repo) randomSet() *set {
 	if r.chance(30) {
 		s.add(r.randomLeaf())
 	}
+	for _, g := range tunables(s.generator) {
+		if r.chance(25) {
+			g.tune(r, pick(r, s.members))
+		}
+	}
 	return s
 }
 
@@ -55,14 +47,18 @@ func (r *repo) randomApplicationsSync() string {
 
 func (s *set) add(member *app) {
 	s.generator.admit(s, member)
+	member.inSet = true
 	s.members = append(s.members, member)
 }
 
 func (s *set) manifest(r *repo) tree {
-	generator, name, dir := s.generator.spec(r, s)
+	generator, names := s.generator.spec(r, s)
 	template := *s.template
-	template.name = s.parameter(name)
-	template.dir = s.parameter(dir)
+	template.name = s.parameter(names.name)
+	template.dir = s.parameter(names.dir)
+	if names.namespace != "" {
+		template.namespace = s.parameter(names.namespace)
+	}
 	application := template.manifest(r)
 	meta := application["metadata"].(tree)
 	delete(meta, "namespace")
@@ -91,48 +87,4 @@ func (s *set) parameter(name string) string {
 		return "{{." + name + "}}"
 	}
 	return "{{" + strings.TrimSuffix(name, ".path") + "}}"
-}
-
-type listGenerator struct{}
-
-func (listGenerator) spec(_ *repo, s *set) (spec tree, name, dir string) {
-	elements := []any{}
-	for _, member := range s.members {
-		elements = append(elements, tree{"app": member.name, "dir": member.dir})
-	}
-	return tree{"list": tree{"elements": elements}}, "app", "dir"
-}
-
-func (listGenerator) admit(_ *set, member *app) { member.dir = "deploy/" + member.name }
-
-func (listGenerator) write(*set, Files) {}
-
-type directoriesGenerator struct{}
-
-func (directoriesGenerator) spec(r *repo, s *set) (spec tree, name, dir string) {
-	patterns := []any{tree{"path": s.dir + "/*"}, tree{"path": s.dir + "/*-off", "exclude": true}}
-	return tree{"git": tree{"repoURL": r.url, "revision": "HEAD", "directories": patterns}}, "path.basename", "path.path"
-}
-
-func (directoriesGenerator) admit(s *set, member *app) { member.dir = s.dir + "/" + member.name }
-
-func (directoriesGenerator) write(*set, Files) {}
-
-type filesGenerator struct{ extension string }
-
-func (g filesGenerator) spec(r *repo, s *set) (spec tree, name, dir string) {
-	patterns := []any{tree{"path": s.dir + "/*" + g.extension}}
-	return tree{"git": tree{"repoURL": r.url, "revision": "main", "files": patterns}}, "app", "dir"
-}
-
-func (filesGenerator) admit(_ *set, member *app) { member.dir = "deploy/" + member.name }
-
-func (g filesGenerator) write(s *set, files Files) {
-	encode := toYAML
-	if g.extension == ".json" {
-		encode = toJSON
-	}
-	for _, member := range s.members {
-		files[s.dir+"/"+member.name+g.extension] = encode(tree{"app": member.name, "dir": member.dir})
-	}
 }

@@ -3,7 +3,6 @@ package judge
 import (
 	"cmp"
 	"encoding/json"
-	"path"
 	"slices"
 	"strings"
 )
@@ -24,6 +23,8 @@ const (
 	faultFalseLoss  = "false loss"
 	faultFalseRisk  = "false data loss"
 )
+
+const unappliedRoot = "a root that nobody has applied"
 
 // Verdict is the result of comparing a report with a record.
 type Verdict struct {
@@ -64,7 +65,7 @@ func (r *Record) Judge(output []byte, exitCode int) Verdict {
 		faults := len(c.verdict.Faults)
 		c.checkLosses(app)
 		if len(c.verdict.Faults) > faults && c.isAssumedRoot(app) {
-			c.verdict.Excused["a root that nobody has applied"] += len(c.verdict.Faults) - faults
+			c.verdict.Excused[unappliedRoot] += len(c.verdict.Faults) - faults
 			c.verdict.Faults = c.verdict.Faults[:faults]
 		}
 	}
@@ -97,6 +98,8 @@ func (c *comparison) checkEvent(e event) {
 		return
 	}
 	switch {
+	case e.what == creation && c.inheritsFromUnappliedRoot(e.key):
+		c.verdict.Excused[unappliedRoot]++
 	case c.Before[e.key].Hook && c.After[e.key].Hook:
 		c.fault(faultMissedHook, e.key)
 	case e.what == creation && slices.ContainsFunc(c.verdict.Faults, func(f Fault) bool { return f.Object == e.key && f.Kind != faultExitZero }):
@@ -114,12 +117,13 @@ func (c *comparison) predicted(e event) bool {
 	}
 	switch e.what {
 	case creation:
-		return c.report.hasEntry(e.key, added) || c.report.lists(e.key, func(l listing) bool { return l.Change == added || replaces(l) })
+		creates := func(l listing) bool { return l.Change == added || replaces(l) || l.formerKey() != "" || l.wasHook() }
+		return c.report.hasEntry(e.key, added) || c.report.lists(e.key, creates)
 	case modification:
 		return c.report.hasEntry(e.key, "") || c.report.lists(e.key, func(l listing) bool { return l.Change != removed })
 	}
 	deletes := func(l listing) bool { return l.Change == removed && (l.Kept == "" || e.confirmed) || replaces(l) }
-	return c.report.hasEntry(e.key, removed) || c.report.lists(e.key, deletes) || c.report.lists(namespaceOf(e.key), deletes)
+	return c.report.hasEntry(e.key, removed) || c.report.supersedes(e.key) || c.report.lists(e.key, deletes) || c.report.lists(namespaceOf(e.key), deletes)
 }
 
 // replaces reports whether a listing says that the object is deleted and created again, as a hook is in each sync.
@@ -160,12 +164,23 @@ func (c *comparison) isAssumedRoot(e entry) bool {
 	for _, key := range where(sortedKeys(c.Before), isDeclaration) {
 		_, name, _ := strings.Cut(key, "/")
 		declaredThere := strings.Contains(content, "name: "+name+"\n") || strings.Contains(content, `"name":"`+name+`"`)
-		appliesFolder := c.Change.rootIsKnown() && slices.Contains(c.Before[key].Reads, path.Dir(e.File))
+		// Git does not tell that an owner which fails in the base has never rendered.
+		renders := !strings.HasPrefix(c.Before[key].Status, "Unknown")
+		reads := slices.ContainsFunc(c.Before[key].Reads, func(dir string) bool { return isIn(e.File, dir) })
+		appliesFolder := c.Change.rootIsKnown() && renders && reads
 		if declaredThere || appliesFolder {
 			return false
 		}
 	}
 	return true
+}
+
+// inheritsFromUnappliedRoot reports whether a new object belongs to an app that the report takes to exist in the base,
+// although the unknown root has never applied it.
+func (c *comparison) inheritsFromUnappliedRoot(key string) bool {
+	return !c.Change.rootIsKnown() && slices.ContainsFunc(c.lineage(key)[1:], func(owner string) bool {
+		return c.Before[owner].UID == "" && c.report.hasEntry(owner, removed) && c.report.hasEntry(owner, added)
+	})
 }
 
 // checkClaim requires a risk of data loss for a deleted claim. An excuse replaces it, unless the report knows that the
@@ -198,6 +213,8 @@ func (c *comparison) checkLosses(app entry) {
 	for _, l := range app.Objects {
 		key := l.key()
 		conditional := slices.ContainsFunc(l.Risks, func(r risk) bool { return r.Condition != "" })
+		// A removed hook without data has no risk, and so no place for a condition.
+		conditional = conditional || l.Hook && l.Change == removed && len(l.Risks) == 0
 		goes := (l.Change == removed && l.Kept == "" || l.Recreated) && !conditional || isCertain(l.Risks, prune)
 		// The data of a StatefulSet is in its claims, which can go while it stays, and stay while it goes.
 		losesData := c.lost(key)

@@ -20,6 +20,7 @@ func TestVerdict(t *testing.T) {
 		aboutSettings = `"kind": "ConfigMap", "namespace": "shop", "name": "settings"`
 		aboutClaim    = `"kind": "PersistentVolumeClaim", "namespace": "shop", "name": "data"`
 		aboutDatabase = `"kind": "StatefulSet", "namespace": "shop", "name": "db"`
+		aboutNewHash  = `"kind": "ConfigMap", "namespace": "shop", "name": "settings-2", "change": "changed"`
 		losesData     = `"risks": [{"kind": "data-loss"}]`
 	)
 	before := Snapshot{
@@ -34,6 +35,7 @@ func TestVerdict(t *testing.T) {
 		return `{"name": "web", "result": "changed", "objects": [{` + object + `}]}`
 	}
 	edited := Snapshot{settings: {UID: "3", Digest: "new"}}
+	rehashed := Snapshot{settings: {}, settings + "-2": {UID: "9"}}
 
 	for name, test := range map[string]struct {
 		after    Snapshot // a zero State deletes the object
@@ -77,8 +79,13 @@ func TestVerdict(t *testing.T) {
 		"a StatefulSet that leaves its claims loses no data": {
 			after: Snapshot{database: {}}, apps: listed(aboutDatabase + `, "change": "removed", ` + losesData), want: []Fault{{faultFalseRisk, database}},
 		},
-		"a removed object stays":      {apps: listed(aboutSettings + `, "change": "removed"`), want: []Fault{{faultFalseLoss, settings}}},
-		"a conditional loss may stay": {apps: listed(aboutClaim + `, "change": "removed", "risks": [{"kind": "data-loss", "condition": "if synced"}]`)},
+		"a removed object stays":                  {apps: listed(aboutSettings + `, "change": "removed"`), want: []Fault{{faultFalseLoss, settings}}},
+		"a conditional loss may stay":             {apps: listed(aboutClaim + `, "change": "removed", "risks": [{"kind": "data-loss", "condition": "if synced"}]`)},
+		"a removed hook has no condition":         {apps: listed(aboutSettings + `, "change": "removed", "hook": true`)},
+		"a new hash is a creation and a deletion": {after: rehashed, apps: listed(aboutNewHash + `, "fields": [{"path": "metadata.name", "before": "\"settings\""}]`)},
+		"a new hash needs the old name": {
+			after: rehashed, apps: listed(aboutNewHash), want: []Fault{{"missed deletion", settings}, {"missed creation", settings + "-2"}},
+		},
 		"a kept object goes": {
 			after: Snapshot{settings: {}}, apps: listed(aboutSettings + `, "change": "removed", "kept": "no prune"`), want: []Fault{{faultKeptWent, settings}},
 		},
