@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strconv"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
@@ -141,6 +142,28 @@ func (c *comparison) lossInPlace(id manifest.ID, before, after manifest.Object, 
 		risks = append(risks, Risk{Kind: Prune, Detail: cause, Condition: condition})
 	}
 	return cause != "", risks
+}
+
+// awaitConfirmation gives a condition to the losses of changed objects, if their sync stops to have a prune confirmed.
+// Only an earlier wave, or PruneLast, lets them happen before that.
+func (c *comparison) awaitConfirmation(ctx context.Context, objects []Object) {
+	const condition = "at the latest once the pruning is confirmed"
+	for i := range objects {
+		o := &objects[i]
+		losesData := slices.ContainsFunc(o.Risks, func(r Risk) bool { return r.Kind == DataLoss })
+		if o.Change != manifest.Changed || !o.Recreated && !losesData {
+			continue
+		}
+		if !prunes(c.after.app) || !c.pair.holdsBack(ctx).confirm {
+			return
+		}
+		isLoss := func(r Risk) bool { return r.Kind == DataLoss || r.Kind == Prune }
+		if at := slices.IndexFunc(o.Risks, isLoss); at >= 0 {
+			o.Risks[at].Condition = cmp.Or(o.Risks[at].Condition, condition)
+		} else {
+			o.Risks = append(o.Risks, Risk{Kind: Prune, Detail: "it is created again", Condition: condition})
+		}
+	}
 }
 
 // isReplaced reports whether each sync of an object deletes it. Argo CD only updates a CRD or a Namespace.

@@ -105,6 +105,7 @@ func (c *comparison) objects(ctx context.Context) (out []Object) {
 	along := c.along(out)
 	c.awaitSync(out, along)
 	out = append(out, along...)
+	c.awaitConfirmation(ctx, out)
 	for i, o := range out {
 		out[i].ID = c.maskedID(o.ID)
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -183,5 +184,8 @@ func (c *comparison) unknownLoss(ctx context.Context) []Risk {
 		return nil
 	}
 	condition, _ := c.pair.conditionOf(f)
+	if errors.Is(c.before.failed, errNoCluster) {
+		condition = phrase.Join(", ", condition, "if it has apps for other clusters")
+	}
 	return []Risk{{Kind: DataLoss, Detail: "all that it deployed, which could not be rendered", Condition: condition}}
 }
