@@ -8,6 +8,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 	"testing"
 	"time"
 
@@ -62,7 +63,10 @@ func (r *trial) settle() judge.Snapshot {
 // would sync without cause after the merge, and overlook objects to prune.
 func (r *trial) awaitSynced() {
 	r.await(func() []*unstructured.Unstructured {
-		synced := func(o *unstructured.Unstructured) bool { return !outOfSync(o) }
+		synced := func(o *unstructured.Unstructured) bool {
+			// On a busy machine, Argo CD's first attempt to fill that cache can time out.
+			return !outOfSync(o) && !strings.Contains(judge.Status(o), "Failed to load live state")
+		}
 		return append(r.busy(), slices.DeleteFunc(r.declarations(), synced)...)
 	})
 }
