@@ -99,6 +99,8 @@ func (w *pairing) guessOwners(ctx context.Context, known []*pair) (guesses []*gu
 	l := w.newLedger(slices.DeleteFunc(slices.Clone(known), func(p *pair) bool {
 		n := p.node()
 		switch {
+		case n.isProgram(): // It has no other values, so it accounts for all that it reads.
+			return false
 		case n.guessed && environmentFile.MatchString(path.Base(n.file)):
 			environments.add(n.file)
 			rootCharts.add(path.Dir(n.file))

@@ -22,10 +22,7 @@ func (r *run) assumeRootKustomizations(ctx context.Context, base, work *forest) 
 	if len(guesses) == 0 {
 		return
 	}
-	for _, g := range withoutOwned(guesses) {
-		base.given = append(base.given, g.before)
-		work.given = append(work.given, g.after)
-	}
+	addRoots(withoutOwned(guesses), base, work)
 	for _, f := range []*forest{base, work} {
 		f.roots = nil
 		f.findRoots()

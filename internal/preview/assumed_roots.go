@@ -27,6 +27,10 @@ func (r *run) assumeRootCharts(ctx context.Context, base, work *forest) {
 		}
 	}
 	loadGuesses(ctx, guesses)
+	addRoots(guesses, base, work)
+}
+
+func addRoots(guesses []*guess, base, work *forest) {
 	for _, g := range guesses {
 		base.given = append(base.given, g.before)
 		work.given = append(work.given, g.after)
@@ -55,7 +59,7 @@ func (r *run) rootCharts(base, work *forest) (guesses []*guess) {
 			continue
 		}
 		isChanged := r.changes.touch(dir)
-		if !render.DeclaresApps(r.work.Tree, dir) && (!isChanged || !render.DeclaresApps(r.base.Tree, dir)) {
+		if !r.work.mayBeRootChart(dir) && (!isChanged || !r.base.mayBeRootChart(dir)) {
 			continue
 		}
 		g := &guess{dir: dir, what: chartWithDefaults(dir), files: []string{chart}}
@@ -64,6 +68,12 @@ func (r *run) rootCharts(base, work *forest) (guesses []*guess) {
 		guesses = append(guesses, g)
 	}
 	return guesses
+}
+
+// mayBeRootChart reports whether a chart has Applications in its templates, or whole ones in its default values.
+func (s *side) mayBeRootChart(dir string) bool {
+	defaults, _ := s.Tree.ReadFile(path.Join(dir, "values.yaml")) // A chart need not have any.
+	return declares(defaults) && render.HasKindField(defaults) || render.DeclaresApps(s.Tree, dir)
 }
 
 func chartWithDefaults(dir string) string { return "the chart " + dir + " with its default values" }

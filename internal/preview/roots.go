@@ -44,6 +44,7 @@ func (r *run) findForests(ctx context.Context) (base, work *forest) {
 		expand(ctx, f.tops())
 	}
 	r.assumeRootCharts(ctx, base, work)
+	r.assumeRootPrograms(ctx, base, work)
 	base.findRoots()
 	work.findRoots()
 	r.assumeRootKustomizations(ctx, base, work)

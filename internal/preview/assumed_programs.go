@@ -1,0 +1,47 @@
+package preview
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"path"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+)
+
+// assumeRootPrograms adds a root for each folder with Jsonnet files that no known app reads, and that yield Applications.
+func (r *run) assumeRootPrograms(ctx context.Context, base, work *forest) {
+	guesses := r.rootPrograms(ctx, reachOf(base, work))
+	loadGuesses(ctx, guesses)
+	guesses = slices.DeleteFunc(guesses, func(g *guess) bool { return len(g.before.children)+len(g.after.children) == 0 })
+	addRoots(withoutOwned(guesses), base, work)
+}
+
+// rootPrograms returns a guess for each folder with Jsonnet files that are not read. It leaves out a folder that needs
+// external variables, because its apps would have stand-ins for their repo, path or revision.
+func (r *run) rootPrograms(ctx context.Context, read pathSet) (guesses []*guess) {
+	files := map[string][]string{}
+	for _, name := range slices.Concat(r.base.Tree.Paths(), r.work.Tree.Paths()) {
+		if path.Ext(name) == ".jsonnet" && !read.covers(name) && !r.ignores(name) {
+			files[path.Dir(name)] = append(files[path.Dir(name)], name)
+		}
+	}
+	for _, dir := range slices.Sorted(maps.Keys(files)) {
+		slices.Sort(files[dir])
+		g := &guess{dir: dir, what: "the folder " + dir, isFolder: true, files: slices.Compact(files[dir])}
+		r.assumeVariables(ctx, g)
+		if len(g.variables) > 0 || r.work.hasKustomization(dir) || r.work.isTopChart(dir) {
+			continue
+		}
+		d := g.declare(cmp.Or(r.ArgoNamespace, argocd.Namespace))
+		g.place(r, d, d)
+		guesses = append(guesses, g)
+	}
+	return guesses
+}
+
+// isProgram reports whether an app has Jsonnet files.
+func (n *node) isProgram() bool {
+	return slices.ContainsFunc(n.inputs, func(in *input) bool { return in.HasJsonnet })
+}
