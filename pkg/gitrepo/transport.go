@@ -12,11 +12,22 @@ import (
 	gogit "github.com/go-git/go-git/v5"
 	"github.com/go-git/go-git/v5/config"
 	"github.com/go-git/go-git/v5/plumbing"
+	"github.com/go-git/go-git/v5/plumbing/protocol/packp/capability"
+	"github.com/go-git/go-git/v5/plumbing/transport"
 	"github.com/go-git/go-git/v5/storage/filesystem"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/stall"
 )
+
+// Azure DevOps refuses a client without multi_ack, which go-git hides from every server's offer. go-git sends all its
+// commits at once and skips the answers, so it needs no more support than it has. thin-pack must stay hidden: it cannot
+// read a pack whose deltas are based on the objects of an earlier fetch. The controller's clone relies on this too.
+func init() { //nolint:gochecknoinits // the list is global and has no lock, so it must be written before any fetch
+	transport.UnsupportedCapabilities = slices.DeleteFunc(transport.UnsupportedCapabilities, func(c capability.Capability) bool {
+		return c == capability.MultiACK || c == capability.MultiACKDetailed
+	})
+}
 
 func (r *Repo) goGitRemote(ctx context.Context, address string) *gogit.Remote {
 	storage := watchedStorage{r.objects[0], stall.Progress(ctx)}

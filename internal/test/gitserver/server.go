@@ -29,6 +29,7 @@ type Options struct {
 	TLS            bool   // with a certificate for 127.0.0.1, signed by Server.CA
 	User, Password string
 	Branch         string // the default is "main"
+	NeedsMultiACK  bool   // refuse a fetch without the capability multi_ack, as Azure DevOps does
 }
 
 // Server serves one repository, which is empty at first. A push that is not a fast-forward is refused, and makes the
@@ -182,6 +183,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	s.requests = append(s.requests, kind)
 	before, after := s.before, s.after
+	needsMultiACK := s.options.NeedsMultiACK
 	s.mu.Unlock()
 	if kind == "denied" {
 		w.Header().Set("WWW-Authenticate", `Basic realm="git"`)
@@ -190,6 +192,11 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	body, err := io.ReadAll(r.Body)
 	if err != nil {
+		return
+	}
+	firstWant, _, _ := bytes.Cut(body, []byte("\n"))
+	if kind == "fetch" && needsMultiACK && !bytes.Contains(firstWant, []byte(" multi_ack")) {
+		http.Error(w, "Clients must support multi-ack.", http.StatusBadRequest)
 		return
 	}
 	r.Body, r.ContentLength, r.TransferEncoding = io.NopCloser(bytes.NewReader(body)), int64(len(body)), nil // CGI takes no chunks
