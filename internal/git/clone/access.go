@@ -123,7 +123,7 @@ func (r *remote) explain(err error) error {
 	if errors.Is(err, stall.ErrStalled) {
 		return fmt.Errorf("%s: %w; check the server, and the network to it", r.url, err)
 	}
-	text := gitcmd.Quote(err.Error(), r.secrets...)
+	text := gitcmd.Quote(withReason(err), r.secrets...)
 	switch {
 	case errors.Is(err, transport.ErrAuthenticationRequired), errors.Is(err, transport.ErrAuthorizationFailed):
 		text = "the server refused the login (" + strings.TrimSuffix(text, ":") +
@@ -138,4 +138,17 @@ func (r *remote) explain(err error) error {
 		text = "the server refused the key; check sshPrivateKey in the git Secret"
 	}
 	return fmt.Errorf("%s: %s", r.url, text)
+}
+
+// withReason returns the text of an error, and adds the body of an HTTP answer, which go-git leaves out.
+func withReason(err error) string {
+	unexpected, ok := errors.AsType[*plumbing.UnexpectedError](err)
+	if !ok {
+		return err.Error()
+	}
+	answer, ok := errors.AsType[*githttp.Err](unexpected.Err)
+	if !ok || answer.Reason == "" {
+		return err.Error()
+	}
+	return err.Error() + ": " + answer.Reason
 }

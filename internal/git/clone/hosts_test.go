@@ -94,3 +94,17 @@ func TestHostURLs(t *testing.T) {
 		f.roundTrip("a", address)
 	}
 }
+
+func TestHostErrors(t *testing.T) {
+	f := start(t, gitserver.Options{User: "admin", Password: password})
+	for want, answer := range map[string]struct {
+		status int
+		body   string
+	}{
+		"status code: 400: TF401041: not as expected from ***": {http.StatusBadRequest, "TF401041: not as expected\nfrom " + password},
+		"such as a sign-in page; check repoUrl":                {http.StatusNonAuthoritativeInfo, "\r\n<!DOCTYPE html><title>Sign in</title>"},
+	} {
+		f.behind(func(w http.ResponseWriter, _ *http.Request) { http.Error(w, answer.body, answer.status) })
+		f.wantError(f.trySync(t.Context()), want)
+	}
+}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/go-git/go-git/v5/plumbing"
 	"github.com/go-git/go-git/v5/plumbing/format/packfile"
+	"github.com/go-git/go-git/v5/plumbing/format/pktline"
 	"github.com/go-git/go-git/v5/plumbing/protocol/packp"
 	"github.com/go-git/go-git/v5/plumbing/protocol/packp/capability"
 	"github.com/go-git/go-git/v5/plumbing/protocol/packp/sideband"
@@ -79,6 +80,9 @@ func (s *session) open(ctx context.Context, r *remote, push bool) (err error) {
 	}
 	s.Session = opened
 	refs, err := s.AdvertisedReferencesContext(ctx)
+	if errors.Is(err, pktline.ErrInvalidPktLen) {
+		return errors.New("the answer is not git's, but something such as a sign-in page; check repoUrl and the login in the git Secret")
+	}
 	if err == nil {
 		s.offers, s.head = refs.Capabilities, refs.References[r.branch.String()]
 	} else if !errors.Is(err, transport.ErrEmptyRemoteRepository) {
