@@ -40,6 +40,9 @@ type Repo struct {
 	commits   map[string]*snapshot
 	seen      map[string]string // digests of the files that ReadFile returned, by path
 
+	// leftOutAbove is the setting apl.maxFileSize, or 0. The controller's clone lacks the content of larger files.
+	leftOutAbove int64
+
 	// step is called before each change on disk, so that tests can fail or kill a run there.
 	step func(name string) error
 }
@@ -144,6 +147,7 @@ func (r *Repo) open(ctx context.Context, dir string) error {
 	if err := r.loadConfig(ctx, head.Branch, configFiles...); err != nil {
 		return err
 	}
+	r.leftOutAbove, _ = strconv.ParseInt(r.config.Get("apl.maxfilesize").Value, 10, 64) // Other clones lack the setting.
 	return r.recoverAtOpen(ctx)
 }
 

@@ -8,6 +8,7 @@ import (
 	"path"
 	"strings"
 
+	"github.com/go-git/go-git/v5/plumbing"
 	"github.com/go-git/go-git/v5/plumbing/filemode"
 	"github.com/go-git/go-git/v5/plumbing/object"
 )
@@ -120,8 +121,14 @@ func (r *Repo) readBlob(ctx context.Context, path, id string, filtered bool) ([]
 	args := []string{"cat-file", "blob", id}
 	if filtered {
 		args = []string{"cat-file", "--filters", "--path=" + path, id}
-	} else if data, err := r.objects.blob(id); err == nil || !r.git.Found() {
-		return data, err
+	} else {
+		data, err := r.objects.blob(id)
+		if r.leftOutAbove > 0 && errors.Is(err, plumbing.ErrObjectNotFound) {
+			return nil, r.leftOut(path)
+		}
+		if err == nil || !r.git.Found() {
+			return data, err
+		}
 	}
 	text, err := r.git.Output(ctx, args...)
 	return []byte(text), err

@@ -53,12 +53,19 @@ func (r *Repo) read(known folders, path string) (Change, fs.FileInfo, error) {
 	if info.Size() > maxFile {
 		return missing, nil, fmt.Errorf("read file %q: larger than %d bytes", path, maxFile)
 	}
+	if r.leftOutAbove > 0 && info.Size() > r.leftOutAbove {
+		return missing, nil, r.leftOut(path)
+	}
 	f, err := os.OpenInRoot(r.root, path)
 	if err != nil {
 		return missing, nil, fmt.Errorf("read file: %w", err)
 	}
 	data, err := io.ReadAll(f)
 	return Change{Path: path, Data: data}, info, errors.Join(err, f.Close())
+}
+
+func (r *Repo) leftOut(path string) error {
+	return fmt.Errorf("read file %q: apl-controller reads no file of more than %d bytes; make it smaller", path, r.leftOutAbove)
 }
 
 func (r *Repo) folderExists(known folders, dir string) (bool, error) {

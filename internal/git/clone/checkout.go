@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path"
+	"strconv"
 	"strings"
 
 	"github.com/go-git/go-git/v5/config"
@@ -51,6 +52,7 @@ func (c *Clone) checkout(id plumbing.Hash) error {
 	}
 	settings, branch := config.NewConfig(), c.remote.branch
 	settings.Raw.SetOption("core", "", "filemode", "false") // file modes come from the index, not from disk
+	settings.Raw.SetOption("apl", "", "maxFileSize", strconv.FormatInt(c.maxFileSize, 10))
 	settings.Remotes["origin"] = &config.RemoteConfig{Name: "origin", URLs: []string{c.remote.url}}
 	settings.Branches[branch.Short()] = &config.Branch{Name: branch.Short(), Remote: "origin", Merge: branch}
 	return cmp.Or(c.store.SetConfig(settings), c.store.SetIndex(staged),
@@ -89,7 +91,7 @@ func (c *Clone) sweep(entries map[string]object.TreeEntry) error {
 			return err
 		case name == ".git":
 			return fs.SkipDir
-		case found.IsDir() && e.Mode == filemode.Dir, found.Type().IsRegular() && e.Mode.IsFile() && hasBlob(files, name, e):
+		case found.IsDir() && e.Mode == filemode.Dir, found.Type().IsRegular() && e.Mode.IsFile() && c.hasBlob(files, name, e):
 			delete(entries, name)
 			return nil
 		}
@@ -100,7 +102,11 @@ func (c *Clone) sweep(entries map[string]object.TreeEntry) error {
 	})
 }
 
-func hasBlob(files fs.FS, name string, e object.TreeEntry) bool {
+func (c *Clone) hasBlob(files fs.FS, name string, e object.TreeEntry) bool {
+	info, err := fs.Stat(files, name)
+	if err != nil || info.Size() > c.maxFileSize {
+		return false
+	}
 	data, err := fs.ReadFile(files, name)
 	return err == nil && e.Mode != filemode.Symlink && plumbing.ComputeHash(plumbing.BlobObject, data) == e.Hash
 }
@@ -109,16 +115,32 @@ func (c *Clone) write(root *os.Root, name string, e object.TreeEntry) error {
 	if !e.Mode.IsFile() { // a submodule is an empty folder
 		return root.MkdirAll(name, 0o700)
 	}
+	if err := root.MkdirAll(path.Dir(name), 0o700); err != nil {
+		return err
+	}
 	blob, err := object.GetBlob(c.store, e.Hash)
+	if errors.Is(err, plumbing.ErrObjectNotFound) && c.leftOut {
+		return c.writePlaceholder(root, name)
+	}
 	if err != nil {
 		return err
 	}
 	data, err := object.NewFile(name, e.Mode, blob).Contents()
-	if err = errors.Join(err, root.MkdirAll(path.Dir(name), 0o700)); err != nil {
+	if err != nil {
 		return err
 	}
 	if e.Mode == filemode.Symlink {
 		return root.Symlink(data, name)
 	}
 	return root.WriteFile(name, []byte(data), 0o600)
+}
+
+// writePlaceholder writes a sparse file in place of a large one. gitrepo refuses to read or replace it, because it is
+// larger than apl.maxFileSize. Without it, a large file of custom values would count as missing.
+func (c *Clone) writePlaceholder(root *os.Root, name string) error {
+	file, err := root.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	if err != nil {
+		return err
+	}
+	return errors.Join(file.Truncate(c.maxFileSize+1), file.Close())
 }

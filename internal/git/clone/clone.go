@@ -26,6 +26,10 @@ const (
 	depth = 1000 // the number of commits to clone, and the limit for history searches
 	// maxUpdates is the number of fetches and commits after which Sync clones again. That bounds packs and loose objects.
 	maxUpdates = 100
+	// maxGrowth is the number of bytes in later fetches after which Sync clones again.
+	maxGrowth = 128 << 20
+	// maxFileSize is the size above which a file is left out of the clone. An object of Kubernetes has at most 1.5 MB.
+	maxFileSize = 16 << 20
 )
 
 var errNotSynced = errors.New("the values repo is not cloned yet")
@@ -35,10 +39,14 @@ type Clone struct {
 	dir string
 	now func() time.Time
 
+	maxFileSize int64
+
 	mu       sync.Mutex
 	remote   *remote
 	base     plumbing.Hash // the remote's head at the last Sync or Push; zero if the folder is unusable
 	updates  int
+	growth   int64
+	leftOut  bool // a fetch has left out a large file
 	store    *filesystem.Storage
 	reader   *gitrepo.Repo // used by FileAt; does not see packs that arrive after it is opened
 	searches map[string]search
@@ -46,7 +54,7 @@ type Clone struct {
 
 // New returns a clone in dir, which must be empty or hold an earlier Clone. The now function provides commit times.
 func New(dir string, now func() time.Time) *Clone {
-	return &Clone{dir: filepath.Clean(dir), now: now, searches: map[string]search{}}
+	return &Clone{dir: filepath.Clean(dir), now: now, maxFileSize: maxFileSize, searches: map[string]search{}}
 }
 
 // Tip returns the remote's head. It fetches nothing, and does not wait for other calls.
@@ -75,7 +83,8 @@ func (c *Clone) Sync(ctx context.Context, a Access) (commit string, err error) {
 	if head, _ := c.head(); head != c.base {
 		c.updates++ // count the unpushed commit that Sync is about to drop
 	}
-	fresh := c.base.IsZero() || c.updates >= maxUpdates || r.url != c.remote.url || r.branch != c.remote.branch
+	grown := c.updates >= maxUpdates || c.growth > maxGrowth
+	fresh := c.base.IsZero() || grown || r.url != c.remote.url || r.branch != c.remote.branch
 	err = c.sync(ctx, r, fresh)
 	if err != nil && !fresh && c.base.IsZero() && !errors.Is(err, stall.ErrStalled) {
 		err = c.sync(ctx, r, true) // the folder may be damaged
@@ -96,7 +105,10 @@ func (c *Clone) sync(ctx context.Context, r *remote, fresh bool) error {
 	have := c.base
 	c.remote, c.base, c.reader = r, plumbing.ZeroHash, nil
 	if fresh {
-		have, c.updates = plumbing.ZeroHash, 0
+		have = plumbing.ZeroHash
+		c.updates = 0
+		c.growth = 0
+		c.leftOut = false
 		if err := c.empty(); err != nil {
 			return err
 		}
@@ -129,16 +141,11 @@ func (c *Clone) empty() error {
 	return errors.Join(os.RemoveAll(c.dir), os.MkdirAll(c.dir, 0o700), os.WriteFile(mark, nil, 0o600))
 }
 
-func (c *Clone) fetch(ctx context.Context, s *session, have plumbing.Hash) error {
-	c.updates++
-	c.reader = nil
-	if c.store.HasEncodedObject(s.head) == nil {
-		return nil
-	}
-	if err := s.fetch(ctx, c.store, have); err != nil {
-		return fmt.Errorf("fetch %w", c.remote.explain(err))
-	}
-	return nil
+// Renew makes the next Sync clone again, which frees the space that earlier fetches and commits take.
+func (c *Clone) Renew() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.updates = maxUpdates
 }
 
 // Open returns the work tree. It commits as apl-controller, and ignores the machine's git config.

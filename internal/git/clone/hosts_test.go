@@ -36,7 +36,8 @@ func TestServerNeedsMultiACK(t *testing.T) {
 	}
 	edit(1)
 	f.mustFetch()
-	if got := f.git("rev-list", "--count", "HEAD"); got != fmt.Sprint(depth) {
+	got := f.git("rev-list", "--count", "HEAD")
+	if got != fmt.Sprint(depth) {
 		t.Errorf("the clone has %s commits", got)
 	}
 	f.roundTrip("mine", "after the clone")

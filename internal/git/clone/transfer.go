@@ -113,10 +113,10 @@ func transfer[T any](ctx context.Context, s *session, do func(context.Context, t
 	})
 }
 
-// fetch downloads the remote's head as a pack. The have argument is a local commit, or zero for a new shallow clone.
-func (s *session) fetch(ctx context.Context, store *filesystem.Storage, have plumbing.Hash) (err error) {
+// fetch downloads a commit into a pack. The have argument is a local commit, or zero for a new shallow clone.
+func (s *session) fetch(ctx context.Context, store *filesystem.Storage, into *pack, want, have plumbing.Hash) (err error) {
 	request := packp.NewUploadPackRequestFromCapabilities(s.offers)
-	request.Wants = []plumbing.Hash{s.head}
+	request.Wants = []plumbing.Hash{want}
 	if request.Shallows, err = store.Shallow(); err != nil {
 		return err
 	}
@@ -137,11 +137,11 @@ func (s *session) fetch(ctx context.Context, store *filesystem.Storage, have plu
 			return nil, err
 		}
 		defer response.Close() //nolint:errcheck // read only
-		var pack io.Reader = download{response, stall.Progress(ctx)}
+		var data io.Reader = download{response, stall.Progress(ctx)}
 		if request.Capabilities.Supports(capability.Sideband64k) || request.Capabilities.Supports(capability.Sideband) {
-			pack = sideband.NewDemuxer(sideband.Sideband64k, pack)
+			data = sideband.NewDemuxer(sideband.Sideband64k, data)
 		}
-		return response.Shallows, packfile.UpdateObjectStorage(store, pack)
+		return response.Shallows, into.receive(data)
 	})
 	if err != nil || len(shallows) == 0 {
 		return err
