@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"log/slog"
 	"net/http"
-	"path/filepath"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -73,9 +72,6 @@ type Options struct {
 	HealthAddress, MetricsAddress string
 }
 
-func (o Options) cloneDir() string   { return filepath.Join(o.WorkDir, "values") }
-func (o Options) chartCache() string { return filepath.Join(o.WorkDir, "charts") }
-
 // controller is the state of one call of Run. Only the worker goroutine may use the fields that have no lock.
 type controller struct {
 	Options
@@ -87,6 +83,7 @@ type controller struct {
 
 	head      atomic.Value // string: the remote's head, as of the last fetch or push
 	cache     fileCache
+	emptied   time.Time // when the chart cache was last emptied
 	published publication
 	verdicts  workflow.Verdicts
 	refresher refresher
@@ -162,7 +159,8 @@ func (c *controller) Reconcile(ctx context.Context, _ reconcile.Request) (reconc
 	var done func()
 	r.interruptible, r.operatorWrote, done = c.watch.beginRound(ctx)
 	defer done()
-	err := r.run(ctx)
+	c.expireCharts()
+	err := c.freeIfFull(r.run(ctx))
 	if errors.Is(err, errOperatorWrote) || errors.Is(err, workflow.ErrInterrupted) || ctx.Err() != nil {
 		return reconcile.Result{RequeueAfter: c.QuietPeriod}, nil
 	}

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"os"
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
@@ -21,8 +20,6 @@ const (
 	publishTime = 2 * time.Minute
 	// firstRetry is the time until a chart that could not be fetched is tried again. It doubles, up to resync.
 	firstRetry = 5 * time.Second
-	// cacheAge is the age at which the chart cache is emptied, so that old versions do not fill the disk.
-	cacheAge = 24 * time.Hour
 )
 
 // publication records the inputs from which the schemas were last published, and when they are next due anyway.
@@ -31,7 +28,6 @@ type publication struct {
 	changes int
 	again   time.Time
 	retry   time.Duration // the last time between two attempts to fetch a chart; 0 if all charts were fetched
-	emptied time.Time
 }
 
 // publish updates the published schemas if charts, values or .apl.yaml may have changed. Fetching charts can be slow,
@@ -45,12 +41,6 @@ func (r *round) publish(ctx context.Context) error {
 	changes := r.watch.changeCount()
 	if published.commit == last.ID && published.changes == changes && r.Now().Before(published.again) {
 		return nil
-	}
-	if r.Now().Sub(published.emptied) > cacheAge {
-		published.emptied = r.Now()
-		if err := os.RemoveAll(r.chartCache()); err != nil {
-			r.logOnce(slog.LevelWarn, "cannot empty the chart cache "+r.chartCache())
-		}
 	}
 	const effect = "schemas are not published"
 	// This read fails without the webhook, before any chart is fetched.
