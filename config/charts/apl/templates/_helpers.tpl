@@ -3,7 +3,7 @@ generated/ holds copies of the files that kubectl apl webhook manifests and cont
 writes them. The templates read those objects, and change only what the values decide.
 */}}
 
-{{- define "apl.image" }}
+{{- define "kubectl-apl.image" }}
 {{- $repository := .Values.image.repository }}
 {{- if not $repository }}
   {{- fail "image.repository is empty: push the image with make image IMAGE=registry.example.com/apl-webhook:v1, then --set image.repository=registry.example.com/apl-webhook,image.tag=v1" }}
@@ -13,14 +13,14 @@ writes them. The templates read those objects, and change only what the values d
 {{- printf "%s:%s" $repository (.Values.image.tag | default .Chart.AppVersion) }}
 {{- end }}
 
-{{- /* apl.labels takes the name of a program. */}}
-{{- define "apl.labels" -}}
+{{- /* kubectl-apl.labels takes the name of a program. */}}
+{{- define "kubectl-apl.labels" -}}
 app.kubernetes.io/name: {{ . }}
 app.kubernetes.io/part-of: kubectl-apl
 {{- end }}
 
-{{- /* apl.keep protects an object from helm uninstall and upgrade, and from Argo CD's prune and cascading delete. */}}
-{{- define "apl.keep" -}}
+{{- /* kubectl-apl.keep protects an object from helm uninstall and upgrade, and from Argo CD's prune and cascading delete. */}}
+{{- define "kubectl-apl.keep" -}}
 metadata:
   annotations:
     helm.sh/resource-policy: keep
@@ -28,25 +28,25 @@ metadata:
 {{- end }}
 
 {{- /*
-apl.dropNulls removes the null values of a map, at any depth. Helm removes only those that hide a default, so a null
+kubectl-apl.dropNulls removes the null values of a map, at any depth. Helm removes only those that hide a default, so a null
 that was set once comes back with the next --reuse-values.
 */}}
-{{- define "apl.dropNulls" }}
+{{- define "kubectl-apl.dropNulls" }}
 {{- range $key, $value := . }}
   {{- if kindIs "invalid" $value }}
     {{- $_ := unset $ $key }}
   {{- else if kindIs "map" $value }}
-    {{- include "apl.dropNulls" $value }}
+    {{- include "kubectl-apl.dropNulls" $value }}
   {{- end }}
 {{- end }}
 {{- end }}
 
-{{- /* apl.configurePod takes the root context, a Deployment and its resources. It changes the Deployment and prints nothing. */}}
-{{- define "apl.configurePod" }}
+{{- /* kubectl-apl.configurePod takes the root context, a Deployment and its resources. It changes the Deployment and prints nothing. */}}
+{{- define "kubectl-apl.configurePod" }}
 {{- $root := index . 0 }}
 {{- $pod := (index . 1).spec.template.spec }}
 {{- $resources := index . 2 | default dict }}
-{{- include "apl.dropNulls" $resources }}
+{{- include "kubectl-apl.dropNulls" $resources }}
 {{- range $key, $value := pick $root.Values "imagePullSecrets" "nodeSelector" "tolerations" }}
   {{- if $value }}
     {{- $_ := set $pod $key $value }}
@@ -60,16 +60,16 @@ that was set once comes back with the next --reuse-values.
     {{- $_ := set . "value" (mulf $mebibytes 0.9 | int | printf "%dMiB") }}
   {{- end }}
 {{- end }}
-{{- $_ := set $container "image" (include "apl.image" $root) }}
+{{- $_ := set $container "image" (include "kubectl-apl.image" $root) }}
 {{- $_ = set $container "resources" $resources }}
-{{- include "apl.dropNulls" $pod }}
+{{- include "kubectl-apl.dropNulls" $pod }}
 {{- end }}
 
 {{- /*
-apl.holdsSecrets takes the root context and a namespace of the chart. It prints "true" if deleting that namespace would
+kubectl-apl.holdsSecrets takes the root context and a namespace of the chart. It prints "true" if deleting that namespace would
 delete a user's Secret: one that the values name, or one that Helm finds there. Argo CD's lookup finds nothing.
 */}}
-{{- define "apl.holdsSecrets" }}
+{{- define "kubectl-apl.holdsSecrets" }}
 {{- $values := (index . 0).Values }}
 {{- $namespace := index . 1 }}
 {{- $holds := or $values.imagePullSecrets (eq (dir $values.controller.gitSecret) $namespace) }}

@@ -8,15 +8,15 @@
 {{- $options := dict "GitSecret" $secret "SecretNamespace" (dir $secret) "SecretName" (base $secret) }}
 {{- $_ := set $options "MoveNew" .Values.controller.moveNew }}
 {{- $_ = set $options "Webhook" .Values.webhook.enabled }}
-{{- $_ = set $options "Image" (include "apl.image" .) }}
+{{- $_ = set $options "Image" (include "kubectl-apl.image" .) }}
 {{- $_ = set $options "Template" .Template }}
 
 {{- range regexSplit "\r?\n---\r?\n" (tpl (.Files.Get "generated/manifests.yaml.tmpl") $options) -1 }}
   {{- $object := fromYaml . }}
   {{- if eq $object.kind "Deployment" }}
-    {{- include "apl.configurePod" (list $ $object $.Values.controller.resources) }}
-  {{- else if and (eq $object.kind "Namespace") (include "apl.holdsSecrets" (list $ "apl-controller")) }}
-    {{- $_ := merge $object (include "apl.keep" $ | fromYaml) }}
+    {{- include "kubectl-apl.configurePod" (list $ $object $.Values.controller.resources) }}
+  {{- else if and (eq $object.kind "Namespace") (include "kubectl-apl.holdsSecrets" (list $ "apl-controller")) }}
+    {{- $_ := merge $object (include "kubectl-apl.keep" $ | fromYaml) }}
   {{- end }}
 ---
 {{ toYaml $object }}

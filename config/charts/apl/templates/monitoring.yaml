@@ -1,5 +1,5 @@
 {{- $monitoring := .Values.monitoring }}
-{{- include "apl.dropNulls" $monitoring }}
+{{- include "kubectl-apl.dropNulls" $monitoring }}
 {{- $programs := list }}
 {{- range list "webhook" "controller" }}
   {{- if (get $.Values .).enabled }}
@@ -7,20 +7,20 @@
   {{- end }}
 {{- end }}
 
-{{- /* apl.monitoringMetadata takes an object's name, its program, and the labels that select it. */}}
-{{- define "apl.monitoringMetadata" -}}
+{{- /* kubectl-apl.monitoringMetadata takes an object's name, its program, and the labels that select it. */}}
+{{- define "kubectl-apl.monitoringMetadata" -}}
 metadata:
   name: {{ index . 0 }}
   namespace: {{ index . 1 }}
   labels:
-    {{- merge (include "apl.labels" (index . 1) | fromYaml) (index . 2 | default dict) | toYaml | nindent 4 }}
+    {{- merge (include "kubectl-apl.labels" (index . 1) | fromYaml) (index . 2 | default dict) | toYaml | nindent 4 }}
 {{- end }}
 
 {{- if and $monitoring.serviceMonitor.enabled .Values.controller.enabled }}
 ---
 apiVersion: v1
 kind: Service
-{{ include "apl.monitoringMetadata" (list "apl-controller" "apl-controller" dict) }}
+{{ include "kubectl-apl.monitoringMetadata" (list "apl-controller" "apl-controller" dict) }}
 spec:
   selector:
     app.kubernetes.io/name: apl-controller
@@ -35,7 +35,7 @@ spec:
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
-{{ include "apl.monitoringMetadata" (list . . $monitoring.serviceMonitor.labels) }}
+{{ include "kubectl-apl.monitoringMetadata" (list . . $monitoring.serviceMonitor.labels) }}
 spec:
   selector:
     matchLabels:
@@ -52,7 +52,7 @@ spec:
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
-{{ include "apl.monitoringMetadata" (list . . $monitoring.alerts.labels) }}
+{{ include "kubectl-apl.monitoringMetadata" (list . . $monitoring.alerts.labels) }}
 spec:
   {{- tpl ($.Files.Get (printf "files/%s.rules.yaml" .)) $ | nindent 2 }}
 {{- end }}
@@ -62,7 +62,7 @@ spec:
 ---
 apiVersion: v1
 kind: ConfigMap
-{{ include "apl.monitoringMetadata" (list "apl-dashboard" (first $programs) $monitoring.dashboard.labels) }}
+{{ include "kubectl-apl.monitoringMetadata" (list "apl-dashboard" (first $programs) $monitoring.dashboard.labels) }}
 data:
   kubectl-apl.json: |
     {{- .Files.Get "files/dashboard.json" | nindent 4 }}

@@ -5,7 +5,7 @@ another one, is left alone.
 */}}
 {{- range $program := list "controller" "webhook" }}
 {{- $name := print "apl-" $program }}
-{{- if and (not (get $.Values $program).enabled) (include "apl.holdsSecrets" (list $ $name)) }}
+{{- if and (not (get $.Values $program).enabled) (include "kubectl-apl.holdsSecrets" (list $ $name)) }}
 {{- $live := lookup "v1" "Namespace" "" $name }}
 {{- $inRelease := eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" $live) $.Release.Name }}
 {{- $withoutCluster := not (lookup "v1" "Namespace" "" "kube-system") }}
@@ -13,10 +13,10 @@ another one, is left alone.
 ---
 apiVersion: v1
 kind: Namespace
-{{ include "apl.keep" $ }}
+{{ include "kubectl-apl.keep" $ }}
   name: {{ $name }}
   labels:
-    {{- include "apl.labels" $name | nindent 4 }}
+    {{- include "kubectl-apl.labels" $name | nindent 4 }}
     pod-security.kubernetes.io/enforce: restricted
     pod-security.kubernetes.io/audit: restricted
     pod-security.kubernetes.io/warn: restricted

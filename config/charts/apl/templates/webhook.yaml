@@ -25,20 +25,20 @@
 {{- range regexSplit "\r?\n---\r?\n" ($.Files.Get $file) -1 }}
   {{- $object := fromYaml . }}
   {{- if hasPrefix "generated/base/" $file }}
-    {{- $_ := merge $object.metadata (dict "labels" (include "apl.labels" "apl-webhook" | fromYaml)) }}
+    {{- $_ := merge $object.metadata (dict "labels" (include "kubectl-apl.labels" "apl-webhook" | fromYaml)) }}
   {{- end }}
 
   {{- /* Deleting these would delete what users wrote: their instances, and their pending submissions. */}}
   {{- if or (eq $object.kind "CustomResourceDefinition") (eq $object.metadata.name "apl-submissions") }}
-    {{- $_ := merge $object (include "apl.keep" $ | fromYaml) }}
+    {{- $_ := merge $object (include "kubectl-apl.keep" $ | fromYaml) }}
 
   {{- else if eq $object.kind "Namespace" }}
-    {{- if include "apl.holdsSecrets" (list $ $object.metadata.name) }}
-      {{- $_ := merge $object (include "apl.keep" $ | fromYaml) }}
+    {{- if include "kubectl-apl.holdsSecrets" (list $ $object.metadata.name) }}
+      {{- $_ := merge $object (include "kubectl-apl.keep" $ | fromYaml) }}
     {{- end }}
 
   {{- else if eq $object.kind "Deployment" }}
-    {{- include "apl.configurePod" (list $ $object $.Values.webhook.resources) }}
+    {{- include "kubectl-apl.configurePod" (list $ $object $.Values.webhook.resources) }}
     {{- $container := first $object.spec.template.spec.containers }}
     {{- $_ := set $container "args" (concat $container.args $args ($.Values.webhook.extraArgs | default list)) }}
     {{- range $container.env }}
