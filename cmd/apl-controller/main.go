@@ -15,7 +15,6 @@ import (
 	"time"
 
 	"github.com/spf13/pflag"
-	_ "golang.org/x/crypto/x509roots/fallback"  // the image has no root certificates
 	_ "k8s.io/client-go/plugin/pkg/client/auth" // kubectl's auth providers, for a kubeconfig on a laptop
 	"k8s.io/client-go/tools/clientcmd"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
@@ -58,6 +57,9 @@ func run(args []string, out, errOut io.Writer) int {
 }
 
 func (f *flags) serve(ctx context.Context) (err error) {
+	if err := setRoots(f.caDir); err != nil {
+		return err
+	}
 	rules := clientcmd.NewDefaultClientConfigLoadingRules()
 	rules.ExplicitPath = f.kubeconfig
 	overrides := &clientcmd.ConfigOverrides{CurrentContext: f.context}
