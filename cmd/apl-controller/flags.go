@@ -32,6 +32,7 @@ func parseFlags(args []string, errOut io.Writer) (*flags, error) {
 	set.BoolVar(&f.MoveNew, "move-new", false, "migrate platform apps that are still inline")
 	secret := set.String("git-secret", "apl-secrets/apl-git-config", "Secret with the values repo's address and credentials")
 	set.StringVar(&f.GitURL, "git-url", "", "URL of the values repo (default: the Secret's repoUrl)")
+	set.StringVar(&f.ChartLogins, "chart-logins", "", "folder with logins for private charts: .git-credentials, repositories.yaml, config.json")
 	set.StringVar(&f.caDir, "ca-dir", "", "folder with PEM certificates to trust besides the system's roots")
 	set.StringVar(&f.kubeconfig, "kubeconfig", "", "kubeconfig file (default: KUBECONFIG, or the pod's service account)")
 	set.StringVar(&f.context, "context", "", "kubeconfig context")

@@ -59,6 +59,7 @@ type Options struct {
 	GitSecret        types.NamespacedName
 	GitURL           string // replaces the Secret's repoUrl
 	WorkDir          string // for the clone and the chart cache
+	ChartLogins      string // a folder with logins for private charts, or ""
 
 	MoveNew bool
 	DryRun  bool // only log what would be committed; write nothing, not even the Lease
@@ -154,6 +155,7 @@ func (c *controller) Reconcile(ctx context.Context, _ reconcile.Request) (reconc
 	if wait > 0 {
 		return reconcile.Result{RequeueAfter: wait}, nil
 	}
+	ctx = c.pinLogins(ctx)
 	start := c.Now()
 	r := &round{controller: c}
 	var done func()

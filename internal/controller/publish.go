@@ -69,7 +69,7 @@ func (r *round) publish(ctx context.Context) error {
 		}
 	default:
 		for _, f := range result.Findings {
-			r.logOnce(slog.LevelWarn, "not published: "+describe(f))
+			r.logOnce(slog.LevelWarn, "not published: "+describe(withChartAdvice(f)))
 		}
 		if c := result.Changes; c != nil && len(c.Apply)+len(c.Delete) > 0 {
 			r.Log.InfoContext(ctx, "published schemas", "applied", len(c.Apply), "deleted", len(c.Delete), "dryRun", r.DryRun)

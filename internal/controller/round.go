@@ -15,7 +15,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/collect"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -52,9 +51,7 @@ func (r *round) deps() workflow.Deps {
 		Repo: r.clone.Open, Push: r.push, Observed: r.watch.observed, Namespace: argocd.Namespace, Now: r.Now,
 		Verdicts: &r.verdicts,
 		Cluster:  func() (*cluster.Client, error) { return r.cluster, nil },
-		Charts: func() (*chart.Store, error) {
-			return chart.NewStore(chart.WithGit(gitrepo.NewRemotes()), chart.WithCache(r.chartCache())), nil
-		},
+		Charts:   r.chartStore,
 		Warn:     func(format string, args ...any) { r.logOnce(slog.LevelWarn, fmt.Sprintf(format, args...)) },
 		Progress: func(string, int, int) {},
 	}

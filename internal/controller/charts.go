@@ -1,0 +1,95 @@
+package controller
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"log/slog"
+	"os"
+	"path/filepath"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/trust"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// The files of Options.ChartLogins have the names and formats that git, Helm and Kubernetes give them.
+const (
+	gitLoginsFile    = ".git-credentials"
+	repositoriesFile = "repositories.yaml"
+	registryFile     = "config.json"
+	pullSecretFile   = ".dockerconfigjson"
+)
+
+// chartStore returns a new Store. It reads the logins each time, because the kubelet updates a mounted Secret in place.
+// A file that cannot be used is a warning, so that public charts are still fetched.
+func (c *controller) chartStore() (*chart.Store, error) {
+	store, err := newChartStore(c.chartCache(), c.ChartLogins)
+	if err != nil {
+		c.logOnce(slog.LevelWarn, "some logins for charts are not used", "error", err.Error())
+	}
+	return store, nil
+}
+
+// newChartStore returns a Store with the logins in a folder, which can be "". The error names the logins that it lacks.
+func newChartStore(cache, loginsDir string) (*chart.Store, error) {
+	remotes := gitrepo.NewRemotes()
+	if loginsDir == "" {
+		return chart.NewStore(chart.WithGit(remotes), chart.WithCache(cache)), nil
+	}
+	logins, errGit := readGitLogins(filepath.Join(loginsDir, gitLoginsFile))
+	repositories := filepath.Join(loginsDir, repositoriesFile)
+	errRepositories := checkRepositories(repositories)
+	if errRepositories != nil {
+		repositories = ""
+	}
+	registry := filepath.Join(loginsDir, registryFile)
+	if _, err := os.Stat(registry); err != nil {
+		registry = filepath.Join(loginsDir, pullSecretFile)
+	}
+	store := chart.NewStore(chart.WithGit(gitWithLogins{remotes, logins}), chart.WithCache(cache), chart.WithHelmConfig(repositories, registry))
+	return store, errors.Join(errGit, errRepositories)
+}
+
+// checkRepositories returns an error if Helm's list of repositories is invalid, or would let an index send a login to
+// any host that it names. A missing file is valid.
+func checkRepositories(file string) error {
+	text, err := os.ReadFile(file)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	list, err := values.DecodeObject(file, text)
+	if err != nil {
+		return fmt.Errorf("%w; use the file that helm repo add writes", err)
+	}
+	for _, entry := range kube.Nested[[]any](list, "repositories") {
+		if kube.Nested[bool](entry, "pass_credentials_all") {
+			return fmt.Errorf("%s has pass_credentials_all, which sends a login to other hosts; add the repository without --pass-credentials", file)
+		}
+	}
+	return nil
+}
+
+// pinLogins returns a context in which a host that a registry redirects to cannot ask for that registry's login.
+func (o Options) pinLogins(ctx context.Context) context.Context {
+	if o.ChartLogins == "" {
+		return ctx
+	}
+	return trust.Only(ctx, func(string) bool { return true }) // Each login names its own host.
+}
+
+// withChartAdvice replaces the plugin's next step for a chart that cannot be reached, whose flag the controller lacks.
+func withChartAdvice(f finding.Finding) finding.Finding {
+	if f.Next == workflow.NextForChart(chart.ErrUnreachable) {
+		f.Next = "check the network; a login goes in controller.chartSecret of the chart, a CA in controller.caCertificates, a proxy in controller.extraEnv"
+	}
+	return f
+}
