@@ -41,6 +41,7 @@ apl-operator computes, so that nobody has to run reconcile.`,
 	})
 	f.StringVar(&options.Image, "image", "", "image with registry and tag; the same as the webhook's (required)")
 	f.StringVar(&options.GitSecret, "git-secret", manifests.DefaultGitSecret, "Secret with the URL and credentials of the values repo, as `NAMESPACE/NAME`")
+	f.StringVar(&options.WorkSizeLimit, "work-size-limit", manifests.DefaultWorkSizeLimit, "largest `SIZE` of the folder for the clone and fetched charts")
 	f.BoolVar(&options.MoveNew, "move-new", false, "also move platform apps that are still inline")
 	f.BoolVar(&options.Webhook, "webhook", false, "let it publish schemas and collect submissions; install apl-webhook first")
 	return c.cmd

@@ -34,6 +34,13 @@ type object = map[string]any
 // objects are keyed by "Kind namespace/name".
 type objects map[string]object
 
+func check(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
 func decode(t *testing.T, streams ...string) objects {
 	t.Helper()
 	all := objects{}
@@ -53,8 +60,8 @@ func decode(t *testing.T, streams ...string) objects {
 	return all
 }
 
-// tryRender renders the chart with a values file and a --set, as helm template does.
-func tryRender(t *testing.T, namespace, file, set string) (objects, error) {
+// tryRender renders the chart with a values file and a --set, as helm template does with --api-versions.
+func tryRender(t *testing.T, namespace, file, set string, apiVersions ...string) (objects, error) {
 	t.Helper()
 	chart, err := loader.Load(chartDir)
 	if err != nil {
@@ -64,7 +71,9 @@ func tryRender(t *testing.T, namespace, file, set string) (objects, error) {
 	if err != nil || strvals.ParseInto(set, values) != nil {
 		t.Fatalf("cannot read the values %q and %q: %v", file, set, err)
 	}
-	values, err = chartutil.ToRenderValues(chart, values, chartutil.ReleaseOptions{Name: "apl", Namespace: namespace}, nil)
+	capabilities := chartutil.DefaultCapabilities.Copy()
+	capabilities.APIVersions = slices.Concat(capabilities.APIVersions, apiVersions)
+	values, err = chartutil.ToRenderValues(chart, values, chartutil.ReleaseOptions{Name: "apl", Namespace: namespace}, capabilities)
 	if err != nil {
 		return nil, err
 	}
@@ -164,6 +173,17 @@ func TestBadValuesAreRefused(t *testing.T) {
 		"limit in bytes":        {set: "webhook.resources.limits.memory=1000000", want: "/limits/memory"},
 		"URL for a Secret":      {set: "controller.enabled=true,controller.gitSecret=https://me:hunter2@example.com/a", want: "NAMESPACE/NAME"},
 		"instances alone":       {set: "webhook.enabled=false,controller.enabled=true,instances.enabled=true", want: "instances run in the webhook"},
+		"no replica":            {set: "webhook.replicaCount=0", want: "/webhook/replicaCount"},
+		"selector's label":      {file: "webhook: {podLabels: {app.kubernetes.io/name: a}}", want: "webhook.podLabels cannot set app.kubernetes.io/name"},
+		"number for a label":    {set: "controller.podLabels.team=7", want: "/controller/podLabels/team.*want null or string"},
+		"mode as a variable":    {file: "webhook: {extraEnv: [{name: MODE, value: enforce}]}", want: "cannot set MODE.*set mode"},
+		"two sources":           {file: "controller: {extraEnv: [{name: A, value: hunter2, valueFrom: {}}]}", want: "/controller/extraEnv/0"},
+		"size in bytes":         {file: `controller: {workSizeLimit: "2"}`, want: "/controller/workSizeLimit"},
+		"login for a Secret":    {set: "controller.enabled=true,controller.chartSecret=me:hunter2", want: "must be the name of a Secret"},
+		"file name for a CA":    {set: "controller.enabled=true,controller.caCertificates.data=ca.crt", want: "--set-file"},
+		"key for a CA":          {set: "controller.enabled=true,controller.caCertificates.data=PRIVATE KEY hunter2", want: "holds a private key"},
+		"CA twice":              {set: "controller.enabled=true,controller.caCertificates.data=a,controller.caCertificates.volume.secret.secretName=a", want: "remove one"},
+		"CA from the node":      {set: "controller.caCertificates.volume.hostPath.path=/etc", want: "'hostPath' not allowed"},
 		"nothing":               {set: "webhook.enabled=false", want: "nothing to install"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -10,6 +10,8 @@ mode: audit
 
 webhook:
   enabled: true
+  # With one replica there is no PodDisruptionBudget, and in enforce mode writes fail while its node is drained.
+  replicaCount: 2
   # The Helm that Argo CD runs: 3, 4, or auto for the one that was found when the schemas were published.
   helmVersion: auto
   # More flags of apl-webhook, such as --unknown-chart=deny.
@@ -18,17 +20,46 @@ webhook:
   resources:
     requests: {cpu: 50m, memory: 128Mi}
     limits: {memory: 512Mi}
+  # More environment variables, each with a value or a valueFrom.
+  extraEnv: []
+  # What the webhook guards cannot be changed while it is down. "" sets no class.
+  priorityClassName: system-cluster-critical
+  # The replicas prefer different nodes, unless you set podAntiAffinity.
+  affinity: {}
+  # Labels and annotations are text: quote numbers and booleans. The labels that select the pods cannot be set.
+  podLabels: {}
+  podAnnotations: {}
 
 # Commits what apl-operator computes. Beside the webhook, it also publishes schemas and collects submissions.
 controller:
   enabled: false
+  # One replica works, and the others wait for its Lease.
+  replicaCount: 1
   # The Secret with the URL and credentials of the values repo, as NAMESPACE/NAME.
   gitSecret: apl-secrets/apl-git-config
+  # The name of a Secret in apl-controller with logins for private charts. Each of its keys is optional: .git-credentials
+  # for git, repositories.yaml for Helm repositories, and config.json or .dockerconfigjson for registries.
+  chartSecret: ""
+  # Certificates that git and chart fetches trust, besides the public roots. Set one of the two.
+  caCertificates:
+    # The certificates as PEM. A change restarts the controller.
+    data: ""
+    # A configMap, secret or projected volume of PEM files, such as {configMap: {name: ca}}. It is read at the start.
+    volume: {}
   # Also move platform apps that are still inline.
   moveNew: false
   resources:
     requests: {cpu: 50m, memory: 192Mi}
     limits: {memory: 1Gi}
+  # The kubelet evicts the pod if the clone and the fetched charts grow beyond this size.
+  workSizeLimit: 2Gi
+  # More environment variables, each with a value or a valueFrom. With HTTP_PROXY or HTTPS_PROXY, the chart adds the API
+  # server and the cluster's Services to your NO_PROXY.
+  extraEnv: []
+  priorityClassName: ""
+  affinity: {}
+  podLabels: {}
+  podAnnotations: {}
 
 # ApplicationInstance and Operation. They are enforced in every mode. Their CRDs are never deleted.
 instances:

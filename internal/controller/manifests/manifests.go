@@ -3,6 +3,7 @@ package manifests
 
 import (
 	"bytes"
+	"cmp"
 	_ "embed" // for the template
 	"fmt"
 	"regexp"
@@ -15,17 +16,25 @@ import (
 // DefaultGitSecret is the Secret in which the platform keeps its git credentials.
 const DefaultGitSecret = "apl-secrets/apl-git-config"
 
+// DefaultWorkSizeLimit is the size at which the kubelet evicts the pod for its clone and its chart cache.
+const DefaultWorkSizeLimit = "2Gi"
+
 //go:embed manifests.yaml.tmpl
 var source string
 
 // image is a loose check of an image reference. The container runtime does the full validation.
 var image = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._/:@-]*$`)
 
+// size matches the sizes that the chart's schema allows too. Kubernetes would also take 2 as bytes, and 2m as a fraction of one.
+var size = regexp.MustCompile(`^[1-9][0-9]*(\.[0-9]+)?[MGT]i?$`)
+
 // Options are the flags of kubectl apl controller manifests.
 type Options struct {
 	Image     string
 	GitSecret string // NAMESPACE/NAME
 	MoveNew   bool
+	// WorkSizeLimit limits the work folder. The default is DefaultWorkSizeLimit.
+	WorkSizeLimit string
 	// Webhook adds Roles in the namespaces of apl-webhook. Those namespaces must already exist.
 	Webhook bool
 }
@@ -40,6 +49,10 @@ func Render(o Options) ([]byte, error) {
 	if len(validation.IsDNS1123Label(namespace))+len(validation.IsDNS1123Subdomain(name)) > 0 {
 		// The error omits the value, which could be a URL with a password.
 		return nil, fmt.Errorf("--git-secret must name a Secret as NAMESPACE/NAME, like %s", DefaultGitSecret)
+	}
+	o.WorkSizeLimit = cmp.Or(o.WorkSizeLimit, DefaultWorkSizeLimit)
+	if !size.MatchString(o.WorkSizeLimit) {
+		return nil, fmt.Errorf("--work-size-limit %q is not a size; pass one like 500Mi or 4Gi", o.WorkSizeLimit)
 	}
 	values := struct {
 		Options

@@ -41,38 +41,20 @@ that was set once comes back with the next --reuse-values.
 {{- end }}
 {{- end }}
 
-{{- /* kubectl-apl.configurePod takes the root context, a Deployment and its resources. It changes the Deployment and prints nothing. */}}
-{{- define "kubectl-apl.configurePod" }}
-{{- $root := index . 0 }}
-{{- $pod := (index . 1).spec.template.spec }}
-{{- $resources := index . 2 | default dict }}
-{{- include "kubectl-apl.dropNulls" $resources }}
-{{- range $key, $value := pick $root.Values "imagePullSecrets" "nodeSelector" "tolerations" }}
-  {{- if $value }}
-    {{- $_ := set $pod $key $value }}
-  {{- end }}
-{{- end }}
-{{- $container := first $pod.containers }}
-{{- $limit := get ($resources.limits | default dict) "memory" }}
-{{- range $container.env }}
-  {{- if and (eq .name "GOMEMLIMIT") $limit (ne $limit $container.resources.limits.memory) }}
-    {{- $mebibytes := mulf (regexFind "^[0-9.]+" $limit) (hasSuffix "Gi" $limit | ternary 1024 1) }}
-    {{- $_ := set . "value" (mulf $mebibytes 0.9 | int | printf "%dMiB") }}
-  {{- end }}
-{{- end }}
-{{- $_ := set $container "image" (include "kubectl-apl.image" $root) }}
-{{- $_ = set $container "resources" $resources }}
-{{- include "kubectl-apl.dropNulls" $pod }}
-{{- end }}
-
 {{- /*
-kubectl-apl.holdsSecrets takes the root context and a namespace of the chart. It prints "true" if deleting that namespace would
-delete a user's Secret: one that the values name, or one that Helm finds there. Argo CD's lookup finds nothing.
+kubectl-apl.holdsSecrets takes the root context and the name of a program. It prints "true" if deleting the program's namespace
+would delete a user's Secret: one that the values name, or one that Helm finds there. Argo CD's lookup finds nothing.
+A ConfigMap that the values name counts too.
 */}}
 {{- define "kubectl-apl.holdsSecrets" }}
 {{- $values := (index . 0).Values }}
 {{- $namespace := index . 1 }}
+{{- $program := get $values (trimPrefix "apl-" $namespace) }}
 {{- $holds := or $values.imagePullSecrets (eq (dir $values.controller.gitSecret) $namespace) }}
+{{- $holds = or $holds $program.chartSecret ($program.caCertificates).volume }}
+{{- range $program.extraEnv }}
+  {{- $holds = or $holds (.valueFrom).secretKeyRef (.valueFrom).configMapKeyRef }}
+{{- end }}
 {{- if lookup "v1" "Namespace" "" $namespace }}
   {{- range (lookup "v1" "Secret" $namespace "").items }}
     {{- $generated := or (eq .metadata.name "apl-webhook-cert") (eq .type "kubernetes.io/service-account-token") }}

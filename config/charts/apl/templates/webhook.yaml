@@ -24,6 +24,7 @@
 {{- range $file := $files }}
 {{- range regexSplit "\r?\n---\r?\n" ($.Files.Get $file) -1 }}
   {{- $object := fromYaml . }}
+  {{- $wanted := true }}
   {{- if hasPrefix "generated/base/" $file }}
     {{- $_ := merge $object.metadata (dict "labels" (include "kubectl-apl.labels" "apl-webhook" | fromYaml)) }}
   {{- end }}
@@ -38,13 +39,22 @@
     {{- end }}
 
   {{- else if eq $object.kind "Deployment" }}
-    {{- include "kubectl-apl.configurePod" (list $ $object $.Values.webhook.resources) }}
+    {{- include "kubectl-apl.configurePod" (list $ $object "webhook") }}
     {{- $container := first $object.spec.template.spec.containers }}
     {{- $_ := set $container "args" (concat $container.args $args ($.Values.webhook.extraArgs | default list)) }}
     {{- range $container.env }}
       {{- if eq .name "MODE" }}
         {{- $_ := set . "value" $.Values.mode }}
       {{- end }}
+    {{- end }}
+
+  {{- /* With one replica, the budget would block every drain of its node. */}}
+  {{- else if eq $object.kind "PodDisruptionBudget" }}
+    {{- $wanted = ne (int $.Values.webhook.replicaCount) 1 }}
+
+  {{- else if eq $object.kind "ResourceQuota" }}
+    {{- if hasPrefix "system-" ($.Values.webhook.priorityClassName | default "") }}
+      {{- $_ := set (first $object.spec.scopeSelector.matchExpressions) "values" (list $.Values.webhook.priorityClassName) }}
     {{- end }}
 
   {{- /* It has no caBundle, so Helm and Argo CD never own that field, and leave it as the webhook wrote it. */}}
@@ -62,8 +72,10 @@
       {{- $_ := set $object.metadata "annotations" (dict "cert-manager.io/inject-ca-from" "apl-webhook/apl-webhook") }}
     {{- end }}
   {{- end }}
+  {{- if $wanted }}
 ---
 {{ toYaml $object }}
+  {{- end }}
 {{- end }}
 {{- end }}
 
