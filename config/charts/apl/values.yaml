@@ -8,6 +8,10 @@ image:
 # What the webhook does with a violation: audit records it, warn also shows it to the client, enforce denies it.
 mode: audit
 
+# Turn this off to install into namespaces that exist: apl-webhook, apl-submissions and apl-controller. Namespaces that
+# the release already has then stay, and are never deleted. Argo CD cannot tell, so there all three are applied and kept.
+createNamespaces: true
+
 webhook:
   enabled: true
   # With one replica there is no PodDisruptionBudget, and in enforce mode writes fail while its node is drained.

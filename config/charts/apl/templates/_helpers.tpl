@@ -42,6 +42,23 @@ that was set once comes back with the next --reuse-values.
 {{- end }}
 
 {{- /*
+kubectl-apl.createsNamespaces takes the root context, and prints "true" or nothing. helm upgrade --reuse-values leaves out the
+defaults that are newer than the installed chart, so here and elsewhere a missing value means its default.
+*/}}
+{{- define "kubectl-apl.createsNamespaces" }}
+{{- if ne (toString .Values.createNamespaces) "false" }}true{{ end }}
+{{- end }}
+
+{{- /* kubectl-apl.inRelease takes the root context and a live object. It prints "true" if Helm installed that with this release. */}}
+{{- define "kubectl-apl.inRelease" }}
+{{- $release := (index . 0).Release }}
+{{- $annotations := dig "metadata" "annotations" dict (index . 1) }}
+{{- $sameName := eq (get $annotations "meta.helm.sh/release-name") $release.Name }}
+{{- $sameNamespace := eq (get $annotations "meta.helm.sh/release-namespace") $release.Namespace }}
+{{- if and $sameName $sameNamespace }}true{{ end }}
+{{- end }}
+
+{{- /*
 kubectl-apl.holdsSecrets takes the root context and the name of a program. It prints "true" if deleting the program's namespace
 would delete a user's Secret: one that the values name, or one that Helm finds there. Argo CD's lookup finds nothing.
 A ConfigMap that the values name counts too.

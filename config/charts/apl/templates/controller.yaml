@@ -60,8 +60,10 @@ data:
   {{- else if and (eq $object.kind "Namespace") (include "kubectl-apl.holdsSecrets" (list $ "apl-controller")) }}
     {{- $_ := merge $object (include "kubectl-apl.keep" $ | fromYaml) }}
   {{- end }}
+  {{- if or (ne $object.kind "Namespace") (include "kubectl-apl.createsNamespaces" $) }}
 ---
 {{ toYaml $object }}
+  {{- end }}
 {{- end }}
 
 {{- /* Google's clusters take pods of a system priority only where a quota speaks of it. This one limits nothing. */}}

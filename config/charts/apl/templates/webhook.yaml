@@ -24,7 +24,7 @@
 {{- range $file := $files }}
 {{- range regexSplit "\r?\n---\r?\n" ($.Files.Get $file) -1 }}
   {{- $object := fromYaml . }}
-  {{- $wanted := true }}
+  {{- $wanted := or (ne $object.kind "Namespace") (include "kubectl-apl.createsNamespaces" $) }}
   {{- if hasPrefix "generated/base/" $file }}
     {{- $_ := merge $object.metadata (dict "labels" (include "kubectl-apl.labels" "apl-webhook" | fromYaml)) }}
   {{- end }}
