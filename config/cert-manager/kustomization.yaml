@@ -18,6 +18,5 @@ patches:
       name: apl-webhook
     patch: |-
       - op: add
-        path: /metadata/annotations
-        value:
-          cert-manager.io/inject-ca-from: apl-webhook/apl-webhook
+        path: /metadata/annotations/cert-manager.io~1inject-ca-from
+        value: apl-webhook/apl-webhook

@@ -33,6 +33,8 @@ webhook:
   # Labels and annotations are text: quote numbers and booleans. The labels that select the pods cannot be set.
   podLabels: {}
   podAnnotations: {}
+  # These are added to admissions.enforcer/disabled: "true", which keeps AKS from changing the configuration.
+  validatingWebhookConfigurationAnnotations: {}
 
 # Commits what apl-operator computes. Beside the webhook, it also publishes schemas and collects submissions.
 controller:

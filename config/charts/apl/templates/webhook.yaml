@@ -69,8 +69,10 @@
       {{- $_ := set $object "webhooks" (concat $instances.webhooks $object.webhooks) }}
     {{- end }}
     {{- if $.Values.certManager.enabled }}
-      {{- $_ := set $object.metadata "annotations" (dict "cert-manager.io/inject-ca-from" "apl-webhook/apl-webhook") }}
+      {{- $_ := set $object.metadata.annotations "cert-manager.io/inject-ca-from" "apl-webhook/apl-webhook" }}
     {{- end }}
+    {{- include "kubectl-apl.annotate" (list $object.metadata $.Values.webhook.validatingWebhookConfigurationAnnotations) }}
+    {{- include "kubectl-apl.keepEnforcedSelectors" $object }}
   {{- end }}
   {{- if $wanted }}
 ---

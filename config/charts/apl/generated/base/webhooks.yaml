@@ -4,6 +4,9 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata:
   name: apl-webhook
+  annotations:
+    # AKS would add to each namespaceSelector, and then conflict with whoever applies this.
+    admissions.enforcer/disabled: "true"
 webhooks:
   - name: values.apl.io
     admissionReviewVersions: [v1]
