@@ -184,6 +184,7 @@ func TestBadValuesAreRefused(t *testing.T) {
 		"key for a CA":          {set: "controller.enabled=true,controller.caCertificates.data=PRIVATE KEY hunter2", want: "holds a private key"},
 		"CA twice":              {set: "controller.enabled=true,controller.caCertificates.data=a,controller.caCertificates.volume.secret.secretName=a", want: "remove one"},
 		"CA from the node":      {set: "controller.caCertificates.volume.hostPath.path=/etc", want: "'hostPath' not allowed"},
+		"unknown git server":    {set: "controller.gitNetworkPolicy.server=gitlab", want: "'git-server', 'gitea'"},
 		"nothing":               {set: "webhook.enabled=false", want: "nothing to install"},
 	} {
 		t.Run(name, func(t *testing.T) {

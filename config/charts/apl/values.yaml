@@ -52,6 +52,12 @@ controller:
     data: ""
     # A configMap, secret or projected volume of PEM files, such as {configMap: {name: ca}}. It is read at the start.
     volume: {}
+  # Adds a NetworkPolicy that admits the controller to the platform's git server. Helm refuses this unless another policy
+  # guards that server. So that it can never cut off the platform, it also admits the clients in files/git-servers.yaml.
+  gitNetworkPolicy:
+    enabled: false
+    # git-server or gitea.
+    server: git-server
   # Also move platform apps that are still inline.
   moveNew: false
   resources:
