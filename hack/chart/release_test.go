@@ -32,7 +32,7 @@ func newRelease(t *testing.T, namespaces ...string) release {
 }
 
 func (r release) try(args ...string) (string, error) {
-	args = append(args, "--namespace", "argocd", "--kubeconfig", r.kubeconfig)
+	args = append([]string{"--namespace", "argocd", "--kubeconfig", r.kubeconfig}, args...)
 	out, err := exec.CommandContext(r.t.Context(), "helm", args...).CombinedOutput()
 	return string(out), err
 }
