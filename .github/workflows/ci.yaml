@@ -61,6 +61,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
+          fetch-depth: 0 # the test upgrades from a released chart
           persist-credentials: false
       - uses: ./.github/actions/setup
         with:

@@ -24,13 +24,14 @@ func (p *platform) helmLine(verb string) string {
 	return `cd "$REPO"; ` + p.manual("deploy.md", "helm "+verb+" ")
 }
 
-// installChart installs in audit mode, where a bad submission is stored.
+// installChart installs the chart of the last release, with the image under test, in audit mode. There, a bad submission is stored.
 func (p *platform) installChart() {
 	install := p.helmLine("install")
 	if out, err := p.try("", strings.Replace(install, "-n argocd", "-n apl-webhook --create-namespace", 1)); err == nil || !strings.Contains(out, "install with -n argocd") {
 		p.t.Fatalf("a release in the chart's own namespace must be refused: %v\n%s", err, out)
 	}
-	p.install("apl-webhook", install)
+	p.run("", `mkdir released; git -C "$REPO" archive 6490506a config/charts/apl | tar -x -C released`)
+	p.install("apl-webhook", strings.Replace(install, `cd "$REPO"`, "cd released", 1))
 	p.await("kubectl logs -n apl-controller deployment/apl-controller | grep 'published schemas'")
 	p.await(fmt.Sprintf(submit, "busy", "many") + ` --dry-run=server
 		kubectl logs -n apl-webhook -l app.kubernetes.io/name=apl-webhook --tail=-1 | grep denied`)
@@ -81,7 +82,8 @@ func (p *platform) enforceWhileWriting() {
 func (p *platform) uninstallChart() {
 	p.run(strings.Replace(p.placeholder(), "namespace: ops", "namespace: otomi", 1), "kubectl apply -f -")
 	const kept = "kubectl get applicationinstance cluster-ops -n otomi; kubectl get configmap values.shop.busy -n apl-submissions"
-	p.run("", strings.Replace(upgrade, " --wait", "", 1)+"instances.enabled=false")
+	p.run("", "kubectl delete secret chart-logins -n apl-controller") // With it, the chart would keep the namespace.
+	p.run("", strings.Replace(upgrade, " --wait", "", 1)+"instances.enabled=false,controller.chartSecret=")
 	p.run("", kept)
 	p.run("", strings.Replace(upgrade, " --wait", "", 1)+"instances.enabled=true")
 	p.run("", `kubectl patch configmap otomi-status -n otomi -p '{"data": {"status": "deploying", "deployingTag": "v2.0.0"}}'`)

@@ -20,7 +20,8 @@ import (
 )
 
 const (
-	operatorApply = "kubectl apply --server-side --force-conflicts --field-manager apl-operator -f -"
+	operatorApply  = "kubectl apply --server-side --force-conflicts --field-manager apl-operator -f -"
+	controllerLogs = "kubectl logs -n apl-controller -l app.kubernetes.io/name=apl-controller --tail=-1"
 
 	password = "warm-kettle-19"
 	schema   = `{"type": "object", "properties": {"replicas": {"type": "integer"}}}`
@@ -72,21 +73,23 @@ func TestPods(t *testing.T) {
 	p.run("", `test "$(kubectl get namespace argocd otomi apl-operator apl-secrets | grep -c Active)" = 4
 		kubectl apl status | grep 'No apl-controller is running'`)
 
-	t.Log("the chart goes from audit to enforce, and no write fails")
+	t.Log("the released chart in audit mode is upgraded to this one in enforce mode, and no write fails")
 	p.installChart()
 	p.enforceWhileWriting()
 
 	t.Log("beside the webhook, the controller publishes schemas and collects submissions")
-	p.install("apl-controller", upgrade+"controller.moveNew=true")
+	privateCharts, behindProxy := p.startPrivateCharts()
+	p.install("apl-controller", upgrade+"controller.moveNew=true,controller.replicaCount=2"+behindProxy)
 	p.await(`echo 'replicas: many' >bad.yaml; kubectl apl submit shop/web -f bad.yaml --dry-run=server 2>&1 | grep 'expected integer'`)
 	p.run("", `echo 'replicas: 5' >good.yaml; kubectl apl submit shop/web -f good.yaml`)
 	p.awaitFile("web/values.custom.yaml", "replicas: 5")
 	p.await("kubectl get configmap values.shop.web -n apl-submissions -o yaml | grep " + p.values.Head(t))
 
-	t.Log("it moves a new app, and holds back an update with a password")
+	t.Log("it moves a new app with a private chart behind a proxy, and holds back an update with a password")
 	p.operatorApplies("web", "replicas: 2\npassword: "+password)
-	p.operatorApplies("new", "replicas: 7")
+	p.run(fmt.Sprintf(inline, "new", "https://"+privateHost+"/values.git", "replicas: 7"), operatorApply)
 	p.awaitFile("new/values.managed.yaml", "replicas: 7")
+	p.awaitFetch(privateCharts)
 	p.await("kubectl apl status | grep -A1 'HELD BACK' | grep shop/web")
 	p.checkLog(`(?i)forbidden|no rights|` + password)
 	p.run("", `test -z "$(kubectl get pods -A -l app.kubernetes.io/part-of=kubectl-apl \
@@ -140,7 +143,7 @@ func startPlatform(t *testing.T) *platform {
 
 	t.Cleanup(func() {
 		if t.Failed() {
-			out, _ := p.try("", "kubectl get pods -A; kubectl logs -n apl-controller deployment/apl-controller; kubectl apl status")
+			out, _ := p.try("", "kubectl get pods -A; "+controllerLogs+"; kubectl apl status")
 			t.Log(out)
 		}
 		p.run("", `for instance in $(kubectl get applicationinstances -n otomi -o name); do
@@ -201,7 +204,7 @@ func (p *platform) awaitFile(file, text string) {
 // checkLog fails if the controller has logged an error, or a line that matches unwanted.
 func (p *platform) checkLog(unwanted string) {
 	p.t.Helper()
-	log := p.run("", "kubectl logs -n apl-controller deployment/apl-controller")
+	log := p.run("", controllerLogs+" | grep -v 'leases.*has been modified'") // Two replicas can race for the Lease.
 	if p.t.Log(log); !strings.Contains(log, `"pushed"`) || regexp.MustCompile(unwanted+`|"level":"ERROR"`).MatchString(log) {
 		p.t.Errorf("the controller's log must have a push, no error, and nothing like %s", unwanted)
 	}
