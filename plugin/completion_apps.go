@@ -79,7 +79,7 @@ func (o *migrateOptions) candidates(ctx context.Context) ([]app.ID, bool) {
 	}
 	movable := func(a *argocd.Application) bool {
 		_, moved := a.InNewForm()
-		return !moved && !strings.HasSuffix(a.Release(), "-artifacts")
+		return !moved && (o.options.WithArtifacts || !strings.HasSuffix(a.Release(), "-artifacts"))
 	}
 	if ids, final := fileApps(&o.filenames, movable)(ctx); final {
 		return ids, true

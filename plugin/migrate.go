@@ -75,7 +75,8 @@ nothing changes, and makes one commit. Exits 1 if an app is blocked.`,
 	f.BoolVar(&o.options.AcceptOperator, "accept-operator", false, "push artifacts even if apl-operator is running")
 	choice(f, &o.options.Verify, "verify", migrate.VerifyValues, "what to compare", "values", "manifests", "none")
 	f.StringVar(&o.backupFile, "backup", backupAuto, "backup file for rollback, outside the repo; or auto, or none")
-	f.BoolVar(&o.all, "all", false, "also commit artifacts and settings")
+	f.BoolVar(&o.options.WithArtifacts, "with-artifacts", false, "also move the -artifacts releases, as apps")
+	f.BoolVar(&o.all, "all", false, "also commit settings, and artifacts as one file each")
 	f.BoolVar(&o.artifacts, "artifacts", false, "hand the objects of -artifacts Applications over to git, in the cluster")
 	f.BoolVar(&o.handover.HoldOnly, "hold", false, "with --artifacts, before the push: stop auto-sync")
 	f.DurationVar(&o.handover.Timeout, "timeout", adoptTime, "with --wait or --artifacts, how long to wait for Argo CD")
@@ -90,7 +91,7 @@ nothing changes, and makes one commit. Exits 1 if an app is blocked.`,
 	f.writesRepo()
 	f.addDryRun("server")
 	f.output(append(printer.Formats(), "html", "markdown")...)
-	f.mark(rare, "selector", "accept-operator", "timeout", "releases", "managed", "values-repo-url", "values-revision", "root-app", "offline")
+	f.mark(rare, "hold", "selector", "accept-operator", "timeout", "releases", "managed", "values-repo-url", "values-revision", "root-app", "offline")
 	return o.cmd
 }
 
@@ -115,6 +116,8 @@ func (o *migrateOptions) complete(apps []string) error {
 		return errors.New("--timeout needs --wait or --artifacts; --request-timeout limits each request to the cluster")
 	case o.options.Exact && o.options.AcceptAll:
 		return errors.New("--exact cannot be used with --accept-introduced for all apps; use --accept-introduced=APP,APP")
+	case o.all && o.options.WithArtifacts:
+		return errors.New("--with-artifacts and --all are two ways to move the same objects; use --with-artifacts, which needs no pause")
 	case o.all && (len(apps) > 0 || !selector.Empty()):
 		return errors.New("--all moves the whole platform; leave out the apps and -l, or --all")
 	case o.all && !o.objects.Available():

@@ -57,6 +57,7 @@ restores a backup; no resource is deleted. Exits 1 if an app is refused.`,
 	f.Duration("timeout", waitTime, "with --push, how long to wait for the root app")
 	f.StringSliceVar(&o.options.Downgrade, "allow-downgrade", nil, "apps that may go back to an older chart")
 	f.complete("allow-downgrade", completeApps(o.candidates).list)
+	f.BoolVar(&o.options.OnlyArtifacts, "artifacts", false, "take back only the -artifacts releases")
 	f.BoolVar(&o.list, "list", false, "list the backups in the default folder")
 	f.BoolVar(&o.clusterOnly, "cluster-only", false, "leave the values repo alone")
 	f.StringVar(&o.options.RootApp, "root-app", "", "Application that syncs the files (default: from the backup)")
@@ -79,13 +80,16 @@ func (o *rollbackOptions) candidates(ctx context.Context) ([]app.ID, bool) {
 }
 
 func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
-	o.options.Apps, o.options.WorkTree = apps, o.repo.noCommit
-	switch err := cmp.Or(o.excludes("list", "filename", "push"), o.excludes("cluster-only", "repo", "no-commit", "allow-detached"),
+	o.options.Apps = apps
+	o.options.WorkTree = o.repo.noCommit
+	switch err := cmp.Or(o.excludes("list", "filename", "push", "artifacts"), o.excludes("cluster-only", "repo", "no-commit", "allow-detached"),
 		o.excludes("push", "cluster-only", "no-commit", "allow-detached"), o.onlyWith("push", "timeout"), o.checkWait()); {
 	case err != nil:
 		return err
 	case o.list:
 		return o.listBackups(apps)
+	case o.options.OnlyArtifacts && len(apps) > 0:
+		return errors.New("--artifacts selects all -artifacts releases; leave out the apps, or --artifacts")
 	case len(o.filenames) == 0 && !o.push:
 		return errors.New("missing -f or --push; kubectl apl rollback --push needs no backup, and takes --dry-run")
 	}

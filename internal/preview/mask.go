@@ -8,6 +8,7 @@ import (
 
 	"github.com/aymanbagabas/go-udiff"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/artifactapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
@@ -33,8 +34,30 @@ var inValues manifest.ID //nolint:gochecknoglobals // a constant
 
 // value describes a difference between two trees of values.
 func (m *masker) value(at values.Path, before, after object) Field {
-	a, had := values.Lookup(before, at)
-	b, has := values.Lookup(after, at)
+	return m.valueAt(at, artifactapps.Change{Before: at, After: at}, before, after)
+}
+
+// changedValue is like value, for a change whose paths in the two trees can differ. Secrets are known by their paths, so
+// the values are shown only if they look the same at both.
+func (m *masker) changedValue(change artifactapps.Change, before, after object) Field {
+	f := m.valueAt(change.Path(), change, before, after)
+	if change.Object == "" {
+		return f
+	}
+	if change.Before != nil && change.Before.Compare(change.Path()) != 0 {
+		other := m.valueAt(change.Before, change, before, after)
+		if other.Before != f.Before || other.After != f.After || !slices.Equal(other.Lines, f.Lines) {
+			f = Field{Path: f.Path, Before: redact.Mask, After: redact.Mask}
+		}
+	}
+	f.Object = m.hideFollowed(change.Object)
+	return f
+}
+
+// valueAt describes a change, and masks its values as if both were at the given path.
+func (m *masker) valueAt(at values.Path, change artifactapps.Change, before, after object) Field {
+	a, had := lookupIfSet(before, change.Before)
+	b, has := lookupIfSet(after, change.After)
 	f := m.fieldOf(inValues, manifest.Difference{Path: at, Before: a, After: b, Secret: m.blind && (hasText(a) || hasText(b))}, m.values)
 	if had && a == nil {
 		f.Before = "null"
@@ -43,6 +66,13 @@ func (m *masker) value(at values.Path, before, after object) Field {
 		f.After = "null"
 	}
 	return f
+}
+
+func lookupIfSet(tree object, at values.Path) (any, bool) {
+	if at == nil {
+		return nil, false
+	}
+	return values.Lookup(tree, at)
 }
 
 // hasText reports whether a value has a string or a number that is long enough to be a secret.

@@ -127,6 +127,8 @@ type Object struct {
 // Field is a changed field of an object, or a changed value.
 type Field struct {
 	Path string `json:"path"`
+	// Object names the object that Path leads into, if the values are those of an -artifacts release.
+	Object string `json:"object,omitempty"`
 	// Before and After are JSON, shortened or masked. They are empty where the field is absent.
 	Before string `json:"before,omitempty"`
 	After  string `json:"after,omitempty"`

@@ -5,6 +5,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/artifactapps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -102,8 +103,11 @@ func (r *release) managed() int {
 	return 0
 }
 
-// origin returns the index of the layer that decides a value, or -1.
+// origin returns the index of the layer that decides a value, or -1. A nil path stands for a value that is absent.
 func origin(layers []layer, at values.Path) int {
+	if at == nil {
+		return -1
+	}
 	for i, l := range slices.Backward(layers) {
 		if _, ok := values.Lookup(l.values, at); ok {
 			return i
@@ -117,15 +121,18 @@ const maxValues = 1000
 
 // changedValues returns the values that differ between two loads of a chart, each with the place that was edited.
 func (m *masker) changedValues(before, after *release) (out []Field) {
+	id, _ := after.of.app.ID() // Without an ID, it is no -artifacts release.
 	was, is := slices.Concat(before.defaults, before.layers), slices.Concat(after.defaults, after.layers)
 	a, b := before.listed(), after.listed()
-	for _, at := range values.Differences(a, b, maxValues) {
-		f := m.value(at, a, b)
+	for _, change := range artifactapps.Changes(id, a, b, maxValues) {
+		f := m.changedValue(change, a, b)
+		i := origin(was, change.Before)
+		j := origin(is, change.After)
 		// If a lower layer decides the value now, the edit removed it from a higher one.
-		if i, j := origin(was, at), origin(is, at); j >= 0 && (i < 0 || !sets(was, is[j], at)) {
-			f.File, f.Line = is[j].file, is[j].line(at)
+		if j >= 0 && (i < 0 || !sets(was, is[j], change.After)) {
+			f.File, f.Line = is[j].file, is[j].line(change.After)
 		} else if i >= 0 {
-			f.File, f.Line = was[i].file, was[i].line(at)
+			f.File, f.Line = was[i].file, was[i].line(change.Before)
 		}
 		out = append(out, f)
 	}

@@ -6,11 +6,15 @@ import (
 	"os"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/artifactapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
 )
 
@@ -53,9 +57,34 @@ func (p *objectPlanner) plan(ctx context.Context, in publish.Input, names []stri
 			return nil, err
 		}
 	}
+	if err := p.refuseMovedApps(in.Sources); err != nil {
+		return nil, err
+	}
 	p.Options.WorkTree = p.write.NoCommit
 	p.Options.Progress = p.Progress
 	return publish.New(ctx, in, p.Options)
+}
+
+// refuseMovedApps gives an error to each release that is in git as an app. The root app would undo the hold of its
+// Application, and its objects would have two owners.
+func (p *objectPlanner) refuseMovedApps(sources []publish.Source) error {
+	for i := range sources {
+		s := &sources[i]
+		if !artifactapps.Named(s.Release) {
+			continue
+		}
+		_, inGit, err := repofiles.ReadOrFollow(p.repo, layout.ApplicationFile(s.Release))
+		if err != nil {
+			return err
+		}
+		live, isLive := argocd.Find(p.live, s.Release.Name())
+		if inGit || isLive && live.HasSources() {
+			s.Findings = []finding.Finding{{Rule: "artifact-moved-as-app", Severity: finding.Error, App: s.Release.String(),
+				Message: "the release has moved to git as an app, so its resources would have two owners",
+				Next:    "take it back first: " + artifactapps.TakeBack}}
+		}
+	}
+	return nil
 }
 
 // scopes determines which kinds are namespaced.

@@ -67,7 +67,7 @@ func newSite(t testing.TB, settings, apps files) *site {
 	s.sync()
 	result, err := workflow.Migrate(t.Context(), s.deps, workflow.MigrateRequest{
 		Write:   workflow.Write{Push: true},
-		Options: migrate.Options{ValuesRepoURL: "https://git.example.test/values.git", ValuesRevision: "main"},
+		Options: migrate.Options{ValuesRepoURL: "https://git.example.test/values.git", ValuesRevision: "main", WithArtifacts: true},
 	})
 	if err != nil || result.Status != workflow.Committed {
 		t.Fatalf("migrate: %v, %+v", err, result.Plan)
@@ -85,6 +85,7 @@ func chartsIn(t testing.TB) func() (*chart.Store, error) {
 		schema := fmt.Sprintf(`{"properties": {"replicas": {"maximum": %d}, "workers": {"maximum": %[1]d}, "port": {"type": "integer"}}}`, most)
 		if err := os.CopyFS(filepath.Join(dir, revision), fstest.MapFS{
 			"web/Chart.yaml":         {Data: []byte("{apiVersion: v2, name: web, version: 1.0.0}\n")},
+			"raw/Chart.yaml":         {Data: []byte("{apiVersion: v2, name: raw, version: 1.0.0}\n")},
 			"web/values.schema.json": {Data: []byte(schema)},
 		}); err != nil {
 			t.Fatal(err)
@@ -114,16 +115,20 @@ func (s *site) snapshot(context.Context) (out workflow.Snapshot, err error) {
 }
 
 func (s *site) application(name string, a applied) *argocd.Application {
+	chartPath := "web"
+	if strings.HasSuffix(name, "-artifacts") {
+		chartPath = "raw"
+	}
 	spec := values.Merge(s.decode(fmt.Sprintf(`{project: default, destination: {server: "https://kubernetes.default.svc", namespace: shop},
   syncPolicy: {automated: {allowEmpty: false, prune: true}, syncOptions: [ServerSideApply=true, Validate=false]},
-  source: {repoURL: %q, path: web, targetRevision: %q, helm: {releaseName: %s, values: %q}}}`, a.repo, a.revision, name, a.values+"\n")),
+  source: {repoURL: %q, path: %s, targetRevision: %q, helm: {releaseName: %s, values: %q}}}`, a.repo, chartPath, a.revision, name, a.values+"\n")),
 		s.decode("{"+a.spec+"}"))
 	owned := fieldsOf(spec)
 	delete(owned, "f:"+a.notOwned)
 	if a.moved {
-		spec["sources"] = s.decode(fmt.Sprintf(`list: [{repoURL: %q, path: web, targetRevision: v1.0.0, helm: {releaseName: %s, valueFiles:
+		spec["sources"] = s.decode(fmt.Sprintf(`list: [{repoURL: %q, path: %[3]s, targetRevision: v1.0.0, helm: {releaseName: %[2]s, valueFiles:
   [$values/env/values/shop/%[2]s/values.managed.yaml, $values/env/values/shop/%[2]s/values.custom.yaml]}},
-  {repoURL: "https://git.example.test/values.git", targetRevision: main, ref: values}]`, chartsURL, name))["list"]
+  {repoURL: "https://git.example.test/values.git", targetRevision: main, ref: values}]`, chartsURL, name, chartPath))["list"]
 	}
 	object := s.decode(fmt.Sprintf(`{apiVersion: argoproj.io/v1alpha1, kind: Application,
   metadata: {name: shop-%s, namespace: argocd, uid: %q, labels: {otomi.io/app: managed}}}`, name, a.uid))

@@ -1,6 +1,7 @@
 package workflow
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/artifactapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -17,7 +19,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/reconcile"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // The limits of a commit message's body.
@@ -34,7 +35,8 @@ type appChange struct {
 	verb     string
 	from, to string // the chart's revisions, if they differ
 	keys     []string
-	repo     string // the values repo and branch, if the app follows them to another place
+	objects  []string // the keys, with those in an object of an -artifacts release cut to its name
+	repo     string   // the values repo and branch, if the app follows them to another place
 }
 
 // message returns the commit message for a plan that is not written yet. It names keys, but never values.
@@ -114,10 +116,15 @@ func (u *unattended) describe(a reconcile.App, files map[string]gitrepo.Change, 
 		trees = append(trees, [2]map[string]any{before.application.Object(), after.application.Object()})
 	}
 	for _, tree := range trees {
-		for _, path := range values.Differences(tree[0], tree[1], maxKeys+len(skipped)+1) { // the last one shows that there are more
-			key := inert(detector.MaskPath(path).String())
-			if !slices.Contains(skipped, key) && !slices.Contains(c.keys, key) {
-				c.keys = append(c.keys, key)
+		for _, change := range artifactapps.Changes(id, tree[0], tree[1], maxKeys+len(skipped)+1) { // the last one shows that there are more
+			change.Object = detector.Mask(change.Object)
+			key := inert(change.Text(detector.MaskPath))
+			if slices.Contains(skipped, key) || slices.Contains(c.keys, key) {
+				continue
+			}
+			c.keys = append(c.keys, key)
+			if object := cmp.Or(inert(change.Object), key); !slices.Contains(c.objects, object) {
+				c.objects = append(c.objects, object)
 			}
 		}
 	}

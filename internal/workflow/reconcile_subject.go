@@ -14,9 +14,18 @@ import (
 
 const maxSubject = 72 - len(" [ci skip]")
 
+// detail is how much a subject names.
+type detail struct {
+	names, keys int
+	objects     bool // Keys are cut to the names of their objects.
+}
+
 // subject summarizes the changes of a commit. It gives up keys, and then the names of apps, until it fits.
 func subject(changes []appChange) (text string) {
-	for _, most := range []struct{ names, keys int }{{3, 3}, {3, 2}, {3, 1}, {1, 1}, {3, 0}, {1, 0}, {0, 0}} {
+	for _, most := range []detail{
+		{names: 3, keys: 3}, {names: 3, keys: 3, objects: true}, {names: 3, keys: 2}, {names: 3, keys: 1}, {names: 3, keys: 1, objects: true},
+		{names: 1, keys: 1}, {names: 3}, {names: 1}, {},
+	} {
 		var clauses []string
 		if slices.ContainsFunc(changes, appChange.followsRepo) {
 			clauses = append(clauses, "follow the moved values repo")
@@ -24,7 +33,7 @@ func subject(changes []appChange) (text string) {
 		for _, verb := range []string{"upgrade", "downgrade", "switch", "update", "restore", "remove"} {
 			group := slices.DeleteFunc(slices.Clone(changes), func(c appChange) bool { return c.verb != verb })
 			if len(group) > 0 {
-				clauses = append(clauses, verb+" "+clause(group, most.names, most.keys))
+				clauses = append(clauses, verb+" "+clause(group, most))
 			}
 		}
 		text = strings.Join(clauses, "; ")
@@ -36,8 +45,12 @@ func subject(changes []appChange) (text string) {
 }
 
 // clause names or counts apps, and adds the revision or the keys if all of them have the same.
-func clause(group []appChange, mostNames, mostKeys int) string {
+func clause(group []appChange, most detail) string {
 	first := group[0]
+	keys := first.keys
+	if most.objects {
+		keys = first.objects
+	}
 	text := finding.Count(len(group), "app")
 	var names []string
 	sameRevision := true
@@ -47,18 +60,18 @@ func clause(group []appChange, mostNames, mostKeys int) string {
 		sameRevision = sameRevision && c.to == first.to
 		sameKeys = sameKeys && slices.Equal(c.keys, first.keys)
 	}
-	if len(names) <= mostNames {
+	if len(names) <= most.names {
 		text = strings.Join(names, ", ")
 	}
 	switch {
 	case first.to != "" && sameRevision:
 		return text + " to " + argo.ShortRevision(first.to)
-	case first.to != "" || !sameKeys || len(first.keys) == 0 || mostKeys == 0:
+	case first.to != "" || !sameKeys || len(keys) == 0 || most.keys == 0:
 		return text
-	case len(first.keys) > mostKeys:
-		return text + ": " + strings.Join(first.keys[:mostKeys], ", ") + " and more"
+	case len(keys) > most.keys:
+		return text + ": " + strings.Join(keys[:most.keys], ", ") + " and more"
 	}
-	return text + ": " + strings.Join(first.keys, ", ")
+	return text + ": " + strings.Join(keys, ", ")
 }
 
 // direction returns the verb for a change of a chart's revision. Branches and commits have no order.

@@ -7,6 +7,8 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render/random"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/artifactapps"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -54,7 +56,7 @@ func (c *Manifests) render(
 	if out, err = manifest.Objects(output.Texts); err != nil {
 		return nil, nil, err
 	}
-	if len(out) == 0 {
+	if len(out) == 0 && !artifactapps.Empty(app.ID{Namespace: in.Namespace, Release: in.Release}, in.Values) {
 		return nil, nil, errors.New("the chart renders no resources")
 	}
 	return out, fields, nil

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/artifactapps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
@@ -124,11 +124,13 @@ func (c *Comparer) Run(ctx context.Context, in Input) (*Report, error) {
 	return report, nil
 }
 
-// onlyLive returns the apps that the repo lacks. It skips -artifacts releases, which the repo stores as manifests.
+// onlyLive returns the apps that the repo lacks. It skips -artifacts releases, unless the repo has such apps: it may
+// store them as manifests.
 func onlyLive(ids []app.ID, live map[app.ID][]*argocd.Application, excluded func(app.ID) bool) []string {
+	withArtifacts := slices.ContainsFunc(ids, artifactapps.Named)
 	var out []string
 	for id := range live {
-		if !slices.Contains(ids, id) && !excluded(id) && !strings.HasSuffix(id.Release, "-artifacts") {
+		if !slices.Contains(ids, id) && !excluded(id) && (withArtifacts || !artifactapps.Named(id)) {
 			out = append(out, id.String())
 		}
 	}

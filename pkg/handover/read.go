@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/artifactapps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -64,6 +65,7 @@ func (p *Plan) checkOld(a *App) {
 	}
 	owner := p.Tracking.Owner(live.Labels(), annotations)
 	set, owned := live.Owner()
+	_, moved := live.InNewForm()
 	switch {
 	case live.Deleting():
 		a.refuse(RuleDeleting, "the Application is being deleted with its resources",
@@ -71,6 +73,9 @@ func (p *Plan) checkOld(a *App) {
 	case owned:
 		a.refuse(RuleOwned, fmt.Sprintf("ApplicationSet %s would recreate the Application", set),
 			"change the template of the ApplicationSet")
+	case moved:
+		a.refuse(RuleOwned, "the release has moved to git as an app, and the root app would recreate its Application",
+			"take it back first: "+artifactapps.TakeBack)
 	case owner != "" && owner != a.Application:
 		a.refuse(RuleOwned, fmt.Sprintf("Application %s syncs the Application and would recreate it", owner),
 			"remove it from "+owner)

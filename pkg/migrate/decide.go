@@ -37,7 +37,7 @@ func (p *planner) planApp(ctx context.Context, a *argocd.Application) (*decision
 	if reason := p.skipReason(a, id, idErr); reason != "" {
 		d.Action, d.Reason = Skipped, reason
 		if p.named[a] {
-			d.block("not-movable", "cannot be migrated: "+reason, "omit it from the command, or fix the cause")
+			d.block("not-movable", "cannot be migrated: "+reason, p.notMovableNext(id))
 		}
 		return d, nil
 	}

@@ -69,6 +69,9 @@ type Options struct {
 	Apps []string
 	// Selected, if not nil, selects Applications by their labels.
 	Selected func(labels map[string]string) bool
+	// WithArtifacts also moves -artifacts releases as apps, or those of the named apps. It is implied once the repo has
+	// the value files of such a release. It has no effect with Input.Parts, which writes their objects one by one.
+	WithArtifacts bool
 	// Exact adds custom values that cancel the keys that only the managed values set, unless an app accepts those keys.
 	Exact bool
 	// AcceptAll accepts the introduced keys of all apps. The Accept field does so only for the apps that it lists.
@@ -107,6 +110,9 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 		return nil, err
 	}
 	if err := p.selectApps(); err != nil {
+		return nil, err
+	}
+	if err := p.chooseArtifacts(); err != nil {
 		return nil, err
 	}
 	p.findConflicts()
@@ -182,6 +188,10 @@ type planner struct {
 	charts   map[chart.Source]*foundChart
 
 	scanner *scan.Scanner
+
+	withArtifacts bool            // -artifacts releases move as apps
+	asManifests   map[app.ID]bool // the -artifacts releases whose objects have a file each; set only with withArtifacts
+	withSecret    map[app.ID]bool // the -artifacts releases that were skipped because they hold a Secret
 
 	named   map[*argocd.Application]bool // the Applications in Options.Apps
 	shared  map[app.ID][]string          // the names of the Applications that deploy each app

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/artifactapps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
@@ -24,6 +25,7 @@ func (d *decision) proofByManifests(ctx context.Context) *Proof {
 		Before:   proof.Side{Name: "the live values", Chart: d.loaded, Rendering: d.rendering(d.live.Values)},
 		After:    proof.Side{Name: "managed and custom", Chart: d.loaded, Rendering: d.rendering(written)},
 		Detector: d.detector, Layers: []map[string]any{d.managed.Values, d.custom},
+		MayBeEmpty: d.isArtifacts(d.id) && artifactapps.Empty(d.id, d.live.Values) && artifactapps.Empty(d.id, written),
 	}
 	var unchecked []finding.Finding
 	warn := func(f finding.Finding) { unchecked = append(unchecked, f) }

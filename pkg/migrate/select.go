@@ -100,7 +100,7 @@ func (p *planner) skipReason(a *argocd.Application, id app.ID, idErr error) stri
 	switch {
 	case class != argocd.Platform:
 		return why
-	case len(p.options.Apps) > 0 && !named:
+	case len(p.options.Apps) > 0 && !named && !p.belongsToNamedApp(id):
 		return "not named"
 	case !named && p.options.Selected != nil && !p.options.Selected(a.Labels()):
 		return "does not match the selector"
@@ -108,14 +108,14 @@ func (p *planner) skipReason(a *argocd.Application, id app.ID, idErr error) stri
 		return ""
 	case operator.Is(id) && !named:
 		return "operator: it upgrades itself through spec.source; name it to migrate it"
-	case slices.Contains(p.gitHost, id) && !named && !p.hasMoved(a, id):
+	case slices.Contains(p.gitHost, id) && !named && !p.hasMoved(a, id) && (p.withArtifacts || !p.isArtifacts(id)):
 		return "git host: it serves the values repo, so Argo CD must be able to restore it without git; name it to migrate it"
 	}
 	if reason, ok := p.in.Config.Excluded(id); ok {
 		return "excluded by " + layout.ConfigFile + ": " + reason
 	}
-	if r, ok := p.in.Registry.Get(id); ok && r.Artifacts() {
-		return "artifacts: its resources become plain manifests"
+	if reason := p.artifactsSkipReason(a, id); reason != "" {
+		return reason
 	}
 	if p.applied != nil && a.HasSources() {
 		_, moved := a.InNewForm()
@@ -124,6 +124,14 @@ func (p *planner) skipReason(a *argocd.Application, id app.ID, idErr error) stri
 		}
 	}
 	return ""
+}
+
+// notMovableNext returns the next step for a named app that is skipped.
+func (p *planner) notMovableNext(id app.ID) string {
+	if p.isArtifacts(id) && !p.withArtifacts {
+		return "add --with-artifacts to move it as an app, or omit it from the command"
+	}
+	return "omit it from the command, or fix the cause"
 }
 
 // anythingToMove reports whether the plan includes at least one Application, rather than skipping all of them.

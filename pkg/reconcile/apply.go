@@ -73,6 +73,9 @@ func (p *Plan) Message() string {
 		}
 		fmt.Fprintf(&b, "* %s: %s\n  %s\n", a.App, a.Action, strings.Join(files, "\n  "))
 		if a.Action != Blocked {
+			for _, object := range a.objects {
+				b.WriteString("  - " + object + "\n")
+			}
 			writeAccepted(&b, a.Findings)
 		}
 	}

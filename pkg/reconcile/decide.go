@@ -64,19 +64,24 @@ func (d *decision) review(ctx context.Context) error {
 	return err
 }
 
-// decide plans one release. It sets no action for apl-operator, artifacts and teams, or for a disabled release without
-// an Application file. It returns an error only if the repo cannot be read.
+// decide plans one release. It sets no action for apl-operator, teams and artifacts that do not move as apps, or for a
+// disabled release without an Application file. It returns an error only if the repo cannot be read.
 func (d *decision) decide(ctx context.Context) error {
 	reason, excluded := d.in.Config.Excluded(d.id)
 	_, listed := d.in.Registry.Get(d.id)
 	switch {
 	case !listed && d.applied == nil:
 		return nil // warnOfOrphans reports it
-	case operator.Is(d.id), d.release.Artifacts(), app.IsTeam(d.id.Namespace):
+	case operator.Is(d.id), app.IsTeam(d.id.Namespace), d.inlineArtifacts() && !d.withArtifacts:
 		return nil
 	case excluded:
 		d.Action, d.Reason = Skipped, "excluded by "+layout.ConfigFile+": "+reason
 		return nil
+	case d.skipArtifactsWithSecret():
+		return nil
+	}
+	if asManifests, err := d.hasManifests(); err != nil || asManifests {
+		return err
 	}
 	if d.applied != nil {
 		return d.followOperator(ctx)

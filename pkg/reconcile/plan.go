@@ -121,6 +121,10 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	if err := p.readRepos(); err != nil {
 		return nil, err
 	}
+	p.withArtifacts, err = repofiles.HasArtifactApps(in.Repo, in.Registry)
+	if err != nil {
+		return nil, err
+	}
 	p.readClashes()
 	for _, id := range options.Accept {
 		if _, known := in.Registry.Get(id); !known {
@@ -174,6 +178,9 @@ type planner struct {
 	clashes map[app.ID]app.ID
 	form    argocd.Form // the values repo and revision; ID is not set
 	charts  string      // the URL of the platform's charts repo
+
+	withArtifacts bool            // -artifacts releases move as apps
+	asManifests   map[app.ID]bool // the -artifacts releases whose objects have a file each; nil until it is needed
 }
 
 // readSettings reads the digest of the settings and the platform version.

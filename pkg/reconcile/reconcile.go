@@ -85,6 +85,7 @@ type App struct {
 
 	changes []gitrepo.Change
 	inputs  []string
+	objects []string // what changes in the objects of an -artifacts release
 }
 
 // File is a file that changes.

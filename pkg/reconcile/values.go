@@ -101,6 +101,7 @@ func (d *decision) planManaged(ctx context.Context, doc *values.Document, inputs
 		d.warnOfEdits(path, body, doc)
 	}
 	d.inputs = was.Changed(inputs)
+	d.nameChangedObjects(body, doc)
 	d.write(path, existing, file, reason)
 	return d.keepRawValues(body, doc)
 }

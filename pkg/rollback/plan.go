@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/artifactapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -86,7 +87,7 @@ func (p *Plan) selectApps(ctx context.Context) error {
 			continue // a backup may be a dump of all Applications
 		}
 		known = append(known, id)
-		if len(p.options.Apps) > 0 && !liveapps.Named(id, p.options.Apps...) {
+		if !p.selects(id) {
 			continue
 		}
 		if seen[id] {
@@ -101,7 +102,7 @@ func (p *Plan) selectApps(ctx context.Context) error {
 	}
 	known = append(known, disabled...)
 	for _, id := range disabled {
-		if len(p.options.Apps) == 0 || liveapps.Named(id, p.options.Apps...) {
+		if p.selects(id) {
 			p.Apps = append(p.Apps, App{App: id.String(), Application: id.Name(), Action: actionDisabled,
 				Reason: "only its value files are left", Steps: []Step{}, Findings: []finding.Finding{}, id: id})
 		}
@@ -116,10 +117,21 @@ func (p *Plan) selectApps(ctx context.Context) error {
 		}
 	}
 	if len(p.Apps) == 0 && !p.withoutBackup() {
-		return fmt.Errorf("platform Applications %w; use the backup that migrate wrote", ErrApp)
+		wanted := "platform Applications"
+		if p.options.OnlyArtifacts {
+			wanted = "-artifacts Applications"
+		}
+		return fmt.Errorf("%s %w; use the backup that migrate wrote", wanted, ErrApp)
 	}
 	slices.SortFunc(p.Apps, func(a, b App) int { return app.Compare(a.id, b.id) })
 	return nil
+}
+
+func (p *Plan) selects(id app.ID) bool {
+	if p.options.OnlyArtifacts && !artifactapps.Named(id) {
+		return false
+	}
+	return len(p.options.Apps) == 0 || liveapps.Named(id, p.options.Apps...)
 }
 
 // rootApp returns the root app's name: from the options, else from the backup, else the default.

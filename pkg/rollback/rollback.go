@@ -69,6 +69,8 @@ type Input struct {
 type Options struct {
 	// Apps selects apps by namespace/releaseName or by Application name. If it is empty, all apps are rolled back.
 	Apps []string
+	// OnlyArtifacts leaves out the apps whose name does not end in -artifacts.
+	OnlyArtifacts bool
 	// RootApp overrides the root app recorded in the backup.
 	RootApp string
 	// Manager overrides the field manager that restores spec.source.

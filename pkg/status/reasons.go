@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/artifactapps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/preflight"
 )
@@ -14,7 +15,7 @@ func (r *reporter) reasonOf(a *App, e evidence) reason {
 	switch a.Stage {
 	case Inline:
 		if strings.HasSuffix(a.App, "-artifacts") {
-			return reason{codeNotMoved, "migrates as manifests, not values", "kubectl apl artifacts --help", false}
+			return inlineArtifacts(e.live)
 		}
 		if e.live != nil {
 			if owner, owned := e.live.Owner(); owned {
@@ -43,6 +44,14 @@ func (r *reporter) reasonOf(a *App, e evidence) reason {
 		return reason{codeReverted, who + " the Application to inline values", r.refreshCommand(r.in.RootApp), true}
 	}
 	return reason{}
+}
+
+// inlineArtifacts explains why an -artifacts release is inline. Its Application can be nil.
+func inlineArtifacts(live *argocd.Application) reason {
+	if live != nil && artifactapps.StaysInline([]byte(live.LiveValues().Text)) != "" {
+		return reason{codeNotMoved, "holds a Secret with data, so it stays inline", "", false}
+	}
+	return reason{codeNotMoved, "not migrated yet; it needs --with-artifacts", "kubectl apl migrate --help", false}
 }
 
 // dropSource returns a reason whose next command removes a leftover spec.source.

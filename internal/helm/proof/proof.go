@@ -76,6 +76,8 @@ type Comparison struct {
 	Ignore        func(manifest.Difference) bool // may be nil
 	// Rendered receives the outputs of both sides, which can contain secrets. It may be nil.
 	Rendered func(before, after random.Side)
+	// MayBeEmpty is set if the values ask for no object.
+	MayBeEmpty bool
 }
 
 // Result describes how two sides differ. They are equal if Differences is empty.
@@ -98,7 +100,7 @@ type Difference struct {
 	After  string `json:"after,omitempty"`
 }
 
-// Run compares the sides. A side that renders no object is an error, never "equal".
+// Run compares the sides. Unless MayBeEmpty is set, a side that renders no object is an error, never "equal".
 func (c Comparison) Run(ctx context.Context) (Result, error) {
 	ctx = engine.WithReuse(ctx)
 	before, err := c.Before.pinned(ctx)
@@ -113,7 +115,7 @@ func (c Comparison) Run(ctx context.Context) (Result, error) {
 	if err != nil {
 		return Result{}, fmt.Errorf("%s: %w", c.After.Name, err)
 	}
-	if err := bothHaveObjects(before.Texts, after.Texts); err != nil {
+	if err := bothHaveObjects(before.Texts, after.Texts); err != nil && !c.MayBeEmpty {
 		return Result{}, err
 	}
 	if c.Rendered != nil {

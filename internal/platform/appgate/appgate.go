@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/artifactapps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
@@ -26,9 +27,13 @@ func Read(read func(path string) (data []byte, found bool, err error)) (Gates, e
 }
 
 // Gate reports whether a release is enabled. known is false if the settings do not decide this, and the why result
-// names the deciding flags. For a release that pkg/settings does not list, the flag is apps.RELEASE.enabled.
+// names the deciding flags. For a release that pkg/settings does not list, the flag is apps.RELEASE.enabled, and
+// APP-artifacts goes with APP.
 func (g Gates) Gate(id app.ID) (on, known bool, why string) {
 	gate, listed := settings.GateOf(id)
+	if !listed && artifactapps.Named(id) {
+		return g.Gate(artifactapps.Owner(id))
+	}
 	verdict, _ := g.settings.Evaluate(id)
 	switch {
 	case !listed:

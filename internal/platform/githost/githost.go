@@ -36,7 +36,8 @@ func servers() []server {
 			subdomain: "git", hostsAt: []string{"httproute", "hostnames"},
 		},
 		{
-			namespace: "gitea", releases: []string{"gitea", "gitea-otomi-db", "gitea-valkey"}, services: []string{"gitea-http", "gitea-ssh"},
+			namespace: "gitea", services: []string{"gitea-http", "gitea-ssh"},
+			releases:  []string{"gitea", "gitea-artifacts", "gitea-db-secret-artifacts", "gitea-otomi-db", "gitea-valkey"},
 			subdomain: "gitea", hostsAt: []string{"gitea", "config", "server", "DOMAIN"},
 		},
 	}

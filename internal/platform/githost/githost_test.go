@@ -24,7 +24,7 @@ func application(t *testing.T, name, source string) *argocd.Application {
 }
 
 func TestServing(t *testing.T) {
-	const builtIn, gitea, none = "[git-server/git-server]", "[gitea/gitea gitea/gitea-otomi-db gitea/gitea-valkey]", "[]"
+	const builtIn, gitea, none = "[git-server/git-server]", "[gitea/gitea gitea/gitea-artifacts gitea/gitea-db-secret-artifacts gitea/gitea-otomi-db gitea/gitea-valkey]", "[]"
 	settings := func(string) ([]byte, bool, error) { return []byte("spec: {domainSuffix: apl.example.test}"), true, nil }
 	cases := map[string]struct {
 		reason, url string

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/appgate"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/artifactapps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
@@ -86,9 +87,10 @@ func knownGates(base, work *side) map[app.ID]gate {
 	gates := map[app.ID]gate{}
 	for _, file := range base.inGit {
 		id, err := file.application.ID()
-		hasSettings := base.files[appFile(id.Release)] != nil
+		name := artifactapps.Owner(id).Release
+		hasSettings := base.files[appFile(name)] != nil
 		if err == nil && hasSettings {
-			gates[id] = gate{flags: []flag{enabledFlag(id.Release)}}
+			gates[id] = gate{flags: []flag{enabledFlag(name)}}
 		}
 	}
 	for _, listed := range settings.Gates() {

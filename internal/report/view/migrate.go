@@ -54,6 +54,9 @@ func (v View) Migrate(plan *migrate.Plan) *report.Report {
 func (v View) planHead(plan *migrate.Plan) (*report.Report, report.Group) {
 	r := &report.Report{Verdict: planVerdict(plan), Failed: plan.Blocked() || plan.Refused()}
 	findings := slices.Concat(plan.Preflight, plan.Findings)
+	if plan.Artifacts == nil {
+		recommendArtifactApps(findings)
+	}
 	// Moving the operator's own Application breaks its upgrades, so that warning comes first.
 	if i := slices.IndexFunc(findings, func(f finding.Finding) bool { return f.Rule == "operator-moved" }); i >= 0 {
 		r.Add(report.Group{Findings: []finding.Finding{findings[i]}})
@@ -84,6 +87,20 @@ func (v View) planHead(plan *migrate.Plan) (*report.Report, report.Group) {
 		title = "WARNINGS AND NOTES"
 	}
 	return r, report.Group{Title: title, Findings: rest, Brief: true}
+}
+
+// recommendArtifactApps points the notice about -artifacts releases to the way that needs no pause. Scripts that read a
+// plan without that flag get the notice as it was released.
+func recommendArtifactApps(findings []finding.Finding) {
+	for i := range findings {
+		f := &findings[i]
+		if f.Rule != "artifacts-handover" {
+			continue
+		}
+		_, apps, _ := strings.Cut(f.Message, ": ")
+		f.Message = "add --with-artifacts to move these too, while apl-operator keeps running: " + apps
+		f.Next = ""
+	}
 }
 
 func planVerdict(plan *migrate.Plan) string {

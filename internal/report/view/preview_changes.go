@@ -182,7 +182,7 @@ func (v View) changesOf(a preview.App, listed map[string]bool) (out []change) {
 		out = append(out, change{key: a.File + a.Name, cause: "These values change no object:"})
 	}
 	for _, f := range slices.Concat(a.Settings, a.Values) {
-		text := f.Path + ": " + orUnset(f.Before) + " → " + orUnset(f.After)
+		text := valueChange(f)
 		key := text + phrase.JSON(f.Lines)
 		if a.Result == preview.Same && len(a.Values) > 0 {
 			key += a.Name
@@ -217,6 +217,22 @@ func (v View) changesOf(a preview.App, listed map[string]bool) (out []change) {
 		}
 	}
 	return slices.Concat(out, fields, crds)
+}
+
+// valueChange describes a changed value. In an -artifacts release, the object's name stands for its index in the list.
+func valueChange(f preview.Field) string {
+	change := orUnset(f.Before) + " → " + orUnset(f.After)
+	if f.Object == "" {
+		return f.Path + ": " + change
+	}
+	_, inObject, _ := strings.Cut(f.Path, "]")
+	switch {
+	case inObject != "":
+		return f.Object + ": " + strings.TrimPrefix(inObject, ".") + ": " + change
+	case f.Before == "":
+		return f.Object + " (added)"
+	}
+	return f.Object + " (removed)"
 }
 
 var listIndex = regexp.MustCompile(`\[\d+\]`)

@@ -5,9 +5,10 @@ rules:
   meaning: this app is not eligible for migration
   cause: You named a team app, a gitops app, an `-artifacts` release or an app that `.apl.yaml` excludes.
   fix: >-
-    Remove it from the command line, or remove its exclusion. Use `kubectl apl artifacts` for an `-artifacts` release.
+    Remove it from the command line, or remove its exclusion. An `-artifacts` release needs `--with-artifacts`, and
+    stays inline if it holds a Secret with data.
   example: |-
-    kubectl apl artifacts --helmfile ../apl-core --dry-run
+    kubectl apl migrate harbor/harbor-artifacts --with-artifacts --dry-run
 
 - id: application-identity
   severity: error

@@ -156,6 +156,16 @@ rules:
     - app: shop/web-artifacts
       reason: its live settings are not in git yet
 
+- id: artifact-moved-as-app
+  severity: error
+  meaning: the release is already in git as an app
+  cause: >-
+    `migrate --with-artifacts` has given the release an Application file. With a file for each resource too, two
+    Applications would sync the same resources, and could delete them.
+  fix: Keep it as an app. Or take it back while apl-operator runs, and then write its resources' files.
+  example: |-
+    kubectl apl rollback --artifacts --push
+
 - id: artifact-render
   severity: error
   meaning: cannot render the release

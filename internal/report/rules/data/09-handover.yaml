@@ -2,16 +2,25 @@ topic: Handover
 rules:
 - id: artifacts-handover
   severity: info
-  meaning: the -artifacts Applications need a separate handover
+  meaning: the -artifacts releases are not part of this move
   cause: >-
-    `migrate` leaves these Applications in place. `migrate --artifacts` transfers their resources to the gitops apps, in
-    an order that deletes none.
+    An `-artifacts` release holds the plain resources beside an app. Without a flag, `migrate` leaves it inline, and
+    apl-operator goes on deploying it.
   fix: >-
-    Commit the resources' files and pause apl-operator. Then hold the old Applications, push, and finish the handover.
+    Add `--with-artifacts` to move these releases as apps, while apl-operator runs. `--all` writes one file for each
+    resource instead, which needs a handover with apl-operator paused.
   example: |-
-    kubectl apl migrate --artifacts --hold
-    git push
-    kubectl apl migrate --artifacts
+    kubectl apl migrate --with-artifacts --push --wait
+
+- id: artifacts-inline
+  severity: info
+  meaning: an -artifacts release holds a Secret with data
+  cause: >-
+    The values of such a release are its resources, so its managed file would put the Secret's data in git. The release
+    stays inline, and apl-operator goes on deploying it. The other releases move.
+  fix: None is needed. If a platform version drops the Secret, `migrate` moves the release like any new app.
+  example: |-
+    kubectl apl migrate --with-artifacts --dry-run -o wide
 
 - id: handover-operator
   severity: error, warning
