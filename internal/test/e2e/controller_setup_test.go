@@ -41,6 +41,7 @@ type unattended struct {
 	nextGit     *gitserver.Server // empty, until the values repo moves there
 	metrics     string            // the controller's address
 	controller  *os.Process
+	beforeMove  map[string]*unstructured.Unstructured
 }
 
 // startUnattended deploys a platform from git servers, and follows docs/guide/runbook.md to its end.
@@ -65,9 +66,12 @@ func startUnattended(t *testing.T) *unattended {
 	u.run("git -C platform push -q --tags " + u.charts.Dir + " main")
 
 	// With the real interval, no extra round of the operator makes up for something that the controller has missed.
-	u.operator.url, u.operator.roundEvery, u.operator.optional = u.git.URL, 5*time.Minute, []string{newApp}
+	u.operator.url, u.operator.roundEvery, u.operator.optional = u.git.URL, 5*time.Minute, []string{newApp, newApp + "-artifacts"}
 	u.deploy(u.charts.URL)
-	u.run("cd values; kubectl-apl migrate --dry-run; kubectl-apl migrate --push --wait --fix-root-app")
+	u.installArtifacts()
+	u.beforeMove = u.objects()
+	u.run("cd values; kubectl-apl migrate --with-artifacts --dry-run; kubectl-apl migrate --with-artifacts --push --wait --fix-root-app")
+	u.unchanged(u.beforeMove)
 	u.installWebhook()
 	u.installController()
 	return u

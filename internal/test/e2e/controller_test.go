@@ -53,18 +53,22 @@ subjects: [{kind: ServiceAccount, name: owner, namespace: docs}]
 `
 
 // TestController changes a moved platform only through its console and its operator. It refreshes no Application, and
-// the one command that writes is the owner's submit.
+// the commands that write are the owner's submit, and those that take the artifacts back and hand them over.
 func TestController(t *testing.T) {
 	u := startUnattended(t)
 	u.patience = 90 * time.Second
 	u.Install(t, []byte(owner))
-	lifeOfDisabled := u.record(u.apps, metav1.ListOptions{FieldSelector: "metadata.name=" + disabledApp})
+	lives := map[string]func() []watch.Event{}
+	for _, name := range []string{disabledApp, disabledApp + "-artifacts"} {
+		lives[name] = u.record(u.apps, metav1.ListOptions{FieldSelector: "metadata.name=" + name})
+	}
 	for _, stage := range []struct {
 		name string
 		run  func()
 	}{
 		{"ConsoleChange", u.consoleChange},
 		{"RawValue", u.rawValue},
+		{"ArtifactsChange", u.changeArtifacts},
 		{"Upgrade", u.upgrade},
 		{"ValuesRepoMoves", u.moveValuesRepo},
 		{"DisabledApp", u.disableApp},
@@ -72,6 +76,7 @@ func TestController(t *testing.T) {
 		{"Submission", u.submit},
 		{"Password", u.holdPassword},
 		{"SyncPolicy", u.changeSyncPolicy},
+		{"ArtifactsRollback", u.rollBackArtifacts},
 		{"DeletedApplication", u.deleteApplication},
 	} {
 		u.stage(stage.name, func(*platform) {
@@ -80,14 +85,16 @@ func TestController(t *testing.T) {
 		})
 	}
 
-	var life []watch.EventType
-	for _, event := range lifeOfDisabled() {
-		if event.Type != watch.Modified {
-			life = append(life, event.Type)
+	for name, events := range lives {
+		var life []watch.EventType
+		for _, event := range events() {
+			if event.Type != watch.Modified {
+				life = append(life, event.Type)
+			}
 		}
-	}
-	if !slices.Equal(life, []watch.EventType{watch.Added, watch.Deleted}) {
-		t.Errorf("the disabled app must be deleted once, and stay gone; its events are %v", life)
+		if !slices.Equal(life, []watch.EventType{watch.Added, watch.Deleted}) {
+			t.Errorf("%s must be deleted once, and stay gone; its events are %v", name, life)
+		}
 	}
 	u.waitUntilSynced()
 	u.eventually(func() error { return contains("behind: "+u.metric("apps_behind")+".", "behind: 0.") })
@@ -98,6 +105,7 @@ func TestController(t *testing.T) {
 		}
 	}
 	u.stage("UpgradeWithoutPause", func(*platform) { u.upgradeWithoutPause() })
+	u.stage("ArtifactsHandover", func(*platform) { u.handOverArtifacts() })
 }
 
 func (u *unattended) consoleChange() {
@@ -148,26 +156,30 @@ func (u *unattended) disableApp() {
 	u.eventually(func() error {
 		_, errApp := u.apps.Get(u.t.Context(), disabledApp, metav1.GetOptions{})
 		_, errWorkload := u.Client.AppsV1().StatefulSets("mail").Get(u.t.Context(), "mailer-cache", metav1.GetOptions{})
-		if !apierrors.IsNotFound(errApp) || !apierrors.IsNotFound(errWorkload) {
-			return errors.Join(errors.New("the disabled app is still there"), errApp, errWorkload)
+		_, errArtifact := u.Client.CoreV1().ConfigMaps("mail").Get(u.t.Context(), "cache-rules", metav1.GetOptions{})
+		if !apierrors.IsNotFound(errApp) || !apierrors.IsNotFound(errWorkload) || !apierrors.IsNotFound(errArtifact) {
+			return errors.Join(errors.New("the disabled app is still there"), errApp, errWorkload, errArtifact)
 		}
 		return nil
 	})
-	commit := u.onlyCommit(settings, "Remove mailer-cache")
-	if got, want := u.git.Git(u.t, "show", "--format=", "--name-status", commit.ID), "D\t"+applicationFile(disabledApp); got != want {
+	commit := u.onlyCommit(settings, "Remove mailer-cache, mailer-cache-artifacts")
+	want := "D\t" + applicationFile(disabledApp+"-artifacts") + "\nD\t" + applicationFile(disabledApp)
+	if got := u.git.Git(u.t, "show", "--format=", "--name-status", commit.ID); got != want {
 		u.t.Errorf("the commit has %q, want only %q", got, want)
 	}
 }
 
 func (u *unattended) enableApp() {
 	settings := u.setApp("pipelines", "enabled: true")
-	u.eventually(func() error {
-		app, err := u.apps.Get(u.t.Context(), newApp, metav1.GetOptions{})
-		if err != nil {
-			return err
-		}
-		return contains(field(app, "status", "sync", "comparedTo", "sources"), "values.custom.yaml")
-	})
+	for _, name := range []string{newApp, newApp + "-artifacts"} {
+		u.eventually(func() error {
+			app, err := u.apps.Get(u.t.Context(), name, metav1.GetOptions{})
+			if err != nil {
+				return err
+			}
+			return contains(field(app, "status", "sync", "comparedTo", "sources"), "values.custom.yaml")
+		})
+	}
 	u.waitUntilSynced()
 	u.onlyCommit(settings, "Move")
 	u.check(contains(u.git.File(u.t, applicationFile(newApp)), "v6.3.0"))

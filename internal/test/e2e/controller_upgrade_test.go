@@ -39,7 +39,7 @@ func (u *unattended) upgrade() {
 	if result.hookSaw != "v6.3.0" {
 		u.t.Errorf("the post hook ran on chart %s", result.hookSaw)
 	}
-	u.onlyCommit(result.settings, "Upgrade 5 apps to v6.3.0")
+	u.onlyCommit(result.settings, "Upgrade 8 apps to v6.3.0")
 }
 
 // upgradeWithoutPause shows that the checks of upgrade can fail.
@@ -82,7 +82,7 @@ func (u *unattended) upgradeTo(from, to string) (result upgradeResult) {
 			probe := event.Object.(*unstructured.Unstructured)
 			runs[probe.GetName()] = field(probe, "data", "chart") + " with " + field(probe, "data", "values")
 		}
-		for _, release := range []string{"edge-crds", "edge-router", "telemetry", "wiki"} {
+		for _, release := range []string{"edge-crds", "edge-router", "edge-router-artifacts", "telemetry", "wiki"} {
 			err = errors.Join(err, contains(release+": "+runs[release+"-probe"], to+" with "+to))
 		}
 		return err

@@ -160,7 +160,8 @@ func (o *operator) report(ctx context.Context, manager string, data map[string]s
 func (o *operator) applyRelease(ctx context.Context, commit, tag string, app *unstructured.Unstructured) error {
 	source := kube.NestedMap(app.Object, "spec", "source")
 	helm := kube.NestedMap(source, "helm")
-	settings, err := o.settings(ctx, commit, layout.AppsDir+"/"+kube.NestedString(helm, "releaseName")+".yaml")
+	owner, isArtifacts := strings.CutSuffix(kube.NestedString(helm, "releaseName"), "-artifacts")
+	settings, err := o.settings(ctx, commit, layout.AppsDir+"/"+owner+".yaml")
 	if err != nil {
 		return err
 	}
@@ -170,6 +171,9 @@ func (o *operator) applyRelease(ctx context.Context, commit, tag string, app *un
 	recorded, err := values.DecodeObject("helm.values", []byte(cmp.Or(kube.NestedString(helm, "values"), "{}")))
 	if err != nil {
 		return err
+	}
+	if isArtifacts {
+		settings = artifactsSettings(recorded, settings)
 	}
 	if computed := compute(recorded, settings, tag); !values.Equal(computed, recorded) {
 		text, err := values.Marshal(computed)
@@ -192,6 +196,18 @@ func compute(recorded, settings map[string]any, tag string) map[string]any {
 		out = values.Merge(out, map[string]any{"global": map[string]any{"platformVersion": tag}})
 	}
 	return values.Merge(out, kube.NestedMap(settings, "_rawValues"))
+}
+
+// artifactsSettings turns an app's settings into those of its -artifacts release. Only the setting notice reaches that
+// release, as one more ConfigMap at the front of its list.
+func artifactsSettings(recorded, settings map[string]any) map[string]any {
+	if settings["notice"] == nil {
+		return nil
+	}
+	notice := map[string]any{
+		"apiVersion": "v1", "kind": "ConfigMap", "metadata": map[string]any{"name": "notice"}, "data": map[string]any{"text": settings["notice"]},
+	}
+	return map[string]any{"resources": append([]any{notice}, kube.Nested[[]any](recorded, "resources")...)}
 }
 
 // applyFolders applies an Application for each folder of manifests, and deletes those whose folder is gone.
