@@ -70,7 +70,9 @@ func startUnattended(t *testing.T) *unattended {
 	u.deploy(u.charts.URL)
 	u.installArtifacts()
 	u.beforeMove = u.objects()
-	u.run("cd values; kubectl-apl migrate --with-artifacts --dry-run; kubectl-apl migrate --with-artifacts --push --wait --fix-root-app")
+	inClone := func(command string) { u.run("cd values; " + command) }
+	inClone("kubectl-apl migrate --with-artifacts --dry-run")
+	inClone("kubectl-apl migrate --with-artifacts --push --wait --fix-root-app")
 	u.unchanged(u.beforeMove)
 	u.installWebhook()
 	u.installController()
