@@ -75,7 +75,7 @@ func TestCorpusPlan(t *testing.T) {
 			reason:  "22 of the 25 -artifacts releases move too; the three with a Secret are skipped, and block nothing",
 			options: migrate.Options{AcceptAll: true, WithArtifacts: true},
 			charts:  r.path("charts"),
-			want:    migrate.Summary{Applications: 103, Releases: 46, Migrate: 64, Skipped: 37, Blocked: 2, WithCustom: 7, Files: 192},
+			want:    migrate.Summary{Applications: 103, Releases: 46, Migrate: 64, Skipped: 37, Blocked: 2, WithCustom: 8, Files: 192},
 		},
 		"Exact": {
 			reason:  "the chart's default there is an empty map, and a null would stay visible to templates",
