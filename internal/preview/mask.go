@@ -32,13 +32,8 @@ type masker struct {
 // inValues stands for the values of an app, among the IDs of its objects.
 var inValues manifest.ID //nolint:gochecknoglobals // a constant
 
-// value describes a difference between two trees of values.
-func (m *masker) value(at values.Path, before, after object) Field {
-	return m.valueAt(at, artifactapps.Change{Before: at, After: at}, before, after)
-}
-
-// changedValue is like value, for a change whose paths in the two trees can differ. Secrets are known by their paths, so
-// the values are shown only if they look the same at both.
+// changedValue describes a difference between two trees of values. Its paths in them can differ. Secrets are known by
+// their paths, so the values are shown only if they look the same at both.
 func (m *masker) changedValue(change artifactapps.Change, before, after object) Field {
 	f := m.valueAt(change.Path(), change, before, after)
 	if change.Object == "" {
