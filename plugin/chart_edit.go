@@ -88,7 +88,7 @@ Exits 1 and writes nothing if the result is invalid, or its repo is not allowed.
   # Have it follow its app, or the default, again
   kubectl apl chart set shop/dev --unset`,
 		Args:              exactArgs("APP[/ENV]"),
-		ValidArgsFunction: completeApps(o.candidates).app,
+		ValidArgsFunction: completeEnvironments(o.candidates).app,
 	})
 	f.StringVar(&source.Revision, "revision", "", "tag, branch, commit or chart version")
 	f.StringVar(&source.RepoURL, "repo-url", "", "another repo; needs --revision, and --path or --chart")
@@ -181,7 +181,7 @@ or if the API server would refuse its new objects.`,
 	})
 	f.StringVar(&upgrade.To, "to", "", "new revision of the default chart")
 	f.StringSliceVar(&upgrade.Canaries, "canary", nil, "pin these environments instead")
-	f.complete("canary", completeApps(o.candidates).list)
+	f.complete("canary", completeEnvironments(o.candidates).list)
 	f.BoolVar(&upgrade.Finish, "finish", false, "also remove the environments' pins to that revision")
 	target.addTarget(f)
 	f.schemaDir(&o.schemaDir)

@@ -47,7 +47,7 @@ a submission is refused or conflicts with git; the others are still committed.`,
 }
 
 func (o *collectOptions) run(ctx context.Context, _ []string) error {
-	accept, err := appIDs("accept-unseen", o.accept)
+	accept, err := appIDs(ctx, "--accept-unseen", o.accept, repoApps(&o.repo.dir))
 	if err = cmp.Or(err, o.excludes("push", "no-commit", "allow-detached")); err != nil {
 		return err
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
 
@@ -28,9 +29,11 @@ func Arguments(argv []string) []string {
 // completionTime limits how long a shell waits for completions.
 const completionTime = 2 * time.Second
 
-// completion completes app names (namespace/releaseName). It ignores errors, because a shell cannot show them.
+// completion completes the names of apps. It ignores errors, because a shell cannot show them.
 type completion struct {
 	sources []appSource
+	// fullNames is true for environments, which have no short names.
+	fullNames bool
 }
 
 // appSource returns apps for completion. If its second result is true, later sources are skipped even without apps.
@@ -41,7 +44,12 @@ type appSource func(ctx context.Context) (ids []app.ID, final bool)
 //	ValidArgsFunction: completeApps(repoApps(&o.repo.dir), clusterApps(connection)).apps
 //
 // Sources take pointers because flags are parsed later.
-func completeApps(sources ...appSource) *completion { return &completion{sources} }
+func completeApps(sources ...appSource) *completion { return &completion{sources: sources} }
+
+// completeEnvironments returns a completion of APP/ENV.
+func completeEnvironments(source appSource) *completion {
+	return &completion{sources: []appSource{source}, fullNames: true}
+}
 
 // apps is the ValidArgsFunction of a command that takes several apps. It omits the apps that are already typed.
 func (c *completion) apps(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
@@ -66,22 +74,29 @@ func (c *completion) list(cmd *cobra.Command, _ []string, word string) ([]string
 func (c *completion) offer(cmd *cobra.Command, before []string, prefix, word string) []string {
 	ctx, cancel := context.WithTimeout(cmd.Context(), completionTime)
 	defer cancel()
-	for _, source := range c.sources {
-		ids, final := source(ctx)
-		if len(ids) == 0 && !final {
+	known := firstApps(ctx, c.sources)
+	var named []app.ID
+	for _, name := range before {
+		named = append(named, appname.Matches(name, known)...)
+	}
+	var names []string
+	for _, id := range known {
+		name := appname.Completion(word, id, known)
+		if name == "" || slices.Contains(named, id) || c.fullNames && name != id.String() {
 			continue
 		}
-		var names []string
-		for _, id := range ids {
-			if name := id.String(); !slices.Contains(before, name) {
-				names = append(names, name)
-			}
+		names = append(names, prefix+name)
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+// firstApps returns the apps of the first source that has some, or whose result is final.
+func firstApps(ctx context.Context, sources []appSource) []app.ID {
+	for _, source := range sources {
+		if ids, final := source(ctx); len(ids) > 0 || final {
+			return ids
 		}
-		names = slices.Compact(withPrefix(names, word))
-		for i := range names {
-			names[i] = prefix + names[i]
-		}
-		return names
 	}
 	return nil
 }

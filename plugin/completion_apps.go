@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -60,16 +61,10 @@ func fileApps(filenames *[]string, conditions ...func(*argocd.Application) bool)
 }
 
 func platformApps(all []*argocd.Application, conditions []func(*argocd.Application) bool) []app.ID {
-	var ids []app.ID
-	for _, a := range all {
-		class, _ := a.Class()
-		id, err := a.ID()
-		fails := func(condition func(*argocd.Application) bool) bool { return !condition(a) }
-		if class == argocd.Platform && err == nil && !slices.ContainsFunc(conditions, fails) {
-			ids = append(ids, id)
-		}
+	for _, condition := range conditions {
+		all = slices.DeleteFunc(all, func(a *argocd.Application) bool { return !condition(a) })
 	}
-	return ids
+	return appname.Platform(all)
 }
 
 // candidates returns the apps that are not migrated yet or, with --artifacts, the -artifacts releases.

@@ -1,6 +1,7 @@
 package plugin
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -9,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -109,21 +111,23 @@ func (f flags) accept(value *[]string, name, usage string, apps appSource) {
 	f.complete(name, completeApps(apps).list)
 }
 
-func accepted(flag string, names []string) (all bool, ids []app.ID, err error) {
-	if slices.Contains(names, allApps) {
-		return true, nil, nil
+// accepted splits the value of an --accept-* flag into whether it covers all apps, and the names of single ones.
+func accepted(value []string) (all bool, names []string) {
+	if slices.Contains(value, allApps) {
+		return true, nil
 	}
-	ids, err = appIDs(flag, names)
-	return false, ids, err
+	return false, value
 }
 
-func appIDs(flag string, names []string) (ids []app.ID, err error) {
-	for _, name := range names {
-		id, err := app.Parse(strings.TrimSpace(name))
-		if err != nil {
-			return nil, fmt.Errorf("--%s: %w", flag, err)
-		}
-		ids = append(ids, id)
+// appIDs returns the apps that a flag or an argument names. It asks the sources only if a name needs the list of apps.
+func appIDs(ctx context.Context, what string, names []string, sources ...appSource) ([]app.ID, error) {
+	var known []app.ID
+	if slices.ContainsFunc(names, appname.NeedsList) {
+		known = firstApps(ctx, sources)
+	}
+	ids, err := appname.IDs(names, known)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", what, err)
 	}
 	return ids, nil
 }

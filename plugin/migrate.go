@@ -106,7 +106,7 @@ func (o *migrateOptions) complete(apps []string) error {
 	}
 	o.options.Apps, o.options.ListOverrides = apps, o.format == formatHTML || o.format == printer.Markdown
 	o.objects.Checkout = cmp.Or(o.charts.dir, o.platform.helmfile)
-	o.options.AcceptAll, o.options.Accept, err = accepted("accept-introduced", o.accept)
+	o.options.AcceptAll, o.accept = accepted(o.accept)
 	switch {
 	case o.dryRun == cluster.DryRunServer:
 		return errors.New("--dry-run=server needs --artifacts; use --dry-run")
@@ -123,7 +123,7 @@ func (o *migrateOptions) complete(apps []string) error {
 	case o.all && !o.objects.Available():
 		return errors.New("--all needs --charts or --rendered, for the objects of -artifacts releases")
 	}
-	return cmp.Or(err, o.onlyWith("artifacts", "hold"), o.objects.validate(), o.checkHelmfileFlags("releases", "managed"),
+	return cmp.Or(o.onlyWith("artifacts", "hold"), o.objects.validate(), o.checkHelmfileFlags("releases", "managed"),
 		o.excludes("push", "no-commit", "allow-detached"), o.onlyWith("all", "rendered", "crds", "protect"),
 		o.onlyWith("push", "fix-root-app"), o.excludes("fix-root-app", "filename"), o.completeBackup(), o.checkWait())
 }
@@ -178,7 +178,7 @@ func (o *migrateOptions) run(ctx context.Context, apps []string) error {
 	deps.Charts = o.charts.store
 	result, err := workflow.Migrate(ctx, deps, workflow.MigrateRequest{
 		Write: o.write(), Options: o.options, Helm: o.helm, Backup: o.backup, All: o.all, Objects: o.objects.Objects,
-		FixRootApp: o.rootAppFix(),
+		FixRootApp: o.rootAppFix(), Accept: o.accept,
 	})
 	if result.Plan == nil {
 		return err

@@ -72,13 +72,12 @@ Exits 1 if an app is blocked or --check finds a change.`,
 	return o.cmd
 }
 
-func (o *reconcileOptions) complete() (err error) {
-	o.options.AcceptSecrets, err = appIDs("accept-secrets", o.secrets)
+func (o *reconcileOptions) complete(ctx context.Context) (err error) {
+	o.options.AcceptSecrets, err = appIDs(ctx, "--accept-secrets", o.secrets, repoApps(&o.repo.dir))
 	if err != nil {
 		return err
 	}
-	o.options.AcceptAll, o.options.Accept, err = accepted("accept-new", o.accept)
-	err = cmp.Or(err, o.excludes("check", "no-commit"), o.checkHelmfileFlags("releases", "managed"),
+	err = cmp.Or(o.excludes("check", "no-commit"), o.checkHelmfileFlags("releases", "managed"),
 		o.excludes("artifacts", "skip-artifacts"), o.excludes("push", "check", "no-commit", "allow-detached"), o.checkWait())
 	if !o.platform.given() && err == nil {
 		if i := slices.IndexFunc(helmfileOnly(), o.has); i >= 0 {
@@ -102,7 +101,7 @@ func (o *reconcileOptions) complete() (err error) {
 func helmfileOnly() []string { return []string{"revision", "accept-new", "charts-repo-url"} }
 
 func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
-	if err := o.complete(); err != nil {
+	if err := o.complete(ctx); err != nil {
 		return err
 	}
 	deps := o.platformDeps(ctx, o.filenames, &o.platform)
@@ -113,8 +112,10 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 	if o.connection == nil || o.platform.given() { // read the files of -f without checking -n
 		deps.Snapshot = snapshot(o.filenames, o.readApplications)
 	}
+	acceptAll, accept := accepted(o.accept)
+	o.options.AcceptAll = acceptAll
 	result, err := workflow.Reconcile(ctx, deps, workflow.ReconcileRequest{
-		Write: o.write(), Options: o.options, Helm: o.helm, RootApp: o.rootApp,
+		Write: o.write(), Options: o.options, Helm: o.helm, RootApp: o.rootApp, Accept: accept,
 		Objects: o.objects.Objects, AddArtifacts: o.artifacts, SkipArtifacts: o.skipArtifacts, InCheckout: o.inCheckout,
 	})
 	if result.Plan == nil {

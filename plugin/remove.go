@@ -11,7 +11,9 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/appgate"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/remove"
@@ -72,10 +74,15 @@ func (o *removeOptions) run(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	in.Cluster, in.Namespace, o.options.App = client, o.connection.namespace(), args[0]
+	in.Cluster = client
+	in.Namespace = o.connection.namespace()
+	apps, _ := client.Applications(ctx, cluster.ListOptions{Namespace: in.Namespace}) // After an error, the gate is unknown.
 	if o.releases == "" {
-		apps, _ := client.Applications(ctx, cluster.ListOptions{Namespace: in.Namespace}) // on an error, the gate is unknown
 		in.Gates = append(in.Gates, applied.Gate(apps))
+	}
+	o.options.App, err = o.fullName(ctx, args[0], apps)
+	if err != nil {
+		return err
 	}
 	plan, err := remove.New(ctx, in, o.options)
 	if err != nil {
@@ -147,4 +154,17 @@ func (o *removeOptions) outcome(ctx context.Context, plan *remove.Plan, err erro
 		text = "Removed. Its resources keep running, unmanaged."
 	}
 	return o.clusterOutcome(ctx, err, true, text)
+}
+
+// fullName expands a short name. A removed app keeps its value files, so the name means the same app in a second run.
+func (o *removeOptions) fullName(ctx context.Context, name string, live []*argocd.Application) (string, error) {
+	if len(live) == 0 { // If they cannot be listed, the name could be that of another Application.
+		return name, nil
+	}
+	inGit, _ := repoApps(&o.repo.dir)(ctx)
+	names, err := appname.ExpandLive([]string{name}, live, inGit...)
+	if err != nil {
+		return "", err
+	}
+	return names[0], nil
 }

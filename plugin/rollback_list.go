@@ -11,8 +11,10 @@ import (
 	"slices"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -42,11 +44,11 @@ func (o *rollbackOptions) listBackups(apps []string) error {
 			continue
 		}
 		b := listedBackup{File: filepath.Join(dir, entry.Name()), Written: info.ModTime().UTC(), Apps: []string{}}
-		names, err := b.read()
+		ids, err := b.read()
 		if err != nil {
 			b.Error = err.Error()
 		}
-		if !slices.ContainsFunc(apps, func(name string) bool { return !slices.Contains(names, name) }) {
+		if !slices.ContainsFunc(apps, func(name string) bool { return len(appname.Matches(name, ids)) == 0 }) {
 			list = append(list, b)
 		}
 	}
@@ -64,8 +66,8 @@ func (o *rollbackOptions) listBackups(apps []string) error {
 	return o.finish(r, map[string]any{"apiVersion": "kubectl-apl/v1", "kind": "BackupList", "backups": list}, false, did)
 }
 
-// read fills in b.Apps, and returns both names of each app: namespace/releaseName and namespace-releaseName.
-func (b *listedBackup) read() (names []string, err error) {
+// read fills in b.Apps, and returns the IDs of those apps.
+func (b *listedBackup) read() (ids []app.ID, err error) {
 	data, err := os.ReadFile(b.File)
 	if err != nil {
 		return nil, err
@@ -73,8 +75,9 @@ func (b *listedBackup) read() (names []string, err error) {
 	entries, err := backup.Decode(b.File, bytes.NewReader(data))
 	for _, e := range entries {
 		if id, err := e.Application.ID(); err == nil {
-			b.Apps, names = append(b.Apps, id.String()), append(names, id.String(), id.Name())
+			b.Apps = append(b.Apps, id.String())
+			ids = append(ids, id)
 		}
 	}
-	return names, err
+	return ids, err
 }

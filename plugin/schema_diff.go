@@ -34,7 +34,7 @@ func NewCmdSchema(streams Streams, env Env, connection *connection) *cobra.Comma
 func NewCmdSchemaDiff(streams Streams, env Env) *cobra.Command {
 	o := &schemaDiffOptions{command: newCommand(streams, env, nil)}
 	f := o.define(o.run, &cobra.Command{
-		Use:   "diff OLD NEW [--repo DIR] [--app NAMESPACE/RELEASE]",
+		Use:   "diff OLD NEW [--repo DIR] [--app APP]",
 		Short: "Compare the values that two versions of a chart take",
 		Long: `Lists the keys that change between two charts, and the values that this breaks.
 A chart is a folder, a .tgz, NAME@VERSION, or oci://HOST/PATH/NAME@VERSION.
@@ -63,7 +63,8 @@ A new schema that does not compile exits 1, unless you pass --fail-on=never.`,
 }
 
 func (o *schemaDiffOptions) run(ctx context.Context, args []string) (err error) {
-	if o.wanted, err = appIDs("app", o.apps); err != nil {
+	o.wanted, err = appIDs(ctx, "--app", o.apps, repoApps(&o.repo.dir))
+	if err != nil {
 		return err
 	}
 	if o.chartRepo != "" && !strings.Contains(args[0]+args[1], "@") {

@@ -17,7 +17,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
-	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/collect"
@@ -65,9 +64,11 @@ apl collect commits it. Exits 1 if the values are refused or conflict with git.`
 }
 
 func (o *submitOptions) run(ctx context.Context, args []string) (err error) {
-	if o.request.App, err = app.Parse(args[0]); err != nil {
-		return fmt.Errorf("APP: %w", err)
+	ids, err := appIDs(ctx, "APP", args, repoApps(&o.repo.dir), clusterApps(o.connection))
+	if err != nil {
+		return err
 	}
+	o.request.App = ids[0]
 	err = cmp.Or(o.excludes("current", "filename", "repo", "replace", "wait", "dry-run", "output"),
 		o.excludes("wait", "dry-run"), o.onlyWith("wait", "timeout"))
 	switch {

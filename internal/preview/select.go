@@ -1,11 +1,14 @@
 package preview
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
 
 // interest is how much of a pair the report shows.
@@ -42,10 +45,25 @@ func (r *run) selectPairs(pairs []*pair) error {
 	}
 	for _, name := range r.Apps {
 		if !known[name] || name == "" {
-			return fmt.Errorf("no Application is named %q%s", name, suggest.Word(name, slices.Sorted(maps.Keys(known))))
+			return fmt.Errorf("no Application is named %q%s", name, hint(name, pairs, known))
 		}
 	}
 	return nil
+}
+
+// hint returns the end of the message about an unknown name. The known names include those of sets.
+func hint(name string, pairs []*pair, known map[string]bool) string {
+	var ids []app.ID
+	for _, p := range pairs {
+		application := p.node().app
+		if application == nil {
+			continue
+		}
+		if id, err := application.ID(); err == nil {
+			ids = append(ids, id)
+		}
+	}
+	return cmp.Or(suggest.Word(name, slices.Sorted(maps.Keys(known))), appname.Hint(name, ids))
 }
 
 // names returns the names by which a user can select the app. The node may be nil.

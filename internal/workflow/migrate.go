@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
@@ -20,6 +21,8 @@ type MigrateRequest struct {
 	Options migrate.Options
 	Helm    helm.Major
 	Backup  Backup
+	// Accept names more apps for Options.Accept, by any of their names.
+	Accept []string
 	// All adds artifacts and settings to the commit.
 	All     bool
 	Objects Objects
@@ -96,7 +99,12 @@ func planMigration(ctx context.Context, deps Deps, request MigrateRequest) (*mig
 		withoutExceptions.Secrets = nil
 		m.input.Config = &withoutExceptions
 	}
+	accept, err := appname.IDs(request.Accept, appname.Platform(m.input.Applications))
+	if err != nil {
+		return nil, nil, fmt.Errorf("--accept-introduced: %w", err)
+	}
 	options := request.Options
+	options.Accept = append(accept, options.Accept...)
 	options.WorkTree = request.NoCommit
 	options.Push = request.Push
 	options.Progress = deps.Progress

@@ -2,6 +2,7 @@ package workflow
 
 import (
 	"context"
+	"fmt"
 	"path"
 	"slices"
 
@@ -10,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/appgate"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/githost"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow/recording"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -19,6 +21,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
 	"github.com/kubectl-apl/kubectl-apl/pkg/reconcile"
+	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
 )
 
@@ -27,6 +30,8 @@ type ReconcileRequest struct {
 	Write
 	Options reconcile.Options
 	Helm    helm.Major
+	// Accept names more apps for Options.Accept, by any of their names.
+	Accept []string
 	// RootApp is the Application that syncs the Application files. They follow its repo and branch. The default is
 	// argocd.RootApp.
 	RootApp string
@@ -78,6 +83,11 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 		controller = &unattended{reviewer: review, history: request.History}
 		platform.Unattended = controller
 	}
+	accept, err := appname.IDs(request.Accept, platformReleases(in.Registry))
+	if err != nil {
+		return result, fmt.Errorf("--accept-new: %w", err)
+	}
+	request.Options.Accept = append(accept, request.Options.Accept...)
 	request.Options.WorkTree = request.NoCommit
 	plan, err := reconcile.New(ctx, in.Input, request.Options)
 	if err != nil {
@@ -122,6 +132,15 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 	}
 	err = r.await(ctx, &result.Written, request.RootApp, changedApplications(plan))
 	return result, err
+}
+
+func platformReleases(registry *release.Registry) (ids []app.ID) {
+	for r := range registry.All() {
+		if !app.IsTeam(r.ID.Namespace) {
+			ids = append(ids, r.ID)
+		}
+	}
+	return ids
 }
 
 // changedApplications returns the Applications whose files a plan changes. If no file changes, it returns all

@@ -1,12 +1,11 @@
 package export
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
@@ -37,7 +36,7 @@ func New(ctx context.Context, in Input, wanted Selection) (*Plan, error) {
 	if err := p.readTracking(ctx, objects); err != nil {
 		return nil, err
 	}
-	if err := p.checkAppNames(objects); err != nil {
+	if err := p.resolveAppNames(objects); err != nil {
 		return nil, err
 	}
 	if err := p.warnDeleted(objects); err != nil {
@@ -72,21 +71,27 @@ type planner struct {
 	forbiddenKind string // the kind that RBAC did not allow to be listed; its objects may still exist
 }
 
-// checkAppNames returns an error if a selected name matches no Application.
-func (p *planner) checkAppNames(objects []object) error {
+// resolveAppNames replaces the short names in the selection. It returns an error if a name matches no Application.
+func (p *planner) resolveAppNames(objects []object) error {
 	var known []app.ID
+	var applications []*argocd.Application
 	for _, o := range objects {
 		if o.app == nil {
 			continue
 		}
+		applications = append(applications, o.app)
 		if id, err := o.app.ID(); err == nil {
 			known = append(known, id)
 		}
 	}
+	names, err := appname.ExpandLive(p.wanted.Apps, applications)
+	if err != nil {
+		return err
+	}
+	p.wanted.Apps = names
 	for _, name := range p.wanted.Apps {
 		if !slices.ContainsFunc(objects, func(o object) bool { return o.app != nil && named(o, Selection{Apps: []string{name}}) }) {
-			return fmt.Errorf("app %q has no Application in namespace %s%s", name, p.in.ArgoCD,
-				cmp.Or(suggest.App(name, known), "; use namespace/releaseName"))
+			return fmt.Errorf("app %q has no Application in namespace %s%s", name, p.in.ArgoCD, appname.Hint(name, known))
 		}
 	}
 	return nil

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -17,11 +18,16 @@ import (
 const sourceField = "spec.source"
 
 func oneApp(ctx context.Context, p *Plan, rest string) (Object, error) {
-	id, err := app.Parse(rest)
-	if err != nil {
-		return Object{}, fmt.Errorf("component %s: %w%s", p.Component, err, liveapps.Suggest(ctx, p.in, p.options.Namespace, rest))
+	var known []app.ID
+	if appname.NeedsList(rest) {
+		known = liveapps.Known(ctx, p.in, p.options.Namespace)
 	}
-	return application(p.options.Namespace, id.Name()), nil
+	ids, err := appname.IDs([]string{rest}, known)
+	if err != nil {
+		return Object{}, fmt.Errorf("component %s: %w", p.Component, err)
+	}
+	p.Component = "app/" + ids[0].String()
+	return application(p.options.Namespace, ids[0].Name()), nil
 }
 
 // dropSource removes spec.source. Argo CD ignores the field while spec.sources is set, but would use it again if

@@ -39,7 +39,7 @@ func TestSuggestsApp(t *testing.T) {
 		want    string
 	}{
 		{"app/docs/wikki", nil, "did you mean docs/wiki?"},
-		{"app/wiki", nil, "did you mean docs/wiki?"},
+		{"app/wikki", nil, "did you mean docs/wiki?"},
 		{"app/mail/relay", nil, "lists all apps"},
 		{"app/docs/wikki", cluster.ErrForbidden, "lists all apps"},
 	} {

@@ -8,9 +8,9 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/confignames"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -111,8 +111,18 @@ func (p *Plan) refuseBlocked() error {
 
 // selectApps fills p.Apps with the Applications of -artifacts releases, filtered by Options.Apps.
 func (p *Plan) selectApps() error {
-	all := len(p.options.Apps) == 0
-	wanted := func(id app.ID) bool { return all || liveapps.Named(id, p.options.Apps...) }
+	var known []app.ID
+	for r := range p.in.Registry.All() {
+		if r.Artifacts() {
+			known = append(known, r.ID)
+		}
+	}
+	names, err := appname.Expand(p.options.Apps, known)
+	if err != nil {
+		return err
+	}
+	all := len(names) == 0
+	wanted := func(id app.ID) bool { return all || liveapps.Named(id, names...) }
 	live := map[app.ID]bool{}
 	for _, a := range p.in.Applications {
 		id, err := a.ID()
@@ -130,19 +140,14 @@ func (p *Plan) selectApps() error {
 			last.Action, last.Reason = Skipped, "excluded by "+layout.ConfigFile+": "+reason
 		}
 	}
-	var known []app.ID
 	for r := range p.in.Registry.All() {
-		if r.Artifacts() {
-			known = append(known, r.ID)
-		}
 		if !all && r.Artifacts() && !live[r.ID] && wanted(r.ID) {
 			p.add(r.ID, r.ID.Name(), Done, "no Application")
 		}
 	}
-	for _, name := range p.options.Apps {
+	for _, name := range names {
 		if !slices.ContainsFunc(known, func(id app.ID) bool { return liveapps.Named(id, name) }) {
-			next := cmp.Or(suggest.App(name, known), "; use namespace/releaseName")
-			return fmt.Errorf("%s: %w in the registry%s", name, ErrApp, next)
+			return fmt.Errorf("%s: %w in the registry%s", name, ErrApp, appname.Hint(name, known))
 		}
 	}
 	slices.SortFunc(p.Apps, func(a, b App) int { return cmp.Or(app.Compare(a.id, b.id), cmp.Compare(a.Application, b.Application)) })

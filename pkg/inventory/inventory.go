@@ -4,7 +4,6 @@ package inventory
 
 import (
 	"bytes"
-	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -13,8 +12,8 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -69,8 +68,8 @@ func (r Repo) Apps() []app.ID {
 }
 
 // Select returns the apps with the given names, sorted, or all apps if no name is given. A name is
-// "namespace/releaseName" or "namespace-releaseName". For an unknown name, the error wraps ErrNoApp and suggests
-// similar apps.
+// "namespace/releaseName", "namespace-releaseName", or a release name that only one app has. For an unknown name, the
+// error wraps ErrNoApp and suggests similar apps.
 func (r Repo) Select(names []string) ([]app.ID, error) {
 	all := r.Apps()
 	if len(names) == 0 {
@@ -78,11 +77,14 @@ func (r Repo) Select(names []string) ([]app.ID, error) {
 	}
 	var out []app.ID
 	for _, name := range names {
-		i := slices.IndexFunc(all, func(id app.ID) bool { return id.String() == name || id.Name() == name })
-		if i < 0 {
-			return nil, fmt.Errorf("%w: %s%s", ErrNoApp, name, cmp.Or(suggest.App(name, all), "; use namespace/releaseName"))
+		id, found, err := appname.Find(name, all)
+		if err != nil {
+			return nil, err
 		}
-		out = append(out, all[i])
+		if !found {
+			return nil, fmt.Errorf("%w: %s%s", ErrNoApp, name, appname.Hint(name, all))
+		}
+		out = append(out, id)
 	}
 	slices.SortFunc(out, app.Compare)
 	return slices.Compact(out), nil

@@ -44,8 +44,9 @@ func TestSelect(t *testing.T) {
 	}{
 		"all":      {reason: "each once; teams and other files are none", want: []string{"shop/api", "shop/web"}},
 		"by name":  {reason: "an app name is as good as an identity, and twice the same is one", names: []string{"shop-web", "shop/web"}, want: []string{"shop/web"}},
-		"near":     {reason: "a release name alone is none, and the message says whose it is", names: []string{"web"}, err: "no such app in the values repo: web; did you mean shop/web?"},
-		"far":      {reason: "nothing is near", names: []string{"x"}, err: "no such app in the values repo: x; use namespace/releaseName"},
+		"short":    {reason: "only one app has this release name", names: []string{"web"}, want: []string{"shop/web"}},
+		"near":     {reason: "a typo gets a suggestion", names: []string{"wbe"}, err: "no such app in the values repo: wbe; did you mean shop/web?"},
+		"far":      {reason: "nothing is near", names: []string{"x"}, err: "no such app in the values repo: x; the apps are shop/api, shop/web"},
 		"a team's": {reason: "apps of teams are none of ours", names: []string{"team-a/web"}, err: "no such app in the values repo: team-a/web; did you mean shop/web?"},
 	} {
 		t.Run(name, func(t *testing.T) {

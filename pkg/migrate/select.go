@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/githost"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
@@ -17,6 +18,11 @@ import (
 // selectApps finds the Applications that the user named, and returns an error for a name without a match. If a platform
 // Application shares its name with an Application in another namespace, only the platform's is selected.
 func (p *planner) selectApps() error {
+	names, err := appname.ExpandLive(p.options.Apps, p.in.Applications)
+	if err != nil {
+		return err
+	}
+	p.options.Apps = names
 	p.named = map[*argocd.Application]bool{}
 	for _, want := range append(slices.Clone(p.options.Apps), ids(p.options.Accept)...) {
 		var found, platform []*argocd.Application
@@ -31,8 +37,8 @@ func (p *planner) selectApps() error {
 			}
 		}
 		if len(found) == 0 {
-			return fmt.Errorf("app %q not found in %d Applications; use namespace/releaseName%s",
-				want, len(p.in.Applications), p.suggest(want))
+			return fmt.Errorf("app %q not found in %d Applications%s",
+				want, len(p.in.Applications), appname.Hint(want, appname.Platform(p.in.Applications)))
 		}
 		if len(platform) > 0 {
 			found = platform

@@ -265,8 +265,8 @@ func TestSelect(t *testing.T) {
 		"App":     {"an app has its own command", []string{"c/c"}, nil, nil, "is not an -artifacts release"},
 		"Team":    {"a team's is refused", []string{"team-d/d-artifacts"}, nil, nil, "belongs to a team"},
 		"Typo":    {"a typo gets a suggestion", []string{"b/b-artifcts"}, nil, nil, "did you mean b/b-artifacts?"},
-		"Bare":    {"so does a bare release name", []string{"b-artifacts"}, nil, nil, "did you mean b/b-artifacts?"},
-		"Form":    {"what is no name", []string{"a"}, nil, nil, "namespace/releaseName"},
+		"Bare":    {"so does a typo in a release name", []string{"b-artifcts"}, nil, nil, "did you mean b/b-artifacts?"},
+		"Form":    {"what is no name", []string{"a"}, nil, nil, "no known app is named"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got, skipped, err := publish.Select(registry, tc.names)

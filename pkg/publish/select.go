@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
@@ -21,16 +21,16 @@ func Select(registry *release.Registry, names []string) (selected []release.Rele
 			known = append(known, r.ID)
 		}
 	}
+	ids, err := appname.IDs(names, known)
+	if err != nil {
+		return nil, nil, err
+	}
 	wanted := map[app.ID]bool{}
-	for _, name := range names {
-		id, err := app.Parse(name)
-		if err != nil {
-			return nil, nil, fmt.Errorf("%w%s", err, suggest.App(name, known))
-		}
+	for _, id := range ids {
 		r, ok := registry.Get(id)
 		switch {
 		case !ok:
-			return nil, nil, fmt.Errorf("release %s is not in the registry%s", id, suggest.App(name, known))
+			return nil, nil, fmt.Errorf("release %s is not in the registry%s", id, appname.Hint(id.String(), known))
 		case !r.Artifacts():
 			return nil, nil, fmt.Errorf("release %s is not an -artifacts release; use kubectl apl migrate", id)
 		case app.IsTeam(id.Namespace):

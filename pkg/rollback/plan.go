@@ -9,11 +9,12 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/artifactapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
@@ -75,9 +76,16 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 // selectApps fills p.Apps with the platform Applications that p.candidates returns and with the disabled apps, filtered
 // by Options.Apps.
 func (p *Plan) selectApps(ctx context.Context) error {
-	var known []app.ID
 	seen := map[app.ID]bool{}
 	entries, err := p.candidates()
+	if err != nil {
+		return err
+	}
+	disabled, err := p.disabledApps(ctx)
+	if err != nil {
+		return err
+	}
+	known, err := p.expandNames(entries, disabled)
 	if err != nil {
 		return err
 	}
@@ -86,7 +94,6 @@ func (p *Plan) selectApps(ctx context.Context) error {
 		if class, _ := e.Application.Class(); err != nil || class != argocd.Platform {
 			continue // a backup may be a dump of all Applications
 		}
-		known = append(known, id)
 		if !p.selects(id) {
 			continue
 		}
@@ -96,11 +103,6 @@ func (p *Plan) selectApps(ctx context.Context) error {
 		seen[id] = true
 		p.Apps = append(p.Apps, App{App: id.String(), Application: e.Application.Name(), Steps: []Step{}, Findings: []finding.Finding{}, id: id, entry: e})
 	}
-	disabled, err := p.disabledApps(ctx)
-	if err != nil {
-		return err
-	}
-	known = append(known, disabled...)
 	for _, id := range disabled {
 		if p.selects(id) {
 			p.Apps = append(p.Apps, App{App: id.String(), Application: id.Name(), Action: actionDisabled,
@@ -113,7 +115,7 @@ func (p *Plan) selectApps(ctx context.Context) error {
 	}
 	for _, name := range p.options.Apps {
 		if !slices.ContainsFunc(known, func(id app.ID) bool { return liveapps.Named(id, name) }) {
-			return fmt.Errorf("%s: %w; use namespace/releaseName%s", name, notFound, suggest.App(name, known))
+			return fmt.Errorf("%s: %w%s", name, notFound, appname.Hint(name, known))
 		}
 	}
 	if len(p.Apps) == 0 && !p.withoutBackup() {
@@ -125,6 +127,21 @@ func (p *Plan) selectApps(ctx context.Context) error {
 	}
 	slices.SortFunc(p.Apps, func(a, b App) int { return app.Compare(a.id, b.id) })
 	return nil
+}
+
+// expandNames replaces the short names in the options, and returns the apps that they can stand for.
+func (p *Plan) expandNames(entries []backup.Entry, disabled []app.ID) (known []app.ID, err error) {
+	var applications []*argocd.Application
+	for _, e := range entries {
+		applications = append(applications, e.Application)
+	}
+	known = append(appname.Platform(applications), disabled...)
+	p.options.Apps, err = appname.Expand(p.options.Apps, known)
+	if err != nil {
+		return nil, err
+	}
+	p.options.Downgrade, err = appname.Expand(p.options.Downgrade, known)
+	return known, err
 }
 
 func (p *Plan) selects(id app.ID) bool {

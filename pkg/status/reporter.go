@@ -1,14 +1,13 @@
 package status
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"maps"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -177,7 +176,12 @@ func platformID(a *argocd.Application) (app.ID, bool) {
 
 // resolveNames fills r.wanted with the apps that Input.Names selects.
 func (r *reporter) resolveNames(ids map[app.ID]bool) error {
-	for _, name := range r.in.Names {
+	known := slices.Collect(maps.Keys(ids))
+	names, err := appname.Expand(r.in.Names, known)
+	if err != nil {
+		return err
+	}
+	for _, name := range names {
 		found := false
 		for id := range ids {
 			if id.String() == name || id.Name() == name {
@@ -188,8 +192,7 @@ func (r *reporter) resolveNames(ids map[app.ID]bool) error {
 			}
 		}
 		if !found {
-			return fmt.Errorf("%w: %s%s", ErrNoApp, name,
-				cmp.Or(suggest.App(name, slices.Collect(maps.Keys(ids))), "; kubectl apl status lists all apps"))
+			return fmt.Errorf("%w: %s%s", ErrNoApp, name, appname.Hint(name, known))
 		}
 	}
 	return nil

@@ -6,7 +6,7 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -38,11 +38,17 @@ type lister interface {
 
 // Suggest returns a "did you mean" hint from the live platform apps. It returns "" if client cannot list Applications.
 func Suggest(ctx context.Context, client any, namespace, typed string) string {
+	return appname.Similar(typed, Known(ctx, client, namespace))
+}
+
+// Known returns the live platform apps whose Applications are named after them. It returns none if client cannot list
+// Applications.
+func Known(ctx context.Context, client any, namespace string) []app.ID {
 	l, ok := client.(lister)
 	if !ok {
-		return ""
+		return nil
 	}
-	list, _ := l.Applications(ctx, cluster.ListOptions{Namespace: namespace}) // on an error, there is no hint
+	list, _ := l.Applications(ctx, cluster.ListOptions{Namespace: namespace}) // After an error, no app is known.
 	var known []app.ID
 	for _, a := range list {
 		class, _ := a.Class()
@@ -50,5 +56,5 @@ func Suggest(ctx context.Context, client any, namespace, typed string) string {
 			known = append(known, id)
 		}
 	}
-	return suggest.App(typed, known)
+	return known
 }
