@@ -8,6 +8,8 @@ rules:
     `--push` this is an error, or a warning if you add `--accept-operator`. Apps alone move while the operator runs.
   fix: Pause the operator before you push artifacts, or pass `--accept-operator`.
   example: |-
+    kubectl patch applications.argoproj.io apl-operator-apl-operator \
+      -n argocd --type merge -p '{"spec":{"syncPolicy":{"automated":null}}}'
     kubectl scale deployment apl-operator -n apl-operator --replicas=0
 
 - id: operator-paused

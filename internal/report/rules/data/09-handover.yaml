@@ -30,6 +30,8 @@ rules:
     unknown, and a warning if the cluster has none.
   fix: Pause the operator, or whatever else writes these Applications, until the handover is done.
   example: |-
+    kubectl patch applications.argoproj.io apl-operator-apl-operator \
+      -n argocd --type merge -p '{"spec":{"syncPolicy":{"automated":null}}}'
     kubectl scale deployment apl-operator -n apl-operator --replicas=0
 
 - id: handover-owned

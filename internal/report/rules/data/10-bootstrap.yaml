@@ -64,6 +64,8 @@ rules:
     create a second Application for the same path.
   fix: Pause the operator. Keep it paused if you use a custom `--root-app`.
   example: |-
+    kubectl patch applications.argoproj.io apl-operator-apl-operator \
+      -n argocd --type merge -p '{"spec":{"syncPolicy":{"automated":null}}}'
     kubectl scale deployment apl-operator -n apl-operator --replicas=0
 
 - id: bootstrap-conflict

@@ -17,6 +17,8 @@ rules:
     `--accept-operator`. It is an info if the cluster has no operator, or the operator sets the same value.
   fix: Pause the operator, or pass `--accept-operator`.
   example: |-
+    kubectl patch applications.argoproj.io apl-operator-apl-operator \
+      -n argocd --type merge -p '{"spec":{"syncPolicy":{"automated":null}}}'
     kubectl scale deployment apl-operator -n apl-operator --replicas=0
 
 - id: handoff-not-moved

@@ -82,6 +82,8 @@ rules:
     minutes. With `--accept-operator` this is a warning.
   fix: Pass `--push`, which needs no pause, or pause the operator.
   example: |-
+    kubectl patch applications.argoproj.io apl-operator-apl-operator \
+      -n argocd --type merge -p '{"spec":{"syncPolicy":{"automated":null}}}'
     kubectl scale deployment apl-operator -n apl-operator --replicas=0
 
 - id: rollback-recreated
