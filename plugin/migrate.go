@@ -172,7 +172,7 @@ func (o *migrateOptions) run(ctx context.Context, apps []string) error {
 		return err
 	}
 	if o.backupPlace() == "" {
-		o.warn("--backup=none: without a backup, kubectl apl rollback cannot restore the Applications")
+		o.warn("--backup=none: rollback --push needs no backup, but only while apl-operator keeps the inline values")
 	}
 	deps := o.platformDeps(ctx, o.filenames, &o.platform)
 	deps.Charts = o.charts.store
