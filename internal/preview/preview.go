@@ -99,7 +99,7 @@ func Run(ctx context.Context, repo *source.Repo, request Request) (*Report, erro
 		return nil, err
 	}
 	report := &Report{
-		APIVersion: compare.APIVersion, Kind: "ChangeReport", Base: repo.Commit, Behind: repo.Behind,
+		APIVersion: compare.APIVersion, Kind: reportKind, Base: repo.Commit, Behind: repo.Behind,
 		Helm: r.Helm.Version(), KubeVersion: r.KubeVersion, Apps: []App{},
 	}
 	comparisons, err := r.compareAll(ctx, pairs, report)

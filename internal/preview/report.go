@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
@@ -24,6 +25,19 @@ type Report struct {
 	// Notes holds what a reader must know to judge the report, and what belongs to no single app.
 	Notes []string `json:"notes,omitempty"`
 }
+
+const reportKind = "ChangeReport"
+
+// Unknown returns the report of a change to one app that could not be previewed.
+func Unknown(a App, cause Cause, reason string) *Report {
+	a.Result = NotCompared
+	a.Cause = cause
+	a.Reason = reason
+	return &Report{APIVersion: compare.APIVersion, Kind: reportKind, Apps: []App{a}}
+}
+
+// LosesData reports whether the change has a risk of data loss.
+func (r *Report) LosesData() bool { return len(FailOn{string(DataLoss)}.Found(r)) > 0 }
 
 // Differs reports whether an app is added, removed or changed, or fails to render.
 func (r *Report) Differs() bool {

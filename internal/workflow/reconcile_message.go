@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/artifactapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -40,6 +41,7 @@ type appChange struct {
 }
 
 // message returns the commit message for a plan that is not written yet. It names keys, but never values.
+// Package history parses its last paragraph.
 func (u *unattended) message(ctx context.Context, plan *reconcile.Plan) (string, error) {
 	detector := secret.New()
 	files := map[string]gitrepo.Change{}
@@ -167,10 +169,6 @@ func (c appChange) write(body *strings.Builder, findings []finding.Finding, dete
 	body.WriteString("\n")
 }
 
-// operatorSubject is the subject with which apl-operator writes defaults and upgrades back to the settings (apl-core,
-// src/cmd/commit.ts). Its author tells nothing: that is the user name of the git Secret.
-const operatorSubject = "updated values [ci skip]"
-
 // settingsCommit returns a person's newest commit that changed anything in env/ besides values and manifests.
 func (u *unattended) settingsCommit(ctx context.Context) (git.Commit, error) {
 	files, err := u.repo.List("env")
@@ -183,7 +181,7 @@ func (u *unattended) settingsCommit(ctx context.Context) (git.Commit, error) {
 	}
 	delete(folders, layout.ValuesDir)
 	delete(folders, layout.ManifestsDir)
-	return u.history.LastChangeExcept(ctx, operatorSubject, slices.Sorted(maps.Keys(folders))...)
+	return u.history.LastChangeExcept(ctx, operator.CommitSubject, slices.Sorted(maps.Keys(folders))...)
 }
 
 // inert shortens a user's text to one line, in which a git host finds no mention and no reference to an issue.

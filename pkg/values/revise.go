@@ -75,7 +75,11 @@ func firstChange(have, want any, at Path) (change, bool) {
 			if i == len(x) {
 				return change{path: at.Index(i), value: y[i]}, true
 			}
-			if c, differs := firstChange(x[i], y[i], at.Index(i)); differs {
+			c, differs := firstChange(x[i], y[i], at.Index(i))
+			if c.gone { // An item loses a key, so the whole list is written again.
+				return change{path: at, value: want}, true
+			}
+			if differs {
 				return c, true
 			}
 		}

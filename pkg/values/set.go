@@ -7,13 +7,16 @@ import (
 	"strings"
 
 	"helm.sh/helm/v3/pkg/strvals"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
 )
 
-// Assignment is one --set or --set-string of Helm. Name uses the path syntax of Helm's strvals package.
+// Assignment is one --set, --set-string or --set-json of Helm. Name uses the path syntax of Helm's strvals package.
 type Assignment struct {
 	Name   string
 	Value  string
 	String bool // true for --set-string
+	JSON   bool // true for --set-json, with one JSON value
 }
 
 // Set returns a document with the assignments applied in order by Helm's strvals; d is not modified. Other keys keep
@@ -25,11 +28,7 @@ func (d *Document) Set(assignments []Assignment) (*Document, error) {
 	}
 	tree := deepCopy(d.Values)
 	for _, a := range assignments {
-		parse := strvals.ParseInto
-		if a.String {
-			parse = strvals.ParseIntoString
-		}
-		if err := parse(a.Name+"="+a.Value, tree); err != nil {
+		if err := a.apply(tree); err != nil {
 			name, _, _ := strings.Cut(a.Name, "=") // keep a possible secret after "=" out of the error
 			return nil, &Error{Name: d.Name, Message: fmt.Sprintf("cannot apply parameter %q to these values", name)}
 		}
@@ -40,6 +39,19 @@ func (d *Document) Set(assignments []Assignment) (*Document, error) {
 	out := *d
 	out.Values = deepCopy(tree)
 	return &out, nil
+}
+
+func (a Assignment) apply(tree map[string]any) error {
+	switch {
+	case a.JSON: // Helm's ParseJSON would round long numbers, so it only finds the place.
+		return strvals.ParseIntoFile(a.Name+"=json", tree, func([]rune) (value any, err error) {
+			err = jsonnum.NewDecoder(strings.NewReader(a.Value)).Decode(&value)
+			return value, err
+		})
+	case a.String:
+		return strvals.ParseIntoString(a.Name+"="+a.Value, tree)
+	}
+	return strvals.ParseInto(a.Name+"="+a.Value, tree)
 }
 
 func deepCopy(m map[string]any) map[string]any {

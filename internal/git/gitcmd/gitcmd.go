@@ -52,6 +52,12 @@ func Find(pathList string, environ []string, dir string) Git {
 	return g.WithEnv("GIT_EDITOR=:", "GIT_TERMINAL_PROMPT=0", "GCM_INTERACTIVE=never", "GIT_FLUSH=0")
 }
 
+// FindReader returns the git in PATH, set up to run no hook or monitor, and not to fetch what a partial clone lacks.
+func FindReader(dir string) Git {
+	return Find(os.Getenv("PATH"), os.Environ(), dir).WithConfig("core.fsmonitor=", "core.hooksPath="+os.DevNull).
+		WithEnv("GIT_OPTIONAL_LOCKS=0", "GIT_NO_LAZY_FETCH=1", "GIT_ALLOW_PROTOCOL=none", "GIT_NO_REPLACE_OBJECTS=1")
+}
+
 // Found reports whether there is a binary to run.
 func (g Git) Found() bool { return g.path != "" }
 

@@ -64,3 +64,7 @@ func (s State) Message(effect string) string {
 	}
 	return phrase.Join(" and ", "apl-operator is running", effect)
 }
+
+// CommitSubject is the subject with which apl-operator writes defaults and upgrades back to the settings (apl-core,
+// src/cmd/commit.ts). Its author tells nothing: that is the user name of the git Secret.
+const CommitSubject = "updated values [ci skip]"

@@ -51,6 +51,20 @@ func TargetOf(name string, releases []app.ID) (Target, bool) {
 	return Target{}, false
 }
 
+// Files returns the files of the console's apps that are named after a release, or are a part of it.
+func Files(id app.ID) []string {
+	files := []string{fileOf(id.Release)}
+	for name, target := range exceptions() {
+		if target.Release == id {
+			files = append(files, fileOf(name))
+		}
+	}
+	slices.Sort(files)
+	return files
+}
+
+func fileOf(name string) string { return layout.AppsDir + "/" + name + ".yaml" }
+
 // Read returns a release's _rawValues, with their paths in its values. It loads the repo's files with the callback.
 func Read(id app.ID, read func(path string) ([]byte, bool, error)) ([]values.Leaf, error) {
 	targets := exceptions()
@@ -60,7 +74,7 @@ func Read(id app.ID, read func(path string) ([]byte, bool, error)) ([]values.Lea
 		if targets[name].Release != id {
 			continue
 		}
-		file := layout.AppsDir + "/" + name + ".yaml"
+		file := fileOf(name)
 		data, _, err := read(file)
 		if err != nil {
 			return nil, fmt.Errorf("read %s: %w", file, err)

@@ -33,12 +33,6 @@ type clone struct {
 	ids, commits, trees, contents sync.Map // results of once
 }
 
-// findGit returns a git that runs no hook or monitor, and does not fetch what a partial clone lacks.
-func findGit(dir string) gitcmd.Git {
-	return gitcmd.Find(os.Getenv("PATH"), os.Environ(), dir).WithConfig("core.fsmonitor=", "core.hooksPath="+os.DevNull).
-		WithEnv("GIT_OPTIONAL_LOCKS=0", "GIT_NO_LAZY_FETCH=1", "GIT_ALLOW_PROTOCOL=none", "GIT_NO_REPLACE_OBJECTS=1")
-}
-
 func openClone(ctx context.Context, git gitcmd.Git) (*clone, error) {
 	settings, err := git.Records(ctx, nil, "config", "--list", "-z")
 	if err != nil {

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 )
 
@@ -27,7 +28,7 @@ type Core struct {
 
 // OpenCore opens the clone that --helmfile names. The caller must call Close.
 func OpenCore(ctx context.Context, dir string, options ...release.HelmfileOption) (*Core, error) {
-	git := findGit(dir).WithConfig("safe.bareRepository=explicit")
+	git := gitcmd.FindReader(dir).WithConfig("safe.bareRepository=explicit")
 	prefix, err := git.Line(ctx, "rev-parse", "--show-prefix")
 	if err != nil || prefix != "" {
 		return nil, fmt.Errorf("--helmfile %s: not a git clone; name the top folder of a clone of apl-core", dir)

@@ -16,6 +16,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -62,14 +63,16 @@ type Repo struct {
 }
 
 // Open lists the files of the base and of the work tree. It changes nothing in the clone. The caller must call Close.
-func Open(ctx context.Context, o Options) (*Repo, error) {
+func Open(ctx context.Context, o Options) (*Repo, error) { return openWith(ctx, o, (*Repo).open) }
+
+func openWith(ctx context.Context, o Options, open func(*Repo, context.Context) error) (*Repo, error) {
 	temp, err := os.MkdirTemp("", "kubectl-apl-diff-")
 	if err != nil {
 		return nil, err
 	}
 	r := &Repo{options: o, mapped: map[string]*clone{}}
 	r.temp, _ = filepath.Abs(temp) // git runs in another folder
-	if err := r.open(ctx); err != nil {
+	if err := open(r, ctx); err != nil {
 		r.Close()
 		return nil, err
 	}
@@ -78,7 +81,7 @@ func Open(ctx context.Context, o Options) (*Repo, error) {
 
 func (r *Repo) open(ctx context.Context) error {
 	dir := cmp.Or(r.options.Dir, ".")
-	git := findGit(dir).WithConfig("safe.bareRepository=explicit") // a folder of the repo can pose as a bare repo
+	git := gitcmd.FindReader(dir).WithConfig("safe.bareRepository=explicit") // a folder of the repo can pose as a bare repo
 	if !git.Found() {
 		return errors.New("comparing with a revision needs git; install it, or add it to PATH")
 	}
@@ -128,7 +131,7 @@ func (r *Repo) openOthers(ctx context.Context) error {
 			r.Alias(url)
 			continue
 		}
-		git := findGit(dir)
+		git := gitcmd.FindReader(dir)
 		if prefix, err := git.Line(ctx, "rev-parse", "--show-prefix"); err != nil || prefix != "" || dir == "" {
 			return fmt.Errorf("--repo-map %s: %q is not a git clone; name the top folder of one", redact.URL(url), dir)
 		}
@@ -145,7 +148,7 @@ func (r *Repo) openOthers(ctx context.Context) error {
 	if info, err := os.Stat(dir); err != nil || !info.IsDir() {
 		return fmt.Errorf("--charts %s: not a folder", dir)
 	}
-	git := findGit(dir)
+	git := gitcmd.FindReader(dir)
 	prefix, err := git.Line(ctx, "rev-parse", "--show-prefix")
 	if err != nil || prefix != "" && prefix != "charts/" {
 		return ctx.Err() // a plain folder

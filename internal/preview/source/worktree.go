@@ -12,6 +12,8 @@ import (
 	"path/filepath"
 	"strings"
 	"syscall"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 )
 
 // workTree returns the files that git add -A would commit. It stores the changed ones as blobs.
@@ -53,7 +55,7 @@ func (c *clone) addChanged(ctx context.Context, files map[string]entry, changed 
 		case err != nil: // deleted, or behind a link that leaves the repo
 			continue
 		case info.IsDir():
-			if head, err := findGit(filepath.Join(c.git.Dir, name)).Line(ctx, "--git-dir=.git", "rev-parse", "HEAD"); err == nil {
+			if head, err := gitcmd.FindReader(filepath.Join(c.git.Dir, name)).Line(ctx, "--git-dir=.git", "rev-parse", "HEAD"); err == nil {
 				files[name] = entry{submodule, head}
 			}
 			continue

@@ -1,0 +1,207 @@
+// Package applist describes the apps of a values repo from their files, without a cluster or a chart.
+package applist
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io/fs"
+	"path"
+	"runtime"
+	"slices"
+	"strings"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/history"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/check"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+const apiVersion = "kubectl-apl/v1"
+
+// List has the form of a Kubernetes list, so that kubectl's printers take it.
+type List struct {
+	APIVersion string `json:"apiVersion"`
+	Kind       string `json:"kind"`
+	Items      []App  `json:"items"`
+}
+
+// App describes one app. It has keys, but no values.
+type App struct {
+	APIVersion string   `json:"apiVersion"`
+	Kind       string   `json:"kind"`
+	Metadata   Metadata `json:"metadata"`
+	App        string   `json:"app"`
+	// Application and the fields of the chart are empty for a disabled app, which has only its value files.
+	Application string `json:"application,omitempty"`
+	Chart       string `json:"chart,omitempty"`
+	// Version is the targetRevision. For a chart in apl-core, that is the version of the platform.
+	Version string `json:"version,omitempty"`
+	RepoURL string `json:"repoURL,omitempty"`
+	Path    string `json:"path,omitempty"`
+	// Overrides holds the keys of the custom file. It is nil if that cannot be read.
+	Overrides []string `json:"overrides"`
+	Files     Files    `json:"files"`
+	// LastChange is the newest commit that changes one of the files. Uncommitted is true if one has changed since.
+	LastChange  *history.Commit   `json:"lastChange,omitempty"`
+	Uncommitted bool              `json:"uncommitted,omitempty"`
+	Findings    []finding.Finding `json:"findings,omitempty"`
+}
+
+// Metadata names the app's Helm release.
+type Metadata struct {
+	Name      string `json:"name"`
+	Namespace string `json:"namespace"`
+}
+
+// Files holds the paths of those files of an app that exist.
+type Files struct {
+	Application string `json:"application,omitempty"`
+	Managed     string `json:"managed,omitempty"`
+	Custom      string `json:"custom,omitempty"`
+}
+
+// Read describes apps of a repo whose Files are sorted. A file that cannot be read gives a finding. The managed files
+// are not read at all.
+func Read(ctx context.Context, repo inventory.Repo, ids []app.ID) (*List, error) {
+	list := &List{APIVersion: apiVersion, Kind: "AppList", Items: make([]App, len(ids))}
+	detector := secret.New()
+	var group errgroup.Group
+	group.SetLimit(runtime.GOMAXPROCS(0))
+	for i, id := range ids {
+		group.Go(func() error {
+			a := App{APIVersion: apiVersion, Kind: "App", App: id.String(), Metadata: Metadata{Name: id.Release, Namespace: id.Namespace}}
+			a.Files = Files{
+				Application: existing(repo, layout.ApplicationFile(id)),
+				Managed:     existing(repo, layout.ManagedFile(id)),
+				Custom:      existing(repo, layout.CustomFile(id)),
+			}
+			a.report(check.RuleShape, a.readApplication(repo))
+			a.report(check.RuleParse, a.readOverrides(repo, detector))
+			list.Items[i] = a
+			return ctx.Err()
+		})
+	}
+	return list, group.Wait()
+}
+
+func existing(repo inventory.Repo, file string) string {
+	if _, found := slices.BinarySearch(repo.Files, file); !found {
+		return ""
+	}
+	return file
+}
+
+// ID returns the app's identity.
+func (a *App) ID() app.ID { return app.ID{Namespace: a.Metadata.Namespace, Release: a.Metadata.Name} }
+
+func (a *App) report(rule string, err error) {
+	if err == nil {
+		return
+	}
+	f := valuesinput.Unreadable(err, "correct the file, and run kubectl apl validate")
+	f.Rule = rule
+	f.App = a.App
+	a.Findings = append(a.Findings, f)
+}
+
+// Application returns an app's Application, or nil if it has none. It reads no value file.
+func Application(repo inventory.Repo, id app.ID) (*argocd.Application, error) {
+	read := repo.Read
+	repo.Read = func(file string) ([]byte, error) {
+		if strings.HasPrefix(file, layout.ValuesDir+"/") {
+			return nil, fs.ErrNotExist
+		}
+		return read(file)
+	}
+	found, err := repo.App(id)
+	return found.Application, err
+}
+
+func (a *App) readApplication(repo inventory.Repo) error {
+	application, err := Application(repo, a.ID())
+	if err != nil || application == nil {
+		return err
+	}
+	a.Application = application.Name()
+	a.Files.Application = application.File
+	source, err := application.ChartSource()
+	if err != nil {
+		return fmt.Errorf("%s: %w", application.File, err)
+	}
+	a.RepoURL = argocd.RedactURL(source.RepoURL)
+	a.Path = source.Path
+	a.Chart = cmp.Or(source.Chart, path.Base(path.Join(a.RepoURL, source.Path)))
+	a.Version = cmp.Or(source.TargetRevision, "HEAD")
+	return nil
+}
+
+func (a *App) readOverrides(repo inventory.Repo, detector *secret.Detector) error {
+	if a.Files.Custom == "" {
+		a.Overrides = []string{}
+		return nil
+	}
+	text, err := repo.Read(a.Files.Custom)
+	if err != nil {
+		return fmt.Errorf("%s: %w", a.Files.Custom, err)
+	}
+	custom, err := valuesinput.For(repo.Helm).Skim(a.Files.Custom, text)
+	if err != nil {
+		return err
+	}
+	a.Overrides = []string{}
+	for _, leaf := range values.Leaves(custom.Values, nil) {
+		if len(leaf.Path) > 0 {
+			a.Overrides = append(a.Overrides, detector.MaskPath(leaf.Path).String())
+		}
+	}
+	return nil
+}
+
+// AddLastChanges fills in the last change of each app, from the clone at dir.
+func (l *List) AddLastChanges(ctx context.Context, dir string) error {
+	clone, err := history.Open(ctx, dir)
+	if err != nil {
+		return err
+	}
+	owners := map[string]app.ID{}
+	for _, a := range l.Items {
+		for _, file := range (history.Request{App: a.ID(), ApplicationFile: a.Files.Application}).Files() {
+			owners[file] = a.ID()
+		}
+	}
+	last, err := clone.LastCommits(ctx, owners)
+	if err != nil {
+		return err
+	}
+	files, err := clone.Uncommitted(ctx, layout.ValuesDir, layout.ApplicationsDir)
+	if err != nil {
+		return err
+	}
+	uncommitted := map[app.ID]bool{}
+	for _, file := range files {
+		uncommitted[owners[file]] = true
+	}
+	for i := range l.Items {
+		a := &l.Items[i]
+		a.LastChange = last[a.ID()]
+		a.Uncommitted = uncommitted[a.ID()]
+	}
+	return nil
+}
+
+// Findings returns the findings of all apps.
+func (l *List) Findings() (findings []finding.Finding) {
+	for _, a := range l.Items {
+		findings = append(findings, a.Findings...)
+	}
+	return findings
+}

@@ -1,0 +1,92 @@
+package history
+
+import (
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Blame is a report of values in which each has its last change.
+type Blame struct {
+	*origin.Report
+	Values  []BlamedLeaf `json:"values"`
+	Removed []BlamedLeaf `json:"removed,omitempty"`
+}
+
+// BlamedLeaf is a value with its last change.
+type BlamedLeaf struct {
+	origin.Leaf
+	// LastChange has only the changes of this value. It is nil for a default of the chart that no value file ever
+	// replaced, and for a value that is not committed.
+	LastChange  *Entry `json:"lastChange,omitempty"`
+	Uncommitted bool   `json:"uncommitted,omitempty"`
+}
+
+// Blame adds the last change to each value of a report, which was made from the given app in the work tree. The dir
+// argument is that of Report.
+func (h *History) Blame(report *origin.Report, workTree inventory.App, dir string) *Blame {
+	var head snapshot
+	if len(h.nodes) > 0 && h.nodes[0].state.hasValues {
+		head = h.nodes[0].state.snapshot
+	}
+	uncommitted := changedPaths(head, newSnapshot(valuesOf(workTree.Managed), valuesOf(workTree.Custom)))
+	blameAll := func(leaves []origin.Leaf) []BlamedLeaf {
+		blamed := []BlamedLeaf{}
+		for _, leaf := range leaves {
+			blamed = append(blamed, h.blame(leaf, uncommitted, dir))
+		}
+		return blamed
+	}
+	return &Blame{Report: report, Values: blameAll(report.Values), Removed: blameAll(report.Removed)}
+}
+
+func (h *History) blame(leaf origin.Leaf, uncommitted pathSet, dir string) BlamedLeaf {
+	path := leaf.At
+	inFile, err := values.ParsePath(leaf.Origin.Path)
+	if err == nil && len(inFile) > 0 && leaf.Origin.Layer != origin.Default { // A subchart has a copy of each global.
+		path = inFile
+	}
+	if uncommitted.overlaps(path) {
+		return BlamedLeaf{Leaf: leaf, Uncommitted: true}
+	}
+	n := h.last(path)
+	if n == nil {
+		return BlamedLeaf{Leaf: leaf}
+	}
+	changes := n.changesAt(path)
+	if len(changes) == 0 && leaf.Origin.Layer == origin.Default { // The commit only added an empty map above it.
+		return BlamedLeaf{Leaf: leaf}
+	}
+	entry := h.entry(n, changes)
+	entry.Chart = nil
+	entry.Undo, entry.UndoNote = h.undo(n, &entry, changes, dir)
+	return BlamedLeaf{Leaf: leaf, LastChange: &entry}
+}
+
+// last returns the commit that gave a path the value that it has in HEAD, or nil. Like git blame, it goes on from a
+// merge to the first parent that has the same value.
+func (h *History) last(path values.Path) *node {
+	key := path.String()
+	if n, known := h.lastAt[key]; known || len(h.nodes) == 0 {
+		return n
+	}
+	n := h.nodes[0]
+	for n != nil {
+		same := slices.IndexFunc(n.parents, func(p parent) bool { return !p.differs.overlaps(path) })
+		if same < 0 {
+			break
+		}
+		n = n.parents[same].node
+	}
+	h.lastAt[key] = n
+	return n
+}
+
+func valuesOf(doc *values.Document) map[string]any {
+	if doc == nil {
+		return nil
+	}
+	return doc.Values
+}

@@ -1,0 +1,183 @@
+package history_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+const (
+	managed     = "env/values/shop/web/values.managed.yaml"
+	custom      = "env/values/shop/web/values.custom.yaml"
+	application = "env/manifests/namespaces/argocd/applications/shop-web.yaml"
+	settings    = "env/apps/web.yaml"
+	move        = "Move\n\nWritten by kubectl apl migrate from the live Applications."
+	rollback    = "Take back\n\nWritten by kubectl apl rollback."
+)
+
+func chartAt(revision string) string {
+	return `{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: shop-web}, spec: {destination: {namespace: shop},
+  source: {repoURL: "https://git.example.test/charts.git", path: web, targetRevision: ` + revision + `, helm: {releaseName: web}}}}`
+}
+
+// clone is a repo with the messages that the released commands write. TestController has those of the present ones.
+type clone struct {
+	gittest.Repo
+	t *testing.T
+}
+
+func moved(t *testing.T, managedText, customText string) clone {
+	c := clone{gittest.New(t), t}
+	c.commit("Mia", move, managed, managedText, custom, customText, application, chartAt("v1"))
+	return c
+}
+
+// commit takes pairs of a file and its text. An empty text removes the file.
+func (c clone) commit(author, message string, files ...string) string {
+	for pair := range slices.Chunk(files, 2) {
+		if pair[1] == "" {
+			c.Git(c.t, "rm", "-q", pair[0])
+		} else {
+			c.Write(c.t, pair[0], pair[1]+"\n")
+		}
+	}
+	c.Env["GIT_AUTHOR_NAME"] = author
+	c.Git(c.t, "add", "-A")
+	c.Git(c.t, "commit", "-qm", message)
+	return strings.TrimSpace(c.Git(c.t, "rev-parse", "HEAD"))
+}
+
+// console edits settings, and returns the message of the controller's commit that follows them.
+func (c clone) console(user, file, text string) string {
+	id := c.commit("otomi-admin", "otomi-api commit by "+user, file, text)
+	return "Update\n\nFollows settings commit " + id + "\n  by otomi-admin: otomi-api commit by " + strings.ReplaceAll(user, "@", "@\u200b")
+}
+
+func (c clone) report(key string) *history.Report {
+	c.t.Helper()
+	path, err := values.ParsePath(key)
+	if err != nil {
+		c.t.Fatal(err)
+	}
+	repo, err := history.Open(c.t.Context(), c.Dir)
+	if err != nil {
+		c.t.Fatal(err)
+	}
+	read, err := repo.Read(c.t.Context(), history.Request{App: app.ID{Namespace: "shop", Release: "web"}})
+	if err != nil {
+		c.t.Fatal(err)
+	}
+	return read.Report(path, "")
+}
+
+// wantLast compares the changes that are not superseded, sorted by key.
+func (c clone) wantLast(want ...string) {
+	c.t.Helper()
+	show := func(v *history.Value) string {
+		if v == nil {
+			return "unset"
+		}
+		return phrase.JSON(v.Value)
+	}
+	var got []string
+	for _, e := range c.report("").Entries {
+		for _, change := range e.Changes {
+			if !change.Superseded {
+				got = append(got, fmt.Sprintf("%s %s>%s %s %s", change.Path, show(change.Before), show(change.After), e.Cause, change.By))
+			}
+		}
+	}
+	slices.Sort(got)
+	if diff := cmp.Diff(want, got); diff != "" {
+		c.t.Errorf("the last changes differ (-want +got):\n%s", diff)
+	}
+}
+
+func TestAcrossARollback(t *testing.T) {
+	c := moved(t, "{a: 1, b: 1, c: 1, d: 1}", "raw: 1")
+	c.commit("apl-controller", c.console("ann@example.test", settings, "spec: {a: 2}"), managed, "{a: 2, b: 1, c: 1, d: 1}")
+	c.commit("apl-controller", "Take\n\nWritten by kubectl apl collect.\n\n* shop/api: submitted by eve\n* shop/web: submitted by sam",
+		custom, "{raw: 1, b: 2}")
+	c.commit("Pat", "Pin c", custom, "{raw: 1, b: 2, c: 1}")
+	c.commit("apl-controller", "Update what an override hides", managed, "{a: 2, b: 1, c: 3, d: 1}")
+	c.wantLast("a 1>2 platform ann@example.test", "b 1>2 submission sam", "c 1>1 edit Pat", "d unset>1 move Mia", "raw unset>1 move Mia")
+
+	c.commit("Rob", rollback, application, "")
+	c.commit("Rob", rollback, managed, "", custom, "")
+	c.console("dan", settings, "spec: {a: 2, d: 4}")
+	c.commit("Max", move, managed, "{a: 2, b: 1, c: 3, d: 4, e: 5}", custom, "raw: 1", application, chartAt("v1"))
+	c.wantLast("a 1>2 platform ann@example.test", "b 2>1 rollback Rob", "c 1>3 rollback Rob", "d 1>4 move dan", "e unset>5 move Max", "raw unset>1 move Mia")
+}
+
+func TestConsoleUserIsNotGuessed(t *testing.T) {
+	c := clone{gittest.New(t), t}
+	beforeMove := c.console("old", "env/settings/cluster.yaml", "a: 1")
+	c.commit("Mia", move, managed, "{}", custom, "{}")
+	c.commit("apl-controller", beforeMove, managed, "{a: 1}")
+	c.console("ann", settings, "spec: {b: 2}")
+	ofOtherApp := c.console("bob", "env/apps/api.yaml", "spec: {b: 3}")
+	c.commit("apl-controller", ofOtherApp, managed, "{a: 1, b: 2, c: 3}")
+	c.commit("apl-controller", ofOtherApp, managed, "{a: 1, b: 2, c: 3, d: 4}")
+	c.wantLast("a unset>1 platform apl-controller", "b unset>2 platform ann", "c unset>3 platform apl-controller", "d unset>4 platform apl-controller")
+}
+
+func TestMerge(t *testing.T) {
+	c := moved(t, "m: 1", "{a: 1, b: 1, c: 1}")
+	c.Git(t, "checkout", "-qb", "side")
+	c.commit("Sid", "Side", custom, "{a: 2, b: 2, c: 2}")
+	c.Git(t, "checkout", "-q", "main")
+	c.commit("May", "Main", custom, "{a: 1, b: 3, c: 3}", managed, "m: 2")
+	c.Git(t, "merge", "-q", "--no-commit", "-s", "ours", "side")
+	c.commit("Meg", "Merge", custom, "{a: 2, b: 3, c: 4}")
+	c.wantLast("a 1>2 edit Sid", "b 1>3 edit May", "c 3>4 edit Meg", "m 1>2 edit May")
+}
+
+func TestUndoOfThePlatform(t *testing.T) {
+	c := moved(t, "a: 1", "{}")
+	upgrade := c.console("ann", "env/settings/otomi.yaml", "spec: {version: v2}")
+	cause := c.Git(t, "rev-parse", "HEAD")[:10]
+	c.commit("apl-controller", upgrade, managed, "a: 2", application, chartAt("v2"))
+	whole := c.report("").Entries[0]
+	if phrase.JSON(whole.Chart) != `[{"path":"targetRevision","before":{"value":"v1"},"after":{"value":"v2"}}]` || !strings.HasSuffix(whole.Undo, cause) {
+		t.Errorf("want the new chart, and a revert of the settings; got %s", phrase.JSON(whole))
+	}
+	if undo := c.report("a").Entries[0].Undo; undo != "kubectl apl values shop/web --set a=1 --write" {
+		t.Errorf("one key is undone by %q", undo)
+	}
+}
+
+func TestSecretsOfEarlierCommitsAreMasked(t *testing.T) {
+	c := moved(t, "{}", "{note: see warm-kettle-19, env: [{name: LEVEL, value: cold-kettle-20}]}")
+	c.commit("Pat", "Use warm-kettle-19", custom, "{db: {password: warm-kettle-19}, env: [{name: DB_PASSWORD, value: cold-kettle-20}]}")
+	c.commit("Pat", "Add\n\npassword: hot-kettle-21", custom, "{url: 'redis://:tepid-kettle-22@cache', s: {apiVersion: v1, kind: Secret, stringData: {a: b}}}")
+	c.commit("Pat", "Edit", custom, "{s: {apiVersion: v1, kind: Secret, stringData: {a: icy-kettle-23}}}")
+	c.commit("Pat", "Clean up", custom, "{}")
+	for _, key := range []string{"", "note", "db", "env[0].value", "url", "s.stringData.a"} {
+		if text := phrase.JSON(c.report(key)); strings.Contains(text, "kettle") || !strings.Contains(text, "***") {
+			t.Errorf("--path %q: want masks and no secret in %s", key, text)
+		}
+	}
+}
+
+func TestGapsAreNamed(t *testing.T) {
+	c := moved(t, "m: 1", "a: 1")
+	c.commit("Pat", "Break", custom, "a: [")
+	c.commit("Fay", "Repair", custom, "\ufeffa: 2\r")
+	c.wantLast("a 1>2 edit Fay", "m unset>1 move Mia")
+	if broken := c.report("a").Entries[1]; len(broken.Changes) > 0 || !strings.Contains(fmt.Sprint(broken.Unreadable), custom+":1") {
+		t.Errorf("the broken commit is %+v", broken)
+	}
+	shallow := t.TempDir()
+	c.Git(t, "clone", "-q", "--depth=1", "file://"+c.Dir, shallow)
+	c.Dir = shallow
+	c.wantLast("a unset>2 unknown ", "m unset>1 unknown ")
+}

@@ -1,0 +1,182 @@
+package history
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+)
+
+// Repo is a clone of a values repo. Reading it needs the git binary, and never the network.
+type Repo struct {
+	git gitcmd.Git
+	// cut holds the commits whose parents a shallow clone lacks.
+	cut []string
+}
+
+// Open opens the clone that has its root at dir.
+func Open(ctx context.Context, dir string) (*Repo, error) {
+	git := gitcmd.FindReader(dir).WithConfig("log.follow=false", "log.showSignature=false", "log.diffMerges=separate")
+	if !git.Found() {
+		return nil, errors.New("reading the history needs git; install it, or add it to PATH")
+	}
+	out, err := git.Output(ctx, "rev-parse", "--show-prefix", "--git-path", "shallow")
+	if err != nil {
+		return nil, fmt.Errorf("%s has no history (%w); use a clone of the values repo", dir, err)
+	}
+	prefix, shallowFile, _ := strings.Cut(strings.TrimSuffix(out, "\n"), "\n")
+	if prefix != "" {
+		return nil, fmt.Errorf("%s is not the root of a git repository; use a clone of the values repo", dir)
+	}
+	if !filepath.IsAbs(shallowFile) {
+		shallowFile = filepath.Join(dir, shallowFile)
+	}
+	cut, err := os.ReadFile(shallowFile)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, err
+	}
+	return &Repo{git: git, cut: strings.Fields(string(cut))}, nil
+}
+
+// commit is a commit as git log prints it.
+type commit struct {
+	id, author, message string
+	date                time.Time
+	// parentIDs are the nearest ancestors that the log lists too, if it was made with --parents.
+	parentIDs []string
+	files     []fileChange
+	// isCut is true at the start of a shallow clone, where git shows every file as added.
+	isCut bool
+}
+
+// fileChange is a changed file. Before and after are the IDs of its blobs, or "" where it does not exist.
+type fileChange struct {
+	path, before, after string
+	isRegular           bool
+}
+
+// The format of a commit in the log, and its number of fields.
+const logFormat, logFields = "%H%x00%P%x00%an%x00%at%x00%B", 5
+
+// log returns the commits of HEAD that change the paths, newest first. A branch without commits has none.
+func (r *Repo) log(ctx context.Context, paths []string, options ...string) ([]*commit, error) {
+	args := []string{"log", "-z", "--raw", "--root", "--no-abbrev", "--no-renames", "--no-color", "--ignore-missing", "--format=" + logFormat}
+	records, err := r.git.Records(ctx, nil, slices.Concat(args, options, []string{"HEAD", "--"}, paths)...)
+	if err != nil {
+		return nil, err
+	}
+	var commits []*commit
+	var current *commit
+	for len(records) > 0 {
+		words := strings.Fields(records[0])
+		switch {
+		case len(words) == 0:
+			records = records[1:]
+		case len(words) == 5 && len(records) > 1 && current != nil: // The words are two modes, two IDs and a status.
+			current.files = append(current.files, fileChange{
+				path: records[1], before: blobOrNone(words[2]), after: blobOrNone(words[3]), isRegular: strings.HasPrefix(words[1], "100"),
+			})
+			records = records[2:]
+		case len(words) != 1 || len(records) < logFields:
+			return nil, errors.New("git log printed an unknown format; check the log settings in git config")
+		case current != nil && current.id == words[0]: // With -m, a merge is printed once for each parent.
+			records = records[logFields:]
+		default:
+			seconds, _ := strconv.ParseInt(records[3], 10, 64) // git shows an invalid date as 1970 too.
+			current = &commit{
+				id: words[0], parentIDs: strings.Fields(records[1]), author: records[2], date: time.Unix(seconds, 0).UTC(),
+				message: records[4], isCut: slices.Contains(r.cut, words[0]),
+			}
+			commits = append(commits, current)
+			records = records[logFields:]
+		}
+	}
+	return commits, nil
+}
+
+func blobOrNone(id string) string {
+	if strings.Trim(id, "0") == "" {
+		return ""
+	}
+	return id
+}
+
+// unpushed returns a function that reports whether the upstream branch lacks a commit, or there is no such branch.
+func (r *Repo) unpushed(ctx context.Context) func(commit string) bool {
+	out, err := r.git.Output(ctx, "rev-list", "@{upstream}..HEAD", "--")
+	ahead := map[string]bool{}
+	for id := range strings.FieldsSeq(out) {
+		ahead[id] = true
+	}
+	return func(commit string) bool { return err != nil || ahead[commit] }
+}
+
+// Uncommitted returns the tracked and untracked files at or below the paths that differ from HEAD.
+func (r *Repo) Uncommitted(ctx context.Context, paths ...string) ([]string, error) {
+	args := []string{"status", "--porcelain", "-z", "--no-renames", "--untracked-files=all", "--"}
+	records, err := r.git.Records(ctx, nil, append(args, paths...)...)
+	if err != nil {
+		return nil, err
+	}
+	for i, record := range records {
+		records[i] = record[len("XY "):]
+	}
+	return records, nil
+}
+
+// FormerApps returns the apps whose value files a commit has deleted.
+func (r *Repo) FormerApps(ctx context.Context) ([]app.ID, error) {
+	commits, err := r.log(ctx, []string{layout.ValuesDir}, "--diff-filter=D")
+	if err != nil {
+		return nil, err
+	}
+	var deleted inventory.Repo
+	for _, c := range commits {
+		for _, file := range c.files {
+			deleted.Files = append(deleted.Files, file.path)
+		}
+	}
+	return deleted.Apps(), nil
+}
+
+// LastCommits returns the newest commit that changes a file of each app. The owners argument has the app of each file.
+// An upgrade of the platform changes every app, so the search starts with the recent commits.
+func (r *Repo) LastCommits(ctx context.Context, owners map[string]app.ID) (map[app.ID]*Commit, error) {
+	const recent, fewFiles = 500, 12
+	paths := []string{layout.ValuesDir, layout.ApplicationsDir}
+	if len(owners) <= fewFiles { // git compares each entry of a tree with each path.
+		paths = slices.Collect(maps.Keys(owners))
+	}
+	hide := newMasker(nil).text
+	last := map[app.ID]*Commit{}
+	lacksCommit := func(id app.ID) bool { return last[id] == nil }
+	for _, part := range []string{"--max-count=", "--skip="} {
+		if !slices.ContainsFunc(slices.Collect(maps.Values(owners)), lacksCommit) {
+			break
+		}
+		commits, err := r.log(ctx, paths, part+strconv.Itoa(recent))
+		if err != nil {
+			return nil, err
+		}
+		for _, c := range commits {
+			for _, file := range c.files {
+				if id, isOwned := owners[file.path]; isOwned && lacksCommit(id) {
+					last[id] = new(c.describe(id, hide))
+				}
+			}
+		}
+	}
+	return last, nil
+}

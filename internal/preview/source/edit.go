@@ -1,0 +1,42 @@
+package source
+
+import (
+	"context"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
+)
+
+// OpenEdit returns a repo whose sides are the work tree with two texts of one file. Nothing is written. Options.Dir is
+// the root of the files, and Options.Base is not used. Unlike Open, it also works without git, and outside a clone.
+func OpenEdit(ctx context.Context, o Options, file string, before, after []byte) (*Repo, error) {
+	o.Base = Head
+	open := (*Repo).open
+	prefix, err := gitcmd.FindReader(o.Dir).Output(ctx, "rev-parse", "--show-prefix", "--verify", Head)
+	if err != nil || !strings.HasPrefix(prefix, "\n") {
+		open = (*Repo).openFolder
+	}
+	r, err := openWith(ctx, o, open)
+	if err != nil {
+		return nil, err
+	}
+	r.Base.Tree = r.Work.Tree.With(map[string][]byte{file: before})
+	r.Work.Tree = r.Work.Tree.With(map[string][]byte{file: after})
+	r.Work.revision = nextCommit
+	return r, nil
+}
+
+// openFolder reads both sides from a plain folder, which has no remotes, branches or commits.
+func (r *Repo) openFolder(ctx context.Context) error {
+	r.Root = r.options.Dir
+	tree, err := folderTree(r.Root)
+	if err != nil {
+		return err
+	}
+	r.own = &clone{blobs: &gitcmd.Blobs{}, refs: func() map[string]bool { return nil }}
+	r.Base = &Side{repo: r, Tree: tree, revision: nextCommit}
+	r.Work = &Side{repo: r, Tree: tree}
+	r.target = r.findTarget(ctx)
+	r.store = r.newStore()
+	return r.openOthers(ctx)
+}
