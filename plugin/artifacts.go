@@ -47,6 +47,8 @@ Exits 1 and writes nothing if an object is refused, such as a Secret with data.`
 	f.StringVarP(&o.release.Namespace, "namespace", "n", "", "with -f, the namespace of the release")
 	f.StringVar(&o.release.Release, "release", "", "with -f, its name (default: from the labels)")
 	f.BoolVar(&o.offline, "offline", false, "do not contact a cluster")
+	f.Bool("fetch", false, "has no effect: this command reads its chart only from --charts")
+	f.mark(rare, "fetch")
 	f.BoolVar(&o.objects.Options.Prune, "prune", false, "remove the files of objects that are no longer rendered")
 	o.platform.add(f)
 	o.objects.add(f)

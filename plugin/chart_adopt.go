@@ -45,6 +45,7 @@ change, and asks if there are any. Exits 1 if that is not safe.`,
 	f.BoolVar(&given.acceptUnread, "accept-unread-values", false, "go on although NEW does not read a value file of OLD")
 	f.schemaDir(&o.schemaDir)
 	o.charts.addCache(f)
+	o.charts.addNetwork(f, true)
 	f.addDryRun("server")
 	f.output(printer.Formats()...)
 	return o.cmd
@@ -62,7 +63,6 @@ func (o *chartOptions) adopt(ctx context.Context, args []string, given adoptFlag
 	if in.Manifest, err = o.readManifest(ctx, in.New); err != nil {
 		return err
 	}
-	o.charts.fetch = true
 	store, err := o.charts.store()
 	if err != nil {
 		return err

@@ -145,7 +145,6 @@ func (o *chartOptions) newUpgrade() *cobra.Command {
 		if o.cmd.Flags().Changed("canary") && len(upgrade.Canaries) == 0 { // an empty --canary "$VAR" must not mean all
 			return errors.New("--canary is empty; name an environment as APP/ENV")
 		}
-		o.charts.fetch = true
 		store, err := o.charts.store()
 		if err = cmp.Or(err, o.excludes("canary", "finish"), target.validate()); err != nil {
 			return err
@@ -186,5 +185,7 @@ or if the API server would refuse its new objects.`,
 	target.addTarget(f)
 	f.schemaDir(&o.schemaDir)
 	o.charts.addCache(f)
-	return o.addFlags(f, true)
+	cmd := o.addFlags(f, true)
+	o.charts.addNetwork(f, true)
+	return cmd
 }

@@ -47,6 +47,9 @@ func (c *command) define(run func(ctx context.Context, args []string) error, cmd
 		cmd.ValidArgsFunction = cobra.NoFileCompletions
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if err := c.excludes("fetch", "offline"); err != nil {
+			return err
+		}
 		if err := c.applyInputs(); err != nil {
 			return err
 		}

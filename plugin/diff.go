@@ -50,6 +50,8 @@ a cluster. Exits 1 if there are differences.`,
 	f.liveFiles(&o.filenames)
 	f.Lookup("filename").Usage += "; with --base, those that are not in git, and cluster Secrets"
 	o.charts.add(f, true)
+	f.Lookup("fetch").Usage = "with --base, fetch charts and repos that are not found locally"
+	delete(f.Lookup("fetch").Annotations, rare) // With --base, it is not the default.
 	f.readsRepo()
 	f.output(append(printer.DiffFormats(), "wide", "markdown", "html")...)
 	return o.cmd
@@ -65,7 +67,7 @@ func (o *diffOptions) run(ctx context.Context, names []string) error {
 		return fmt.Errorf("-o %s needs --base", o.format)
 	}
 	if err := cmp.Or(o.onlyWith("manifests", "server-side"), o.excludes("manifests", "filename"),
-		o.onlyWith("base", "merge-base", "fail-on", "fetch", "helmfile", "repo-map", buildOptionsFlag, "schema-dir", "kube-version", "api-versions")); err != nil {
+		o.onlyWith("base", "merge-base", "fail-on", "helmfile", "repo-map", buildOptionsFlag, "schema-dir", "kube-version", "api-versions")); err != nil {
 		return err
 	}
 	tree, err := openTree(o.repo.dir)

@@ -25,7 +25,7 @@ type baseFlags struct {
 	helmfile            string
 	buildOptions        string
 	repos, failOn       []string
-	fetch, mergeBase    bool
+	mergeBase           bool
 	target              objectFlags
 }
 
@@ -36,7 +36,6 @@ func (b *baseFlags) add(f flags) {
 	f.BoolVar(&b.mergeBase, "merge-base", false, "with --base, compare with the common ancestor; the same as REV...")
 	f.StringSliceVar(&b.failOn, "fail-on", nil, "with --base, exit 1 only for these: "+strings.Join(preview.FailOnValues(), ", "))
 	f.complete("fail-on", cobra.FixedCompletions(preview.FailOnValues(), cobra.ShellCompDirectiveNoFileComp))
-	f.BoolVar(&b.fetch, "fetch", false, "with --base, fetch charts and repos that are not found locally")
 	f.StringArrayVar(&b.repos, "repo-map", nil, "with --base, read a repo from a clone, as URL=DIR; repeatable")
 	f.StringVar(&b.buildOptions, buildOptionsFlag, "", "with --base, kustomize.buildOptions of argocd-cm (default: from the repo)")
 	f.mark(rare, buildOptionsFlag)
@@ -50,7 +49,7 @@ func (b *baseFlags) add(f flags) {
 // runBase compares the work tree with a revision.
 func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 	b := &o.base
-	err := cmp.Or(o.excludes("base", "manifests", "server-side"), o.excludes("fetch", "offline"), b.target.validate(), o.resolveHelm(ctx, nil))
+	err := cmp.Or(o.excludes("base", "manifests", "server-side"), b.target.validate(), o.resolveHelm(ctx, nil))
 	if err != nil {
 		return err
 	}
@@ -106,7 +105,7 @@ func (o *diffOptions) openSides(ctx context.Context) (*source.Repo, error) {
 	}
 	options := source.Options{
 		Dir: cmp.Or(o.repo.dir, "."), Base: o.base.revision, MergeBase: o.base.mergeBase, Map: map[string]string{},
-		Charts: charts, Cache: o.charts.cacheDir(), Fetch: o.base.fetch, Helm: o.helm,
+		Charts: charts, Cache: o.charts.cacheDir(), Fetch: o.charts.fetch, Helm: o.helm,
 	}
 	for _, entry := range o.base.repos {
 		url, dir, _ := strings.Cut(entry, "=")

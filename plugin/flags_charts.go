@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
@@ -14,22 +15,42 @@ import (
 
 // chartFlags select the sources of charts.
 type chartFlags struct {
-	command        *command
-	dir, cache     string
-	fetch, offline bool
+	command          *command
+	dir, cache       string
+	fetch, offline   bool
+	fetchesByDefault bool
 }
 
-// add adds the chart flags: --offline if the command fetches charts by default, and --fetch otherwise.
+// add adds the chart flags. The fetches argument tells whether the command fetches charts by default.
 func (c *chartFlags) add(f flags, fetches bool) {
 	c.command = f.command
 	f.dir(&c.dir, "charts", "checkout of apl-core, for its charts")
-	c.addCache(f)
-	if c.fetch = fetches; fetches {
-		f.BoolVar(&c.offline, "offline", false, "do not fetch charts; use --charts and the cache")
-	} else {
-		f.BoolVar(&c.fetch, "fetch", false, "fetch charts that are not found locally")
-	}
 	f.mark(fromInputs, "charts")
+	c.addCache(f)
+	c.addNetwork(f, fetches)
+}
+
+// addNetwork adds --fetch, and --offline unless the command has its own. The help shows the one that is not the default.
+func (c *chartFlags) addNetwork(f flags, fetches bool) {
+	c.fetchesByDefault = fetches
+	if f.Lookup("offline") == nil {
+		f.BoolVar(&c.offline, "offline", false, "do not fetch charts; use local ones and the cache")
+	}
+	f.BoolVar(&c.fetch, "fetch", false, "fetch charts that are not found locally")
+	if fetches {
+		f.Lookup("fetch").Usage += " (the default)"
+		f.mark(rare, "fetch")
+	} else {
+		f.mark(rare, "offline")
+	}
+}
+
+// args returns --charts if it was typed, to append to a suggested command.
+func (c *chartFlags) args() string {
+	if !c.command.cmd.Flags().Changed("charts") {
+		return ""
+	}
+	return " --charts=" + phrase.ShellQuote(c.dir)
 }
 
 func (c *chartFlags) addCache(f flags) {
@@ -47,7 +68,7 @@ func (c *chartFlags) store() (*chart.Store, error) {
 		options = append(options, chart.WithFolder(c.dir), chart.WithFolderAt(c.command.checkoutAt(c.dir)))
 	}
 	options = append(options, chart.WithCache(c.cacheDir()))
-	if c.offline || !c.fetch {
+	if c.offline || !c.fetch && !c.fetchesByDefault {
 		options = append(options, chart.WithOffline())
 	}
 	return chart.NewStore(options...), nil

@@ -63,6 +63,8 @@ func flagList(set *pflag.FlagSet, all bool) string {
 // setUpHelp hides rare flags and connection flags from the help, and adds suggestions for mistyped flags.
 func setUpHelp(root *cobra.Command) {
 	template := strings.Replace(root.UsageTemplate(), "{{if .Runnable}}", "{{if not .HasAvailableSubCommands}}", 1)
+	// "kubectl apl help" still works, but a line for it would make the list of commands longer than a screen.
+	template = strings.ReplaceAll(template, `(or .IsAvailableCommand (eq .Name "help"))`, ".IsAvailableCommand")
 	root.SetUsageTemplate(flagSections.ReplaceAllLiteralString(template, ""))
 	usage := root.UsageFunc()
 	root.SetUsageFunc(func(cmd *cobra.Command) error {

@@ -109,8 +109,9 @@ func NewCmdRoot(streams Streams, env Env) *cobra.Command {
 	addGroup(cmd, "Keep it running", newCmdController(streams, env, connection), NewCmdWebhook(streams),
 		newCmdReconcile(streams, env, connection), NewCmdRemove(streams, env, connection),
 		NewCmdSubmit(streams, env, connection), NewCmdCollect(streams, env, connection))
-	addGroup(cmd, "Check a change", NewCmdDiff(streams, env, connection), NewCmdValidate(streams, env),
-		NewCmdValues(streams, env), NewCmdSchema(streams, env, connection), newCmdExplain(streams, env))
+	addGroup(cmd, "Change an app, and check the change", newCmdGet(streams, env), newCmdValues(streams, env, connection),
+		newCmdHistory(streams, env), NewCmdDiff(streams, env, connection), NewCmdValidate(streams, env),
+		NewCmdSchema(streams, env, connection), newCmdExplain(streams, env))
 	addGroup(cmd, "Environments and instances", newCmdChart(streams, env, connection),
 		newCmdRun(streams, env, connection))
 	addGroup(cmd, "Optional steps of a move", newCmdRecord(streams, env, connection), NewCmdSettings(streams, env),
@@ -126,6 +127,7 @@ func NewCmdRoot(streams Streams, env Env) *cobra.Command {
 func AsksCluster(cmd *cobra.Command) bool {
 	offline := []string{
 		"validate", "settings", "values", "schema diff", "schema editor", "explain", "reconcile", "webhook", "version",
+		"get", "history",
 	}
 	return cmd == nil || !slices.ContainsFunc(offline, func(name string) bool {
 		return strings.Contains(cmd.CommandPath()+" ", " "+name+" ")

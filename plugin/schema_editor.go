@@ -8,29 +8,30 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/editor"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 type schemaEditorOptions struct {
 	command
 	charts chartFlags
+	vscode bool
 }
 
 func newCmdSchemaEditor(streams Streams, env Env) *cobra.Command {
 	o := &schemaEditorOptions{command: newCommand(streams, env, nil)}
 	f := o.define(o.run, &cobra.Command{
-		Use:   "editor [APP...] [--charts DIR] [--repo DIR]",
+		Use:   "editor [APP...] [--vscode]",
 		Short: "Write schemas of the custom files, for your editor",
 		Long: `Writes a JSON schema for each custom file and .apl.yaml to .apl-editor/, which
-git ignores, and prints the setting for yaml-language-server.`,
-		Example: `  # Write all schemas
+git ignores, and prints or writes the setting for yaml-language-server.`,
+		Example: `  # Write all schemas; with --vscode, also the setting of VS Code
   kubectl apl schema editor --repo values --charts apl-core
 
   # Update one, and print only the setting
   kubectl apl schema editor docs/wiki --repo values --charts apl-core -o json`,
 		ValidArgsFunction: completeApps(repoApps(&o.repo.dir)).apps,
 	})
+	f.BoolVar(&o.vscode, "vscode", false, "add the setting to "+editor.VSCodeSettings)
 	o.charts.add(f, false)
 	f.readsRepo()
 	f.output("text", "wide", "json")
@@ -44,11 +45,11 @@ func (o *schemaEditorOptions) run(ctx context.Context, names []string) error {
 		return err
 	}
 	defer tree.Close()
-	store, err := o.charts.store()
+	charts, err := o.charts.withOffer()
 	if err != nil {
 		return err
 	}
-	result, err := editor.Write(ctx, tree, &workflow.ChartCache{Store: store, Helm: o.helm}, names)
+	result, err := editor.Write(ctx, tree, editor.Request{Apps: names, Charts: charts, Helm: o.helm, VSCode: o.vscode})
 	if err != nil {
 		return err
 	}

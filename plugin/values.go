@@ -7,9 +7,14 @@ import (
 	"fmt"
 	"io"
 	"log"
+	"strings"
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/editor"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
@@ -17,48 +22,100 @@ import (
 
 type valuesOptions struct {
 	command
-	charts            chartFlags
-	skipCharts, apply bool
-	path, schemaDir   string
-	layer             origin.Layer
-	set, setString    []string
-	unset             []string
-	assigned          []values.Assignment
+	charts     chartFlags
+	skipCharts bool
+	schemaDir  string
+
+	path, search string
+	layer        origin.Layer
+	blame        bool
+
+	set, setString, setJSON, unset []string
+	apply, yes                     bool
+	message, rootApp               string
 }
 
-// NewCmdValues returns the command kubectl apl values. It uses no cluster, and the network only with --fetch.
-func NewCmdValues(streams Streams, env Env) *cobra.Command {
-	o := &valuesOptions{command: newCommand(streams, env, nil)}
-	f := o.define(o.run, &cobra.Command{
-		Use:   "values APP [--path PATH] [--set PATH=VALUE [--write]]",
-		Short: "Show an app's values and where each comes from",
-		Long: `Lists the values that an app's templates see, each with its file and line.
---set previews and validates an override, and exits 1 if it is refused.`,
-		Example: `  # Show the overrides of an app
-  kubectl apl values docs/wiki --repo values --charts apl-core --origin custom
+// NewCmdValues returns the command kubectl apl values, without a cluster for --wait.
+func NewCmdValues(streams Streams, env Env) *cobra.Command { return newCmdValues(streams, env, nil) }
 
-  # Override a value, and commit it
-  kubectl apl values docs/wiki --repo values --charts apl-core \
-    --set replicas=5 --write`,
-		Args:              exactArgs("APP"),
+func newCmdValues(streams Streams, env Env, connection *connection) *cobra.Command {
+	o := &valuesOptions{command: newCommand(streams, env, connection)}
+	f := o.define(o.run, &cobra.Command{
+		Use: `values APP [--path PATH] [--blame]
+  kubectl apl values [APP] --search TEXT
+  kubectl apl values APP --set PATH=VALUE [--write | --push [--wait]]`,
+		Short: "Find, show and override an app's values",
+		Long: `Lists the values that an app's templates see, each with its file and line.
+--set shows what an override does to the objects, and exits 1 if it is refused.`,
+		Example: `  # Find a key by its name or description
+  kubectl apl values wiki --search replicas
+
+  # Override its value, and commit that
+  kubectl apl values wiki --set replicas=5 -m 'More readers' --write`,
+		Args:              o.checkArgs,
 		ValidArgsFunction: completeApps(repoApps(&o.repo.dir)).app,
 	})
+	f.StringVar(&o.search, "search", "", "find keys by words of their name or description")
+	f.BoolVar(&o.blame, "blame", false, "show who last changed each value")
 	f.BoolVar(&o.skipCharts, "skip-charts", false, "leave out the chart's defaults")
 	f.StringVar(&o.path, "path", "", `show only this path: a.b, env[0], labels["a.b/c"]`)
 	choice(f, &o.layer, "origin", "", "show only values from", origin.Layers()...)
 	f.StringArrayVar(&o.set, "set", nil, "PATH=VALUE as in Helm; null removes a default")
 	f.StringArrayVar(&o.setString, "set-string", nil, "like --set, but the value is always a string")
+	f.StringArrayVar(&o.setJSON, "set-json", nil, "like --set, but the value is JSON")
 	f.StringArrayVar(&o.unset, "unset", nil, "remove the override at PATH")
 	f.BoolVar(&o.apply, "write", false, "commit --set or --unset to the app's custom file")
+	f.StringVarP(&o.message, "message", "m", "", "why you make the change, for the commit message")
+	f.BoolVar(&o.push, "push", false, "like --write, and push the commit")
+	f.BoolVarP(&o.yes, "yes", "y", false, "do not ask before a loss of data")
+	f.addWait()
+	f.rootApp(&o.rootApp)
 	f.complete("path", o.completePaths(values.Path.String, ""))
 	f.complete("unset", o.completePaths(values.Path.String, ""))
 	f.complete("set", o.completePaths(values.Path.Name, "="))
 	f.complete("set-string", o.completePaths(values.Path.Name, "="))
+	f.complete("set-json", o.completePaths(values.Path.Name, "="))
 	o.charts.add(f, false)
 	f.schemaDir(&o.schemaDir)
 	f.writesRepo()
 	f.output(printer.Formats()...)
+	f.mark(rare, "root-app", "schema-dir")
 	return o.cmd
+}
+
+func (o *valuesOptions) checkArgs(cmd *cobra.Command, args []string) error {
+	if len(args) == 0 && cmd.Flags().Changed("search") {
+		return nil
+	}
+	return exactArgs("APP")(cmd, args)
+}
+
+func (o *valuesOptions) sets() bool { return len(o.set)+len(o.setString)+len(o.setJSON) > 0 }
+
+func (o *valuesOptions) edits() bool { return o.sets() || len(o.unset) > 0 }
+
+// complete checks the flags against each other.
+func (o *valuesOptions) complete() error {
+	for _, name := range []string{"write", "push", "message", "yes"} {
+		if o.has(name) && !o.edits() {
+			return fmt.Errorf("--%s needs --set or --unset", name)
+		}
+	}
+	for _, name := range []string{"set", "set-string", "set-json", "unset"} {
+		if err := o.excludes(name, "path", "origin", "blame", "search"); err != nil {
+			return err
+		}
+	}
+	o.apply = o.apply || o.push
+	switch {
+	case o.cmd.Flags().Changed("search") && strings.TrimSpace(o.search) == "":
+		return errors.New("--search is empty; pass a word of a key's name or description")
+	case o.rootApp == "":
+		return errNoRootApp
+	}
+	return cmp.Or(o.excludes("skip-charts", "charts", "fetch", "set", "set-string", "set-json"), o.excludes("search", "origin", "blame"),
+		o.onlyWith("write", "no-commit", "allow-detached"), o.excludes("push", "no-commit", "allow-detached"),
+		o.excludes("message", "no-commit"), o.onlyWith("wait", "timeout"), o.checkWait())
 }
 
 func (o *valuesOptions) run(ctx context.Context, args []string) error {
@@ -66,23 +123,22 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 	if err != nil {
 		return fmt.Errorf("--path: %w", err)
 	}
-	if o.assigned, err = o.assignments(); err == nil && o.apply && len(o.assigned)+len(o.unset) == 0 {
-		err = errors.New("--write needs --set or --unset")
-	}
-	err = cmp.Or(err, o.excludes("skip-charts", "charts", "fetch", "set", "set-string"), o.excludes("set", "path", "origin"),
-		o.excludes("set-string", "path", "origin"), o.excludes("unset", "set", "set-string", "path", "origin"),
-		o.onlyWith("write", "no-commit", "allow-detached"))
+	request, err := o.parseEdit()
 	if err != nil {
 		return err
 	}
-	// --unset only restores the platform's own value, so it loads the chart only with --charts or --fetch.
-	o.skipCharts = o.skipCharts || len(o.unset) > 0 && !o.has("charts") && !o.has("fetch")
+	if err := o.complete(); err != nil {
+		return err
+	}
 	log.SetOutput(io.Discard) // Helm would warn about values that are never installed
 	tree, err := openTree(o.repo.dir)
 	if err != nil {
 		return err
 	}
 	defer tree.Close()
+	if o.search != "" {
+		return o.searchKeys(ctx, tree, args, path)
+	}
 	subject, err := o.read(ctx, tree, args[0])
 	if err != nil {
 		return err
@@ -90,25 +146,61 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 	if len(subject.custom) > 3<<20 {
 		tuneGC(o.env, 30, 360) // parsing takes up to 60 times the file's size
 	}
-	if len(o.unset) > 0 {
-		return o.removeOverrides(ctx, subject)
+	if o.edits() {
+		return o.override(ctx, subject, request)
 	}
-	if len(o.assigned) > 0 {
-		return o.override(ctx, subject)
-	}
+	return o.show(ctx, subject, path)
+}
+
+// show lists the values at or below a path.
+func (o *valuesOptions) show(ctx context.Context, subject *valuesSubject, path values.Path) error {
 	result, err := cancellable(ctx, func() (*origin.Report, error) { return subject.report(ctx) })
 	if err != nil {
 		return err
 	}
 	if len(path) > 0 {
 		near := result.Near(path)
-		if result.Below(path); len(result.Values)+len(result.Removed) == 0 {
+		result.Below(path)
+		if len(result.Values)+len(result.Removed) == 0 {
 			return fmt.Errorf("--path %s: %s has no such value; %s", path, subject.app.ID, near)
 		}
 	}
 	if o.layer != "" {
 		result.From(o.layer)
 	}
+	if o.blame {
+		return o.showBlame(ctx, subject, result)
+	}
 	data := printFunc(func(w io.Writer) error { return printer.Values(w, o.format, printer.Style{}, result) })
 	return o.finish(o.view().Values(result), data, false, outcome{})
+}
+
+func (o *valuesOptions) showBlame(ctx context.Context, s *valuesSubject, listed *origin.Report) error {
+	clone, err := history.Open(ctx, s.dir)
+	if err != nil {
+		return fmt.Errorf("--blame: %w", err)
+	}
+	read, err := clone.Read(ctx, o.historyRequest(s.app.ID, s.app.Application))
+	if err != nil {
+		return fmt.Errorf("--blame: %w", err)
+	}
+	result := read.Blame(listed, s.app, o.repo.dir)
+	return o.finish(o.view().Blame(result, o.repo.args()), result, false, outcome{})
+}
+
+// searchKeys searches the named app, or all apps.
+func (o *valuesOptions) searchKeys(ctx context.Context, tree *repotree.Tree, names []string, below values.Path) error {
+	query := editor.Query{Apps: names, Text: o.search, Below: below, Helm: o.helm}
+	if !o.skipCharts {
+		charts, err := o.charts.withOffer()
+		if err != nil {
+			return err
+		}
+		query.Charts = charts
+	}
+	result, err := editor.Search(ctx, tree, query)
+	if err != nil {
+		return err
+	}
+	return o.finish(o.view().Keys(result, o.repo.args()+o.charts.args()), result, finding.HasError(result.Findings), outcome{})
 }

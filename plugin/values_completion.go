@@ -24,7 +24,8 @@ func (o *valuesOptions) completePaths(format func(values.Path) string, end strin
 		defer cancel()
 		log.SetOutput(io.Discard) // silence Helm's warnings
 		quiet := *o
-		quiet.streams.ErrOut, quiet.charts.offline = io.Discard, true
+		quiet.streams.ErrOut = io.Discard
+		quiet.charts.offline = true
 		repo, err := openTree(o.repo.dir)
 		if err != nil {
 			return nil, directive

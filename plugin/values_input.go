@@ -24,6 +24,7 @@ const maxListed = 16 << 20
 
 // valuesSubject is the app that the values command works on, with its chart and rules.
 type valuesSubject struct {
+	dir      string // the values repo
 	app      inventory.App
 	custom   []byte // the text of the app's custom file
 	source   argocd.Source
@@ -58,7 +59,7 @@ func (o *valuesOptions) read(ctx context.Context, tree *repotree.Tree, name stri
 	if err != nil {
 		return nil, err
 	}
-	s := &valuesSubject{detector: secret.New(), repo: &gate.Repo{Files: repo}}
+	s := &valuesSubject{dir: tree.Dir, detector: secret.New(), repo: &gate.Repo{Files: repo}}
 	s.rules = check.NewCustom(config, s.detector, schemas)
 	repo.Read = func(file string) ([]byte, error) {
 		text, err := tree.Read(file)
@@ -76,7 +77,13 @@ func (o *valuesOptions) read(ctx context.Context, tree *repotree.Tree, name stri
 	if err := o.checkValueFiles(s.app, repo.Files); err != nil {
 		return nil, err
 	}
-	return s, o.chart(ctx, s)
+	err = o.chart(ctx, s)
+	// --unset only restores the platform's own value, so it needs a chart only if a flag says where to get one.
+	if err != nil && ctx.Err() == nil && o.edits() && !o.sets() && !o.has("charts") && !o.has("fetch") {
+		o.warn("without --charts or --fetch: the chart's defaults are not shown")
+		return s, nil
+	}
+	return s, err
 }
 
 // checkValueFiles warns about a missing value file. It returns an error if --write would create a custom file that may
@@ -103,11 +110,7 @@ func (o *valuesOptions) checkValueFiles(a inventory.App, files []string) error {
 func (o *valuesOptions) chart(ctx context.Context, s *valuesSubject) (err error) {
 	const without = "--skip-charts shows only the value files"
 	if o.skipCharts {
-		cause := "--skip-charts"
-		if !o.cmd.Flags().Changed("skip-charts") { // --unset needs no chart
-			cause = "without --charts or --fetch"
-		}
-		o.warn("%s: the chart's defaults are not shown", cause)
+		o.warn("--skip-charts: the chart's defaults are not shown")
 		return nil
 	}
 	if s.app.Application == nil {
@@ -121,12 +124,12 @@ func (o *valuesOptions) chart(ctx context.Context, s *valuesSubject) (err error)
 			o.warn("helm.%s in the Application wins over these values; run kubectl apl validate", key)
 		}
 	}
-	store, err := o.charts.store()
+	charts, err := o.charts.withOffer()
 	if err != nil {
 		return err
 	}
-	s.repo.Charts = &workflow.ChartCache{Store: store, Helm: o.helm}
-	s.chart, err = s.repo.Charts.Chart(ctx, live.ChartSource(s.source))
+	s.chart, err = charts.Chart(ctx, live.ChartSource(s.source))
+	s.repo.Charts = charts.cache // The charts of other apps only have CRDs to add, which is not worth a question.
 	if err != nil {
 		return fmt.Errorf("the chart of %s: %w: %s; %s", s.app.ID, err, workflow.NextForChart(err), without)
 	}

@@ -11,9 +11,9 @@ import (
 // keepDigits handles large numbers in --set. Once such a number is in a file, templates print it like 3.108617e+06. So
 // the number becomes a string if it is an image tag or replaces a string. Other numbers only get a warning, because
 // toYaml and schemas may need a number.
-func (o *valuesOptions) keepDigits(s *valuesSubject) {
-	for i, a := range o.assigned {
-		if a.String || !argo.PrintsOtherwise(a.Value) {
+func (o *valuesOptions) keepDigits(s *valuesSubject, assigned []values.Assignment) {
+	for i, a := range assigned {
+		if a.String || a.JSON || !argo.PrintsOtherwise(a.Value) {
 			continue
 		}
 		effective, _ := s.chart.Effective(s.app.User()) // s.report returns the error later
@@ -25,7 +25,8 @@ func (o *valuesOptions) keepDigits(s *valuesSubject) {
 				return text != "" // charts use "" as the default of any type
 			})
 		}
-		if o.assigned[i].String = isString; !isString {
+		assigned[i].String = isString
+		if !isString {
 			o.warn("--set %s: from a file, a template can print a number of a million or more as 1e+06; "+
 				"if it is an id, use --set-string", a.Name)
 		}

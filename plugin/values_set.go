@@ -1,60 +1,28 @@
 package plugin
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
 	"io/fs"
 	"slices"
-	"strings"
 
 	"github.com/aymanbagabas/go-udiff"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
-
-// maxSetDepth is how many dots Helm allows in the path of --set.
-const maxSetDepth = 30
-
-// assignments parses --set and then --set-string, in Helm's order. It also accepts a path in the syntax of --path.
-func (o *valuesOptions) assignments() (list []values.Assignment, err error) {
-	for _, flag := range []struct {
-		texts  []string
-		string bool
-	}{{o.set, false}, {o.setString, true}} {
-		for _, text := range flag.texts {
-			name, value, ok := strings.Cut(text, "=")
-			if !ok || name == "" {
-				return nil, errors.New("--set takes PATH=VALUE, as Helm's does: replicas=2, ingress.hosts[0]=a, annotations.a\\.b/c=d")
-			}
-			if path, err := values.ParsePath(name); err == nil && strings.Contains(name, `["`) { // --path syntax
-				name = path.Name()
-			}
-			a := values.Assignment{Name: name, Value: value, String: flag.string}
-			switch alone, err := (&values.Document{}).Set([]values.Assignment{a}); {
-			case err != nil && strings.Count(name, ".")+strings.Count(name, "[") > maxSetDepth:
-				return nil, fmt.Errorf("--set: the path is nested more than %d levels deep; edit the custom file by hand", maxSetDepth)
-			case err != nil || len(alone.Values) == 0:
-				return nil, fmt.Errorf(`--set %s: Helm cannot read this; a comma in a value is written \,, a dot in a key \., and a list {a,b}`, name)
-			}
-			list = append(list, a)
-		}
-	}
-	return list, nil
-}
 
 // customText returns the text of the app's custom file, or the header of a new file if it does not exist.
 func customText(t *repotree.Tree, file string) ([]byte, error) {
@@ -68,74 +36,115 @@ func customText(t *repotree.Tree, file string) ([]byte, error) {
 	return text, nil
 }
 
-// override runs --set: it shows the edit of the custom file, validates it, and writes it with --write.
-func (o *valuesOptions) override(ctx context.Context, s *valuesSubject) error {
+// editReport is the machine-readable result of an edit.
+type editReport struct {
+	*origin.Report
+	// Effect is nil if the edit is refused or changes nothing.
+	Effect *preview.Report `json:"effect,omitempty"`
+	// Pushed is the branch that has the commit, with --push.
+	Pushed string `json:"pushed,omitempty"`
+}
+
+// override shows an edit of the custom file and its effect, validates it, and writes it with --write.
+func (o *valuesOptions) override(ctx context.Context, s *valuesSubject, request customedit.Request) error {
 	file := layout.CustomFile(s.app.ID)
-	o.keepDigits(s)
-	if o.apply && !o.repo.noCommit {
-		o.resume(s, file)
+	if o.sets() && o.helm.Is4() && s.app.Custom != nil && s.app.Custom.MoreDocuments {
+		return fmt.Errorf("%s has more than one YAML document; merge them, or edit the file by hand", file)
 	}
-	text := s.custom
-	if o.helm.Is4() && s.app.Custom != nil {
-		if s.app.Custom.MoreDocuments {
-			return fmt.Errorf("%s has more than one YAML document; merge them, or edit the file by hand", file)
-		}
-		if len(text) > 0 && !bytes.HasSuffix(text, []byte("\n")) {
-			text = append(slices.Clip(text), '\n') // Helm 4 adds a final newline before parsing
-		}
+	o.keepDigits(s, request.Set)
+	if o.apply && !o.repo.noCommit {
+		o.resume(s, request)
 	}
 	s.releaseCustom()
-	set, err := cancellable(ctx, func() (*origin.Override, error) { return origin.Set(s.app, file, text, o.assigned) })
+	if finding.HasError(secretsIn(s.detector, o.message)) || s.hidden.In(o.message) {
+		return errors.New("-m seems to hold a secret, which would stay in git; leave that out of the message")
+	}
+	edit, err := cancellable(ctx, func() (*customedit.Edit, error) { return request.Apply(s.app, s.custom) })
 	if err != nil {
 		return err
 	}
-	s.app, set.App.Custom = set.App, nil
-	paths := set.Paths
-	if len(paths) == 0 { // the values are already set; report where they come from
-		asked, err := (&values.Document{}).Set(o.assigned)
+	checked, err := s.check(ctx, request, edit)
+	if err != nil {
+		return err
+	}
+	result := &editReport{Report: checked}
+	changes := !checked.Change.Refused && len(edit.Paths) > 0
+	if changes {
+		result.Effect, err = o.effect(ctx, s, edit.Text)
 		if err != nil {
 			return err
 		}
-		for _, leaf := range values.Leaves(asked.Values, nil) {
-			paths = append(paths, leaf.Path)
-		}
 	}
-	notes := s.rules.Notes(s.source, s.chart, s.app.ID, s.app.Custom, paths)
-	report, err := cancellable(ctx, func() (*origin.Report, error) { return s.reportEdit(ctx, paths) })
-	if err != nil {
-		return err
-	}
-	report.Change = &origin.Change{File: file, Lines: s.lines(file, string(s.custom), string(set.Text))}
-	s.validateEdit(ctx, set, report.Change)
-	if !report.Change.Refused {
-		report.Change.Findings = append(report.Change.Findings, notes...)
-	}
-	did := outcome{text: "Nothing was written.", next: "add --write to commit it"}
+	r := o.view().Edit(checked, result.Effect, o.sets())
 	switch {
-	case report.Change.Refused:
-		did = refused()
-	case len(set.Paths) == 0:
-		did = outcome{text: "Nothing to do: the app already has these values."}
-		if repo, err := o.openRepo(); err == nil && o.apply && !o.repo.noCommit {
-			o.deps().WarnIfUncommitted(repo, file)
-		}
-	case o.apply:
-		did = o.commitCustom(ctx, s, set, report.Change)
-		did.partial = true
+	case checked.Change.Refused:
+		return o.finish(r, result, true, refused())
+	case o.push, o.apply && changes:
+		return o.writeEdit(ctx, s, edit, result, r)
+	case changes:
+		return o.finish(r, result, false, outcome{text: "Nothing was written.", next: "add --write to commit it, or --push to push it too"})
 	}
-	return o.finish(o.view().Values(report), report, report.Change.Refused, did)
+	return o.finish(r, result, false, o.unchanged(file))
+}
+
+func secretsIn(detector *secret.Detector, text string) (findings []finding.Finding) {
+	for _, hit := range detector.ScanText(text) {
+		findings = append(findings, hit.Finding())
+	}
+	return findings
+}
+
+// check validates an edit, and reports its lines and the values that it leads to. It frees the parsed custom file.
+func (s *valuesSubject) check(ctx context.Context, request customedit.Request, edit *customedit.Edit) (*origin.Report, error) {
+	s.app = edit.App
+	edit.App.Custom = nil
+	paths := edit.Set
+	if len(paths) == 0 { // The values are set already, so the report tells where they come from.
+		paths = request.Paths()
+	}
+	var notes []finding.Finding
+	if len(paths) > 0 {
+		notes = s.rules.Notes(s.source, s.chart, s.app.ID, s.app.Custom, paths)
+	}
+	checked, err := cancellable(ctx, func() (*origin.Report, error) {
+		return s.reportEdit(ctx, slices.Concat(paths, request.Unset, edit.Unset))
+	})
+	if err != nil {
+		return nil, err
+	}
+	file := layout.CustomFile(s.app.ID)
+	checked.Change = &origin.Change{File: file, Lines: s.lines(file, string(s.custom), string(edit.Text))}
+	if s.chart != nil {
+		s.validateEdit(ctx, &edit.Override, checked.Change)
+	}
+	if !checked.Change.Refused {
+		checked.Change.Findings = append(checked.Change.Findings, notes...)
+	}
+	return checked, nil
+}
+
+// unchanged returns the outcome of an edit that leaves the file as it is.
+func (o *valuesOptions) unchanged(file string) outcome {
+	if repo, err := o.openRepo(); err == nil && o.apply && !o.repo.noCommit {
+		o.deps().WarnIfUncommitted(repo, file)
+	}
+	if o.sets() {
+		return outcome{text: "Nothing to do: the app already has these values."}
+	}
+	return outcome{text: "Nothing to do: the custom file does not set this."}
 }
 
 // resume detects a killed run that has left exactly this edit uncommitted. It then uses the custom file from HEAD.
-func (o *valuesOptions) resume(s *valuesSubject, file string) {
+func (o *valuesOptions) resume(s *valuesSubject, request customedit.Request) {
+	file := layout.CustomFile(s.app.ID)
 	repo, err := o.openRepo()
 	if err != nil || !(workflow.WorkTree{Repo: repo}).Uncommitted(file) {
-		return // commitCustom reports the error
+		return // The write reports the error.
 	}
 	head, _, _ := repo.HeadFile(file) // Uncommitted has read it without an error
-	if set, err := origin.Set(s.app, file, head, o.assigned); err == nil && charset.SameText(set.Text, s.custom) {
+	if edit, err := request.Apply(s.app, head); err == nil && charset.SameText(edit.Text, s.custom) {
 		s.custom = head
-		s.app.Custom, _ = valuesinput.Parse(file, head) // Set has parsed it without an error
+		s.app.Custom, _ = valuesinput.Parse(file, head) // Apply has parsed it without an error
 	}
 }
 
@@ -173,30 +182,4 @@ func (s *valuesSubject) lines(file, before, after string) []origin.Line {
 		}
 	}
 	return out
-}
-
-// commitCustom writes the custom file, in one commit or to the work tree.
-func (o *valuesOptions) commitCustom(ctx context.Context, s *valuesSubject, set *origin.Override, change *origin.Change) outcome {
-	repo, err := o.openRepo()
-	if err != nil {
-		return outcome{err: err}
-	}
-	now, found, err := repo.ReadFile(change.File) // from this read on, the repo detects changes to the file
-	if err != nil {
-		err = fmt.Errorf("read %s: %w", change.File, err)
-	} else if found && !charset.SameText(now, s.custom) && !charset.SameText(now, set.Text) {
-		err = fmt.Errorf("%s has just changed, and nothing was written; try again", change.File)
-	}
-	what := finding.Count(len(set.Paths), "value")
-	if len(set.Paths) == 1 {
-		what = s.detector.MaskPath(set.Paths[0]).String()
-	}
-	verb := "Set"
-	if len(o.unset) > 0 {
-		verb = "Unset"
-	}
-	result, did := o.commit(ctx, repo, git.Plan{Changes: []gitrepo.Change{{Path: change.File, Data: set.Text}},
-		Message: fmt.Sprintf("%s %s of %s", verb, what, s.app.ID), Refusal: err, Edit: true})
-	change.Commit, change.Written = result.Commit, did.err == nil
-	return did
 }

@@ -1,4 +1,5 @@
-// Package editor writes JSON schemas of a values repo's custom files and .apl.yaml, for yaml-language-server.
+// Package editor writes JSON schemas of a values repo's custom files and .apl.yaml, for yaml-language-server. It
+// also searches the keys and descriptions that those schemas have.
 package editor
 
 import (
@@ -7,23 +8,20 @@ import (
 	"context"
 	"crypto/rand"
 	_ "embed"
-	"errors"
 	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
-	"github.com/kubectl-apl/kubectl-apl/pkg/live"
-	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -46,29 +44,41 @@ func ConfigSchema() []byte {
 type Result struct {
 	Apps, Written int               `json:"-"`
 	Findings      []finding.Finding `json:"-"`
+	VSCode        bool              `json:"-"` // VSCodeSettings has the setting.
 	Schemas       map[string]string `json:"yaml.schemas"`
+}
+
+// Request is the input of Write.
+type Request struct {
+	Apps   []string
+	Charts check.Charts
+	Helm   helm.Major
+	// VSCode adds the setting to VSCodeSettings.
+	VSCode bool
 }
 
 // Write writes the schemas of the named apps, or of all that .apl.yaml does not exclude. An app with a finding of
 // severity error keeps its previous schema.
-func Write(ctx context.Context, tree *repotree.Tree, charts *workflow.ChartCache, names []string) (*Result, error) {
-	repo, listErr := tree.Repo(ctx)
-	ids, selectErr := repo.Select(names)
-	config, err := tree.Config()
-	if err := cmp.Or(listErr, selectErr, err); err != nil {
+func Write(ctx context.Context, tree *repotree.Tree, request Request) (*Result, error) {
+	repo, ids, err := selectApps(ctx, tree, request.Apps, request.Helm)
+	if err != nil {
 		return nil, err
 	}
-	repo.Helm = charts.Helm
+	if request.VSCode { // A file that cannot be edited stops the run before it writes anything.
+		if _, err := readSettings(tree); err != nil {
+			return nil, err
+		}
+	}
 	const ignoreFile, configFile = ".gitignore", "apl.schema.json"
-	r := &Result{Schemas: map[string]string{}}
+	r := &Result{Apps: len(ids), VSCode: request.VSCode, Schemas: map[string]string{}}
 	files := map[string]string{ignoreFile: "# " + stamp(ignoreFile) + "\n*\n", configFile: stamped(configFile, string(ConfigSchema()))}
 	for _, id := range ids {
-		if _, excluded := config.Excluded(id); (!excluded || len(names) > 0) && ctx.Err() == nil {
-			r.Apps++
-			if s := r.appSchema(ctx, repo, charts, id); s != nil {
-				files[fileOf(id)] = stamped(fileOf(id), phrase.JSON(s)+"\n")
-				r.Written++
-			}
+		if err := ctx.Err(); err != nil {
+			return nil, err
+		}
+		if s := r.appSchema(ctx, repo, request.Charts, id); s != nil {
+			files[fileOf(id)] = stamped(fileOf(id), phrase.JSON(s)+"\n")
+			r.Written++
 		}
 	}
 	targets := map[string]string{configFile: layout.ConfigFile}
@@ -78,7 +88,11 @@ func Write(ctx context.Context, tree *repotree.Tree, charts *workflow.ChartCache
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
-	return r, r.update(filepath.Join(tree.Dir, Dir), files, targets)
+	err = r.update(filepath.Join(tree.Dir, Dir), files, targets)
+	if err != nil || !request.VSCode {
+		return r, err
+	}
+	return r, writeSettings(tree, r.Schemas)
 }
 
 // update writes the files, and removes the schemas of earlier runs that describe none of the targets.
@@ -108,11 +122,7 @@ func (r *Result) update(dir string, files, targets map[string]string) error {
 		case files[name] == "" && targets[name] == "":
 			err = os.Remove(file)
 		case files[name] != "" && files[name] != ours[name]:
-			temp := file + "." + rand.Text()
-			if err = os.WriteFile(temp, []byte(files[name]), 0o644); err == nil {
-				err = os.Rename(temp, file)
-			}
-			_ = os.Remove(temp) // it only exists after an error
+			err = replaceFile(file, []byte(files[name]), 0o644)
 		}
 		// The server resolves "./" from the workspace's root, and matches a pattern against the end of a file's path.
 		if targets[name] != "" {
@@ -120,6 +130,16 @@ func (r *Result) update(dir string, files, targets map[string]string) error {
 		}
 	}
 	return err
+}
+
+// replaceFile writes a file atomically.
+func replaceFile(file string, data []byte, mode fs.FileMode) error {
+	temp := file + "." + rand.Text()
+	defer os.Remove(temp) //nolint:errcheck // It only exists after another error.
+	if err := os.WriteFile(temp, data, mode); err != nil {
+		return err
+	}
+	return os.Rename(temp, file)
 }
 
 // fileOf is unique, because neither part of an ID can have an underscore.
@@ -132,11 +152,7 @@ func stamped(name, object string) string { return `{"$comment":"` + stamp(name) 
 
 // appSchema returns nil if it reports an error.
 func (r *Result) appSchema(ctx context.Context, repo inventory.Repo, charts check.Charts, id app.ID) node {
-	report := func(severity finding.Severity, rule string, message any, next string) node {
-		r.Findings = append(r.Findings,
-			finding.Finding{Severity: severity, Rule: rule, App: id.String(), Message: fmt.Sprint(message), Next: next})
-		return nil
-	}
+	reader := appReader{id: id, findings: &r.Findings}
 	read := repo.Read
 	repo.Read = func(file string) ([]byte, error) {
 		if file == layout.CustomFile(id) { // it may be half written
@@ -144,32 +160,17 @@ func (r *Result) appSchema(ctx context.Context, repo inventory.Repo, charts chec
 		}
 		return read(file)
 	}
-	a, err := repo.App(id)
-	if err != nil {
-		return report(finding.Error, check.RuleParse, err, "run kubectl apl validate")
-	}
-	if a.Application == nil {
-		return report(finding.Warning, check.RuleOrphanValues, "no Application names a chart", "run kubectl apl validate")
-	}
-	source, err := a.Application.ChartSource()
-	if err != nil {
-		return report(finding.Error, check.RuleChart, err, "correct the Application's source")
-	}
-	c, err := charts.Chart(ctx, live.ChartSource(source))
-	if err != nil {
-		return report(finding.Error, check.RuleChart, err, workflow.NextForChart(err))
+	a, c := reader.load(ctx, repo, charts)
+	if c == nil {
+		return nil
 	}
 	s, skipped, err := customSchema(c, a.User())
-	if unusable, ok := errors.AsType[*schema.Error](err); ok {
-		return report(finding.Error, check.RuleSchemaUnusable, err, unusable.Next)
-	} else if err != nil {
-		return report(finding.Error, check.RuleChart, err, "correct the chart")
-	}
-	if err := c.Incomplete(); err != nil {
-		report(finding.Warning, check.RuleSchemaUnchecked, err, "until then, the editor lacks the keys of these subcharts")
+	if err != nil {
+		reader.reportChart(err)
+		return nil
 	}
 	if len(skipped) > 0 {
-		report(finding.Warning, check.RuleSchemaUnchecked, "the editor does not follow $ref "+phrase.Value(redact.URL(skipped[0])),
+		reader.report(finding.Warning, check.RuleSchemaUnchecked, "the editor does not follow $ref "+phrase.Value(redact.URL(skipped[0])),
 			"check these values with kubectl apl validate")
 	}
 	return s

@@ -25,17 +25,35 @@ type builder struct {
 	comments map[string]func(values.Path) string // by values.yaml
 	detector *secret.Detector
 	secrets  mask.Secrets
+	// defaults holds the chart's defaults at the paths that a custom file uses.
+	defaults map[string]any
+	// exactTypes leaves out the types that no schema declares.
+	exactTypes bool
 }
 
 // customSchema returns the schema of a custom file, and the $refs that it does not follow.
 func customSchema(c *chart.Chart, managed map[string]any) (_ node, skipped []string, _ error) {
-	b := builder{root: node{}, comments: map[string]func(values.Path) string{}, detector: secret.New()}
-	defaults, whole, err := c.Defaults()
-	if err != nil {
+	b := newBuilder()
+	if err := b.addChart(c); err != nil {
 		return nil, nil, err
 	}
+	b.secrets = mask.Find(b.detector, managed)
+	b.addManaged(b.root, nil, managed)
+	return merge(b.root, node{"$schema": "http://json-schema.org/draft-07/schema#"}), b.skipped, nil
+}
+
+func newBuilder() *builder {
+	return &builder{root: node{}, comments: map[string]func(values.Path) string{}, detector: secret.New(), defaults: map[string]any{}}
+}
+
+// addChart declares the keys of a chart's schemas and defaults.
+func (b *builder) addChart(c *chart.Chart) error {
+	defaults, whole, err := c.Defaults()
+	if err != nil {
+		return err
+	}
 	if err := b.addSchemas(b.root, whole); err != nil {
-		return nil, nil, err
+		return err
 	}
 	enabled := map[string]any{} // a custom file may enable any subchart
 	for _, path := range c.Switches() {
@@ -44,12 +62,18 @@ func customSchema(c *chart.Chart, managed map[string]any) (_ node, skipped []str
 		}
 	}
 	leaves, err := c.Trace(enabled)
+	if err != nil {
+		return err
+	}
 	for _, leaf := range leaves {
 		b.addDefault(whole, leaf)
 	}
-	b.secrets = mask.Find(b.detector, managed)
-	b.addManaged(b.root, nil, managed)
-	return merge(b.root, node{"$schema": "http://json-schema.org/draft-07/schema#"}), b.skipped, err
+	for _, switched := range values.Leaves(enabled, nil) {
+		if len(switched.Path) > 0 {
+			values.Put(b.defaults, switched.Path, false)
+		}
+	}
+	return nil
 }
 
 func (b *builder) addSchemas(n node, part chart.Part) error {
@@ -77,16 +101,19 @@ func (b *builder) addSchemas(n node, part chart.Part) error {
 // guesses their types.
 func (b *builder) addDefault(part chart.Part, leaf chart.Leaf) {
 	n, atTop, guess := b.root, true, part.Schema == nil
+	var path values.Path
 	for i, step := range leaf.Path {
 		if step.Key == "_internal_defaults_do_not_set" { // Istio's charts move these keys to the top
 			continue
 		}
 		if step.Key == "global" && atTop && i > 0 { // offered at the root; subcharts may disagree about the types
 			n, guess = b.root, false
+			path = nil
 		}
+		path = append(path, step)
 		n = property(n, step.Key)
 		below := len(leaf.Path) - 1 - i
-		if guess && n["type"] == nil {
+		if guess && !b.exactTypes && n["type"] == nil {
 			merge(n, guessType(step.Key, leaf.Value, below > 0))
 		}
 		for _, e := range leaf.Entries {
@@ -101,6 +128,10 @@ func (b *builder) addDefault(part chart.Part, leaf chart.Leaf) {
 		if atTop = atTop && sub >= 0; atTop {
 			part, guess = part.Parts[sub], part.Parts[sub].Schema == nil
 		}
+	}
+	_, isSet := values.Lookup(b.defaults, path)
+	if len(path) > 0 && (!isSet || len(path) == len(leaf.Path) && len(leaf.Entries) > 0) { // The chart's own global wins over a subchart's.
+		values.Put(b.defaults, path, leaf.Value)
 	}
 }
 

@@ -18,6 +18,7 @@ type Report struct {
 	Preface Group // if it has a title, it opens Markdown and HTML; its rows are alerts, each a state and a text
 	Verdict string
 	Failed  bool   // marks the verdict as a failure
+	Summary string // a line that follows the verdict; only text shows it
 	Outcome string // what was written, and where
 	// Only HTML shows these three: what the report is about, the sections that a reader must not miss, and a list to jump by.
 	Subject       string
@@ -38,12 +39,14 @@ type Group struct {
 	Title    string
 	Badges   []string // short states, shown after the title of a folded group
 	Lines    []string
+	Items    []string // a list with bullets; only text shows it
 	Diff     []string // lines that keep their spacing, and are never cut
 	Listings []Listing
 	Header   []string
 	Rows     [][]string     // a cell that is too wide for the terminal breaks at its first "\n"
 	Columns  map[int]Column // keyed by column index; at most one column may be a Key or a File
 	Findings []finding.Finding
+	Undo     []string // how to undo what the group lists; only text shows it
 	Groups   []Group
 
 	Folded bool   // Markdown and HTML show only the title until it is clicked
@@ -74,7 +77,7 @@ func (r *Report) Add(groups ...Group) { r.Groups = append(r.Groups, NonEmpty(gro
 // NonEmpty returns the groups that have content other than a title and a header.
 func NonEmpty(groups ...Group) []Group {
 	return slices.DeleteFunc(slices.Clone(groups), func(g Group) bool {
-		return len(g.Lines)+len(g.Diff)+len(g.Listings)+len(g.Rows)+len(g.Findings)+len(g.Groups) == 0
+		return len(g.Lines)+len(g.Items)+len(g.Diff)+len(g.Listings)+len(g.Rows)+len(g.Findings)+len(g.Groups) == 0
 	})
 }
 

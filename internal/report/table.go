@@ -68,6 +68,18 @@ func (t *Text) table(indent string, g Group) {
 	}
 }
 
+// Excess returns by how much a table without a title is wider than a terminal, even with narrow gaps. It also returns
+// the width of each column.
+func (g Group) Excess(terminal int) (excess int, widths []int) {
+	t := Text{Width: terminal}
+	t.measureRows(g.Columns, append([][]string{g.Header}, g.Rows...))
+	excess = (len(t.grid.widest)-1)*(columnGap-1) - terminal
+	for _, w := range t.grid.widest {
+		excess += w
+	}
+	return excess, t.grid.widest
+}
+
 // byPrefix groups rows by the longest prefix of one column that fits the given width. Each prefix becomes a heading.
 func byPrefix(rows [][]string, column int, prefix *regexp.Regexp, room int) (grouped [][]string) {
 	of := func(row []string) string {

@@ -34,6 +34,7 @@ func (t *Text) Render(r *Report) string {
 	for _, line := range wrap(r.Verdict, t.Width, false) {
 		t.line(t.paint(style, line))
 	}
+	t.prose("", r.Summary, false)
 	t.prose("", r.Outcome, false)
 	t.groups(r, r.Groups)
 	label := ""
@@ -81,12 +82,20 @@ func (t *Text) groups(r *Report, groups []Group) {
 		for _, line := range g.Lines {
 			t.prose(indent, line, false)
 		}
+		for _, item := range g.Items {
+			t.prose(indent+"* ", item, false)
+		}
 		for _, line := range g.wholeDiff() {
 			t.line(indent + t.paint(diffTone(line), strings.ReplaceAll(finding.Visible(line), "\n", " ")))
 		}
 		t.grid = grid{}
 		t.table(indent, g)
 		t.findings(r, g)
+		label := "Undo   "
+		for _, text := range g.Undo {
+			t.prose(indent+label, text, true)
+			label = spaces(len(label))
+		}
 		t.groups(r, g.Groups)
 	}
 }

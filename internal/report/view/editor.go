@@ -14,7 +14,13 @@ import (
 func (View) Editor(result *editor.Result) *report.Report {
 	setting, _ := json.MarshalIndent(result, "", "  ") // strings always encode
 	verdict := fmt.Sprintf("Wrote the schemas of %d of %s to %s/.", result.Written, finding.Count(result.Apps, "app"), editor.Dir)
+	if result.VSCode {
+		r := newReport(verdict, result.Findings)
+		r.Outcome = editor.VSCodeSettings + " names them."
+		r.Next = []string{"open the values repo in VS Code, with Red Hat's YAML extension"}
+		return r
+	}
 	r := newReport(verdict, result.Findings, report.Group{Diff: strings.Split(string(setting), "\n")})
-	r.Next = []string{"add this setting to .vscode/settings.json or your LSP client, and open the values repo as the workspace"}
+	r.Next = []string{"add --vscode, or give this setting to your LSP client; then open the values repo as the workspace"}
 	return r
 }

@@ -53,7 +53,8 @@ subjects: [{kind: ServiceAccount, name: owner, namespace: docs}]
 `
 
 // TestController changes a moved platform only through its console and its operator. It refreshes no Application, and
-// the commands that write are the owner's submit, and those that take the artifacts back and hand them over.
+// the commands that write are the owner's submit, those of tellHistory, and those that take the artifacts back and hand
+// them over.
 func TestController(t *testing.T) {
 	u := startUnattended(t)
 	u.patience = 90 * time.Second
@@ -78,6 +79,7 @@ func TestController(t *testing.T) {
 		{"SyncPolicy", u.changeSyncPolicy},
 		{"ArtifactsRollback", u.rollBackArtifacts},
 		{"DeletedApplication", u.deleteApplication},
+		{"History", u.tellHistory},
 	} {
 		u.stage(stage.name, func(*platform) {
 			defer u.logControllerIfFailed()

@@ -1,0 +1,218 @@
+package editor
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/check"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Query is the input of Search.
+type Query struct {
+	// Apps is empty to search all apps.
+	Apps []string
+	// Text holds the words that a key must all have, in its path or its description. Their case does not matter.
+	Text  string
+	Below values.Path
+	// Charts is nil to search only the value files.
+	Charts check.Charts
+	Helm   helm.Major
+}
+
+// KeyList is the result of Search. Secrets are masked.
+type KeyList struct {
+	APIVersion string `json:"apiVersion"`
+	Kind       string `json:"kind"`
+	Search     string `json:"search"`
+	// Keys starts with the best matches.
+	Keys []Key `json:"keys"`
+	// Findings names what could not be searched.
+	Findings []finding.Finding `json:"findings,omitempty"`
+}
+
+// Key is a key that a custom file can set.
+type Key struct {
+	App  string `json:"app"`
+	Path string `json:"path"`
+	// Type is the type in the chart's schema, or else that of the key's value.
+	Type string `json:"type"`
+	// Each of these is nil if its layer does not set the key.
+	Default *any `json:"default,omitempty"`
+	Managed *any `json:"managed,omitempty"`
+	Custom  *any `json:"custom,omitempty"`
+	// Enum holds the values that the chart's schema allows, if it lists them.
+	Enum        []any  `json:"enum,omitempty"`
+	Description string `json:"description,omitempty"`
+
+	match match
+}
+
+// match tells where a key has the words. Better matches are lower.
+type match int
+
+const (
+	inName match = iota
+	inPath
+	inDescription
+	noMatch
+)
+
+// Search finds keys in the apps' schemas, defaults and value files, also those of disabled subcharts.
+func Search(ctx context.Context, tree *repotree.Tree, query Query) (*KeyList, error) {
+	repo, ids, err := selectApps(ctx, tree, query.Apps, query.Helm)
+	if err != nil {
+		return nil, err
+	}
+	result := &KeyList{APIVersion: "kubectl-apl/v1", Kind: "KeyList", Search: query.Text, Keys: []Key{}}
+	for _, id := range ids {
+		reader := appReader{id: id, findings: &result.Findings}
+		a, c := reader.load(ctx, repo, query.Charts)
+		if err := ctx.Err(); err != nil {
+			return nil, err
+		}
+		b := newBuilder()
+		b.exactTypes = true
+		if c != nil {
+			if err := b.addChart(c); err != nil {
+				reader.reportChart(err)
+			}
+		}
+		if len(b.skipped) > 0 {
+			reader.report(finding.Warning, check.RuleSchemaUnchecked, "keys that only an external $ref declares were not searched", "see the chart's documentation")
+		}
+		s := &searcher{app: id.String(), words: strings.Fields(strings.ToLower(query.Text)), below: query.Below}
+		all := layers{values.Plain(b.defaults), cmp.Or(a.Managed, &values.Document{}).Values, cmp.Or(a.Custom, &values.Document{}).Values}
+		s.masker = sync.OnceValue(func() *mask.Masker { return all.masker(b.detector) })
+		s.walk(nil, b.root, all)
+		result.Keys = append(result.Keys, s.found...)
+	}
+	slices.SortStableFunc(result.Keys, func(a, b Key) int { return cmp.Compare(a.match, b.match) })
+	return result, nil
+}
+
+// layers holds the maps at one path of the defaults, the managed values and the custom values.
+type layers [3]map[string]any
+
+// masker hides the secrets of all layers. A default such as "admin" is public, so it is hidden only at its own path.
+func (l layers) masker(detector *secret.Detector) *mask.Masker {
+	user := values.Merge(l[1], l[2])
+	m := mask.New(detector, l[1], l[2], user)
+	for _, path := range mask.Find(detector, l[0], values.Merge(l[0], user)).Paths {
+		m.Add(path)
+	}
+	return m
+}
+
+type searcher struct {
+	app    string
+	words  []string
+	below  values.Path
+	masker func() *mask.Masker
+	found  []Key
+}
+
+// walk searches the keys of the map at a path, whose schema is n.
+func (s *searcher) walk(at values.Path, n node, here layers) {
+	properties := propertiesOf(n)
+	names := slices.Concat(values.Keys(properties, here[0]), values.Keys(here[1], here[2]))
+	slices.Sort(names)
+	for _, name := range slices.Compact(names) {
+		path := at.Key(name)
+		child, _ := properties[name].(node)
+		hasChildren := len(propertiesOf(child)) > 0
+		var next layers
+		for i, layer := range here {
+			next[i], _ = layer[name].(map[string]any)
+			hasChildren = hasChildren || len(next[i]) > 0
+		}
+		description := cmp.Or(kube.NestedString(child, "description"), kube.NestedString(child, "title"))
+		if found := s.match(path, description); found != noMatch && (!hasChildren || description != "") {
+			s.add(path, child, here, Key{Description: description, match: found})
+		}
+		s.walk(path, child, next)
+	}
+}
+
+// propertiesOf returns the keys that a schema or one of its alternatives declares.
+func propertiesOf(n node) node {
+	all := node{}
+	alternatives, _ := n["anyOf"].([]node)
+	for _, alternative := range alternatives {
+		maps.Copy(all, propertiesOf(alternative))
+	}
+	maps.Copy(all, kube.NestedMap(n, "properties"))
+	return all
+}
+
+func (s *searcher) match(path values.Path, description string) match {
+	hasAll := func(text string) bool {
+		text = strings.ToLower(text)
+		return !slices.ContainsFunc(s.words, func(word string) bool { return !strings.Contains(text, word) })
+	}
+	switch {
+	case !path.HasPrefix(s.below), !hasAll(path.String() + " " + description):
+		return noMatch
+	case hasAll(path[len(path)-1].Key):
+		return inName
+	case hasAll(path.String()):
+		return inPath
+	}
+	return inDescription
+}
+
+// add completes a key with its type and values. The layers are those of the map that has it.
+func (s *searcher) add(path values.Path, n node, parent layers, key Key) {
+	shown := s.masker().Path(path)
+	key.App = s.app
+	key.Path = shown.String()
+	key.Type = strings.Join(declaredTypes(n), " or ")
+	for i, field := range []**any{&key.Default, &key.Managed, &key.Custom} {
+		if value, found := parent[i][path[len(path)-1].Key]; found {
+			*field = new(s.masker().Tree(shown, value))
+			key.Type = cmp.Or(key.Type, typeOf(value))
+		}
+	}
+	key.Type = cmp.Or(key.Type, "any")
+	key.Enum = slices.DeleteFunc(slices.Clone(list(n["enum"])), func(value any) bool { return value == nil })
+	s.found = append(s.found, key)
+}
+
+// declaredTypes leaves out null, which a custom file may give to any key.
+func declaredTypes(n node) (types []string) {
+	for _, item := range list(n["type"]) {
+		if name, ok := item.(string); ok && name != "null" {
+			types = append(types, name)
+		}
+	}
+	alternatives, _ := n["anyOf"].([]node)
+	for _, alternative := range alternatives {
+		types = append(types, declaredTypes(alternative)...)
+	}
+	slices.Sort(types)
+	return slices.Compact(types)
+}
+
+// typeOf names a value's type as a JSON schema does, or returns "" for null.
+func typeOf(value any) string {
+	switch value.(type) {
+	case nil:
+		return ""
+	case map[string]any:
+		return "object"
+	case []any:
+		return "array"
+	}
+	return strings.TrimPrefix(phrase.Type(value), "a ")
+}

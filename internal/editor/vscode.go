@@ -1,0 +1,173 @@
+package editor
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/tailscale/hujson"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
+)
+
+// VSCodeSettings is the file of a workspace's settings. It is JSON that can have comments and trailing commas.
+const VSCodeSettings = ".vscode/settings.json"
+
+const (
+	schemasSetting = "yaml.schemas"
+	byteOrderMark  = "\ufeff"
+	maxSettings    = 1 << 20 // in bytes
+)
+
+// settings is a parsed VSCodeSettings, with the style in which lines are added to it.
+type settings struct {
+	text            []byte
+	mode            fs.FileMode
+	root            hujson.Value
+	schemas         *hujson.Object // the value of schemasSetting, within root
+	newline, indent string
+}
+
+var firstIndent = regexp.MustCompile(`(?m)^([ \t]+)"`)
+
+// readSettings reads the file, which may be missing or empty.
+func readSettings(tree *repotree.Tree) (*settings, error) {
+	s := &settings{mode: 0o644}
+	for _, name := range []string{path.Dir(VSCodeSettings), VSCodeSettings} {
+		info, err := os.Lstat(filepath.Join(tree.Dir, name))
+		switch {
+		case err != nil: // Reading the file reports it.
+		case info.Mode().IsRegular():
+			s.mode = info.Mode()
+		case !info.IsDir():
+			return nil, fmt.Errorf("%s is a symbolic link or a special file; leave out --vscode, and add the setting by hand", name)
+		}
+	}
+	var err error
+	s.text, err = tree.Read(VSCodeSettings)
+	if err == nil || errors.Is(err, fs.ErrNotExist) {
+		err = s.parse()
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w; correct the file, or leave out --vscode", VSCodeSettings, err)
+	}
+	return s, nil
+}
+
+// errorPlace matches the place in an error of the parser. The rest of it can quote the file, which may hold a token.
+var errorPlace = regexp.MustCompile(`line \d+, column \d+`)
+
+func (s *settings) parse() (err error) {
+	switch {
+	case charset.IsUTF16(s.text):
+		return errors.New(charset.UTF16Message)
+	case len(s.text) > maxSettings:
+		return fmt.Errorf("it is larger than %d MiB", maxSettings>>20)
+	}
+	text := strings.TrimPrefix(string(s.text), byteOrderMark)
+	s.newline = "\n"
+	if strings.Contains(text, "\r\n") {
+		s.newline = "\r\n"
+	}
+	s.indent = "  "
+	if match := firstIndent.FindStringSubmatch(text); match != nil {
+		s.indent = match[1]
+	}
+	if text != "" && !strings.HasSuffix(text, "\n") { // The parser needs the end of a comment's line.
+		text += s.newline
+	}
+	s.root, err = hujson.Parse([]byte(text + "{}" + s.newline)) // This succeeds only if the file has no value yet.
+	if err != nil {
+		s.root, err = hujson.Parse([]byte(text))
+	}
+	if err != nil {
+		return fmt.Errorf("invalid JSON at %s", errorPlace.FindString(err.Error()))
+	}
+	top, isObject := s.root.Value.(*hujson.Object)
+	if !isObject {
+		return errors.New("it is not a JSON object")
+	}
+	s.schemas, isObject = s.member(top, 1, schemasSetting, &hujson.Object{}).(*hujson.Object)
+	if !isObject {
+		return fmt.Errorf("%q is not an object", schemasSetting)
+	}
+	return nil
+}
+
+// member returns the value of a key in an object at some depth. It adds a missing key as the last, with the given value.
+func (s *settings) member(object *hujson.Object, depth int, key string, value hujson.ValueTrimmed) hujson.ValueTrimmed {
+	for _, m := range slices.Backward(object.Members) { // Of two equal keys, the last counts.
+		if nameOf(m) == key {
+			return m.Value.Value
+		}
+	}
+	comments := strings.TrimRight(string(object.AfterExtra), " \t\r\n")
+	name := hujson.Value{BeforeExtra: hujson.Extra(comments + s.newline + strings.Repeat(s.indent, depth)), Value: hujson.String(key)}
+	object.Members = append(object.Members, hujson.ObjectMember{Name: name, Value: hujson.Value{BeforeExtra: hujson.Extra(" "), Value: value}})
+	object.AfterExtra = hujson.Extra(s.newline + strings.Repeat(s.indent, depth-1))
+	return value
+}
+
+func nameOf(m hujson.ObjectMember) string {
+	name, _ := m.Name.Value.(hujson.Literal)
+	return name.String()
+}
+
+// dropStale removes the entries of schemas in Dir that do not exist, and keeps the comments before them.
+func (s *settings) dropStale(root string) {
+	var kept []hujson.ObjectMember
+	var comments hujson.Extra
+	for _, m := range s.schemas.Members {
+		m.Name.BeforeExtra = slices.Concat(comments, m.Name.BeforeExtra)
+		comments = nil
+		switch {
+		case !isStale(root, nameOf(m)):
+			kept = append(kept, m)
+		case len(bytes.TrimSpace(m.Name.BeforeExtra)) > 0:
+			comments = bytes.TrimRight(m.Name.BeforeExtra, " \t")
+		}
+	}
+	s.schemas.Members = kept
+	s.schemas.AfterExtra = slices.Concat(comments, s.schemas.AfterExtra)
+}
+
+func isStale(root, schema string) bool {
+	if !strings.HasPrefix(schema, "./"+Dir+"/") {
+		return false
+	}
+	_, err := os.Lstat(filepath.Join(root, schema))
+	return errors.Is(err, fs.ErrNotExist)
+}
+
+// writeSettings adds the schemas that the setting lacks. Other settings, schemas and comments stay as they are.
+func writeSettings(tree *repotree.Tree, schemas map[string]string) error {
+	s, err := readSettings(tree)
+	if err != nil {
+		return err
+	}
+	s.dropStale(tree.Dir)
+	for _, name := range slices.Sorted(maps.Keys(schemas)) {
+		s.member(s.schemas, 2, name, hujson.String(schemas[name]))
+	}
+	text := s.root.Pack()
+	if bytes.HasPrefix(s.text, []byte(byteOrderMark)) {
+		text = append([]byte(byteOrderMark), text...)
+	}
+	if bytes.Equal(text, s.text) {
+		return nil
+	}
+	file := filepath.Join(tree.Dir, VSCodeSettings)
+	if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
+		return err
+	}
+	return replaceFile(file, text, s.mode)
+}

@@ -1,0 +1,125 @@
+package view
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
+
+// Apps lists the apps of a values repo. The flags argument is appended to the suggested commands. The width is
+// that of the terminal, or 0.
+func (v View) Apps(list *applist.List, flags string, width int) *report.Report {
+	if len(list.Items) == 0 {
+		return &report.Report{Verdict: "The values repo has no apps yet.", Next: []string{"kubectl apl migrate --dry-run" + flags}}
+	}
+	overridden := 0
+	for _, a := range list.Items {
+		overridden += min(len(a.Overrides), 1)
+	}
+	verdict := fmt.Sprintf("%s, %d with overrides.", finding.Count(len(list.Items), "app"), overridden)
+	table := v.AppTable(list)
+	if width > 0 {
+		narrowApps(table, list.Items, width)
+	}
+	r := newReport(verdict, list.Findings(), table)
+	r.Next = []string{"kubectl apl values APP --search TEXT" + flags}
+	return r
+}
+
+// AppTable returns a row for each app.
+func (v View) AppTable(list *applist.List) report.Group {
+	table := report.Table("", "APP", "CHART", "VERSION", "OVERRIDES", "CHANGED")
+	if v.Wide {
+		table.Header = append(table.Header, "COMMIT", "BY", "SUBJECT")
+	}
+	for _, a := range list.Items {
+		row := []string{a.App, orDash(a.Chart), argo.ShortRevision(orDash(a.Version)), overrideCount(a), changeDate(a)}
+		if c := a.LastChange; v.Wide && c != nil {
+			row = append(row, shortCommit(c.ID), cmp.Or(c.Submitter, c.Author), c.Subject)
+		}
+		table.Row(row...)
+	}
+	return table
+}
+
+// narrowApps keeps each app on one line of a terminal. If the rows are too wide, it uses the release names that are
+// unique, and cuts the names of the charts, which mostly repeat those.
+func narrowApps(table report.Group, apps []applist.App, width int) {
+	const appColumn, chartColumn, minChart = 0, 1, 12
+	if excess, _ := table.Excess(width); excess <= 0 {
+		return
+	}
+	var known []app.ID
+	for _, a := range apps {
+		known = append(known, a.ID())
+	}
+	for i, id := range known {
+		if slices.Equal(appname.Matches(id.Release, known), []app.ID{id}) {
+			table.Rows[i][appColumn] = id.Release
+		}
+	}
+	excess, widths := table.Excess(width)
+	for _, row := range table.Rows {
+		row[chartColumn] = phrase.Cut(row[chartColumn], max(widths[chartColumn]-excess, minChart))
+	}
+}
+
+func overrideCount(a applist.App) string {
+	if a.Overrides == nil {
+		return "unknown"
+	}
+	return strconv.Itoa(len(a.Overrides))
+}
+
+func changeDate(a applist.App) string {
+	switch {
+	case a.Uncommitted:
+		return "uncommitted"
+	case a.LastChange == nil, a.LastChange.Cause == history.Unknown:
+		return "unknown"
+	}
+	return a.LastChange.Date.Local().Format(time.DateOnly)
+}
+
+// App shows one app with its files. The flags argument is appended to the suggested commands.
+func (v View) App(a applist.App, flags string) *report.Report {
+	verdict := fmt.Sprintf("%s: chart %s at %s, with %s.", a.App, a.Chart, a.Version, finding.Count(len(a.Overrides), "override"))
+	switch {
+	case a.Findings != nil:
+		verdict = a.App + ": not all of its files can be read."
+	case a.Application == "":
+		verdict = a.App + " has no Application file, so its values are not deployed."
+	}
+	var facts report.Group
+	if a.Chart != "" {
+		facts.Row("Application", a.Application)
+		facts.Row("Chart", phrase.Join(" in ", cmp.Or(a.Path, a.Chart), a.RepoURL))
+	}
+	if c := a.LastChange; c != nil {
+		facts.Row("Last change", commitTitle(*c))
+		facts.Row("", c.Subject)
+	}
+	if a.Uncommitted {
+		facts.Row("Work tree", "has changes that are not committed")
+	}
+	files := report.Group{Title: "FILES"}
+	for _, file := range []string{a.Files.Custom, a.Files.Managed, a.Files.Application} {
+		if file != "" {
+			files.Line("%s", file)
+		}
+	}
+	r := newReport(verdict, a.Findings, facts, files, report.Group{Title: "OVERRIDES", Lines: v.first(a.Overrides, maxRows)})
+	r.Next = []string{"kubectl apl values " + a.App + flags, "kubectl apl history " + a.App + flags}
+	return r
+}

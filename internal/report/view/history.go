@@ -1,0 +1,172 @@
+package view
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
+)
+
+// maxReason limits the characters that are shown of a commit's body, and maxUndo those of a command, without -o wide.
+const maxReason, maxUndo = 240, 800
+
+// History lists the changes of an app, with a group for each commit.
+func (v View) History(h *history.Report) *report.Report {
+	subject := phrase.Join(" of ", h.Path, h.App)
+	if len(h.Entries) == 0 {
+		return &report.Report{Verdict: subject + ": no commit sets it.", Outcome: "The chart's own defaults are not in the history."}
+	}
+	r := &report.Report{Verdict: fmt.Sprintf("%s: %s, newest first.", subject, finding.Count(len(h.Entries), "commit"))}
+	for _, entry := range h.Entries {
+		if entry.Unreadable != nil || entry.Cause == history.Unknown {
+			r.Outcome = "This history is incomplete. The entries below say where."
+		}
+		r.Groups = append(r.Groups, v.historyEntry(entry, v.Wide || h.Path != ""))
+	}
+	return r
+}
+
+func (v View) historyEntry(e history.Entry, listsAll bool) report.Group {
+	g := report.Group{Title: commitTitle(e.Commit), Lines: v.reasons(e)}
+	changes := e.Changes
+	if e.Event == history.Added && !listsAll {
+		changes = slices.DeleteFunc(slices.Clone(changes), func(c history.Change) bool { return cmp.Or(c.After, c.Before).Layer == origin.Managed })
+	}
+	if !listsAll {
+		changes = changes[:min(len(changes), maxRows)]
+	}
+	for _, c := range e.Chart {
+		if c.Before != nil || c.Path == "targetRevision" || listsAll {
+			g.Items = append(g.Items, "chart "+c.Path+": "+v.oldAndNew(c))
+		}
+	}
+	for _, c := range changes {
+		g.Items = append(g.Items, fmt.Sprintf("%s: %s (%s)", c.Path, v.oldAndNew(c), changeNote(e, c)))
+	}
+	if more := len(e.Changes) - len(changes); more > 0 {
+		g.Items = append(g.Items, finding.Count(more, "more value")+" (-o wide lists them)")
+	}
+	if len(e.Undo) > maxUndo && !listsAll {
+		e.Undo = "-o wide shows the long command, and --path KEY that for one key"
+	}
+	g.Undo = slices.DeleteFunc([]string{e.Undo, e.UndoNote}, func(text string) bool { return text == "" })
+	return g
+}
+
+func commitTitle(c history.Commit) string {
+	date := c.Date.Local().Format("2006-01-02 15:04")
+	if c.Cause == history.Unknown {
+		return date + " or earlier: this shallow clone starts at " + shortCommit(c.ID)
+	}
+	return fmt.Sprintf("%s, %s by %s (%s)", date, shortCommit(c.ID), c.Author, c.Cause)
+}
+
+func shortCommit(id string) string { return fmt.Sprintf("%.10s", id) }
+
+// reasons returns the lines that say why a commit was made, and what it did apart from changing values.
+func (v View) reasons(e history.Entry) []string {
+	lines := []string{strings.TrimSuffix(e.Subject, " [ci skip]"), v.pick(phrase.Cut(e.Body, maxReason), e.Body)}
+	if e.Submitter != "" {
+		lines = append(lines, "Submitted by "+e.Submitter+".")
+	}
+	for _, s := range e.Follows {
+		edit := shortCommit(s.Commit) + " by " + s.User
+		if !strings.HasSuffix(s.Subject, s.User) {
+			edit += ": " + s.Subject
+		}
+		if s.Earlier {
+			lines = append(lines, "The settings had not changed since the app's last update. Their last commit was "+edit)
+		} else {
+			lines = append(lines, "Follows settings commit "+edit)
+		}
+	}
+	switch e.Event {
+	case history.Disabled:
+		lines = append(lines, "The Application file was removed.")
+	case history.Enabled:
+		lines = append(lines, "The Application file was added.")
+	case history.Removed:
+		lines = append(lines, "The value files were removed, and the overrides with them.")
+	case history.Returned:
+		lines = append(lines, "The app is back in git. Any change below was made while it was not.")
+	}
+	for _, problem := range e.Unreadable {
+		lines = append(lines, "Not read: "+problem+". Its changes count for the commit that repairs it.")
+	}
+	return slices.DeleteFunc(lines, func(line string) bool { return line == "" })
+}
+
+// oldAndNew shows a change of a value. Long values are cut to the part in which they differ.
+func (v View) oldAndNew(c history.Change) string {
+	if c.Before == nil || c.After == nil || v.Wide {
+		return v.valueOrUnset(c.Before) + " → " + v.valueOrUnset(c.After)
+	}
+	before, after := mask.Shorten(c.Before.Value, c.After.Value)
+	const most = 60
+	return phrase.Cut(before, most) + " → " + phrase.Cut(after, most)
+}
+
+func (v View) valueOrUnset(value *history.Value) string {
+	if value == nil {
+		return orUnset("")
+	}
+	return v.value(value.Value)
+}
+
+// changeNote names the layer of a change, and its console user if the entry leaves that open.
+func changeNote(e history.Entry, c history.Change) string {
+	notes := []string{string(cmp.Or(c.After, c.Before).Layer)}
+	if c.Before != nil && c.After != nil && c.Before.Layer != c.After.Layer {
+		notes[0] = "now " + notes[0]
+	}
+	if c.By != e.Author && len(e.Follows) > 0 && (len(e.Follows) > 1 || e.Follows[0].Earlier) {
+		notes = append(notes, "by "+c.By)
+	}
+	if c.Superseded {
+		notes = append(notes, "superseded")
+	}
+	return strings.Join(notes, ", ")
+}
+
+// Blame lists values with their last changes. The flags argument is appended to the suggested command.
+func (v View) Blame(b *history.Blame, flags string) *report.Report {
+	table := report.Table("", "PATH", "VALUE", "BY", "DATE", "COMMIT").With(report.Key, report.Prose)
+	if v.Wide {
+		table.Header = append(table.Header, "CAUSE", "WAS", "SUBJECT")
+	}
+	leaves := slices.Concat(b.Values, b.Removed)
+	for _, l := range leaves {
+		table.Row(append([]string{l.Path, v.value(l.Value)}, v.lastChange(l)...)...)
+	}
+	counted := tally(leaves, "value", func(l history.BlamedLeaf) string { return string(l.Origin.Layer) })
+	r := newReport(b.App+": showing "+counted, nil, table)
+	r.Next = []string{"kubectl apl history " + b.App + " --path KEY" + flags}
+	return r
+}
+
+func (v View) lastChange(l history.BlamedLeaf) []string {
+	e := l.LastChange
+	switch {
+	case l.Uncommitted:
+		return []string{"(uncommitted)"}
+	case e == nil:
+		return []string{"(chart)"}
+	case e.Cause == history.Unknown:
+		return []string{"(shallow clone)"}
+	}
+	users := report.Distinct(e.Changes, func(c history.Change) string { return c.By })
+	cells := []string{cmp.Or(v.list(users), e.Author), e.Date.Local().Format(time.DateOnly), fmt.Sprintf("%.7s", e.ID)}
+	if !v.Wide {
+		return cells
+	}
+	earlier := report.Distinct(e.Changes, func(c history.Change) string { return v.valueOrUnset(c.Before) })
+	return append(cells, string(e.Cause), v.list(earlier), e.Subject)
+}

@@ -1,0 +1,64 @@
+package view
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/editor"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
+)
+
+// maxDescription limits the characters of a key's description without -o wide.
+const maxDescription = 300
+
+// Keys lists the keys that a search has found. The flags argument is appended to the suggested command.
+func (v View) Keys(list *editor.KeyList, flags string) *report.Report {
+	apps := report.Distinct(list.Keys, func(k editor.Key) string { return k.App })
+	if len(apps) == 0 {
+		r := newReport(fmt.Sprintf("Found no key for %q.", list.Search), list.Findings)
+		r.Next = []string{"search for fewer words, or for a part of one"}
+		return r
+	}
+	where := finding.Count(len(apps), "app")
+	name := "APP"
+	if len(apps) == 1 {
+		where = apps[0]
+		name = apps[0]
+	}
+	var groups []report.Group
+	for _, key := range list.Keys {
+		g := v.key(key)
+		if len(apps) > 1 {
+			g.Title = key.App + ": " + g.Title
+		}
+		groups = append(groups, g)
+	}
+	r := newReport(fmt.Sprintf("Found %s for %q in %s.", finding.Count(len(list.Keys), "key"), list.Search, where), list.Findings, groups...)
+	r.Next = []string{"kubectl apl values " + name + " --set KEY=VALUE" + flags}
+	return r
+}
+
+func (v View) key(key editor.Key) report.Group {
+	facts := []string{key.Type}
+	for i, value := range []*any{key.Default, key.Managed, key.Custom} {
+		if value == nil {
+			continue
+		}
+		shown := v.value(*value)
+		if keys, _ := (*value).(map[string]any); len(keys) > 0 && !v.Wide {
+			shown = "{" + finding.Count(len(keys), "key") + "}"
+		}
+		facts = append(facts, origin.Layers()[i]+" "+shown)
+	}
+	g := report.Group{Title: key.Path, Lines: []string{strings.Join(facts, ", ")}}
+	if len(key.Enum) > 0 {
+		g.Line("one of %s", strings.Join(report.Distinct(key.Enum, phrase.JSON), ", "))
+	}
+	if description := finding.OneLine(key.Description); description != "" {
+		g.Line("%s", v.pick(phrase.Cut(description, maxDescription), description))
+	}
+	return g
+}

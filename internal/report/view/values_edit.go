@@ -1,0 +1,58 @@
+package view
+
+import (
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
+)
+
+// Edit reports an edit of a custom file: its risks first, then its lines and values, and the objects that change. The
+// effect is nil if the edit is refused or changes nothing. The sets argument is false if the edit only removes keys.
+func (v View) Edit(o *origin.Report, effect *preview.Report, sets bool) *report.Report {
+	r := v.Values(o)
+	if !sets && !o.Change.Refused {
+		r.Verdict = o.App + ": the values without the override."
+	}
+	if effect == nil {
+		return r
+	}
+	summary, risks, severe := v.risks(effect.Apps)
+	var findings []finding.Finding
+	objects := 0
+	apps := slices.Clone(effect.Apps)
+	for i, a := range apps {
+		findings = append(findings, a.Findings...)
+		objects += len(a.Objects)
+		apps[i].Values = nil // The report has the values and the lines already.
+		apps[i].Files = nil
+	}
+	errs, rest := splitErrors(findings)
+	isUnknown := len(errs) > 0 || effect.Incomplete()
+	r.Failed = r.Failed || severe || isUnknown
+	r.Summary = phrase.Join(" ", "It changes "+finding.Count(objects, "object")+".", summary)
+	if isUnknown {
+		r.Summary = phrase.Join(" ", "Its effect on the objects is not fully known.", summary)
+	}
+	if effect.LosesData() {
+		r.Verdict = o.App + ": this change deletes data."
+	}
+	changes, _ := v.changes(apps)
+	if len(apps) == 1 && len(changes) == 1 {
+		changes[0].Title = "OBJECTS"
+	}
+	ofEdit := r.Groups
+	r.Groups = nil
+	r.Add(report.Group{Findings: errs})
+	r.Add(risks...)
+	r.Add(v.notCompared(apps, false), v.changedFiles(apps), v.assumed(apps))
+	r.Add(slices.Insert(ofEdit, min(len(ofEdit), 1), changes...)...)
+	rest = slices.DeleteFunc(rest, func(f finding.Finding) bool {
+		return slices.ContainsFunc(o.Change.Findings, func(shown finding.Finding) bool { return shown.Rule == f.Rule })
+	})
+	r.Add(report.Group{Findings: rest}, report.Group{Lines: slices.Concat(effect.Notes, v.counted(effect).Lines)})
+	return r
+}

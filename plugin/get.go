@@ -1,0 +1,96 @@
+package plugin
+
+import (
+	"context"
+
+	"github.com/spf13/cobra"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
+)
+
+type getOptions struct {
+	command
+	output getOutput
+}
+
+func newCmdGet(streams Streams, env Env) *cobra.Command {
+	o := &getOptions{command: newCommand(streams, env, nil)}
+	f := o.define(o.run, &cobra.Command{
+		Use:   "get [APP...] [-o FORMAT]",
+		Short: "List the apps of the values repo, or show one",
+		Long: `Lists each app with its chart, version, overrides and last change, without a
+cluster. APP is namespace/release, the Application's name, or a release name.
+Exits 1 if an Application or custom file cannot be read.`,
+		Example: `  # Show one app, with its files
+  kubectl apl get wiki
+
+  # Choose the columns, as with kubectl get
+  kubectl apl get -o custom-columns=APP:.app,BY:.lastChange.author`,
+		ValidArgsFunction: completeApps(repoApps(&o.repo.dir)).apps,
+	})
+	o.output.add(f)
+	f.readsRepo()
+	f.addHelm()
+	return o.cmd
+}
+
+func (o *getOptions) run(ctx context.Context, names []string) error {
+	template, err := o.output.template()
+	if err != nil {
+		return err
+	}
+	o.format = printer.Format(o.output.format)
+	list, err := o.read(ctx, names)
+	if err != nil {
+		return err
+	}
+	var data any = list
+	r := o.view().Apps(list, o.repo.args(), o.renderer(o.streams.Out).Width)
+	if len(names) == 1 {
+		data = list.Items[0]
+		r = o.view().App(list.Items[0], o.repo.args())
+	}
+	switch {
+	case template != nil:
+		data = printWith(template, data)
+	case o.format == formatName:
+		data = printNames(list)
+	case o.output.noHeaders:
+		table := o.view().AppTable(list)
+		table.Header = nil
+		r = &report.Report{Groups: []report.Group{table}}
+	}
+	findings := list.Findings()
+	if !o.humanReadable() || o.output.noHeaders {
+		o.printStderr(&report.Report{Groups: []report.Group{{Findings: findings}}})
+	}
+	return o.finish(r, data, len(findings) > 0, outcome{})
+}
+
+func (o *getOptions) read(ctx context.Context, names []string) (*applist.List, error) {
+	tree, err := openTree(o.repo.dir)
+	if err != nil {
+		return nil, err
+	}
+	defer tree.Close()
+	repo, err := tree.Repo(ctx)
+	if err != nil {
+		return nil, err
+	}
+	repo.Helm = o.helm
+	ids, err := repo.Select(names)
+	if err != nil {
+		return nil, err
+	}
+	tuneGCForSmallHeap(o.env)
+	list, err := applist.Read(ctx, repo, ids)
+	if err != nil {
+		return nil, err
+	}
+	if err := list.AddLastChanges(ctx, tree.Dir); err != nil && ctx.Err() == nil {
+		o.warn("the last changes are unknown: %v", err)
+	}
+	return list, ctx.Err()
+}

@@ -1,0 +1,117 @@
+package plugin
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
+)
+
+type historyOptions struct {
+	command
+	path string
+}
+
+func newCmdHistory(streams Streams, env Env) *cobra.Command {
+	o := &historyOptions{command: newCommand(streams, env, nil)}
+	f := o.define(o.run, &cobra.Command{
+		Use:   "history APP [--path KEY]",
+		Short: "Show who changed an app's values and chart, when and why",
+		Long: `Lists each change of an app's values and chart, newest first, with the command
+that undoes it. It reads the clone's commits, and needs no cluster and no chart.`,
+		Example: `  # Show all changes of an app
+  kubectl apl history wiki
+
+  # Show the changes of one key, for a script
+  kubectl apl history wiki --path replicas -o json`,
+		Args:              exactArgs("APP"),
+		ValidArgsFunction: completeApps(repoApps(&o.repo.dir)).app,
+	})
+	f.StringVar(&o.path, "path", "", `show only this key: a.b, env[0], labels["a.b/c"]`)
+	f.complete("path", o.completePaths)
+	f.readsRepo()
+	f.addHelm()
+	f.output(printer.Formats()...)
+	return o.cmd
+}
+
+func (o *historyOptions) completePaths(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
+	inFiles := &valuesOptions{command: o.command, skipCharts: true}
+	return inFiles.completePaths(values.Path.String, "")(cmd, args, word)
+}
+
+func (o *historyOptions) run(ctx context.Context, args []string) error {
+	path, err := values.ParsePath(o.path)
+	if err != nil {
+		return fmt.Errorf("--path: %w", err)
+	}
+	tree, err := openTree(o.repo.dir)
+	if err != nil {
+		return err
+	}
+	defer tree.Close()
+	clone, err := history.Open(ctx, tree.Dir)
+	if err != nil {
+		return err
+	}
+	request, err := o.request(ctx, tree, clone, args[0])
+	if err != nil {
+		return err
+	}
+	uncommitted, err := clone.Uncommitted(ctx, request.Files()...)
+	if err != nil {
+		return err
+	}
+	for _, file := range uncommitted {
+		o.warn("%s has uncommitted changes, which are not listed", file)
+	}
+	tuneGCForSmallHeap(o.env)
+	read, err := clone.Read(ctx, request)
+	if err != nil {
+		return err
+	}
+	result := read.Report(path, o.repo.dir)
+	return o.finish(o.view().History(result), result, false, outcome{})
+}
+
+// request finds the named app in the work tree or, since a rollback removes its files, in earlier commits.
+func (o *historyOptions) request(ctx context.Context, tree *repotree.Tree, clone *history.Repo, name string) (history.Request, error) {
+	repo, err := tree.Repo(ctx)
+	if err != nil {
+		return history.Request{}, err
+	}
+	if len(appname.Matches(name, repo.Apps())) == 0 {
+		former, err := clone.FormerApps(ctx)
+		if err != nil {
+			return history.Request{}, err
+		}
+		for _, id := range former {
+			repo.Files = append(repo.Files, layout.ManagedFile(id))
+		}
+	}
+	ids, err := repo.Select([]string{name})
+	if err != nil {
+		return history.Request{}, err
+	}
+	application, _ := applist.Application(repo, ids[0]) // The history of a broken file is wanted most.
+	return o.historyRequest(ids[0], application), nil
+}
+
+// historyRequest returns the request for an app. Its Application can be nil.
+func (c *command) historyRequest(id app.ID, application *argocd.Application) history.Request {
+	request := history.Request{App: id, Helm: c.helm}
+	if application != nil {
+		request.ApplicationFile = application.File
+	}
+	return request
+}

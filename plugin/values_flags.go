@@ -1,0 +1,104 @@
+package plugin
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/customedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// maxSetDepth is how many dots Helm allows in the path of --set.
+const maxSetDepth = 30
+
+// parseEdit parses --unset, and then --set-json, --set and --set-string, which is Helm's order.
+func (o *valuesOptions) parseEdit() (customedit.Request, error) {
+	request := customedit.Request{Helm: o.helm}
+	for _, text := range o.unset {
+		path, err := values.ParsePath(text)
+		if err != nil || len(path) == 0 || slices.ContainsFunc(path, func(s values.Step) bool { return s.IsIndex }) {
+			return request, fmt.Errorf(`--unset %s: expected the path of a key, such as a.b or labels["a.b/c"]; a list is removed whole`, text)
+		}
+		request.Unset = append(request.Unset, path)
+	}
+	for _, text := range o.setJSON {
+		list, err := jsonAssignments(text)
+		if err != nil {
+			return request, err
+		}
+		request.Set = append(request.Set, list...)
+	}
+	for i, text := range slices.Concat(o.set, o.setString) {
+		name, value, ok := strings.Cut(text, "=")
+		if !ok || name == "" {
+			return request, errors.New("--set takes PATH=VALUE, as Helm's does: replicas=2, ingress.hosts[0]=a, annotations.a\\.b/c=d")
+		}
+		request.Set = append(request.Set, values.Assignment{Name: helmPath(name), Value: value, String: i >= len(o.set)})
+	}
+	for _, a := range request.Set {
+		if err := checkAssignment(a); err != nil {
+			return request, err
+		}
+	}
+	return request, nil
+}
+
+// helmPath converts a path in the syntax of --path to that of --set.
+func helmPath(name string) string {
+	if path, err := values.ParsePath(name); err == nil && strings.Contains(name, `["`) {
+		return path.Name()
+	}
+	return name
+}
+
+func checkAssignment(a values.Assignment) error {
+	applied, err := (&values.Document{}).Set([]values.Assignment{a})
+	switch {
+	case err == nil && len(applied.Values) > 0:
+		return nil
+	case err != nil && strings.Count(a.Name, ".")+strings.Count(a.Name, "[") > maxSetDepth:
+		return fmt.Errorf("--set: the path is nested more than %d levels deep; edit the custom file by hand", maxSetDepth)
+	case a.JSON:
+		return fmt.Errorf(`--set-json %s: the path is invalid, or the value is nested too deep; write \. for a dot in a key`, a.Name)
+	}
+	return fmt.Errorf(`--set %s: Helm cannot read this; a comma in a value is written \,, a dot in a key \., and a list {a,b}`, a.Name)
+}
+
+// jsonAssignments parses one --set-json. As in Helm, that is PATH=JSON, several of those with commas, or a JSON object.
+func jsonAssignments(text string) ([]values.Assignment, error) {
+	if strings.HasPrefix(strings.TrimSpace(text), "{") {
+		return objectAssignments(text)
+	}
+	var list []values.Assignment
+	for more := true; more; {
+		name, rest, ok := strings.Cut(text, "=")
+		if !ok || name == "" {
+			return nil, errors.New(`--set-json takes PATH=JSON, as in 'hosts=["a","b"]'`)
+		}
+		var value json.RawMessage
+		decoder := json.NewDecoder(strings.NewReader(rest))
+		err := decoder.Decode(&value)
+		text, more = strings.CutPrefix(strings.TrimSpace(rest[decoder.InputOffset():]), ",")
+		if err != nil || !more && text != "" { // The decoder's error would quote a part of the value.
+			return nil, fmt.Errorf("--set-json %s: the value is not JSON; put strings in double quotes, and the argument in single ones", name)
+		}
+		list = append(list, values.Assignment{Name: helmPath(strings.TrimSpace(name)), Value: string(value), JSON: true})
+	}
+	return list, nil
+}
+
+func objectAssignments(text string) (list []values.Assignment, err error) {
+	var object map[string]any
+	if !json.Valid([]byte(text)) || jsonnum.NewDecoder(strings.NewReader(text)).Decode(&object) != nil || len(object) == 0 {
+		return nil, errors.New(`--set-json: the object is empty or not JSON; write it as in '{"replicas":2}'`)
+	}
+	for _, leaf := range values.Leaves(object, nil) {
+		list = append(list, values.Assignment{Name: leaf.Path.Name(), Value: phrase.JSON(leaf.Value), JSON: true})
+	}
+	return list, nil
+}
