@@ -60,7 +60,7 @@ linters:
             - &views "!${config-path}/{pkg/compare,pkg/drift,pkg/origin,pkg/preflight,pkg/status,internal/helm/proof,internal/platform/applied,internal/platform/applist,internal/platform/customedit,internal/platform/history}/*.go"
             - &moves "!${config-path}/{pkg/bootstrap,pkg/collect,pkg/export,pkg/handoff,pkg/handover,pkg/migrate,pkg/publish,pkg/reconcile,pkg/remove,pkg/rollback,internal/argo/appset,internal/argo/rootapp,internal/environments,internal/git,internal/git/clone,internal/instances/controller,internal/instances/run,internal/kube/steps,internal/preview,internal/preview/operator}/*.go"
             - &workflows "!${config-path}/{internal/editor,internal/workflow,internal/workflow/recording}/*.go"
-            - &commands "!${config-path}/{cmd/apl-controller,cmd/apl-webhook,cmd/kubectl-apl,cmd/kubectl-apl/internal/notranslations,config,internal/controller,internal/report,internal/report/rules,internal/report/view,plugin,plugin/printer,webhook}/*.go"
+            - &commands "!${config-path}/{cmd/apl-controller,cmd/apl-webhook,cmd/kubectl-apl,internal/kube/notranslations,config,internal/controller,internal/report,internal/report/rules,internal/report/view,plugin,plugin/printer,webhook}/*.go"
             - &tests "!${config-path}/{internal/test/gittest,internal/test/e2e,internal/test/gitserver,internal/test/judge,internal/test/testcluster}/*.go"
           allow:
             - give-this-package-a-layer-in-.golangci.yml
@@ -168,6 +168,7 @@ linters:
             - {pkg: github.com/kubectl-apl/kubectl-apl/plugin/printer$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/webhook$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/controller$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/kube/notranslations$, desc: *upward}
 
         # --- Doors ----------------------------------------------------------------------------------------------
         testcluster:
@@ -249,7 +250,7 @@ linters:
           files:
             - "${config-path}/{cmd/kubectl-apl,config,internal,pkg,plugin/printer}/**"
             - "!${config-path}/{internal/controller,internal/kube/apicheck,internal/kube/apitypes,internal/instances/controller,internal/instances/run,pkg/cluster}/**" # apicheck and apitypes take the API's types from it
-            - "!${config-path}/cmd/kubectl-apl/internal/notranslations/**"
+            - "!${config-path}/internal/kube/notranslations/**"
           deny:
             - {pkg: k8s.io/cli-runtime, desc: &client "client-go only in pkg/cluster, and in plugin's and webhook's wiring"}
             - {pkg: k8s.io/client-go, desc: *client}

@@ -167,12 +167,12 @@ LONG_TESTS := ^Test(Killed|FullDisk|Hostile|Large|Memory|ComparisonsAreBounded|R
 # The race detector makes tests several times slower, so it runs the packages with concurrent code. These mostly wait, and
 # in the gate they run only with the detector.
 RACE_PACKAGES := ./cmd/apl-controller ./cmd/apl-webhook ./webhook ./internal/controller/... ./internal/git/... \
-	./internal/instances/controller ./internal/preview/... ./internal/workflow/... \
-	./pkg/catalog ./pkg/cluster ./pkg/compare ./pkg/release ./pkg/status
+	./internal/instances/controller ./internal/platform/history ./internal/preview/... ./internal/workflow/... \
+	./pkg/cluster ./pkg/compare ./pkg/release ./pkg/status
 
 # These mostly compute. With the detector they run as in make test: without LONG_TESTS, and with fewer random draws.
 # TestCluster is left to make test, because the detector would slow down each of its thousand processes.
-RACE_SHORT_PACKAGES := ./plugin ./pkg/admission ./pkg/chart ./pkg/check ./pkg/gitrepo ./pkg/migrate ./pkg/schema ./pkg/secret
+RACE_SHORT_PACKAGES := ./plugin ./pkg/admission ./pkg/catalog ./pkg/chart ./pkg/check ./pkg/gitrepo ./pkg/migrate ./pkg/schema ./pkg/secret
 
 # Many tests wait for an API server, so more of them run at once than there are cores.
 GO_TEST = $(ASSETS) $(GO) test -vet=off -p 4 -parallel 4 -timeout 30m
@@ -208,11 +208,12 @@ test-helm: ## Compare 100,000 random triples of defaults, managed and live value
 
 E2E_TEST = $(ASSETS) ARGOCD_ASSETS='$(CURDIR)/$(ARGOCD)' PATH='$(CURDIR)/bin':"$$PATH" $(GO) test -tags e2e -count 1
 
+# Each test has its own Argo CD, and mostly waits for its polls, so three run at once. The judge and the browser run alone.
 .PHONY: test-e2e
 test-e2e: build controlplane $(ARGOCD)/argocd ## Move the test platform on a real Argo CD, which is built on first use
 	@command -v redis-server >/dev/null || { echo 'redis-server not found; install it, Argo CD needs it'; exit 1; }
 	@hack/tools.sh kustomize
-	$(E2E_TEST) -timeout 35m ./internal/test/e2e
+	$(E2E_TEST) -parallel 3 -timeout 35m ./internal/test/e2e
 	HELM='$(CURDIR)/$(ARGOCD)/helm' $(GO) test -tags e2e -count 1 -run '^TestHelmProgram' ./pkg/chart
 
 .PHONY: test-judge

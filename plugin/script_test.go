@@ -24,6 +24,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 	"go.yaml.in/yaml/v3"
 
+	_ "github.com/kubectl-apl/kubectl-apl/internal/kube/notranslations"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
 

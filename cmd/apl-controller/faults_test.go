@@ -22,6 +22,7 @@ import (
 // TestFaults runs one scenario without a fault, and then with each fault. The git server fails it on any force push,
 // and every process is checked for secrets in its log, its metrics and its writes to the cluster.
 func TestFaults(t *testing.T) {
+	t.Parallel() // It has its own API server, and mostly waits.
 	base := newPlatform(t)
 	var want outcome
 	var writes []string

@@ -20,6 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/controller"
+	_ "github.com/kubectl-apl/kubectl-apl/internal/kube/notranslations"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/webhook"
 )

@@ -28,6 +28,7 @@ type upgrade struct {
 
 // TestUpgrade upgrades one platform again and again. Each time, all apps end up released, on the new chart.
 func TestUpgrade(t *testing.T) {
+	t.Parallel() // It has its own API server, and mostly waits.
 	base := newPlatform(t)
 	base.syncRoot()
 	for i, test := range []struct {

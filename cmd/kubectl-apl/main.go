@@ -13,7 +13,7 @@ import (
 	"github.com/go-logr/logr"
 	"k8s.io/klog/v2"
 
-	_ "github.com/kubectl-apl/kubectl-apl/cmd/kubectl-apl/internal/notranslations"
+	_ "github.com/kubectl-apl/kubectl-apl/internal/kube/notranslations"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
 

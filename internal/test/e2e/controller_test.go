@@ -56,6 +56,7 @@ subjects: [{kind: ServiceAccount, name: owner, namespace: docs}]
 // the commands that write are the owner's submit, those of tellHistory, and those that take the artifacts back and hand
 // them over.
 func TestController(t *testing.T) {
+	t.Parallel()
 	u := startUnattended(t)
 	u.patience = 90 * time.Second
 	u.Install(t, []byte(owner))

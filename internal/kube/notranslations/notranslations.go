@@ -1,5 +1,5 @@
 // Package notranslations keeps kubectl's packages, which gitops-engine imports, from loading translations at start-up.
-// Loading them takes a quarter of the start-up time, and kubectl-apl never shows those texts. This works because Go
+// Loading them takes a quarter of the start-up time, and our programs never show those texts. This works because Go
 // initializes packages in import path order, as far as their dependencies allow.
 package notranslations
 
