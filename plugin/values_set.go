@@ -69,8 +69,12 @@ func (o *valuesOptions) override(ctx context.Context, s *valuesSubject, request 
 	}
 	result := &editReport{Report: checked}
 	changes := !checked.Change.Refused && len(edit.Paths) > 0
-	if changes {
-		result.Effect, err = o.effect(ctx, s, edit.Text)
+	base, err := o.previewBase(ctx)
+	if err != nil {
+		return err
+	}
+	if changes || base != "" && !checked.Change.Refused {
+		result.Effect, err = o.effect(ctx, s, edit.Text, base)
 		if err != nil {
 			return err
 		}

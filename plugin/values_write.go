@@ -33,7 +33,7 @@ func (o *valuesOptions) writeEdit(ctx context.Context, s *valuesSubject, edit *c
 		}
 	}
 	if err := o.confirmUnknown(ctx, result.Effect); err != nil {
-		return fmt.Errorf("%w; nothing was written", err)
+		return fmt.Errorf("the effect is not fully known: %w; nothing was written", err)
 	}
 	written, err := workflow.Override(ctx, o.deps(), workflow.OverrideRequest{
 		Write: o.write(), App: s.app.ID, Before: s.custom, After: edit.Text, RootApp: o.rootApp,
@@ -47,6 +47,13 @@ func (o *valuesOptions) writeEdit(ctx context.Context, s *valuesSubject, edit *c
 		result.Pushed = written.Branch.Upstream.String()
 		did.undo = "the history has the command: kubectl apl history " + s.app.ID.String() + o.repo.args()
 	}
+	if written.Files == 0 && written.Pushed != nil && written.Pushed.Already {
+		did.text = o.unchanged(result.Change.File).text + " Only this clone was compared, so pull if it may be behind."
+		if written.Synced > 0 {
+			did.text += " Argo CD has synced the app."
+		}
+		did.undo = ""
+	}
 	return o.finish(r, result, false, did)
 }
 
@@ -58,9 +65,9 @@ func (o *valuesOptions) confirmLoss(ctx context.Context, id app.ID) error {
 	return o.streams.confirm(ctx, fmt.Sprintf("This change deletes data of %s. Write it anyway? [y/N]", id), "y", "yes")
 }
 
-// confirmUnknown asks on a terminal before it pushes a change that was not previewed, which could delete data too.
+// confirmUnknown asks before it pushes a change that was not previewed, which could delete data too.
 func (o *valuesOptions) confirmUnknown(ctx context.Context, effect *preview.Report) error {
-	if o.yes || !o.push || !o.streams.interactive() || effect == nil || !effect.Incomplete() || effect.LosesData() {
+	if o.yes || !o.push || effect == nil || !effect.Incomplete() || effect.LosesData() {
 		return nil
 	}
 	return o.streams.confirm(ctx, "The effect of this change is not fully known. Push it anyway? [y/N]", "y", "yes")

@@ -54,6 +54,8 @@ type App struct {
 	LastChange  *history.Commit   `json:"lastChange,omitempty"`
 	Uncommitted bool              `json:"uncommitted,omitempty"`
 	Findings    []finding.Finding `json:"findings,omitempty"`
+
+	secrets secret.Texts // those of the custom file, which a commit message can repeat
 }
 
 // Metadata names the app's Helm release.
@@ -158,6 +160,7 @@ func (a *App) readOverrides(repo inventory.Repo, detector *secret.Detector) erro
 		return err
 	}
 	a.Overrides = []string{}
+	a.secrets = detector.Texts(custom.Values)
 	for _, leaf := range values.Leaves(custom.Values, nil) {
 		if len(leaf.Path) > 0 {
 			a.Overrides = append(a.Overrides, detector.MaskPath(leaf.Path).String())
@@ -173,7 +176,9 @@ func (l *List) AddLastChanges(ctx context.Context, dir string) error {
 		return err
 	}
 	owners := map[string]app.ID{}
+	var secrets secret.Texts
 	for _, a := range l.Items {
+		secrets = append(secrets, a.secrets...)
 		for _, file := range (history.Request{App: a.ID(), ApplicationFile: a.Files.Application}).Files() {
 			owners[file] = a.ID()
 		}
@@ -193,6 +198,10 @@ func (l *List) AddLastChanges(ctx context.Context, dir string) error {
 	for i := range l.Items {
 		a := &l.Items[i]
 		a.LastChange = last[a.ID()]
+		if c := a.LastChange; c != nil {
+			c.Subject = secrets.Hide(c.Subject)
+			c.Body = secrets.Hide(c.Body)
+		}
 		a.Uncommitted = uncommitted[a.ID()]
 	}
 	return nil

@@ -75,10 +75,10 @@ func (h *History) last(path values.Path) *node {
 	n := h.nodes[0]
 	for n != nil {
 		same := slices.IndexFunc(n.parents, func(p parent) bool { return !p.differs.overlaps(path) })
-		if same < 0 {
+		if same < 0 && (len(n.parents) > 1 || len(n.changesAt(path)) > 0) {
 			break
 		}
-		n = n.parents[same].node
+		n = n.parents[max(same, 0)].node // A commit that replaces a list can leave this item as it was.
 	}
 	h.lastAt[key] = n
 	return n

@@ -49,7 +49,7 @@ func (n *node) changesAt(path values.Path) (changes []change) {
 		part.before = part.before.below(path[len(part.path):])
 		part.after = part.after.below(path[len(part.path):])
 		part.path = path
-		if part.before == nil && part.after == nil {
+		if part.before.equal(part.after) {
 			return nil
 		}
 		return []change{part}
@@ -59,6 +59,13 @@ func (n *node) changesAt(path values.Path) (changes []change) {
 		end++
 	}
 	return n.changes[start:end]
+}
+
+func (v *Value) equal(other *Value) bool {
+	if v == nil || other == nil {
+		return v == other
+	}
+	return v.Layer == other.Layer && values.Equal(v.Value, other.Value)
 }
 
 // below returns a part of a value, or nil if there is none. A null stands for all that it removes.

@@ -181,3 +181,12 @@ func TestGapsAreNamed(t *testing.T) {
 	c.Dir = shallow
 	c.wantLast("a unset>2 unknown ", "m unset>1 unknown ")
 }
+
+func TestAnItemKeepsItsAuthor(t *testing.T) {
+	c := moved(t, "args: [a]", "{}")
+	c.commit("Pat", "Append", managed, "args: [a, b]")
+	entries := c.report("args[0]").Entries
+	if len(entries) != 1 || entries[0].Author != "Mia" || entries[0].Changes[0].Superseded {
+		t.Errorf("want only the move, got %s", phrase.JSON(entries))
+	}
+}

@@ -29,6 +29,13 @@ func invert(path values.Path, before, after snapshot) inverse {
 	if override, found := values.Lookup(before.custom, path); found {
 		return inverse{path: path, value: override}
 	}
+	for depth := 1; depth < len(path); depth++ { // --unset would remove an empty map above the key, such as emptyDir.
+		if above, _ := values.Lookup(before.custom, path[:depth]); values.Equal(above, map[string]any{}) {
+			if _, isCustom := values.Lookup(after.custom, path); isCustom {
+				return inverse{path: path[:depth], value: above}
+			}
+		}
+	}
 	old, hadManaged := values.Lookup(before.managed, path)
 	now, hasManaged := values.Lookup(after.managed, path)
 	if hadManaged == hasManaged && values.Equal(old, now) {

@@ -1,6 +1,7 @@
 package source
 
 import (
+	"cmp"
 	"context"
 	"strings"
 
@@ -8,19 +9,23 @@ import (
 )
 
 // OpenEdit returns a repo whose sides are the work tree with two texts of one file. Nothing is written. Options.Dir is
-// the root of the files, and Options.Base is not used. Unlike Open, it also works without git, and outside a clone.
+// the root of the files. Unlike Open, it also works without git, and outside a clone. If Options.Base is set, that
+// revision is the base instead, which does need git.
 func OpenEdit(ctx context.Context, o Options, file string, before, after []byte) (*Repo, error) {
-	o.Base = Head
+	hasBase := o.Base != ""
+	o.Base = cmp.Or(o.Base, Head)
 	open := (*Repo).open
 	prefix, err := gitcmd.FindReader(o.Dir).Output(ctx, "rev-parse", "--show-prefix", "--verify", Head)
-	if err != nil || !strings.HasPrefix(prefix, "\n") {
+	if !hasBase && (err != nil || !strings.HasPrefix(prefix, "\n")) {
 		open = (*Repo).openFolder
 	}
 	r, err := openWith(ctx, o, open)
 	if err != nil {
 		return nil, err
 	}
-	r.Base.Tree = r.Work.Tree.With(map[string][]byte{file: before})
+	if !hasBase {
+		r.Base.Tree = r.Work.Tree.With(map[string][]byte{file: before})
+	}
 	r.Work.Tree = r.Work.Tree.With(map[string][]byte{file: after})
 	r.Work.revision = nextCommit
 	return r, nil
