@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -104,15 +105,21 @@ func changedPaths(before, after snapshot) pathSet {
 	return all
 }
 
-// commonKeys returns the leaves of a tree whose keys the other tree has too.
-func commonKeys(tree, other map[string]any) map[string]any {
-	common := map[string]any{}
-	for _, leaf := range values.Leaves(tree, nil) {
-		if _, found := values.Lookup(other, leaf.Path); found && len(leaf.Path) > 0 {
-			values.Put(common, leaf.Path, leaf.Value)
+// afterRollback returns the overrides that a rollback has left of the custom values, given those of the moves before and
+// after it. A value that both moves have was inline all along, so the rollback has restored it.
+func afterRollback(custom, firstMove, secondMove map[string]any) map[string]any {
+	left := map[string]any{}
+	for _, leaf := range values.Leaves(secondMove, nil) {
+		value, wasCustom := values.Lookup(custom, leaf.Path)
+		switch {
+		case len(leaf.Path) == 0:
+		case rawvalues.Has(firstMove, leaf):
+			values.Put(left, leaf.Path, leaf.Value)
+		case wasCustom:
+			values.Put(left, leaf.Path, value)
 		}
 	}
-	return common
+	return left
 }
 
 // chartChanges returns the fields in which two sources name another chart. Either source can be nil.

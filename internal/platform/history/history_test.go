@@ -190,3 +190,11 @@ func TestAnItemKeepsItsAuthor(t *testing.T) {
 		t.Errorf("want only the move, got %s", phrase.JSON(entries))
 	}
 }
+
+func TestARollbackRestoresARawValue(t *testing.T) {
+	c := moved(t, "{}", "raw: 1")
+	c.commit("Pat", "Override", custom, "raw: 2")
+	c.commit("Rob", rollback, managed, "", custom, "", application, "")
+	c.commit("Max", move, managed, "{}", custom, "raw: 1", application, chartAt("v1"))
+	c.wantLast("raw 2>1 rollback Rob")
+}

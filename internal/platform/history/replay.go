@@ -47,8 +47,9 @@ type state struct {
 	chart                     *argocd.Source
 	versions                  map[string]*version // the last readable version of each file that exists
 	hasValues, hasApplication bool
-	removal                   *node   // the last commit that removed the value files
-	settingsEdits             []*node // newest first
+	removal                   *node          // the last commit that removed the value files
+	movedWith                 map[string]any // the custom values of the last move, which were inline before it
+	settingsEdits             []*node        // newest first
 }
 
 // player replays the commits of an app, oldest first.
@@ -167,11 +168,14 @@ func (n *node) compare() {
 	}
 	before := first.snapshot
 	switch n.event {
+	case Added:
+		n.state.movedWith = n.state.custom
 	case Removed:
 		n.state.removal = n
 	case Returned:
 		// A rollback ends an override unless the console has it as a raw value. Only the next move shows which did end.
-		before = newSnapshot(before.managed, commonKeys(before.custom, n.state.custom))
+		before = newSnapshot(before.managed, afterRollback(before.custom, first.movedWith, n.state.custom))
+		n.state.movedWith = n.state.custom
 		first.removal.record(first.snapshot, before)
 	}
 	n.record(before, n.state.snapshot)
