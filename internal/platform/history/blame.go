@@ -65,22 +65,26 @@ func (h *History) blame(leaf origin.Leaf, uncommitted pathSet, dir string) Blame
 	return BlamedLeaf{Leaf: leaf, LastChange: &entry}
 }
 
-// last returns the commit that gave a path the value that it has in HEAD, or nil. Like git blame, it goes on from a
-// merge to the first parent that has the same value.
+// last returns the commit that gave a path the value that it has in HEAD, or nil.
 func (h *History) last(path values.Path) *node {
 	key := path.String()
 	if n, known := h.lastAt[key]; known || len(h.nodes) == 0 {
 		return n
 	}
-	n := h.nodes[0]
+	h.lastAt[key] = h.nodes[0].last(path)
+	return h.lastAt[key]
+}
+
+// last returns the commit that gave a path the value that it has in this one, or nil. Like git blame, it goes on from a
+// merge to the first parent that has the same value, unless the merge has discarded a newer one.
+func (n *node) last(path values.Path) *node {
 	for n != nil {
 		same := slices.IndexFunc(n.parents, func(p parent) bool { return !p.differs.overlaps(path) })
-		if same < 0 && (len(n.parents) > 1 || len(n.changesAt(path)) > 0) {
+		if same < 0 && len(n.parents) > 1 || len(n.changesAt(path)) > 0 {
 			break
 		}
 		n = n.parents[max(same, 0)].node // A commit that replaces a list can leave this item as it was.
 	}
-	h.lastAt[key] = n
 	return n
 }
 

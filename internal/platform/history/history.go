@@ -102,7 +102,8 @@ type History struct {
 func (r *Repo) Read(ctx context.Context, request Request) (*History, error) {
 	player := newPlayer(r, request)
 	defer player.blobs.Close()
-	commits, err := r.log(ctx, player.paths(), "--parents", "--date-order", "-m")
+	// Without --full-history, git leaves out the commits that a merge has discarded, and that merge too.
+	commits, err := r.log(ctx, player.paths(), "--parents", "--date-order", "-m", "--full-history")
 	if err != nil {
 		return nil, err
 	}

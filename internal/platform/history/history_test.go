@@ -141,6 +141,60 @@ func TestMerge(t *testing.T) {
 	c.wantLast("a 1>2 edit Sid", "b 1>3 edit May", "c 3>4 edit Meg", "m 1>2 edit May")
 }
 
+func TestAMergeThatDiscardsAChangeIsItsAuthor(t *testing.T) {
+	for name, tc := range map[string]struct{ reason, file, text, into, from string }{
+		"Unrelated":  {reason: "git log hides this merge, and the commit that it discards", file: "README.md", text: "a", into: "side", from: "main"},
+		"SameFile":   {reason: "the side that wins has changed another key", file: custom, text: "{a: 1, b: 2}", into: "side", from: "main"},
+		"FirstLoses": {reason: "the order of the parents does not matter", file: custom, text: "{a: 1, b: 2}", into: "main", from: "side"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := moved(t, "{}", "a: 1")
+			c.Git(t, "checkout", "-qb", "side")
+			c.commit("Sid", "Side", tc.file, tc.text)
+			c.Git(t, "checkout", "-q", "main")
+			c.commit("May", "Main", custom, "{a: 2, c: 3}", application, chartAt("v2"))
+			c.Git(t, "checkout", "-q", tc.into)
+			c.Git(t, "merge", "-q", "--no-commit", "-s", "ours", tc.from)
+			c.Git(t, "checkout", "side", "--", ".")
+			c.commit("Meg", "Merge")
+
+			want := []string{"a 2>1 edit Meg", "c 3>unset edit Meg"}
+			if tc.file == custom {
+				want = slices.Insert(want, 1, "b unset>2 edit Sid")
+			}
+			c.wantLast(want...)
+			merge := c.report("").Entries[0]
+			if phrase.JSON(merge.Chart) != `[{"path":"targetRevision","before":{"value":"v2"},"after":{"value":"v1"}}]` {
+				t.Errorf("%s: the merge changes the chart by %s", tc.reason, phrase.JSON(merge.Chart))
+			}
+			c.Git(t, strings.Fields(merge.Undo)[1:]...)
+			c.Git(t, "diff", "--exit-code", "HEAD", ":/^Main", "--", custom, application)
+		})
+	}
+}
+
+func TestAMergeThatKeepsAllChangesIsNotListed(t *testing.T) {
+	c := clone{gittest.New(t), t}
+	c.commit("Ida", "Start", "README.md", "a")
+	c.Git(t, "branch", "old")
+	c.commit("Mia", move, managed, "m: 1", custom, "a: 1", application, chartAt("v1"))
+	c.Git(t, "branch", "side")
+	c.commit("May", "Main", managed, "m: 2", application, chartAt("v2"))
+	c.Git(t, "checkout", "-q", "side")
+	c.commit("Sid", "Side", custom, "b: 2")
+	c.Git(t, "merge", "-q", "--no-edit", "main")
+	c.Git(t, "checkout", "-q", "old")
+	c.commit("Ida", "Docs", "README.md", "b")
+	c.Git(t, "merge", "-q", "--no-edit", "main")
+	c.Git(t, "checkout", "-q", "main")
+	c.Git(t, "merge", "-q", "--no-edit", "--no-ff", "side")
+	c.Git(t, "merge", "-q", "--no-edit", "old")
+	c.wantLast("a 1>unset edit Sid", "b unset>2 edit Sid", "m 1>2 edit May")
+	if entries := c.report("").Entries; len(entries) != 3 {
+		t.Errorf("want the three plain commits, got %s", phrase.JSON(entries))
+	}
+}
+
 func TestUndoOfThePlatform(t *testing.T) {
 	c := moved(t, "a: 1", "{}")
 	upgrade := c.console("ann", "env/settings/otomi.yaml", "spec: {version: v2}")
@@ -152,6 +206,19 @@ func TestUndoOfThePlatform(t *testing.T) {
 	}
 	if undo := c.report("a").Entries[0].Undo; undo != "kubectl apl values shop/web --set a=1 --write" {
 		t.Errorf("one key is undone by %q", undo)
+	}
+}
+
+func TestUndoOfAnOverrideThatRepeatsTheManagedValue(t *testing.T) {
+	c := moved(t, "{a: 1, b: 1, c: 1}", "{a: 1, b: 1, c: 2}")
+	c.commit("Pat", "Drop two", custom, "a: 1")
+	id := c.commit("Pat", "Drop the last", custom, "{}")
+	entries := c.report("").Entries
+	if want := "git revert " + id[:10]; entries[0].Undo != want {
+		t.Errorf("values --set would do nothing, so want %q; got %q", want, entries[0].Undo)
+	}
+	if e := entries[1]; e.Undo != "kubectl apl values shop/web --set c=2 --write" || !strings.Contains(e.UndoNote, "restores no override") {
+		t.Errorf("want only c, and a note on b; got %q, %q", e.Undo, e.UndoNote)
 	}
 }
 

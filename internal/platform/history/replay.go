@@ -12,12 +12,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// node is a commit, with what it does to the app. For a merge, that is only what none of its parents has.
+// node is a commit, with what it does to the app. For a merge, that is what none of its parents has, and the changes of
+// a parent that it discards.
 type node struct {
 	*commit
 	index   int      // the place in the log, which starts with the newest commit
 	parents []parent // never empty
 	state   *state   // nil once all children are replayed, except for the newest commit
+	// mainline is the number of the parent that git revert needs for a merge, and 0 for another commit.
+	mainline int
 
 	event      Event
 	chart      []Change
@@ -31,6 +34,7 @@ type node struct {
 // parent is a parent of a node, and the paths at which the two differ. The first commit has a parent without a node.
 type parent struct {
 	node    *node
+	number  int // its place among the parents of the commit, from 1
 	differs pathSet
 }
 
@@ -45,6 +49,7 @@ func (p parent) state() *state {
 type state struct {
 	snapshot
 	chart                     *argocd.Source
+	chartSetBy                *node
 	versions                  map[string]*version // the last readable version of each file that exists
 	hasValues, hasApplication bool
 	removal                   *node          // the last commit that removed the value files
@@ -78,17 +83,25 @@ func (r Request) Files() []string {
 
 func (p *player) paths() []string { return slices.Concat(p.appFiles, p.settingsFiles) }
 
-// replay returns a node for each commit. In both lists, a commit comes before its parents.
+// replay returns a node for each commit that concerns the app. In both lists, a commit comes before its parents.
 func (p *player) replay(ctx context.Context, commits []*commit) ([]*node, error) {
-	nodes, children := link(commits)
+	nodes := link(commits)
+	children := map[*node]int{}
+	for _, n := range nodes {
+		for _, parent := range n.parents {
+			children[parent.node]++
+		}
+	}
 	for left := len(nodes); left > 0; {
-		versions, covered, err := p.load(ctx, commits[:left])
+		versions, covered, err := p.load(ctx, nodes[:left])
 		if err != nil {
 			return nil, err
 		}
 		for _, n := range slices.Backward(nodes[left-covered : left]) {
 			p.apply(n, versions)
 			n.compare()
+			n.noteChart()
+			n.findDiscarded()
 			p.noteSettings(n)
 			p.findConsoleUsers(ctx, n)
 			for _, parent := range n.parents {
@@ -101,23 +114,6 @@ func (p *player) replay(ctx context.Context, commits []*commit) ([]*node, error)
 		left -= covered
 	}
 	return nodes, ctx.Err()
-}
-
-// link returns the nodes of commits with their parents, and counts the children of each.
-func link(commits []*commit) (nodes []*node, children map[*node]int) {
-	nodes = make([]*node, len(commits))
-	children = map[*node]int{}
-	byID := map[string]*node{}
-	for i, c := range slices.Backward(commits) {
-		n := &node{commit: c, index: i, parents: make([]parent, max(len(c.parentIDs), 1))}
-		for j, id := range c.parentIDs {
-			n.parents[j].node = byID[id]
-			children[byID[id]]++
-		}
-		nodes[i] = n
-		byID[c.id] = n
-	}
-	return nodes, children
 }
 
 // apply computes the state of a node from that of its first parent.

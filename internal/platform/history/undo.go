@@ -20,6 +20,8 @@ type inverse struct {
 	unset bool
 	// pins is true if the edit overrides a change of the managed values.
 	pins bool
+	// repeats is true if the key has that value already, so that values --set would not write the override.
+	repeats bool
 }
 
 func invert(path values.Path, before, after snapshot) inverse {
@@ -27,7 +29,8 @@ func invert(path values.Path, before, after snapshot) inverse {
 		path = path[:i]
 	}
 	if override, found := values.Lookup(before.custom, path); found {
-		return inverse{path: path, value: override}
+		now, isSet := values.Lookup(after.merged, path)
+		return inverse{path: path, value: override, repeats: isSet && values.Equal(now, override)}
 	}
 	for depth := 1; depth < len(path); depth++ { // --unset would remove an empty map above the key, such as emptyDir.
 		if above, _ := values.Lookup(before.custom, path[:depth]); values.Equal(above, map[string]any{}) {
@@ -72,20 +75,24 @@ func (h *History) undo(n *node, entry *Entry, changes []change, dir string) (com
 		return fmt.Sprintf("%s revert -m 1 %.10s", git, n.follows[0].Commit), note
 	case entry.Cause == Platform:
 		return "", "change the platform's settings or version back, in the console"
-	case len(n.parents) > 1:
-		return fmt.Sprintf("%s revert -m 1 %.10s", git, n.id), "This reverts the whole merge."
+	case n.mainline > 0:
+		return fmt.Sprintf("%s revert -m %d %.10s", git, n.mainline, n.id), "This reverts the whole merge."
 	}
 	return fmt.Sprintf("%s revert %.10s", git, n.id), "This reverts the whole commit."
 }
 
 // undoFlags returns the flags of the values command that undo changes, each after a space. It returns "" if a flag would
-// show a secret, or cannot name its key.
+// show a secret or cannot name its key, or if no flag would change anything.
 func (h *History) undoFlags(changes []change) (flags, note string) {
 	var list []string
-	var pinNote, nullNote string
+	var pinNote, nullNote, repeatNote string
 	for i, c := range changes {
 		edit := c.inverse
 		if i > 0 && slices.Equal(edit.path, changes[i-1].inverse.path) {
+			continue
+		}
+		if edit.repeats {
+			repeatNote = "It restores no override that only repeats the managed value."
 			continue
 		}
 		shown := h.masker.path(edit.path)
@@ -97,10 +104,10 @@ func (h *History) undoFlags(changes []change) (flags, note string) {
 			pinNote = "This overrides the platform until you unset it."
 		}
 		if edit.pins && edit.value == nil {
-			nullNote = "A null removes the chart's default too."
+			nullNote = "A null removes the chart's default too. Without a default, the key can show up as null."
 		}
 	}
-	return strings.Join(list, ""), phrase.Join(" ", pinNote, nullNote)
+	return strings.Join(list, ""), phrase.Join(" ", pinNote, nullNote, repeatNote)
 }
 
 func isUntypable(step values.Step) bool {

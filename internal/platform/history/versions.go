@@ -32,7 +32,7 @@ type version struct {
 
 // load parses the app's files for the oldest of some commits, which are sorted newest first. It returns the versions by
 // file, and the number of commits that they cover.
-func (p *player) load(ctx context.Context, commits []*commit) (versions map[fileChange]*version, covered int, err error) {
+func (p *player) load(ctx context.Context, commits []*node) (versions map[fileChange]*version, covered int, err error) {
 	var group errgroup.Group
 	group.SetLimit(runtime.GOMAXPROCS(0))
 	defer group.Wait() //nolint:errcheck // A version holds its own error.

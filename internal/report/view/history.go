@@ -73,7 +73,8 @@ func shortCommit(id string) string { return fmt.Sprintf("%.10s", id) }
 
 // reasons returns the lines that say why a commit was made, and what it did apart from changing values.
 func (v View) reasons(e history.Entry) []string {
-	lines := []string{strings.TrimSuffix(e.Subject, " [ci skip]"), v.pick(phrase.Cut(e.Body, maxReason), e.Body)}
+	lines := []string{strings.TrimSuffix(e.Subject, " [ci skip]")}
+	lines = append(lines, strings.Split(v.pick(phrase.Cut(e.Body, maxReason), e.Body), "\n\n")...)
 	if e.Submitter != "" {
 		lines = append(lines, "Submitted by "+e.Submitter+".")
 	}
