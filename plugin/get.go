@@ -2,6 +2,8 @@ package plugin
 
 import (
 	"context"
+	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -12,17 +14,19 @@ import (
 
 type getOptions struct {
 	command
-	output getOutput
+	output     getOutput
+	namespace  string
+	everywhere bool
 }
 
 func newCmdGet(streams Streams, env Env) *cobra.Command {
 	o := &getOptions{command: newCommand(streams, env, nil)}
 	f := o.define(o.run, &cobra.Command{
-		Use:   "get [APP...] [-o FORMAT]",
+		Use:   "get [APP...] [-n NAMESPACE] [-o FORMAT]",
 		Short: "List the apps of the values repo, or show one",
 		Long: `Lists each app with its chart, version, overrides and last change, without a
 cluster. APP is namespace/release, the Application's name, or a release name.
-Exits 1 if an Application or custom file cannot be read.`,
+Exits 1 if a value file is missing, or an Application or custom file is broken.`,
 		Example: `  # Show one app, with its files
   kubectl apl get wiki
 
@@ -31,9 +35,22 @@ Exits 1 if an Application or custom file cannot be read.`,
 		ValidArgsFunction: completeApps(repoApps(&o.repo.dir)).apps,
 	})
 	o.output.add(f)
+	f.StringVarP(&o.namespace, "namespace", "n", "", "list only the apps that are deployed to this namespace")
+	f.BoolVarP(&o.everywhere, "all-namespaces", "A", false, "list the apps of all namespaces, as without -n")
+	f.complete("namespace", o.completeNamespaces)
 	f.readsRepo()
 	f.addHelm()
 	return o.cmd
+}
+
+func (o *getOptions) completeNamespaces(cmd *cobra.Command, _ []string, _ string) ([]string, cobra.ShellCompDirective) {
+	apps, _ := cmd.ValidArgsFunction(cmd, nil, "")
+	var namespaces []string
+	for _, name := range apps {
+		namespace, _, _ := strings.Cut(name, "/")
+		namespaces = append(namespaces, namespace)
+	}
+	return slices.Compact(namespaces), cobra.ShellCompDirectiveNoFileComp
 }
 
 func (o *getOptions) run(ctx context.Context, names []string) error {
@@ -80,7 +97,10 @@ func (o *getOptions) read(ctx context.Context, names []string) (*applist.List, e
 		return nil, err
 	}
 	repo.Helm = o.helm
-	ids, err := repo.Select(names)
+	if o.everywhere { // As in kubectl, -A wins over -n.
+		o.namespace = ""
+	}
+	ids, err := applist.Select(repo, names, o.namespace)
 	if err != nil {
 		return nil, err
 	}
@@ -89,7 +109,8 @@ func (o *getOptions) read(ctx context.Context, names []string) (*applist.List, e
 	if err != nil {
 		return nil, err
 	}
-	if err := list.AddLastChanges(ctx, tree.Dir); err != nil && ctx.Err() == nil {
+	showsMessages := len(names) == 1 || o.format != printer.Table
+	if err := list.AddLastChanges(ctx, tree.Dir, repo, showsMessages && o.format != formatName); err != nil && ctx.Err() == nil {
 		o.warn("the last changes are unknown: %v", err)
 	}
 	return list, ctx.Err()

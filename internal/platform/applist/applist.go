@@ -21,6 +21,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -54,8 +55,6 @@ type App struct {
 	LastChange  *history.Commit   `json:"lastChange,omitempty"`
 	Uncommitted bool              `json:"uncommitted,omitempty"`
 	Findings    []finding.Finding `json:"findings,omitempty"`
-
-	secrets secret.Texts // those of the custom file, which a commit message can repeat
 }
 
 // Metadata names the app's Helm release.
@@ -69,6 +68,33 @@ type Files struct {
 	Application string `json:"application,omitempty"`
 	Managed     string `json:"managed,omitempty"`
 	Custom      string `json:"custom,omitempty"`
+}
+
+// Select returns the named apps, or all of them. If a namespace is given, only its apps count, so that a release name
+// needs to be unique only there.
+func Select(repo inventory.Repo, names []string, namespace string) ([]app.ID, error) {
+	if namespace == "" {
+		return repo.Select(names)
+	}
+	var files, namespaces []string
+	for _, id := range repo.Apps() {
+		namespaces = append(namespaces, id.Namespace)
+		if id.Namespace == namespace {
+			files = append(files, layout.ManagedFile(id))
+		}
+	}
+	if files == nil {
+		hint := "leave out -n"
+		if nearest := schema.Nearest(namespace, namespaces); nearest != "" {
+			hint = "did you mean " + nearest + "?"
+		}
+		return nil, fmt.Errorf("no app is deployed to namespace %q; %s", namespace, hint)
+	}
+	ids, err := inventory.Repo{Files: files}.Select(names)
+	if err != nil {
+		return nil, fmt.Errorf("namespace %s: %w", namespace, err)
+	}
+	return ids, nil
 }
 
 // Read describes apps of a repo whose Files are sorted. A file that cannot be read gives a finding. The managed files
@@ -139,11 +165,27 @@ func (a *App) readApplication(repo inventory.Repo) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", application.File, err)
 	}
+	a.reportMissing(source)
 	a.RepoURL = argocd.RedactURL(source.RepoURL)
 	a.Path = source.Path
 	a.Chart = cmp.Or(source.Chart, path.Base(path.Join(a.RepoURL, source.Path)))
 	a.Version = cmp.Or(source.TargetRevision, "HEAD")
 	return nil
+}
+
+// reportMissing reports the app's own value files that its chart's source names, but that do not exist.
+func (a *App) reportMissing(source argocd.Source) {
+	named, _ := source.Helm()["valueFiles"].([]any)
+	present := []string{a.Files.Managed, a.Files.Custom}
+	for _, entry := range layout.ValueFiles(a.ID()) {
+		_, file, _ := strings.Cut(entry, "/")
+		if slices.Contains(named, any(entry)) && !slices.Contains(present, file) {
+			a.Findings = append(a.Findings, finding.Finding{
+				Rule: check.RuleFileMissing, Severity: finding.Error, App: a.App,
+				Message: file + " not found: Argo CD cannot sync the app", Next: "restore the file, and run kubectl apl validate",
+			})
+		}
+	}
 }
 
 func (a *App) readOverrides(repo inventory.Repo, detector *secret.Detector) error {
@@ -160,7 +202,6 @@ func (a *App) readOverrides(repo inventory.Repo, detector *secret.Detector) erro
 		return err
 	}
 	a.Overrides = []string{}
-	a.secrets = detector.Texts(custom.Values)
 	for _, leaf := range values.Leaves(custom.Values, nil) {
 		if len(leaf.Path) > 0 {
 			a.Overrides = append(a.Overrides, detector.MaskPath(leaf.Path).String())
@@ -169,21 +210,20 @@ func (a *App) readOverrides(repo inventory.Repo, detector *secret.Detector) erro
 	return nil
 }
 
-// AddLastChanges fills in the last change of each app, from the clone at dir.
-func (l *List) AddLastChanges(ctx context.Context, dir string) error {
+// AddLastChanges fills in the last change of each app, from the clone at dir that has the given work tree. The
+// messages argument is that of history.LastRequest.
+func (l *List) AddLastChanges(ctx context.Context, dir string, workTree inventory.Repo, messages bool) error {
 	clone, err := history.Open(ctx, dir)
 	if err != nil {
 		return err
 	}
 	owners := map[string]app.ID{}
-	var secrets secret.Texts
 	for _, a := range l.Items {
-		secrets = append(secrets, a.secrets...)
 		for _, file := range (history.Request{App: a.ID(), ApplicationFile: a.Files.Application}).Files() {
 			owners[file] = a.ID()
 		}
 	}
-	last, err := clone.LastCommits(ctx, owners)
+	last, err := clone.LastCommits(ctx, history.LastRequest{Owners: owners, Messages: messages, WorkTree: workTree})
 	if err != nil {
 		return err
 	}
@@ -198,10 +238,6 @@ func (l *List) AddLastChanges(ctx context.Context, dir string) error {
 	for i := range l.Items {
 		a := &l.Items[i]
 		a.LastChange = last[a.ID()]
-		if c := a.LastChange; c != nil {
-			c.Subject = secrets.Hide(c.Subject)
-			c.Body = secrets.Hide(c.Body)
-		}
 		a.Uncommitted = uncommitted[a.ID()]
 	}
 	return nil

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -84,10 +83,8 @@ func (r *Repo) log(ctx context.Context, paths []string, options ...string) ([]*c
 		switch {
 		case len(words) == 0:
 			records = records[1:]
-		case len(words) == 5 && len(records) > 1 && current != nil: // The words are two modes, two IDs and a status.
-			current.files = append(current.files, fileChange{
-				path: records[1], before: blobOrNone(words[2]), after: blobOrNone(words[3]), isRegular: strings.HasPrefix(words[1], "100"),
-			})
+		case len(words) >= 5 && len(records) > 1 && current != nil:
+			current.files = append(current.files, newFileChange(records[1], words))
 			records = records[2:]
 		case len(words) != 1 || len(records) < logFields:
 			return nil, errors.New("git log printed an unknown format; check the log settings in git config")
@@ -104,6 +101,15 @@ func (r *Repo) log(ctx context.Context, paths []string, options ...string) ([]*c
 		}
 	}
 	return commits, nil
+}
+
+// newFileChange takes the words of git's raw format: the modes, the IDs and a status. The last mode and ID are those of
+// the commit. The others are those of its parents, of which -c lists all.
+func newFileChange(path string, words []string) fileChange {
+	sides := len(words) / 2
+	modes := words[:sides]
+	ids := words[sides : 2*sides]
+	return fileChange{path: path, before: blobOrNone(ids[0]), after: blobOrNone(ids[sides-1]), isRegular: strings.HasPrefix(modes[sides-1], "100")}
 }
 
 func blobOrNone(id string) string {
@@ -149,34 +155,4 @@ func (r *Repo) FormerApps(ctx context.Context) ([]app.ID, error) {
 		}
 	}
 	return deleted.Apps(), nil
-}
-
-// LastCommits returns the newest commit that changes a file of each app. The owners argument has the app of each file.
-// An upgrade of the platform changes every app, so the search starts with the recent commits.
-func (r *Repo) LastCommits(ctx context.Context, owners map[string]app.ID) (map[app.ID]*Commit, error) {
-	const recent, fewFiles = 500, 12
-	paths := []string{layout.ValuesDir, layout.ApplicationsDir}
-	if len(owners) <= fewFiles { // git compares each entry of a tree with each path.
-		paths = slices.Collect(maps.Keys(owners))
-	}
-	hide := newMasker(nil).text
-	last := map[app.ID]*Commit{}
-	lacksCommit := func(id app.ID) bool { return last[id] == nil }
-	for _, part := range []string{"--max-count=", "--skip="} {
-		if !slices.ContainsFunc(slices.Collect(maps.Values(owners)), lacksCommit) {
-			break
-		}
-		commits, err := r.log(ctx, paths, part+strconv.Itoa(recent))
-		if err != nil {
-			return nil, err
-		}
-		for _, c := range commits {
-			for _, file := range c.files {
-				if id, isOwned := owners[file.path]; isOwned && lacksCommit(id) {
-					last[id] = new(c.describe(id, hide))
-				}
-			}
-		}
-	}
-	return last, nil
 }
