@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	yamlv3 "go.yaml.in/yaml/v3"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/text/flow"
 )
 
 // reviser generates candidate texts for one change, the most readable first. The caller verifies them.
@@ -119,8 +121,8 @@ func (r *reviser) replace(parent region) {
 	rest := r.doc.from(n.Line, n.Column)
 	line := n.Line - 1
 	column := len(r.doc.lines[line]) - len(rest)
-	flow := n.Style&yamlv3.FlowStyle != 0 || parent.value.Style&yamlv3.FlowStyle != 0
-	if own.to >= 0 && collection(r.value) && !flow {
+	inFlow := parent.value.Style&yamlv3.FlowStyle != 0
+	if own.to >= 0 && collection(r.value) && !inFlow && n.Style&yamlv3.FlowStyle == 0 {
 		r.rewrite(parent, own)
 	}
 	for _, text := range inline(r.value) {
@@ -135,6 +137,9 @@ func (r *reviser) replace(parent region) {
 				at += len(r.doc.lines[own.key.Line-1]) - len(r.doc.from(own.key.Line, own.key.Column)) + 1
 				r.splice(own.key.Line-1, at, at, " "+text)
 			}
+		}
+		if length := flow.EntryLength(rest); length >= 0 && inFlow {
+			r.splice(line, column, column+len(strings.TrimRight(rest[:length], " \t")), text)
 		}
 		was := rest
 		if at := r.comment(line); at >= column {

@@ -28,6 +28,7 @@ func TestRevise(t *testing.T) {
 		"Braces":    {"an empty file in braces", "# mine\n{}\n", Assignment{Name: "a", Value: "2"}, "# mine\na: 2\n"},
 		"EmptyMap":  {"braces that are filled go", "a: {} # why\nb: 1\n", Assignment{Name: "a.c", Value: "2"}, "a: # why\n  c: 2\nb: 1\n"},
 		"Flow":      {"braces stay where there is something in them", "a: {b: 1} # why\n", Assignment{Name: "a.c", Value: "x"}, "a: {b: 1, c: x} # why\n"},
+		"MapInFlow": {"a map in braces is replaced whole", "a: {b: {c: [x, y]}, d: 1}\n", Assignment{Name: "a.b", Value: "null"}, "a: {b: null, d: 1}\n"},
 		"InFlow":    {"a value in braces", "a: {b: 1, c: [x, y]}\n", Assignment{Name: "a.c[1]", Value: "z"}, "a: {b: 1, c: [x, z]}\n"},
 		"Item":      {"an item of a list", "a:\n- x # one\n- y # two\n", Assignment{Name: "a[1]", Value: "z"}, "a:\n- x # one\n- z # two\n"},
 		"ItemKey":   {"a key of an item", "a:\n- name: x\n  v: 1\n- name: y\n", Assignment{Name: "a[0].w", Value: "z"}, "a:\n- name: x\n  v: 1\n  w: z\n- name: y\n"},

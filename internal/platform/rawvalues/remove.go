@@ -1,6 +1,7 @@
 package rawvalues
 
 import (
+	"bytes"
 	"maps"
 	"slices"
 	"strings"
@@ -20,16 +21,31 @@ func Remove(doc *values.Document, text []byte, path values.Path) ([]byte, error)
 		m, _ := value.(map[string]any)
 		return m
 	}
+	line, column := doc.Position(path)
+	keyLine, keyColumn := line, column
+	var parentLines []int
 	for len(path) > 1 && len(parent(path)) == 1 {
 		path = path[:len(path)-1]
+		line, column = doc.Position(path)
+		if line < keyLine && !slices.Contains(parentLines, line) {
+			parentLines = append(parentLines, line)
+		}
 	}
 	want := withoutKey(doc.Values, path)
-	line, column := doc.Position(path)
-	edited := withoutEntry(text, line, column)
 	name, ownLines := doc.Name, doc.OwnLines() // last use of doc, so it can be freed before the next parse
-	again, err := values.Parse(name, edited)
-	if err == nil && values.Equal(again.Values, want) && (ownLines || keepsDigits(again, text)) {
-		return edited, nil
+	for _, edit := range []func() []byte{
+		func() []byte { return withoutLines(withoutEntry(text, keyLine, keyColumn), parentLines) }, // The parents' comments stay.
+		func() []byte { return withoutEntry(text, line, column) },
+		func() []byte { return withoutFlowEntry(text, line, column) },
+	} {
+		edited := edit()
+		if len(edited) == len(text) {
+			continue
+		}
+		again, err := values.Parse(name, edited)
+		if err == nil && values.Equal(again.Values, want) && (ownLines || keepsDigits(again, text)) {
+			return edited, nil
+		}
 	}
 	return nil, &values.Error{Name: name, Line: line, Column: column,
 		Message: "cannot remove this key without affecting other content; edit the file by hand"}
@@ -75,4 +91,17 @@ func withoutEntry(text []byte, line, column int) []byte {
 		}
 	}
 	return []byte(strings.Join(slices.Delete(lines, line-1, end), ""))
+}
+
+// withoutLines deletes the lines with the given numbers, which count from 1.
+func withoutLines(text []byte, numbers []int) []byte {
+	kept := make([]byte, 0, len(text))
+	number := 0
+	for line := range bytes.Lines(text) {
+		number++
+		if !slices.Contains(numbers, number) {
+			kept = append(kept, line...)
+		}
+	}
+	return kept
 }
