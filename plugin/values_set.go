@@ -39,7 +39,7 @@ func customText(t *repotree.Tree, file string) ([]byte, error) {
 // editReport is the machine-readable result of an edit.
 type editReport struct {
 	*origin.Report
-	// Effect is nil if the edit is refused or changes nothing.
+	// Effect is nil if the edit is refused, or if it changes nothing and no earlier commit is pushed with it.
 	Effect *preview.Report `json:"effect,omitempty"`
 	// Pushed is the branch that has the commit, with --push.
 	Pushed string `json:"pushed,omitempty"`

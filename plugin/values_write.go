@@ -67,7 +67,7 @@ func (o *valuesOptions) confirmLoss(ctx context.Context, id app.ID) error {
 
 // confirmUnknown asks before it pushes a change that was not previewed, which could delete data too.
 func (o *valuesOptions) confirmUnknown(ctx context.Context, effect *preview.Report) error {
-	if o.yes || !o.push || effect == nil || !effect.Incomplete() || effect.LosesData() {
+	if o.yes || !o.push || effect == nil || !effect.Uncertain() || effect.LosesData() {
 		return nil
 	}
 	return o.streams.confirm(ctx, "The effect of this change is not fully known. Push it anyway? [y/N]", "y", "yes")

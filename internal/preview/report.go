@@ -49,6 +49,11 @@ func (r *Report) Incomplete() bool {
 	return slices.ContainsFunc(r.Apps, func(a App) bool { return (a.Reason != "" || a.Assumptions != nil) && !a.Untouched })
 }
 
+// Uncertain reports whether the change can do more than the report shows: it is incomplete, or an app has an error.
+func (r *Report) Uncertain() bool {
+	return r.Incomplete() || slices.ContainsFunc(r.Apps, func(a App) bool { return a.Result == Failed || finding.HasError(a.Findings) })
+}
+
 // Result is the outcome for one app.
 type Result string
 

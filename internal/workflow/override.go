@@ -25,8 +25,8 @@ type OverrideRequest struct {
 	RootApp       string
 }
 
-// Override writes an app's custom file, commits, pushes and waits. It fails if someone else has changed one of the app's
-// files, here or on the remote, since the edit was checked.
+// Override writes an app's custom file, commits, pushes and waits. It fails if, since the edit was checked, the custom
+// file has changed in the work tree, or one of the app's files has changed on the remote.
 func Override(ctx context.Context, deps Deps, request OverrideRequest) (Written, error) {
 	r, err := deps.open(ctx, request.Write)
 	if err != nil {

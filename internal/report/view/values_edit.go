@@ -31,7 +31,7 @@ func (v View) Edit(o *origin.Report, effect *preview.Report, sets bool) *report.
 		apps[i].Files = nil
 	}
 	errs, rest := splitErrors(findings)
-	isUnknown := len(errs) > 0 || effect.Incomplete()
+	isUnknown := effect.Uncertain()
 	r.Failed = r.Failed || severe || isUnknown
 	r.Summary = phrase.Join(" ", "It changes "+finding.Count(objects, "object")+".", summary)
 	if isUnknown {
