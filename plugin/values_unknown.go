@@ -2,6 +2,7 @@ package plugin
 
 import (
 	"context"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -23,9 +24,28 @@ func (s *valuesSubject) unread(ctx context.Context, undefined []finding.Finding)
 	if len(undefined) == 0 {
 		return nil
 	}
-	release := trial.App{Chart: s.chart, Rendering: live.Rendering(s.app.Application, s.app.ID, s.app.User(), "", nil)}
-	release.SkipSchema = true
-	return release.Confirm(ctx, undefined)
+	confirm := func(user map[string]any, findings []finding.Finding) []finding.Finding {
+		release := trial.App{Chart: s.chart, Rendering: live.Rendering(s.app.Application, s.app.ID, user, "", nil)}
+		release.SkipSchema = true
+		return release.Confirm(ctx, findings)
+	}
+	user := s.app.User()
+	unread := confirm(user, undefined)
+
+	// To a template, false is mostly the same as no value. So only true shows whether it reads such a key.
+	switchedOn := map[string]any{}
+	for _, key := range keysOf(unread) {
+		value, _ := values.Lookup(user, key.At)
+		for _, leaf := range values.Leaves(value, nil) {
+			if isOn, isSwitch := leaf.Value.(bool); isSwitch && !isOn {
+				values.Put(switchedOn, slices.Concat(key.At, leaf.Path), true)
+			}
+		}
+	}
+	if len(switchedOn) == 0 {
+		return unread
+	}
+	return confirm(values.Merge(user, switchedOn), unread)
 }
 
 // keysOf converts findings about unknown keys to the keys of a report.

@@ -129,7 +129,7 @@ func (e *editor) set(assignments []values.Assignment, major helm.Major) (err err
 	}
 	result, err := origin.Set(e.App, e.file, text, assignments)
 	if err != nil {
-		return err
+		return e.explain(err, assignments)
 	}
 	e.App = result.App
 	e.Set = result.Paths

@@ -43,6 +43,8 @@ func (v View) Values(o *origin.Report) *report.Report {
 		switch {
 		case c.Refused:
 			verdict = o.App + ": the override is refused."
+		case len(o.Unknown) > 0:
+			verdict = o.App + ": the override is accepted, but the chart does not use " + o.Unknown[0].Path + "."
 		case slices.ContainsFunc(findings, func(f finding.Finding) bool { return f.Rule == check.RuleSchemaMissing }):
 			verdict = o.App + ": the override is accepted, with values that no schema checked."
 		default:
