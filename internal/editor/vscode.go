@@ -12,6 +12,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/tailscale/hujson"
 
@@ -72,6 +73,8 @@ func (s *settings) parse() (err error) {
 		return errors.New(charset.UTF16Message)
 	case len(s.text) > maxSettings:
 		return fmt.Errorf("it is larger than %d MiB", maxSettings>>20)
+	case bytes.Count(s.text, []byte("\r")) > bytes.Count(s.text, []byte("\r\n")): // The parser would read on in a comment.
+		return errors.New("a line ends in CR alone, instead of LF or CRLF")
 	}
 	text := strings.TrimPrefix(string(s.text), byteOrderMark)
 	s.newline = "\n"
@@ -89,14 +92,17 @@ func (s *settings) parse() (err error) {
 	if err != nil {
 		s.root, err = hujson.Parse([]byte(text))
 	}
-	if err != nil {
+	switch {
+	case err != nil && !utf8.ValidString(text):
+		return errors.New("it is not saved as UTF-8")
+	case err != nil:
 		return fmt.Errorf("invalid JSON at %s", errorPlace.FindString(err.Error()))
 	}
 	top, isObject := s.root.Value.(*hujson.Object)
 	if !isObject {
 		return errors.New("it is not a JSON object")
 	}
-	s.schemas, isObject = s.member(top, 1, schemasSetting, &hujson.Object{}).(*hujson.Object)
+	s.schemas, isObject = s.member(top, 1, schemasSetting, &hujson.Object{}).Value.(*hujson.Object)
 	if !isObject {
 		return fmt.Errorf("%q is not an object", schemasSetting)
 	}
@@ -104,25 +110,40 @@ func (s *settings) parse() (err error) {
 }
 
 // member returns the value of a key in an object at some depth. It adds a missing key as the last, with the given value.
-func (s *settings) member(object *hujson.Object, depth int, key string, value hujson.ValueTrimmed) hujson.ValueTrimmed {
-	for _, m := range slices.Backward(object.Members) { // Of two equal keys, the last counts.
-		if nameOf(m) == key {
-			return m.Value.Value
+func (s *settings) member(object *hujson.Object, depth int, key string, value hujson.ValueTrimmed) *hujson.Value {
+	for i, m := range slices.Backward(object.Members) { // Of two equal keys, the last counts.
+		if textOf(m.Name) == key {
+			return &object.Members[i].Value
 		}
 	}
 	comments := strings.TrimRight(string(object.AfterExtra), " \t\r\n")
 	name := hujson.Value{BeforeExtra: hujson.Extra(comments + s.newline + strings.Repeat(s.indent, depth)), Value: hujson.String(key)}
 	object.Members = append(object.Members, hujson.ObjectMember{Name: name, Value: hujson.Value{BeforeExtra: hujson.Extra(" "), Value: value}})
 	object.AfterExtra = hujson.Extra(s.newline + strings.Repeat(s.indent, depth-1))
-	return value
+	return &object.Members[len(object.Members)-1].Value
 }
 
-func nameOf(m hujson.ObjectMember) string {
-	name, _ := m.Name.Value.(hujson.Literal)
-	return name.String()
+func textOf(v hujson.Value) string {
+	literal, _ := v.Value.(hujson.Literal)
+	return literal.String()
 }
 
-// dropStale removes the entries of schemas in Dir that do not exist, and keeps the comments before them.
+// associate makes a schema apply to a file, in addition to the files that the user has given it.
+func (s *settings) associate(schema, file string) {
+	files := s.member(s.schemas, 2, schema, hujson.String(file))
+	list, isList := files.Value.(*hujson.Array)
+	if !isList {
+		list = &hujson.Array{Elements: []hujson.Value{{Value: files.Value}}}
+	}
+	if slices.ContainsFunc(list.Elements, func(v hujson.Value) bool { return textOf(v) == file }) {
+		return
+	}
+	list.Elements = append(list.Elements, hujson.Value{BeforeExtra: hujson.Extra(" "), Value: hujson.String(file)})
+	files.Value = list
+}
+
+// dropStale removes the entries of schemas in Dir that do not exist, and keeps the comments before them. An entry
+// with a comment inside stays.
 func (s *settings) dropStale(root string) {
 	var kept []hujson.ObjectMember
 	var comments hujson.Extra
@@ -130,7 +151,7 @@ func (s *settings) dropStale(root string) {
 		m.Name.BeforeExtra = slices.Concat(comments, m.Name.BeforeExtra)
 		comments = nil
 		switch {
-		case !isStale(root, nameOf(m)):
+		case !isStale(root, textOf(m.Name)), !m.Name.AfterExtra.IsStandard(), !m.Value.IsStandard():
 			kept = append(kept, m)
 		case len(bytes.TrimSpace(m.Name.BeforeExtra)) > 0:
 			comments = bytes.TrimRight(m.Name.BeforeExtra, " \t")
@@ -156,7 +177,7 @@ func writeSettings(tree *repotree.Tree, schemas map[string]string) error {
 	}
 	s.dropStale(tree.Dir)
 	for _, name := range slices.Sorted(maps.Keys(schemas)) {
-		s.member(s.schemas, 2, name, hujson.String(schemas[name]))
+		s.associate(name, schemas[name])
 	}
 	text := s.root.Pack()
 	if bytes.HasPrefix(s.text, []byte(byteOrderMark)) {
