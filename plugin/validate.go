@@ -16,6 +16,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/environments"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/view"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
@@ -46,7 +48,7 @@ type validateOptions struct {
 func NewCmdValidate(streams Streams, env Env) *cobra.Command {
 	o := &validateOptions{command: newCommand(streams, env, nil)}
 	f := o.define(o.run, &cobra.Command{
-		Use:   "validate [PATH...] [--repo DIR] [--charts DIR]",
+		Use:   "validate [PATH|APP...] [--repo DIR] [--charts DIR]",
 		Short: "Check values, secrets and manifests in a values repo",
 		Long: `Checks values against the charts' schemas and templates, finds secrets, and
 checks Applications, manifests and environments. Offline; exits 1 on an error.`,
@@ -178,11 +180,11 @@ func (o *validateOptions) selection(ctx context.Context, t *repotree.Tree, names
 		defer workTree.Close()
 	}
 	for _, name := range names {
-		path, err := workTree.Within(name)
+		named, err := pathsOf(ctx, workTree, name)
 		if err != nil {
 			return nil, err
 		}
-		paths = append(paths, path)
+		paths = append(paths, named...)
 	}
 	paths = t.WithLinks(paths)
 	changed := o.stagedChanges
@@ -206,4 +208,28 @@ func (o *validateOptions) selection(ctx context.Context, t *repotree.Tree, names
 	return slices.DeleteFunc(append([]string{}, t.WithLinks(changed)...), func(file string) bool {
 		return len(paths) > 0 && !slices.ContainsFunc(paths, func(p string) bool { return repotree.Covers(p, file) })
 	}), nil
+}
+
+// pathsOf returns the path that an argument names or, if there is no such file, the files of the app that it names.
+func pathsOf(ctx context.Context, t *repotree.Tree, name string) ([]string, error) {
+	path, errPath := t.Within(name)
+	if !errors.Is(errPath, fs.ErrNotExist) {
+		return []string{path}, errPath
+	}
+	repo, err := t.Repo(ctx)
+	if err != nil {
+		return nil, err
+	}
+	id, found, err := appname.Find(name, repo.Apps())
+	if err != nil {
+		return nil, err
+	}
+	if !found {
+		return nil, fmt.Errorf("%w%s", errPath, appname.Similar(name, repo.Apps()))
+	}
+	files := []string{layout.ManagedFile(id), layout.CustomFile(id), layout.ApplicationFile(id)}
+	if application, _ := applist.Application(repo, id); application != nil { // The checks report a broken file.
+		files = append(files, application.File)
+	}
+	return files, nil
 }
