@@ -87,8 +87,15 @@ func TestRawValues(t *testing.T) {
 			s.round("update custom-hides-update")
 			s.wantValues(customFile, "{a: 1, b: 1}")
 		},
-		"flow style is reported": func(s *site) {
+		"flow style follows": func(s *site) {
 			s.commit(customFile, "{a: 1, b: 1}\n")
+			console(s, "{a: 2, b: 1}")
+			operator(s, "{a: 2, b: 1, c: 1}")
+			s.round("update")
+			s.wantValues(customFile, "{b: 1}")
+		},
+		"an anchor is reported": func(s *site) {
+			s.commit(customFile, "a: &one 1\nb: *one\n")
 			console(s, "{a: 2, b: 1}")
 			operator(s, "{a: 2, b: 1, c: 1}")
 			s.round("update custom-hides-update")
