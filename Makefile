@@ -174,6 +174,15 @@ RACE_PACKAGES := ./cmd/apl-controller ./cmd/apl-webhook ./webhook ./internal/con
 # TestCluster is left to make test, because the detector would slow down each of its thousand processes.
 RACE_SHORT_PACKAGES := ./plugin ./pkg/admission ./pkg/catalog ./pkg/chart ./pkg/check ./pkg/gitrepo ./pkg/migrate ./pkg/schema ./pkg/secret
 
+# Compressing these tests' packs takes minutes with the detector, so test-long runs them. The tests of a stalled push stay.
+NO_RACE_TESTS := ^TestSlowPush$$
+
+# With cgo, which the detector needs, Kustomize's support for Go plugins takes the C linker and keeps all dead code.
+RACE_TEST = $(if $(RACE),CGO_ENABLED=1) $(GO_TEST) $(RACE) -tags kustomize_disable_go_plugin_support
+
+# Collecting less often saves tests and API servers CPU time. test-long keeps the default, because it measures memory.
+test test-race test-release test-e2e: export GOGC ?= 400
+
 # Many tests wait for an API server, so more of them run at once than there are cores.
 GO_TEST = $(ASSETS) $(GO) test -vet=off -p 4 -parallel 4 -timeout 30m
 MODULE := $(shell sed -n 's/^module //p' go.mod)
@@ -193,13 +202,13 @@ test-short: test
 
 .PHONY: test-long
 test-long: controlplane ## Run the slowest tests, but for those of test-race
-	$(GO_TEST) -run '$(LONG_TESTS)' $(call packages-with,$(LONG_TESTS))
+	$(GO_TEST) -run '$(LONG_TESTS)|$(NO_RACE_TESTS)' ./internal/git/clone $(call packages-with,$(LONG_TESTS))
 
 .PHONY: test-race
 test-race: controlplane ## Run the packages with concurrent code, with the race detector where there is a C compiler
 	@test -n '$(RACE)' || echo 'no C compiler here: running without the race detector'
-	$(if $(RACE),CGO_ENABLED=1) $(GO_TEST) $(RACE) $(RACE_PACKAGES)
-	$(if $(RACE),CGO_ENABLED=1) $(GO_TEST) $(RACE) -short -skip '$(LONG_TESTS)|^TestCluster$$' $(RACE_SHORT_PACKAGES)
+	$(RACE_TEST) -skip '$(NO_RACE_TESTS)' $(RACE_PACKAGES)
+	$(RACE_TEST) -short -skip '$(LONG_TESTS)|^TestCluster$$' $(RACE_SHORT_PACKAGES)
 
 # Each check draws ten triples.
 .PHONY: test-helm
@@ -208,12 +217,12 @@ test-helm: ## Compare 100,000 random triples of defaults, managed and live value
 
 E2E_TEST = $(ASSETS) ARGOCD_ASSETS='$(CURDIR)/$(ARGOCD)' PATH='$(CURDIR)/bin':"$$PATH" $(GO) test -tags e2e -count 1
 
-# Each test has its own Argo CD, and mostly waits for its polls, so three run at once. The judge and the browser run alone.
+# Each test has its own Argo CD, and mostly waits for its polls. inParallel limits how many run at once.
 .PHONY: test-e2e
 test-e2e: build controlplane $(ARGOCD)/argocd ## Move the test platform on a real Argo CD, which is built on first use
 	@command -v redis-server >/dev/null || { echo 'redis-server not found; install it, Argo CD needs it'; exit 1; }
 	@hack/tools.sh kustomize
-	$(E2E_TEST) -parallel 3 -timeout 35m ./internal/test/e2e
+	$(E2E_TEST) -parallel 16 -timeout 35m ./internal/test/e2e
 	HELM='$(CURDIR)/$(ARGOCD)/helm' $(GO) test -tags e2e -count 1 -run '^TestHelmProgram' ./pkg/chart
 
 .PHONY: test-judge

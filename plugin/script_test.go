@@ -141,6 +141,8 @@ func setup(env *testscript.Env, recorded string) error {
 		{"GIT_PAGER", "cat"},
 		{"LC_ALL", "C"},
 		{"TZ", "UTC"},
+		// A command collects its small heap many times otherwise, which takes a quarter of its CPU time.
+		{"GOGC", "400"},
 		// By default, the race detector adds a second to each command, and changes only an exit code of 0.
 		{"GORACE", "atexit_sleep_ms=0 halt_on_error=1"},
 	} {

@@ -77,7 +77,7 @@ func startProcess(t *testing.T, config *rest.Config, h hook, args ...string) *pr
 	check(t, err)
 	p.cmd = exec.CommandContext(t.Context(), self, append([]string{"--kubeconfig", kubeconfig, "--poll=200ms", "--quiet-period=100ms",
 		"--health-address=0", "--metrics-address", p.metrics}, args...)...)
-	p.cmd.Env = []string{asController + "=1", "PATH=", "HOME=" + dir, "TMPDIR=" + dir, "GORACE=atexit_sleep_ms=0"}
+	p.cmd.Env = []string{asController + "=1", "PATH=", "HOME=" + dir, "TMPDIR=" + dir, "GORACE=atexit_sleep_ms=0", "GOGC=400"}
 	p.cmd.Stdout, p.cmd.Stderr = output, output
 	check(t, p.cmd.Start())
 	go func() { _ = p.cmd.Wait(); close(p.exited) }()

@@ -314,7 +314,7 @@ func packed(t *testing.T, config string) []byte {
 func bomb(t *testing.T) []byte {
 	t.Helper()
 	var b bytes.Buffer
-	w := gzip.NewWriter(&b)
+	w, _ := gzip.NewWriterLevel(&b, gzip.BestSpeed) // It fails only for an invalid level.
 	for range 65 {
 		if _, err := w.Write(make([]byte, 1<<20)); err != nil {
 			t.Fatal(err)

@@ -12,7 +12,7 @@ import (
 
 // TestAdopt passes Applications from set to set. The old sets have the default policy, under which they delete.
 func TestAdopt(t *testing.T) {
-	t.Parallel()
+	inParallel(t)
 	f := startFleet(t)
 	f.run(`(cd gitops-shop; echo 'image: {tag: 4.2.0}' > east/prod/release.yaml; git add -A; git commit -qm Release)
 		helm template cluster/charts/flight -f cluster/cluster-defaults.yaml > flight.yaml

@@ -28,6 +28,16 @@ const (
 	argoCDJitter = 2 * time.Second
 )
 
+// sharedSlots limits the tests that run beside TestController. That one takes longest, so it must not wait for a slot.
+var sharedSlots = make(chan struct{}, 2)
+
+// inParallel is like t.Parallel, but also waits for one of sharedSlots. The judge and the browser run alone instead.
+func inParallel(t *testing.T) {
+	t.Parallel()
+	sharedSlots <- struct{}{}
+	t.Cleanup(func() { <-sharedSlots })
+}
+
 // argoCD is a cluster with a running Argo CD, and a scratch folder in which commands run.
 type argoCD struct {
 	*testcluster.Cluster
@@ -64,6 +74,7 @@ func startArgoCD(t *testing.T, env ...string) *argoCD {
 		"PATH=" + assets + string(os.PathListSeparator) + os.Getenv("PATH"),
 		"HOME=" + home, "TMPDIR=" + home, "KUBECONFIG=" + kubeconfig, "GIT_CONFIG_NOSYSTEM=1",
 		"GIT_AUTHOR_NAME=e2e", "GIT_AUTHOR_EMAIL=e2e@example.test", "GIT_COMMITTER_NAME=e2e", "GIT_COMMITTER_EMAIL=e2e@example.test",
+		"GOGC=400",                    // It saves CPU time.
 		"ARGOCD_FAKE_IN_CLUSTER=true", // the in-cluster address then means KUBECONFIG
 		// Argo CD's chart passes these from argocd-cm. The first is also how long the repo server caches a branch's head.
 		"ARGOCD_RECONCILIATION_TIMEOUT=" + argoCDPoll.String(), "ARGOCD_RECONCILIATION_JITTER=" + argoCDJitter.String(),

@@ -16,7 +16,7 @@ import (
 
 // TestChartOnArgoCD applies the ApplicationSet of deploy.md to a hub whose one cluster is itself. No pod runs.
 func TestChartOnArgoCD(t *testing.T) {
-	t.Parallel()
+	inParallel(t)
 	f := startSets(t)
 	charts, err := filepath.Abs("../../../config/charts")
 	f.check(err)

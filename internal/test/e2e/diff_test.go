@@ -27,7 +27,7 @@ import (
 
 // TestDiff holds "diff --base" to what Argo CD does with each change, in a repository that has none of our conventions.
 func TestDiff(t *testing.T) {
-	t.Parallel()
+	inParallel(t)
 	f := startSets(t)
 	charts := httptest.NewServer(http.FileServer(http.Dir(f.dir + "/published")))
 	t.Cleanup(charts.Close)

@@ -157,7 +157,7 @@ func (f *fleet) unharmed(before map[string]*unstructured.Unstructured) {
 
 // TestEnvironments runs the samples, whose chart blocks are missing, partial, null and whole, through config/charts.
 func TestEnvironments(t *testing.T) {
-	t.Parallel()
+	inParallel(t)
 	f := startFleet(t)
 	// shop/prod has all three value files, and shop/staging only the first.
 	f.run(`cd gitops-shop/east; rm staging/values.yaml

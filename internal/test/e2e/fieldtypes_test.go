@@ -35,7 +35,7 @@ type crdField struct {
 // TestArgoFieldTypes gives each field of Argo CD's CRDs a value of each type, and null. The CRD decides which are
 // refused, and the API server confirms that for a sample.
 func TestArgoFieldTypes(t *testing.T) {
-	t.Parallel()
+	inParallel(t)
 	cluster := testcluster.Start(t)
 	for _, kind := range []string{"Application", "ApplicationSet"} {
 		crd, err := os.ReadFile(filepath.Join(os.Getenv("ARGOCD_ASSETS"), "crds", strings.ToLower(kind)+"-crd.yaml"))

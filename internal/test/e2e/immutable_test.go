@@ -21,7 +21,7 @@ import (
 // TestImmutable checks that the preview says that a sync will fail exactly if Argo CD cannot apply the change, and that it
 // knows which objects are created again. The objects are ConfigMaps, because no Job completes without a node.
 func TestImmutable(t *testing.T) {
-	t.Parallel()
+	inParallel(t)
 	const hook, options = "argocd.argoproj.io/hook: PreSync", "argocd.argoproj.io/sync-options: "
 	cases := map[string]string{
 		"plain":     "name: plain",

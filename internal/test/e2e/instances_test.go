@@ -95,7 +95,7 @@ func (i instance) delete() {
 
 // TestManagedInstance runs instances on Argo CD.
 func TestManagedInstance(t *testing.T) {
-	t.Parallel()
+	inParallel(t)
 	p, url := startInstances(t)
 	// The first two end with no Application left.
 	testExistingObjects(p, url)

@@ -25,7 +25,7 @@ const (
 
 // TestMove moves one platform to git and back, by each of the ways that the manual shows.
 func TestMove(t *testing.T) {
-	t.Parallel()
+	inParallel(t)
 	p := newPlatform(t)
 	p.run(argoChart)
 	p.commit()
