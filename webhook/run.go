@@ -12,6 +12,7 @@ import (
 	"github.com/go-logr/logr"
 	authorizationv1 "k8s.io/api/authorization/v1"
 	"k8s.io/client-go/rest"
+	runtimeconfig "sigs.k8s.io/controller-runtime/pkg/config"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
@@ -101,6 +102,8 @@ func (s *server) setup(ctx context.Context) (err error) {
 		MapperProvider: mapper, Cache: watch, Logger: logr.FromSlogHandler(o.Log.Handler()),
 		Metrics:                 metricsserver.Options{BindAddress: "0"}, // disabled; see serveMetrics
 		GracefulShutdownTimeout: &finish,
+		// The priority queue of controller-runtime 0.24 can deadlock if it hands out an item while it shuts down.
+		Controller: runtimeconfig.Controller{UsePriorityQueue: new(false)},
 		// Every replica serves the webhooks, and one runs the reconcilers.
 		LeaderElection: o.Instances, LeaderElectionID: "apl-instances", LeaderElectionNamespace: o.Namespace,
 		LeaderElectionReleaseOnCancel: true, LeaseDuration: new(leaseDuration), RenewDeadline: new(renewDeadline),

@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"os"
 	"regexp"
+	"runtime/pprof"
 	"strings"
 	"sync"
 	"testing"
@@ -134,7 +135,9 @@ func (w world) serve(engine string, clusterReleases bool) (stop func()) {
 	var running sync.WaitGroup
 	running.Go(func() {
 		if err := webhook.Run(ctx, o); err != nil {
-			w.Error(err)
+			var stacks strings.Builder // If the shutdown has timed out, they show what did not stop.
+			_ = pprof.Lookup("goroutine").WriteTo(&stacks, 1)
+			w.Errorf("%v\n%s", err, &stacks)
 		}
 	})
 	w.Cleanup(running.Wait)
