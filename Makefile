@@ -171,10 +171,13 @@ RACE_PACKAGES := ./cmd/apl-controller ./cmd/apl-webhook ./webhook ./internal/con
 	./pkg/cluster ./pkg/compare ./pkg/release ./pkg/status
 
 # These mostly compute. With the detector they run as in make test: without LONG_TESTS, and with fewer random draws.
-# TestCluster is left to make test, because the detector would slow down each of its thousand processes.
 RACE_SHORT_PACKAGES := ./plugin ./pkg/admission ./pkg/catalog ./pkg/chart ./pkg/check ./pkg/gitrepo ./pkg/migrate ./pkg/schema ./pkg/secret
 
-# Compressing these tests' packs takes minutes with the detector, so test-long runs them. The tests of a stalled push stay.
+# Of those, make test alone runs these. The detector would slow down each of TestCluster's thousand processes, and the
+# others spend minutes on parsing a large file.
+RACE_SHORT_SKIP := ^TestCluster$$|^TestEdit(OfLargeFile|AmongUnknownKeys)$$
+
+# Compressing its pack takes minutes with the detector, so test-long runs it. The test of a stalled push has the detector.
 NO_RACE_TESTS := ^TestSlowPush$$
 
 # With cgo, which the detector needs, Kustomize's support for Go plugins takes the C linker and keeps all dead code.
@@ -208,7 +211,7 @@ test-long: controlplane ## Run the slowest tests, but for those of test-race
 test-race: controlplane ## Run the packages with concurrent code, with the race detector where there is a C compiler
 	@test -n '$(RACE)' || echo 'no C compiler here: running without the race detector'
 	$(RACE_TEST) -skip '$(NO_RACE_TESTS)' $(RACE_PACKAGES)
-	$(RACE_TEST) -short -skip '$(LONG_TESTS)|^TestCluster$$' $(RACE_SHORT_PACKAGES)
+	$(RACE_TEST) -short -skip '$(LONG_TESTS)|$(RACE_SHORT_SKIP)' $(RACE_SHORT_PACKAGES)
 
 # Each check draws ten triples.
 .PHONY: test-helm
