@@ -114,3 +114,38 @@ func TestWebhooks(t *testing.T) {
 		t.Error("the namespace of submissions is not made")
 	}
 }
+
+// without leaves the objects of a kind out of a stream.
+func without(t *testing.T, stream []byte, kind string) []byte {
+	t.Helper()
+	var kept []string
+	for _, document := range strings.Split(string(stream), "\n---\n") {
+		if !strings.Contains("\n"+document, "\nkind: "+kind+"\n") {
+			kept = append(kept, document)
+		}
+	}
+	return []byte(strings.Join(kept, "\n---\n"))
+}
+
+// TestInstancesAreOptional holds that their kinds, rights and webhooks come only with the option, which changes no other object.
+func TestInstancesAreOptional(t *testing.T) {
+	theirs := regexp.MustCompile(`vworkspace|instances|apl-operation|\b(jobs|workflows|leases|pods/log)\b|velero|fluxcd`)
+	for _, mode := range config.Modes() {
+		for _, o := range []config.Options{{Mode: mode}, {Mode: mode, CertManager: true}} {
+			plain := manifests(t, o)
+			if word := theirs.Find(plain); word != nil {
+				t.Errorf("%+v mentions %s", o, word)
+			}
+			o.Instances = true
+			before, after, found := strings.Cut(string(manifests(t, o)), "        - --instances\n")
+			if !found {
+				t.Errorf("%+v: the server lacks --instances", o)
+			}
+			for document := range strings.SplitSeq(string(without(t, plain, "ValidatingWebhookConfiguration")), "\n---\n") {
+				if !strings.Contains(before+after, document) {
+					t.Errorf("%+v changes\n%s", o, document)
+				}
+			}
+		}
+	}
+}

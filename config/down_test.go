@@ -1,3 +1,5 @@
+//go:build apiserver
+
 package config_test
 
 import (
@@ -144,16 +146,4 @@ func testDown(t *testing.T, c *testcluster.Cluster) {
 		}
 	}
 	c.DeleteAll(t, testcluster.Applications())
-}
-
-// without leaves the objects of a kind out of a stream.
-func without(t *testing.T, stream []byte, kind string) []byte {
-	t.Helper()
-	var kept []string
-	for _, document := range strings.Split(string(stream), "\n---\n") {
-		if !strings.Contains("\n"+document, "\nkind: "+kind+"\n") {
-			kept = append(kept, document)
-		}
-	}
-	return []byte(strings.Join(kept, "\n---\n"))
 }

@@ -1,3 +1,5 @@
+//go:build apiserver
+
 package config_test
 
 import (
@@ -19,29 +21,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/config"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 )
-
-// TestInstancesAreOptional holds that their kinds, rights and webhooks come only with the option, which changes no other object.
-func TestInstancesAreOptional(t *testing.T) {
-	theirs := regexp.MustCompile(`vworkspace|instances|apl-operation|\b(jobs|workflows|leases|pods/log)\b|velero|fluxcd`)
-	for _, mode := range config.Modes() {
-		for _, o := range []config.Options{{Mode: mode}, {Mode: mode, CertManager: true}} {
-			plain := manifests(t, o)
-			if word := theirs.Find(plain); word != nil {
-				t.Errorf("%+v mentions %s", o, word)
-			}
-			o.Instances = true
-			before, after, found := strings.Cut(string(manifests(t, o)), "        - --instances\n")
-			if !found {
-				t.Errorf("%+v: the server lacks --instances", o)
-			}
-			for document := range strings.SplitSeq(string(without(t, plain, "ValidatingWebhookConfiguration")), "\n---\n") {
-				if !strings.Contains(before+after, document) {
-					t.Errorf("%+v changes\n%s", o, document)
-				}
-			}
-		}
-	}
-}
 
 // testInstances holds that the server takes the manifests, and that no mode lets an instance or an Operation pass unchecked.
 func testInstances(t *testing.T, c *testcluster.Cluster) {

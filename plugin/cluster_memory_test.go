@@ -1,3 +1,5 @@
+//go:build apiserver
+
 package plugin_test
 
 import (
@@ -73,8 +75,6 @@ func TestMemoryCluster(t *testing.T) {
 		t.Errorf("%d MiB at most; wanted are %d", most>>20, maxMemory>>20)
 	}
 }
-
-func tail(out []byte) []byte { return out[max(0, len(out)-2000):] }
 
 // counting is a server in front of another one, that counts what Applications are listed by.
 type counting struct {

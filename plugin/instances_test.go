@@ -1,3 +1,5 @@
+//go:build apiserver
+
 package plugin_test
 
 import (
@@ -38,19 +40,6 @@ var (
 	instanceScripts = []string{"../testdata/compat/3f7f62c/released_instances.txtar", filepath.Join("..", "testdata", "cluster", "instances.txtar")}
 	operations      = schema.GroupVersionResource{Group: "ops.vworkspace.io", Version: "v1alpha1", Resource: "operations"}
 )
-
-// guideManifests returns the placeholder, the managed instance and the Operation of the guide.
-func guideManifests(t *testing.T) (manifests []string) {
-	t.Helper()
-	page, err := os.ReadFile(filepath.Join("..", "docs", "guide", "instances.md"))
-	for _, block := range regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllSubmatch(page, -1) {
-		manifests = append(manifests, string(block[1]))
-	}
-	if len(manifests) != 3 {
-		t.Fatalf("the guide has %d manifests: %v", len(manifests), err)
-	}
-	return manifests
-}
 
 // testInstances runs commands on a cluster with the kinds and roles of instances. Its scripts have guide.yaml, KUBECONFIG for an
 // administrator, EXPORTER for a user without rights on instances, and RUNNER for an apl-operation-user in ops, whose jobs succeed.

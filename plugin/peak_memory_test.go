@@ -83,3 +83,5 @@ func TestMemoryOfTheTestIsNotCounted(t *testing.T) {
 		t.Errorf("version takes %d MiB, want between %d and %d", most>>20, least>>20, held>>20)
 	}
 }
+
+func tail(out []byte) []byte { return out[max(0, len(out)-2000):] }

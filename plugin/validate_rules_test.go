@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -522,4 +523,17 @@ func (r *platformRepo) validate(t *testing.T, args ...string) []finding.Finding 
 		t.Fatal(err)
 	}
 	return report.Findings
+}
+
+// guideManifests returns the placeholder, the managed instance and the Operation of the guide.
+func guideManifests(t *testing.T) (manifests []string) {
+	t.Helper()
+	page, err := os.ReadFile(filepath.Join("..", "docs", "guide", "instances.md"))
+	for _, block := range regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllSubmatch(page, -1) {
+		manifests = append(manifests, string(block[1]))
+	}
+	if len(manifests) != 3 {
+		t.Fatalf("the guide has %d manifests: %v", len(manifests), err)
+	}
+	return manifests
 }

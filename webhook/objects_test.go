@@ -113,3 +113,19 @@ func TestLiveApplication(t *testing.T) {
 		}
 	}
 }
+
+// planted stands wherever an object can hold a value. No log may have it.
+const planted = "planted-value"
+
+// wiki is a platform app that is not moved yet.
+func wiki() *unstructured.Unstructured {
+	return &unstructured.Unstructured{Object: map[string]any{
+		"apiVersion": "argoproj.io/v1alpha1", "kind": "Application",
+		"metadata": map[string]any{"name": "docs-wiki", "namespace": "argocd", "labels": map[string]any{"otomi.io/app": "managed"}},
+		"spec": map[string]any{
+			"project": "default", "destination": map[string]any{"namespace": "docs", "server": "https://kubernetes.default.svc"},
+			"source": map[string]any{"repoURL": "https://git.example.com/apl/core.git", "path": "charts/wiki", "targetRevision": "v1",
+				"helm": map[string]any{"releaseName": "wiki", "values": "greeting: " + planted}},
+		},
+	}}
+}

@@ -1,3 +1,5 @@
+//go:build apiserver
+
 package webhook
 
 import (
@@ -16,29 +18,12 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/submission"
 )
-
-// planted stands wherever an object can hold a value. No log may have it.
-const planted = "planted-value"
-
-// wiki is a platform app that is not moved yet.
-func wiki() *unstructured.Unstructured {
-	return &unstructured.Unstructured{Object: map[string]any{
-		"apiVersion": "argoproj.io/v1alpha1", "kind": "Application",
-		"metadata": map[string]any{"name": "docs-wiki", "namespace": "argocd", "labels": map[string]any{"otomi.io/app": "managed"}},
-		"spec": map[string]any{
-			"project": "default", "destination": map[string]any{"namespace": "docs", "server": "https://kubernetes.default.svc"},
-			"source": map[string]any{"repoURL": "https://git.example.com/apl/core.git", "path": "charts/wiki", "targetRevision": "v1",
-				"helm": map[string]any{"releaseName": "wiki", "values": "greeting: " + planted}},
-		},
-	}}
-}
 
 // publish returns the ConfigMap with the wiki's chart.
 func publish(t *testing.T) *corev1.ConfigMap {

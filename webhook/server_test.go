@@ -1,3 +1,5 @@
+//go:build apiserver
+
 package webhook
 
 import (
@@ -5,11 +7,8 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"log"
 	"log/slog"
 	"net/http"
-	"os"
-	"sync"
 	"testing"
 	"time"
 
@@ -21,36 +20,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/submission"
 )
-
-// patience is how long a test waits for a condition on a machine that does other things too.
-const patience = time.Minute
-
-// TestMain has the libraries log where the servers of all tests do, as the program does.
-func TestMain(m *testing.M) {
-	log.SetOutput(&everything)
-	NewLog(&everything)
-	os.Exit(m.Run())
-}
-
-// everything is what all servers and libraries have logged in this process.
-var everything logBuffer
-
-type logBuffer struct {
-	mu   sync.Mutex
-	text bytes.Buffer
-}
-
-func (b *logBuffer) Write(p []byte) (int, error) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	return b.text.Write(p)
-}
-
-func (b *logBuffer) String() string {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	return b.text.String()
-}
 
 // await fails the test when the condition does not come true.
 func await(t testing.TB, what string, condition func() error) {
@@ -65,9 +34,6 @@ func await(t testing.TB, what string, condition func() error) {
 }
 
 func tail(text string, size int) string { return text[max(0, len(text)-size):] }
-
-// closed closes what is only closed because it is no longer needed.
-func closed(c io.Closer) { _ = c.Close() }
 
 // running is a server in this process.
 type running struct {

@@ -1,3 +1,5 @@
+//go:build apiserver
+
 package main
 
 import (
@@ -34,13 +36,6 @@ func TestMain(m *testing.M) {
 		main()
 	}
 	os.Exit(m.Run())
-}
-
-func check(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
 }
 
 // A hook runs before and after each write of a process, other than to its Lease.

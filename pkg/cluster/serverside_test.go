@@ -1,3 +1,5 @@
+//go:build apiserver
+
 package cluster_test
 
 import (

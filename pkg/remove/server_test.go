@@ -1,8 +1,9 @@
+//go:build apiserver
+
 package remove_test
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"slices"
 	"strings"
@@ -22,32 +23,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/remove"
 )
 
-// wiki is an Application as migrate writes it, with what Argo CD tells of it.
-const wiki = `{"apiVersion":"argoproj.io/v1alpha1","kind":"Application","metadata":{"name":"docs-wiki","namespace":"argocd",
-	"labels":{"otomi.io/app":"managed"},
-	"annotations":{"argocd.argoproj.io/sync-options":"ServerSideApply=true,Prune=false,Delete=false"}},
-	"spec":{"project":"default","destination":{"namespace":"docs","server":"https://kubernetes.default.svc"},
-	"sources":[{"repoURL":"https://charts.example.test","chart":"wiki","helm":{"releaseName":"wiki"}}]},
-	"status":{"resources":[{"kind":"ConfigMap","version":"v1","namespace":"docs","name":"pages"},
-		{"kind":"PersistentVolumeClaim","version":"v1","namespace":"docs","name":"uploads"},
-		{"group":"example.test","kind":"Thing","version":"v1","namespace":"docs","name":"unknown"}]}}`
-
-const wikiFile = "env/manifests/namespaces/argocd/applications/docs-wiki.yaml"
-
-// repo is a values repo that has one file in some of its places.
-type repo struct{ work, head, pushed, unknown bool }
-
-func (r repo) ReadFile(string) ([]byte, bool, error) { return nil, r.work, nil }
-
-func (r repo) HeadFile(string) ([]byte, bool, error) { return nil, r.head, nil }
-
-func (r repo) TrackedFiles(context.Context, string) ([]string, bool, error) {
-	if r.pushed {
-		return []string{wikiFile}, true, nil
-	}
-	return nil, !r.unknown, nil
-}
-
 func off(app.ID) (on, known bool, why string) {
 	return false, true, "releases.json does not have it installed"
 }
@@ -56,15 +31,6 @@ func off(app.ID) (on, known bool, why string) {
 type world struct {
 	server *testcluster.Cluster
 	client *cluster.Client
-}
-
-func object(t *testing.T, text string) map[string]any {
-	t.Helper()
-	var out map[string]any
-	if err := json.Unmarshal([]byte(text), &out); err != nil {
-		t.Fatal(err)
-	}
-	return out
 }
 
 func (w *world) apply(t *testing.T, manager string, o map[string]any) {

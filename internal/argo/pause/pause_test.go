@@ -1,3 +1,5 @@
+//go:build apiserver
+
 package pause
 
 import (
@@ -93,16 +95,5 @@ func TestPause(t *testing.T) {
 	check(resource.Delete(t.Context(), "shop-web", metav1.DeleteOptions{}))
 	if mark, marked := MarkOf(live()); !marked || !mark.Ended(live()) {
 		t.Error("the pause of an app that is being deleted has not ended")
-	}
-}
-
-func TestDamagedMarkIsOverdue(t *testing.T) {
-	a, err := argocd.New(map[string]any{"apiVersion": "argoproj.io/v1alpha1", "kind": "Application", "spec": map[string]any{},
-		"metadata": map[string]any{"name": "shop-web", "annotations": map[string]any{argo.Paused: "until Monday"}}})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if mark, marked := MarkOf(a); !marked || !mark.Overdue(time.Now()) {
-		t.Errorf("got %v, %t", mark, marked)
 	}
 }

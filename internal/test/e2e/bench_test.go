@@ -1,3 +1,5 @@
+//go:build apiserver
+
 package e2e
 
 import (
@@ -6,7 +8,7 @@ import (
 	"time"
 )
 
-// The benchmarks of bin/apl-controller have no build tag, because they need no Argo CD. Each runs once, whatever b.N is.
+// The benchmarks of bin/apl-controller need an API server, but no Argo CD. Each runs once, whatever b.N is.
 
 // BenchmarkControllerLatency measures the time from the operator's first write until git has the commit, with default
 // flags. The operator changes all apps.

@@ -24,7 +24,7 @@ func binaries(root string) (string, error) {
 	}
 	found, err := filepath.Glob(filepath.Join(root, ".cache", "controlplane", "*-"+runtime.GOOS+"-"+runtime.GOARCH+"-"+sum, serverFile))
 	if err != nil || len(found) == 0 {
-		return "", errors.New("no API server to test with: build it with make controlplane (make test does, once), or name the " +
+		return "", errors.New("no API server to test with: build it with make controlplane (make test-apiserver does), or name the " +
 			"folder that holds kube-apiserver and etcd in KUBEBUILDER_ASSETS")
 	}
 	return filepath.Dir(found[0]), nil

@@ -1,5 +1,5 @@
-// Package testcluster gives tests a real API server with Argo CD's CRDs. It uses envtest to start the kube-apiserver
-// and etcd that `make controlplane` builds. Only tests import it.
+//go:build apiserver || e2e
+
 package testcluster
 
 import (
