@@ -18,6 +18,7 @@ import (
 // TestHealthyMeansArrived breaks one thing after the other on the way from the operator to Argo CD. Each time, the metric
 // has to rise and status has to give the cause; after the repair, both are quiet again.
 func TestHealthyMeansArrived(t *testing.T) {
+	t.Parallel()
 	p := newPlatform(t)
 	p.cluster.Namespace(t, "tools")
 	check(t, p.cluster.Client.CoreV1().ConfigMaps("apl-controller").Delete(t.Context(), "apl-controller", metav1.DeleteOptions{}))

@@ -5,6 +5,8 @@ import (
 	"os"
 	"regexp"
 	"testing"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/controller"
 )
 
 // helpLine matches a flag in the help, with its type and its default. A description that says "(default: " is prose.
@@ -29,7 +31,7 @@ func TestReleasedFlags(t *testing.T) {
 		t.Fatalf("misread the help of the release: %v", want)
 	}
 	var help bytes.Buffer
-	run([]string{"--help"}, &help, &help)
+	run([]string{"--help"}, &help, &help, controller.DefaultTiming())
 	have := flagsOfHelp(help.String())
 	for flag := range want {
 		if !have[flag] {

@@ -11,7 +11,6 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -141,7 +140,7 @@ func testChartsAreDown(p platform, want outcome) {
 	p.charts.Down()
 	controller := p.run(nil)
 	eventually(p.t, "a round without the chart", func() bool { return strings.Contains(controller.log(), "not published") })
-	time.Sleep(time.Second)
+	controller.awaitIdle()
 	p.charts.Up(p.t)
 	p.awaitSuccess(controller)
 }

@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"strings"
 	"testing"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/controller"
 )
 
 func TestArguments(t *testing.T) {
@@ -19,7 +21,7 @@ func TestArguments(t *testing.T) {
 		"https://me:hunter2@example.com": {2, "unexpected argument"},
 	} {
 		var out bytes.Buffer
-		code := run([]string{argument}, &out, &out)
+		code := run([]string{argument}, &out, &out, controller.DefaultTiming())
 		if code != want.code || !strings.Contains(out.String(), want.text) || strings.Contains(out.String(), "hunter2") {
 			t.Errorf("%s: got %d: %s", argument, code, &out)
 		}

@@ -12,7 +12,6 @@ import (
 	"os/signal"
 	"runtime/debug"
 	"syscall"
-	"time"
 
 	"github.com/spf13/pflag"
 	_ "k8s.io/client-go/plugin/pkg/client/auth" // kubectl's auth providers, for a kubeconfig on a laptop
@@ -28,10 +27,10 @@ import (
 // version is set with -ldflags -X. If it is empty, as after go install, the module version is used.
 var version string
 
-func main() { os.Exit(run(os.Args[1:], os.Stdout, os.Stderr)) }
+func main() { os.Exit(run(os.Args[1:], os.Stdout, os.Stderr, controller.DefaultTiming())) }
 
 // run returns the exit code: 0 after a shutdown signal, 1 if the controller fails, and 2 for invalid arguments.
-func run(args []string, out, errOut io.Writer) int {
+func run(args []string, out, errOut io.Writer, timing controller.Timing) int {
 	f, err := parseFlags(args, errOut)
 	if info, ok := debug.ReadBuildInfo(); ok {
 		f.Version = cmp.Or(version, info.Main.Version, "(devel)")
@@ -49,7 +48,9 @@ func run(args []string, out, errOut io.Writer) int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	context.AfterFunc(ctx, stop) // a second signal kills the process immediately
-	f.Log, f.Now, f.Metrics = webhook.NewLog(errOut), time.Now, metrics.Registry
+	f.Log = webhook.NewLog(errOut)
+	f.Timing = timing
+	f.Metrics = metrics.Registry
 	if err := f.serve(ctx); err != nil {
 		f.Log.Error("controller failed", "error", err.Error())
 		return 1

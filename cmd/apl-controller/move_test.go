@@ -19,9 +19,17 @@ import (
 
 func shopApp(release string) app.ID { return app.ID{Namespace: "shop", Release: release} }
 
-// TestMoveNewLeavesRollbacks takes apps out of git as rollback does, one of them while it is disabled.
-func TestMoveNewLeavesRollbacks(t *testing.T) {
-	p := newPlatform(t)
+func TestMoveNew(t *testing.T) {
+	t.Parallel()
+	base := newPlatform(t)
+	t.Run("LeavesRollbacks", func(t *testing.T) { testLeavesRollbacks(base.reset(t)) })
+	t.Run("RestoresOverrides", func(t *testing.T) { testRestoresOverrides(base.reset(t)) })
+	t.Run("CommitsNoSecret", func(t *testing.T) { testCommitsNoSecret(base.reset(t)) })
+	t.Run("LeavesTheGitHost", func(t *testing.T) { testLeavesTheGitHost(base.reset(t)) })
+}
+
+// testLeavesRollbacks takes apps out of git as rollback does, one of them while it is disabled.
+func testLeavesRollbacks(p platform) {
 	p.disable("web")
 	p.removeFiles("web")
 	p.enable("web")
@@ -40,9 +48,9 @@ func TestMoveNewLeavesRollbacks(t *testing.T) {
 	p.wantInGit(map[string]bool{"web": false, "cache": false, "vault": false, "queue": false, "search": false})
 }
 
-func TestMoveNewRestoresOverrides(t *testing.T) {
+func testRestoresOverrides(p platform) {
+	t := p.t
 	const overrides = "host: shop.example.test\n"
-	p := newPlatform(t)
 	custom := layout.CustomFile(shopApp("web"))
 	p.git.Commit(t, "Set the host", map[string]string{custom: overrides})
 	p.disable("web")
@@ -54,9 +62,9 @@ func TestMoveNewRestoresOverrides(t *testing.T) {
 	}
 }
 
-// TestMoveNewCommitsNoSecret has an exception that was given for a default password, before the app was installed.
-func TestMoveNewCommitsNoSecret(t *testing.T) {
-	p := newPlatform(t)
+// testCommitsNoSecret has an exception that was given for a default password, before the app was installed.
+func testCommitsNoSecret(p platform) {
+	t := p.t
 	const exception = "secrets: [{app: shop/queue, path: auth.password, rule: secret-named-key, reason: the chart's default}]\n"
 	p.git.Commit(t, "Accept the default password", map[string]string{layout.ConfigFile: exception})
 	p.operate("queue", "auth: {password: "+appPassword+"}")
@@ -124,8 +132,8 @@ func (p platform) wantInGit(want map[string]bool) {
 	}
 }
 
-func TestMoveNewLeavesTheGitHost(t *testing.T) {
-	p := newPlatform(t)
+func testLeavesTheGitHost(p platform) {
+	t := p.t
 	gitURL, err := url.Parse(p.git.URL)
 	check(t, err)
 	p.apply("apl-operator", testcluster.Applications(), argocd.Namespace, "git-server-git-server", fmt.Sprintf(

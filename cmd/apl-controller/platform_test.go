@@ -17,7 +17,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/yaml"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
@@ -54,12 +53,13 @@ type platform struct {
 	t           *testing.T
 	cluster     *testcluster.Cluster
 	git, charts *gitserver.Server
+	clock       clock
 	start       string // the commit at which each scenario begins
 }
 
 // newPlatform returns a platform on which the apps web, cache and vault have been moved to git.
 func newPlatform(t *testing.T) platform {
-	p := platform{t: t, cluster: testcluster.Start(t),
+	p := platform{t: t, cluster: testcluster.Start(t), clock: newClock(t),
 		git: gitserver.Start(t, gitserver.Options{User: gitUser, Password: gitPassword}), charts: gitserver.Start(t, gitserver.Options{})}
 	p.charts.Commit(t, "Add the chart", map[string]string{
 		"chart/Chart.yaml": "{apiVersion: v2, name: chart, version: 1.0.0}\n", "chart/values.yaml": "replicas: 1\nhost: ''\n",
@@ -72,23 +72,52 @@ func newPlatform(t *testing.T) platform {
 	p.apply("helm", schema.GroupVersionResource{Group: "apps", Version: "v1", Resource: "deployments"}, "apl-operator", "apl-operator",
 		`{apiVersion: apps/v1, kind: Deployment, spec: {selector: {matchLabels: {a: b}},
 		  template: {metadata: {labels: {a: b}}, spec: {containers: [{name: operator, image: operator}]}}}}`)
-	p.setRootApp(p.git.URL)
 	p.setSecret()
-	for _, name := range []string{"web", "cache", "vault"} {
-		p.operate(name, "replicas: 1")
-	}
+	p.installApps()
 	controller := p.run(nil)
 	p.awaitSuccess(controller)
 	controller.stop()
-	for _, name := range []string{"web", "cache", "vault"} {
+	p.adoptMoved()
+	p.start = p.git.Head(t)
+	return p
+}
+
+// adoptMoved applies the Application files of the three apps.
+func (p platform) adoptMoved() {
+	t := p.t
+	for _, name := range movedApps() {
 		file := p.git.File(t, layout.ApplicationFile(app.ID{Namespace: "shop", Release: name}))
 		if file == "" {
 			t.Fatalf("%s was not moved", name)
 		}
 		p.apply("argocd-controller", testcluster.Applications(), argocd.Namespace, "shop-"+name, file)
 	}
-	p.start = p.git.Head(t)
+}
+
+// reset gives a subtest the platform as newPlatform has left it, but without what the controller keeps in the cluster.
+func (p platform) reset(t *testing.T) platform {
+	p.t = t
+	p.git.Git(t, "update-ref", "refs/heads/main", p.start)
+	p.git.SetPassword(gitPassword)
+	p.setSecret()
+	none, all := metav1.DeleteOptions{}, metav1.ListOptions{}
+	for _, namespace := range []string{state.Namespace, catalog.Namespace, submission.Namespace} {
+		check(t, p.cluster.Client.CoreV1().ConfigMaps(namespace).DeleteCollection(t.Context(), none, all))
+	}
+	check(t, p.cluster.Client.CoreV1().Events(argocd.Namespace).DeleteCollection(t.Context(), none, all))
+	check(t, p.cluster.Client.CoordinationV1().Leases(state.Namespace).DeleteCollection(t.Context(), none, all))
+	p.cluster.DeleteAll(t, testcluster.Applications())
+	p.installApps()
+	p.adoptMoved()
 	return p
+}
+
+// installApps applies the root app and the three apps, as the operator first does.
+func (p platform) installApps() {
+	p.setRootApp(p.git.URL)
+	for _, name := range movedApps() {
+		p.operate(name, "replicas: 1")
+	}
 }
 
 func (p platform) apply(manager string, resource schema.GroupVersionResource, namespace, name, text string) {
@@ -146,22 +175,10 @@ func (p platform) setSecret() {
 
 // scenario undoes what a controller did, and leaves it three commits to make: an update, a move and a submission.
 func (p platform) scenario(t *testing.T) platform {
-	p.t = t
-	p.git.Git(t, "update-ref", "refs/heads/main", p.start)
-	p.git.SetPassword(gitPassword)
-	p.setSecret()
-	none, all := metav1.DeleteOptions{}, metav1.ListOptions{}
-	for _, namespace := range []string{state.Namespace, catalog.Namespace, submission.Namespace} {
-		check(t, p.cluster.Client.CoreV1().ConfigMaps(namespace).DeleteCollection(t.Context(), none, all))
-	}
-	check(t, p.cluster.Client.CoreV1().Events(argocd.Namespace).DeleteCollection(t.Context(), none, all))
-	check(t, p.cluster.Client.CoordinationV1().Leases(state.Namespace).DeleteCollection(t.Context(), none, all))
-	_, err := p.cluster.Dynamic.Resource(testcluster.Applications()).Namespace(argocd.Namespace).Patch(t.Context(), argocd.RootApp,
-		types.MergePatchType, []byte(`{"metadata": {"annotations": null}}`), metav1.PatchOptions{})
-	check(t, err)
+	p = p.reset(t)
 	p.operatorRound("")
 	s := submission.Submission{App: web, Text: submitted, Base: submission.Digest(p.git.File(t, layout.CustomFile(web)))}
-	_, err = p.cluster.Client.CoreV1().ConfigMaps(submission.Namespace).Create(t.Context(), s.ConfigMap(), metav1.CreateOptions{})
+	_, err := p.cluster.Client.CoreV1().ConfigMaps(submission.Namespace).Create(t.Context(), s.ConfigMap(), metav1.CreateOptions{})
 	check(t, err)
 	p.git.Requests()
 	return p
@@ -171,7 +188,7 @@ func (p platform) scenario(t *testing.T) platform {
 func (p platform) run(h hook, args ...string) *process {
 	p.t.Helper()
 	var push atomic.Value
-	controller := startProcess(p.t, p.cluster.Config, h, append([]string{"--move-new", "--leader-elect=false"}, args...)...)
+	controller := startProcess(p.t, p.cluster.Config, p.clock, h, append([]string{"--move-new", "--leader-elect=false"}, args...)...)
 	p.git.BeforePush(func() {
 		push.Store(fmt.Sprint("push ", len(p.commits())+1))
 		if !controller.before(push.Load().(string), nil) {

@@ -19,6 +19,7 @@ import (
 // The values repo and a chart are behind a private CA, and the chart's password is wrong at first. When the process ends,
 // its log and all its writes to the cluster are searched for both passwords.
 func TestPrivateChartAndCA(t *testing.T) {
+	t.Parallel()
 	p := newPlatform(t)
 	values := httptest.NewTLSServer(p.git)
 	defer values.Close()

@@ -19,6 +19,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"testing"
 	"time"
@@ -26,14 +27,17 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/controller"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 )
 
+// asController makes the test binary the controller. Its value is the clock.
 const asController = "TEST_AS_APL_CONTROLLER"
 
 func TestMain(m *testing.M) {
-	if os.Getenv(asController) != "" {
-		main()
+	if file := os.Getenv(asController); file != "" {
+		timing := controller.Timing{Now: clock(file).now, PauseSettle: 200 * time.Millisecond, DeployingQuiet: 2 * time.Second}
+		os.Exit(run(os.Args[1:], os.Stdout, os.Stderr, timing))
 	}
 	os.Exit(m.Run())
 }
@@ -50,13 +54,14 @@ type process struct {
 	metrics string
 	hook    hook
 	proxied *httptest.Server
+	looks   atomic.Int64 // counts the reads of the operator's status, with which each look at the pauses begins
 
 	mu     sync.Mutex
 	writes []string
 	bodies bytes.Buffer
 }
 
-func startProcess(t *testing.T, config *rest.Config, h hook, args ...string) *process {
+func startProcess(t *testing.T, config *rest.Config, c clock, h hook, args ...string) *process {
 	t.Helper()
 	dir := t.TempDir()
 	p := &process{t: t, exited: make(chan struct{}), logFile: filepath.Join(dir, "log"), hook: h}
@@ -72,7 +77,7 @@ func startProcess(t *testing.T, config *rest.Config, h hook, args ...string) *pr
 	check(t, err)
 	p.cmd = exec.CommandContext(t.Context(), self, append([]string{"--kubeconfig", kubeconfig, "--poll=200ms", "--quiet-period=100ms",
 		"--health-address=0", "--metrics-address", p.metrics}, args...)...)
-	p.cmd.Env = []string{asController + "=1", "PATH=", "HOME=" + dir, "TMPDIR=" + dir, "GORACE=atexit_sleep_ms=0", "GOGC=400"}
+	p.cmd.Env = []string{asController + "=" + string(c), "PATH=", "HOME=" + dir, "TMPDIR=" + dir, "GORACE=atexit_sleep_ms=0", "GOGC=400"}
 	p.cmd.Stdout, p.cmd.Stderr = output, output
 	check(t, p.cmd.Start())
 	go func() { _ = p.cmd.Wait(); close(p.exited) }()
@@ -103,6 +108,9 @@ func (p *process) proxy(config *rest.Config) http.HandlerFunc {
 	check(p.t, err)
 	return func(w http.ResponseWriter, r *http.Request) {
 		if r.Method == http.MethodGet {
+			if strings.HasSuffix(r.URL.Path, "/otomi-status") {
+				p.looks.Add(1)
+			}
 			forward.ServeHTTP(w, r)
 			return
 		}
@@ -218,6 +226,14 @@ func (p *process) metric(name string) float64 {
 }
 
 func (p *process) lastSuccess() float64 { return p.metric("last_success_timestamp_seconds") }
+
+// awaitIdle waits until the process has ended a round, and has then looked at the pauses several times.
+func (p *process) awaitIdle() {
+	p.t.Helper()
+	eventually(p.t, "a round", func() bool { return p.lastSuccess() > 0 })
+	enough := p.looks.Load() + 4
+	eventually(p.t, "more looks at the pauses", func() bool { return p.looks.Load() >= enough })
+}
 
 func eventually(t *testing.T, what string, done func() bool) {
 	t.Helper()

@@ -23,6 +23,7 @@ spec:
 
 // TestRefusedByTheAPIServer follows one custom value through a refused submission, a hold during an upgrade, and its end.
 func TestRefusedByTheAPIServer(t *testing.T) {
+	t.Parallel()
 	p := newPlatform(t)
 	for _, version := range []struct{ tag, unit string }{{"v1.0.0", ""}, {"v2.0.0", "Mi"}} {
 		p.charts.Commit(t, "Limit the memory", map[string]string{"chart/templates/limits.yaml": strings.Replace(refusingTemplate, "UNIT", version.unit, 1)})

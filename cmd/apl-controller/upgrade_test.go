@@ -53,6 +53,7 @@ func TestUpgrade(t *testing.T) {
 		passed := t.Run(test.name, func(t *testing.T) {
 			p := base
 			p.t = t
+			p.clock = newClock(t)
 			p.git.BeforePush(nil)
 			p.git.AfterPush(nil)
 			p.syncApps()
@@ -84,6 +85,7 @@ func (u upgrade) inGit(release string) bool {
 	return strings.Contains(u.git.File(u.t, layout.ManagedFile(app.ID{Namespace: "shop", Release: release})), "version: "+u.tag)
 }
 
+// awaitCommit waits for the values of web, which the tests write last.
 func (u upgrade) awaitCommit() {
 	u.t.Helper()
 	eventually(u.t, "the commit", func() bool { return u.inGit("web") })
@@ -133,8 +135,7 @@ func (u upgrade) wantNoPauseAfterRestart(controller *process, flags ...string) *
 	u.t.Helper()
 	controller.kill()
 	controller = u.platform.run(nil, flags...)
-	eventually(u.t, "a round", func() bool { return controller.lastSuccess() > 0 })
-	time.Sleep(time.Second)
+	controller.awaitIdle()
 	if slices.ContainsFunc(controller.written(), func(write string) bool { return strings.Contains(write, "/pause") }) {
 		u.t.Errorf("the next controller has paused an app again: %q", controller.written())
 	}
@@ -151,8 +152,8 @@ func testOneStep(u upgrade) {
 	eventually(u.t, "the deadline", func() bool { return controller.metric(`pause_deadline_timestamp_seconds{application="shop-web"}`) > 0 })
 
 	u.operateAt("vault", u.tag, "auth: {password: "+appPassword+"}")
-	u.operateAt("web", u.tag, "version: "+u.tag)
 	u.operateAt("cache", u.tag, "version: "+u.tag)
+	u.operateAt("web", u.tag, "version: "+u.tag)
 	u.awaitCommit()
 	u.awaitPaused("cache", "web") // The held app is released on its old chart.
 	u.wantNoMixture()
@@ -187,9 +188,10 @@ func testForeignPause(u upgrade) {
 
 // testOperatorCrashes also covers a pre hook, which waits for Synced before the operator writes.
 func testOperatorCrashes(u upgrade) {
-	controller := u.platform.run(nil, "--pause-limit=16s")
+	controller := u.platform.run(nil, "--pause-limit=4m")
 	u.setStatus("deploying")
 	u.awaitPaused(movedApps()...)
+	u.clock.advance(u.t, 2*time.Minute) // Until the operator writes, half the limit applies.
 	u.awaitPaused()
 	u.wantNoPauseAfterRestart(controller)
 	u.operateAt("web", u.tag, "version: "+u.tag)
@@ -199,10 +201,11 @@ func testOperatorCrashes(u upgrade) {
 }
 
 func testRootAppIsStuck(u upgrade) {
-	controller := u.platform.run(nil, "--pause-limit=12s")
+	controller := u.platform.run(nil, "--pause-limit=4m")
 	u.write()
 	u.awaitCommit()
 	u.wantPaused(movedApps()...)
+	u.clock.advance(u.t, 4*time.Minute)
 	u.awaitPaused()
 	eventually(u.t, "the Event", func() bool {
 		events, err := u.cluster.Client.CoreV1().Events(argocd.Namespace).List(u.t.Context(), metav1.ListOptions{FieldSelector: "reason=PauseExpired"})

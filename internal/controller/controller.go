@@ -50,7 +50,6 @@ type Options struct {
 	Config  *rest.Config
 	Log     *slog.Logger
 	Metrics prometheus.Registerer // controller-runtime's registry, which MetricsAddress serves
-	Now     func() time.Time
 	Version string
 
 	Namespace        string // holds the Lease and the state ConfigMap
@@ -64,6 +63,7 @@ type Options struct {
 	MoveNew bool
 	DryRun  bool // only log what would be committed; write nothing, not even the Lease
 
+	Timing
 	Poll          time.Duration
 	QuietPeriod   time.Duration
 	PauseLimit    time.Duration // the longest pause of an app; 0 pauses none
@@ -151,7 +151,7 @@ func mapper(*rest.Config, *http.Client) (meta.RESTMapper, error) {
 
 // Reconcile makes a round for all apps. Every trigger adds the same empty request, so that triggers are merged.
 func (c *controller) Reconcile(ctx context.Context, _ reconcile.Request) (reconcile.Result, error) {
-	wait := c.watch.settleTime(c.QuietPeriod, func() bool { return c.operatorDeploying(ctx) })
+	wait := c.watch.settleTime(c.QuietPeriod, c.DeployingQuiet, func() bool { return c.operatorDeploying(ctx) })
 	if wait > 0 {
 		return reconcile.Result{RequeueAfter: wait}, nil
 	}

@@ -77,7 +77,7 @@ func (r *round) pauseFor(ctx context.Context, commit string) error {
 	r.pauser.mu.Lock()
 	r.pauser.inGit = charts
 	err := r.pause(ctx, apps, marks)
-	settled := r.pauser.lastPause.Add(pause.Settle)
+	settled := r.pauser.lastPause.Add(r.PauseSettle)
 	r.pauser.mu.Unlock()
 	switch {
 	case errors.Is(err, cluster.ErrRefused): // A policy will refuse it again, and must not keep all apps from their upgrade.

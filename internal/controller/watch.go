@@ -18,13 +18,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
-const (
-	// deployingQuiet is how long writes must pause while apl-operator's status is "deploying". Waiting for that status to
-	// end is not an option: the operator's post-upgrade hooks wait for the apps, and a crash leaves the status set.
-	deployingQuiet = 15 * time.Second
-	// maxSettle limits how long continuous writes can postpone a round.
-	maxSettle = time.Minute
-)
+// maxSettle limits how long continuous writes can postpone a round.
+const maxSettle = time.Minute
 
 type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
@@ -152,7 +147,7 @@ func (w *watch) changeCount() int {
 }
 
 // settleTime returns how long to wait before checking again whether the operator has finished writing, or 0 if it has.
-func (w *watch) settleTime(quiet time.Duration, deploying func() bool) time.Duration {
+func (w *watch) settleTime(quiet, deployingQuiet time.Duration, deploying func() bool) time.Duration {
 	w.mu.Lock()
 	first := w.first
 	since := w.now().Sub(w.last)
