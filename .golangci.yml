@@ -61,7 +61,7 @@ linters:
             - &moves "!${config-path}/{pkg/bootstrap,pkg/collect,pkg/export,pkg/handoff,pkg/handover,pkg/migrate,pkg/publish,pkg/reconcile,pkg/remove,pkg/rollback,internal/argo/appset,internal/argo/rootapp,internal/environments,internal/git,internal/git/clone,internal/instances/controller,internal/instances/run,internal/kube/steps,internal/preview,internal/preview/operator}/*.go"
             - &workflows "!${config-path}/{internal/editor,internal/workflow,internal/workflow/recording}/*.go"
             - &commands "!${config-path}/{cmd/apl-controller,cmd/apl-webhook,cmd/kubectl-apl,internal/kube/notranslations,config,internal/controller,internal/report,internal/report/rules,internal/report/view,plugin,plugin/printer,webhook}/*.go"
-            - &tests "!${config-path}/{internal/test/gittest,internal/test/e2e,internal/test/gitserver,internal/test/judge,internal/test/testcluster}/*.go"
+            - &tests "!${config-path}/{internal/test/await,internal/test/gittest,internal/test/e2e,internal/test/gitserver,internal/test/judge,internal/test/testcluster}/*.go"
           allow:
             - give-this-package-a-layer-in-.golangci.yml
         edges:

@@ -16,6 +16,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
@@ -35,16 +36,14 @@ func (h *heard) Write(p []byte) (int, error) {
 func (h *heard) wait(t *testing.T, line string) {
 	t.Helper()
 	want := regexp.MustCompile("(?m)" + line)
-	for range 200 {
+	var text string
+	defer func() { t.Logf("status has printed:\n%s", text) }()
+	await.Until(t, "a line like "+line, func() bool {
 		h.mutex.Lock()
-		text := h.text.String()
-		h.mutex.Unlock()
-		if want.MatchString(text) {
-			return
-		}
-		time.Sleep(50 * time.Millisecond)
-	}
-	t.Errorf("nothing like %s in\n%s", line, h.text.String())
+		defer h.mutex.Unlock()
+		text = h.text.String()
+		return want.MatchString(text)
+	})
 }
 
 // testStatusWatch holds that status --watch prints each app that changes, once, and ends well when it is interrupted.

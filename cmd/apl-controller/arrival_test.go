@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -114,7 +115,7 @@ func TestHealthyMeansArrived(t *testing.T) {
 			u := p.user()
 			u.awaitHealth(controller)
 			situation.cause(p)
-			eventually(t, "the metrics and the reason "+situation.reason, func() bool {
+			await.Until(t, "the metrics and the reason "+situation.reason, func() bool {
 				_, out := u.run("status", "-o=json")
 				return controller.metric("apps_behind") == situation.behind && controller.metric("apps_unknown") == situation.unknown &&
 					strings.Contains(out, `"reason": "`+situation.reason+`"`)
@@ -136,7 +137,7 @@ func TestHealthyMeansArrived(t *testing.T) {
 		for range 2 { // The first round may have begun before the commit.
 			last := controller.lastSuccess()
 			p.operate("cache", fmt.Sprint("replicas: 1 # ", last))
-			eventually(t, "a round", func() bool { return controller.lastSuccess() > last })
+			await.Until(t, "a round", func() bool { return controller.lastSuccess() > last })
 		}
 		if behind := controller.metric("apps_behind"); behind != 0 {
 			t.Errorf("%v apps are behind", behind)
@@ -151,14 +152,14 @@ func TestHealthyMeansArrived(t *testing.T) {
 		head := p.git.Head(t)
 		before := len(controller.written())
 		p.operate("cache", "replicas: 9")
-		eventually(t, "the lag", func() bool { return controller.metric("apps_behind") == 1 && controller.metric("suspended") == 1 })
+		await.Until(t, "the lag", func() bool { return controller.metric("apps_behind") == 1 && controller.metric("suspended") == 1 })
 		u.want(1, "status", "apl-controller is suspended.", "kubectl apl controller resume")
 		others := slices.DeleteFunc(controller.written()[before:], func(write string) bool { return strings.HasPrefix(write, "tools/") })
 		if p.git.Head(t) != head || slices.ContainsFunc(others, func(write string) bool { return !strings.Contains(write, "/applications/") }) {
 			t.Errorf("the suspended controller has written %q", others)
 		}
 		u.want(0, "controller resume", "Resumed")
-		eventually(t, "the commit", func() bool { return p.git.Head(t) != head })
+		await.Until(t, "the commit", func() bool { return p.git.Head(t) != head })
 		u.awaitHealth(controller)
 	})
 }
@@ -168,7 +169,7 @@ func (u user) awaitHealth(controller *process) {
 	u.t.Helper()
 	u.syncRoot()
 	u.syncApps()
-	eventually(u.t, "health", func() bool {
+	await.Until(u.t, "health", func() bool {
 		code, _ := u.run("status")
 		return code == 0 && controller.lastSuccess() > 0 && controller.metric("apps_behind") == 0
 	})

@@ -15,6 +15,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -87,7 +88,7 @@ func testKilled(p platform, want outcome, writes []string) {
 	workDir := "--work-dir=" + p.t.TempDir() // an emptyDir outlasts its container
 	for {
 		controller := p.run(kill, workDir)
-		eventually(p.t, "a kill or a successful round", func() bool { return controller.dead() || p.succeeded(controller) })
+		await.Until(p.t, "a kill or a successful round", func() bool { return controller.dead() || p.succeeded(controller) })
 		if !controller.dead() {
 			p.finish(controller, want)
 			break
@@ -125,7 +126,7 @@ func testGitIsDown(p platform, want outcome) {
 	p.awaitError("connection refused")
 	p.git.Up(p.t)
 
-	eventually(p.t, "an outage during a push", func() bool { return isClosed(down) && strings.Contains(controller.log(), "not pushed") })
+	await.Until(p.t, "an outage during a push", func() bool { return isClosed(down) && strings.Contains(controller.log(), "not pushed") })
 	if p.submission().Collected != "" || controller.lastSuccess() != 0 {
 		p.t.Error("a submission or a round counts as done without its push")
 	}
@@ -139,7 +140,7 @@ func testChartsAreDown(p platform, want outcome) {
 	check(p.t, p.cluster.Client.CoreV1().ConfigMaps(catalog.Namespace).DeleteCollection(p.t.Context(), metav1.DeleteOptions{}, metav1.ListOptions{}))
 	p.charts.Down()
 	controller := p.run(nil)
-	eventually(p.t, "a round without the chart", func() bool { return strings.Contains(controller.log(), "not published") })
+	await.Until(p.t, "a round without the chart", func() bool { return strings.Contains(controller.log(), "not published") })
 	controller.awaitIdle()
 	p.charts.Up(p.t)
 	p.awaitSuccess(controller)
@@ -185,7 +186,7 @@ func testSomeoneEdits(p platform, want outcome) {
 			p.git.Commit(p.t, "Edit the host", map[string]string{layout.CustomFile(web): theirs})
 		}
 	})
-	eventually(p.t, "a successful round", func() bool { return controller.lastSuccess() > 0 })
+	await.Until(p.t, "a successful round", func() bool { return controller.lastSuccess() > 0 })
 	controller.stop()
 	got := p.outcome()
 	if got.Files[layout.CustomFile(web)] != theirs || p.submission().Collected != "" || !slices.Equal(got.Messages, want.Messages[:2]) {
@@ -199,9 +200,9 @@ func testLeaderDies(p platform, want outcome) {
 	leader := p.run(afterFirstPush(func() { close(pushed); <-resume }), flags...)
 	release := sync.OnceFunc(func() { close(resume) })
 	defer release()
-	eventually(p.t, "the leader's first push", func() bool { return isClosed(pushed) })
+	await.Until(p.t, "the leader's first push", func() bool { return isClosed(pushed) })
 	follower := p.run(nil, flags...)
-	eventually(p.t, "the second replica", func() bool { return strings.Contains(follower.log(), "acquire") })
+	await.Until(p.t, "the second replica", func() bool { return strings.Contains(follower.log(), "acquire") })
 	if writes := follower.written(); len(writes) > 0 {
 		p.t.Errorf("the second replica has written %q", writes)
 	}
@@ -234,7 +235,7 @@ func testNoChange(p platform, want outcome) {
 		p.operatorRound(fmt.Sprintf(" # round %d", round))
 		last := controller.lastSuccess()
 		status("deployed")
-		eventually(p.t, "the next round", func() bool { return controller.lastSuccess() > last })
+		await.Until(p.t, "the next round", func() bool { return controller.lastSuccess() > last })
 	}
 	if writes := slices.DeleteFunc(controller.written()[before:], isLease); len(writes) > 0 || p.git.Head(p.t) != head {
 		p.t.Errorf("rounds without a change wrote %q", writes)
@@ -244,7 +245,7 @@ func testNoChange(p platform, want outcome) {
 
 func testDryRun(p platform, want outcome) {
 	controller := p.run(nil, "--dry-run", "--leader-elect")
-	eventually(p.t, "a successful round", func() bool { return controller.lastSuccess() > 0 })
+	await.Until(p.t, "a successful round", func() bool { return controller.lastSuccess() > 0 })
 	controller.stop()
 	if writes := controller.written(); len(writes) > 0 || p.git.Head(p.t) != p.start {
 		p.t.Errorf("a dry run wrote %q", writes)

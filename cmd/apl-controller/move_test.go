@@ -10,6 +10,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -79,7 +80,7 @@ func testCommitsNoSecret(p platform) {
 func (p platform) runUntilSettled() {
 	p.t.Helper()
 	controller := p.run(nil)
-	eventually(p.t, "a successful round", func() bool { return controller.lastSuccess() > 0 })
+	await.Until(p.t, "a successful round", func() bool { return controller.lastSuccess() > 0 })
 	controller.stop()
 }
 

@@ -20,6 +20,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -242,12 +243,12 @@ func (p platform) succeeded(controller *process) bool {
 
 func (p platform) awaitSuccess(controller *process) {
 	p.t.Helper()
-	eventually(p.t, "a successful round", func() bool { return p.succeeded(controller) })
+	await.Until(p.t, "a successful round", func() bool { return p.succeeded(controller) })
 }
 
 func (p platform) awaitError(text string) {
 	p.t.Helper()
-	eventually(p.t, "the error "+text, func() bool { return strings.Contains(p.state().Error, text) })
+	await.Until(p.t, "the error "+text, func() bool { return strings.Contains(p.state().Error, text) })
 }
 
 // outcome is what a scenario leaves in git and in the cluster, without commit IDs and times.

@@ -12,6 +12,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 )
@@ -36,7 +37,7 @@ func TestPrivateChartAndCA(t *testing.T) {
 	setPassword(appPassword)
 	p.operate("queue", "replicas: 1")
 	controller := p.run(nil, "--git-url", values.URL+"/values.git", "--ca-dir", caDir, "--chart-logins", loginsDir)
-	eventually(t, "the warning", func() bool { return strings.Contains(controller.log(), "not published: shop/queue") })
+	await.Until(t, "the warning", func() bool { return strings.Contains(controller.log(), "not published: shop/queue") })
 	if !strings.Contains(controller.log(), "controller.chartSecret") {
 		t.Error("the warning does not say where the login goes")
 	}
@@ -46,7 +47,7 @@ func TestPrivateChartAndCA(t *testing.T) {
 
 	setPassword(nextGitPassword)
 	p.operate("queue", "replicas: 2")
-	eventually(t, "the schemas of both charts", func() bool {
+	await.Until(t, "the schemas of both charts", func() bool {
 		charts := metav1.ListOptions{LabelSelector: catalog.Label + "=" + catalog.LabelChart}
 		published, err := p.cluster.Client.CoreV1().ConfigMaps(catalog.Namespace).List(t.Context(), charts)
 		check(t, err)

@@ -28,6 +28,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/controller"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 )
 
@@ -202,7 +203,7 @@ func (p *process) awaitWrites() { p.proxied.Close() }
 func (p *process) stop() {
 	p.t.Helper()
 	check(p.t, p.cmd.Process.Signal(syscall.SIGTERM))
-	eventually(p.t, "the exit after SIGTERM", p.dead)
+	await.Until(p.t, "the exit after SIGTERM", p.dead)
 	if code := p.cmd.ProcessState.ExitCode(); code != 0 {
 		p.t.Errorf("exit code %d after SIGTERM", code)
 	}
@@ -230,16 +231,7 @@ func (p *process) lastSuccess() float64 { return p.metric("last_success_timestam
 // awaitIdle waits until the process has ended a round, and has then looked at the pauses several times.
 func (p *process) awaitIdle() {
 	p.t.Helper()
-	eventually(p.t, "a round", func() bool { return p.lastSuccess() > 0 })
+	await.Until(p.t, "a round", func() bool { return p.lastSuccess() > 0 })
 	enough := p.looks.Load() + 4
-	eventually(p.t, "more looks at the pauses", func() bool { return p.looks.Load() >= enough })
-}
-
-func eventually(t *testing.T, what string, done func() bool) {
-	t.Helper()
-	for deadline := time.Now().Add(time.Minute); !done(); time.Sleep(50 * time.Millisecond) {
-		if time.Now().After(deadline) {
-			t.Fatalf("gave up waiting for %s", what)
-		}
-	}
+	await.Until(p.t, "more looks at the pauses", func() bool { return p.looks.Load() >= enough })
 }

@@ -8,6 +8,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/submission"
 )
@@ -43,7 +44,7 @@ func TestRefusedByTheAPIServer(t *testing.T) {
 	}
 	submit("host: shop\nmemory: 1GB\n")
 	var outcome string
-	eventually(t, "the outcome", func() bool {
+	await.Until(t, "the outcome", func() bool {
 		object, err := configMaps.Get(t.Context(), submission.NameFor(web), metav1.GetOptions{})
 		check(t, err)
 		outcome = object.Annotations["apl.io/outcome"]
@@ -55,17 +56,17 @@ func TestRefusedByTheAPIServer(t *testing.T) {
 		}
 	}
 	submit("host: shop\nmemory: 1Gi\n")
-	eventually(t, "the commit of the submission", func() bool { return p.submission().Collected != "" })
+	await.Until(t, "the commit of the submission", func() bool { return p.submission().Collected != "" })
 
 	u := upgrade{user: p.user(), tag: "v2.0.0"}
 	u.setStatus("deploying")
 	u.awaitPaused(movedApps()...)
 	u.write()
-	eventually(t, "the commit of the others", func() bool { return u.inGit("cache") && u.inGit("vault") })
+	await.Until(t, "the commit of the others", func() bool { return u.inGit("cache") && u.inGit("vault") })
 	u.awaitPaused("cache", "vault") // The held app is released on its old chart.
 	p.syncRoot()
 	u.awaitPaused()
-	eventually(t, "the hold", func() bool { return len(p.state().Held) == 1 })
+	await.Until(t, "the hold", func() bool { return len(p.state().Held) == 1 })
 	if u.inGit("web") || strings.Contains(p.git.File(t, layout.ApplicationFile(web)), u.tag) {
 		t.Error("git has the update of the held app")
 	}
@@ -75,5 +76,5 @@ func TestRefusedByTheAPIServer(t *testing.T) {
 	u.awaitCommit()
 	u.wantNoMixture()
 	u.finish()
-	eventually(t, "the end of the hold", func() bool { return len(p.state().Held) == 0 })
+	await.Until(t, "the end of the hold", func() bool { return len(p.state().Held) == 0 })
 }

@@ -17,6 +17,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/pause"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -88,7 +89,7 @@ func (u upgrade) inGit(release string) bool {
 // awaitCommit waits for the values of web, which the tests write last.
 func (u upgrade) awaitCommit() {
 	u.t.Helper()
-	eventually(u.t, "the commit", func() bool { return u.inGit("web") })
+	await.Until(u.t, "the commit", func() bool { return u.inGit("web") })
 }
 
 // paused returns the releases that have either of the two annotations.
@@ -101,7 +102,7 @@ func (u upgrade) paused() []string {
 
 func (u upgrade) awaitPaused(releases ...string) {
 	u.t.Helper()
-	eventually(u.t, fmt.Sprintf("exactly %q to be paused", releases), func() bool { return slices.Equal(u.paused(), releases) })
+	await.Until(u.t, fmt.Sprintf("exactly %q to be paused", releases), func() bool { return slices.Equal(u.paused(), releases) })
 }
 
 func (u upgrade) wantPaused(releases ...string) {
@@ -148,8 +149,8 @@ func testOneStep(u upgrade) {
 	u.setStatus("deploying")
 	u.awaitPaused(movedApps()...)
 	u.syncApps() // Argo CD had queued a comparison.
-	eventually(u.t, "the status Unknown", func() bool { return u.live("web").Reported().Sync == "Unknown" })
-	eventually(u.t, "the deadline", func() bool { return controller.metric(`pause_deadline_timestamp_seconds{application="shop-web"}`) > 0 })
+	await.Until(u.t, "the status Unknown", func() bool { return u.live("web").Reported().Sync == "Unknown" })
+	await.Until(u.t, "the deadline", func() bool { return controller.metric(`pause_deadline_timestamp_seconds{application="shop-web"}`) > 0 })
 
 	u.operateAt("vault", u.tag, "auth: {password: "+appPassword+"}")
 	u.operateAt("cache", u.tag, "version: "+u.tag)
@@ -161,11 +162,11 @@ func testOneStep(u upgrade) {
 	if u.live("web").Annotation(argo.Refresh) == "" {
 		u.t.Error("the released app is not refreshed")
 	}
-	eventually(u.t, "the state", func() bool { return len(u.state().Held) == 1 })
+	await.Until(u.t, "the state", func() bool { return len(u.state().Held) == 1 })
 	u.wantNoPauseAfterRestart(controller)
 
 	u.write() // The password is gone.
-	eventually(u.t, "the commit of the held app", func() bool { return u.inGit("vault") })
+	await.Until(u.t, "the commit of the held app", func() bool { return u.inGit("vault") })
 	u.wantPaused("vault")
 	u.finish()
 }
@@ -207,7 +208,7 @@ func testRootAppIsStuck(u upgrade) {
 	u.wantPaused(movedApps()...)
 	u.clock.advance(u.t, 4*time.Minute)
 	u.awaitPaused()
-	eventually(u.t, "the Event", func() bool {
+	await.Until(u.t, "the Event", func() bool {
 		events, err := u.cluster.Client.CoreV1().Events(argocd.Namespace).List(u.t.Context(), metav1.ListOptions{FieldSelector: "reason=PauseExpired"})
 		return err == nil && strings.Contains(fmt.Sprint(events.Items), "without chart "+u.tag)
 	})
@@ -240,7 +241,7 @@ func testPushIsRefused(u upgrade) {
 	})
 	u.write()
 	u.awaitError("not pushed")
-	eventually(u.t, "a release", func() bool { return slices.Contains(controller.written(), "argocd/applications/shop-web/release") })
+	await.Until(u.t, "a release", func() bool { return slices.Contains(controller.written(), "argocd/applications/shop-web/release") })
 	accept.Store(true)
 	u.awaitCommit()
 	u.wantNoMixture()
@@ -259,7 +260,7 @@ func testUpgradeKilled(u upgrade) {
 	controller := u.platform.run(kill)
 	until := func(what string, done func() bool) {
 		for {
-			eventually(u.t, what, func() bool { return controller.dead() || done() })
+			await.Until(u.t, what, func() bool { return controller.dead() || done() })
 			if !controller.dead() {
 				return
 			}
@@ -328,7 +329,7 @@ func testSuspended(u upgrade) {
 	u.want(0, "controller suspend", "No app is paused.")
 	u.wantPaused()
 	u.write()
-	eventually(u.t, "the lag", func() bool { return strings.Contains(fmt.Sprint(u.state().Behind), "NotPushed") })
+	await.Until(u.t, "the lag", func() bool { return strings.Contains(fmt.Sprint(u.state().Behind), "NotPushed") })
 	u.wantPaused()
 
 	u.want(0, "controller resume")
@@ -373,7 +374,7 @@ func testRollback(u upgrade) {
 	start := u.git.Head(u.t)
 	ended := make(chan string, 1)
 	go func() { ended <- fmt.Sprint(u.run(strings.Fields("rollback --push --yes" + repo)...)) }()
-	eventually(u.t, "the rollback", func() bool {
+	await.Until(u.t, "the rollback", func() bool {
 		if head := u.git.Head(u.t); head != start {
 			u.patch(argocd.RootApp, `{"status": {"resources": null, "sync": {"revision": "`+head+`"}}}`)
 		}

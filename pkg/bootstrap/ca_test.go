@@ -221,12 +221,3 @@ func testCorpusCA(t *testing.T, w *world, with func(map[string]string) map[strin
 		t.Errorf("the platform has %d objects of a custom root CA", len(loaded))
 	}
 }
-
-func pause(t *testing.T) {
-	t.Helper()
-	select {
-	case <-t.Context().Done():
-		t.Fatal(t.Context().Err())
-	case <-time.After(100 * time.Millisecond):
-	}
-}

@@ -17,6 +17,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/bootstrap"
@@ -369,20 +370,13 @@ func testCorpus(t *testing.T, w *world) {
 func (w *world) load(t *testing.T, file string, groups ...string) {
 	t.Helper()
 	w.server.Load(t, "test", file)
-	for range 100 {
-		served := 0
-		for _, group := range groups {
-			if _, err := w.server.Client.Discovery().ServerResourcesForGroupVersion(group); err == nil {
-				served++
-			}
-		}
-		if served == len(groups) {
-			w.fresh(t)
-			return
-		}
-		pause(t)
+	for _, group := range groups {
+		await.Until(t, "the server to serve "+group, func() bool {
+			_, err := w.server.Client.Discovery().ServerResourcesForGroupVersion(group)
+			return err == nil
+		})
 	}
-	t.Fatalf("%v are not served", groups)
+	w.fresh(t)
 }
 
 func (w *world) remove(t *testing.T, objects ...string) {

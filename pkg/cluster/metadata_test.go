@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
 	rbacv1 "k8s.io/api/rbac/v1"
@@ -15,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/tools/clientcmd"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -183,7 +183,7 @@ func testMetadataBroken(t *testing.T, server *testcluster.Cluster) {
 		"service": map[string]any{"name": "none", "namespace": "web"}}}))
 	broken := argocd.ObjectRef{Group: "broken.example.test", Kind: "Widget", Namespace: "web", Name: "w"}
 	var err error
-	for range 100 { // until the server has heard of it
+	await.Until(t, "the server to list the broken API", func() bool {
 		client, failed := cluster.New(server.Config)
 		if failed != nil {
 			t.Fatal(failed)
@@ -191,11 +191,9 @@ func testMetadataBroken(t *testing.T, server *testcluster.Cluster) {
 		if _, err = client.Metadata(t.Context(), argocd.ObjectRef{Kind: "Secret", Namespace: "web", Name: "login"}); err != nil {
 			t.Fatalf("other kinds are served all the same: %v", err)
 		}
-		if _, err = client.Metadata(t.Context(), broken); !errors.Is(err, cluster.ErrUnserved) {
-			break
-		}
-		time.Sleep(50 * time.Millisecond)
-	}
+		_, err = client.Metadata(t.Context(), broken)
+		return !errors.Is(err, cluster.ErrUnserved)
+	})
 	if err == nil || errors.Is(err, cluster.ErrUnserved) || !strings.Contains(err.Error(), "kubectl get apiservices") {
 		t.Errorf("got %v", err)
 	}

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -78,8 +78,11 @@ func TestImmutable(t *testing.T) {
 				t.Fatal(err)
 			}
 			_, err := client.ServerSideApply(t.Context(), after.Tree, cluster.WriteOptions{Manager: "argocd-controller", DryRun: true}, true)
-			for began := time.Now(); err == nil && tc.want && time.Since(began) < 10*time.Second; { // until a definition is established
-				_, err = client.ServerSideApply(t.Context(), after.Tree, cluster.WriteOptions{Manager: "argocd-controller", DryRun: true}, true)
+			if err == nil && tc.want {
+				await.Until(t, "a refusal, which a definition gives once it is established", func() bool {
+					_, err = client.ServerSideApply(t.Context(), after.Tree, cluster.WriteOptions{Manager: "argocd-controller", DryRun: true}, true)
+					return err != nil
+				})
 			}
 			if refused := errors.Is(err, cluster.ErrRefused); refused != tc.want {
 				t.Errorf("the API server says %v", err)

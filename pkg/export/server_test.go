@@ -8,10 +8,10 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/export"
@@ -71,7 +71,7 @@ func start(t *testing.T) server {
 	}
 	s.server.Install(t, definitions)
 	s.server.Namespace(t, "ichor-system")
-	for range 100 { // a kind is served some time after it was defined
+	await.Until(t, "the new kinds", func() bool {
 		if s.client, err = cluster.New(s.server.Config); err != nil { // which asks once what is served
 			t.Fatal(err)
 		}
@@ -83,12 +83,8 @@ func start(t *testing.T) server {
 			}
 			served = served && (err == nil || k.Kind == "ApplicationInstance") // which most clusters lack
 		}
-		if served {
-			return s
-		}
-		time.Sleep(100 * time.Millisecond)
-	}
-	t.Fatal("the kinds are not served")
+		return served
+	})
 	return s
 }
 

@@ -6,11 +6,11 @@ import (
 	"errors"
 	"strings"
 	"testing"
-	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/handoff"
 )
@@ -37,7 +37,7 @@ func installIchor(t *testing.T, w *world, handover bool) {
 	if handover {
 		w.server.Namespace(t, "ichor-system")
 	}
-	for range 100 { // a kind is served some time after it was made, or changed
+	await.Until(t, "the new or changed kind", func() bool {
 		client, err := cluster.New(w.server.Config)
 		if err != nil {
 			t.Fatal(err)
@@ -45,12 +45,11 @@ func installIchor(t *testing.T, w *world, handover bool) {
 		w.client = client // which asks once what is served
 		probe := tree(t, strings.Replace(talosCluster, "prod", "probe", 1))
 		_, err = client.ServerSideApply(t.Context(), probe, cluster.WriteOptions{Manager: "probe", DryRun: true}, true)
-		if handover && err == nil || !handover && errors.Is(err, cluster.ErrRefused) { // an apply takes no field that it does not know
-			return
+		if handover {
+			return err == nil
 		}
-		time.Sleep(100 * time.Millisecond)
-	}
-	t.Fatal("the kind is not served")
+		return errors.Is(err, cluster.ErrRefused) // An apply takes no field that it does not know.
+	})
 }
 
 // testNoField holds that a field which the API server drops without a word is no hand-off, and that a name has to say which cluster is meant.

@@ -13,6 +13,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 )
 
@@ -149,14 +150,10 @@ func TestHelmfileFails(t *testing.T) {
 // gone waits until a process has ended.
 func gone(t *testing.T, pid string) {
 	t.Helper()
-	for range 100 {
+	await.Until(t, "the end of process "+pid, func() bool {
 		state, err := os.ReadFile(filepath.Join("/proc", pid, "stat"))
-		if err != nil || strings.Contains(string(state), ") Z ") {
-			return
-		}
-		time.Sleep(20 * time.Millisecond)
-	}
-	t.Errorf("process %s is still there", pid)
+		return err != nil || strings.Contains(string(state), ") Z ")
+	})
 }
 
 func TestHelmfileWithoutMask(t *testing.T) {

@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -117,7 +118,8 @@ func TestStages(t *testing.T) {
 			l.patch("kubectl-replace", "docs-wiki", `{"spec":{"sources":null,"source":{"targetRevision":"v2","helm":{"releaseName":"wiki","values":"a: 1\nb: {c: 2}\n"}}}}`)
 		}, status.Reverted, "kubectl-replace", again},
 	} {
-		time.Sleep(1100 * time.Millisecond) // the API server's record counts seconds
+		lastWrite := time.Now().Unix() // The times in managedFields have whole seconds.
+		await.Until(t, "the next second", func() bool { return time.Now().Unix() > lastWrite })
 		step.do()
 		got := l.status()
 		want := got

@@ -51,7 +51,7 @@ func (u *unattended) upgradeWithoutPause() {
 	u.check(errors.Join(contains(all, "has run"), contains(all, "has synced"), contains(result.hookSaw, "v6.3.0")))
 }
 
-// upgradeTo stops the root app until every app has had the time to poll the controller's commit.
+// upgradeTo stops the root app until Argo CD has polled the controller's commit.
 func (u *unattended) upgradeTo(from, to string) (result upgradeResult) {
 	u.waitUntilSynced()
 	probes := u.record(u.Dynamic.Resource(corev1.SchemeGroupVersion.WithResource("configmaps")), metav1.ListOptions{LabelSelector: "probe"})
@@ -73,7 +73,7 @@ func (u *unattended) upgradeTo(from, to string) (result upgradeResult) {
 	u.patch(argocd.RootApp, `{"metadata": {"annotations": {"`+argo.SkipReconcile+`": "true"}}}`)
 	result.settings = u.consoleCommit(layout.SettingsFile, strings.Replace(u.git.File(u.t, layout.SettingsFile), from, to, 1))
 	u.eventually(func() error { return contains(u.git.File(u.t, applicationFile(hookApp)), to) })
-	time.Sleep(3*argoCDPoll + argoCDJitter) // The repo server's cache can outlast one poll, and a comparison must be a poll old.
+	u.awaitPoll()
 	u.patch(argocd.RootApp, `{"metadata": {"annotations": {"`+argo.SkipReconcile+`": null}}}`)
 
 	u.eventually(func() (err error) {
@@ -107,6 +107,28 @@ func (u *unattended) upgradeTo(from, to string) (result upgradeResult) {
 		}
 	}
 	return result
+}
+
+// awaitPoll waits until each Application that reads the values repo has synced its head, or is paused. Those of the
+// operator's folders are never paused or refreshed, so they show that Argo CD has polled.
+func (u *unattended) awaitPoll() {
+	u.t.Helper()
+	u.eventually(func() error {
+		head := u.git.Head(u.t)
+		readers := slices.DeleteFunc(u.list(), func(app unstructured.Unstructured) bool {
+			return lastRepo(&app, "spec") != u.git.URL || app.GetAnnotations()[argo.SkipReconcile] != ""
+		})
+		if len(readers) == 0 {
+			return errors.New("no Application polls the values repo")
+		}
+		for _, app := range readers {
+			hasHead := strings.Contains(field(&app, "status", "sync", "revisions"), head)
+			if !hasHead || field(&app, "status", "sync", "status") != "Synced" {
+				return fmt.Errorf("want %s, but %s", head, describeApplication(&app))
+			}
+		}
+		return nil
+	})
 }
 
 // mixedHistory describes each entry of a history that has the values of a version without its chart. It reads every

@@ -12,14 +12,15 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/dynamic"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 )
 
@@ -151,8 +152,25 @@ func (f *fleet) changesOnly(name string, change func()) {
 // unharmed demands that each object of an earlier state is still there, with its uid.
 func (f *fleet) unharmed(before map[string]*unstructured.Unstructured) {
 	f.t.Helper()
-	time.Sleep(3 * time.Second) // a cascading delete begins within a second
+	f.awaitCollector()
 	f.t.Logf("%d objects have kept their uid", len(f.survivors(before)))
+}
+
+// awaitCollector waits until the garbage collector has deleted a new object whose owner does not exist. By then it has
+// begun the cascading deletes that were due before.
+func (f *fleet) awaitCollector() {
+	f.t.Helper()
+	f.Install(f.t, []byte(`apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: orphan
+  namespace: argocd
+  ownerReferences: [{apiVersion: argoproj.io/v1alpha1, kind: ApplicationSet, name: gone, uid: gone}]
+`))
+	await.Until(f.t, "the garbage collector", func() bool {
+		_, err := f.Client.CoreV1().ConfigMaps("argocd").Get(f.t.Context(), "orphan", metav1.GetOptions{})
+		return apierrors.IsNotFound(err)
+	})
 }
 
 // TestEnvironments runs the samples, whose chart blocks are missing, partial, null and whole, through config/charts.
