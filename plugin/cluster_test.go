@@ -102,7 +102,7 @@ func testClusterScripts(t *testing.T, c *testcluster.Cluster) {
 	scripts = slices.DeleteFunc(scripts, func(name string) bool { return slices.Contains(instanceScripts, name) })
 	testscript.RunT(serial{t}, testscript.Params{
 		Files: append(scripts, "../testdata/compat/released.txtar", "../testdata/compat/3f7f62c/released_3f7f62c.txtar",
-			"../testdata/compat/6490506a/released_6490506a.txtar"),
+			"../testdata/compat/6490506a/released_6490506a.txtar", "../testdata/compat/d6bc1794/released_d6bc1794.txtar"),
 		Setup: func(env *testscript.Env) error {
 			c.DeleteAll(t, testcluster.Applications())
 			for name, value := range users {

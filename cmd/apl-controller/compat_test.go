@@ -20,22 +20,22 @@ func flagsOfHelp(help string) map[string]bool {
 	return flags
 }
 
-// Every flag of the release is still there, with its type and its default.
+// Every flag of each release is still there, with its type and its default.
 func TestReleasedFlags(t *testing.T) {
-	released, err := os.ReadFile("../../testdata/compat/6490506a/controller/help.txt")
-	if err != nil {
-		t.Fatal(err)
-	}
-	want := flagsOfHelp(string(released))
-	if len(want) != 17 || !want["--poll duration (default 5s)"] {
-		t.Fatalf("misread the help of the release: %v", want)
-	}
 	var help bytes.Buffer
 	run([]string{"--help"}, &help, &help, controller.DefaultTiming())
 	have := flagsOfHelp(help.String())
-	for flag := range want {
-		if !have[flag] {
-			t.Errorf("gone or changed since 6490506a: %s", flag)
+	for release, count := range map[string]int{"6490506a": 17, "d6bc1794": 20} {
+		released, err := os.ReadFile("../../testdata/compat/" + release + "/controller/help.txt")
+		check(t, err)
+		want := flagsOfHelp(string(released))
+		if len(want) != count || !want["--poll duration (default 5s)"] {
+			t.Fatalf("misread the help of %s: %v", release, want)
+		}
+		for flag := range want {
+			if !have[flag] {
+				t.Errorf("gone or changed since %s: %s", release, flag)
+			}
 		}
 	}
 }

@@ -16,7 +16,15 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 )
 
-const releasedDir = "../../testdata/compat/6490506a/chart/"
+// releases are the released commits that have the chart.
+var releases = []string{"6490506a", "d6bc1794"}
+
+// eachRelease runs a test on the folder that testdata/compat has for each released chart.
+func eachRelease(t *testing.T, test func(t *testing.T, releasedDir string)) {
+	for _, commit := range releases {
+		t.Run(commit, func(t *testing.T) { test(t, "../../testdata/compat/"+commit+"/chart/") })
+	}
+}
 
 func readValues(t *testing.T, file string) object {
 	t.Helper()
@@ -52,7 +60,9 @@ func eachLeaf(values object, path []string, visit func(parents []string, key str
 }
 
 // Each value of the released chart has its default, and still changes what is installed.
-func TestReleasedValues(t *testing.T) {
+func TestReleasedValues(t *testing.T) { eachRelease(t, testReleasedValues) }
+
+func testReleasedValues(t *testing.T, releasedDir string) {
 	defaults := readValues(t, chartDir+"/values.yaml")
 	changed := readValues(t, releasedDir+"changed.yaml")
 	installed := renderValues(t, changed)
@@ -61,14 +71,19 @@ func TestReleasedValues(t *testing.T) {
 		if diff := cmp.Diff(released, kube.NestedMap(defaults, parents...)[key]); diff != "" {
 			t.Errorf("the default of %s has changed (-released +now):\n%s", name, diff)
 		}
+		values := readValues(t, releasedDir+"changed.yaml")
+		before := installed
 		other := released
 		switch name {
 		case "image.repository", "image.tag": // the chart refuses their defaults
 			other = "other"
 		case "webhook.enabled":
 			other = false
+		case "controller.caCertificates.data": // The chart refuses it beside a volume.
+			other = certificate
+			delete(kube.NestedMap(values, parents...), "volume")
+			before = renderValues(t, values)
 		}
-		values := readValues(t, releasedDir+"changed.yaml")
 		kube.NestedMap(values, parents...)[key] = other
 		if name == "webhook.enabled" { // these two need the webhook
 			delete(values, "instances")
@@ -76,7 +91,7 @@ func TestReleasedValues(t *testing.T) {
 			if renderValues(t, values)["Deployment apl-webhook/apl-webhook"] != nil {
 				t.Errorf("%s has no effect", name)
 			}
-		} else if reflect.DeepEqual(installed, renderValues(t, values)) {
+		} else if reflect.DeepEqual(before, renderValues(t, values)) {
 			t.Errorf("%s has no effect", name)
 		}
 	})
@@ -84,7 +99,9 @@ func TestReleasedValues(t *testing.T) {
 
 // helm upgrade --reuse-values renders today's templates with the defaults of the installed chart, so a key that was added
 // since then is missing.
-func TestReusedValues(t *testing.T) {
+func TestReusedValues(t *testing.T) { eachRelease(t, testReusedValues) }
+
+func testReusedValues(t *testing.T, releasedDir string) {
 	chart, err := loader.Load(chartDir)
 	if err != nil {
 		t.Fatal(err)
@@ -101,7 +118,9 @@ func TestReusedValues(t *testing.T) {
 }
 
 // Users route these alerts and query these metrics. Other tests hold the chart's metrics to those of the programs.
-func TestReleasedMonitoring(t *testing.T) {
+func TestReleasedMonitoring(t *testing.T) { eachRelease(t, testReleasedMonitoring) }
+
+func testReleasedMonitoring(t *testing.T, releasedDir string) {
 	names, err := os.ReadFile(releasedDir + "monitoring.txt")
 	if err != nil {
 		t.Fatal(err)

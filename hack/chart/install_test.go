@@ -86,7 +86,7 @@ func TestInstallIntoNamespacesThatExist(t *testing.T) {
 
 func TestTurningOffCreateNamespacesDeletesNone(t *testing.T) {
 	r := newPlatform(t)
-	r.helm(install(releasedChart(t), "controller.enabled=true")...)
+	r.helm(install(releasedChart(t, "6490506a"), "controller.enabled=true")...)
 	for _, args := range [][]string{
 		upgrade("createNamespaces=false,controller.enabled=false"),
 		upgrade("createNamespaces=true,controller.enabled=true"),
@@ -105,7 +105,7 @@ func TestTurningOffCreateNamespacesDeletesNone(t *testing.T) {
 // The enforcer of AKS has changed a release that lacked the annotation. Helm 4 applies on the server, where that conflicts.
 func TestUpgradeOnAKS(t *testing.T) {
 	r := newPlatform(t)
-	r.helm(install(releasedChart(t), "mode=audit,instances.enabled=true")...)
+	r.helm(install(releasedChart(t, "6490506a"), "mode=audit,instances.enabled=true")...)
 	configurations := r.Client.AdmissionregistrationV1().ValidatingWebhookConfigurations()
 	configuration, err := configurations.Get(t.Context(), "apl-webhook", metav1.GetOptions{})
 	check(t, err)
@@ -137,7 +137,7 @@ func TestUpgradeOnAKS(t *testing.T) {
 
 func TestUpgradeToTheNewValues(t *testing.T) {
 	r := newPlatform(t, "git-server")
-	r.helm(install(releasedChart(t), "controller.enabled=true")...)
+	r.helm(install(releasedChart(t, "6490506a"), "controller.enabled=true")...)
 
 	t.Log("the chart adds no first ingress policy to the git server")
 	const policy = "controller.gitNetworkPolicy.enabled=true"

@@ -3,6 +3,7 @@
 package chart
 
 import (
+	"maps"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -10,6 +11,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 )
@@ -63,13 +65,40 @@ func (r release) wantPhase(namespace string, want corev1.NamespacePhase) {
 	}
 }
 
-// releasedChart returns the folder of the chart as the release 6490506a has it.
-func releasedChart(t *testing.T) string {
+// releasedChart returns the folder of the chart as a released commit has it.
+func releasedChart(t *testing.T, commit string) string {
 	dir := t.TempDir()
 	archive := filepath.Join(dir, "chart.tar")
-	run(t, "git", "-C", "../..", "archive", "--output", archive, "6490506a", "config/charts/apl")
+	run(t, "git", "-C", "../..", "archive", "--output", archive, commit, "config/charts/apl")
 	run(t, "tar", "-xf", archive, "-C", dir)
 	return filepath.Join(dir, "config/charts/apl")
+}
+
+// A Helm release goes through each released chart to today's, with the values of its install.
+func TestUpgradeThroughTheReleases(t *testing.T) {
+	t.Parallel()
+	r := newRelease(t, "otomi", "apl-operator", "apl-secrets")
+	r.helm("install", "apl", releasedChart(t, releases[0]), "--set", setImage+",controller.enabled=true")
+	for _, commit := range releases[1:] {
+		r.helm("upgrade", "apl", releasedChart(t, commit), "--reset-then-reuse-values")
+	}
+	uids := func() map[string]types.UID {
+		list, err := r.Client.AppsV1().Deployments("").List(t.Context(), metav1.ListOptions{})
+		check(t, err)
+		found := map[string]types.UID{}
+		for _, deployment := range list.Items {
+			found[deployment.Name] = deployment.UID
+		}
+		return found
+	}
+	before := uids()
+	r.helm("upgrade", "apl", chartDir, "--reuse-values")
+	if after := uids(); len(before) != 2 || !maps.Equal(before, after) {
+		t.Errorf("want both Deployments kept, got %v before and %v after", before, after)
+	}
+	for _, namespace := range []string{"apl-controller", "apl-submissions", "apl-webhook"} {
+		r.wantPhase(namespace, corev1.NamespaceActive)
+	}
 }
 
 func TestUsersSecretsOutlastTheirProgram(t *testing.T) {
@@ -79,7 +108,7 @@ func TestUsersSecretsOutlastTheirProgram(t *testing.T) {
 	t.Run("the controller of the released chart is turned off, on, and uninstalled", func(t *testing.T) {
 		t.Parallel()
 		r := newRelease(t, platform...)
-		r.helm("install", "apl", releasedChart(t), "--set", withKey)
+		r.helm("install", "apl", releasedChart(t, "6490506a"), "--set", withKey)
 		r.createSecret("apl-controller", "git")
 		r.helm("upgrade", "apl", chartDir, "--reuse-values", "--set", "controller.enabled=false")
 		r.wantPhase("apl-controller", corev1.NamespaceActive)
@@ -92,7 +121,7 @@ func TestUsersSecretsOutlastTheirProgram(t *testing.T) {
 	t.Run("no value names the Secrets", func(t *testing.T) {
 		t.Parallel()
 		r := newRelease(t, platform...)
-		r.helm("install", "apl", releasedChart(t), "--set", withKey)
+		r.helm("install", "apl", releasedChart(t, "6490506a"), "--set", withKey)
 		r.createSecret("apl-controller", "git")
 		r.createSecret("apl-webhook", "pull")
 		r.helm("upgrade", "apl", chartDir, "--set", setImage)

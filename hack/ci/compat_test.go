@@ -1,0 +1,52 @@
+package ci
+
+import (
+	"maps"
+	"os"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"go.yaml.in/yaml/v3"
+)
+
+// declaredInput is what a pipeline relies on when it passes an input, or leaves it out.
+type declaredInput struct {
+	Type     string
+	Required bool
+	Default  any
+}
+
+// declaredInputs returns the inputs of the Action or of the GitLab template.
+func declaredInputs(t *testing.T, file string) map[string]declaredInput {
+	t.Helper()
+	text, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var header struct {
+		Inputs map[string]declaredInput
+		Spec   struct{ Inputs map[string]declaredInput }
+	}
+	if err := yaml.Unmarshal(text, &header); err != nil {
+		t.Fatal(err)
+	}
+	inputs := map[string]declaredInput{}
+	maps.Copy(inputs, header.Inputs)
+	maps.Copy(inputs, header.Spec.Inputs)
+	if len(inputs) == 0 {
+		t.Fatalf("%s declares no inputs", file)
+	}
+	return inputs
+}
+
+// Every released input is still there, with its type and its default.
+func TestReleasedInputs(t *testing.T) {
+	for released, current := range map[string]string{"action.yml": "action.yml", "gitlab.yml": "ci/gitlab.yml"} {
+		have := declaredInputs(t, "../../"+current)
+		for name, want := range declaredInputs(t, "../../testdata/compat/d6bc1794/ci/"+released) {
+			if diff := cmp.Diff(want, have[name]); diff != "" {
+				t.Errorf("%s: the input %s is gone or has changed (-released +now):\n%s", current, name, diff)
+			}
+		}
+	}
+}
