@@ -73,3 +73,27 @@ jobs:
           export KUBECONFIG=$HOME/.kube/config
           gateway=$(docker inspect -f '{{.NetworkSettings.Networks.kind.Gateway}}' kind-control-plane)
           make test-pods BUILDER=docker PODS_LOAD='kind load image-archive' GIT_HOST="$gateway"
+
+  # A release has archives for these systems too. The demo moves a platform, and previews an override.
+  demo:
+    name: demo on ${{ matrix.os }}
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-15, windows-2025]
+    env:
+      CGO_ENABLED: "0"
+      GOFLAGS: -trimpath
+    steps:
+      - run: git config --global core.autocrlf false # The shell cannot run scripts with CRLF.
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version-file: go.mod
+      - run: go build -o bin/ ./cmd/kubectl-apl
+      - run: hack/demo/demo.sh "bin/kubectl-apl$(go env GOEXE)"
+      - run: go vet ./...

@@ -1,7 +1,7 @@
 #!/bin/sh
-# Shows the main job of kubectl-apl on the recorded cluster in testdata/platform: the plan, the commit, the files, and
-# that a second run has nothing to do. It is a check too: it fails unless every command ends with the exit code that
-# the README of testdata/platform promises.
+# Shows the main job of kubectl-apl on the recorded cluster in testdata/platform: the plan, the commit, the files, that a
+# second run has nothing to do, and a preview. It is a check too: it fails unless every command ends with the exit
+# code that the README of testdata/platform promises.
 #
 # Usage: BIN=path/to/kubectl-apl hack/demo/demo.sh
 # Needs git 2.28 or newer and a POSIX shell. Touches nothing outside a folder of its own, which it removes at its end.
@@ -25,7 +25,7 @@ trap 'exit 143' TERM
 
 # A git config of the user, a hook template or a surrounding repo must not change what is shown.
 unset GIT_DIR GIT_WORK_TREE GIT_INDEX_FILE GIT_OBJECT_DIRECTORY GIT_COMMON_DIR GIT_NAMESPACE
-export HOME="$tmp/home" XDG_CONFIG_HOME="$tmp/home/.config" GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1
+export HOME="$tmp/home" XDG_CONFIG_HOME="$tmp/home/.config" GIT_CONFIG_GLOBAL="$tmp/home/.gitconfig" GIT_CONFIG_NOSYSTEM=1
 export GIT_PAGER=cat LC_ALL=C TZ=UTC COLUMNS=120
 # The author is known from the environment only, and the dates are fixed, so that every run shows the same.
 export GIT_AUTHOR_NAME=Demo GIT_AUTHOR_EMAIL=demo@example.test
@@ -62,7 +62,10 @@ fail() {
 }
 
 mkdir -p "$tmp/bin" "$HOME"
-ln -s "$BIN" "$tmp/bin/kubectl-apl"
+case $BIN in
+*.exe) cp "$BIN" "$tmp/bin/kubectl-apl.exe" ;;
+*) ln -s "$BIN" "$tmp/bin/kubectl-apl" ;;
+esac
 PATH=$tmp/bin:$PATH
 # Short relative paths, so that nothing shown depends on where the demo runs.
 cd "$tmp"
@@ -106,6 +109,11 @@ run 0 kubectl-apl reconcile -f live --repo values --check
 run 0 git -C values log --oneline
 [ "$(head_of)" = "$moved" ] || fail "the second run made a commit"
 [ -z "$(git -C values status --porcelain)" ] || fail "the second run changed files"
+
+title "What an override would do to the cluster. Exit code 1, since it changes an image."
+echo 'image: {tag: v2}' >> values/env/values/edge-router/edge-router/values.custom.yaml
+run 1 kubectl-apl diff --base main --merge-base --repo values --charts apl-core --fail-on image
+git -C values checkout -q -- .
 
 title "The repo is valid. After a typo in a custom file, validate reports its line."
 run 0 kubectl-apl validate --repo values --charts apl-core
