@@ -100,15 +100,16 @@ func testClusterScripts(t *testing.T, c *testcluster.Cluster) {
 		t.Fatal(err)
 	}
 	scripts = slices.DeleteFunc(scripts, func(name string) bool { return slices.Contains(instanceScripts, name) })
+	scripts = append(scripts, "../testdata/compat/released.txtar", "../testdata/compat/3f7f62c/released_3f7f62c.txtar",
+		"../testdata/compat/6490506a/released_6490506a.txtar", "../testdata/compat/d6bc1794/released_d6bc1794.txtar")
 	testscript.RunT(serial{t}, testscript.Params{
-		Files: append(scripts, "../testdata/compat/released.txtar", "../testdata/compat/3f7f62c/released_3f7f62c.txtar",
-			"../testdata/compat/6490506a/released_6490506a.txtar", "../testdata/compat/d6bc1794/released_d6bc1794.txtar"),
+		Files: scripts,
 		Setup: func(env *testscript.Env) error {
 			c.DeleteAll(t, testcluster.Applications())
 			for name, value := range users {
 				env.Setenv(name, value)
 			}
-			return setup(env, recorded)
+			return errors.Join(setup(env, recorded), shareProcess(env, scripts))
 		},
 		Cmds:                all,
 		UpdateScripts:       *update,

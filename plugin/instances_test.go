@@ -78,7 +78,7 @@ func testInstances(t *testing.T, c *testcluster.Cluster) {
 				return err
 			}
 			recorded, err := filepath.Abs(filepath.Join("..", "testdata", "platform"))
-			return errors.Join(err, setup(env, recorded))
+			return errors.Join(err, setup(env, recorded), shareProcess(env, instanceScripts))
 		},
 	})
 }

@@ -11,7 +11,6 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"runtime/debug"
 	"slices"
@@ -60,14 +59,8 @@ var commands = map[string]func(ts *testscript.TestScript, neg bool, args []strin
 
 // TestMain makes the test binary the program kubectl-apl too, so that scripts run it as a process of its own.
 func TestMain(m *testing.M) {
-	built := &debug.BuildInfo{ // go test writes none
-		Settings: []debug.BuildSetting{{Key: "vcs.revision", Value: "5eed"}, {Key: "vcs.time", Value: "2026-10-05T09:00:00Z"}, {Key: "vcs.modified", Value: "true"}},
-		Deps:     []*debug.Module{{Path: "helm.sh/helm/v3", Version: "v3.0.0"}, {Path: "k8s.io/client-go", Version: "v0.1.0"}},
-	}
 	apl := func() {
-		code := plugin.Main(context.Background(), plugin.Arguments(os.Args),
-			plugin.Streams{In: os.Stdin, Out: os.Stdout, ErrOut: os.Stderr},
-			plugin.Env{Lookup: os.LookupEnv, Now: time.Now, Version: "v0.0.0-script", Build: built})
+		code := runPlugin(plugin.Arguments(os.Args))
 		err := reportPeakMemory()
 		if err != nil {
 			fmt.Fprintln(os.Stderr, "report the peak memory:", err)
@@ -81,18 +74,35 @@ func TestMain(m *testing.M) {
 		}
 		kubectl()
 	}
-	testscript.Main(m, map[string]func(){"kubectl": withPlugin, "kubectl-apl": apl, "kubectl_complete-apl": apl})
+	testscript.Main(m, map[string]func(){"kubectl": withPlugin, "kubectl-apl": apl, "kubectl_complete-apl": apl, sharedProgram: serveCommands})
+}
+
+// runPlugin runs a command on the streams and in the environment of this process, and returns its exit code.
+func runPlugin(args []string) int {
+	built := &debug.BuildInfo{ // go test writes none
+		Settings: []debug.BuildSetting{{Key: "vcs.revision", Value: "5eed"}, {Key: "vcs.time", Value: "2026-10-05T09:00:00Z"}, {Key: "vcs.modified", Value: "true"}},
+		Deps:     []*debug.Module{{Path: "helm.sh/helm/v3", Version: "v3.0.0"}, {Path: "k8s.io/client-go", Version: "v0.1.0"}},
+	}
+	return plugin.Main(context.Background(), args,
+		plugin.Streams{In: os.Stdin, Out: os.Stdout, ErrOut: os.Stderr},
+		plugin.Env{Lookup: os.LookupEnv, Now: time.Now, Version: "v0.0.0-script", Build: built})
 }
 
 func TestScript(t *testing.T) {
 	t.Parallel()
+	scripts := scriptFiles(t)
+	runScripts(t, scripts, func(env *testscript.Env) error { return shareProcess(env, scripts) })
+}
+
+// runScripts runs scripts that need no cluster. prepare is called before each, after setup.
+func runScripts(t *testing.T, scripts []string, prepare func(*testscript.Env) error) {
 	recorded, err := filepath.Abs(filepath.Join("..", "testdata", "platform"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	testscript.Run(t, testscript.Params{
-		Files:               scriptFiles(t),
-		Setup:               func(env *testscript.Env) error { return setup(env, recorded) },
+		Files:               scripts,
+		Setup:               func(env *testscript.Env) error { return errors.Join(setup(env, recorded), prepare(env)) },
 		Cmds:                commands,
 		UpdateScripts:       *update,
 		ContinueOnError:     *keepGoing,
@@ -173,22 +183,14 @@ func exits(ts *testscript.TestScript, neg bool, args []string) {
 	usage(ts, neg, len(args) >= 2, "exits CODE PROGRAM [ARG...]")
 	want, err := strconv.Atoi(args[0])
 	ts.Check(err)
-	got := 0
-	err = ts.Exec(args[1], args[2:]...)
-	var exit *exec.ExitError
-	switch {
-	case errors.As(err, &exit):
-		got = exit.ExitCode()
-	case err != nil:
-		ts.Fatalf("run %s: %v", args[1], err)
-	}
-	if got != want {
-		ts.Fatalf("exit code %d, want %d", got, want)
+	got := runInScript(ts, args[1], args[2:])
+	if got.code != want {
+		ts.Fatalf("exit code %d, want %d", got.code, want)
 	}
 	if args[1] != "kubectl-apl" {
 		return
 	}
-	out, errOut := ts.ReadFile("stdout"), ts.ReadFile("stderr")
+	out, errOut := got.out, got.errOut
 	if strings.Contains(out+errOut, "goroutine ") || strings.Contains(out+errOut, "panic:") {
 		ts.Fatalf("a stack trace is shown")
 	}
