@@ -3,7 +3,6 @@
 package plugin_test
 
 import (
-	"context"
 	"errors"
 	"io/fs"
 	"maps"
@@ -12,13 +11,10 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/rogpeppe/go-internal/testscript"
 	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/submission"
@@ -79,15 +75,6 @@ func testClusterScripts(t *testing.T, c *testcluster.Cluster) {
 			files = append(files, ts.MkAbs(arg))
 		}
 		c.Load(t, "apl-operator", files...)
-	}
-	all["served"] = func(ts *testscript.TestScript, neg bool, args []string) { // a new definition takes a moment
-		usage(ts, neg, len(args) == 1, "served KIND")
-		ts.Check(wait.PollUntilContextTimeout(t.Context(), 50*time.Millisecond, time.Minute, true, func(context.Context) (bool, error) {
-			lists, err := c.Client.Discovery().ServerPreferredResources()
-			return err == nil && slices.ContainsFunc(lists, func(list *metav1.APIResourceList) bool {
-				return slices.ContainsFunc(list.APIResources, func(r metav1.APIResource) bool { return r.Kind == args[0] })
-			}), nil
-		}))
 	}
 	all["unload"] = func(ts *testscript.TestScript, neg bool, args []string) {
 		usage(ts, neg, len(args) >= 1, "unload FILE...")

@@ -14,13 +14,17 @@ import (
 	"k8s.io/client-go/restmapper"
 )
 
-// Install applies manifests in order, as kubectl apply --server-side does. An unknown kind fails the test.
+// Install applies manifests in order, as kubectl apply --server-side does. An unknown kind fails the test. It returns
+// once the server serves the kinds that they define.
 func (c *Cluster) Install(t testing.TB, manifests []byte) {
 	t.Helper()
+	var applied []*unstructured.Unstructured
 	c.each(t, manifests, func(resource dynamic.ResourceInterface, object *unstructured.Unstructured) error {
 		_, err := resource.Apply(context.Background(), object.GetName(), object, metav1.ApplyOptions{FieldManager: "testcluster", Force: true})
+		applied = append(applied, object)
 		return err
 	})
+	c.awaitDefinitions(t, applied)
 }
 
 // Uninstall deletes the objects in manifests, and ignores missing ones.

@@ -61,6 +61,7 @@ func (c *Cluster) Create(t testing.TB, manager string, objects ...*unstructured.
 	if err := group.Wait(); err != nil {
 		t.Fatal(err)
 	}
+	c.awaitDefinitions(t, objects)
 }
 
 func (c *Cluster) create(mapper meta.RESTMapper, manager string, object *unstructured.Unstructured) error {

@@ -1,0 +1,37 @@
+//go:build apiserver || e2e
+
+package testcluster
+
+import (
+	"testing"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/client-go/restmapper"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
+)
+
+// awaitDefinitions waits until discovery lists the kind of each CRD among the objects. The server adds a kind some time
+// after it has stored the CRD.
+func (c *Cluster) awaitDefinitions(t testing.TB, objects []*unstructured.Unstructured) {
+	t.Helper()
+	for _, object := range objects {
+		if object.GetKind() != "CustomResourceDefinition" {
+			continue
+		}
+		kind := schema.GroupKind{
+			Group: kube.NestedString(object.Object, "spec", "group"),
+			Kind:  kube.NestedString(object.Object, "spec", "names", "kind"),
+		}
+		await.Until(t, "the server to serve "+kind.String(), func() bool {
+			groups, err := restmapper.GetAPIGroupResources(c.Client.Discovery())
+			if err != nil {
+				t.Fatal(err)
+			}
+			_, err = restmapper.NewDiscoveryRESTMapper(groups).RESTMapping(kind)
+			return err == nil
+		})
+	}
+}
