@@ -330,11 +330,15 @@ func TestProofOfCorpus(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if plan.Proof.Equal != 42 || plan.Proof.Differs != 1 || plan.Proof.Unproven != 0 {
+	if plan.Proof.Equal != 41 || plan.Proof.Differs != 1 || plan.Proof.Unproven != 0 {
 		t.Errorf("the proofs come to %+v", plan.Proof)
 	}
 	for _, a := range plan.Apps {
 		switch {
+		case a.App == "git-server/git-server":
+			if a.Action != migrate.Skipped || a.Proof != nil {
+				t.Errorf("the app that serves the values repo must stay inline, but is %s with the proof %+v", a.Action, a.Proof)
+			}
 		case a.Proof == nil:
 		case a.App == "tekton-pipelines/tekton-pipelines":
 			want := []migrate.ProofDifference{{Object: "ServiceAccount tekton-bot", Source: "tekton-pipeline/templates/tekton-bot-sa.yaml",
