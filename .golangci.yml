@@ -13,7 +13,7 @@
 version: "2"
 
 run:
-  build-tags: [e2e]
+  build-tags: [apiserver, e2e, long]
 
 linters:
   default: none

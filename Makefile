@@ -1,4 +1,4 @@
-# What a machine needs: Go, git and make, and redis-server and Chromium for test-e2e. The targets of a release need the programs of hack/tools.sh.
+# What a machine needs: Go, git and make; redis-server for Argo CD, and Chromium for test-e2e. Some targets need the programs of hack/tools.sh.
 # Everything else is fetched as Go modules, on the first use of a target.
 
 include release.env
@@ -77,7 +77,7 @@ BENCH ?= .
 
 .PHONY: help
 help: ## List the targets
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  %-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "  %-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 ## Product
 
@@ -161,84 +161,79 @@ clean: ## Remove what was built, the tools that clones share too
 .PHONY: controlplane
 controlplane: $(CONTROLPLANE)/kube-apiserver $(ENGINES) ## Build the API server and the etcd that tests start, and fetch their CRDs, on first use
 
-# Left to test-long: kill sweeps, load, memory bounds, and inputs that are large on purpose.
-LONG_TESTS := ^Test(Killed|FullDisk|Hostile|Large|Memory|ComparisonsAreBounded|RecursiveBranches|NeverAMixture|TimeIsLinear|.*UnderLoad)
-
-# The race detector makes tests several times slower, so it runs the packages with concurrent code. These mostly wait, and
-# in the gate they run only with the detector.
-RACE_PACKAGES := ./cmd/apl-controller ./cmd/apl-webhook ./webhook ./internal/controller/... ./internal/git/... \
-	./internal/instances/controller ./internal/platform/history ./internal/preview/... ./internal/workflow/... \
-	./pkg/cluster ./pkg/compare ./pkg/release ./pkg/status
-
-# These mostly compute. With the detector they run as in make test: without LONG_TESTS, and with fewer random draws.
-RACE_SHORT_PACKAGES := ./plugin ./pkg/admission ./pkg/catalog ./pkg/chart ./pkg/check ./pkg/gitrepo ./pkg/migrate ./pkg/schema ./pkg/secret
-
-# Of those, make test alone runs these. The detector would slow down each of TestCluster's thousand processes, and the
-# others spend minutes on parsing a large file.
-RACE_SHORT_SKIP := ^TestCluster$$|^TestEdit(OfLargeFile|AmongUnknownKeys)$$
-
-# Compressing its pack takes minutes with the detector, so test-long runs it. The test of a stalled push has the detector.
-NO_RACE_TESTS := ^TestSlowPush$$
-
-# With cgo, which the detector needs, Kustomize's support for Go plugins takes the C linker and keeps all dead code.
-RACE_TEST = $(if $(RACE),CGO_ENABLED=1) $(GO_TEST) $(RACE) -tags kustomize_disable_go_plugin_support
+# A test says by its build tags what it needs: apiserver, or e2e for Argo CD and other programs. The tag long leaves it to
+# ci-full. CONTRIBUTING.md describes the levels.
 
 # Collecting less often saves tests and API servers CPU time. test-long keeps the default, because it measures memory.
-test test-race test-release test-e2e: export GOGC ?= 400
+test test-draws test-apiserver test-race test-install test-release test-argocd test-e2e: export GOGC ?= 400
 
-# Many tests wait for an API server, so more of them run at once than there are cores.
-GO_TEST = $(ASSETS) $(GO) test -vet=off -p 4 -parallel 4 -timeout 30m
+# Many tests wait for a server, so more of them run at once than there are cores.
+GO_TEST = $(GO) test -vet=off -p 4 -parallel 4 -timeout 30m
 MODULE := $(shell sed -n 's/^module //p' go.mod)
-OTHER_PACKAGES = $(patsubst $(MODULE)/%,./%,$(filter-out $(shell $(GO) list $(RACE_PACKAGES)),$(shell $(GO) list ./...)))
 
-# The other packages that have a test whose name matches $1. Linking them all would take minutes.
-packages-with = $(shell for dir in $(OTHER_PACKAGES); do \
-	grep -hso '^func Test[A-Za-z0-9_]*' $$dir/*_test.go | cut -c 6- | grep -qE '$1' && echo $$dir; done)
-
-# In the gate it makes all random draws, and leaves out RACE_PACKAGES. The slowest package starts first.
 .PHONY: test
-test: controlplane ## Run the tests, without the slowest and with fewer random draws
-	$(GO_TEST) $(if $(GATE),-skip '$(LONG_TESTS)' ./plugin $(OTHER_PACKAGES),-short -skip '$(LONG_TESTS)' ./plugin ./...)
+test: ## Run the tests that need only Go and git, with few random draws
+	$(GO_TEST) -short ./...
+	@echo 'Passed. The next level is .ci/run: it adds the checks, an API server, the race detector and Argo CD.'
 
 .PHONY: test-short
 test-short: test
 
-.PHONY: test-long
-test-long: controlplane ## Run the slowest tests, but for those of test-race
-	$(GO_TEST) -run '$(LONG_TESTS)|$(NO_RACE_TESTS)' ./internal/git/clone $(call packages-with,$(LONG_TESTS))
+.PHONY: test-apiserver
+test-apiserver: controlplane ## Run the tests that need an API server, which is built on first use
+	$(ASSETS) hack/run-tests.sh apiserver '' $(GO_TEST)
 
+# With cgo, which the detector needs, Kustomize's support for Go plugins takes the C linker and keeps all dead code.
 .PHONY: test-race
-test-race: controlplane ## Run the packages with concurrent code, with the race detector where there is a C compiler
+test-race: controlplane ## Run the tests that are marked //test:race, with the race detector where there is a C compiler
 	@test -n '$(RACE)' || echo 'no C compiler here: running without the race detector'
-	$(RACE_TEST) -skip '$(NO_RACE_TESTS)' $(RACE_PACKAGES)
-	$(RACE_TEST) -short -skip '$(LONG_TESTS)|$(RACE_SHORT_SKIP)' $(RACE_SHORT_PACKAGES)
+	$(if $(RACE),CGO_ENABLED=1) $(ASSETS) hack/run-tests.sh race apiserver,kustomize_disable_go_plugin_support $(GO_TEST) -short $(RACE)
+
+.PHONY: test-draws
+test-draws: ## Run the tests of make test with all random draws, as go test ./... does
+	$(GO_TEST) ./...
+
+.PHONY: test-long
+test-long: controlplane ## Run the long sweeps: load, memory bounds, slow links, and inputs that are large on purpose
+	$(ASSETS) hack/run-tests.sh long apiserver $(GO_TEST)
 
 # Each check draws ten triples.
 .PHONY: test-helm
 test-helm: ## Compare 100,000 random triples of defaults, managed and live values with Helm 3 and Helm 4
 	RAPID_CHECKS=10000 $(GO) test -count 1 -timeout 2h -run '^TestTriples' ./pkg/chart
 
-E2E_TEST = $(ASSETS) ARGOCD_ASSETS='$(CURDIR)/$(ARGOCD)' PATH='$(CURDIR)/bin':"$$PATH" $(GO) test -tags e2e -count 1
+E2E_TEST = $(ASSETS) ARGOCD_ASSETS='$(CURDIR)/$(ARGOCD)' PATH='$(CURDIR)/bin':"$$PATH" $(GO) test -vet=off -count 1
 
-# Each test has its own Argo CD, and mostly waits for its polls. inParallel limits how many run at once.
-.PHONY: test-e2e
-test-e2e: build controlplane $(ARGOCD)/argocd ## Move the test platform on a real Argo CD, which is built on first use
+.PHONY: argocd
+argocd: build controlplane $(ARGOCD)/argocd
 	@command -v redis-server >/dev/null || { echo 'redis-server not found; install it, Argo CD needs it'; exit 1; }
 	@hack/tools.sh kustomize
-	$(E2E_TEST) -parallel 16 -timeout 35m ./internal/test/e2e
-	HELM='$(CURDIR)/$(ARGOCD)/helm' $(GO) test -tags e2e -count 1 -run '^TestHelmProgram' ./pkg/chart
+
+# Each test has its own Argo CD, and mostly waits for its polls. inParallel limits how many run at once.
+.PHONY: test-argocd
+test-argocd: argocd ## Run the move, the controller and a short judge on a real Argo CD, which is built on first use
+	$(E2E_TEST) -tags e2e -short -parallel 16 -timeout 35m ./internal/test/e2e
+
+.PHONY: test-e2e
+test-e2e: argocd ## Run all tests on a real Argo CD and its Helm
+	$(E2E_TEST) -tags e2e,long -parallel 16 -timeout 35m ./internal/test/e2e
+	HELM='$(CURDIR)/$(ARGOCD)/helm' $(E2E_TEST) -tags e2e,long -run '^TestHelmProgram' ./pkg/chart
 
 .PHONY: test-judge
-test-judge: build controlplane $(ARGOCD)/argocd ## Hold diff --base to a real Argo CD on generated changes (JUDGE_CHANGES=300, JUDGE_SEED=1, JUDGE_DIR=DIR)
-	@hack/tools.sh kustomize
+test-judge: argocd ## Hold diff --base to a real Argo CD on generated changes (JUDGE_CHANGES=300, JUDGE_SEED=1, JUDGE_DIR=DIR)
 	JUDGE_CHANGES=$(or $(JUDGE_CHANGES),300) JUDGE_DIR='$(abspath $(JUDGE_DIR))' JUDGE_PLUGIN='$(abspath $(JUDGE_PLUGIN))' \
-		$(E2E_TEST) -timeout 0 -v -run '^TestJudge$$' ./internal/test/e2e
+		$(E2E_TEST) -tags e2e -timeout 0 -v -run '^TestJudge$$' ./internal/test/e2e
+
+.PHONY: test-install
+test-install: build controlplane ## Install and upgrade the chart with Helm, and run the Action, the GitLab template and the hook
+	@hack/tools.sh helm pre-commit
+	$(E2E_TEST) -tags e2e -parallel 4 -timeout 20m ./hack/chart ./hack/ci
 
 .PHONY: test-release
-test-release: build controlplane ## Check the workflows, the chart, its alerts and the CI parts with the programs that read them
+test-release: build controlplane ## Do what test-install does, and check the workflows, the packaged chart, its alerts and the installer
 	@hack/tools.sh actionlint shellcheck helm promtool pre-commit
 	env actionlint # env, because make before 4.4 looks up a plain command in the PATH that it started with
-	PATH='$(CURDIR)/bin':"$$PATH" $(GO) test -tags e2e -count 1 -timeout 20m ./hack/chart ./hack/ci
+	$(E2E_TEST) -tags e2e,long -parallel 4 -timeout 20m ./hack/chart ./hack/ci
 
 # PODS_LOAD is a command that loads an image archive into the cluster. PODS_RUN is a command that starts a cluster and runs
 # its arguments, perhaps without a network, so everything is built before. PODS_BUSYBOX is the image of the commands that it runs.
@@ -250,14 +245,14 @@ test-pods: build image-binary $(KUBECTL) ## Build the image, and run webhook, co
 	@hack/tools.sh helm
 	@mkdir -p bin/pods && ln -sf '$(CURDIR)/$(KUBECTL)' bin/pods/kubectl
 	hack/image.sh $(PODS_IMAGE) $(firstword $(IMAGE_ARCH)) bin/pods/image.tar
-	$(GO) test -tags e2e -c -o bin/pods/pods.test ./hack/pods
+	$(GO) test -tags e2e,long -c -o bin/pods/pods.test ./hack/pods
 	$(if $(PODS_LOAD),$(PODS_LOAD) bin/pods/image.tar)
 	IMAGE=$(PODS_IMAGE) BUSYBOX=$(PODS_BUSYBOX) PATH='$(CURDIR)/bin:$(CURDIR)/bin/pods':"$$PATH" $(PODS_RUN) sh -c 'cd hack/pods && exec pods.test -test.v -test.parallel 10 -test.timeout 15m'
 
 .PHONY: bench
 bench: build controlplane $(KUBECONFORM) $(KUBECTL) $(ARGOCD)/argocd ## Run all benchmarks, one package after the other (BENCH=regexp)
 	@hack/tools.sh kustomize
-	KUBECTL='$(CURDIR)/$(KUBECTL)' HELM='$(CURDIR)/$(ARGOCD)/helm' KUBECONFORM='$(CURDIR)/$(KUBECONFORM)' $(GO) test -p 1 -run '^$$' -bench '$(BENCH)' -benchmem -timeout 30m \
+	KUBECTL='$(CURDIR)/$(KUBECTL)' HELM='$(CURDIR)/$(ARGOCD)/helm' KUBECONFORM='$(CURDIR)/$(KUBECONFORM)' $(GO) test -tags apiserver -p 1 -run '^$$' -bench '$(BENCH)' -benchmem -timeout 30m \
 		$$(grep -rl --include='*_test.go' '^func Benchmark' . | sed 's|/[^/]*$$||' | sort -u)
 
 # Go fuzzes one target at a time.
@@ -282,7 +277,7 @@ check-fmt: ## Fail when a file is not gofmt-ed
 
 .PHONY: vet
 vet: ## Run go vet
-	$(GO) vet -tags e2e ./...
+	$(GO) vet -tags apiserver,e2e,long ./...
 
 .PHONY: lint
 lint: $(GOLANGCI) ## Run golangci-lint, built on first use
@@ -320,7 +315,10 @@ check-generated: ## Fail when a generated file is not current
 CHECKS := check-fmt check-mod lint vet check-generated check-api
 
 # Cheap steps come first. check-readme runs the demo.
-CI_STEPS := $(CHECKS) check-readme check-krew test-release test test-long test-race test-e2e
+CI_STEPS := $(CHECKS) check-readme test test-apiserver test-install test-race test-argocd
+
+# test-draws, test-release and test-e2e run all that test, test-install and test-argocd do.
+FULL_STEPS := $(CHECKS) check-readme test-draws test-apiserver test-release test-race test-long check-krew test-e2e test-pods
 
 # Makes the targets $1 in turn, stops at the first that fails, and ends with the time of each.
 define steps
@@ -340,17 +338,31 @@ check: ## Check format, go.mod, lint, vet, generated files and the API, without 
 	+$(call steps,$(CHECKS))
 
 # A fixed seed gives a commit the same verdict each time. The test targets alone draw at random.
-ci: export RAPID_SEED ?= 1
-ci: export GATE := 1
+ci ci-full: export RAPID_SEED ?= 1
 
 .PHONY: ci
 ci: ## Run everything that the project's gate runs, in its order (SKIP="STEP...")
 	+$(call steps,$(filter-out $(SKIP),$(CI_STEPS)))
 
-# .github/workflows/ci.yaml runs each of these as a job.
-.PHONY: ci-jobs
+# PODS_NODE is a script that starts a node with an image, and runs a command beside it. Where there is one, ci-full uses it.
+PODS_NODE ?= $(if $(PODS_LOAD),,$(wildcard ../shared/node/run))
+ifneq ($(PODS_NODE),)
+ci-full: export PODS_RUN ?= $(PODS_NODE) --image bin/pods/image.tar --
+ci-full: export PODS_BUSYBOX := localhost/busybox:1
+endif
+
+.PHONY: ci-full
+ci-full: ## Run the gate, the long sweeps, all end-to-end tests, pods, krew and the release's checks (SKIP="STEP...")
+	@test -n '$(if $(PODS_LOAD)$(PODS_RUN),yes)$(filter test-pods,$(SKIP))' || \
+		{ echo 'test-pods needs an empty cluster: pass PODS_LOAD as CONTRIBUTING.md shows, or SKIP=test-pods' >&2; exit 2; }
+	+$(call steps,$(filter-out $(SKIP),$(FULL_STEPS)))
+
+# .github/workflows/ci.yaml runs each of these as a job. It has a job of its own for test-pods.
+.PHONY: ci-jobs ci-full-jobs
 ci-jobs:
 	@echo check $(filter-out $(CHECKS),$(CI_STEPS))
+ci-full-jobs:
+	@echo check $(filter-out $(CHECKS) test-pods,$(FULL_STEPS))
 
 # The exported names of a release. hack/ has only programs, which cannot be imported.
 $(RELEASED_APIS): | $(APIDIFF)

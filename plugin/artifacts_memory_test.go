@@ -1,3 +1,5 @@
+//go:build long && !race
+
 package plugin_test
 
 import (
@@ -18,12 +20,6 @@ const (
 // TestMemoryArtifacts holds that the process stays in bounds which splits 100 MB of objects, all of it: reading, writing
 // namespaces into texts, looking for secrets, and comparing with the repo.
 func TestMemoryArtifacts(t *testing.T) {
-	switch {
-	case testing.Short():
-		t.Skip("it takes half a minute")
-	case raceDetector:
-		t.Skip("the race detector takes a multiple of the memory that is measured here")
-	}
 	dir := t.TempDir()
 	objects := manyObjects(t, filepath.Join(dir, "large.yaml"))
 	repo := filepath.Join(dir, "values")

@@ -1,4 +1,4 @@
-//go:build apiserver
+//go:build apiserver && long
 
 package plugin_test
 
@@ -36,12 +36,6 @@ const (
 // process stays in bounds. It multiplies the recording of the real platform where that is here, and else the project's own,
 // whose apps are smaller.
 func TestMemoryCluster(t *testing.T) {
-	switch {
-	case testing.Short():
-		t.Skip("it takes a minute")
-	case raceDetector:
-		t.Skip("the race detector takes a multiple of the memory that is measured here")
-	}
 	recorded := filepath.Join("..", "..", "shared", "corpus")
 	if _, err := os.Stat(recorded); err != nil {
 		recorded = filepath.Join("..", "testdata", "platform")

@@ -2,14 +2,11 @@ package plugin_test
 
 import (
 	"bytes"
-	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"runtime"
 	"strconv"
-	"strings"
-	"syscall"
 	"testing"
 )
 
@@ -49,23 +46,6 @@ func reportPeakMemory() error {
 		return err
 	}
 	return os.WriteFile(file, strconv.AppendInt(nil, peak, 10), 0o600)
-}
-
-// ownPeakMemory returns the largest resident set that this process has had, in bytes.
-func ownPeakMemory() (int64, error) {
-	if runtime.GOOS == "darwin" {
-		var usage syscall.Rusage
-		err := syscall.Getrusage(syscall.RUSAGE_SELF, &usage)
-		return usage.Maxrss, err
-	}
-	status, err := os.ReadFile("/proc/self/status")
-	if err != nil {
-		return 0, err
-	}
-	_, rest, _ := strings.Cut(string(status), "VmHWM:")
-	var kibibytes int64
-	_, err = fmt.Sscan(rest, &kibibytes)
-	return kibibytes << 10, err
 }
 
 func TestMemoryOfTheTestIsNotCounted(t *testing.T) {

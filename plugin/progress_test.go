@@ -22,6 +22,7 @@ func screen(out io.Writer, width int, step time.Duration) *progressWriter {
 	}}
 }
 
+//test:race
 func TestProgress(t *testing.T) {
 	cases := map[string]struct {
 		reason string
@@ -82,6 +83,8 @@ func TestProgress(t *testing.T) {
 }
 
 // TestDuring holds that a stage is over when it is said to be: nothing is drawn after.
+//
+//test:race
 func TestDuring(t *testing.T) {
 	var out strings.Builder
 	s := screen(&out, 80, time.Second)
@@ -151,6 +154,7 @@ func TestMayDraw(t *testing.T) {
 	}
 }
 
+//test:race
 func TestWaitsAreLoggedWithoutATerminal(t *testing.T) {
 	var log strings.Builder
 	var elapsed time.Duration

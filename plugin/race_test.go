@@ -2,5 +2,5 @@
 
 package plugin_test
 
-// raceDetector tells that this is a build with the race detector, which takes a multiple of the memory.
+// raceDetector reports whether this is a build with the race detector.
 const raceDetector = true

@@ -12,6 +12,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"runtime/debug"
 	"slices"
 	"strconv"
@@ -88,6 +89,7 @@ func runPlugin(args []string) int {
 		plugin.Env{Lookup: os.LookupEnv, Now: time.Now, Version: "v0.0.0-script", Build: built})
 }
 
+//test:race
 func TestScript(t *testing.T) {
 	t.Parallel()
 	scripts := scriptFiles(t)
@@ -111,8 +113,10 @@ func runScripts(t *testing.T, scripts []string, prepare func(*testscript.Env) er
 	})
 }
 
-// scriptFiles returns the scripts of testdata/script. The race detector slows down each of their many processes, so with
-// it only those are run that preview a change: they are the tests of internal/preview, which compares apps in parallel.
+// concurrentScript matches the scripts whose commands work on several apps at once.
+var concurrentScript = regexp.MustCompile(`^(diff_base.*|chart_upgrade|get|history|validate|verify_manifests)\.txtar$`)
+
+// scriptFiles returns the scripts of testdata/script. With the race detector, it returns only the concurrent ones.
 func scriptFiles(t *testing.T) []string {
 	t.Helper()
 	files, err := filepath.Glob(filepath.Join("..", "testdata", "script", "*.txtar"))
@@ -120,7 +124,7 @@ func scriptFiles(t *testing.T) []string {
 		t.Fatal(err)
 	}
 	if raceDetector {
-		files = slices.DeleteFunc(files, func(file string) bool { return !strings.HasPrefix(filepath.Base(file), "diff_base") })
+		files = slices.DeleteFunc(files, func(file string) bool { return !concurrentScript.MatchString(filepath.Base(file)) })
 	}
 	if len(files) == 0 {
 		t.Fatal("found no script")

@@ -42,6 +42,12 @@ func corpus(tb testing.TB) string {
 func migratedCorpus(tb testing.TB) *platformRepo {
 	tb.Helper()
 	dir := corpus(tb)
+	repo := preparedCorpus.copy(tb, func() string { return migrateCorpus(tb, dir).dir })
+	return &platformRepo{dir: repo, charts: dir, registry: filepath.Join(dir, "releases.json")}
+}
+
+func migrateCorpus(tb testing.TB, dir string) *platformRepo {
+	tb.Helper()
 	r := &platformRepo{dir: filepath.Join(tb.TempDir(), "values"), charts: dir, registry: filepath.Join(dir, "releases.json")}
 	if err := os.CopyFS(r.dir, os.DirFS(filepath.Join(dir, "values-repo"))); err != nil {
 		tb.Fatal(err)

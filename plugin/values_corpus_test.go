@@ -58,6 +58,9 @@ func TestValuesCorpus(t *testing.T) {
 		// Many lines go at once, as a run takes time; those that look wrong then are tried alone: one can be what another overrides.
 		const groups = 6
 		for group := range groups {
+			if testing.Short() && group > 0 {
+				break
+			}
 			var some []origin.Leaf
 			for i, l := range report.Values {
 				if i%groups == group && l.Origin.Layer != origin.Helm {

@@ -33,6 +33,8 @@ type asking func(ctx context.Context, client dynamic.Interface, dry []string) er
 // TestAdmissions asks a real API server, with the manifests as they ship and one webhook, and demands what it says to each request: first to a dry
 // run, and the same when it is meant. The policy of config/policy stands beside it, and warns of what breaks the order of value files wherever the
 // webhook refuses that.
+//
+//test:race
 func TestAdmissions(t *testing.T) {
 	cluster := testcluster.Start(t)
 	cases := append(applicationCases(t, cluster), submissionCases(t, cluster)...)

@@ -1,4 +1,4 @@
-//go:build apiserver
+//go:build apiserver && long
 
 package webhook
 
@@ -11,8 +11,6 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
-
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 )
@@ -155,12 +153,4 @@ func (l *load) end(t testing.TB) {
 		t.Errorf("%d of %d requests failed, first: %s; the log ends with\n%s", failed, l.answered.Load(), *l.first.Load(), tail(everything.String(), 20000))
 	}
 	t.Logf("%d requests", l.answered.Load())
-}
-
-// answered is nil when the webhook has answered, whatever it said.
-func answered(err error) error {
-	if apierrors.IsForbidden(err) {
-		return nil
-	}
-	return err
 }

@@ -14,6 +14,8 @@ import (
 )
 
 // TestGate holds that no more requests are judged at once than there are slots, and that who waits for too long is told.
+//
+//test:race
 func TestGate(t *testing.T) {
 	var turned []string
 	g := newGate(func(reason string) { turned = append(turned, reason) })
@@ -68,6 +70,8 @@ func TestGate(t *testing.T) {
 }
 
 // TestGateIsOfBytes holds that a machine with many processors judges no more at once than memory has room for.
+//
+//test:race
 func TestGateIsOfBytes(t *testing.T) {
 	g := newGate(func(string) {})
 	g.slots = 400
@@ -99,6 +103,8 @@ func TestGateIsOfBytes(t *testing.T) {
 }
 
 // TestSlowClients holds that whoever is in the middle of sending a request keeps no other one waiting, and that there is an end to what they can send.
+//
+//test:race
 func TestSlowClients(t *testing.T) {
 	turned := make(chan string, 100)
 	g := newGate(func(reason string) { turned <- reason })

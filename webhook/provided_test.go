@@ -14,6 +14,8 @@ import (
 )
 
 // TestProvidedCertificate holds that a certificate of somebody else is served without any permission to write.
+//
+//test:race
 func TestProvidedCertificate(t *testing.T) {
 	cluster := startCluster(t)
 	const writing = "apl-webhook-certificate"

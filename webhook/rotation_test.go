@@ -1,12 +1,9 @@
-//go:build apiserver
+//go:build apiserver && long
 
 package webhook
 
 import (
 	"bytes"
-	"context"
-	"crypto/tls"
-	"encoding/pem"
 	"errors"
 	"fmt"
 	"testing"
@@ -14,38 +11,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
-	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 )
-
-func secretOf(cluster *testcluster.Cluster) (*corev1.Secret, error) {
-	return cluster.Client.CoreV1().Secrets(DefaultOptions().Namespace).Get(context.Background(), certificateSecret, metav1.GetOptions{})
-}
-
-// serves tells whether servers show the certificate of the Secret, and another one than before.
-func serves(cluster *testcluster.Cluster, before []byte, servers ...*running) error {
-	secret, err := secretOf(cluster)
-	if err != nil {
-		return err
-	}
-	block, _ := pem.Decode(secret.Data[corev1.TLSCertKey])
-	if block == nil || bytes.Equal(secret.Data[corev1.TLSCertKey], before) {
-		return errors.New("the Secret has no new certificate")
-	}
-	for i, server := range servers {
-		dialer := &tls.Dialer{Config: &tls.Config{InsecureSkipVerify: true}}
-		connection, err := dialer.DialContext(context.Background(), "tcp", fmt.Sprintf("localhost:%d", server.options.Port))
-		if err != nil {
-			return err
-		}
-		shown := connection.(*tls.Conn).ConnectionState().PeerCertificates[0].Raw
-		closed(connection)
-		if !bytes.Equal(shown, block.Bytes) {
-			return fmt.Errorf("server %d shows another certificate than the Secret has", i)
-		}
-	}
-	return nil
-}
 
 // TestCertificatesRotateUnderLoad checks that no request fails during a rotation, on two servers that started at once without any Secret.
 func TestCertificatesRotateUnderLoad(t *testing.T) {

@@ -74,6 +74,7 @@ func (r *running) counted(line string) error {
 	return err
 }
 
+//test:race
 func TestRun(t *testing.T) {
 	cluster := startCluster(t)
 	r := start(t, cluster, nil)

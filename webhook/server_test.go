@@ -5,6 +5,9 @@ package webhook
 import (
 	"bytes"
 	"context"
+	"crypto/tls"
+	"encoding/pem"
+	"errors"
 	"fmt"
 	"io"
 	"log/slog"
@@ -13,6 +16,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 
@@ -143,4 +147,41 @@ func ask(ctx context.Context, cluster *testcluster.Cluster) error {
 	}
 	_, err := cluster.Client.CoreV1().ConfigMaps(submission.Namespace).Create(ctx, object, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
 	return err
+}
+
+// answered is nil when the webhook has answered, whatever it said.
+func answered(err error) error {
+	if apierrors.IsForbidden(err) {
+		return nil
+	}
+	return err
+}
+
+func secretOf(cluster *testcluster.Cluster) (*corev1.Secret, error) {
+	return cluster.Client.CoreV1().Secrets(DefaultOptions().Namespace).Get(context.Background(), certificateSecret, metav1.GetOptions{})
+}
+
+// serves tells whether servers show the certificate of the Secret, and another one than before.
+func serves(cluster *testcluster.Cluster, before []byte, servers ...*running) error {
+	secret, err := secretOf(cluster)
+	if err != nil {
+		return err
+	}
+	block, _ := pem.Decode(secret.Data[corev1.TLSCertKey])
+	if block == nil || bytes.Equal(secret.Data[corev1.TLSCertKey], before) {
+		return errors.New("the Secret has no new certificate")
+	}
+	for i, server := range servers {
+		dialer := &tls.Dialer{Config: &tls.Config{InsecureSkipVerify: true}}
+		connection, err := dialer.DialContext(context.Background(), "tcp", fmt.Sprintf("localhost:%d", server.options.Port))
+		if err != nil {
+			return err
+		}
+		shown := connection.(*tls.Conn).ConnectionState().PeerCertificates[0].Raw
+		closed(connection)
+		if !bytes.Equal(shown, block.Bytes) {
+			return fmt.Errorf("server %d shows another certificate than the Secret has", i)
+		}
+	}
+	return nil
 }

@@ -1,16 +1,24 @@
-# The steps of make ci as parallel jobs, and make test-pods on kind.
+# The steps of make ci as parallel jobs. Nightly, on request and for a release, they are those of make ci-full.
 name: ci
 on:
   pull_request:
   push:
     branches: [main]
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
   workflow_call:
+    inputs:
+      full:
+        description: Run the steps of make ci-full.
+        type: boolean
+        default: false
 
 permissions:
   contents: read
 
 concurrency:
-  group: ci-${{ github.ref }}
+  group: ci-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 defaults:
@@ -21,14 +29,17 @@ jobs:
   list:
     runs-on: ubuntu-24.04
     timeout-minutes: 10
+    env:
+      LEVEL: ${{ (inputs.full || github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 'ci-full' || 'ci' }}
     outputs:
+      level: ${{ env.LEVEL }}
       steps: ${{ steps.list.outputs.steps }}
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
       - id: list
-        run: make --silent ci-jobs | jq -Rr '"steps=" + (split(" ") | tojson)' >> "$GITHUB_OUTPUT"
+        run: make --silent "$LEVEL-jobs" | jq -Rr '"steps=" + (split(" ") | tojson)' >> "$GITHUB_OUTPUT"
 
   gate:
     name: ${{ matrix.step }}
@@ -47,15 +58,17 @@ jobs:
       - uses: ./.github/actions/setup
         with:
           job: ${{ matrix.step }}
-      - if: matrix.step == 'test-release' || matrix.step == 'test-e2e'
+      - if: matrix.step == 'test-release' || matrix.step == 'test-argocd' || matrix.step == 'test-e2e'
         run: sudo apt-get update -q
-      - if: matrix.step == 'test-e2e'
+      - if: matrix.step == 'test-argocd' || matrix.step == 'test-e2e'
         run: sudo apt-get install -qy --no-install-recommends redis-server
       - run: make ci CI_STEPS="$STEP"
         env:
           STEP: ${{ matrix.step }}
 
   test-pods:
+    needs: list
+    if: needs.list.outputs.level == 'ci-full'
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:

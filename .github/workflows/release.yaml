@@ -15,6 +15,8 @@ defaults:
 jobs:
   gate:
     uses: ./.github/workflows/ci.yaml
+    with:
+      full: true
 
   release:
     needs: gate

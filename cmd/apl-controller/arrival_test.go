@@ -18,6 +18,8 @@ import (
 
 // TestHealthyMeansArrived breaks one thing after the other on the way from the operator to Argo CD. Each time, the metric
 // has to rise and status has to give the cause; after the repair, both are quiet again.
+//
+//test:race
 func TestHealthyMeansArrived(t *testing.T) {
 	t.Parallel()
 	p := newPlatform(t)

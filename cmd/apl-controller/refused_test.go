@@ -23,6 +23,8 @@ spec:
 `
 
 // TestRefusedByTheAPIServer follows one custom value through a refused submission, a hold during an upgrade, and its end.
+//
+//test:race
 func TestRefusedByTheAPIServer(t *testing.T) {
 	t.Parallel()
 	p := newPlatform(t)

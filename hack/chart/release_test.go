@@ -171,3 +171,15 @@ metadata: {name: shop-web, namespace: argocd, annotations: {apl.io/paused: "{}"}
 	r.helm(turnOff...)
 	r.wantPhase("apl-controller", corev1.NamespaceTerminating)
 }
+
+func run(t *testing.T, program string, args ...string) string {
+	t.Helper()
+	var stderr strings.Builder
+	cmd := exec.CommandContext(t.Context(), program, args...)
+	cmd.Stderr = &stderr
+	out, err := cmd.Output()
+	if err != nil {
+		t.Fatalf("%s: %v\n%s%s", cmd, err, out, &stderr)
+	}
+	return string(out)
+}

@@ -1,11 +1,10 @@
-//go:build e2e
+//go:build e2e && long
 
 package chart
 
 import (
 	"encoding/json"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -18,18 +17,6 @@ import (
 )
 
 const setEverything = "mode=enforce,controller.enabled=true,controller.moveNew=true,instances.enabled=true,certManager.enabled=true," + setMonitoring
-
-func run(t *testing.T, program string, args ...string) string {
-	t.Helper()
-	var stderr strings.Builder
-	cmd := exec.CommandContext(t.Context(), program, args...)
-	cmd.Stderr = &stderr
-	out, err := cmd.Output()
-	if err != nil {
-		t.Fatalf("%s: %v\n%s%s", cmd, err, out, &stderr)
-	}
-	return string(out)
-}
 
 // TestHelmProgram packages the chart as a release does. The program must render from it what the library renders from the folder.
 func TestHelmProgram(t *testing.T) {

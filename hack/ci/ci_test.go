@@ -188,8 +188,10 @@ func pack(program string) files {
 	return files{archive: packed.String(), "checksums.txt": sums}
 }
 
-// realRelease holds the kubectl-apl of the PATH.
-var realRelease = sync.OnceValue(func() files { return pack(read(must(exec.LookPath("kubectl-apl")))) })
+// realRelease holds a script that runs the kubectl-apl of the PATH. Each install of the binary itself would take seconds.
+var realRelease = sync.OnceValue(func() files {
+	return pack("#!/bin/sh\nexec '" + must(exec.LookPath("kubectl-apl")) + "' \"$@\"\n")
+})
 
 // serve serves a release, and returns the URL of its repository.
 func serve(t *testing.T, release files) string {
@@ -293,11 +295,6 @@ func spy(t *testing.T, programs ...string) (path, notes string) {
 		write(t, dir, files{name: fmt.Sprintf("#!/bin/sh\necho %s \"$@\" >>'%s'\nexec '%s' \"$@\"\n", name, notes, must(exec.LookPath(name)))})
 	}
 	return "PATH=" + dir + ":" + os.Getenv("PATH"), notes
-}
-
-func TestShellcheck(t *testing.T) {
-	t.Parallel()
-	newMachine(t).exits(0, root, "sh", "-c", "shellcheck --external-sources ci/*.sh")
 }
 
 // The tests copy the scripts, so they would not notice a missing mode.

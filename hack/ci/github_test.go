@@ -270,15 +270,3 @@ func TestActionChoosesReleaseOrBuild(t *testing.T) {
 		}
 	}
 }
-
-// TestActionlint checks the manual's workflow against the inputs of action.yml.
-func TestActionlint(t *testing.T) {
-	t.Parallel()
-	m, dir := newMachine(t), t.TempDir()
-	m.git(dir, "init", "--quiet")
-	workflow := strings.Replace(snippet(t, "on:"), "example/kubectl-apl@main", "./", 1)
-	write(t, dir, files{"action.yml": read(root, "action.yml"), ".github/workflows/validate.yaml": workflow})
-	m.exits(0, dir, "actionlint")
-	write(t, dir, files{".github/workflows/validate.yaml": strings.Replace(workflow, "args:", "flags:", 1)})
-	contains(t, m.exits(1, dir, "actionlint"), `input "flags" is not defined`)
-}

@@ -1,4 +1,4 @@
-//go:build e2e
+//go:build e2e && long
 
 // Package pods tests the image, the chart and the manifests on a cluster whose pods run. make test-pods starts it.
 package pods

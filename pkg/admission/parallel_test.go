@@ -9,6 +9,8 @@ import (
 )
 
 // Requests of many people come at once, and the catalog is prepared anew meanwhile; each gets the answer that it would get alone.
+//
+//test:race
 func TestValuesAtOnce(t *testing.T) {
 	s := published(t, "replicas: 1\nhost: a\n", closed)
 	s.managed = "host: 1\n" // a place in it is told, of many

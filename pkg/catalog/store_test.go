@@ -277,6 +277,8 @@ func TestSubchartsInAnyOrder(t *testing.T) {
 }
 
 // TestStoreOfManyGoroutines is for the race detector: lookups go on while ConfigMaps come and go.
+//
+//test:race
 func TestStoreOfManyGoroutines(t *testing.T) {
 	source := at("charts/wiki", "v1")
 	objects := encode(t, catalog.Input{Charts: []catalog.Chart{{Source: source, Interface: wiki("one", 10)}}})

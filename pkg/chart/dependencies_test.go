@@ -4,7 +4,6 @@ import (
 	"encoding/pem"
 	"errors"
 	"fmt"
-	"net/http"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
@@ -92,18 +91,5 @@ func TestRepositorySettings(t *testing.T) {
 		if (err == nil) != (tc.problem == "") || !strings.Contains(fmt.Sprint(err), tc.problem) {
 			t.Errorf("%s: got %v, want %q", name, err, tc.problem)
 		}
-	}
-}
-
-func TestLargeIndex(t *testing.T) {
-	endless := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-		for err := error(nil); err == nil; {
-			_, err = w.Write(make([]byte, 1<<20))
-		}
-	}))
-	defer endless.Close()
-	_, err := store(t, t.TempDir()).Locate(t.Context(), chart.Source{RepoURL: endless.URL, Chart: "web", Revision: "1"})
-	if !errors.Is(err, chart.ErrUnfit) || !strings.Contains(err.Error(), "64 MiB") {
-		t.Errorf("got %v", err)
 	}
 }

@@ -80,6 +80,7 @@ func tree(t *testing.T, dir string) []string {
 	return list
 }
 
+//test:race
 func TestFetch(t *testing.T) {
 	repo, ids := upstream(t)
 	tip := strings.TrimSpace(repo.Git(t, "rev-parse", "main"))

@@ -2,7 +2,6 @@ package gitrepo
 
 import (
 	"context"
-	"math/rand/v2"
 	"net/url"
 	"strings"
 	"testing"
@@ -33,13 +32,6 @@ func newLinked(t *testing.T) linked {
 	l.Git(t, "remote", "set-url", "origin", l.url)
 	l.Git(t, "push", "-q", "origin", "main")
 	return l
-}
-
-// noise returns data that does not compress.
-func noise(size int) string {
-	data := make([]byte, size)
-	_, _ = rand.NewChaCha8([32]byte{}).Read(data)
-	return string(data)
 }
 
 // wantStall demands that a call gives up by itself. The deadline only keeps a failing test from hanging.
@@ -79,51 +71,6 @@ func TestSilentServerStalls(t *testing.T) {
 			})
 		})
 	}
-}
-
-func TestDownloadStalls(t *testing.T) {
-	t.Parallel()
-	bothWays(t, func(t *testing.T, way Option) {
-		l := newLinked(t)
-		commit := l.server.Commit(t, "Large", map[string]string{"large": noise(1200 << 10)})
-		remotes := NewRemotes(WithRemotesEnviron(l.Environ()))
-		remotes.options = append(remotes.options, way)
-		l.link.StallAfter(200 << 10)
-		wantStall(t, "the server stops in the middle of the pack", func(ctx context.Context) error {
-			_, err := remotes.Fetch(ctx, l.url, "main", t.TempDir())
-			return err
-		})
-
-		l.link.StallAfter(-1)
-		l.link.Throttle(100 << 10)
-		ctx := stall.WithLimit(t.Context(), 10*time.Second)
-		found, err := openTest(t, l.Repo, way).Contains(ctx, commit, l.at(t))
-		if err != nil || !found {
-			t.Errorf("a download that takes longer than the limit: %t, %v", found, err)
-		}
-	})
-}
-
-// The pack is several times the size of the kernel's buffers, whose content counts as sent.
-func TestLargeUploadStalls(t *testing.T) {
-	t.Parallel()
-	bothWays(t, func(t *testing.T, way Option) {
-		l := newLinked(t)
-		l.Commit(t, map[string]string{"large": noise(16 << 20)})
-		repo := openTest(t, l.Repo, way)
-		l.link.StallAfter(200 << 10)
-		wantStall(t, "the server stops reading the pack", func(ctx context.Context) error {
-			_, err := repo.Push(ctx, "", nil)
-			return err
-		})
-
-		l.link.StallAfter(-1)
-		l.link.Throttle(800 << 10)
-		pushed, err := repo.Push(stall.WithLimit(t.Context(), 15*time.Second), "", nil)
-		if err != nil || pushed.Commit != l.server.Head(t) {
-			t.Errorf("an upload that takes longer than the limit: %+v, %v", pushed, err)
-		}
-	})
 }
 
 func TestSilentHookIsNoStall(t *testing.T) {

@@ -88,6 +88,7 @@ func TestForChart(t *testing.T) {
 	}
 }
 
+//test:race
 func TestCacheKeepsByContent(t *testing.T) {
 	var cache schema.Cache
 	var wait sync.WaitGroup

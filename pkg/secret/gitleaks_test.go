@@ -312,6 +312,8 @@ func TestLeaksNearKeywords(t *testing.T) {
 }
 
 // TestDetectorServesMany: scans at once find what each finds alone.
+//
+//test:race
 func TestDetectorServesMany(t *testing.T) {
 	tree := map[string]any{"a": map[string]any{"note": githubToken, "access": randomValue}, "airtable": true, "id": airtableToken}
 	want := byPlace(New().Scan(tree))

@@ -276,6 +276,8 @@ func TestKustomizeLimits(t *testing.T) {
 }
 
 // The library keeps one OpenAPI schema for the whole process.
+//
+//test:race
 func TestKustomizeSchemaStaysWithItsApp(t *testing.T) {
 	const fields = "resources: [t.yaml]\npatches: [{patch: '{apiVersion: a/v1, kind: T, metadata: {name: t}, list: [{name: new}]}'}]\n"
 	all := files{

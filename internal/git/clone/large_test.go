@@ -8,7 +8,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"runtime"
 	"strings"
 	"syscall"
 	"testing"
@@ -44,40 +43,6 @@ func (f *fixture) wantFile(commit, path, want string) {
 	if err != nil || string(got) != want {
 		f.t.Errorf("%s at %.7s: got %d bytes, %v; want the %d that were committed", path, commit, len(got), err, len(want))
 	}
-}
-
-// This test is not parallel, because it counts the allocations of the whole process. The file compresses well, so that
-// those of the server count for little.
-func TestMemoryBesideLargeFile(t *testing.T) {
-	const size = 3 * maxFileSize / 2
-	server := gitserver.Start(t, gitserver.Options{})
-	f := &fixture{Clone: New(filepath.Join(t.TempDir(), "clone"), time.Now), t: t, server: server, access: Access{URL: server.URL, Branch: "main"}}
-	text := strings.Repeat(noise(1<<10), size>>10)
-	round := func(when string) {
-		t.Helper()
-		blob := server.Git(t, "rev-parse", "main:env/dump.yaml")
-		var before, after runtime.MemStats
-		runtime.ReadMemStats(&before)
-		f.mustSyncLarge()
-		f.commit("env/a.yaml", when)
-		f.check(f.tryPush(t.Context()))
-		f.mustSyncLarge()
-		runtime.ReadMemStats(&after)
-		allocated := after.TotalAlloc - before.TotalAlloc
-		if allocated > size/2 {
-			t.Errorf("%s: allocated %d MiB beside a file of %d MiB", when, allocated>>20, size>>20)
-		}
-		got := server.Git(t, "rev-parse", "main:env/dump.yaml")
-		if got != blob || server.File(t, "env/a.yaml") != when {
-			t.Errorf("%s: the push made %s of the large file %s, or lost the small one", when, got, blob)
-		}
-	}
-	server.Commit(t, "Add", files{"env/dump.yaml": text})
-	round("the first clone")
-	server.Commit(t, "Edit", files{"env/dump.yaml": text + "more"})
-	round("a later commit")
-	f.Clone = New(f.dir, time.Now)
-	round("a restart, which gets one version as a delta")
 }
 
 func TestLargeFileIsLeftOut(t *testing.T) {

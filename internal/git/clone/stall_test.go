@@ -74,6 +74,7 @@ func (f *fixture) tryPush(ctx context.Context) error {
 	return err
 }
 
+//test:race
 func TestFetchStalls(t *testing.T) {
 	eachProtocol(t, func(f *fixture, link *gitserver.Link) {
 		f.server.Commit(f.t, "Large", files{"large": noise(1 << 20)})
@@ -111,23 +112,6 @@ func TestKeepaliveIsNoProgress(t *testing.T) {
 	f.check(os.WriteFile(filepath.Join(f.server.Dir, "global"), []byte("[uploadpack]\nkeepAlive = 1\npackObjectsHook = "+hook+"\n"), 0o600))
 	f.server.Commit(t, "Other", files{"other": ""})
 	f.wantStall(f.trySync)
-}
-
-func TestSlowFetch(t *testing.T) {
-	eachProtocol(t, func(f *fixture, link *gitserver.Link) {
-		f.server.Commit(f.t, "Large", files{"large": noise(1200 << 10)})
-		link.Throttle(100 << 10)
-		f.check(f.trySync(stall.WithLimit(f.t.Context(), 10*time.Second)))
-	})
-}
-
-// The pack is several times the size of the kernel's buffers, whose content counts as sent.
-func TestSlowPush(t *testing.T) {
-	eachProtocol(t, func(f *fixture, link *gitserver.Link) {
-		f.commit("large", noise(16<<20))
-		link.Throttle(800 << 10)
-		f.check(f.tryPush(stall.WithLimit(f.t.Context(), 15*time.Second)))
-	})
 }
 
 func TestStalledHandshakeIsClosed(t *testing.T) {

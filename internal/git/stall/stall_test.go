@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/stall"
 )
 
+//test:race
 func TestRun(t *testing.T) {
 	for name, test := range map[string]struct {
 		reason   string

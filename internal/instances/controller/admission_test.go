@@ -15,6 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
+//test:race
 func TestWithoutEngines(t *testing.T) {
 	t.Parallel()
 	w := start(t)

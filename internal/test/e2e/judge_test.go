@@ -25,6 +25,8 @@ import (
 const (
 	// judgedByDefault is the number of generated changes in make test-e2e.
 	judgedByDefault = 32
+	// judgedIfShort is that number in make test-argocd.
+	judgedIfShort = 6
 	// judgedAtOnce is high, because a change mostly waits.
 	judgedAtOnce = 20
 )
@@ -84,7 +86,11 @@ func judgedNames(t *testing.T) []string {
 	}
 	names := judge.FixedNames()
 	first := number("JUDGE_SEED", 1)
-	for i := range number("JUDGE_CHANGES", judgedByDefault) {
+	count := uint64(judgedByDefault)
+	if testing.Short() {
+		count = judgedIfShort
+	}
+	for i := range number("JUDGE_CHANGES", count) {
 		names = append(names, judge.SeedName(first+i))
 	}
 	return names

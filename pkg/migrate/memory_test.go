@@ -1,0 +1,49 @@
+//go:build long && !race
+
+package migrate_test
+
+import (
+	"os"
+	"runtime"
+	"testing"
+
+	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
+)
+
+// TestMemory holds that a plan of 4,200 Applications stays in bounds: memory, and what is allocated for each of them. It
+// copies the recording of the real platform where that is here, and else the project's own, whose apps are smaller.
+func TestMemory(t *testing.T) {
+	r := platform
+	if _, err := os.Stat(corpusDir); err == nil {
+		r = corpus(t)
+	}
+	one := r.times(t, 1)
+	n := (manyApps + one.apps - 1) / one.apps
+	many := r.times(t, n)
+
+	var small, large *migrate.Plan
+	eachOfFew := allocated(func() { small = one.plan(t) }) / uint64(one.apps)
+	var eachOfMany uint64
+	most := peak(func() { eachOfMany = allocated(func() { large = many.plan(t) }) / uint64(many.apps) })
+
+	t.Logf("%d Applications: %d MiB at most; allocated: %d KiB for each, %d KiB for each of %d",
+		many.apps, most>>20, eachOfMany>>10, eachOfFew>>10, one.apps)
+	if many.apps < manyApps || large.Summary.Migrate != n*small.Summary.Migrate || large.Summary.Blocked != n*small.Summary.Blocked {
+		t.Fatalf("%d times %+v is %+v", n, small.Summary, large.Summary)
+	}
+	if most > maxMemory {
+		t.Errorf("%d MiB at most, wanted are %d", most>>20, int(maxMemory)>>20)
+	}
+	if eachOfMany > eachOfFew+eachOfFew/4 {
+		t.Errorf("%d bytes are allocated for each of many and %d for each of few: that does not grow linearly", eachOfMany, eachOfFew)
+	}
+}
+
+// allocated returns how many bytes work allocates.
+func allocated(work func()) uint64 {
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	work()
+	runtime.ReadMemStats(&after)
+	return after.TotalAlloc - before.TotalAlloc
+}
