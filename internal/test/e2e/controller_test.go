@@ -127,7 +127,10 @@ func (u *unattended) rawValue() {
 }
 
 // moveValuesRepo does what the console does: it pushes the repo to another server, and changes the git Secret. The
-// operator then points the root app there. Then the old server goes away.
+// operator then points the root app there.
+//
+// The old server goes away once no app reads it, as the manual says. Argo CD ignores an unreachable repo for three
+// minutes, which is longer than a stage waits, and writes no status for an app that it still compares with that repo.
 func (u *unattended) moveValuesRepo() {
 	old := u.git
 	u.git = u.nextGit
@@ -143,6 +146,14 @@ func (u *unattended) moveValuesRepo() {
 	})
 	u.run("rm values.git; ln -s " + u.git.Dir + " values.git")
 	u.eventually(func() error { return contains(u.git.File(u.t, applicationFile("docs-wiki")), u.git.URL) })
+	u.eventually(func() error {
+		for _, app := range u.list() {
+			if lastRepo(&app, "status", "sync", "comparedTo") == old.URL {
+				return errors.New("an app still reads the old repo: " + describeApplication(&app))
+			}
+		}
+		return nil
+	})
 	old.Down()
 
 	settings := u.setApp("wiki", "resources: {limits: {cpu: 800m}}")
