@@ -5,6 +5,7 @@ import (
 	"os"
 	"regexp"
 	"testing"
+	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/controller"
 )
@@ -23,7 +24,7 @@ func flagsOfHelp(help string) map[string]bool {
 // Every flag of each release is still there, with its type and its default.
 func TestReleasedFlags(t *testing.T) {
 	var help bytes.Buffer
-	run([]string{"--help"}, &help, &help, controller.DefaultTiming())
+	run([]string{"--help"}, &help, &help, controller.DefaultTiming(time.Now))
 	have := flagsOfHelp(help.String())
 	for release, count := range map[string]int{"6490506a": 17, "d6bc1794": 20} {
 		released, err := os.ReadFile("../../testdata/compat/" + release + "/controller/help.txt")

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/controller"
 )
@@ -21,7 +22,7 @@ func TestArguments(t *testing.T) {
 		"https://me:hunter2@example.com": {2, "unexpected argument"},
 	} {
 		var out bytes.Buffer
-		code := run([]string{argument}, &out, &out, controller.DefaultTiming())
+		code := run([]string{argument}, &out, &out, controller.DefaultTiming(time.Now))
 		if code != want.code || !strings.Contains(out.String(), want.text) || strings.Contains(out.String(), "hunter2") {
 			t.Errorf("%s: got %d: %s", argument, code, &out)
 		}

@@ -12,6 +12,7 @@ import (
 	"os/signal"
 	"runtime/debug"
 	"syscall"
+	"time"
 
 	"github.com/spf13/pflag"
 	_ "k8s.io/client-go/plugin/pkg/client/auth" // kubectl's auth providers, for a kubeconfig on a laptop
@@ -27,7 +28,7 @@ import (
 // version is set with -ldflags -X. If it is empty, as after go install, the module version is used.
 var version string
 
-func main() { os.Exit(run(os.Args[1:], os.Stdout, os.Stderr, controller.DefaultTiming())) }
+func main() { os.Exit(run(os.Args[1:], os.Stdout, os.Stderr, controller.DefaultTiming(time.Now))) }
 
 // run returns the exit code: 0 after a shutdown signal, 1 if the controller fails, and 2 for invalid arguments.
 func run(args []string, out, errOut io.Writer, timing controller.Timing) int {

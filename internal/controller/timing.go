@@ -18,6 +18,6 @@ type Timing struct {
 }
 
 // DefaultTiming returns the timing for a real platform.
-func DefaultTiming() Timing {
-	return Timing{Now: time.Now, PauseSettle: pause.Settle, DeployingQuiet: 15 * time.Second}
+func DefaultTiming(now func() time.Time) Timing {
+	return Timing{Now: now, PauseSettle: pause.Settle, DeployingQuiet: 15 * time.Second}
 }

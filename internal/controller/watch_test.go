@@ -21,7 +21,7 @@ func TestSettleTime(t *testing.T) {
 	} {
 		w := newWatch(func() time.Time { return now })
 		w.first, w.last = now.Add(-tc.first), now.Add(-tc.last)
-		if got := w.settleTime(quiet, DefaultTiming().DeployingQuiet, func() bool { return tc.deploying }); got > 0 != tc.waits {
+		if got := w.settleTime(quiet, DefaultTiming(time.Now).DeployingQuiet, func() bool { return tc.deploying }); got > 0 != tc.waits {
 			t.Errorf("%s: waits %s", name, got)
 		}
 	}

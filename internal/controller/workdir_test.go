@@ -52,7 +52,7 @@ func TestChartsExpire(t *testing.T) {
 func TestFullWorkDirIsFreed(t *testing.T) {
 	server := gitserver.Start(t, gitserver.Options{})
 	server.Commit(t, "Start", map[string]string{"a": "1"})
-	c := &controller{Options: Options{WorkDir: t.TempDir(), Timing: DefaultTiming()}}
+	c := &controller{Options: Options{WorkDir: t.TempDir(), Timing: DefaultTiming(time.Now)}}
 	c.clone = clone.New(c.cloneDir(), c.Now)
 	sync := func() {
 		t.Helper()

@@ -16,11 +16,12 @@ const (
 // "gave up waiting for".
 func Until(t testing.TB, what string, done func() bool) {
 	t.Helper()
-	deadline := time.Now().Add(patience)
+	deadline := time.After(patience)
 	for !done() {
-		if time.Now().After(deadline) {
+		select {
+		case <-deadline:
 			t.Fatalf("gave up waiting for %s", what)
+		case <-time.After(interval):
 		}
-		time.Sleep(interval)
 	}
 }
