@@ -40,5 +40,5 @@ func (b *logBuffer) String() string {
 	return b.text.String()
 }
 
-// closed closes what is only closed because it is no longer needed.
+// closed closes c, and ignores the error.
 func closed(c io.Closer) { _ = c.Close() }

@@ -76,9 +76,8 @@ func releasedChart(t *testing.T, commit string) string {
 
 // A Helm release goes through each released chart to today's, with the values of its install.
 func TestUpgradeThroughTheReleases(t *testing.T) {
-	t.Parallel()
-	r := newRelease(t, "otomi", "apl-operator", "apl-secrets")
-	r.helm("install", "apl", releasedChart(t, releases[0]), "--set", setImage+",controller.enabled=true")
+	r := newPlatform(t)
+	r.helm(install(releasedChart(t, releases[0]), "controller.enabled=true")...)
 	for _, commit := range releases[1:] {
 		r.helm("upgrade", "apl", releasedChart(t, commit), "--reset-then-reuse-values")
 	}

@@ -87,7 +87,8 @@ func testCustomCA(t *testing.T, w *world) {
 			t.Errorf("external-secrets is not installed: (-want +got)\n%s", diff)
 		}
 	})
-	w.load(t, "testdata/crds.yaml", "external-secrets.io/v1", "cert-manager.io/v1")
+	w.server.Load(t, "test", "testdata/crds.yaml")
+	w.fresh(t)
 	t.Run("NoNamespace", func(t *testing.T) {
 		p := plan(t, map[string]string{appsFile: inApps})
 		if diff := cmp.Diff([]string{bootstrap.RuleMissing}, rules(p, finding.Error)); diff != "" {

@@ -17,7 +17,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/bootstrap"
@@ -364,19 +363,6 @@ func testCorpus(t *testing.T, w *world) {
 	if diff := cmp.Diff([]string{"create gitops-ns-argocd"}, done); diff != "" {
 		t.Errorf("(-want +got)\n%s", diff)
 	}
-}
-
-// load makes objects of a file, and waits until the server serves the kinds that they define.
-func (w *world) load(t *testing.T, file string, groups ...string) {
-	t.Helper()
-	w.server.Load(t, "test", file)
-	for _, group := range groups {
-		await.Until(t, "the server to serve "+group, func() bool {
-			_, err := w.server.Client.Discovery().ServerResourcesForGroupVersion(group)
-			return err == nil
-		})
-	}
-	w.fresh(t)
 }
 
 func (w *world) remove(t *testing.T, objects ...string) {

@@ -5,6 +5,7 @@ package testcluster
 import (
 	"testing"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/restmapper"
@@ -26,12 +27,18 @@ func (c *Cluster) awaitDefinitions(t testing.TB, objects []*unstructured.Unstruc
 			Kind:  kube.NestedString(object.Object, "spec", "names", "kind"),
 		}
 		await.Until(t, "the server to serve "+kind.String(), func() bool {
-			groups, err := restmapper.GetAPIGroupResources(c.Client.Discovery())
-			if err != nil {
-				t.Fatal(err)
-			}
-			_, err = restmapper.NewDiscoveryRESTMapper(groups).RESTMapping(kind)
+			_, err := c.mapper(t).RESTMapping(kind)
 			return err == nil
 		})
 	}
+}
+
+// mapper returns a RESTMapper for the kinds that the server serves now.
+func (c *Cluster) mapper(t testing.TB) meta.RESTMapper {
+	t.Helper()
+	groups, err := restmapper.GetAPIGroupResources(c.Client.Discovery())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return restmapper.NewDiscoveryRESTMapper(groups)
 }

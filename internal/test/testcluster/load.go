@@ -19,7 +19,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/yaml"
-	"k8s.io/client-go/restmapper"
 )
 
 // loaders is how many objects are created at once.
@@ -48,11 +47,7 @@ func (c *Cluster) Load(t testing.TB, manager string, files ...string) {
 func (c *Cluster) Create(t testing.TB, manager string, objects ...*unstructured.Unstructured) {
 	t.Helper()
 	c.namespaces(t, objects)
-	groups, err := restmapper.GetAPIGroupResources(c.Client.Discovery())
-	if err != nil {
-		t.Fatal(err)
-	}
-	mapper := restmapper.NewDiscoveryRESTMapper(groups)
+	mapper := c.mapper(t)
 	var group errgroup.Group
 	group.SetLimit(loaders)
 	for _, object := range objects {
@@ -108,11 +103,7 @@ func (c *Cluster) namespaces(t testing.TB, objects []*unstructured.Unstructured)
 // Unload deletes the objects in files, and ignores missing ones.
 func (c *Cluster) Unload(t testing.TB, files ...string) {
 	t.Helper()
-	groups, err := restmapper.GetAPIGroupResources(c.Client.Discovery())
-	if err != nil {
-		t.Fatal(err)
-	}
-	mapper := restmapper.NewDiscoveryRESTMapper(groups)
+	mapper := c.mapper(t)
 	for _, file := range files {
 		data, err := os.ReadFile(file)
 		if err != nil {
