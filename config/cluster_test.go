@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -16,6 +15,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/kubectl-apl/kubectl-apl/config"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/admission"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -52,11 +52,9 @@ func testPolicy(t *testing.T, c *testcluster.Cluster) {
 	bad := application("harbor-harbor", "harbor", custom, managed)
 	awaitRefused := func(refused bool) {
 		t.Helper()
-		for end := time.Now().Add(time.Minute); apierrors.IsForbidden(dryRun(c, bad)) != refused; time.Sleep(50 * time.Millisecond) {
-			if time.Now().After(end) {
-				t.Fatal("the API server does not take the policy up, or drop it")
-			}
-		}
+		await.Until(t, "the API server to apply or drop the policy", func() bool {
+			return apierrors.IsForbidden(dryRun(c, bad)) == refused
+		})
 	}
 	awaitRefused(true)
 	if err := dryRun(c, bad); !strings.Contains(err.Error(), "has to be exactly "+managed+", then "+custom+" (value-files-order)") {

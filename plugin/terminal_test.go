@@ -59,9 +59,8 @@ func terminal(ts *testscript.TestScript, neg bool, args []string) {
 }
 
 func scriptOnTerminal(ts *testscript.TestScript, columns, rows int, args []string) string {
-	ts.Check(ts.Exec("env"))
 	cmd := exec.CommandContext(context.Background(), "kubectl-apl", args...)
-	cmd.Dir, cmd.Env = ts.MkAbs("."), strings.Split(strings.TrimSpace(ts.ReadFile("stdout")), "\n")
+	cmd.Dir, cmd.Env = ts.MkAbs("."), scriptEnvironment(ts)
 	out, err := onTerminal(cmd, columns, rows)
 	ts.Check(err)
 	return out

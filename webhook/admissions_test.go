@@ -45,7 +45,7 @@ func TestAdmissions(t *testing.T) {
 	cluster.Install(t, manifests(t))
 	cluster.Install(t, policy)
 	r := start(t, cluster, nil)
-	await(t, "ready", r.ready)
+	eventually(t, "ready", r.ready)
 	configure(t, cluster, r.options.Port)
 
 	clients := map[string]*askingClient{}
@@ -73,7 +73,7 @@ func TestAdmissions(t *testing.T) {
 // testMode sends all that was refused to a webhook in another mode, as dry runs: all of it is allowed, and told or not.
 func testMode(t *testing.T, cluster *testcluster.Cluster, mode Mode, cases []admissionCase) {
 	r := start(t, cluster, func(o *Options) { o.Mode = mode })
-	await(t, "ready", r.ready)
+	eventually(t, "ready", r.ready)
 	configure(t, cluster, r.options.Port)
 	for _, c := range cases {
 		if c.denied == "" {

@@ -136,7 +136,7 @@ func startLoad(t testing.TB, cluster *testcluster.Cluster, clients int) *load {
 func (l *load) more(t testing.TB) {
 	t.Helper()
 	want := l.answered.Load() + 100
-	await(t, "more requests", func() error {
+	eventually(t, "more requests", func() error {
 		if got := l.answered.Load(); got < want {
 			return fmt.Errorf("%d of %d", got, want)
 		}

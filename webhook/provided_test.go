@@ -29,7 +29,7 @@ func TestProvidedCertificate(t *testing.T) {
 		t.Fatal(err)
 	}
 	r := start(t, cluster, func(o *Options) { o.Certificates = CertificatesProvided })
-	await(t, "it waits for the Secret", func() error {
+	eventually(t, "it waits for the Secret", func() error {
 		if err := r.ready(); err == nil || !strings.Contains(err.Error(), "no serving certificate") {
 			return errors.Join(errors.New("not as expected"), err)
 		}
@@ -52,13 +52,13 @@ func TestProvidedCertificate(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	await(t, "it is served", func() error { return errors.Join(r.ready(), serves(cluster, nil, r)) })
+	eventually(t, "it is served", func() error { return errors.Join(r.ready(), serves(cluster, nil, r)) })
 	before := made.Data[corev1.TLSCertKey]
 	renew()
 	if made, err = secrets.Update(t.Context(), made, metav1.UpdateOptions{}); err != nil {
 		t.Fatal(err)
 	}
-	await(t, "the next one is served", func() error { return errors.Join(r.ready(), serves(cluster, before, r)) })
+	eventually(t, "the next one is served", func() error { return errors.Join(r.ready(), serves(cluster, before, r)) })
 	if now, err := secretOf(cluster); err != nil || now.ResourceVersion != made.ResourceVersion {
 		t.Errorf("somebody has written the Secret: %v", err)
 	}

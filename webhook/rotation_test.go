@@ -19,7 +19,7 @@ func TestCertificatesRotateUnderLoad(t *testing.T) {
 	patient := func(o *Options) { o.TrustDelay = 5 * time.Second }
 	a, b := start(t, cluster, patient), start(t, cluster, patient)
 	service := newBalancer(t, a, b)
-	await(t, "both serve one certificate", func() error { return errors.Join(a.ready(), b.ready(), serves(cluster, nil, a, b)) })
+	eventually(t, "both serve one certificate", func() error { return errors.Join(a.ready(), b.ready(), serves(cluster, nil, a, b)) })
 	configure(t, cluster, service.port)
 	clients := startLoad(t, cluster, 8)
 	clients.more(t)
@@ -32,7 +32,7 @@ func TestCertificatesRotateUnderLoad(t *testing.T) {
 	if err := secrets.Delete(t.Context(), certificateSecret, metav1.DeleteOptions{}); err != nil {
 		t.Fatal(err)
 	}
-	await(t, "both serve a certificate of a new CA", func() error { return serves(cluster, before.Data[corev1.TLSCertKey], a, b) })
+	eventually(t, "both serve a certificate of a new CA", func() error { return serves(cluster, before.Data[corev1.TLSCertKey], a, b) })
 	clients.more(t)
 
 	renewed, err := secretOf(cluster)
@@ -47,7 +47,7 @@ func TestCertificatesRotateUnderLoad(t *testing.T) {
 	if _, err := secrets.Update(t.Context(), broken, metav1.UpdateOptions{}); err != nil {
 		t.Fatal(err)
 	}
-	await(t, "both serve a repaired certificate", func() error { return serves(cluster, renewed.Data[corev1.TLSCertKey], a, b) })
+	eventually(t, "both serve a repaired certificate", func() error { return serves(cluster, renewed.Data[corev1.TLSCertKey], a, b) })
 	clients.more(t)
 	clients.end(t)
 	if repaired, err := secretOf(cluster); err != nil || !bytes.Equal(repaired.Data[authorityCert], renewed.Data[authorityCert]) {
@@ -65,7 +65,7 @@ func TestCertificatesRotateUnderLoad(t *testing.T) {
 	if _, err := configurations.Update(t.Context(), configuration, metav1.UpdateOptions{}); err != nil {
 		t.Fatal(err)
 	}
-	await(t, "an emptied caBundle is filled again", func() error {
+	eventually(t, "an emptied caBundle is filled again", func() error {
 		now, err := configurations.Get(t.Context(), a.options.Configuration, metav1.GetOptions{})
 		if err != nil || len(now.Webhooks[0].ClientConfig.CABundle) == 0 || len(now.Webhooks[1].ClientConfig.CABundle) == 0 {
 			return fmt.Errorf("it is empty (%w)", err)
@@ -79,13 +79,13 @@ func TestRollingRestartUnderLoad(t *testing.T) {
 	cluster := startCluster(t)
 	old := []*running{start(t, cluster, nil), start(t, cluster, nil)}
 	service := newBalancer(t, old...)
-	await(t, "ready", func() error { return errors.Join(old[0].ready(), old[1].ready()) })
+	eventually(t, "ready", func() error { return errors.Join(old[0].ready(), old[1].ready()) })
 	configure(t, cluster, service.port)
 	clients := startLoad(t, cluster, 8)
 	clients.more(t)
 	for _, server := range old {
 		successor := start(t, cluster, nil)
-		await(t, "the successor is ready", successor.ready)
+		eventually(t, "the successor is ready", successor.ready)
 		service.add(successor)
 		clients.more(t)
 		server.end(t)

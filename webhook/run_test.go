@@ -78,20 +78,20 @@ func (r *running) counted(line string) error {
 func TestRun(t *testing.T) {
 	cluster := startCluster(t)
 	r := start(t, cluster, nil)
-	await(t, "ready", r.ready)
+	eventually(t, "ready", r.ready)
 	configure(t, cluster, r.options.Port)
 
 	if err := refused(submit(cluster, "replicas: 2\n"), "docs-wiki"); err != nil {
 		t.Errorf("values of an app that there is not: %v", err)
 	}
 	cluster.Create(t, "", wiki())
-	await(t, "values of a chart that nobody published are allowed", func() error { return submit(cluster, "replicas: "+planted+"\n") })
+	eventually(t, "values of a chart that nobody published are allowed", func() error { return submit(cluster, "replicas: "+planted+"\n") })
 	configMaps := cluster.Client.CoreV1().ConfigMaps(r.options.Namespace)
 	published, err := configMaps.Create(t.Context(), publish(t), metav1.CreateOptions{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	await(t, "the schema is known", func() error { return refused(submit(cluster, "replicas: "+planted+"\n"), "replicas", ":1:") })
+	eventually(t, "the schema is known", func() error { return refused(submit(cluster, "replicas: "+planted+"\n"), "replicas", ":1:") })
 	if err := errors.Join(submit(cluster, "replicas: 2\n"), r.counted("apl_webhook_catalog_charts 1"), r.counted("apl_webhook_schemas_cached 1"), r.counted("apl_webhook_catalog_problems 0")); err != nil {
 		t.Error(err)
 	}
@@ -108,8 +108,8 @@ func TestRun(t *testing.T) {
 	if _, err := configMaps.Update(t.Context(), published, metav1.UpdateOptions{}); err != nil {
 		t.Fatal(err)
 	}
-	await(t, "the broken ConfigMap is counted", func() error { return r.counted("apl_webhook_catalog_problems 1") })
-	await(t, "the broken ConfigMap is in the log", func() error {
+	eventually(t, "the broken ConfigMap is counted", func() error { return r.counted("apl_webhook_catalog_problems 1") })
+	eventually(t, "the broken ConfigMap is in the log", func() error {
 		if !strings.Contains(everything.String(), `"configMap":"`+published.Name+`"`) {
 			return errors.New("it is not")
 		}

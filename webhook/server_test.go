@@ -12,6 +12,7 @@ import (
 	"io"
 	"log/slog"
 	"net/http"
+	"strconv"
 	"testing"
 	"time"
 
@@ -21,20 +22,20 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/kubectl-apl/kubectl-apl/config"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/submission"
 )
 
-// await fails the test when the condition does not come true.
-func await(t testing.TB, what string, condition func() error) {
+// eventually waits until check returns nil. If the wait fails, the test also shows the end of the servers' log.
+func eventually(t testing.TB, what string, check func() error) {
 	t.Helper()
-	var err error
-	for end := time.Now().Add(patience); time.Now().Before(end); time.Sleep(20 * time.Millisecond) {
-		if err = condition(); err == nil {
-			return
+	await.NoError(t, strconv.Quote(what), func() error {
+		if err := check(); err != nil {
+			return fmt.Errorf("%w; the log ends with\n%s", err, tail(everything.String(), 5000))
 		}
-	}
-	t.Fatalf("%s: %v; the log ends with\n%s", what, err, tail(everything.String(), 5000))
+		return nil
+	})
 }
 
 func tail(text string, size int) string { return text[max(0, len(text)-size):] }
@@ -119,7 +120,7 @@ func manifests(t testing.TB) []byte {
 func configure(t testing.TB, cluster *testcluster.Cluster, port int) {
 	t.Helper()
 	cluster.Webhooks(t, manifests(t), fmt.Sprintf("https://127.0.0.1:%d", port), nil)
-	await(t, "the API server trusts the webhook", func() error { return answered(ask(t.Context(), cluster)) })
+	eventually(t, "the API server trusts the webhook", func() error { return answered(ask(t.Context(), cluster)) })
 }
 
 // startCluster starts an API server with all that ships, of which nothing runs.

@@ -36,9 +36,11 @@ func TestLoginTimeout(t *testing.T) {
 				t.Fatal(err)
 			}
 			check := func(when string, want time.Duration) {
+				earliest := time.Now().Add(want)
 				ctx, cancel := c.request(t.Context())
 				defer cancel()
-				if at, ok := ctx.Deadline(); !ok || time.Until(at) > want || time.Until(at) < want-want/10 {
+				latest := time.Now().Add(want)
+				if at, _ := ctx.Deadline(); at.Before(earliest) || at.After(latest) {
 					t.Errorf("%s a request ends in %s, not %s", when, time.Until(at), want)
 				}
 			}

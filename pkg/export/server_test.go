@@ -4,14 +4,12 @@ package export_test
 
 import (
 	"bytes"
-	"errors"
 	"os"
 	"path/filepath"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/export"
@@ -71,20 +69,18 @@ func start(t *testing.T) server {
 	}
 	s.server.Install(t, definitions)
 	s.server.Namespace(t, "ichor-system")
-	await.Until(t, "the new kinds", func() bool {
-		if s.client, err = cluster.New(s.server.Config); err != nil { // which asks once what is served
+	s.client, err = cluster.New(s.server.Config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, k := range export.Kinds() {
+		if k.Kind == "ApplicationInstance" { // Most clusters lack it.
+			continue
+		}
+		if _, err := s.client.Objects(t.Context(), k.Group, k.Kind, cluster.ListOptions{}); err != nil {
 			t.Fatal(err)
 		}
-		served := true
-		for _, k := range export.Kinds() {
-			_, err := s.client.Objects(t.Context(), k.Group, k.Kind, cluster.ListOptions{})
-			if err != nil && !errors.Is(err, cluster.ErrUnserved) && !errors.Is(err, cluster.ErrNotFound) {
-				t.Fatal(err)
-			}
-			served = served && (err == nil || k.Kind == "ApplicationInstance") // which most clusters lack
-		}
-		return served
-	})
+	}
 	return s
 }
 

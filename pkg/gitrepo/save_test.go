@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gittest"
@@ -320,12 +321,12 @@ func TestSaveWaitsForGit(t *testing.T) {
 	diff(t, "nothing is written", "<none>", repo.Read(t, "a"))
 	diff(t, "the lock is not ours to remove", "", repo.Read(t, ".git/index.lock"))
 
-	r = openTest(t, repo, WithLockWait(10*time.Second))
-	go func() {
-		time.Sleep(50 * time.Millisecond)
-		_ = os.Remove(filepath.Join(repo.Dir, ".git/index.lock"))
-	}()
-	save(t, r, map[string]string{"a": "1"})
+	// The clock of synctest advances only while Save waits, so Save finds the lock however slow the machine is.
+	synctest.Test(t, func(t *testing.T) {
+		r := openTest(t, repo, WithLockWait(10*time.Second))
+		time.AfterFunc(9*time.Second, func() { _ = os.Remove(filepath.Join(repo.Dir, ".git/index.lock")) })
+		save(t, r, map[string]string{"a": "1"})
+	})
 }
 
 // An edit in the very tick in which git recorded a file is seen only because the index is not newer than the file. Writing

@@ -179,13 +179,22 @@ func TestHelmfileMissing(t *testing.T) {
 
 func TestHelmfileInterrupted(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
-	h := release.NewHelmfile(t.TempDir(), release.WithEnviron(stub(t, `sleep 600`)), release.WithStage(func(context.Context, string) func() {
-		time.AfterFunc(200*time.Millisecond, cancel)
-		return func() {}
-	}))
-	began := time.Now()
-	if _, _, err := h.Read(ctx); !errors.Is(err, context.Canceled) || time.Since(began) > 30*time.Second {
-		t.Errorf("%v after %s", err, time.Since(began))
+	defer cancel()
+	started := filepath.Join(t.TempDir(), "started")
+	environ := append(stub(t, `: > "$ENV_LOG"; sleep 600`), "ENV_LOG="+started)
+	ended := make(chan error, 1)
+	go func() {
+		_, _, err := release.NewHelmfile(t.TempDir(), release.WithEnviron(environ)).Read(ctx)
+		ended <- err
+	}()
+	await.NoError(t, "helmfile to start", func() error {
+		_, err := os.Stat(started)
+		return err
+	})
+	cancel()
+	await.Until(t, "Read to return", func() bool { return len(ended) > 0 })
+	if err := <-ended; !errors.Is(err, context.Canceled) {
+		t.Errorf("got %v, want context.Canceled", err)
 	}
 }
 

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
 	authorizationv1 "k8s.io/api/authorization/v1"
@@ -17,6 +16,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/manifests"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 )
 
@@ -84,16 +84,14 @@ func render(t *testing.T, o manifests.Options) []byte {
 func awaitRights(t *testing.T, c *testcluster.Cluster, namespaces, want []string) {
 	t.Helper()
 	slices.Sort(want)
-	for end := time.Now().Add(30 * time.Second); ; time.Sleep(50 * time.Millisecond) {
+	await.NoError(t, "the rights of the service account", func() error {
 		common := rights(t, c, "nobody", namespaces)
 		got := slices.DeleteFunc(rights(t, c, own, namespaces), func(right string) bool { return slices.Contains(common, right) })
-		if slices.Equal(want, got) {
-			return
+		if !slices.Equal(want, got) {
+			return fmt.Errorf("they differ (-want +got):\n%s", cmp.Diff(want, got))
 		}
-		if time.Now().After(end) {
-			t.Fatalf("rights of the service account (-want +got):\n%s", cmp.Diff(want, got))
-		}
-	}
+		return nil
+	})
 }
 
 // rights returns what kubectl auth can-i --list shows for a service account.

@@ -27,6 +27,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/kubectl-apl/kubectl-apl/config"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/await"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/webhook"
@@ -170,14 +171,13 @@ func (w world) check(err error) {
 
 func (w world) await(condition func() error) {
 	w.Helper()
-	for end := time.Now().Add(patience); ; time.Sleep(20 * time.Millisecond) {
-		if err := condition(); err == nil {
-			return
-		} else if time.Now().After(end) {
+	await.NoError(w, "the controller", func() error {
+		if err := condition(); err != nil {
 			log := logged.String()
-			w.Fatalf("%v; the log ends with\n%s", err, log[max(0, len(log)-2000):])
+			return fmt.Errorf("%w; the log ends with\n%s", err, log[max(0, len(log)-2000):])
 		}
-	}
+		return nil
+	})
 }
 
 func contains(got any, want string) error {
