@@ -51,6 +51,7 @@ func (o *valuesOptions) override(ctx context.Context, s *valuesSubject, request 
 	if o.sets() && o.helm.Is4() && s.app.Custom != nil && s.app.Custom.MoreDocuments {
 		return fmt.Errorf("%s has more than one YAML document; merge them, or edit the file by hand", file)
 	}
+	request.Chart = s.chart
 	o.keepDigits(s, request.Set)
 	if o.apply && !o.repo.noCommit {
 		o.resume(s, request)

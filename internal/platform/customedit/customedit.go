@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
@@ -22,6 +23,8 @@ type Request struct {
 	Unset []values.Path
 	Set   []values.Assignment
 	Helm  helm.Major
+	// Chart has the default lists, whose items an assignment can change. It may be nil.
+	Chart *chart.Chart
 }
 
 // Edit is an edited custom file. Its Paths are those of Set and Unset, which hold only what has changed.
@@ -32,16 +35,22 @@ type Edit struct {
 
 // Paths returns the leaves that the assignments name.
 func (r Request) Paths() (paths []values.Path) {
-	for _, a := range r.Set {
+	for _, leaf := range assignedLeaves(r.Set) {
+		paths = append(paths, leaf.Path)
+	}
+	return paths
+}
+
+// assignedLeaves returns what each assignment sets when there are no other values.
+func assignedLeaves(assignments []values.Assignment) (leaves []values.Leaf) {
+	for _, a := range assignments {
 		applied, err := (&values.Document{}).Set([]values.Assignment{a})
 		if err != nil {
 			continue // Apply returns it.
 		}
-		for _, leaf := range values.Leaves(applied.Values, nil) {
-			paths = append(paths, leaf.Path)
-		}
+		leaves = append(leaves, values.Leaves(applied.Values, nil)...)
 	}
-	return paths
+	return leaves
 }
 
 // Apply edits the text of an app's custom file. It ignores the app's parsed custom file.
@@ -58,6 +67,10 @@ func (r Request) Apply(a inventory.App, text []byte) (*Edit, error) {
 		if err := e.prepareMap(&assignments[i]); err != nil {
 			return nil, err
 		}
+	}
+	assignments, err := e.prepareLists(assignments, r.Chart)
+	if err != nil {
+		return nil, err
 	}
 	if err := e.set(assignments, r.Helm); err != nil {
 		return nil, err
