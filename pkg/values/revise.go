@@ -12,6 +12,9 @@ const maxRevisions = 1000
 // Revise edits the text so that Helm reads the wanted values from it. It changes or adds values in place, and keeps all
 // other bytes, including comments, quotes, order and line endings. Each edit is verified with Helm's parser.
 //
+// A list item that moves or is deleted takes its comments along. If the text ends in a block scalar without a final
+// newline, and a line has to follow it, the scalar gets the indicator "-", so that it keeps its value.
+//
 // Revise returns an *Error if the text is invalid, if a key would have to be removed, or if a value cannot be changed
 // on its own, such as one behind an alias. The error quotes no value.
 func Revise(name string, text []byte, want map[string]any) ([]byte, error) {
@@ -29,9 +32,15 @@ func Revise(name string, text []byte, want map[string]any) ([]byte, error) {
 		if Equal(next, want) {
 			next = want // drop the equal copy to save memory
 		}
-		if doc, text = c.apply(doc, string(text), next); doc == nil {
-			return nil, errorAt(name, max(line, 1), max(column, 1), "cannot change %s without affecting other content; edit the file by hand", c.path)
+		var edited []byte
+		doc, edited = c.apply(doc, string(text), next)
+		if doc == nil {
+			doc, edited = endLastBlock(name, text)
 		}
+		if doc == nil {
+			return nil, errorAt(name, max(line, 1), max(column, 1), "cannot change %s %s; edit the file by hand", c.path, c.obstacle())
+		}
+		text = edited
 	}
 	return nil, &Error{Name: name, Message: fmt.Sprintf("more than %d values would be changed", maxRevisions)}
 }
@@ -41,6 +50,19 @@ type change struct {
 	path  Path
 	value any
 	gone  bool // the key would have to be removed, which is not supported
+	// arrangement is set if value is the list at path, with items inserted, deleted or moved.
+	arrangement *arrangement
+	// wholeList is set if value is an item that loses a key. It is the list with that item, in case the item cannot be
+	// written by itself.
+	wholeList []any
+}
+
+// obstacle says why a change has no edit.
+func (c change) obstacle() string {
+	if c.arrangement != nil {
+		return "without affecting other content, such as the comment of an item"
+	}
+	return "without affecting other content"
 }
 
 // firstChange returns the first difference between the current and the wanted value, and whether there is one.
@@ -68,24 +90,32 @@ func firstChange(have, want any, at Path) (change, bool) {
 		return change{}, false
 	case []any:
 		y, ok := want.([]any)
-		if !ok || len(y) < len(x) || len(x) == 0 {
-			break
+		if ok && len(x) > 0 {
+			return firstChangeOfList(x, y, at)
 		}
-		for i := range y {
-			if i == len(x) {
-				return change{path: at.Index(i), value: y[i]}, true
-			}
-			c, differs := firstChange(x[i], y[i], at.Index(i))
-			if c.gone { // An item loses a key, so the whole list is written again.
-				return change{path: at, value: want}, true
-			}
-			if differs {
-				return c, true
-			}
-		}
-		return change{}, false
 	}
 	return change{path: at, value: want}, !Equal(have, want)
+}
+
+func firstChangeOfList(have, want []any, at Path) (change, bool) {
+	if a := arrange(have, want); a != nil {
+		return change{path: at, value: a.items(have, want), arrangement: a}, true
+	}
+	for i, item := range want {
+		if i == len(have) {
+			return change{path: at.Index(i), value: item}, true
+		}
+		c, differs := firstChange(have[i], item, at.Index(i))
+		if c.gone {
+			wholeList := slices.Clone(have)
+			wholeList[i] = item
+			return change{path: at.Index(i), value: item, wholeList: wholeList}, true
+		}
+		if differs {
+			return c, true
+		}
+	}
+	return change{}, false
 }
 
 // in returns a copy of v with the change applied. The copy shares its unchanged subtrees with v.
@@ -111,9 +141,17 @@ func (c change) in(v any, depth int) any {
 	return out
 }
 
-// commentWords returns the words of all comments, to detect an edit that drops a comment or turns a value into one.
-func commentWords(doc *Document) (out []string) {
-	doc.Comments(func(_ int, text string) { out = append(out, strings.Fields(text)...) })
+// commentWords returns the sorted words of the comments, to detect an edit that drops a comment or turns a value into
+// one. It leaves out the given lines, which count from 0.
+func commentWords(doc *Document, except map[int]bool) (out []string) {
+	doc.Comments(func(first int, text string) {
+		for i, line := range strings.Split(text, "\n") {
+			if !except[first-1+i] {
+				out = append(out, strings.Fields(line)...)
+			}
+		}
+	})
+	slices.Sort(out)
 	return out
 }
 
@@ -123,14 +161,15 @@ func (c change) apply(doc *Document, text string, want any) (*Document, []byte) 
 	if c.gone || doc.lines == nil && doc.root != nil {
 		return nil, nil
 	}
-	name, warnings, comments := doc.Name, len(doc.Warnings), commentWords(doc)
 	body := strings.TrimPrefix(text, "\ufeff")
-	candidates := (&reviser{change: c, doc: doc, lines: strings.SplitAfter(body, "\n")}).candidates()
+	r := &reviser{change: c, doc: doc, lines: strings.SplitAfter(body, "\n"), deletedLines: map[int]bool{}}
+	candidates := r.candidates()
+	name, warnings, comments := doc.Name, len(doc.Warnings), commentWords(doc, r.deletedLines)
 	*doc = Document{} // free the nodes, which take 30 times the size of the text
 	for _, candidate := range slices.Compact(candidates) {
 		candidate = text[:len(text)-len(body)] + candidate
 		if again, err := Parse(name, []byte(candidate)); err == nil && len(again.Warnings) <= warnings && Equal(again.Values, want) &&
-			slices.Equal(commentWords(again), comments) {
+			slices.Equal(commentWords(again, nil), comments) {
 			return again, []byte(candidate)
 		}
 	}

@@ -15,6 +15,8 @@ type reviser struct {
 	doc   *Document
 	lines []string // the text's lines, with their original line endings
 	out   []string
+	// deletedLines holds the lines, from 0, of the list items that go with their comments.
+	deletedLines map[int]bool
 }
 
 // region is a value and the range of lines that it may occupy.
@@ -32,10 +34,18 @@ func (r *reviser) candidates() []string {
 		return r.out
 	}
 	if at, ok := r.find(parent); ok {
-		if r.doc.child(resolveAlias(at.value), last) != nil {
+		exists := r.doc.child(resolveAlias(at.value), last) != nil
+		if exists && r.arrangement != nil {
+			r.rearrange(at)
+		}
+		if exists {
 			r.replace(at)
 		}
 		r.add(at)
+	}
+	if r.wholeList != nil {
+		r.change = change{path: parent, value: r.wholeList}
+		return r.candidates()
 	}
 	return r.out
 }
@@ -72,11 +82,8 @@ func (r *reviser) find(path Path) (region, bool) {
 
 // put adds a candidate that replaces lines[from:to] with the given text.
 func (r *reviser) put(from, to int, text string) {
-	end := "\n"
-	if strings.HasSuffix(r.lines[0], "\r\n") {
-		end = "\r\n"
-		text = strings.ReplaceAll(text, "\n", end)
-	}
+	end := lineEnding(r.lines)
+	text = strings.ReplaceAll(text, "\n", end)
 	before := strings.Join(r.lines[:from], "")
 	if before != "" && !strings.HasSuffix(before, "\n") {
 		before += end

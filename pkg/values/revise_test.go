@@ -42,6 +42,9 @@ func TestRevise(t *testing.T) {
 		"Windows":   {"line ends stay", "a: 1\r\nb:\r\n  c: 1\r\n", Assignment{Name: "b.d", Value: "2"}, "a: 1\r\nb:\r\n  c: 1\r\n  d: 2\r\n"},
 		"Mark":      {"a byte order mark stays", "\ufeffa: 1\n", Assignment{Name: "a", Value: "2"}, "\ufeffa: 2\n"},
 		"NoEnd":     {"the last line gets its end", "a: 1", Assignment{Name: "b", Value: "2"}, "a: 1\nb: 2\n"},
+		"TextAtEnd": {"a text without a final newline gets none", "a: |\n  x", Assignment{Name: "b", Value: "2"}, "a: |-\n  x\nb: 2\n"},
+		"FoldedEnd": {"nor does a folded one that would keep it", "a: &a >+2\r\n   x", Assignment{Name: "b", Value: "2"}, "a: &a >2-\r\n   x\r\nb: 2\r\n"},
+		"AboveEnd":  {"an edit above it leaves it alone", "b: 1\na: |\n  x", Assignment{Name: "b", Value: "2"}, "b: 2\na: |\n  x"},
 		"Documents": {"it is the first document that counts", "a: 1\n---\nb: 1\n", Assignment{Name: "c", Value: "2"}, "a: 1\nc: 2\n---\nb: 1\n"},
 		"Dotted":    {"keys with dots", "a:\n  x.y/z: 1\n", Assignment{Name: `a.x\.y/z`, Value: "2"}, "a:\n  x.y/z: 2\n"},
 		"Alias":     {"what stands behind an alias is another's too", "a: &a\n  b: 1\nc: *a\n", Assignment{Name: "c.b", Value: "2"}, ""},
@@ -68,6 +71,73 @@ func TestRevise(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestReviseKeepsCommentsWithTheirItems(t *testing.T) {
+	const (
+		refused = ""
+		three   = "a:\n- p # one\n# About q\n- 'q'\n- r # three\nb: 1\n"
+		named   = "a:\n  - name: p # one\n    v: 1\n\n  - name: q\n    v: 2 # two\n"
+	)
+	for name, tc := range map[string]struct{ text, list, want string }{
+		"insert":               {three, "[p, s, q, r]", "a:\n- p # one\n- s\n# About q\n- 'q'\n- r # three\nb: 1\n"},
+		"insert at the top":    {three, "[s, p, q, r]", "a:\n- s\n- p # one\n# About q\n- 'q'\n- r # three\nb: 1\n"},
+		"delete":               {three, "[p, r]", "a:\n- p # one\n- r # three\nb: 1\n"},
+		"delete all":           {three, "[]", "a: []\nb: 1\n"},
+		"move":                 {three, "[r, q, p]", "a:\n- r # three\n# About q\n- 'q'\n- p # one\nb: 1\n"},
+		"delete and append":    {three, "[q, r, s]", "a:\n# About q\n- 'q'\n- r # three\n- s\nb: 1\n"},
+		"two in place of one":  {three, "[p, q, s, t]", refused},
+		"insert and change":    {named, "[{name: s}, {name: p, v: 1}, {name: q, v: 3}]", "a:\n  - name: s\n  - name: p # one\n    v: 1\n\n  - name: q\n    v: 3 # two\n"},
+		"delete a map":         {named, "[{name: q, v: 2}]", "a:\n  - name: q\n    v: 2 # two\n"},
+		"an item loses a key":  {named, "[{name: p}, {name: q, v: 2}]", "a:\n  - name: p  # one\n\n  - name: q\n    v: 2 # two\n"},
+		"a flag changes":       {"a:\n- --p=1 # one\n", "[--q, --p=2]", "a:\n- \"--q\"\n- \"--p=2\" # one\n"},
+		"a disabled item":      {"a:\n- p\n# - s\n- q\n- r\n", "[p, r]", "a:\n- p\n# - s\n- r\n"},
+		"a comment apart":      {"a:\n- p\n\n# The rest\n\n- q\n", "[q]", "a:\n\n# The rest\n\n- q\n"},
+		"a dash on its own":    {"a:\n- # one\n  name: p\n-\n  name: q\n", "[{name: q}, {name: p}]", "a:\n-\n  name: q\n- # one\n  name: p\n"},
+		"Windows, no last end": {"a:\r\n- p # one\r\n- q # two", "[q, p]", "a:\r\n- q # two\r\n- p # one\r\n"},
+		"brackets":             {"a: ['p', q] # both\n", "[s, p, 't, u']", "a: [s, 'p', \"t, u\"] # both\n"},
+		"brackets on lines":    {"a: [\n  p,\n  q,\n]\n", "[s, p, q]", "a: [\n  s,\n  p,\n  q,\n]\n"},
+		"comments in brackets": {"a: [\n  p, # one\n  q\n]\n", "[s, p, q]", refused},
+		"an alias":             {"a:\n- &p p # one\n- q\nb: *p\n", "[q]", refused},
+		"a text ends the file": {"a:\n- | # one\n  p", "[p, q]", "a:\n- |- # one\n  p\n- q\n"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			want := Merge(mustParse(t, tc.text).Values, mustParse(t, "a: "+tc.list).Values)
+			got, err := Revise("f", []byte(tc.text), want)
+			if (err != nil) != (tc.want == refused) {
+				t.Fatalf("got %q, %v", got, err)
+			}
+			if diff := cmp.Diff(tc.want, string(got)); diff != "" {
+				t.Errorf("(-want +got)\n%s", diff)
+			}
+		})
+	}
+}
+
+// Whatever is inserted or moved, each item keeps its comment.
+func TestReviseOfAnyOrder(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		have := rapid.SliceOfNDistinct(rapid.StringMatching(`[a-f]`), 1, 6, rapid.ID).Draw(t, "have")
+		order := rapid.Permutation(append([]string{"new"}, have...)).Draw(t, "order")
+		write := func(items []string) (text string, list []any) {
+			lines := []string{"a:"}
+			for _, item := range items {
+				list = append(list, item)
+				if item == "new" {
+					lines = append(lines, "- new")
+					continue
+				}
+				lines = append(lines, "# above "+item, "- "+item+" # beside "+item)
+			}
+			return strings.Join(lines, "\n") + "\n", list
+		}
+		text, _ := write(have)
+		want, list := write(order)
+		got, err := Revise("f", []byte(text), map[string]any{"a": list})
+		if err != nil || string(got) != want {
+			t.Fatalf("%v\n%s", err, cmp.Diff(want, string(got)))
+		}
+	})
 }
 
 // TestReviseOfAnyText holds that what is written says what it is to say, and that all comments are in it, in their order.
