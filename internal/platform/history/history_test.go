@@ -222,6 +222,50 @@ func TestUndoOfAnOverrideThatRepeatsTheManagedValue(t *testing.T) {
 	}
 }
 
+func TestUndoStartsFromTheFileOfToday(t *testing.T) {
+	const (
+		info, debug = `{"name":"LEVEL","value":"info"}`, `{"name":"LEVEL","value":"debug"}`
+		proxy       = `{"name":"PROXY"}`
+	)
+	for name, tc := range map[string]struct {
+		before, edit, later, key string
+		want                     string
+		overwrites               bool
+	}{
+		"a later item stays": {before: "a: [" + info + "]", edit: "a: [" + debug + "]", later: "a: [" + proxy + "," + debug + "]",
+			want: "--set-json 'a=[" + proxy + "," + info + "]'"},
+		"a copy of a managed list stays": {before: "{}", edit: "m: [p, q]", later: "m: [p, q, r]", want: `--set-json 'm=["p","r"]'`},
+		"a removed item returns":         {before: "a: [p, q]", edit: "a: [q]", later: "a: [q, r]", want: `--set-json 'a=["p","q","r"]'`},
+		"a later key of an empty map":    {before: "a: {}", edit: "a: {b: 1}", later: "a: {b: 1, c: 1}", want: "--unset a.b"},
+		"the map becomes empty again":    {before: "a: {}", edit: "a: {b: 1, c: 1}", later: "{a: {b: 1, c: 1}, d: 1}", want: "--set-json 'a={}'"},
+		"another key of the same commit": {before: "a: {}", edit: "a: {b: 1, c: 1}", later: "{a: {b: 1, c: 1}, d: 1}", key: "a.b", want: "--unset a.b"},
+		"it is undone already":           {before: "a: 1", edit: "a: 2", later: "a: 1", want: "--set a=1"},
+		"the key has changed again":      {before: "a: 1", edit: "a: 2", later: "a: 3", want: "--set a=1", overwrites: true},
+		"the item has changed again":     {before: "a: [p]", edit: "a: [q]", later: "a: [r]", want: `--set-json 'a=["p"]'`, overwrites: true},
+		"the list may copy a default":    {before: "{}", edit: "a: [p]", later: "a: [p, q]", want: "--unset a", overwrites: true},
+		"an added map has been filled":   {before: "{}", edit: "a: {}", later: "a: {b: 1}", want: "--unset a", overwrites: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			c := moved(t, "m: [p]", tc.before)
+			id := c.commit("Pat", "Edit", custom, tc.edit)
+			c.commit("Sam", "Edit again", custom, tc.later)
+			c.Git(t, "remote", "add", "origin", "https://git.example.test/values.git")
+			c.Git(t, "update-ref", "refs/remotes/origin/main", "HEAD")
+			c.Git(t, "branch", "--set-upstream-to", "origin/main")
+			entries := c.report(tc.key).Entries
+			entry := entries[slices.IndexFunc(entries, func(e history.Entry) bool { return e.ID == id })]
+			want := "kubectl apl values shop/web " + tc.want + " --push"
+			if tc.overwrites {
+				want = strings.Replace(want, "--push", "--write", 1)
+			}
+			if entry.Undo != want || strings.Contains(entry.UndoNote, "later changes") != tc.overwrites {
+				t.Errorf("got %q, with the note %q; want %q", entry.Undo, entry.UndoNote, want)
+			}
+		})
+	}
+}
+
 func TestSecretsOfEarlierCommitsAreMasked(t *testing.T) {
 	c := moved(t, "{}", "{note: see warm-kettle-19, env: [{name: LEVEL, value: cold-kettle-20}]}")
 	c.commit("Pat", "Use warm-kettle-19", custom, "{db: {password: warm-kettle-19}, env: [{name: DB_PASSWORD, value: cold-kettle-20}]}")

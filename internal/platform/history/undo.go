@@ -13,39 +13,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// inverse is the edit of the custom file that gives a key its earlier value.
-type inverse struct {
-	path  values.Path // It has no index, because a list is set whole.
-	value any
-	unset bool
-	// pins is true if the edit overrides a change of the managed values.
-	pins bool
-	// repeats is true if the key has that value already, so that values --set would not write the override.
-	repeats bool
-}
-
-func invert(path values.Path, before, after snapshot) inverse {
-	if i := slices.IndexFunc(path, func(s values.Step) bool { return s.IsIndex }); i >= 0 {
-		path = path[:i]
-	}
-	if override, found := values.Lookup(before.custom, path); found {
-		now, isSet := values.Lookup(after.merged, path)
-		return inverse{path: path, value: override, repeats: isSet && values.Equal(now, override)}
-	}
-	for depth := 1; depth < len(path); depth++ { // --unset would remove an empty map above the key, such as emptyDir.
-		if above, _ := values.Lookup(before.custom, path[:depth]); values.Equal(above, map[string]any{}) {
-			if _, isCustom := values.Lookup(after.custom, path); isCustom {
-				return inverse{path: path[:depth], value: above}
-			}
-		}
-	}
-	old, hadManaged := values.Lookup(before.managed, path)
-	now, hasManaged := values.Lookup(after.managed, path)
-	if hadManaged == hasManaged && values.Equal(old, now) {
-		return inverse{path: path, unset: true}
-	}
-	return inverse{path: path, value: old, pins: true}
-}
+// maxNamed limits the keys that a note names.
+const maxNamed = 3
 
 // undo returns the command that undoes an entry with the given changes, and a note. Values are undone by an edit, which
 // is previewed and leaves other apps and later changes alone. A commit of the platform is never reverted, because
@@ -57,12 +26,13 @@ func (h *History) undo(n *node, entry *Entry, changes []change, dir string) (com
 		git += " -C " + phrase.ShellQuote(dir)
 		target += " --repo=" + phrase.ShellQuote(dir)
 	}
-	flags, note := h.undoFlags(changes)
+	flags, note, overwrites := h.undoFlags(changes)
+	staysLocal := overwrites || h.unpushed(n.id)
 	isOnlyValues := entry.Chart == nil && (entry.Event == "" || entry.Event == Removed || entry.Event == Returned)
 	switch {
 	case entry.Cause == Unknown:
 		return "", "the earlier commits are needed: " + git + " fetch --unshallow"
-	case flags != "" && isOnlyValues && h.unpushed(n.id):
+	case flags != "" && isOnlyValues && staysLocal:
 		return "kubectl apl values " + target + flags + " --write", note
 	case flags != "" && isOnlyValues:
 		return "kubectl apl values " + target + flags + " --push", note
@@ -82,24 +52,24 @@ func (h *History) undo(n *node, entry *Entry, changes []change, dir string) (com
 }
 
 // undoFlags returns the flags of the values command that undo changes, each after a space. It returns "" if a flag would
-// show a secret or cannot name its key, or if no flag would change anything.
-func (h *History) undoFlags(changes []change) (flags, note string) {
-	var list []string
-	var pinNote, nullNote, repeatNote string
-	for i, c := range changes {
-		edit := c.inverse
-		if i > 0 && slices.Equal(edit.path, changes[i-1].inverse.path) {
-			continue
-		}
+// show a secret or cannot name its key, or if no flag would change anything. It also reports whether the flags overwrite
+// a later change.
+func (h *History) undoFlags(changes []change) (flags, note string, overwrites bool) {
+	var list, overwritten []string
+	var laterNote, pinNote, nullNote, repeatNote string
+	for _, edit := range inversesOn(h.nodes[0].state.snapshot, changes) {
 		if edit.repeats {
 			repeatNote = "It restores no override that only repeats the managed value."
 			continue
 		}
 		shown := h.masker.path(edit.path)
 		if !slices.Equal(shown, edit.path) || slices.ContainsFunc(edit.path, isUntypable) || !values.Equal(h.masker.Tree(shown, edit.value), edit.value) {
-			return "", ""
+			return "", "", false
 		}
 		list = append(list, " "+edit.flag())
+		if edit.overwrites {
+			overwritten = append(overwritten, shown.String())
+		}
 		if edit.pins {
 			pinNote = "This overrides the platform until you unset it."
 		}
@@ -107,7 +77,11 @@ func (h *History) undoFlags(changes []change) (flags, note string) {
 			nullNote = "A null removes the chart's default too. Without a default, the key can show up as null."
 		}
 	}
-	return strings.Join(list, ""), phrase.Join(" ", pinNote, nullNote, repeatNote)
+	overwrites = len(overwritten) > 0
+	if overwrites {
+		laterNote = "This also undoes later changes of " + phrase.List(overwritten, maxNamed) + ". Check that before you push."
+	}
+	return strings.Join(list, ""), phrase.Join(" ", laterNote, pinNote, nullNote, repeatNote), overwrites
 }
 
 func isUntypable(step values.Step) bool {
