@@ -61,6 +61,12 @@ const nextSync = "at the next sync"
 // isSkipped reports whether an object has the hook Skip, with which Argo CD does not apply it.
 func isSkipped(tree object) bool { return annotated(tree, argoHook, "Skip") }
 
+// PruningLosesData reports whether an app loses data, without anyone's confirmation, once it stops rendering an object.
+func PruningLosesData(app *argocd.Application, o manifest.Object) bool {
+	isKept := o.Hook || hasOption(o.Tree, neverPrune) || hasOption(o.Tree, confirmPrune)
+	return prunes(app) && !isKept && deletionRisk(o.ID, o.Tree).Kind == DataLoss
+}
+
 // deletionRisk returns the risk of deleting an object.
 func deletionRisk(id manifest.ID, tree object) Risk {
 	switch {

@@ -55,9 +55,14 @@ func (r *reviewer) judgeObjects(ctx context.Context, c change, old, loaded *char
 		found = append(found, r.renderFailure(ctx, before, result.App, err))
 	case err == nil:
 		found = r.problems(c, result)
-		if !finding.HasError(found) {
-			found = append(found, gaps(c, result, old)...)
+		if finding.HasError(found) {
+			break
 		}
+		dead, err := r.deadOverrides(ctx, c, before, result)
+		if err != nil && ctx.Err() == nil {
+			return nil, err
+		}
+		found = slices.Concat(found, dead, gaps(c, result, old))
 	case ctx.Err() == nil:
 		return nil, err
 	}

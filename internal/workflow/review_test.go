@@ -43,14 +43,21 @@ spec:
 
 // templatesIn returns charts in which v2.0.0 renames tier to role, appends a unit to memory, and needs a map in flags.
 func templatesIn(t *testing.T) func() (*chart.Store, error) {
+	return twoCharts(t,
+		chartVersion{template: fmt.Sprintf(deploymentChart, "tier", "", "args")},
+		chartVersion{template: fmt.Sprintf(deploymentChart, "role", "Mi", "flags")})
+}
+
+type chartVersion struct{ defaults, template string }
+
+// twoCharts returns a store with the chart web at v1.0.0 and v2.0.0.
+func twoCharts(t *testing.T, first, second chartVersion) func() (*chart.Store, error) {
 	dir := t.TempDir()
-	for revision, template := range map[string]string{
-		"v1.0.0": fmt.Sprintf(deploymentChart, "tier", "", "args"),
-		"v2.0.0": fmt.Sprintf(deploymentChart, "role", "Mi", "flags"),
-	} {
+	for revision, version := range map[string]chartVersion{"v1.0.0": first, "v2.0.0": second} {
 		if err := os.CopyFS(filepath.Join(dir, revision), fstest.MapFS{
 			"web/Chart.yaml":         {Data: []byte("{apiVersion: v2, name: web, version: 1.0.0}\n")},
-			"web/templates/web.yaml": {Data: []byte(template)},
+			"web/values.yaml":        {Data: []byte(version.defaults)},
+			"web/templates/web.yaml": {Data: []byte(version.template)},
 		}); err != nil {
 			t.Fatal(err)
 		}

@@ -66,6 +66,8 @@ type Result struct {
 	App App
 	// Problems are in the order of the templates.
 	Problems []Problem
+	// Removed holds the objects that only the earlier state has, without CRDs. They can contain secrets.
+	Removed []manifest.Object
 	Counts
 }
 
@@ -122,6 +124,7 @@ func (g Gate) check(ctx context.Context, before *App, after App) (Result, error)
 		}
 	}
 	result.Problems, result.Counts = r.judge(ctx, r.before, r.after)
+	result.Removed = r.removed()
 	if beforeFails {
 		result.skip("the earlier state does not render", result.Checked)
 		result.Checked = 0

@@ -69,6 +69,23 @@ func (r *run) judge(ctx context.Context, before *rendered, after rendered) (prob
 	return problems, counts
 }
 
+// removed returns the objects that a sync applies only in the earlier state.
+func (r *run) removed() (objects []manifest.Object) {
+	if r.before == nil {
+		return nil
+	}
+	stays := map[manifest.ID]bool{}
+	for _, o := range r.objects(r.after.side.Texts) {
+		stays[o.ID] = true
+	}
+	for _, o := range r.objects(r.before.side.Texts) {
+		if o.named() && !stays[o.ID] {
+			objects = append(objects, o.Object)
+		}
+	}
+	return objects
+}
+
 func isImmutable(p dryrun.Problem) bool { return p.Type == dryrun.Immutable }
 
 func (r *run) dryRun(ctx context.Context, state rendered, before, o *object) dryrun.Result {

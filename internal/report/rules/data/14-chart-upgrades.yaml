@@ -86,6 +86,19 @@ rules:
   example: |-
     replicaCount: 3   # the new chart calls it replicas
 
+- id: upgrade-loses-data
+  severity: error
+  meaning: an upgrade ends an override, and would delete data
+  cause: >-
+    The new chart does not read a key of the custom file, and leaves out an object that holds data, such as a claim. The
+    app prunes automatically, so `reconcile` and the controller keep it on its old chart and values.
+  fix: >-
+    Add the key that replaces it. Keep the old key until the upgrade has arrived, because the old chart needs it. If the
+    data may go, remove the override.
+  example: |-
+    persistence: {enabled: true}   # only the old chart reads this
+    storage: {enabled: true}       # add this for the new chart
+
 - id: custom-retyped
   severity: warning
   meaning: the default for an override changes type

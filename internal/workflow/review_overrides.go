@@ -1,0 +1,118 @@
+package workflow
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/drift"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/live"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+const (
+	ruleDead      = "custom-without-effect"
+	ruleLosesData = "upgrade-loses-data"
+	// maxLostObjects limits the objects that a finding names.
+	maxLostObjects = 3
+)
+
+// deadOverrides returns a warning for each override that an app's new chart stops reading. It adds an error if the
+// upgrade also deletes data. before is nil if the old chart is not available.
+func (r *reviewer) deadOverrides(ctx context.Context, c change, before *gate.App, result gate.Result) ([]finding.Finding, error) {
+	isUpgrade := c.before.application != nil && live.ChartSource(c.before.source) != live.ChartSource(c.after.source)
+	if r.submitted || !isUpgrade {
+		return nil, nil
+	}
+	after := result.App
+	undefined := r.rules.Unknown(after.Chart, c.id, nil, after.Custom)
+	if before == nil { // Only the old chart could tell whether these keys have ever worked.
+		return after.Confirm(ctx, undefined), nil
+	}
+	var dead []finding.Finding
+	if len(undefined) > 0 { // A comparison of the charts also reads their schemas and CRDs, which takes long.
+		var err error
+		dead, err = droppedKeys(ctx, c, *before, after)
+		if err != nil {
+			return nil, err
+		}
+	}
+	lost := slices.DeleteFunc(slices.Clone(result.Removed), func(o manifest.Object) bool {
+		return !preview.PruningLosesData(c.after.application, o)
+	})
+	if len(lost) == 0 {
+		return dead, nil
+	}
+	key := keyBehind(ctx, lost, *before, after)
+	if key == nil && len(dead) == 0 { // The platform removes these objects, whatever the overrides are.
+		return nil, nil
+	}
+	if key == nil { // The override can have repeated a default that the new chart has changed along with the key.
+		key, _ = values.ParsePath(dead[0].Path) // A finding has a valid path.
+	}
+	return append(dead, lossOfData(lost, after.Custom, key)), nil
+}
+
+// droppedKeys returns what "schema diff" and the preview report about keys that only the old chart defines or reads.
+func droppedKeys(ctx context.Context, c change, before, after gate.App) ([]finding.Finding, error) {
+	file := func(doc *values.Document) drift.File { return drift.File{Path: doc.Name, Data: []byte(doc.Text())} }
+	report, err := drift.Compare(ctx, drift.Input{
+		Old:     drift.Source{Chart: before.Chart, Origin: before.Chart.Name()},
+		New:     drift.Source{Chart: after.Chart, Origin: after.Chart.Name()},
+		Apps:    []drift.App{{ID: c.id, Managed: file(c.after.managed), Custom: file(c.after.custom), Rendering: &after.Rendering}},
+		Schemas: schema.NewCache(nil), Secrets: secret.New(),
+	})
+	if err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(report.Apps[0].Findings, func(f finding.Finding) bool { return f.Rule != ruleDead }), nil
+}
+
+// keyBehind returns an override that the old chart needs for one of the objects, and that the new chart ignores, or nil.
+// It asks only the templates, so it also finds a key that the new chart still lists among its defaults.
+func keyBehind(ctx context.Context, objects []manifest.Object, before, after gate.App) values.Path {
+	var keys []values.Path
+	for _, leaf := range values.Leaves(after.Custom.Values, nil) {
+		keys = append(keys, leaf.Path)
+	}
+	before.App, _ = before.Try(ctx) // The gate has rendered it already.
+	for _, key := range after.Unused(ctx, keys) {
+		side, err := before.Pinned(ctx, key)
+		if err != nil {
+			continue
+		}
+		rendered, err := manifest.Objects(side.Texts)
+		if err != nil {
+			continue
+		}
+		ids := map[manifest.ID]bool{}
+		for _, o := range rendered {
+			o.ID.Namespace = cmp.Or(o.ID.Namespace, before.Namespace)
+			ids[o.ID] = true
+		}
+		if slices.ContainsFunc(objects, func(o manifest.Object) bool { return !ids[o.ID] }) {
+			return key
+		}
+	}
+	return nil
+}
+
+func lossOfData(lost []manifest.Object, custom *values.Document, key values.Path) finding.Finding {
+	detector := secret.New()
+	var names []string
+	for _, o := range lost {
+		names = append(names, detector.Mask(o.ID.Kind+" "+o.ID.Name))
+	}
+	f := finding.Finding{Rule: ruleLosesData, Severity: finding.Error, File: custom.Name, Path: detector.MaskPath(key).String(),
+		Message: "it does not read this key, and a sync would delete " + phrase.List(names, maxLostObjects),
+		Next:    "add the key that replaces it, and keep this one until the upgrade has arrived"}
+	f.Line, f.Column = custom.Position(key)
+	return f
+}
