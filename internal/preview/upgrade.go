@@ -16,7 +16,11 @@ func (r *release) overrides() (managed, custom object) {
 
 // checkUpgrade reports the overrides that a new chart rejects, or that stop having an effect.
 func (c *comparison) checkUpgrade(ctx context.Context, before, after *release) {
-	if _, custom := after.overrides(); before.Chart == after.Chart || len(custom) == 0 {
+	if before.Chart == after.Chart {
+		return
+	}
+	c.checkWrapper(ctx, before, after)
+	if _, custom := after.overrides(); len(custom) == 0 {
 		return
 	}
 	findings, err := c.drift(ctx, before, after)
