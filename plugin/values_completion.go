@@ -23,6 +23,9 @@ func (o *valuesOptions) completePaths(format func(values.Path) string, end strin
 		ctx, cancel := context.WithTimeout(cmd.Context(), completionTime)
 		defer cancel()
 		log.SetOutput(io.Discard) // silence Helm's warnings
+		if o.applyInputs() != nil {
+			return nil, directive
+		}
 		quiet := *o
 		quiet.streams.ErrOut = io.Discard
 		quiet.charts.offline = true
