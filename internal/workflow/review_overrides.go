@@ -24,8 +24,8 @@ const (
 	maxLostObjects = 3
 )
 
-// deadOverrides returns a warning for each override that an app's new chart stops reading. It adds an error if the
-// upgrade also deletes data. before is nil if the old chart is not available.
+// deadOverrides returns a warning for each override that an app's new chart stops reading. If the upgrade also
+// deletes data, the key that is to blame gets an error instead. before is nil if the old chart is not available.
 func (r *reviewer) deadOverrides(ctx context.Context, c change, before *gate.App, result gate.Result) ([]finding.Finding, error) {
 	isUpgrade := c.before.application != nil && live.ChartSource(c.before.source) != live.ChartSource(c.after.source)
 	if r.submitted || !isUpgrade {
@@ -55,9 +55,16 @@ func (r *reviewer) deadOverrides(ctx context.Context, c change, before *gate.App
 		return nil, nil
 	}
 	if key == nil { // The override can have repeated a default that the new chart has changed along with the key.
-		key, _ = values.ParsePath(dead[0].Path) // A finding has a valid path.
+		key = pathOf(dead[0])
 	}
+	// The warning for this key advises to remove it, which would delete the data on the old chart already.
+	dead = slices.DeleteFunc(dead, func(f finding.Finding) bool { return key.HasPrefix(pathOf(f)) })
 	return append(dead, lossOfData(lost, after.Custom, key)), nil
+}
+
+func pathOf(f finding.Finding) values.Path {
+	path, _ := values.ParsePath(f.Path) // The findings of drift have valid paths.
+	return path
 }
 
 // droppedKeys returns what "schema diff" and the preview report about keys that only the old chart defines or reads.

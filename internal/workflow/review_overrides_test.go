@@ -29,7 +29,7 @@ func TestUpgradeThatEndsAnOverride(t *testing.T) {
 	const (
 		off, on = ": {enabled: false, motto: none}\n", ": {enabled: true, motto: none}\n"
 		dead    = "update custom-without-effect"
-		held    = "blocked custom-without-effect upgrade-loses-data"
+		held    = "blocked upgrade-loses-data"
 		enabled = "disk: {enabled: true}"
 	)
 	old, renamed := claimChart("disk", "disk"+off), claimChart("storage", "storage"+off)
@@ -43,12 +43,12 @@ func TestUpgradeThatEndsAnOverride(t *testing.T) {
 		"the claim would go":           {custom: enabled, want: held},
 		"the claim would get its name": {old: claimChart("disk", "disk"+on), next: claimChart("storage", "storage"+on), custom: "disk: {name: ours}", want: held},
 		"the key repeated a default":   {old: claimChart("disk", "disk"+on), custom: enabled, want: held},
-		"only the templates drop it":   {next: claimChart("storage", "disk"+off), custom: enabled, want: "blocked upgrade-loses-data"},
+		"only the templates drop it":   {next: claimChart("storage", "disk"+off), custom: enabled, want: held},
 		"the new key is there too":     {custom: enabled + "\nstorage: {enabled: true}", want: dead},
 		"the claim is never pruned":    {custom: enabled + "\noptions: Prune=false", want: dead},
 		"the app does not prune":       {custom: enabled, spec: "syncPolicy: {automated: {prune: false}}", want: dead},
 		"the platform drops its claim": {old: claimChart("disk", "disk"+on), next: old, custom: "disk: {motto: hello}", want: "update"},
-		"the config lets the data go":  {custom: enabled, config: "rules: [{rule: upgrade-loses-data, severity: warning, reason: a cache}]\n", want: dead + " upgrade-loses-data"},
+		"the config lets the data go":  {custom: enabled, config: "rules: [{rule: upgrade-loses-data, severity: warning, reason: a cache}]\n", want: "update upgrade-loses-data"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
