@@ -125,7 +125,8 @@ func (r *trial) refresh(objects ...*unstructured.Unstructured) {
 
 func (r *trial) requestRefresh(o *unstructured.Unstructured) {
 	if o.GetKind() == "Application" {
-		r.annotate(o, appRefresh, "normal")
+		// Any value but "hard" asks for a normal refresh. A new one is a new event, even if the last request is still there.
+		r.annotate(o, appRefresh, o.GetResourceVersion())
 		return
 	}
 	// A set that fails keeps the annotation. It shows that it has tried by setting its conditions again.
@@ -188,7 +189,8 @@ func (r *trial) declarations() (objects []*unstructured.Unstructured) {
 }
 
 // await waits until unfinished returns nothing. Argo CD relies on its poll to resume some work, so an Application or a set
-// that takes long is refreshed again.
+// that takes long is refreshed again. That includes one whose request is pending: Argo CD writes the answers to its own
+// patches into its cache, and a late answer replaces the newer object that has the request.
 func (r *trial) await(unfinished func() []*unstructured.Unstructured) {
 	const nudge = 15 * time.Second
 	start := time.Now()
@@ -201,7 +203,7 @@ func (r *trial) await(unfinished func() []*unstructured.Unstructured) {
 		if time.Since(nudged) > nudge {
 			nudged = time.Now()
 			for _, o := range objects {
-				if o.GetNamespace() == "argocd" && (refreshed(o) || o.GetKind() != "Application") {
+				if o.GetNamespace() == "argocd" {
 					r.requestRefresh(o)
 				}
 			}
