@@ -37,7 +37,7 @@ func (f *refresher) halt() {
 }
 
 // refresh makes Argo CD read the newest commit that changed any app: first the root app, then the changed apps. After a
-// restart or a failed push, every app counts as changed. Apps that already have the commit are not refreshed.
+// restart or a failed push, every app counts as changed.
 func (r *round) refresh(ctx context.Context) error {
 	f := &r.refresher
 	if r.planned && !f.current {

@@ -18,6 +18,8 @@ import (
 
 const maxNamed = 5
 
+const refreshPending = "its refresh is pending; check that argocd-application-controller runs"
+
 // checkApps describes the Applications that are not ready, grouped by state.
 func (w *waiter) checkApps(ctx context.Context, names []string) (string, error) {
 	if w.root == nil {
@@ -76,6 +78,10 @@ func (w *waiter) checkApp(ctx context.Context, tip, name string, a *argocd.Appli
 		return state, err
 	}
 	switch {
+	case !w.refreshed[name]:
+		return refreshPending, w.refresh(ctx, a)
+	case a.Annotation(argo.Refresh) != "":
+		return refreshPending, nil
 	case !values.Equal(sources(a.Object(), "status", "sync", "comparedTo"), want):
 		return "is not compared with its new sources yet" + causeSuffix(a), nil
 	case a.Syncing(), a.Reported().Sync != "Synced":

@@ -60,6 +60,10 @@ func AwaitRoot(ctx context.Context, push Push, timeout time.Duration, progress P
 // AwaitApps is like AwaitRoot, but also waits until each named Application has the spec.sources of its file, has read
 // the commit, and is Synced. An app is refreshed only once it has those sources, so that it does not sync new values
 // with its old chart. Names without a file are skipped. The timeout covers the whole call.
+//
+// Every named app is refreshed at least once. Argo CD resolves the branch once for the chart's value files, and again
+// for the commit that it reports. After a push in between, the app shows Synced at the new commit with the old values.
+// With server-side diff, polls keep that result, and only a requested refresh corrects it.
 func AwaitApps(ctx context.Context, push Push, names []string, timeout time.Duration, progress Progress) error {
 	w := newWaiter(push, progress)
 	return w.wait(ctx, timeout, func(ctx context.Context) (string, error) {
@@ -83,6 +87,7 @@ type waiter struct {
 	root      *argocd.Application // as last read
 	round     int
 	refreshAt map[string]int  // for each Application, the round from which it may be refreshed again
+	refreshed map[string]bool // the Applications that this waiter has asked to refresh
 	contains  map[string]bool // caches whether a revision contains the commit
 }
 
@@ -90,7 +95,7 @@ func newWaiter(push Push, progress Progress) *waiter {
 	if progress == nil {
 		progress = func(string, int, int) {}
 	}
-	return &waiter{Push: push, progress: progress, refreshAt: map[string]int{}, contains: map[string]bool{}}
+	return &waiter{Push: push, progress: progress, refreshAt: map[string]int{}, refreshed: map[string]bool{}, contains: map[string]bool{}}
 }
 
 // wait calls the check function until it returns "". Any other result describes what is still pending.
@@ -185,5 +190,6 @@ func (w *waiter) refresh(ctx context.Context, a *argocd.Application) error {
 		return nil // the next check reads the Application again
 	}
 	w.refreshAt[a.Name()] = w.round + refreshRounds
+	w.refreshed[a.Name()] = true
 	return err
 }

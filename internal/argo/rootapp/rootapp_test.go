@@ -89,6 +89,8 @@ func (s *script) Patch(_ context.Context, _, name string, _ []cluster.Operation,
 
 func TestAwait(t *testing.T) {
 	read := root("pushed", "")
+	synced := web("pushed", "pushed", "pushed", "Synced")
+	refreshing := strings.Replace(synced, "name: web", "name: web, annotations: {argocd.argoproj.io/refresh: normal}", 1)
 	broken := strings.Replace(web("pushed", "pushed", "main", "Unknown"), "status: {",
 		"status: {conditions: [{type: ComparisonError, message: 'cannot fetch https://me:otter-umbrella-83@git.test/v'}], ", 1)
 	for name, test := range map[string]struct {
@@ -118,11 +120,15 @@ func TestAwait(t *testing.T) {
 			{read, web("pushed", "pushed", "pushed", "OutOfSync")},
 			{read, web("pushed", "pushed", "pushed", "Synced")}}, refreshed: "0:root 2:web"},
 		"LaterFile": {reason: "the root app applies the file of the commit that it has read", apps: []string{"web"},
-			states: [][]string{{root("later", ""), web("later", "later", "later", "Synced")}}},
+			states: slices.Repeat([][]string{{root("later", ""), web("later", "later", "later", "Synced")}}, 2), refreshed: "0:web"},
+		"Reported": {reason: "an app can report a commit whose values it has not rendered", apps: []string{"web"}, states: [][]string{
+			{read, synced}, {read, refreshing}, {read, web("pushed", "pushed", "pushed", "OutOfSync")}, {read, synced}}, refreshed: "0:web"},
+		"EarlierRefresh": {reason: "it may have begun before the push", apps: []string{"web"},
+			states: [][]string{{read, refreshing}, {read, synced}, {read, synced}}, refreshed: "1:web"},
 		"NotApplied": {reason: "the root app is the cause", apps: []string{"web"}, states: [][]string{{read}},
 			says: "web: its file is not applied yet by the root app root"},
 		"Manual": {reason: "nobody will sync it", apps: []string{"web"}, states: [][]string{{read, web("pushed", "pushed", "pushed", "OutOfSync")}},
-			says: "web: is OutOfSync (auto-sync is off"},
+			refreshed: "0:web", says: "web: is OutOfSync (auto-sync is off"},
 		"Broken": {reason: "Argo CD's message is passed on without secrets", apps: []string{"web"}, states: [][]string{{read, broken}},
 			refreshed: "0:web 10:web", says: "web: has not read commit pushed (ComparisonError: cannot fetch"},
 	} {

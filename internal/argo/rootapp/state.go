@@ -32,7 +32,7 @@ func (w *waiter) unreadState(a *argocd.Application) string {
 		return state + why
 	}
 	if a.Annotation(argo.Refresh) != "" {
-		return state + " (its refresh is pending; check that argocd-application-controller runs)"
+		return state + " (" + refreshPending + ")"
 	}
 	url, revision, ok := a.ValuesSource()
 	if folders := a.Directories(); !ok && len(folders) > 0 {
