@@ -47,7 +47,7 @@ func Start(t testing.TB) *Cluster {
 	}
 	c := start(t, &envtest.Environment{
 		CRDDirectoryPaths:     []string{filepath.Join(root, "testdata", "crds")},
-		CRDInstallOptions:     envtest.CRDInstallOptions{MaxTime: time.Minute},
+		CRDInstallOptions:     envtest.CRDInstallOptions{MaxTime: 5 * time.Minute},
 		ErrorIfCRDPathMissing: true,
 	})
 	c.Namespace(t, "argocd")
@@ -77,7 +77,8 @@ func start(t testing.TB, env *envtest.Environment) *Cluster {
 	if err != nil {
 		t.Fatal(err)
 	}
-	env.ControlPlaneStartTimeout = time.Minute
+	// Up to 16 servers start at once. envtest's own retries cannot succeed, because it does not start etcd again.
+	env.ControlPlaneStartTimeout = 5 * time.Minute
 	env.ControlPlaneStopTimeout = time.Minute
 	env.ControlPlane.GetAPIServer().ListenAddr = envtest.ListenAddr{Address: "127.0.0.1", Port: strconv.Itoa(FreePort(t))}
 	// envtest would pick ephemeral ports for etcd, which any connection can take before etcd has started.
