@@ -201,6 +201,7 @@ linters:
             - "!${config-path}/internal/argo/appset/functions.go" # toYaml and fromYaml, as Argo CD has them
             - "!${config-path}/internal/helm/engine/functions.go" # the same, as Helm has them
             - "!${config-path}/internal/limit/yaml.go" # measures aliases
+            - "!${config-path}/internal/merge/structure.go" # YAML inside a text; pkg/values imports this package
             - "!${config-path}/internal/argo/render/directory.go" # manifests, with the decoder of Argo CD
             - "!${config-path}/internal/argo/kustomize/parse.go" # plugins and values, with the decoder of Kustomize
             - "!$test"

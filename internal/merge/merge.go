@@ -1,180 +1,213 @@
-// Package merge combines two edits of one value, and finds the items that two versions of a list have in common. Values
-// are decoded JSON. No function modifies them, and results share parts with them.
+// Package merge finds the edits that lead from one value to another, and makes them again on a third. It also finds the
+// items that two versions of a list have in common.
+//
+// Values are decoded JSON. No function modifies them, and results share parts with them. docs/design/overrides.md has the
+// rules.
 package merge
 
 import (
+	"encoding/json"
 	"maps"
+	"reflect"
 	"slices"
 )
 
-// absent stands for the value of a key that a map lacks.
-type absent struct{}
+// Absent stands for the value of a key that a map lacks.
+type Absent struct{}
 
-// Values applies to ours the changes that lead from base to theirs. Maps are merged by key, and lists by item. It reports
-// false for a conflict: both sides change one scalar or text, or one removes what the other changes.
+// Edit changes one list, one text, or one other value. It holds what it has replaced, but not the rest of the value that
+// it was made on.
+type Edit struct {
+	// Path leads from the edited value to the place of the edit. It has no index.
+	Path Path
+	// Items is set for a list, and Lines for a text. If both are nil, Value replaces Was. Either of those can be Absent.
+	Items      *Items
+	Lines      *Lines
+	Value, Was any
+}
+
+// Conflict is an edit that does not fit the value to which it is applied.
+type Conflict struct {
+	Path  Path
+	Cause Cause
+}
+
+// Cause is the kind of a conflict. Its text says what the other side has done.
+type Cause string
+
+// The causes of conflicts.
+const (
+	BothChange  Cause = "changes the same value"
+	Removed     Cause = "removes what the override changes, or changes what it removes"
+	Narrowed    Cause = "adds to a list from which the override removes"
+	CommandLine Cause = "changes a command line whose flags and values are separate items"
+	SameLines   Cause = "changes the same lines"
+	Structure   Cause = "changes the YAML in the text, so that the edited lines mean something else"
+)
+
+// Decidable reports whether the edit can win such a conflict. Otherwise, a person has to write the result.
+func (c Cause) Decidable() bool { return c == BothChange || c == Removed || c == Narrowed }
+
+// Diff returns the edits that turn one value into another.
+func Diff(before, after any) []Edit { return diff(before, after, nil) }
+
+func diff(before, after any, at Path) (edits []Edit) {
+	if equal(before, after) {
+		return nil
+	}
+	if old, now, areMaps := both[map[string]any](before, after); areMaps {
+		for _, key := range keys(old, now) {
+			edits = append(edits, diff(child(old, key), child(now, key), at.with(Step{Key: key}))...)
+		}
+		return edits
+	}
+	if old, now, areLists := both[[]any](before, after); areLists {
+		return diffLists(old, now, at)
+	}
+	if old, now, areStrings := both[string](before, after); areStrings {
+		if lines := diffTexts(old, now); lines != nil {
+			return []Edit{{Path: at, Lines: lines}}
+		}
+	}
+	return []Edit{{Path: at, Value: after, Was: before}}
+}
+
+// Apply makes edits on a value, which may differ from the one that they were made on. In a decidable conflict, the result
+// has the edit, unless the edit's place is gone. After any other conflict, the result must not be used.
+func Apply(edits []Edit, value any) (result any, conflicts []Conflict) {
+	a := &applier{}
+	result = a.apply(edits, value, 0)
+	return result, a.conflicts
+}
+
+// Values makes on ours the changes that lead from base to theirs, and reports whether they fit. Unlike for Apply, new
+// items of ours are no conflict by themselves.
 func Values(base, ours, theirs any) (merged any, ok bool) {
-	switch {
-	case equal(base, theirs), equal(ours, theirs):
-		return ours, true
-	case equal(base, ours):
-		return theirs, true
-	}
-	if all, areMaps := allOf[map[string]any](base, ours, theirs); areMaps {
-		return mergeMaps(all[0], all[1], all[2])
-	}
-	if all, areLists := allOf[[]any](base, ours, theirs); areLists {
-		return mergeLists(all[0], all[1], all[2])
-	}
-	return nil, false
+	merged, conflicts := Apply(Diff(base, theirs), ours)
+	return merged, !slices.ContainsFunc(conflicts, func(c Conflict) bool { return c.Cause != Narrowed && c.Cause != CommandLine })
 }
 
-// allOf converts values to one type, and reports whether all have it.
-func allOf[T any](values ...any) (converted []T, ok bool) {
-	for _, value := range values {
-		typed, hasType := value.(T)
-		if !hasType {
-			return nil, false
-		}
-		converted = append(converted, typed)
-	}
-	return converted, true
+type applier struct{ conflicts []Conflict }
+
+func (a *applier) conflict(at Path, cause Cause) {
+	a.conflicts = append(a.conflicts, Conflict{Path: at, Cause: cause})
 }
 
-func mergeMaps(base, ours, theirs map[string]any) (any, bool) {
-	at := func(m map[string]any, key string) any {
-		if value, found := m[key]; found {
-			return value
-		}
-		return absent{}
-	}
-	merged := map[string]any{}
-	maps.Copy(merged, ours)
-	maps.Copy(merged, theirs)
-	for key := range merged {
-		value, ok := Values(at(base, key), at(ours, key), at(theirs, key))
-		if !ok {
-			return nil, false
-		}
-		merged[key] = value
-		if value == (absent{}) {
-			delete(merged, key)
-		}
-	}
-	return merged, true
-}
-
-// side is an edited version of a list.
-type side struct {
-	items  []any
-	toBase Pairs
-	// fromBase has, for each item of the base, its index in items.
-	fromBase Pairs
-}
-
-func newSide(base, items []any) side {
-	pairs := Pair(base, items)
-	return side{items: items, toBase: pairs, fromBase: pairs.inverse(len(base))}
-}
-
-// at returns this side's version of an item of the base.
-func (s side) at(inBase int) any {
-	if s.fromBase[inBase] == None {
-		return absent{}
-	}
-	return s.items[s.fromBase[inBase]]
-}
-
-// added returns the items that the base lacks.
-func (s side) added() (items []any) {
-	for i, partner := range s.toBase {
-		if partner == None {
-			items = append(items, s.items[i])
-		}
-	}
-	return items
-}
-
-// mergeLists keeps our order. An item that they add follows the item that it follows in their list.
-func mergeLists(base, ourItems, theirItems []any) (any, bool) {
-	ours, theirs := newSide(base, ourItems), newSide(base, theirItems)
-	if !theirs.toBase.keepsOrder() || bothReplace(len(base), ours, theirs) {
-		return nil, false
-	}
-	kept := make([]any, len(base))
-	for i, item := range base {
-		var ok bool
-		kept[i], ok = Values(item, ours.at(i), theirs.at(i))
-		if !ok {
-			return nil, false
-		}
-	}
-	following, ok := theirAdditions(ours, theirs)
-	if !ok {
-		return nil, false
-	}
-	merged := append([]any{}, following[None]...)
-	for i, inBase := range ours.toBase {
-		if inBase == None {
-			merged = append(merged, ours.items[i])
+// apply takes the edits whose paths lead to the value in the given number of steps.
+func (a *applier) apply(edits []Edit, value any, depth int) any {
+	var here []Edit
+	var order []string
+	below := map[string][]Edit{}
+	for _, e := range edits {
+		if len(e.Path) == depth {
+			here = append(here, e)
 			continue
 		}
-		merged = append(merged, kept[inBase])
-		merged = append(merged, following[inBase]...)
-	}
-	return slices.DeleteFunc(merged, func(item any) bool { return item == (absent{}) }), true
-}
-
-// bothReplace reports whether both sides put other items in the place of the same one. That is how a scalar item changes,
-// such as the value that follows a flag in a command line.
-func bothReplace(length int, ours, theirs side) bool {
-	ourReplacements := map[int][]any{}
-	for _, gap := range ours.toBase.Gaps(length) {
-		added := ours.pick(gap.Added)
-		for _, removed := range gap.Removed {
-			ourReplacements[removed] = added
+		step := e.Path[depth].encode()
+		if below[step] == nil {
+			order = append(order, step)
 		}
+		below[step] = append(below[step], e)
 	}
-	for _, gap := range theirs.toBase.Gaps(length) {
-		added := theirs.pick(gap.Added)
-		for _, removed := range gap.Removed {
-			ourItems, weRemove := ourReplacements[removed]
-			if weRemove && !equal(ourItems, added) {
-				return true
-			}
-		}
+	var groups [][]Edit
+	for _, step := range order {
+		groups = append(groups, below[step])
 	}
-	return false
-}
-
-func (s side) pick(indexes []int) (items []any) {
-	for _, i := range indexes {
-		items = append(items, s.items[i])
+	if len(groups) > 0 {
+		value = a.applyBelow(groups, value, depth)
 	}
-	return items
-}
-
-// theirAdditions returns the items that only they add, by the base's index of the last item before them that we have too.
-// It reports false if both sides add different items with one identity.
-func theirAdditions(ours, theirs side) (following map[int][]any, ok bool) {
-	ourItems, ourIdentities := map[string]bool{}, map[string]bool{}
-	for _, item := range ours.added() {
-		ourItems[encode(item)] = true
-		ourIdentities[identity(item)] = true
-	}
-	delete(ourIdentities, "")
-	following = map[int][]any{}
-	previous := None
-	for i, inBase := range theirs.toBase {
-		item := theirs.items[i]
+	for _, e := range here {
 		switch {
-		case inBase != None && ours.fromBase[inBase] != None:
-			previous = inBase
-		case inBase != None, ourItems[encode(item)]:
-		case ourIdentities[identity(item)]:
-			return nil, false
+		case e.Items != nil:
+			value = a.applyItems(e, value)
+		case e.Lines != nil:
+			value = a.applyLines(e, value)
 		default:
-			following[previous] = append(following[previous], item)
+			value = a.replace(e, value)
 		}
 	}
-	return following, true
+	return value
 }
+
+// applyBelow applies groups of edits, each of which concerns one key of a map or one item of a list.
+func (a *applier) applyBelow(groups [][]Edit, value any, depth int) any {
+	fields, isMap := value.(map[string]any)
+	items, _ := value.([]any)
+	fields = maps.Clone(fields)
+	items = slices.Clone(items)
+	places := indexByIdentity(items)
+	for _, group := range groups {
+		step := group[0].Path[depth]
+		matches := places[step.Item.encode()]
+		switch {
+		case step.Item == nil && isMap:
+			fields[step.Key] = a.apply(group, child(fields, step.Key), depth+1)
+			if isAbsent(fields[step.Key]) {
+				delete(fields, step.Key)
+			}
+		case step.Item != nil && len(matches) == 1:
+			items[matches[0]] = a.apply(group, items[matches[0]], depth+1)
+		case len(matches) > 1:
+			a.conflict(group[0].Path[:depth+1], BothChange)
+		case slices.ContainsFunc(group, func(e Edit) bool { return !isAbsent(e.Value) }): // A key that is to go is gone.
+			a.conflict(group[0].Path[:depth+1], Removed)
+		}
+	}
+	switch {
+	case isMap:
+		return fields
+	case items != nil:
+		return items
+	}
+	return value
+}
+
+func (a *applier) replace(e Edit, value any) any {
+	if equal(value, e.Was) || equal(value, e.Value) {
+		return e.Value
+	}
+	if _, _, areMaps := both[map[string]any](value, e.Value); areMaps && isAbsent(e.Was) {
+		return a.apply(diff(map[string]any{}, e.Value, e.Path), value, len(e.Path))
+	}
+	if _, _, areLists := both[[]any](value, e.Value); areLists && isAbsent(e.Was) {
+		return a.apply(diff([]any{}, e.Value, e.Path), value, len(e.Path))
+	}
+	cause := BothChange
+	if isAbsent(value) || isAbsent(e.Value) {
+		cause = Removed
+	}
+	a.conflict(e.Path, cause)
+	return e.Value
+}
+
+// both converts two values to one type, and reports whether both have it.
+func both[T any](a, b any) (first, second T, ok bool) {
+	first, firstHasType := a.(T)
+	second, secondHasType := b.(T)
+	return first, second, firstHasType && secondHasType
+}
+
+func keys(a, b map[string]any) []string {
+	all := slices.AppendSeq(slices.Collect(maps.Keys(a)), maps.Keys(b))
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
+func child(fields map[string]any, key string) any {
+	if value, found := fields[key]; found {
+		return value
+	}
+	return Absent{}
+}
+
+func isAbsent(value any) bool {
+	_, absent := value.(Absent)
+	return absent
+}
+
+func encode(value any) string {
+	text, _ := json.Marshal(value) // Values have only the types of JSON.
+	return string(text)
+}
+
+func equal(a, b any) bool { return reflect.DeepEqual(a, b) }

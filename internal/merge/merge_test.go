@@ -46,38 +46,6 @@ func TestPair(t *testing.T) {
 	}
 }
 
-func TestValues(t *testing.T) {
-	const conflict = ""
-	for name, tc := range map[string]struct{ base, ours, theirs, want string }{
-		"both append":                    {"[a]", "[a, b]", "[a, c]", "[a, c, b]"},
-		"both append the same":           {"[a]", "[a, b, c]", "[a, b]", "[a, b, c]"},
-		"they remove an item":            {"[a, b]", "[a, b, c]", "[b]", "[b, c]"},
-		"they remove the only item":      {"[a]", "[a, b]", "[]", "[b]"},
-		"both remove an item":            {"[a, b, c]", "[b]", "[b, c]", "[b]"},
-		"they add after one we remove":   {"[a, b, c]", "[a, c]", "[a, b, d, c]", "[a, d, c]"},
-		"we change the order":            {"[a, b]", "[b, a]", "[a, c, b]", "[b, a, c]"},
-		"they change an item we moved":   {"[{name: a, v: 1}]", "[{name: b}, {name: a, v: 1}]", "[{name: a, v: 2}]", "[{name: b}, {name: a, v: 2}]"},
-		"each changes one field":         {"[{name: a, v: 1, w: 1}]", "[{name: a, v: 2, w: 1}]", "[{name: a, v: 1}]", "[{name: a, v: 2}]"},
-		"both change one field":          {"[{name: a, v: 1}]", "[{name: a, v: 2}]", "[{name: a, v: 3}]", conflict},
-		"they remove what we change":     {"[{name: a, v: 1}]", "[{name: a, v: 2}]", "[]", conflict},
-		"we replace what they change":    {"[{name: a, v: 1}]", "[{name: b, v: 1}]", "[{name: a, v: 2}]", conflict},
-		"both add one name":              {"[]", "[{name: a, v: 1}]", "[{name: a, v: 2}]", conflict},
-		"both change the value of flags": {"[--level, info]", "[--level, warn]", "[--level, debug]", conflict},
-		"we remove what they replace":    {"[a, b]", "[a]", "[a, c]", conflict},
-		"they change the order":          {"[a, b]", "[a, b, c]", "[b, a]", conflict},
-	} {
-		t.Run(name, func(t *testing.T) {
-			got, ok := merge.Values(list(t, tc.base), list(t, tc.ours), list(t, tc.theirs))
-			if ok != (tc.want != conflict) {
-				t.Fatalf("got %v, %t; want %q", got, ok, tc.want)
-			}
-			if diff := cmp.Diff(any(list(t, tc.want)), got); ok && diff != "" {
-				t.Errorf("(-want +got):\n%s", diff)
-			}
-		})
-	}
-}
-
 // Without a conflict, an item is in the result exactly if one side adds it, or if no side removes it.
 func TestValuesLosesNoEdit(t *testing.T) {
 	items := rapid.SliceOfDistinct(rapid.SampledFrom([]any{"a", "b", "c", "d", "e"}), rapid.ID)

@@ -1,10 +1,7 @@
 package merge
 
 import (
-	"encoding/json"
-	"reflect"
 	"slices"
-	"strings"
 )
 
 // None is the partner of an item that the other list lacks.
@@ -153,7 +150,7 @@ func (p *pairing) pairByPlace(gap Gap) {
 	}
 	for _, removed := range gap.Removed {
 		matches := slices.DeleteFunc(slices.Clone(gap.Added), func(added int) bool {
-			return p.pairs[added] != None || !mayBeSame(removed, added) || !similar(p.before[removed], p.after[added])
+			return p.pairs[added] != None || !mayBeSame(removed, added) || similarity(p.before[removed], p.after[added]) < minSimilarity
 		})
 		if len(matches) == 1 {
 			p.join(removed, matches[0])
@@ -161,54 +158,42 @@ func (p *pairing) pairByPlace(gap Gap) {
 	}
 }
 
-// similar reports whether two maps agree in at least half of the fields of the first.
-func similar(a, b any) bool {
-	first, _ := a.(map[string]any)
-	second, _ := b.(map[string]any)
-	same := 0
-	for key, value := range first {
-		if other, found := second[key]; found && equal(value, other) {
-			same++
-		}
-	}
-	return same > 0 && 2*same >= len(first)
+// minSimilarity is the similarity from which an item counts as a version of another.
+const minSimilarity = 0.5
+
+// similarity returns the share of the first value's scalars that the second has in the same place.
+func similarity(a, b any) float64 {
+	same, all := countSame(a, b)
+	return float64(same) / float64(max(all, 1))
 }
 
-// identity returns what stays the same when an item is edited, or "" if the item has nothing like that.
-func identity(item any) string {
-	switch item := item.(type) {
+func countSame(a, b any) (same, all int) {
+	add := func(a, b any) {
+		sameBelow, allBelow := countSame(a, b)
+		same += sameBelow
+		all += allBelow
+	}
+	switch a := a.(type) {
 	case map[string]any:
-		return identityOfMap(item)
+		other, _ := b.(map[string]any)
+		for key, value := range a {
+			add(value, child(other, key))
+		}
 	case []any:
-		return ""
-	case string:
-		if flag, _, _ := strings.Cut(item, "="); strings.HasPrefix(flag, "-") {
-			return encode(flag)
+		other, _ := b.([]any)
+		for i, item := range a {
+			if i < len(other) {
+				add(item, other[i])
+			} else {
+				add(item, Absent{})
+			}
 		}
 	}
-	return encode(item)
-}
-
-func identityOfMap(item map[string]any) string {
-	metadata, hasMetadata := item["metadata"].(map[string]any)
-	if !hasMetadata {
-		metadata = item // A reference to an object, such as the subject of a RoleBinding, has the name beside the kind.
+	switch {
+	case all > 0:
+		return same, all
+	case equal(a, b):
+		return 1, 1
 	}
-	if item["kind"] != nil && metadata["name"] != nil {
-		return encode([]any{item["kind"], metadata["namespace"], metadata["name"]})
-	}
-	// mountPath comes before name, because one volume can be mounted twice.
-	for _, field := range []string{"mountPath", "name", "job_name", "alert", "secretKey"} {
-		if item[field] != nil {
-			return encode([]any{field, item[field]})
-		}
-	}
-	return ""
+	return 0, 1
 }
-
-func encode(value any) string {
-	text, _ := json.Marshal(value) // Values have only the types of JSON.
-	return string(text)
-}
-
-func equal(a, b any) bool { return reflect.DeepEqual(a, b) }
