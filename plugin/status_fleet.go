@@ -12,6 +12,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/client-go/tools/clientcmd/api"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/limit"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
@@ -41,7 +42,7 @@ func (o *statusOptions) runFleet(ctx context.Context) error {
 		return err
 	}
 	var oidc sync.Mutex
-	fleet, err := cancellable(ctx, func() (*workflow.Fleet, error) { // an auth-provider ignores ctx
+	fleet, err := limit.Cancellable(ctx, func() (*workflow.Fleet, error) { // an auth-provider ignores ctx
 		return o.deps().ReadFleet(ctx, names, func(name string) workflow.ClusterStatus {
 			user := cmp.Or(config.AuthInfos[config.Contexts[name].AuthInfo], &api.AuthInfo{})
 			if user.AuthProvider != nil { // it saves refreshed tokens in the kubeconfig, which takes one writer

@@ -12,8 +12,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/editor"
+	"github.com/kubectl-apl/kubectl-apl/internal/limit"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -143,18 +145,38 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	if len(subject.custom) > 3<<20 {
+	if subject.CustomSize() > 3<<20 {
 		tuneGC(o.env, 30, 360) // parsing takes up to 60 times the file's size
 	}
 	if o.edits() {
 		return o.override(ctx, subject, request)
 	}
-	return o.show(ctx, subject, path)
+	return o.show(ctx, tree.Dir, subject, path)
+}
+
+// read reads the named app, with its chart.
+func (o *valuesOptions) read(ctx context.Context, tree *repotree.Tree, name string) (_ *workflow.AppValues, err error) {
+	request := workflow.ValuesRequest{Tree: tree, App: name, Helm: o.helm, Writes: o.apply}
+	// --unset only restores the platform's own value, so it needs a chart only if a flag says where to get one.
+	request.ChartOptional = o.edits() && !o.sets() && !o.has("charts") && !o.has("fetch")
+	request.Schemas, err = schemaCache(o.schemaDir)
+	if err != nil {
+		return nil, err
+	}
+	if !o.skipCharts {
+		charts, err := o.charts.withOffer()
+		if err != nil {
+			return nil, err
+		}
+		request.Charts = charts
+		request.LocalCharts = charts.cache
+	}
+	return workflow.ReadValues(ctx, workflow.Deps{Repo: o.openRepo, Warn: o.warn}, request)
 }
 
 // show lists the values at or below a path.
-func (o *valuesOptions) show(ctx context.Context, subject *valuesSubject, path values.Path) error {
-	result, err := cancellable(ctx, func() (*origin.Report, error) { return subject.report(ctx) })
+func (o *valuesOptions) show(ctx context.Context, dir string, subject *workflow.AppValues, path values.Path) error {
+	result, err := limit.Cancellable(ctx, func() (*origin.Report, error) { return subject.Report(ctx) })
 	if err != nil {
 		return err
 	}
@@ -162,29 +184,29 @@ func (o *valuesOptions) show(ctx context.Context, subject *valuesSubject, path v
 		near := result.Near(path)
 		result.Below(path)
 		if len(result.Values)+len(result.Removed) == 0 {
-			return fmt.Errorf("--path %s: %s has no such value; %s", path, subject.app.ID, near)
+			return fmt.Errorf("--path %s: %s has no such value; %s", path, subject.App.ID, near)
 		}
 	}
 	if o.layer != "" {
 		result.From(o.layer)
 	}
 	if o.blame {
-		return o.showBlame(ctx, subject, result)
+		return o.showBlame(ctx, dir, subject, result)
 	}
 	data := printFunc(func(w io.Writer) error { return printer.Values(w, o.format, printer.Style{}, result) })
 	return o.finish(o.view().Values(result), data, false, outcome{})
 }
 
-func (o *valuesOptions) showBlame(ctx context.Context, s *valuesSubject, listed *origin.Report) error {
-	clone, err := history.Open(ctx, s.dir)
+func (o *valuesOptions) showBlame(ctx context.Context, dir string, s *workflow.AppValues, listed *origin.Report) error {
+	clone, err := history.Open(ctx, dir)
 	if err != nil {
 		return fmt.Errorf("--blame: %w", err)
 	}
-	read, err := clone.Read(ctx, o.historyRequest(s.app.ID, s.app.Application))
+	read, err := clone.Read(ctx, o.historyRequest(s.App.ID, s.App.Application))
 	if err != nil {
 		return fmt.Errorf("--blame: %w", err)
 	}
-	result := read.Blame(listed, s.app, o.repo.dir)
+	result := read.Blame(listed, s.App, o.repo.dir)
 	return o.finish(o.view().Blame(result, o.repo.args()), result, false, outcome{})
 }
 

@@ -38,15 +38,10 @@ func (o *valuesOptions) completePaths(format func(values.Path) string, end strin
 		if err != nil {
 			return nil, directive
 		}
-		tree := subject.app.User()
-		if subject.chart != nil {
-			if tree, err = subject.chart.Effective(tree); err != nil {
-				return nil, directive
-			}
+		leaves, err := subject.Leaves()
+		if err != nil {
+			return nil, directive
 		}
-		leaves := slices.DeleteFunc(values.Leaves(tree, nil), func(l values.Leaf) bool {
-			return subject.detector.MaskPath(l.Path).Compare(l.Path) != 0 // omit keys that are themselves secrets
-		})
 		return pathSteps(leaves, word, format, end), directive
 	}
 }

@@ -11,11 +11,43 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
+// override shows an edit of the custom file and its effect, and writes it with --write.
+func (o *valuesOptions) override(ctx context.Context, s *workflow.AppValues, edit customedit.Request) error {
+	request := workflow.EditRequest{
+		Request: edit, Write: o.write(), Reason: o.message, ChartsDir: o.charts.dir, ChartsCache: o.charts.cacheDir(), Manifests: o.view().Wide,
+	}
+	request.Write.DryRun = !o.apply
+	result, err := s.Edit(ctx, request)
+	if err != nil {
+		return err
+	}
+	r := o.view().Edit(result.Report, result.Effect, o.sets())
+	switch {
+	case result.Change.Refused:
+		return o.finish(r, result, true, refused())
+	case o.push, o.apply && result.Changes:
+		return o.writeEdit(ctx, result, r)
+	case result.Changes:
+		return o.finish(r, result, false, outcome{text: "Nothing was written.", next: "add --write to commit it, or --push to push it too"})
+	}
+	return o.finish(r, result, false, o.unchanged(result.Change.File))
+}
+
+// unchanged returns the outcome of an edit that leaves the file as it is.
+func (o *valuesOptions) unchanged(file string) outcome {
+	if repo, err := o.openRepo(); err == nil && o.apply && !o.repo.noCommit {
+		o.deps().WarnIfUncommitted(repo, file)
+	}
+	if o.sets() {
+		return outcome{text: "Nothing to do: the app already has these values."}
+	}
+	return outcome{text: "Nothing to do: the custom file does not set this."}
+}
+
 // writeEdit writes an edit whose report is r. Before a loss of data or a push, it prints that report first.
-func (o *valuesOptions) writeEdit(ctx context.Context, s *valuesSubject, edit *customedit.Edit, result *editReport, r *report.Report) error {
+func (o *valuesOptions) writeEdit(ctx context.Context, result *workflow.EditResult, r *report.Report) error {
 	losesData := result.Effect != nil && result.Effect.LosesData()
 	switch {
 	case o.humanReadable() && (o.push || losesData):
@@ -28,24 +60,22 @@ func (o *valuesOptions) writeEdit(ctx context.Context, s *valuesSubject, edit *c
 		o.printStderr(r)
 	}
 	if losesData {
-		if err := o.confirmLoss(ctx, s.app.ID); err != nil {
+		if err := o.confirmLoss(ctx, result.Override.App); err != nil {
 			return fmt.Errorf("the change deletes data: %w; nothing was written", err)
 		}
 	}
 	if err := o.confirmUnknown(ctx, result.Effect); err != nil {
 		return fmt.Errorf("the effect is not fully known: %w; nothing was written", err)
 	}
-	written, err := workflow.Override(ctx, o.deps(), workflow.OverrideRequest{
-		Write: o.write(), App: s.app.ID, Before: s.custom, After: edit.Text, RootApp: o.rootApp,
-		Message: workflow.OverrideMessage(s.app.ID, s.keyNames(edit.Set), s.keyNames(edit.Unset), o.message),
-	})
+	result.Override.RootApp = o.rootApp
+	written, err := workflow.Override(ctx, o.deps(), result.Override)
 	result.Change.Commit = written.Commit
 	result.Change.Written = written.Commit != "" || err == nil && written.Files > 0
 	did := o.gitOutcome(written, err)
 	did.partial = true
 	if written.Pushed != nil && !errors.Is(err, gitrepo.ErrNotPushed) {
 		result.Pushed = written.Branch.Upstream.String()
-		did.undo = "the history has the command: kubectl apl history " + s.app.ID.String() + o.repo.args()
+		did.undo = "the history has the command: kubectl apl history " + result.Override.App.String() + o.repo.args()
 	}
 	if written.Files == 0 && written.Pushed != nil && written.Pushed.Already {
 		did.text = o.unchanged(result.Change.File).text + " Only this clone was compared, so pull if it may be behind."
@@ -71,11 +101,4 @@ func (o *valuesOptions) confirmUnknown(ctx context.Context, effect *preview.Repo
 		return nil
 	}
 	return o.streams.confirm(ctx, "The effect of this change is not fully known. Push it anyway? [y/N]", "y", "yes")
-}
-
-func (s *valuesSubject) keyNames(paths []values.Path) (names []string) {
-	for _, path := range paths {
-		names = append(names, s.detector.MaskPath(path).String())
-	}
-	return names
 }

@@ -1,4 +1,5 @@
-// Package limit marks the errors of input that needs too much time or memory, and checks YAML before it is parsed.
+// Package limit marks the errors of input that needs too much time or memory, checks YAML before it is parsed,
+// and ends the wait for work that cannot be interrupted.
 package limit
 
 import (

@@ -69,6 +69,9 @@ func OverrideMessage(id app.ID, set, unset []string, reason string) string {
 		text := strings.Join(clauses, "; ") + " of " + id.String()
 		return strings.ToUpper(text[:1]) + text[1:]
 	}
+	if len(set)+len(unset) == 0 {
+		return ""
+	}
 	subject := summary(1)
 	for most := 2; most <= maxKeys && len(summary(most)) <= width; most++ {
 		subject = summary(most)

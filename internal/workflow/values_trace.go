@@ -1,4 +1,4 @@
-package plugin
+package workflow
 
 import (
 	"cmp"
@@ -18,22 +18,22 @@ const maxTraced = 128 << 10
 
 // releaseCustom frees the parsed custom file before an edit. It keeps the file's secrets, which stay hidden even if
 // the edit changes the key that marked them as secret.
-func (s *valuesSubject) releaseCustom() {
-	if s.app.Custom != nil {
-		s.hidden, s.app.Custom = s.detector.Texts(s.app.Custom.Values), nil
+func (s *AppValues) releaseCustom() {
+	if s.App.Custom != nil {
+		s.hidden, s.App.Custom = s.detector.Texts(s.App.Custom.Values), nil
 	}
 }
 
-// report reports all values of the app.
-func (s *valuesSubject) report(ctx context.Context) (*origin.Report, error) {
-	unknown := s.unread(ctx, s.undefined(s.app.Custom))
-	return s.trace(s.app, unknown)
+// Report reports all values of the app.
+func (s *AppValues) Report(ctx context.Context) (*origin.Report, error) {
+	unknown := s.unread(ctx, s.undefined(s.App.Custom))
+	return s.trace(s.App, unknown)
 }
 
 // reportEdit reports the values at the edited paths, and frees the parsed custom file. Only the keys at those paths
 // can be reported as unknown, so an edit of keys that the chart defines needs no render for this.
-func (s *valuesSubject) reportEdit(ctx context.Context, paths []values.Path) (*origin.Report, error) {
-	edited := *s.app.Custom
+func (s *AppValues) reportEdit(ctx context.Context, paths []values.Path) (*origin.Report, error) {
+	edited := *s.App.Custom
 	edited.Values = pruned(edited.Values, paths)
 	undefined := s.undefined(&edited)
 	report, err := s.traceAt(paths, undefined)
@@ -41,9 +41,9 @@ func (s *valuesSubject) reportEdit(ctx context.Context, paths []values.Path) (*o
 		return nil, err
 	}
 	// A render copies the values twice, so the positions, which take more memory than the values, are freed first.
-	s.app.Custom = &values.Document{Values: s.app.Custom.Values}
+	s.App.Custom = &values.Document{Values: s.App.Custom.Values}
 	unread := keysOf(s.unread(ctx, undefined))
-	s.app.Custom = nil
+	s.App.Custom = nil
 	report.Unknown = slices.DeleteFunc(report.Unknown, func(key origin.Key) bool {
 		return !slices.ContainsFunc(unread, func(other origin.Key) bool { return slices.Equal(key.At, other.At) })
 	})
@@ -52,8 +52,8 @@ func (s *valuesSubject) reportEdit(ctx context.Context, paths []values.Path) (*o
 
 // traceAt traces the values at the given paths. For a large custom file, it traces only the keys that can affect
 // those paths. It then omits the removable keys, because finding them needs the whole file.
-func (s *valuesSubject) traceAt(paths []values.Path, unknown []finding.Finding) (*origin.Report, error) {
-	a, part := s.app, *s
+func (s *AppValues) traceAt(paths []values.Path, unknown []finding.Finding) (*origin.Report, error) {
+	a, part := s.App, *s
 	var secrets mask.Secrets
 	if len(s.custom) > maxTraced {
 		needed := slices.Clip(paths)
@@ -64,14 +64,14 @@ func (s *valuesSubject) traceAt(paths []values.Path, unknown []finding.Finding) 
 		custom.Values = pruned(custom.Values, needed)
 		a.Custom = &custom
 		defer func() { custom = values.Document{} }() // or the report would keep the parsed YAML in memory
-		secrets = mask.Find(s.detector, s.app.User()) // scan all values: a pruned sibling key can mark a secret
-		part.hidden = slices.Concat(s.hidden, s.detector.Texts(s.app.Custom.Values))
+		secrets = mask.Find(s.detector, s.App.User()) // scan all values: a pruned sibling key can mark a secret
+		part.hidden = slices.Concat(s.hidden, s.detector.Texts(s.App.Custom.Values))
 	}
 	report, err := part.trace(a, unknown)
 	if err != nil {
 		return nil, err
 	}
-	if report.Below(paths...); a.Custom != s.app.Custom {
+	if report.Below(paths...); a.Custom != s.App.Custom {
 		report.Removable = nil
 	}
 	for i, l := range report.Values {
@@ -82,8 +82,8 @@ func (s *valuesSubject) traceAt(paths []values.Path, unknown []finding.Finding) 
 	return report, nil
 }
 
-// trace traces the values of the given app, which is s.app or a pruned copy of it.
-func (s *valuesSubject) trace(a inventory.App, unknown []finding.Finding) (*origin.Report, error) {
+// trace traces the values of the given app, which is s.App or a pruned copy of it.
+func (s *AppValues) trace(a inventory.App, unknown []finding.Finding) (*origin.Report, error) {
 	in := origin.Input{App: a, Chart: s.chart, Detector: s.detector, Hidden: s.hidden, Unknown: keysOf(unknown)}
 	if s.chart != nil {
 		in.Folder = cmp.Or(s.source.Path, s.chart.Name())

@@ -1,4 +1,4 @@
-package plugin
+package workflow
 
 import (
 	"context"
@@ -14,7 +14,7 @@ import (
 )
 
 // validateEdit puts into a change the warnings and errors that the edit adds. An error refuses the edit.
-func (s *valuesSubject) validateEdit(ctx context.Context, set *origin.Override, change *origin.Change) {
+func (s *AppValues) validateEdit(ctx context.Context, set *origin.Override, change *origin.Change) {
 	before, old := s.findings(ctx, change.File, s.custom)
 	if before != nil {
 		before = &values.Document{Values: before.Values} // The positions of a large file take much memory.
@@ -23,7 +23,7 @@ func (s *valuesSubject) validateEdit(ctx context.Context, set *origin.Override, 
 	for _, f := range old {
 		known[[3]string{f.Rule, f.Path, f.Message}] = true
 	}
-	edited := s.app
+	edited := s.App
 	var found []finding.Finding
 	edited.Custom, found = s.findings(ctx, change.File, set.Text)
 	found = slices.DeleteFunc(found, func(f finding.Finding) bool {
@@ -40,7 +40,7 @@ func (s *valuesSubject) validateEdit(ctx context.Context, set *origin.Override, 
 
 // concerns reports whether a finding counts against the edit, although the old file had it too. An incomplete check
 // counts, because it has not validated the new values. So does a secret at an edited path that replaces another secret.
-func (s *valuesSubject) concerns(f finding.Finding, paths []values.Path) bool {
+func (s *AppValues) concerns(f finding.Finding, paths []values.Path) bool {
 	if f.Rule != check.RuleSecret {
 		return f.Rule == check.RuleSchemaUnusable
 	}
@@ -51,8 +51,8 @@ func (s *valuesSubject) concerns(f finding.Finding, paths []values.Path) bool {
 }
 
 // findings parses the text of a custom file, and checks it without rendering. The document is nil if Helm cannot parse it.
-func (s *valuesSubject) findings(ctx context.Context, file string, text []byte) (*values.Document, []finding.Finding) {
-	a := s.app
+func (s *AppValues) findings(ctx context.Context, file string, text []byte) (*values.Document, []finding.Finding) {
+	a := s.App
 	custom, out := s.rules.Text(a.ID, file, text)
 	if custom == nil {
 		return nil, out

@@ -1,4 +1,4 @@
-package plugin
+package workflow
 
 import (
 	"context"
@@ -12,24 +12,24 @@ import (
 )
 
 // undefined returns a finding for each key of a custom file that the chart does not define. The file may be nil.
-func (s *valuesSubject) undefined(custom *values.Document) []finding.Finding {
+func (s *AppValues) undefined(custom *values.Document) []finding.Finding {
 	if s.chart == nil || custom == nil {
 		return nil
 	}
-	return s.rules.Unknown(s.chart, s.app.ID, s.app.Managed, custom)
+	return s.rules.Unknown(s.chart, s.App.ID, s.App.Managed, custom)
 }
 
 // unread keeps the findings of those undefined keys that no template reads either. It renders the app to find out.
-func (s *valuesSubject) unread(ctx context.Context, undefined []finding.Finding) []finding.Finding {
+func (s *AppValues) unread(ctx context.Context, undefined []finding.Finding) []finding.Finding {
 	if len(undefined) == 0 {
 		return nil
 	}
 	confirm := func(user map[string]any, findings []finding.Finding) []finding.Finding {
-		release := trial.App{Chart: s.chart, Rendering: live.Rendering(s.app.Application, s.app.ID, user, "", nil)}
+		release := trial.App{Chart: s.chart, Rendering: live.Rendering(s.App.Application, s.App.ID, user, "", nil)}
 		release.SkipSchema = true
 		return release.Confirm(ctx, findings)
 	}
-	user := s.app.User()
+	user := s.App.User()
 	unread := confirm(user, undefined)
 
 	// To a template, false is mostly the same as no value. So only true shows whether it reads such a key.

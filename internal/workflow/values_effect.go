@@ -1,4 +1,4 @@
-package plugin
+package workflow
 
 import (
 	"context"
@@ -8,7 +8,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
-	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -18,25 +17,25 @@ const maxPreviewed = 1 << 20
 
 // previewBase returns the upstream branch if --push would publish earlier commits too, so that the preview covers them.
 // Otherwise it returns "".
-func (o *valuesOptions) previewBase(ctx context.Context) (string, error) {
-	if !o.push {
+func (s *AppValues) previewBase(ctx context.Context, write Write) (string, error) {
+	if !write.Push {
 		return "", nil
 	}
-	repo, err := o.openRepo()
+	repo, err := s.deps.Repo()
 	if err != nil {
 		return "", err
 	}
-	branch, err := workflow.ReadBranch(ctx, repo)
+	branch, err := ReadBranch(ctx, repo)
 	if err != nil || branch.Ahead == 0 {
 		return "", err
 	}
-	o.warn("the push also publishes %s of this branch, which the effect includes", finding.Count(branch.Ahead, "earlier commit"))
+	s.deps.Warn("the push also publishes %s of this branch, which the effect includes", finding.Count(branch.Ahead, "earlier commit"))
 	return "refs/remotes/" + branch.Upstream.Remote + "/" + branch.Upstream.Branch, nil
 }
 
 // effect previews the work tree with a new text of the custom file. If it cannot, the app counts as not compared.
-func (o *valuesOptions) effect(ctx context.Context, s *valuesSubject, text []byte, base string) (*preview.Report, error) {
-	unknown := preview.App{Name: s.app.ID.String(), File: layout.ApplicationFile(s.app.ID)}
+func (s *AppValues) effect(ctx context.Context, request EditRequest, text []byte, base string) (*preview.Report, error) {
+	unknown := preview.App{Name: s.App.ID.String(), File: layout.ApplicationFile(s.App.ID)}
 	switch {
 	case s.chart == nil:
 		return preview.Unknown(unknown, preview.CauseUnavailable, "its chart was not loaded; pass --charts DIR, or --fetch"), nil
@@ -44,7 +43,7 @@ func (o *valuesOptions) effect(ctx context.Context, s *valuesSubject, text []byt
 		const format = "its custom file is larger than %d MiB; use --write --no-commit, and then kubectl apl diff --base HEAD"
 		return preview.Unknown(unknown, preview.CauseLimit, fmt.Sprintf(format, maxPreviewed>>20)), nil
 	}
-	result, err := o.previewEdit(ctx, s, text, base)
+	result, err := s.previewEdit(ctx, request, text, base)
 	if err != nil {
 		return preview.Unknown(unknown, preview.CauseOther, err.Error()), ctx.Err()
 	}
@@ -53,20 +52,16 @@ func (o *valuesOptions) effect(ctx context.Context, s *valuesSubject, text []byt
 }
 
 // previewEdit compares all apps, because another one can read the same file.
-func (o *valuesOptions) previewEdit(ctx context.Context, s *valuesSubject, text []byte, base string) (*preview.Report, error) {
-	schemas, err := schemaCache(o.schemaDir)
-	if err != nil {
-		return nil, err
-	}
+func (s *AppValues) previewEdit(ctx context.Context, request EditRequest, text []byte, base string) (*preview.Report, error) {
 	// The app's chart is in the cache by now, so nothing is fetched.
-	options := source.Options{Dir: s.dir, Base: base, MergeBase: base != "", Charts: o.charts.dir, Cache: o.charts.cacheDir(), Helm: o.helm}
-	repo, err := source.OpenEdit(ctx, options, layout.CustomFile(s.app.ID), s.custom, text)
+	options := source.Options{Dir: s.request.Tree.Dir, Base: base, MergeBase: base != "", Charts: request.ChartsDir, Cache: request.ChartsCache, Helm: request.Helm}
+	repo, err := source.OpenEdit(ctx, options, layout.CustomFile(s.App.ID), s.custom, text)
 	if err != nil {
 		return nil, err
 	}
 	defer repo.Close()
 	return preview.Run(ctx, repo, preview.Request{
-		Helm: o.helm, Schemas: schemas, Detector: s.detector, KubeVersion: workflow.BuiltInKubernetes,
-		Server: &apicheck.Server{}, Manifests: o.view().Wide,
+		Helm: request.Helm, Schemas: s.request.Schemas, Detector: s.detector, KubeVersion: BuiltInKubernetes,
+		Server: &apicheck.Server{}, Manifests: request.Manifests,
 	})
 }
