@@ -70,7 +70,8 @@ func firstChange(have, want any, at Path) (change, bool) {
 	switch x := have.(type) {
 	case map[string]any:
 		y, ok := want.(map[string]any)
-		if !ok || len(y) == 0 && len(x) > 0 {
+		isEmptied := len(y) == 0 && len(x) > 0
+		if !ok || isEmptied && len(at) > 0 {
 			break
 		}
 		for _, key := range slices.Sorted(maps.Keys(x)) {
