@@ -178,7 +178,7 @@ func TestNoEditOfAFieldIsLost(t *testing.T) {
 	})
 }
 
-// BenchmarkMerge reports the time for 10,000 items as a multiple of that for 1,000. The bound is 12.
+// BenchmarkMerge reports the time for 10,000 items as a multiple of that for 1,000.
 func BenchmarkMerge(b *testing.B) {
 	version := func(size, every int, field string) (items []any) {
 		for i := range size {
@@ -210,4 +210,7 @@ func BenchmarkMerge(b *testing.B) {
 		large += timeLarge()
 	}
 	b.ReportMetric(large/small, "x-tenth")
+	if large/small > 12 {
+		b.Errorf("ten times the items take %.1f times as long, want at most 12", large/small)
+	}
 }

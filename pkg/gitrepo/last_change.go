@@ -9,6 +9,8 @@ import (
 	"github.com/go-git/go-git/v5/plumbing"
 	"github.com/go-git/go-git/v5/plumbing/filemode"
 	"github.com/go-git/go-git/v5/plumbing/object"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 )
 
 // LastChange returns the ID of the newest commit of HEAD that adds, changes or deletes one of the files, or "" if no
@@ -62,4 +64,16 @@ func (s objectStore) filesIn(id string, files []string) (ids []plumbing.Hash, pa
 		parent = commit.ParentHashes[0].String()
 	}
 	return ids, parent, true
+}
+
+// FileLog returns a reader of the history of HEAD, or nil if r is nil or HEAD cannot be read.
+func (r *Repo) FileLog() *filelog.Log {
+	if r == nil {
+		return nil
+	}
+	head, err := r.Head()
+	if err != nil {
+		return nil
+	}
+	return filelog.New(head.Commit, r.objects.decode)
 }
