@@ -110,3 +110,27 @@ func (a App) ConfirmRules(ctx context.Context, findings []finding.Finding, rules
 		return !confirmed && slices.Contains(rules, f.Rule) && a.Chart.HasTemplates()
 	})
 }
+
+// Unread is like Confirm, but also tries each switch that is off as on. To a template, false is mostly the same as no
+// value, so only true shows whether it reads such a key.
+func (a App) Unread(ctx context.Context, undefined []finding.Finding) []finding.Finding {
+	if len(undefined) == 0 {
+		return nil
+	}
+	unread := a.Confirm(ctx, undefined)
+	switchedOn := map[string]any{}
+	for _, f := range unread {
+		key, _ := values.ParsePath(f.Path) // A path that was cut names no value.
+		value, _ := values.Lookup(a.Values, key)
+		for _, leaf := range values.Leaves(value, key) {
+			if isOn, isSwitch := leaf.Value.(bool); isSwitch && !isOn && len(key) > 0 {
+				values.Put(switchedOn, leaf.Path, true)
+			}
+		}
+	}
+	if len(switchedOn) == 0 {
+		return unread
+	}
+	a.Values = values.Merge(a.Values, switchedOn)
+	return a.Confirm(ctx, unread)
+}

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -76,7 +77,8 @@ func RenamedValueFile(missing string, files []string) (found string) {
 	layer := strings.Split(path.Base(missing), ".")[1] // values.LAYER.yaml
 	for _, file := range files {
 		name := strings.ToLower(path.Base(file))
-		if _, inLayout := layout.Parse(file); inLayout || !strings.HasPrefix(file, path.Dir(missing)+"/") {
+		_, isOverrides := platform.OverridesOf(file)
+		if _, inLayout := layout.Parse(file); inLayout || isOverrides || !strings.HasPrefix(file, path.Dir(missing)+"/") {
 			continue
 		}
 		if strings.Contains(name, layer) {
