@@ -245,9 +245,9 @@ linters:
             - {pkg: github.com/opencontainers/image-spec, desc: *oci}
         go-git:
           list-mode: lax
-          files: ["${config-path}/{cmd,config,internal,pkg,plugin,webhook}/**", "!${config-path}/{internal/git/clone,pkg/gitrepo}/**"]
+          files: ["${config-path}/{cmd,config,internal,pkg,plugin,webhook}/**", "!${config-path}/{internal/git/clone,internal/git/filelog,pkg/gitrepo}/**"]
           deny:
-            - {pkg: github.com/go-git, desc: "go-git and go-billy only in pkg/gitrepo and internal/git/clone"}
+            - {pkg: github.com/go-git, desc: "go-git and go-billy only in pkg/gitrepo, internal/git/clone and internal/git/filelog"}
         client-go:
           list-mode: lax
           files:

@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/plugin/printer"
 )
 
@@ -17,12 +18,14 @@ type getOptions struct {
 	output     getOutput
 	namespace  string
 	everywhere bool
+	overrides  bool
+	charts     chartFlags
 }
 
 func newCmdGet(streams Streams, env Env) *cobra.Command {
 	o := &getOptions{command: newCommand(streams, env, nil)}
 	f := o.define(o.run, &cobra.Command{
-		Use:   "get [APP...] [-n NAMESPACE] [-o FORMAT]",
+		Use:   "get [APP...] [--overrides] [-n NAMESPACE] [-o FORMAT]",
 		Short: "List the apps of the values repo, or show one",
 		Long: `Lists each app with its chart, version, overrides and last change, without a
 cluster. APP is namespace/release, the Application's name, or a release name.
@@ -30,16 +33,17 @@ Exits 1 if a value file is missing, or an Application or custom file is broken.`
 		Example: `  # Show one app, with its files
   kubectl apl get wiki
 
-  # Choose the columns, as with kubectl get
-  kubectl apl get -o custom-columns=APP:.app,BY:.lastChange.author`,
+  # List every override, with its state and its author
+  kubectl apl get --overrides`,
 		ValidArgsFunction: completeApps(repoApps(&o.repo.dir)).apps,
 	})
 	o.output.add(f)
 	f.StringVarP(&o.namespace, "namespace", "n", "", "list only the apps that are deployed to this namespace")
 	f.BoolVarP(&o.everywhere, "all-namespaces", "A", false, "list the apps of all namespaces, as without -n")
 	f.complete("namespace", o.completeNamespaces)
+	f.BoolVar(&o.overrides, "overrides", false, "list each override with its state, author and reason")
+	o.charts.add(f, false)
 	f.readsRepo()
-	f.addHelm()
 	return o.cmd
 }
 
@@ -59,9 +63,12 @@ func (o *getOptions) run(ctx context.Context, names []string) error {
 		return err
 	}
 	o.format = printer.Format(o.output.format)
-	list, err := o.read(ctx, names)
+	list, overrides, err := o.read(ctx, names)
 	if err != nil {
 		return err
+	}
+	if o.overrides {
+		return o.printOverrides(overrides, template)
 	}
 	var data any = list
 	r := o.view().Apps(list, o.repo.args(), o.renderer(o.streams.Out).Width)
@@ -86,15 +93,15 @@ func (o *getOptions) run(ctx context.Context, names []string) error {
 	return o.finish(r, data, len(findings) > 0, outcome{})
 }
 
-func (o *getOptions) read(ctx context.Context, names []string) (*applist.List, error) {
+func (o *getOptions) read(ctx context.Context, names []string) (*applist.List, *workflow.OverrideList, error) {
 	tree, err := openTree(o.repo.dir)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	defer tree.Close()
 	repo, err := tree.Repo(ctx)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	repo.Helm = o.helm
 	if o.everywhere { // As in kubectl, -A wins over -n.
@@ -102,16 +109,20 @@ func (o *getOptions) read(ctx context.Context, names []string) (*applist.List, e
 	}
 	ids, err := applist.Select(repo, names, o.namespace)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	tuneGCForSmallHeap(o.env)
 	list, err := applist.Read(ctx, repo, ids)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
+	}
+	overrides, err := o.readOverrides(ctx, tree, repo, list)
+	if err != nil || o.overrides {
+		return list, overrides, err
 	}
 	showsMessages := len(names) == 1 || o.format != printer.Table
 	if err := list.AddLastChanges(ctx, tree.Dir, repo, showsMessages && o.format != formatName); err != nil && ctx.Err() == nil {
 		o.warn("the last changes are unknown: %v", err)
 	}
-	return list, ctx.Err()
+	return list, overrides, ctx.Err()
 }

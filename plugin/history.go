@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -47,10 +48,13 @@ that undoes it. It reads the clone's commits, and needs no cluster and no chart.
 
 func (o *historyOptions) completePaths(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
 	inFiles := &valuesOptions{command: o.command, skipCharts: true}
-	return inFiles.completePaths(values.Path.String, "")(cmd, args, word)
+	return inFiles.completePaths(itempath.String, "", keysOnly)(cmd, args, word)
 }
 
 func (o *historyOptions) run(ctx context.Context, args []string) error {
+	if named, _ := itempath.Parse(o.path); itempath.HasSelector(named) { // The next step reports an invalid path.
+		return fmt.Errorf("--path: use the list's key, %s; values --blame takes a path by identity", itempath.Key(named))
+	}
 	path, err := values.ParsePath(o.path)
 	if err != nil {
 		return fmt.Errorf("--path: %w", err)

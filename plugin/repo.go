@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
@@ -94,6 +95,12 @@ func (c *command) openConfigured() (*gitrepo.Repo, *config.Config, error) {
 
 // gitIndexFile is the variable that passes a temporary index to hooks, as in "git commit -a" or "git commit PATH".
 const gitIndexFile = "GIT_INDEX_FILE"
+
+// fileLog returns the history of a tree, or nil if it has none that can be read.
+func (c *command) fileLog(t *repotree.Tree) *filelog.Log {
+	clone, _ := c.openHistory(t) // Without a history, the states that need one are unknown.
+	return clone.FileLog()
+}
 
 // openHistory opens the git repository of a tree for reading. It returns nil unless the tree is a repository's root.
 func (c *command) openHistory(t *repotree.Tree) (*gitrepo.Repo, error) {

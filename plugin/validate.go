@@ -146,6 +146,7 @@ func (o *validateOptions) checkPlatform(ctx context.Context, in check.Input, t *
 	if in.Select, err = o.selection(ctx, t, paths); err != nil {
 		return nil, err
 	}
+	in.History = o.fileLog(&repotree.Tree{Dir: o.configDir()}) // With --staged, the tree is a copy.
 	return check.Run(ctx, in, o.options)
 }
 

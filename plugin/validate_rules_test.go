@@ -59,7 +59,8 @@ type edit func(t *testing.T, r *platformRepo)
 // notes that the repo has anyway are not looked at.
 func TestEachRule(t *testing.T) {
 	base := migratedPlatform(t)
-	covered := map[string]bool{}
+	// These need a history, and the script overrides.txtar has them.
+	covered := map[string]bool{"custom-hides-update": true, "override-conflict": true, "override-unknown": true}
 	defer func() {
 		for _, r := range check.Rules() {
 			if !covered[r.ID] {
@@ -83,9 +84,24 @@ func TestEachRule(t *testing.T) {
 		},
 		"helm-differs": {
 			reason: "Helm 4 adds the final newline to the block scalar",
-			edit:   put(wikiCustom, "motd: |\n  hello"),
+			edit:   put(wikiCustom, "ingress:\n  annotations:\n    motd: |\n      hello"),
 			args:   []string{"--helm=both"},
 			rule:   "helm-differs", want: finding.Warning, file: wikiCustom, at: "motd",
+		},
+		"custom-without-effect": {
+			reason: "no template reads the key",
+			edit:   put(wikiCustom, "replicaz: 2\n"),
+			rule:   "custom-without-effect", want: finding.Warning, file: wikiCustom, at: "replicaz",
+		},
+		"override-redundant": {
+			reason: "the chart has this default",
+			edit:   put(wikiCustom, "search: {enabled: false}\n"),
+			rule:   "override-redundant", want: finding.Info, file: wikiCustom, at: "enabled",
+		},
+		"overrides-parse": {
+			reason: "a key is misspelt",
+			edit:   put(filepath.Dir(wikiCustom)+"/overrides.yaml", "version: 1\nfolow: {}\n"),
+			rule:   "overrides-parse", want: finding.Error, at: "folow",
 		},
 		"values-parse": {
 			reason: "Helm cannot read the file",
@@ -94,7 +110,7 @@ func TestEachRule(t *testing.T) {
 		},
 		"values-secret": {
 			reason: "a literal secret",
-			edit:   put(wikiCustom, "image:\n  tag: 2.0.0\n  pullPassword: warm-kettle-19\n"),
+			edit:   put(wikiCustom, "labels:\n  tier: web\n  pullPassword: warm-kettle-19\n"),
 			rule:   check.RuleSecret, want: finding.Error, file: wikiCustom, at: "pullPassword",
 		},
 		"managed-edited": {

@@ -7,14 +7,19 @@ import (
 	"fmt"
 	"io"
 	"log"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/editor"
+	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
@@ -32,9 +37,11 @@ type valuesOptions struct {
 	layer        origin.Layer
 	blame        bool
 
-	set, setString, setJSON, unset []string
-	apply, yes                     bool
-	message, rootApp               string
+	set, setString, setJSON, unset         []string
+	append, appendJSON, remove, removeJSON []string
+	follow, keep, rename                   []string
+	apply, yes                             bool
+	message, rootApp                       string
 }
 
 // NewCmdValues returns the command kubectl apl values, without a cluster for --wait.
@@ -57,26 +64,40 @@ func newCmdValues(streams Streams, env Env, connection *connection) *cobra.Comma
 		Args:              o.checkArgs,
 		ValidArgsFunction: completeApps(repoApps(&o.repo.dir)).app,
 	})
-	f.StringVar(&o.search, "search", "", "find keys by words of their name or description")
+	f.StringVar(&o.search, "search", "", "find keys by their path, value or description")
 	f.BoolVar(&o.blame, "blame", false, "show who last changed each value")
 	f.BoolVar(&o.skipCharts, "skip-charts", false, "leave out the chart's defaults")
-	f.StringVar(&o.path, "path", "", `show only this path: a.b, env[0], labels["a.b/c"]`)
+	f.StringVar(&o.path, "path", "", `show only this: a.b, env[name=A], labels["a.b/c"]`)
 	choice(f, &o.layer, "origin", "", "show only values from", origin.Layers()...)
 	f.StringArrayVar(&o.set, "set", nil, "PATH=VALUE as in Helm; null removes a default")
 	f.StringArrayVar(&o.setString, "set-string", nil, "like --set, but the value is always a string")
 	f.StringArrayVar(&o.setJSON, "set-json", nil, "like --set, but the value is JSON")
 	f.StringArrayVar(&o.unset, "unset", nil, "remove the override at PATH")
-	f.BoolVar(&o.apply, "write", false, "commit --set or --unset to the app's custom file")
+	f.StringArrayVar(&o.append, "append", nil, "PATH=VALUE: add an item to a list, and follow")
+	f.StringArrayVar(&o.appendJSON, "append-json", nil, "like --append, but the item is JSON")
+	f.StringArrayVar(&o.remove, "remove", nil, "PATH=VALUE: remove an item from a list, and follow")
+	f.StringArrayVar(&o.removeJSON, "remove-json", nil, "like --remove, with fields of the item as JSON")
+	f.StringArrayVar(&o.follow, "follow", nil, "merge the platform's changes into PATH")
+	f.StringArrayVar(&o.keep, "keep", nil, "record that the whole override at PATH is meant")
+	f.StringArrayVar(&o.rename, "rename", nil, "OLD=NEW: move an override to another key")
+	f.BoolVar(&o.apply, "write", false, "commit the edit to the app's custom file")
 	f.StringVarP(&o.message, "message", "m", "", "why you make the change, for the commit message")
 	f.BoolVar(&o.push, "push", false, "like --write, and push the commit")
-	f.BoolVarP(&o.yes, "yes", "y", false, "do not ask before a loss of data")
+	f.BoolVarP(&o.yes, "yes", "y", false, "do not ask before a loss of data or an unread key")
 	f.addWait()
 	f.rootApp(&o.rootApp)
-	f.complete("path", o.completePaths(values.Path.String, ""))
-	f.complete("unset", o.completePaths(values.Path.String, ""))
-	f.complete("set", o.completePaths(values.Path.Name, "="))
-	f.complete("set-string", o.completePaths(values.Path.Name, "="))
-	f.complete("set-json", o.completePaths(values.Path.Name, "="))
+	for _, name := range []string{"path", "remove"} {
+		f.complete(name, o.completePaths(itempath.String, "", intoLists))
+	}
+	for _, name := range []string{"unset", "follow", "keep", "rename"} {
+		f.complete(name, o.completePaths(itempath.String, "", keysOnly))
+	}
+	for _, name := range []string{"set", "set-string", "set-json"} {
+		f.complete(name, o.completePaths(helmName, "=", intoLists))
+	}
+	for _, name := range []string{"append", "append-json", "remove-json"} {
+		f.complete(name, o.completePaths(itempath.String, "=", listsOnly))
+	}
 	o.charts.add(f, false)
 	f.schemaDir(&o.schemaDir)
 	f.writesRepo()
@@ -92,18 +113,26 @@ func (o *valuesOptions) checkArgs(cmd *cobra.Command, args []string) error {
 	return exactArgs("APP")(cmd, args)
 }
 
-func (o *valuesOptions) sets() bool { return len(o.set)+len(o.setString)+len(o.setJSON) > 0 }
+// editFlags returns the flags that edit an app. Only the first two need no chart.
+func editFlags() []string {
+	return []string{"unset", "keep", "set", "set-string", "set-json", "append", "append-json", "remove", "remove-json", "follow", "rename"}
+}
 
-func (o *valuesOptions) edits() bool { return o.sets() || len(o.unset) > 0 }
+// sets reports whether the command can add values to the custom file.
+func (o *valuesOptions) sets() bool {
+	return slices.ContainsFunc(editFlags()[2:], o.cmd.Flags().Changed)
+}
+
+func (o *valuesOptions) edits() bool { return slices.ContainsFunc(editFlags(), o.cmd.Flags().Changed) }
 
 // complete checks the flags against each other.
 func (o *valuesOptions) complete() error {
 	for _, name := range []string{"write", "push", "message", "yes"} {
 		if o.has(name) && !o.edits() {
-			return fmt.Errorf("--%s needs --set or --unset", name)
+			return fmt.Errorf("--%s needs an edit, such as --set or --unset", name)
 		}
 	}
-	for _, name := range []string{"set", "set-string", "set-json", "unset"} {
+	for _, name := range editFlags() {
 		if err := o.excludes(name, "path", "origin", "blame", "search"); err != nil {
 			return err
 		}
@@ -115,13 +144,13 @@ func (o *valuesOptions) complete() error {
 	case o.rootApp == "":
 		return errNoRootApp
 	}
-	return cmp.Or(o.excludes("skip-charts", "charts", "fetch", "set", "set-string", "set-json"), o.excludes("search", "origin", "blame"),
+	return cmp.Or(o.excludes("skip-charts", append([]string{"charts", "fetch"}, editFlags()[2:]...)...), o.excludes("search", "origin", "blame"),
 		o.onlyWith("write", "no-commit", "allow-detached"), o.excludes("push", "no-commit", "allow-detached"),
 		o.excludes("message", "no-commit"), o.onlyWith("wait", "timeout"), o.checkWait())
 }
 
 func (o *valuesOptions) run(ctx context.Context, args []string) error {
-	path, err := values.ParsePath(o.path)
+	path, err := itempath.Parse(o.path)
 	if err != nil {
 		return fmt.Errorf("--path: %w", err)
 	}
@@ -157,6 +186,7 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 // read reads the named app, with its chart.
 func (o *valuesOptions) read(ctx context.Context, tree *repotree.Tree, name string) (_ *workflow.AppValues, err error) {
 	request := workflow.ValuesRequest{Tree: tree, App: name, Helm: o.helm, Writes: o.apply}
+	request.History = func() *filelog.Log { return o.fileLog(tree) }
 	// --unset only restores the platform's own value, so it needs a chart only if a flag says where to get one.
 	request.ChartOptional = o.edits() && !o.sets() && !o.has("charts") && !o.has("fetch")
 	request.Schemas, err = schemaCache(o.schemaDir)
@@ -175,7 +205,11 @@ func (o *valuesOptions) read(ctx context.Context, tree *repotree.Tree, name stri
 }
 
 // show lists the values at or below a path.
-func (o *valuesOptions) show(ctx context.Context, dir string, subject *workflow.AppValues, path values.Path) error {
+func (o *valuesOptions) show(ctx context.Context, dir string, subject *workflow.AppValues, named merge.Path) error {
+	path, err := resolve(subject, named)
+	if err != nil {
+		return fmt.Errorf("--path: %w", err)
+	}
 	result, err := limit.Cancellable(ctx, func() (*origin.Report, error) { return subject.Report(ctx) })
 	if err != nil {
 		return err
@@ -193,8 +227,32 @@ func (o *valuesOptions) show(ctx context.Context, dir string, subject *workflow.
 	if o.blame {
 		return o.showBlame(ctx, dir, subject, result)
 	}
-	data := printFunc(func(w io.Writer) error { return printer.Values(w, o.format, printer.Style{}, result) })
-	return o.finish(o.view().Values(result), data, false, outcome{})
+	findings := slices.DeleteFunc(subject.OverrideFindings(ctx, o.repo.args()+o.charts.args()), func(f finding.Finding) bool {
+		key, _ := values.ParsePath(f.Path) // A finding about a whole file has none.
+		return !key.HasPrefix(path) && !path.HasPrefix(key)
+	})
+	r := o.view().ValuesWith(result, findings)
+	if o.format == printer.YAML { // It has only the values, with their origins as comments.
+		o.printStderr(&report.Report{Groups: []report.Group{{Findings: findings}}})
+		return o.finish(r, printFunc(func(w io.Writer) error { return printer.Values(w, o.format, printer.Style{}, result) }), false, outcome{})
+	}
+	data := struct {
+		*origin.Report
+		Findings []finding.Finding `json:"findings,omitempty"`
+	}{result, findings}
+	return o.finish(r, data, false, outcome{})
+}
+
+// resolve replaces the identities in a path by indexes.
+func resolve(subject *workflow.AppValues, path merge.Path) (_ values.Path, err error) {
+	var tree map[string]any
+	if itempath.HasSelector(path) {
+		tree, err = subject.Effective()
+		if err != nil {
+			return nil, err
+		}
+	}
+	return itempath.Resolve(tree, path)
 }
 
 func (o *valuesOptions) showBlame(ctx context.Context, dir string, s *workflow.AppValues, listed *origin.Report) error {
@@ -211,7 +269,7 @@ func (o *valuesOptions) showBlame(ctx context.Context, dir string, s *workflow.A
 }
 
 // searchKeys searches the named app, or all apps.
-func (o *valuesOptions) searchKeys(ctx context.Context, tree *repotree.Tree, names []string, below values.Path) error {
+func (o *valuesOptions) searchKeys(ctx context.Context, tree *repotree.Tree, names []string, below merge.Path) error {
 	query := editor.Query{Apps: names, Text: o.search, Below: below, Helm: o.helm}
 	if !o.skipCharts {
 		charts, err := o.charts.withOffer()

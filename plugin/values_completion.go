@@ -9,15 +9,42 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/internal/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/itempath"
 )
 
+// intoLists offers every path.
+func intoLists(path merge.Path) merge.Path { return path }
+
+// keysOnly cuts a path before its first item.
+func keysOnly(path merge.Path) merge.Path { return path[:len(itempath.Key(path))] }
+
+// listsOnly cuts a path before its last item, and returns nil if it has none.
+func listsOnly(path merge.Path) merge.Path {
+	for i, step := range slices.Backward(path) {
+		if step.Item != nil || step.IsIndex {
+			return path[:i]
+		}
+	}
+	return nil
+}
+
+// helmName formats a path for --set, which takes Helm's syntax unless the path names an item by its identity.
+func helmName(path merge.Path) string {
+	plain, err := itempath.Resolve(nil, path)
+	if err != nil {
+		return itempath.String(path)
+	}
+	return plain.Name()
+}
+
 // completePaths completes the paths of the app's values, one segment at a time, and offers nothing after an error. Its
-// arguments are a function that formats a path in the flag's syntax, and a suffix for complete paths.
-func (o *valuesOptions) completePaths(format func(values.Path) string, end string) cobra.CompletionFunc {
+// arguments format a path in the flag's syntax, end a complete path, and cut a path to what the flag takes.
+func (o *valuesOptions) completePaths(format func(merge.Path) string, end string, cut func(merge.Path) merge.Path) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
 		const directive = cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveNoSpace
-		if len(args) != 1 || strings.Contains(word, "=") {
+		isInBrackets := strings.LastIndex(word, "[") > strings.LastIndex(word, "]")
+		if _, _, hasValue := itempath.Cut(word); len(args) != 1 || hasValue && !isInBrackets {
 			return nil, directive
 		}
 		ctx, cancel := context.WithTimeout(cmd.Context(), completionTime)
@@ -38,23 +65,30 @@ func (o *valuesOptions) completePaths(format func(values.Path) string, end strin
 		if err != nil {
 			return nil, directive
 		}
-		leaves, err := subject.Leaves()
+		paths, err := subject.Paths()
 		if err != nil {
 			return nil, directive
 		}
-		return pathSteps(leaves, word, format, end), directive
+		var offered []merge.Path
+		for _, path := range paths {
+			offered = append(offered, cut(path))
+			if key := keysOnly(path); len(cut(path)) > len(key) && end != "" { // A list can be set whole too.
+				offered = append(offered, key)
+			}
+		}
+		return pathSteps(offered, word, format, end), directive
 	}
 }
 
-// pathSteps returns, for each leaf, the shortest prefix of its path that extends the typed word. The last argument is
-// appended to a complete path.
-func pathSteps(leaves []values.Leaf, word string, format func(values.Path) string, end string) (out []string) {
-	for _, leaf := range leaves {
-		for i := range leaf.Path {
-			text := format(leaf.Path[:i+1])
-			if i == len(leaf.Path)-1 {
+// pathSteps returns, for each path, its shortest prefix that extends the typed word. The last argument is appended to a
+// complete path.
+func pathSteps(paths []merge.Path, word string, format func(merge.Path) string, end string) (out []string) {
+	for _, path := range paths {
+		for i := range path {
+			text := format(path[:i+1])
+			if i == len(path)-1 {
 				text += end
-			} else if next := format(leaf.Path[:i+2]); strings.HasPrefix(next, text+".") {
+			} else if next := format(path[:i+2]); strings.HasPrefix(next, text+".") {
 				text += "."
 			}
 			if len(text) > len(word) && strings.HasPrefix(text, word) {

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/customedit"
@@ -16,29 +15,28 @@ import (
 // maxSetDepth is how many dots Helm allows in the path of --set.
 const maxSetDepth = 30
 
-// parseEdit parses --unset, and then --set-json, --set and --set-string, which is Helm's order.
-func (o *valuesOptions) parseEdit() (customedit.Request, error) {
-	request := customedit.Request{Helm: o.helm}
-	for _, text := range o.unset {
-		path, err := values.ParsePath(text)
-		if err != nil || len(path) == 0 || slices.ContainsFunc(path, func(s values.Step) bool { return s.IsIndex }) {
-			return request, fmt.Errorf(`--unset %s: expected the path of a key, such as a.b or labels["a.b/c"]; a list is removed whole`, text)
-		}
-		request.Unset = append(request.Unset, path)
+// parseEdit parses the flags that edit an app. --set-json, --set and --set-string come in Helm's order.
+func (o *valuesOptions) parseEdit() (request customedit.Request, err error) {
+	request.Helm = o.helm
+	request.Unset, err = parseKeys("unset", o.unset)
+	if err != nil {
+		return request, err
 	}
-	for _, text := range o.setJSON {
-		list, err := jsonAssignments(text)
-		if err != nil {
-			return request, err
-		}
-		request.Set = append(request.Set, list...)
+	if err := o.parseChoices(&request); err != nil {
+		return request, err
 	}
-	for i, text := range slices.Concat(o.set, o.setString) {
-		name, value, ok := strings.Cut(text, "=")
-		if !ok || name == "" {
-			return request, errors.New("--set takes PATH=VALUE, as Helm's does: replicas=2, ingress.hosts[0]=a, annotations.a\\.b/c=d")
+	if err := o.parseItems(&request); err != nil {
+		return request, err
+	}
+	for _, flag := range []struct {
+		name  string
+		texts []string
+	}{{"set-json", o.setJSON}, {"set", o.set}, {"set-string", o.setString}} {
+		for _, text := range flag.texts {
+			if err := parseSet(flag.name, text, &request); err != nil {
+				return request, err
+			}
 		}
-		request.Set = append(request.Set, values.Assignment{Name: helmPath(name), Value: value, String: i >= len(o.set)})
 	}
 	for _, a := range request.Set {
 		if err := checkAssignment(a); err != nil {
@@ -46,6 +44,25 @@ func (o *valuesOptions) parseEdit() (customedit.Request, error) {
 		}
 	}
 	return request, nil
+}
+
+// parseSet adds one --set, --set-string or --set-json to a request.
+func parseSet(flag, text string, request *customedit.Request) error {
+	name, value, hasValue := strings.Cut(text, "=")
+	switch {
+	case byIdentity(text) && !strings.HasPrefix(strings.TrimSpace(text), "{"):
+		edit, err := parseItem(flag, customedit.Set, text)
+		request.Items = append(request.Items, edit)
+		return err
+	case flag == "set-json":
+		list, err := jsonAssignments(text)
+		request.Set = append(request.Set, list...)
+		return err
+	case !hasValue || name == "":
+		return errors.New("--set takes PATH=VALUE, as Helm's does: replicas=2, ingress.hosts[0]=a, annotations.a\\.b/c=d")
+	}
+	request.Set = append(request.Set, values.Assignment{Name: helmPath(name), Value: value, String: flag == "set-string"})
+	return nil
 }
 
 // helmPath converts a path in the syntax of --path to that of --set.

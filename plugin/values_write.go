@@ -23,7 +23,7 @@ func (o *valuesOptions) override(ctx context.Context, s *workflow.AppValues, edi
 	if err != nil {
 		return err
 	}
-	r := o.view().Edit(result.Report, result.Effect, o.sets())
+	r := o.view().Edit(result, o.sets() || len(o.keep) > 0)
 	switch {
 	case result.Change.Refused:
 		return o.finish(r, result, true, refused())
@@ -40,7 +40,7 @@ func (o *valuesOptions) unchanged(file string) outcome {
 	if repo, err := o.openRepo(); err == nil && o.apply && !o.repo.noCommit {
 		o.deps().WarnIfUncommitted(repo, file)
 	}
-	if o.sets() {
+	if o.sets() || len(o.keep) > 0 {
 		return outcome{text: "Nothing to do: the app already has these values."}
 	}
 	return outcome{text: "Nothing to do: the custom file does not set this."}
@@ -49,15 +49,22 @@ func (o *valuesOptions) unchanged(file string) outcome {
 // writeEdit writes an edit whose report is r. Before a loss of data or a push, it prints that report first.
 func (o *valuesOptions) writeEdit(ctx context.Context, result *workflow.EditResult, r *report.Report) error {
 	losesData := result.Effect != nil && result.Effect.LosesData()
+	isUnread := len(result.Unknown) > 0 && result.Changes && o.streams.interactive() && !o.yes
 	switch {
-	case o.humanReadable() && (o.push || losesData):
+	case o.humanReadable() && (o.push || losesData || isUnread):
 		if err := o.print(r, false); err != nil {
 			return err
 		}
 		fmt.Fprintln(o.streams.Out)
 		r = &report.Report{}
-	case losesData:
+	case losesData, isUnread:
 		o.printStderr(r)
+	}
+	if isUnread {
+		question := fmt.Sprintf("The chart does not read %s. Write it anyway? [y/N]", result.Unknown[0].Path)
+		if err := o.streams.confirm(ctx, question, "y", "yes"); err != nil {
+			return fmt.Errorf("the chart does not read the key: %w; nothing was written", err)
+		}
 	}
 	if losesData {
 		if err := o.confirmLoss(ctx, result.Override.App); err != nil {

@@ -1,6 +1,7 @@
 #!/bin/sh
 # Shows the main job of kubectl-apl on the recorded cluster in testdata/platform: the plan, the commit, the files, that a
-# second run has nothing to do, and a preview. It is a check too: it fails unless every command ends with the exit
+# second run has nothing to do, an override that follows, and a preview.
+# It is a check too: it fails unless every command ends with the exit
 # code that the README of testdata/platform promises.
 #
 # Usage: BIN=path/to/kubectl-apl hack/demo/demo.sh
@@ -109,6 +110,16 @@ run 0 kubectl-apl reconcile -f live --repo values --check
 run 0 git -C values log --oneline
 [ "$(head_of)" = "$moved" ] || fail "the second run made a commit"
 [ -z "$(git -C values status --porcelain)" ] || fail "the second run changed files"
+
+title "An appended item. The platform then changes the list, and the app has both."
+run 0 kubectl-apl values observe/telemetry --append collector.args=--query.timeout=2m --write --repo values --charts apl-core
+sed 's/--web.listen=:9090/--web.listen=:9091/' live/applications.yaml > changed.yaml
+mv changed.yaml live/applications.yaml
+run 0 kubectl-apl reconcile -f live --repo values --charts apl-core
+run 0 kubectl-apl values observe/telemetry --path collector.args --repo values --charts apl-core
+for item in --web.listen=:9091 --query.timeout=2m; do
+	grep -q -e "$item" values/env/values/observe/telemetry/values.custom.yaml || fail "the followed list lacks $item"
+done
 
 title "What an override would do to the cluster. Exit code 1, since it changes an image."
 echo 'image: {tag: v2}' >> values/env/values/edge-router/edge-router/values.custom.yaml

@@ -9,7 +9,7 @@ import (
 
 // metrics are set only by the leader; the other replicas report zeros.
 type metrics struct {
-	lastSuccess, behind, unknown, blocked, pending, suspended prometheus.Gauge
+	lastSuccess, behind, unknown, blocked, conflicts, pending, suspended prometheus.Gauge
 
 	deadlines *prometheus.GaugeVec
 	paused    map[string]bool // the Applications whose deadline is set; guarded by the pauser's lock
@@ -26,6 +26,7 @@ func newMetrics(registry prometheus.Registerer) *metrics {
 		behind:      gauge("apps_behind", "Apps for which Argo CD has not synced what apl-operator last wrote, unknown ones included."),
 		unknown:     gauge("apps_unknown", "Apps of which nothing is known, because the last round could not plan."),
 		blocked:     gauge("apps_blocked", "Apps that are held back until someone fixes the cause."),
+		conflicts:   gauge("override_conflicts", "Followed overrides that keep their last value until someone answers a conflict."),
 		pending:     gauge("pending_submissions", "Submissions that are not collected, refused ones included."),
 		suspended:   gauge("suspended", "1 while the controller is suspended."),
 		deadlines:   promauto.With(registry).NewGaugeVec(deadlines, []string{"application"}),

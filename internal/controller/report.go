@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -81,6 +82,7 @@ func describe(f finding.Finding) string {
 func (r *round) report(ctx context.Context, failed error) error {
 	if r.planned {
 		r.metrics.blocked.Set(float64(len(r.held)))
+		r.metrics.conflicts.Set(float64(len(r.conflicts())))
 		r.reportApps(ctx)
 	}
 	a := &r.arrival
@@ -112,6 +114,8 @@ func (r *round) reportApps(ctx context.Context) {
 		switch {
 		case i < len(r.held):
 			reason = "Held"
+		case f.Rule == overrides.RuleConflict:
+			reason = "OverrideConflict"
 		case f.Rule == ruleNotMoved:
 			reason = "NotMoved"
 		case f.Severity == finding.Info:
@@ -163,13 +167,8 @@ func (r *round) summarize(ctx context.Context, s *state.State, failed error) {
 		s.Reason = state.Succeeded
 	}
 	if r.planned {
-		s.Held = r.held[:min(len(r.held), maxListed)]
-		for i := range s.Held {
-			f := &s.Held[i]
-			f.Path = phrase.Cut(f.Path, maxText)
-			f.Message = phrase.Cut(f.Message, maxText)
-			f.Next = phrase.Cut(f.Next, maxText)
-		}
+		s.Held = forState(r.held)
+		s.Conflicts = forState(r.conflicts())
 	}
 	// Read the commit from git: the process that pushed it may have been killed before saving the state.
 	last, _ := r.clone.LastChange(ctx, layout.ValuesDir, layout.ApplicationsDir) // It is zero without a clone.
@@ -179,6 +178,22 @@ func (r *round) summarize(ctx context.Context, s *state.State, failed error) {
 		s.CommitTime = last.Time.UTC()
 		r.event(ctx, r.RootApp, corev1.EventTypeNormal, "Committed", fmt.Sprintf("%.10s %s", last.ID, last.Subject))
 	}
+}
+
+// forState cuts findings to the size that the state has room for.
+func forState(findings []finding.Finding) []finding.Finding {
+	findings = findings[:min(len(findings), maxListed)]
+	for i := range findings {
+		f := &findings[i]
+		f.Path = phrase.Cut(f.Path, maxText)
+		f.Message = phrase.Cut(f.Message, maxText)
+		f.Next = phrase.Cut(f.Next, maxText)
+	}
+	return findings
+}
+
+func (r *round) conflicts() []finding.Finding {
+	return slices.DeleteFunc(slices.Clone(r.notes), func(f finding.Finding) bool { return f.Rule != overrides.RuleConflict })
 }
 
 // updateState edits the state in the cluster. It writes nothing if the edit changes nothing.

@@ -75,7 +75,7 @@ func (c *converter) partial(schema any, root node) node {
 			}
 		}
 	}
-	return merge(out, parts...)
+	return mergeInto(out, parts...)
 }
 
 // inline converts the target of a JSON pointer. Any other $ref, and one that recurs, accepts everything.
@@ -100,13 +100,13 @@ func (c *converter) inline(ref string, root node) node {
 	return c.partial(target, root)
 }
 
-// merge copies into n the keywords that it lacks. The result accepts at least what all of the schemas accept.
-func merge(n node, others ...node) node {
+// mergeInto copies into n the keywords that it lacks. The result accepts at least what all of the schemas accept.
+func mergeInto(n node, others ...node) node {
 	for _, other := range others {
 		for key, value := range other {
 			if key == "properties" || key == "patternProperties" {
 				for name, sub := range value.(node) {
-					merge(entry(entry(n, key), name), sub.(node))
+					mergeInto(entry(entry(n, key), name), sub.(node))
 				}
 			} else if n[key] == nil {
 				n[key] = value
@@ -123,7 +123,7 @@ func property(n node, key string) node {
 		if other == false {
 			return node{}
 		}
-		properties[key] = merge(node{}, other.(node))
+		properties[key] = mergeInto(node{}, other.(node))
 	}
 	return entry(properties, key)
 }

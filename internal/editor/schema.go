@@ -39,7 +39,7 @@ func customSchema(c *chart.Chart, managed map[string]any) (_ node, skipped []str
 	}
 	b.secrets = mask.Find(b.detector, managed)
 	b.addManaged(b.root, nil, managed)
-	return merge(b.root, node{"$schema": "http://json-schema.org/draft-07/schema#"}), b.skipped, nil
+	return mergeInto(b.root, node{"$schema": "http://json-schema.org/draft-07/schema#"}), b.skipped, nil
 }
 
 func newBuilder() *builder {
@@ -85,11 +85,11 @@ func (b *builder) addSchemas(n node, part chart.Part) error {
 		_ = jsonnum.NewDecoder(bytes.NewReader(part.Schema)).Decode(&own) // it compiles, so only true and false fail
 		draft, _ := own["$schema"].(string)
 		b.oldDraft = strings.Contains(draft, "/draft-0")
-		merge(n, b.partial(own, nil))
+		mergeInto(n, b.partial(own, nil))
 	}
-	merge(n, ofType("object"))
+	mergeInto(n, ofType("object"))
 	for _, sub := range part.Parts {
-		merge(property(n, "global"), ofType("object"))
+		mergeInto(property(n, "global"), ofType("object"))
 		if err := b.addSchemas(property(n, sub.Name), sub); err != nil {
 			return err
 		}
@@ -114,7 +114,7 @@ func (b *builder) addDefault(part chart.Part, leaf chart.Leaf) {
 		n = property(n, step.Key)
 		below := len(leaf.Path) - 1 - i
 		if guess && !b.exactTypes && n["type"] == nil {
-			merge(n, guessType(step.Key, leaf.Value, below > 0))
+			mergeInto(n, guessType(step.Key, leaf.Value, below > 0))
 		}
 		for _, e := range leaf.Entries {
 			if e.Defaults != nil && len(e.Path) > below && n["description"] == nil {
@@ -208,7 +208,7 @@ func (b *builder) addManaged(n node, at values.Path, managed map[string]any) map
 		if b.detector.MaskPath(path).Compare(path) != 0 || b.secrets.In(key) {
 			continue
 		}
-		child := merge(property(n, key), guessType(key, nil, false))
+		child := mergeInto(property(n, key), guessType(key, nil, false))
 		if below, ok := value.(node); ok {
 			value = b.addManaged(child, path, below)
 		} else if b.secrets.Hides(path, value) {

@@ -3,6 +3,7 @@ package editor
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -10,6 +11,8 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -23,9 +26,9 @@ import (
 type Query struct {
 	// Apps is empty to search all apps.
 	Apps []string
-	// Text holds the words that a key must all have, in its path or its description. Their case does not matter.
+	// Text holds the words that a key must all have, in its path, its value or its description. Their case does not matter.
 	Text  string
-	Below values.Path
+	Below merge.Path
 	// Charts is nil to search only the value files.
 	Charts check.Charts
 	Helm   helm.Major
@@ -66,6 +69,7 @@ const (
 	inName match = iota
 	inPath
 	inDescription
+	inValue
 	noMatch
 )
 
@@ -118,7 +122,7 @@ func (l layers) masker(detector *secret.Detector) *mask.Masker {
 type searcher struct {
 	app    string
 	words  []string
-	below  values.Path
+	below  merge.Path
 	masker func() *mask.Masker
 	found  []Key
 }
@@ -138,7 +142,11 @@ func (s *searcher) walk(at values.Path, n node, here layers) {
 			hasChildren = hasChildren || len(next[i]) > 0
 		}
 		description := cmp.Or(kube.NestedString(child, "description"), kube.NestedString(child, "title"))
-		if found := s.match(path, description); found != noMatch && (!hasChildren || description != "") {
+		found := s.match(itempath.Of(path), description)
+		if found == noMatch && !hasChildren {
+			found = s.searchValue(path, here)
+		}
+		if found != noMatch && (!hasChildren || description != "") {
 			s.add(path, child, here, Key{Description: description, match: found})
 		}
 		s.walk(path, child, next)
@@ -156,20 +164,56 @@ func propertiesOf(n node) node {
 	return all
 }
 
-func (s *searcher) match(path values.Path, description string) match {
-	hasAll := func(text string) bool {
-		text = strings.ToLower(text)
-		return !slices.ContainsFunc(s.words, func(word string) bool { return !strings.Contains(text, word) })
-	}
+func (s *searcher) hasAll(text string) bool {
+	text = strings.ToLower(text)
+	return !slices.ContainsFunc(s.words, func(word string) bool { return !strings.Contains(text, word) })
+}
+
+func (s *searcher) match(path merge.Path, description string) match {
+	text := itempath.String(path)
 	switch {
-	case !path.HasPrefix(s.below), !hasAll(path.String() + " " + description):
+	case !s.isBelow(path), !s.hasAll(text + " " + description):
 		return noMatch
-	case hasAll(path[len(path)-1].Key):
+	case s.hasAll(path[len(path)-1].Key):
 		return inName
-	case hasAll(path.String()):
+	case s.hasAll(text):
 		return inPath
 	}
 	return inDescription
+}
+
+func (s *searcher) isBelow(path merge.Path) bool {
+	return len(path) >= len(s.below) && itempath.String(path[:len(s.below)]) == itempath.String(s.below)
+}
+
+// searchValue searches the value that wins at a path, and returns how it matches. Of a list, it adds the fields that match.
+// Only masked values count, or a search could guess a secret.
+func (s *searcher) searchValue(path values.Path, parent layers) match {
+	layer, value := -1, any(nil)
+	for i := range parent {
+		if found, isSet := parent[i][path[len(path)-1].Key]; isSet {
+			layer, value = i, found
+		}
+	}
+	matches := func(leaf itempath.Leaf) bool {
+		return s.isBelow(leaf.Path) && s.hasAll(itempath.String(leaf.Path)+" "+fmt.Sprint(leaf.Value))
+	}
+	if value == nil || !slices.ContainsFunc(itempath.Leaves(value, path), matches) {
+		return noMatch
+	}
+	shown := s.masker().Path(path)
+	for _, leaf := range itempath.Leaves(s.masker().Tree(shown, value), shown) {
+		if !matches(leaf) {
+			continue
+		}
+		if len(leaf.At) == len(path) {
+			return inValue
+		}
+		key := Key{App: s.app, Path: itempath.String(leaf.Path), Type: cmp.Or(typeOf(leaf.Value), "any"), match: min(s.match(leaf.Path, ""), inValue)}
+		*[]**any{&key.Default, &key.Managed, &key.Custom}[layer] = &leaf.Value
+		s.found = append(s.found, key)
+	}
+	return noMatch
 }
 
 // add completes a key with its type and values. The layers are those of the map that has it.

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	platformfiles "github.com/kubectl-apl/kubectl-apl/internal/platform"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 )
 
@@ -44,8 +45,9 @@ func isDeployable(tree *source.Tree, name string) bool {
 		return false
 	}
 	base := path.Base(name)
+	_, isOverrides := platformfiles.OverridesOf(name)
 	switch {
-	case isDocumentation(name), toolFolder.MatchString(name):
+	case isDocumentation(name), toolFolder.MatchString(name), isOverrides:
 		return false
 	case strings.HasPrefix(base, render.OverridePrefix), render.IsKustomization(base), program.MatchString(base):
 		return true

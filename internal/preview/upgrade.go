@@ -16,6 +16,7 @@ func (r *release) overrides() (managed, custom object) {
 
 // checkUpgrade reports the overrides that a new chart rejects, or that stop having an effect.
 func (c *comparison) checkUpgrade(ctx context.Context, before, after *release) {
+	c.checkOverrides(ctx, before, after)
 	if before.Chart == after.Chart {
 		return
 	}

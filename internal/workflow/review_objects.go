@@ -62,7 +62,7 @@ func (r *reviewer) judgeObjects(ctx context.Context, c change, old, loaded *char
 		if err != nil && ctx.Err() == nil {
 			return nil, err
 		}
-		found = slices.Concat(found, dead, gaps(c, result, old))
+		found = slices.Concat(found, dead, r.hiddenDefaults(c, old, loaded), gaps(c, result, old))
 	case ctx.Err() == nil:
 		return nil, err
 	}

@@ -6,8 +6,10 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/drift"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
@@ -18,7 +20,6 @@ import (
 )
 
 const (
-	ruleDead      = "custom-without-effect"
 	ruleLosesData = "upgrade-loses-data"
 	// maxLostObjects limits the objects that a finding names.
 	maxLostObjects = 3
@@ -62,6 +63,19 @@ func (r *reviewer) deadOverrides(ctx context.Context, c change, before *gate.App
 	return append(dead, lossOfData(lost, after.Custom, key)), nil
 }
 
+// hiddenDefaults returns a finding for each override that hides a default which an upgrade changes. The old chart may be nil.
+func (r *reviewer) hiddenDefaults(c change, old, loaded *chart.Chart) []finding.Finding {
+	if r.submitted || old == nil || old == loaded {
+		return nil
+	}
+	before, _, errBefore := old.Defaults()
+	after, _, errAfter := loaded.Defaults()
+	if errBefore != nil || errAfter != nil { // The render reports these.
+		return nil
+	}
+	return overrides.App{ID: c.id, Managed: c.after.managed, Custom: c.after.custom}.HiddenDefaults(before, after, secret.New())
+}
+
 func pathOf(f finding.Finding) values.Path {
 	path, _ := values.ParsePath(f.Path) // The findings of drift have valid paths.
 	return path
@@ -79,7 +93,7 @@ func droppedKeys(ctx context.Context, c change, before, after gate.App) ([]findi
 	if err != nil {
 		return nil, err
 	}
-	return slices.DeleteFunc(report.Apps[0].Findings, func(f finding.Finding) bool { return f.Rule != ruleDead }), nil
+	return slices.DeleteFunc(report.Apps[0].Findings, func(f finding.Finding) bool { return f.Rule != overrides.RuleDead }), nil
 }
 
 // keyBehind returns an override that the old chart needs for one of the objects, and that the new chart ignores, or nil.

@@ -7,8 +7,11 @@ import (
 	"io/fs"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -37,6 +40,8 @@ type ValuesRequest struct {
 	Charts check.Charts
 	// LocalCharts loads the charts of other apps. They only have CRDs to add, which is not worth a question.
 	LocalCharts check.Charts
+	// History returns the history of the tree, or nil.
+	History func() *filelog.Log
 	// ChartOptional makes a chart that cannot be loaded a warning.
 	ChartOptional bool
 	// Writes is true if the custom file is going to be written.
@@ -50,6 +55,7 @@ type AppValues struct {
 	deps     Deps
 	request  ValuesRequest
 	custom   []byte // the text of the app's custom file
+	choices  []byte // the text of its overrides.yaml, once it is edited
 	source   argocd.Source
 	chart    *chart.Chart // nil if charts are skipped
 	rules    *check.Custom
@@ -170,14 +176,24 @@ func customText(t *repotree.Tree, file string) ([]byte, error) {
 // CustomSize returns the size of the custom file in bytes.
 func (s *AppValues) CustomSize() int { return len(s.custom) }
 
-// Leaves returns the values that the app's templates see, without the keys that are themselves secrets.
-func (s *AppValues) Leaves() (_ []values.Leaf, err error) {
-	tree := s.App.User()
-	if s.chart != nil {
-		tree, err = s.chart.Effective(tree)
-		if err != nil {
-			return nil, err
+// Effective returns the values that the app's templates see.
+func (s *AppValues) Effective() (map[string]any, error) {
+	if s.chart == nil {
+		return s.App.User(), nil
+	}
+	return s.chart.Effective(s.App.User())
+}
+
+// Paths returns the paths of the effective values, which also lead into lists. It leaves out those that have a secret.
+func (s *AppValues) Paths() (paths []merge.Path, err error) {
+	tree, err := s.Effective()
+	if err != nil {
+		return nil, err
+	}
+	for _, leaf := range itempath.Leaves(tree, nil) {
+		if itempath.String(itempath.Mask(leaf.Path, s.detector.MaskPath)) == itempath.String(leaf.Path) {
+			paths = append(paths, leaf.Path)
 		}
 	}
-	return slices.DeleteFunc(values.Leaves(tree, nil), func(l values.Leaf) bool { return s.detector.MaskPath(l.Path).Compare(l.Path) != 0 }), nil
+	return paths, nil
 }

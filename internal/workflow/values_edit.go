@@ -1,6 +1,7 @@
 package workflow
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -8,9 +9,12 @@ import (
 
 	"github.com/aymanbagabas/go-udiff"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/customedit"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
@@ -40,6 +44,8 @@ type EditResult struct {
 	*origin.Report
 	// Effect is nil if the edit is refused, or if it changes nothing and no earlier commit is pushed with it.
 	Effect *preview.Report `json:"effect,omitempty"`
+	// Choices is nil unless the edit changes overrides.yaml.
+	Choices *ChoicesChange `json:"overrides,omitempty"`
 	// Pushed is the branch that has the commit, with --push.
 	Pushed string `json:"pushed,omitempty"`
 
@@ -49,21 +55,30 @@ type EditResult struct {
 	Override OverrideRequest `json:"-"`
 }
 
+// ChoicesChange describes an edited overrides.yaml.
+type ChoicesChange struct {
+	File string `json:"file"`
+	// Followed holds all keys that follow the platform after the edit.
+	Followed []string `json:"followed"`
+}
+
 // Edit makes an edit of the custom file in memory, validates it, and previews its effect.
 func (s *AppValues) Edit(ctx context.Context, request EditRequest) (*EditResult, error) {
-	if len(request.Set) > 0 && request.Helm.Is4() && s.App.Custom != nil && s.App.Custom.MoreDocuments {
-		return nil, fmt.Errorf("%s has more than one YAML document; merge them, or edit the file by hand", layout.CustomFile(s.App.ID))
+	awaited := s.awaitedVersion()
+	isForUpgrade := awaited != "" && len(request.Rename) > 0
+	if isForUpgrade {
+		if err := s.useChartAt(ctx, awaited); err != nil {
+			return nil, err
+		}
 	}
-	request.Chart = s.chart
-	s.keepDigits(request.Set)
-	if !request.Write.DryRun && !request.Write.NoCommit {
-		s.resume(request.Request)
+	if err := s.prepare(ctx, &request); err != nil {
+		return nil, err
 	}
-	s.releaseCustom()
-	if finding.HasError(secretsInText(s.detector, request.Reason)) || s.hidden.In(request.Reason) {
-		return nil, errors.New("-m seems to hold a secret, which would stay in git; leave that out of the message")
+	edit, err := limit.Cancellable(ctx, func() (*customedit.Edit, error) { return request.Apply(ctx, s.App, s.custom) })
+	if err != nil {
+		return nil, err
 	}
-	edit, err := limit.Cancellable(ctx, func() (*customedit.Edit, error) { return request.Apply(s.App, s.custom) })
+	choices, err := edit.Choices.Update(request.Choices, s.choices)
 	if err != nil {
 		return nil, err
 	}
@@ -71,19 +86,57 @@ func (s *AppValues) Edit(ctx context.Context, request EditRequest) (*EditResult,
 	if err != nil {
 		return nil, err
 	}
-	result := &EditResult{Report: checked, Changes: !checked.Change.Refused && len(edit.Paths) > 0}
+	refused := checked.Change.Refused
+	if refused && awaited != "" && !isForUpgrade && len(request.Unset) > 0 {
+		s.deps.Warn("%s waits for %s, but was checked at %s; --rename OLD=NEW checks the new chart", s.App.ID, awaited, s.source.TargetRevision)
+	}
+	result := &EditResult{Report: checked, Changes: !refused && (len(edit.Paths) > 0 || !bytes.Equal(choices, s.choices))}
 	result.Override = OverrideRequest{
-		Write: request.Write, App: s.App.ID, Before: s.custom, After: edit.Text,
-		Message: OverrideMessage(s.App.ID, s.keyNames(edit.Set), s.keyNames(edit.Unset), request.Reason),
+		Write: request.Write, App: s.App.ID, Message: OverrideMessage(s.App.ID, edit.Clauses, request.Reason),
+		Custom: Texts{Before: s.custom, After: edit.Text}, Choices: Texts{Before: s.choices, After: choices},
+	}
+	if !bytes.Equal(choices, s.choices) {
+		file := platform.OverridesFile(s.App.ID)
+		result.Choices = &ChoicesChange{File: file, Followed: s.keyNames(edit.Choices.Followed())}
 	}
 	base, err := s.previewBase(ctx, request.Write)
-	if err != nil {
-		return nil, err
+	if err != nil || refused || len(edit.Paths) == 0 && base == "" {
+		return result, err
 	}
-	if result.Changes || base != "" && !checked.Change.Refused {
-		result.Effect, err = s.effect(ctx, request, edit.Text, base)
+	result.Effect, err = s.effect(ctx, request, edit.Text, base)
+	if err == nil && isForUpgrade && result.Effect.LosesData() {
+		return nil, fmt.Errorf("%s runs %s, where the rename would delete data; add the new key with --set, and --unset the old one after the upgrade",
+			s.App.ID, s.source.TargetRevision)
 	}
 	return result, err
+}
+
+// prepare completes a request, and returns an error if the files or the message rule out the edit.
+func (s *AppValues) prepare(ctx context.Context, request *EditRequest) (err error) {
+	if request.Writes() && request.Helm.Is4() && s.App.Custom != nil && s.App.Custom.MoreDocuments {
+		return fmt.Errorf("%s has more than one YAML document; merge them, or edit the file by hand", layout.CustomFile(s.App.ID))
+	}
+	var log *filelog.Log
+	if len(request.Rename)+len(request.Follow)+len(request.Items) > 0 {
+		log = s.request.History()
+	}
+	a, err := overrides.Load(s.repo.Files, s.App, log)
+	if err != nil {
+		return fmt.Errorf("%w; %s", err, overrides.Unreadable(s.App.ID, err).Next)
+	}
+	s.choices, _ = s.request.Tree.Read(platform.OverridesFile(s.App.ID)) // Load has read it, unless it is missing.
+	request.Chart = s.chart
+	request.Choices = a.Choices
+	request.Past = a.Past
+	s.keepDigits(request.Set)
+	if !request.Write.DryRun && !request.Write.NoCommit {
+		s.resume(ctx, &request.Request)
+	}
+	s.releaseCustom()
+	if finding.HasError(secretsInText(s.detector, request.Reason)) || s.hidden.In(request.Reason) {
+		return errors.New("-m seems to hold a secret, which would stay in git; leave that out of the message")
+	}
+	return nil
 }
 
 func (s *AppValues) keyNames(paths []values.Path) (names []string) {
@@ -108,12 +161,16 @@ func (s *AppValues) check(ctx context.Context, request customedit.Request, edit 
 	if len(paths) == 0 { // The values are set already, so the report tells where they come from.
 		paths = request.Paths()
 	}
+	shown := edit.Shown
+	if len(shown) == 0 {
+		shown = paths
+	}
 	var notes []finding.Finding
 	if len(paths) > 0 {
 		notes = s.rules.Notes(s.source, s.chart, s.App.ID, s.App.Custom, paths)
 	}
 	checked, err := limit.Cancellable(ctx, func() (*origin.Report, error) {
-		return s.reportEdit(ctx, slices.Concat(paths, request.Unset, edit.Unset))
+		return s.reportEdit(ctx, slices.Concat(shown, request.Unset, edit.Unset))
 	})
 	if err != nil {
 		return nil, err
@@ -124,22 +181,39 @@ func (s *AppValues) check(ctx context.Context, request customedit.Request, edit 
 		s.validateEdit(ctx, &edit.Override, checked.Change)
 	}
 	if !checked.Change.Refused {
-		checked.Change.Findings = append(checked.Change.Findings, notes...)
+		checked.Change.Findings = slices.Concat(checked.Change.Findings, edit.Findings, notes)
 	}
 	return checked, nil
 }
 
-// resume detects a killed run that has left exactly this edit uncommitted. It then uses the custom file from HEAD.
-func (s *AppValues) resume(request customedit.Request) {
-	file := layout.CustomFile(s.App.ID)
+// resume detects a killed run that has left exactly this edit uncommitted, or a part of it. It then uses the files from HEAD.
+func (s *AppValues) resume(ctx context.Context, request *customedit.Request) {
+	file, choicesFile := layout.CustomFile(s.App.ID), platform.OverridesFile(s.App.ID)
 	repo, err := s.deps.Repo()
-	if err != nil || !(WorkTree{Repo: repo}).Uncommitted(file) {
+	if err != nil {
 		return // The write reports the error.
 	}
-	head, _, _ := repo.HeadFile(file) // Uncommitted has read it without an error
-	if edit, err := request.Apply(s.App, head); err == nil && charset.SameText(edit.Text, s.custom) {
-		s.custom = head
-		s.App.Custom, _ = valuesinput.Parse(file, head) // Apply has parsed it without an error
+	custom, hasCustom, errCustom := repo.HeadFile(file)
+	choices, _, errChoices := repo.HeadFile(choicesFile)
+	isCommitted := charset.SameText(custom, s.custom) && charset.SameText(choices, s.choices)
+	if errCustom != nil || errChoices != nil || !hasCustom || isCommitted {
+		return
+	}
+	fromHead := *request
+	fromHead.Choices, err = overrides.Parse(s.App.ID, choices)
+	if err != nil {
+		return
+	}
+	edit, err := fromHead.Apply(ctx, s.App, custom)
+	if err != nil {
+		return
+	}
+	editedChoices, err := edit.Choices.Update(fromHead.Choices, choices)
+	if err == nil && (Texts{custom, edit.Text}).has(s.custom) && (Texts{choices, editedChoices}).has(s.choices) {
+		*request = fromHead
+		s.custom = custom
+		s.choices = choices
+		s.App.Custom, _ = valuesinput.Parse(file, custom) // Apply has parsed it without an error.
 	}
 }
 

@@ -26,7 +26,7 @@ func (s *AppValues) releaseCustom() {
 
 // Report reports all values of the app.
 func (s *AppValues) Report(ctx context.Context) (*origin.Report, error) {
-	unknown := s.unread(ctx, s.undefined(s.App.Custom))
+	unknown := unreadKeys(ctx, s.App, s.chart, s.undefined(s.App.Custom))
 	return s.trace(s.App, unknown)
 }
 
@@ -42,7 +42,7 @@ func (s *AppValues) reportEdit(ctx context.Context, paths []values.Path) (*origi
 	}
 	// A render copies the values twice, so the positions, which take more memory than the values, are freed first.
 	s.App.Custom = &values.Document{Values: s.App.Custom.Values}
-	unread := keysOf(s.unread(ctx, undefined))
+	unread := keysOf(unreadKeys(ctx, s.App, s.chart, undefined))
 	s.App.Custom = nil
 	report.Unknown = slices.DeleteFunc(report.Unknown, func(key origin.Key) bool {
 		return !slices.ContainsFunc(unread, func(other origin.Key) bool { return slices.Equal(key.At, other.At) })

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -39,6 +40,7 @@ type inventory struct {
 type unit struct {
 	id              app.ID
 	managed, custom bool // whether each value file exists
+	overrides       bool // whether overrides.yaml exists
 	// application is nil if the app has no Application file.
 	application *applicationFile
 	selected    bool
@@ -48,12 +50,14 @@ type unit struct {
 
 // files returns the paths of the unit's files, whether or not they exist.
 func (u *unit) files() []string {
-	list := []string{layout.ManagedFile(u.id), layout.CustomFile(u.id), layout.ApplicationFile(u.id)}
+	list := []string{layout.ManagedFile(u.id), layout.CustomFile(u.id), layout.ApplicationFile(u.id), u.overridesFile()}
 	if u.application != nil {
 		list = append(list, u.application.path)
 	}
 	return list
 }
+
+func (u *unit) overridesFile() string { return platform.OverridesFile(u.id) }
 
 // valueFile returns the custom file if it exists, and otherwise the managed file.
 func (u *unit) valueFile() string {
@@ -73,6 +77,7 @@ func (u *unit) checked() []finding.Unit {
 	}
 	add(u.managed, layout.ManagedFile(u.id))
 	add(u.custom, layout.CustomFile(u.id))
+	add(u.overrides, u.overridesFile())
 	if u.application != nil {
 		add(true, u.application.path)
 	}
@@ -96,6 +101,7 @@ func (r *run) readInventory(ctx context.Context) error {
 		place, _ := layout.Parse(file.Path)
 		_, object := place.(layout.Object)
 		v, value := place.(layout.Values)
+		overridden, isOverrides := platform.OverridesOf(file.Path)
 		setting := strings.HasPrefix(file.Path, "env/settings/") || strings.HasPrefix(file.Path, layout.AppsDir+"/")
 		switch {
 		case !setting && !strings.HasPrefix(file.Path, layout.ValuesDir+"/") && !strings.HasPrefix(file.Path, layout.ManifestsDir+"/"):
@@ -103,6 +109,8 @@ func (r *run) readInventory(ctx context.Context) error {
 			r.strays = append(r.strays, file)
 		case setting:
 			r.settings = append(r.settings, file.Path)
+		case isOverrides && r.hasValueFile(overridden):
+			of(overridden).overrides = true
 		case value && v.Layer == layout.Managed:
 			of(v.ID).managed = true
 		case value:
@@ -138,6 +146,12 @@ func (r *run) readInventory(ctx context.Context) error {
 	}
 	slices.SortFunc(r.units, func(a, b *unit) int { return app.Compare(a.id, b.id) })
 	return nil
+}
+
+func (r *run) hasValueFile(id app.ID) bool {
+	return slices.ContainsFunc(r.in.Files, func(f File) bool {
+		return !f.Irregular && (f.Path == layout.CustomFile(id) || f.Path == layout.ManagedFile(id))
+	})
 }
 
 func isTeamPath(file string) bool {

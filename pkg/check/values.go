@@ -28,6 +28,7 @@ func (r *run) checkValues(ctx context.Context, u *unit) []finding.Finding {
 		u.searched = true
 		c.shadows(managed, custom)
 		c.chart(ctx, managed, custom)
+		c.overrides(ctx, managed, custom)
 		if r.in.Config.Helm == helm.Both {
 			at := finding.Finding{App: u.id.String(), File: layout.ApplicationFile(u.id)}
 			c.findings = append(c.findings, helmdiff.Keys(at, c.loaded, c.files, r.in.Detector)...)

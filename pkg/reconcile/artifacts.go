@@ -1,11 +1,8 @@
 package reconcile
 
 import (
-	"slices"
-
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/artifactapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/publish"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -46,8 +43,7 @@ func (d *decision) skipArtifactsWithSecret() bool {
 	return true
 }
 
-// nameChangedObjects notes for the commit message which objects of an -artifacts release an update changes. It warns if
-// the custom file keeps those changes from the cluster.
+// nameChangedObjects notes for the commit message which objects of an -artifacts release an update changes.
 func (d *decision) nameChangedObjects(old []byte, updated *values.Document) {
 	if !d.release.Artifacts() {
 		return
@@ -60,11 +56,5 @@ func (d *decision) nameChangedObjects(old []byte, updated *values.Document) {
 	}
 	if len(changes) > maxLost {
 		d.objects = append(d.objects, "and more")
-	}
-	changesObject := slices.ContainsFunc(changes, func(c artifactapps.Change) bool { return c.Object != "" })
-	if changesObject && d.custom != nil && artifactapps.ReplacesObjects(d.custom.Values) && len(d.hidden) == 0 {
-		d.add(finding.Finding{Rule: ruleHidden, Severity: finding.Warning, File: d.custom.Name, Path: "resources",
-			Message: "the override replaces the whole list, so the platform's change does not apply: " + phrase.List(d.objects, 3),
-			Next:    "copy the change, or drop the override: kubectl apl values " + d.id.String() + " --unset resources --write"})
 	}
 }

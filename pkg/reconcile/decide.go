@@ -31,6 +31,7 @@ type decision struct {
 	version string           // the chart revision that the platform wants; "" if unknown
 	fields  []values.Leaf    // the other fields of the Application that the operator has written
 	custom  *values.Document // the custom file, if it has values
+	managed *values.Document // the new managed values, once they are planned
 	hidden  []hiddenValue
 }
 
@@ -46,6 +47,9 @@ func (d *decision) run(ctx context.Context) error {
 		return err
 	}
 	if err := d.decideUnattended(ctx); err != nil {
+		return err
+	}
+	if err := d.followOverrides(ctx); err != nil {
 		return err
 	}
 	return d.review(ctx)

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -13,8 +14,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
-
-const ruleHidden = "custom-hides-update"
 
 // hiddenValue is a leaf of the custom file that overrides a value of the platform.
 type hiddenValue struct {
@@ -95,7 +94,7 @@ func (d *decision) reportHidden() {
 	for _, h := range d.hidden {
 		path := d.detector.MaskPath(h.Path).String()
 		line, column := d.custom.Position(h.Path)
-		d.add(finding.Finding{Rule: ruleHidden, Severity: finding.Warning, File: d.custom.Name, Line: line, Column: column, Path: path,
+		d.add(finding.Finding{Rule: overrides.RuleStale, Severity: finding.Warning, File: d.custom.Name, Line: line, Column: column, Path: path,
 			Message: h.message, Next: "to let it take effect: kubectl apl values " + d.id.String() + " --unset " + phrase.ShellQuote(path) + " --write"})
 	}
 }

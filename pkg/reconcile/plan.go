@@ -7,10 +7,13 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/confignames"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -109,6 +112,7 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 	}
 	p := &planner{in: in, options: options, scanner: scanner, detector: detector, applied: platform,
 		plan: &Plan{APIVersion: APIVersion, Kind: Kind, ManagedFrom: applied.Origin(platform), Inputs: []string{}, keepGoing: options.KeepGoing}}
+	p.log = sync.OnceValue(func() *filelog.Log { return overrides.LogOf(in.Repo) })
 	if err := p.readSettings(); err != nil {
 		return nil, err
 	}
@@ -170,6 +174,9 @@ type planner struct {
 	scanner *scan.Scanner
 	// detector masks map keys that contain a secret.
 	detector *secret.Detector
+
+	// log returns nil if the repo has no history.
+	log func() *filelog.Log
 
 	settings string // the digest of the settings
 	files    map[app.ID]*applicationFile

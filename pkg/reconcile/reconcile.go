@@ -121,7 +121,7 @@ func (p *Plan) Changes() []gitrepo.Change {
 	for i := range p.Apps {
 		for _, c := range p.Apps[i].changes {
 			switch {
-			case c.Delete:
+			case c.Delete && repofiles.IsApplication(c.Path):
 				removed = append(removed, c)
 			case repofiles.IsApplication(c.Path):
 				applications = append(applications, c)

@@ -22,6 +22,7 @@ func (d *decision) planValues(ctx context.Context) error {
 		d.add(problem)
 		return nil
 	}
+	d.managed = doc
 	inputs := valuefile.Inputs{Version: d.version, Settings: d.settings}
 	if d.applied == nil {
 		inputs.Release = valuefile.Digest(d.release.Entry())
@@ -137,6 +138,7 @@ const (
 	reasonUncommitted = "a file is not committed"
 	reasonChart       = "chart path or version changed"
 	reasonFields      = "a field of the Application changed"
+	reasonFollows     = "an override follows the platform"
 	reasonRaw         = "a raw value changed"
 )
 

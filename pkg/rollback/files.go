@@ -7,15 +7,16 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform"
 	"github.com/kubectl-apl/kubectl-apl/pkg/backup"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
-// paths returns the app's Application file, managed file and custom file, in the order in which to remove them.
+// paths returns the app's files, in the order in which to remove them.
 func (a *App) paths() []string {
-	return []string{layout.ApplicationFile(a.id), layout.ManagedFile(a.id), layout.CustomFile(a.id)}
+	return []string{layout.ApplicationFile(a.id), layout.ManagedFile(a.id), layout.CustomFile(a.id), platform.OverridesFile(a.id)}
 }
 
 // checkValueFiles refuses an app whose value files changed since the migration, because the backup's inline values lack
@@ -25,7 +26,7 @@ func (p *Plan) checkValueFiles(a *App) error {
 		return nil
 	}
 	var changed, unknown []string
-	for _, path := range a.paths()[1:] {
+	for _, path := range []string{layout.ManagedFile(a.id), layout.CustomFile(a.id)} {
 		data, found, err := p.in.Repo.HeadFile(path)
 		if err != nil {
 			return fmt.Errorf("read %s in HEAD: %w", path, err)

@@ -21,6 +21,7 @@ func (r *reporter) update(ctx context.Context, id app.ID, found repoApp) error {
 	}
 	a := App{App: id.String(), Application: id.Name(), Managed: countKeys(found.Managed), Custom: countKeys(found.Custom), Drift: n}
 	result := entry{App: a, problem: found.problem, incomparable: incomparable, behind: r.behind(found.App, r.live[id])}
+	r.checkOverrides(ctx, found, &result)
 	if n != nil && *n > 0 {
 		if result.drifts, err = r.driftReason(ctx, id, r.live[id]); err != nil {
 			return fmt.Errorf("check the sync state of %s: %w", id, err)
@@ -56,6 +57,7 @@ func (r *reporter) classify(id app.ID, result entry) entry {
 	disabled := r.disabled(id, e)
 	otherRepo := r.otherRepo(live)
 	lag := r.lag(id, live)
+	conflict := r.conflict(id, result.overrides)
 	switch {
 	case paused.code == codePauseOverdue:
 		stage = paused
@@ -73,6 +75,8 @@ func (r *reporter) classify(id app.ID, result entry) entry {
 		stage = trouble
 	case result.problem != "":
 		stage = reason{codeFilesUnreadable, result.problem, "kubectl apl validate" + r.in.RepoFlags, true}
+	case conflict.waits && !isExcluded:
+		stage = conflict
 	case result.behind.waits && !isExcluded:
 		stage = result.behind
 	case a.Stage == Inline && isExcluded:
@@ -108,6 +112,9 @@ func (r *reporter) report(ids []app.ID) *Report {
 		if r.needsAction(f, anyMoved) {
 			out.Waiting++
 		}
+	}
+	for _, id := range ids { // A conflict is the app's reason, and no other state needs action.
+		out.Findings = append(slices.Clip(out.Findings), slices.DeleteFunc(slices.Clone(r.apps[id].overrides), isConflict)...)
 	}
 	return out
 }

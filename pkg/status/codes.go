@@ -21,6 +21,7 @@ const (
 	codeNoApplication    state.Reason = "NoApplication"
 
 	codeFilesUnreadable  state.Reason = "FilesUnreadable"
+	codeOverrideConflict state.Reason = "OverrideConflict"
 	codeGitBehind        state.Reason = "GitBehind"
 	codeChartRepoDiffers state.Reason = "ChartRepoDiffers"
 	codeCloneBehind      state.Reason = "CloneBehind"

@@ -6,8 +6,11 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -37,6 +40,8 @@ type reporter struct {
 	gitHost []app.ID
 	// platform holds the findings about the platform as a whole.
 	platform []finding.Finding
+	// log returns nil without a history.
+	log func() *filelog.Log
 }
 
 // entry is the status of an app, plus the results that Watch reuses when only the root app changes.
@@ -50,6 +55,8 @@ type entry struct {
 	drifts reason
 	// behind explains how git lags behind apl-operator.
 	behind reason
+	// overrides holds the warnings about the overrides in the repo.
+	overrides []finding.Finding
 }
 
 // New returns the status of the apps. The error wraps ErrNoApp if a name matches no app. New also fails if the clone
@@ -64,6 +71,7 @@ func New(ctx context.Context, in Input) (*Report, error) {
 
 func newReporter(ctx context.Context, in Input) (*reporter, error) {
 	r := &reporter{in: in, live: map[app.ID]*argocd.Application{}, apps: map[app.ID]entry{}}
+	r.log = sync.OnceValue(func() *filelog.Log { return overrides.LogOf(in.Clone) })
 	root, _ := argocd.Find(in.Applications, in.RootApp)
 	r.setRoot(root)
 	r.platform = r.findings()

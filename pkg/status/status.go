@@ -49,7 +49,7 @@ type Report struct {
 	Kind       string `json:"kind"`
 	// Apps are sorted by app ID.
 	Apps []App `json:"apps"`
-	// Findings are about the platform as a whole.
+	// Findings are about the platform as a whole, and about stale overrides.
 	Findings []finding.Finding `json:"findings"`
 	// Waiting counts the apps and findings that need manual action.
 	Waiting int `json:"waiting"`

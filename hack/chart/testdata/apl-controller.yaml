@@ -49,6 +49,22 @@ tests:
       - {alertname: AplControllerFailing, eval_time: 44m}
       - {alertname: AplControllerFailing, eval_time: 45m, exp_alerts: *failing}
 
+  - name: a conflict is not answered
+    interval: 1m
+    input_series:
+      - {series: 'apl_controller_override_conflicts{pod="leader"}', values: 1+0x20 0+0x5}
+      - {series: 'apl_controller_override_conflicts{pod="standby"}', values: 0+0x26}
+    alert_rule_test:
+      - {alertname: AplOverrideConflict, eval_time: 14m}
+      - alertname: AplOverrideConflict
+        eval_time: 16m
+        exp_alerts:
+          - exp_labels: {namespace: apl-controller, severity: warning}
+            exp_annotations:
+              summary: An override no longer follows the platform.
+              description: A list or text keeps its last value, because the platform's change conflicts with an edit. Run kubectl apl status.
+      - {alertname: AplOverrideConflict, eval_time: 22m}
+
   - name: there is no controller
     interval: 1m
     alert_rule_test:

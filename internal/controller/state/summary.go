@@ -3,6 +3,7 @@ package state
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
@@ -87,6 +88,7 @@ func read(ctx context.Context, client *cluster.Client, namespace string, now tim
 	}
 	// The lists of a controller that has stopped may be out of date.
 	s.Held = nil
+	s.Conflicts = nil
 	s.Behind = nil
 	return s
 }
@@ -113,6 +115,14 @@ func (s *Summary) Holds(app string) (finding.Finding, bool) {
 		}
 	}
 	return finding.Finding{}, false
+}
+
+// ConflictsOf returns the conflicts of an app's overrides. s may be nil.
+func (s *Summary) ConflictsOf(app string) []finding.Finding {
+	if s == nil {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(s.Conflicts), func(f finding.Finding) bool { return f.App != app })
 }
 
 // Lag reports whether the controller counts an app as behind, and returns the reason. s may be nil.

@@ -14,6 +14,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/history"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -50,7 +51,9 @@ type App struct {
 	Path    string `json:"path,omitempty"`
 	// Overrides holds the keys of the custom file. It is nil if that cannot be read.
 	Overrides []string `json:"overrides"`
-	Files     Files    `json:"files"`
+	// NeedAttention counts the overrides whose state is a warning. Read leaves it 0.
+	NeedAttention int   `json:"needAttention,omitempty"`
+	Files         Files `json:"files"`
 	// LastChange is the newest commit that changes one of the files. Uncommitted is true if one has changed since.
 	LastChange  *history.Commit   `json:"lastChange,omitempty"`
 	Uncommitted bool              `json:"uncommitted,omitempty"`
@@ -68,6 +71,7 @@ type Files struct {
 	Application string `json:"application,omitempty"`
 	Managed     string `json:"managed,omitempty"`
 	Custom      string `json:"custom,omitempty"`
+	Overrides   string `json:"overrides,omitempty"`
 }
 
 // Select returns the named apps, or all of them. If a namespace is given, only its apps count, so that a release name
@@ -111,6 +115,7 @@ func Read(ctx context.Context, repo inventory.Repo, ids []app.ID) (*List, error)
 				Application: existing(repo, layout.ApplicationFile(id)),
 				Managed:     existing(repo, layout.ManagedFile(id)),
 				Custom:      existing(repo, layout.CustomFile(id)),
+				Overrides:   existing(repo, platform.OverridesFile(id)),
 			}
 			a.report(check.RuleShape, a.readApplication(repo))
 			a.report(check.RuleParse, a.readOverrides(repo, detector))
@@ -239,6 +244,14 @@ func (l *List) AddLastChanges(ctx context.Context, dir string, workTree inventor
 		a := &l.Items[i]
 		a.LastChange = last[a.ID()]
 		a.Uncommitted = uncommitted[a.ID()]
+	}
+	return nil
+}
+
+// Find returns the listed app with an ID, or nil.
+func (l *List) Find(id string) *App {
+	if i := slices.IndexFunc(l.Items, func(a App) bool { return a.App == id }); i >= 0 {
+		return &l.Items[i]
 	}
 	return nil
 }

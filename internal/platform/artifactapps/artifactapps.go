@@ -54,12 +54,6 @@ func Empty(id app.ID, tree map[string]any) bool {
 	return Named(id) && len(kube.Nested[[]any](tree, resourcesKey)) == 0 && len(kube.Nested[[]any](tree, templatesKey)) == 0
 }
 
-// ReplacesObjects reports whether custom values replace the managed list of objects, as Helm does with every list.
-func ReplacesObjects(custom map[string]any) bool {
-	_, replaces := custom[resourcesKey]
-	return replaces
-}
-
 // StaysInline returns why a release with this text of values must not move, or "" if it may. Text that is not valid
 // YAML gives "", and so does a template that is not: the secret scan covers both.
 func StaysInline(text []byte) string {

@@ -1,37 +1,68 @@
-// Package customedit applies --unset and the --set flags to the text of an app's custom file. It validates nothing.
+// Package customedit applies the editing flags of the values command to the text of an app's custom file, and to its
+// choices of what follows the platform. It validates nothing.
 package customedit
 
 import (
 	"bytes"
+	"cmp"
+	"context"
 	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/jsonnum"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Request holds the keys to remove, and the assignments that follow.
+// Request holds the edits, in the order in which they are made.
 type Request struct {
-	Unset []values.Path
-	Set   []values.Assignment
-	Helm  helm.Major
-	// Chart has the default lists, whose items an assignment can change. It may be nil.
+	Rename []Rename
+	Unset  []values.Path
+	Set    []values.Assignment
+	Follow []values.Path
+	Items  []ItemEdit
+	Keep   []values.Path
+
+	Helm helm.Major
+	// Chart has the default lists, whose items an edit can change. It may be nil.
 	Chart *chart.Chart
+	// Choices and Past are those of the app before the edit. Only Rename, Follow and Items need the past.
+	Choices overrides.Choices
+	Past    overrides.Past
 }
 
 // Edit is an edited custom file. Its Paths are those of Set and Unset, which hold only what has changed.
 type Edit struct {
 	origin.Override
 	Set, Unset []values.Path
+	Choices    overrides.Choices
+	// Shown holds the paths of the values to report, which can lead into a list.
+	Shown []values.Path
+	// Clauses says what the edit does, for the commit message.
+	Clauses []Clause
+	// Findings says what else it does.
+	Findings []finding.Finding
 }
+
+// Clause is a verb with the keys that it applies to. Their secrets are masked.
+type Clause struct {
+	Verb string
+	Keys []string
+}
+
+// Writes reports whether the request can add values to the custom file.
+func (r Request) Writes() bool { return len(r.Rename)+len(r.Set)+len(r.Follow)+len(r.Items) > 0 }
 
 // Paths returns the leaves that the assignments name.
 func (r Request) Paths() (paths []values.Path) {
@@ -54,27 +85,24 @@ func assignedLeaves(assignments []values.Assignment) (leaves []values.Leaf) {
 }
 
 // Apply edits the text of an app's custom file. It ignores the app's parsed custom file.
-func (r Request) Apply(a inventory.App, text []byte) (*Edit, error) {
-	e := &editor{Edit: &Edit{Override: origin.Override{App: a, Text: text}}, parser: valuesinput.For(r.Helm), file: layout.CustomFile(a.ID)}
+func (r Request) Apply(ctx context.Context, a inventory.App, text []byte) (*Edit, error) {
+	e := &editor{
+		Edit: &Edit{Override: origin.Override{App: a, Text: text}, Choices: r.Choices}, request: r,
+		managed: cmp.Or(a.Managed, &values.Document{}), parser: valuesinput.For(r.Helm), file: layout.CustomFile(a.ID), detector: secret.New(),
+	}
 	e.App.Custom = nil
-	for _, path := range r.Unset {
-		if err := e.unset(path); err != nil {
+	for _, rename := range r.Rename {
+		if err := e.rename(ctx, rename); err != nil {
 			return nil, err
 		}
 	}
-	assignments := slices.Clone(r.Set)
-	for i := range assignments {
-		if err := e.prepareMap(&assignments[i]); err != nil {
-			return nil, err
-		}
-	}
-	assignments, err := e.prepareLists(assignments, r.Chart)
-	if err != nil {
+	if err := e.unsetAndSet(); err != nil {
 		return nil, err
 	}
-	if err := e.set(assignments, r.Helm); err != nil {
+	if err := e.followAndKeep(ctx); err != nil {
 		return nil, err
 	}
+	e.Choices = e.Choices.For(e.App.Custom.Values)
 	if !bytes.Equal(e.Text, text) {
 		e.Paths = slices.Concat(e.Set, e.Unset)
 	}
@@ -83,8 +111,80 @@ func (r Request) Apply(a inventory.App, text []byte) (*Edit, error) {
 
 type editor struct {
 	*Edit
-	parser valuesinput.For
-	file   string
+	request  Request
+	managed  *values.Document // It is not nil.
+	parser   valuesinput.For
+	file     string
+	detector *secret.Detector
+}
+
+func (e *editor) unsetAndSet() error {
+	renamed := len(e.Unset)
+	for _, path := range e.request.Unset {
+		if err := e.unset(path); err != nil {
+			return err
+		}
+	}
+	assignments := slices.Clone(e.request.Set)
+	for i := range assignments {
+		if err := e.prepareMap(&assignments[i]); err != nil {
+			return err
+		}
+	}
+	assignments, err := e.prepareLists(assignments, e.request.Chart)
+	if err != nil {
+		return err
+	}
+	if err := e.set(assignments); err != nil {
+		return err
+	}
+	for _, path := range e.Unset[renamed:] {
+		e.did("unset", e.name(path))
+	}
+	return nil
+}
+
+// followAndKeep makes the edits that concern overrides.yaml. It leaves the parsed custom file current.
+func (e *editor) followAndKeep(ctx context.Context) (err error) {
+	text := e.Text
+	for _, path := range e.request.Follow {
+		if err := e.follow(ctx, path); err != nil {
+			return err
+		}
+	}
+	for edits := e.request.Items; len(edits) > 0; {
+		key := itempath.Key(edits[0].Path)
+		isOfKey := func(edit ItemEdit) bool { return itempath.Key(edit.Path).Compare(key) == 0 }
+		if err := e.editItems(ctx, key, slices.DeleteFunc(slices.Clone(edits), func(edit ItemEdit) bool { return !isOfKey(edit) })); err != nil {
+			return err
+		}
+		edits = slices.DeleteFunc(slices.Clone(edits), isOfKey)
+	}
+	for _, path := range e.request.Keep {
+		if err := e.keep(path); err != nil {
+			return err
+		}
+	}
+	e.Findings = slices.DeleteFunc(e.Findings, func(f finding.Finding) bool {
+		key, _ := values.ParsePath(f.Path) // A finding has a valid path.
+		return f.Rule == ruleCopied && e.Choices.Answers(key, e.managed.Values)
+	})
+	if !bytes.Equal(text, e.Text) {
+		e.App.Custom, err = e.parser.Parse(e.file, e.Text)
+	}
+	return err
+}
+
+// did adds a key to the clause of a verb.
+func (e *editor) did(verb, key string) {
+	i := slices.IndexFunc(e.Clauses, func(c Clause) bool { return c.Verb == verb })
+	if i < 0 {
+		i = len(e.Clauses)
+		e.Clauses = append(e.Clauses, Clause{Verb: verb})
+	}
+	if !slices.Contains(e.Clauses[i].Keys, key) {
+		e.Clauses[i].Keys = append(e.Clauses[i].Keys, key)
+	}
 }
 
 func (e *editor) unset(path values.Path) error {
@@ -131,13 +231,13 @@ func (e *editor) prepareMap(a *values.Assignment) error {
 }
 
 // set applies the assignments, if there are any, and parses the result.
-func (e *editor) set(assignments []values.Assignment, major helm.Major) (err error) {
+func (e *editor) set(assignments []values.Assignment) (err error) {
 	if len(assignments) == 0 {
 		e.App.Custom, err = e.parser.Parse(e.file, e.Text)
 		return err
 	}
 	text := e.Text
-	if major.Is4() && len(text) > 0 && !bytes.HasSuffix(text, []byte("\n")) {
+	if e.request.Helm.Is4() && len(text) > 0 && !bytes.HasSuffix(text, []byte("\n")) {
 		text = append(slices.Clip(text), '\n') // Helm 4 adds a final newline before parsing.
 	}
 	result, err := origin.Set(e.App, e.file, text, assignments)
@@ -145,9 +245,15 @@ func (e *editor) set(assignments []values.Assignment, major helm.Major) (err err
 		return e.explain(err, assignments)
 	}
 	e.App = result.App
-	e.Set = result.Paths
-	if len(e.Set) > 0 {
-		e.Text = result.Text
+	if len(result.Paths) == 0 {
+		return nil
 	}
+	e.Text = result.Text
+	e.Set = append(e.Set, result.Paths...)
+	e.Shown = append(e.Shown, result.Paths...)
+	for _, path := range result.Paths {
+		e.did(string(Set), e.name(path))
+	}
+	e.afterSet(text, result.Paths, assignments)
 	return nil
 }

@@ -48,7 +48,7 @@ func TestIndexNamesAnItemThatTheAppHas(t *testing.T) {
 			if tc.unset != "" {
 				request.Unset = []values.Path{{{Key: tc.unset}}}
 			}
-			edit, err := request.Apply(inventory.App{Managed: parse("managed: [m]")}, []byte(tc.custom+"\n"))
+			edit, err := request.Apply(t.Context(), inventory.App{Managed: parse("managed: [m]")}, []byte(tc.custom+"\n"))
 			switch {
 			case err != nil && tc.wantErr != "" && strings.Contains(err.Error(), tc.wantErr):
 			case err != nil || tc.wantErr != "":

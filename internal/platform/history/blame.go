@@ -3,6 +3,8 @@ package history
 import (
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/itempath"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -22,6 +24,8 @@ type BlamedLeaf struct {
 	// replaced, and for a value that is not committed.
 	LastChange  *Entry `json:"lastChange,omitempty"`
 	Uncommitted bool   `json:"uncommitted,omitempty"`
+	// Items has the last change of each item, if the value is a list.
+	Items []BlamedLeaf `json:"items,omitempty"`
 }
 
 // Blame adds the last change to each value of a report, which was made from the given app in the work tree. The dir
@@ -35,11 +39,26 @@ func (h *History) Blame(report *origin.Report, workTree inventory.App, dir strin
 	blameAll := func(leaves []origin.Leaf) []BlamedLeaf {
 		blamed := []BlamedLeaf{}
 		for _, leaf := range leaves {
-			blamed = append(blamed, h.blame(leaf, uncommitted, dir))
+			whole := h.blame(leaf, uncommitted, dir)
+			whole.Items = h.blameItems(leaf, uncommitted, dir)
+			blamed = append(blamed, whole)
 		}
 		return blamed
 	}
 	return &Blame{Report: report, Values: blameAll(report.Values), Removed: blameAll(report.Removed)}
+}
+
+// blameItems returns nil for a default of the chart, whose items have no history.
+func (h *History) blameItems(list origin.Leaf, uncommitted pathSet, dir string) (blamed []BlamedLeaf) {
+	items, _ := list.Value.([]any)
+	if list.Origin.Layer == origin.Default || list.Origin.Path != "" {
+		return nil
+	}
+	for i, step := range merge.Steps(items) {
+		item := origin.Leaf{At: list.At.Index(i), Path: list.Path + itempath.String(merge.Path{step}), Value: items[i], Origin: list.Origin}
+		blamed = append(blamed, h.blame(item, uncommitted, dir))
+	}
+	return blamed
 }
 
 func (h *History) blame(leaf origin.Leaf, uncommitted pathSet, dir string) BlamedLeaf {
@@ -51,7 +70,10 @@ func (h *History) blame(leaf origin.Leaf, uncommitted pathSet, dir string) Blame
 	if uncommitted.overlaps(path) {
 		return BlamedLeaf{Leaf: leaf, Uncommitted: true}
 	}
-	n := h.last(path)
+	var n *node
+	if len(h.nodes) > 0 {
+		n, path = h.nodes[0].lastWithPath(path)
+	}
 	if n == nil {
 		return BlamedLeaf{Leaf: leaf}
 	}
@@ -78,14 +100,25 @@ func (h *History) last(path values.Path) *node {
 // last returns the commit that gave a path the value that it has in this one, or nil. Like git blame, it goes on from a
 // merge to the first parent that has the same value, unless the merge has discarded a newer one.
 func (n *node) last(path values.Path) *node {
+	last, _ := n.lastWithPath(path)
+	return last
+}
+
+// lastWithPath is like last, and also returns the path in that commit, where an item can have another index.
+func (n *node) lastWithPath(path values.Path) (*node, values.Path) {
 	for n != nil {
+		if earlier, isUntouched := n.earlierPlace(path); isUntouched {
+			n = n.parents[0].node
+			path = earlier
+			continue
+		}
 		same := slices.IndexFunc(n.parents, func(p parent) bool { return !p.differs.overlaps(path) })
 		if same < 0 && len(n.parents) > 1 || len(n.changesAt(path)) > 0 {
 			break
 		}
 		n = n.parents[max(same, 0)].node // A commit that replaces a list can leave this item as it was.
 	}
-	return n
+	return n, path
 }
 
 func valuesOf(doc *values.Document) map[string]any {

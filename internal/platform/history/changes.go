@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
@@ -93,7 +94,17 @@ func (s pathSet) overlaps(path values.Path) bool {
 // changedPaths returns the paths whose value or layer differs. An override that repeats the managed value counts,
 // because the key stops following the platform.
 func changedPaths(before, after snapshot) pathSet {
-	ofValues := pathSet(values.Differences(before.merged, after.merged, math.MaxInt))
+	var ofValues pathSet
+	var list, place values.Path // Paths in one list are adjacent, and pairing its items once is enough.
+	for _, path := range values.Differences(before.merged, after.merged, math.MaxInt) {
+		if list == nil || !path.HasPrefix(list) {
+			list = itempath.Key(itempath.Of(path))
+			place = wholeIfShifted(path, before.merged, after.merged)
+			ofValues = append(ofValues, place)
+		} else if len(place) > len(list) {
+			ofValues = append(ofValues, path)
+		}
+	}
 	all := slices.Clone(ofValues)
 	for _, path := range values.Differences(before.custom, after.custom, math.MaxInt) {
 		value, _ := values.Lookup(after.merged, path)

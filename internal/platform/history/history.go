@@ -57,6 +57,8 @@ type Change struct {
 	// Before and After are nil where no value file sets the key.
 	Before *Value `json:"before,omitempty"`
 	After  *Value `json:"after,omitempty"`
+	// Items says what changes inside a list that the app had before and after.
+	Items []ItemChange `json:"items,omitempty"`
 	// By is the console user or the submitter if git tells who that was, and otherwise the commit's author.
 	By string `json:"by,omitempty"`
 	// Superseded is true if a later commit or a merge has replaced the value.
@@ -143,10 +145,13 @@ func (h *History) entry(n *node, changes []change) Entry {
 		entry.Follows = append(entry.Follows, s)
 	}
 	for _, c := range changes {
+		shown := h.masker.path(c.path)
+		before, after := h.masker.value(c.path, c.before), h.masker.value(c.path, c.after)
 		entry.Changes = append(entry.Changes, Change{
-			Path:       h.masker.path(c.path).String(),
-			Before:     h.masker.value(c.path, c.before),
-			After:      h.masker.value(c.path, c.after),
+			Path:       shown.String(),
+			Before:     before,
+			After:      after,
+			Items:      itemChanges(shown, before, after),
 			By:         cmp.Or(h.masker.text(c.consoleUser), entry.Submitter, entry.Author),
 			Superseded: h.last(c.path) != n,
 		})

@@ -91,6 +91,20 @@ func TestComputedSides(t *testing.T) {
 	}
 }
 
+func TestFollowedEditsAreMadeAgain(t *testing.T) {
+	base := platform(t).with(files{
+		harborSettings: spec("enabled: true", "memory: [old]"),
+		harborManaged:  "limits: {memory: [old]}\n",
+		harborCustom:   "limits: {memory: [old, mine]} # for the tests\n",
+
+		"env/values/harbor/harbor/overrides.yaml": "{version: 1, follow: {limits.memory: {add: [mine]}}}\n",
+	})
+	result := follow(t, base, files{harborSettings: spec("enabled: true", "memory: [new]")}, &smallCore{})
+	if got, want := string(result.Work.Files[harborCustom]), "limits: {memory: [new, mine]} # for the tests\n"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestPendingMigrationsAreNotCompared(t *testing.T) {
 	result := follow(t, platform(t), files{layout.SettingsFile: spec("version: v2")}, &smallCore{})
 	want := []operator.File{{Path: layout.VersionsFile, Reason: "apl-operator first migrates the settings, which the preview does not " +

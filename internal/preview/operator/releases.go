@@ -116,6 +116,7 @@ func (a *applier) restore(id app.ID) bool {
 	}
 	a.Work.Files[layout.ApplicationFile(id)] = text
 	a.Work.Files[layout.ManagedFile(id)] = now.text
+	a.follow(id)
 	return true
 }
 
@@ -145,6 +146,7 @@ func (a *applier) update(id app.ID) {
 	}
 	a.overlayManaged(id)
 	a.removeStaleCopies(id)
+	a.follow(id)
 	if !newChart {
 		return
 	}

@@ -23,17 +23,21 @@ func (v View) Apps(list *applist.List, flags string, width int) *report.Report {
 	if len(list.Items) == 0 {
 		return &report.Report{Verdict: "The values repo has no apps yet.", Next: []string{"kubectl apl migrate --dry-run" + flags}}
 	}
-	overridden := 0
+	overridden, urgent := 0, 0
 	for _, a := range list.Items {
 		overridden += min(len(a.Overrides), 1)
+		urgent += a.NeedAttention
 	}
 	verdict := fmt.Sprintf("%s, %d with overrides.", finding.Count(len(list.Items), "app"), overridden)
 	table := v.AppTable(list)
 	if width > 0 {
 		narrowApps(table, list.Items, width)
 	}
-	r := newReport(verdict, list.Findings(), table)
+	r := newReport(phrase.Join(" ", verdict, attention(urgent)), list.Findings(), table)
 	r.Next = []string{"kubectl apl values APP --search TEXT" + flags}
+	if urgent > 0 {
+		r.Next = []string{"kubectl apl get --overrides" + flags}
+	}
 	return r
 }
 
@@ -79,6 +83,9 @@ func overrideCount(a applist.App) string {
 	if a.Overrides == nil {
 		return "unknown"
 	}
+	if a.NeedAttention > 0 {
+		return fmt.Sprintf("%d (%d!)", len(a.Overrides), a.NeedAttention)
+	}
 	return strconv.Itoa(len(a.Overrides))
 }
 
@@ -114,12 +121,15 @@ func (v View) App(a applist.App, flags string) *report.Report {
 		facts.Row("Work tree", "has changes that are not committed")
 	}
 	files := report.Group{Title: "FILES"}
-	for _, file := range []string{a.Files.Custom, a.Files.Managed, a.Files.Application} {
+	for _, file := range []string{a.Files.Custom, a.Files.Overrides, a.Files.Managed, a.Files.Application} {
 		if file != "" {
 			files.Line("%s", file)
 		}
 	}
-	r := newReport(verdict, a.Findings, facts, files, report.Group{Title: "OVERRIDES", Lines: v.first(a.Overrides, maxRows)})
+	r := newReport(phrase.Join(" ", verdict, attention(a.NeedAttention)), a.Findings, facts, files, report.Group{Title: "OVERRIDES", Lines: v.first(a.Overrides, maxRows)})
 	r.Next = []string{"kubectl apl values " + a.App + flags, "kubectl apl history " + a.App + flags}
+	if a.NeedAttention > 0 {
+		r.Next = []string{"kubectl apl get --overrides " + a.App + flags}
+	}
 	return r
 }

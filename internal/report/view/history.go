@@ -49,7 +49,7 @@ func (v View) historyEntry(e history.Entry, listsAll bool) report.Group {
 		}
 	}
 	for _, c := range changes {
-		g.Items = append(g.Items, fmt.Sprintf("%s: %s (%s)", c.Path, v.oldAndNew(c), changeNote(e, c)))
+		g.Items = append(g.Items, v.changeLines(e, c, listsAll)...)
 	}
 	if more := len(e.Changes) - len(changes); more > 0 {
 		g.Items = append(g.Items, finding.Count(more, "more value")+" (-o wide lists them)")
@@ -59,6 +59,29 @@ func (v View) historyEntry(e history.Entry, listsAll bool) report.Group {
 	}
 	g.Undo = slices.DeleteFunc([]string{e.Undo, e.UndoNote}, func(text string) bool { return text == "" })
 	return g
+}
+
+// changeLines returns a line for a change, or for each item that it changes in a list that does not fit one.
+func (v View) changeLines(e history.Entry, c history.Change, listsAll bool) (lines []string) {
+	parts := []history.Change{c}
+	if len(c.Items) > 0 && slices.ContainsFunc([]*history.Value{c.Before, c.After}, isLongList) {
+		parts = nil
+		for _, item := range c.Items {
+			parts = append(parts, history.Change{Path: item.Path, Before: item.Before, After: item.After})
+		}
+	}
+	for _, part := range parts {
+		lines = append(lines, fmt.Sprintf("%s: %s (%s)", part.Path, v.oldAndNew(part), changeNote(e, c)))
+	}
+	if listsAll {
+		return lines
+	}
+	return v.first(lines, maxRows)
+}
+
+func isLongList(value *history.Value) bool {
+	items, _ := value.Value.([]any)
+	return isLong(items)
 }
 
 func commitTitle(c history.Commit) string {
@@ -146,6 +169,9 @@ func (v View) Blame(b *history.Blame, flags string) *report.Report {
 	leaves := slices.Concat(b.Values, b.Removed)
 	for _, l := range leaves {
 		table.Row(append([]string{l.Path, v.value(l.Value)}, v.lastChange(l)...)...)
+		for _, item := range l.Items {
+			table.Row(append([]string{item.Path, v.value(item.Value)}, v.lastChange(item)...)...)
+		}
 	}
 	counted := tally(leaves, "value", func(l history.BlamedLeaf) string { return string(l.Origin.Layer) })
 	r := newReport(b.App+": showing "+counted, nil, table)

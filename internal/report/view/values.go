@@ -5,6 +5,8 @@ import (
 	"path"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
@@ -16,17 +18,19 @@ import (
 const maxValue = 40
 
 // Values reports where each value of an app comes from, and the lines that --set changes.
-func (v View) Values(o *origin.Report) *report.Report {
+func (v View) Values(o *origin.Report) *report.Report { return v.ValuesWith(o, nil) }
+
+// ValuesWith is like Values, and starts with findings about the overrides.
+func (v View) ValuesWith(o *origin.Report, findings []finding.Finding) *report.Report {
 	table := report.Table("", "PATH", "VALUE", "FROM").With(report.Key, report.Prose)
 	removed := report.Table("REMOVED BY A NULL")
 	for _, l := range o.Values {
-		table.Row(l.Path, v.value(l.Value), v.history(l))
+		v.valueRows(&table, l)
 	}
 	for _, l := range o.Removed {
 		removed.Line("%s: %s", l.Path, v.history(l))
 	}
 	verdict := o.App + ": showing " + tally(o.Values, "value", func(l origin.Leaf) string { return string(l.Origin.Layer) })
-	var findings []finding.Finding
 	var change, judged report.Group
 	if c := o.Change; c != nil {
 		findings, change.Title = c.Findings, c.File
@@ -53,6 +57,25 @@ func (v View) Values(o *origin.Report) *report.Report {
 	}
 	return newReport(verdict, findings, change, table, removed, judged,
 		v.keys("CUSTOM KEYS WITHOUT EFFECT", o.Removable), v.keys("CUSTOM KEYS THAT THE CHART DOES NOT HAVE", o.Unknown))
+}
+
+// valueRows adds a row for a value, or for each item of a list. Only the first row names the origin.
+func (v View) valueRows(table *report.Group, l origin.Leaf) {
+	items, _ := l.Value.([]any)
+	if !isLong(items) {
+		table.Row(l.Path, v.value(l.Value), v.history(l))
+		return
+	}
+	table.Row(l.Path, "["+finding.Count(len(items), "item")+"]", v.history(l))
+	for i, step := range merge.Steps(items) {
+		table.Row(l.Path+itempath.String(merge.Path{step}), v.value(items[i]), "")
+	}
+}
+
+// isLong reports whether a list needs a row for each item: it has maps, or does not fit a cell.
+func isLong(items []any) bool {
+	hasMap := slices.ContainsFunc(items, func(item any) bool { return phrase.Type(item) == phrase.Type(map[string]any{}) })
+	return hasMap || len(phrase.JSON(items)) > maxValue
 }
 
 func (v View) keys(title string, keys []origin.Key) report.Group {

@@ -1,19 +1,23 @@
 package view
 
 import (
+	"cmp"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/origin"
 )
 
 // Edit reports an edit of a custom file: its risks first, then its lines and values, and the objects that change. The
-// effect is nil if the edit is refused or changes nothing. The sets argument is false if the edit only removes keys.
-func (v View) Edit(o *origin.Report, effect *preview.Report, sets bool) *report.Report {
+// sets argument is false if the edit only removes keys.
+func (v View) Edit(result *workflow.EditResult, sets bool) *report.Report {
+	o, effect := result.Report, result.Effect
 	r := v.Values(o)
+	if c := result.Choices; c != nil && !o.Change.Refused {
+		r.Add(report.Group{Title: c.File, Lines: []string{"Follows the platform: " + cmp.Or(v.list(c.Followed), "no key") + "."}})
+	}
 	if !sets && !o.Change.Refused {
 		r.Verdict = o.App + ": the values without the override."
 	}

@@ -11,6 +11,15 @@ groups:
         annotations:
           summary: Apps are behind apl-operator.
           description: Changes from the console or an upgrade do not reach some apps. Run kubectl apl status.
+      - alert: AplOverrideConflict
+        expr: max(apl_controller_override_conflicts) > 0
+        for: 15m
+        labels:
+          namespace: apl-controller
+          severity: warning
+        annotations:
+          summary: An override no longer follows the platform.
+          description: A list or text keeps its last value, because the platform's change conflicts with an edit. Run kubectl apl status.
       # A running controller releases an app at its deadline. Of one that is gone, only the last values are left.
       - alert: AplPauseOverdue
         expr: >-

@@ -159,6 +159,33 @@ rules:
       limits:
         memory: 1GB   # in values.managed.yaml
 
+- id: custom-hides-update
+  severity: warning, info
+  meaning: an override hides a change of the platform
+  cause: >-
+    The managed value has changed since the override was written or kept. Helm replaces a list or a text whole, so none
+    of that change applies. For any other value, this is a note. The run that changes a chart also reports a changed
+    default.
+
+
+    `migrate` copies an app's `_rawValues` to its custom file, which wins. `reconcile` warns while such a copy hides a
+    value that was changed in the console, and when the platform changes a value that the custom file repeats.
+  fix: >-
+    Use `--follow` to get the platform's changes beside your edits, `--keep` if the whole value is meant, or `--unset`
+    to remove the override.
+  example: |-
+    kubectl apl values shop/web --follow hosts --write
+
+- id: custom-without-effect
+  severity: warning
+  meaning: the chart does not read an override
+  cause: >-
+    The chart does not define this key, and removing it changes no rendered object. It is a typo, or an upgrade has
+    renamed it. With `--strict-keys`, `validate` reports it as `unknown-key`.
+  fix: Move the value to the key that replaces it, or remove it.
+  example: |-
+    kubectl apl values shop/web --rename replicaCount=replicas --write
+
 - id: duplicate-object
   severity: error
   meaning: resource is defined twice
@@ -358,6 +385,46 @@ rules:
     the directory.
   example: |-
     git mv env/values/shop/wbe env/values/shop/web
+
+- id: override-conflict
+  severity: warning
+  meaning: a followed edit no longer fits the managed value
+  cause: >-
+    The platform has changed what an edit of a followed list or text changes, or a check has refused the merged value.
+    The key keeps its last good value, and gets no change of the platform until you answer. `status` exits 1.
+  fix: >-
+    Use `--follow` to prefer your edits and take the rest, set the value in question, or use `--keep` to stop following.
+    A conflict in a text or a command line is answered by editing the custom file.
+  example: |-
+    kubectl apl values shop/web --follow env --write
+
+- id: override-redundant
+  severity: info
+  meaning: an override repeats the chart's default
+  cause: The app has the same value without the override, which would hide a later change of that default.
+  fix: Remove it, or use `--keep` if it is meant to pin the value.
+  example: |-
+    kubectl apl values shop/web --unset replicas --write
+
+- id: override-unknown
+  severity: warning, info
+  meaning: the state of an override needs the git history
+  cause: >-
+    The repo is a shallow clone, or no clone. So nothing tells whether the platform has changed a list or a text since it
+    was overridden. It is a warning for a followed key that was edited by hand, which cannot follow until that is known.
+  fix: Use a clone with the whole history. In GitHub Actions, that is `fetch-depth` 0.
+  example: |-
+    git fetch --unshallow
+
+- id: overrides-parse
+  severity: error
+  meaning: overrides.yaml is invalid
+  cause: >-
+    The file that records what follows the platform is not valid YAML, does not match its schema, or is from a newer
+    version. Argo CD does not read it. `reconcile` and the controller hold the app, and leave its custom file alone.
+  fix: Restore the file from git. Or delete it, and use `--follow` and `--keep` again.
+  example: |-
+    git log -p -- env/values/shop/web/overrides.yaml
 
 - id: path-owned-twice
   severity: error

@@ -160,3 +160,13 @@ rules:
   example: |-
     kubectl get applications.argoproj.io shop-web -n argocd \
       -o jsonpath='{.spec.source.helm.values}'
+
+- id: override-copies
+  severity: warning, info
+  meaning: an edit copies a value that will not follow
+  cause: >-
+    `values --set` with an index or a whole value copies a list or a text to the custom file, where the platform's later
+    changes do not arrive. A default of the chart is always copied. After `--rename`, it is a warning if the key followed.
+  fix: Add `--follow`, or change a list with `--append`, `--remove` or a path by identity.
+  example: |-
+    kubectl apl values shop/web --set 'env[name=LEVEL].value=debug'

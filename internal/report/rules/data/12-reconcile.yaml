@@ -45,16 +45,15 @@ rules:
   example: |-
     kubectl apl migrate shop/web --helmfile ../apl-core
 
-- id: custom-hides-update
-  severity: warning
-  meaning: the custom file hides a value of the platform
+- id: override-uncommitted
+  severity: error
+  meaning: a file that has to follow has uncommitted changes
   cause: >-
-    `migrate` copies an app's `_rawValues` to its custom file, which wins. The value has since been changed or removed
-    in the console, or the platform has changed a value that the custom file repeats. A changed raw value is reported
-    until it takes effect; the others only by the run that commits them.
-  fix: Remove the override to let the platform's value take effect, or keep it and undo the change in the console.
+    The platform has changed a followed list or text, so `reconcile` has to write the custom file or `overrides.yaml`.
+    That would commit or lose your changes of the file.
+  fix: Commit the changes, or stash them.
   example: |-
-    kubectl apl values shop/web --unset replicas --write
+    git stash
 
 - id: objects-unchecked
   severity: info

@@ -78,14 +78,6 @@ rules:
   example: |-
     kubectl apl reconcile --helmfile ../apl-core
 
-- id: custom-without-effect
-  severity: warning
-  meaning: an override stops working with the new chart
-  cause: Only the old chart defines or reads this key. With the new one, removing it changes no rendered object.
-  fix: Move the value to the key that replaces it, or remove it.
-  example: |-
-    replicaCount: 3   # the new chart calls it replicas
-
 - id: upgrade-loses-data
   severity: error
   meaning: an upgrade ends an override, and would delete data

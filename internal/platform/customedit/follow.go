@@ -1,0 +1,256 @@
+package customedit
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"sync"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/itempath"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// ruleCopied is the rule of the note that an edit copies a list or a text, which then does not follow.
+const ruleCopied = "override-copies"
+
+// current returns the app with the edits so far.
+func (e *editor) current() (overrides.App, error) {
+	custom, err := e.parser.Parse(e.file, e.Text)
+	return overrides.App{ID: e.App.ID, Managed: e.managed, Custom: custom, Choices: e.Choices, Past: e.request.Past}, err
+}
+
+// leaves returns the overrides at or below a path. It is an error if there are none.
+func (e *editor) leaves(a overrides.App, flag string, path values.Path) ([]values.Leaf, error) {
+	value, found := values.Lookup(a.Custom.Values, path)
+	if !found {
+		return nil, fmt.Errorf("%s %s: the custom file does not set this; kubectl apl get --overrides %s lists its keys", flag, path, a.ID)
+	}
+	return values.Leaves(value, path), nil
+}
+
+// editItems makes the edits of the list at one key.
+func (e *editor) editItems(ctx context.Context, key values.Path, edits []ItemEdit) error {
+	a, err := e.current()
+	if err != nil {
+		return err
+	}
+	start, conflicts, err := e.start(ctx, a, key)
+	if err != nil {
+		return err
+	}
+	tree := values.Merge(a.Managed.Values, a.Custom.Values)
+	if !isAbsent(start) {
+		tree = values.Merge(tree, nested(key, start))
+	}
+	var done []ItemEdit
+	for _, edit := range edits {
+		var changed values.Path
+		tree, changed, err = edit.apply(tree)
+		if err != nil {
+			return err
+		}
+		if changed != nil {
+			e.Shown = append(e.Shown, changed)
+		}
+		if changed != nil || len(conflicts) > 0 {
+			done = append(done, edit)
+		}
+	}
+	if len(done) == 0 {
+		e.Shown = append(e.Shown, key)
+		return nil
+	}
+	if err := e.requireAnswers(key, conflicts, edits, tree); err != nil {
+		return err
+	}
+	for _, edit := range done {
+		e.did(string(edit.Operation), itempath.String(itempath.Mask(edit.Path, e.detector.MaskPath)))
+	}
+	return e.write(key, overrides.Lookup(tree, key))
+}
+
+// start returns the list that an edit of its items starts from: that which the app has, with the platform's changes.
+func (e *editor) start(ctx context.Context, a overrides.App, key values.Path) (any, []merge.Conflict, error) {
+	override, managed := overrides.Lookup(a.Custom.Values, key), overrides.Lookup(a.Managed.Values, key)
+	_, isList := override.([]any)
+	switch {
+	case isAbsent(override) && isAbsent(managed):
+		return e.defaultList(key), nil, nil
+	case isAbsent(override):
+		return managed, nil, nil
+	case !isList, isAbsent(managed) && !a.Choices.Follows(key):
+		return override, nil, nil
+	}
+	return e.rebase(ctx, a, key)
+}
+
+func (e *editor) rebase(ctx context.Context, a overrides.App, key values.Path) (any, []merge.Conflict, error) {
+	value, conflicts, err := a.Rebase(ctx, key)
+	if err != nil {
+		const format = "the override of %s cannot follow: %w; run git fetch --unshallow, or compare it with the managed value and use --keep first"
+		return nil, nil, fmt.Errorf(format, key, err)
+	}
+	if i := slices.IndexFunc(conflicts, func(c merge.Conflict) bool { return !c.Cause.Decidable() }); i >= 0 {
+		const format = "the override cannot follow, because %s; merge the managed value into %s by hand, and then use --follow"
+		return nil, nil, fmt.Errorf(format, overrides.DescribeConflict(key, conflicts[i], e.detector.MaskPath), e.file)
+	}
+	for _, c := range conflicts {
+		e.note(finding.Warning, overrides.RuleConflict, key, "your edit wins where it can: "+overrides.DescribeConflict(key, c, e.detector.MaskPath), "")
+	}
+	return value, conflicts, nil
+}
+
+// requireAnswers returns an error for a conflict that none of the edits concerns, since the author may not know of it.
+func (e *editor) requireAnswers(key values.Path, conflicts []merge.Conflict, edits []ItemEdit, tree map[string]any) error {
+	for _, c := range conflicts {
+		place, errPlace := itempath.Resolve(tree, slices.Concat(itempath.Of(key), c.Path))
+		concerns := func(edit ItemEdit) bool {
+			at, err := itempath.Resolve(tree, edit.Path)
+			if edit.Operation == Delete || edit.Operation == Remove {
+				return err != nil || errPlace != nil || place.HasPrefix(at) || at.HasPrefix(place)
+			}
+			return err == nil && errPlace == nil && (at.HasPrefix(place) || edit.Operation == Set && place.HasPrefix(at))
+		}
+		if !slices.ContainsFunc(edits, concerns) {
+			const format = "the override has a conflict: %s; answer it first with --follow %s, or with --keep"
+			return fmt.Errorf(format, overrides.DescribeConflict(key, c, e.detector.MaskPath), phrase.ShellQuote(key.String()))
+		}
+	}
+	return nil
+}
+
+// defaultList returns the list that the chart has at a key that the platform does not set, or merge.Absent if that is empty.
+func (e *editor) defaultList(key values.Path) any {
+	if e.request.Chart == nil || !isAbsent(overrides.Lookup(e.managed.Values, key)) {
+		return merge.Absent{}
+	}
+	custom, _ := e.parser.Parse(e.file, e.Text) // The caller has parsed it.
+	user, _ := with(values.Merge(e.managed.Values, custom.Values), key, 0, merge.Absent{})
+	others, _ := user.(map[string]any)
+	effective, _ := e.request.Chart.Effective(others) // The checks of the edit report this error.
+	value := overrides.Lookup(effective, key)
+	if items, isList := value.([]any); value == nil || isAbsent(value) || isList && len(items) == 0 {
+		return merge.Absent{}
+	}
+	return asInFile(value)
+}
+
+// asInFile returns a value of a chart with the types of a parsed file.
+func asInFile(value any) any {
+	decoded, err := values.DecodeObject("", []byte(phrase.JSON(map[string]any{"value": value})))
+	if err != nil {
+		return value
+	}
+	return decoded["value"]
+}
+
+// write sets an override, which follows the platform unless it is a copy of the chart's default.
+func (e *editor) write(key values.Path, value any) (err error) {
+	isDefault := !isAbsent(e.defaultList(key))
+	e.Text, err = overrides.Rewrite(e.file, e.Text, values.Leaf{Path: key, Value: value})
+	if err != nil {
+		return err
+	}
+	e.Set = append(e.Set, key)
+	if isDefault && !e.Choices.Follows(key) {
+		e.noteCopyOfDefault(key)
+		return nil
+	}
+	e.Choices = e.Choices.Following(key, overrides.Lookup(e.managed.Values, key), value)
+	return nil
+}
+
+func (e *editor) noteCopyOfDefault(key values.Path) {
+	e.note(finding.Info, ruleCopied, key, "the override is a copy of the chart's default, which is watched but not followed",
+		"copy the change when an upgrade reports one")
+}
+
+func (e *editor) follow(ctx context.Context, path values.Path) error {
+	a, err := e.current()
+	if err != nil {
+		return err
+	}
+	leaves, err := e.leaves(a, "--follow", path)
+	if err != nil {
+		return err
+	}
+	leaves = slices.DeleteFunc(leaves, func(leaf values.Leaf) bool { return !overrides.IsMergeable(leaf.Value) })
+	if len(leaves) == 0 {
+		return fmt.Errorf("--follow %s: only a list or a text of several lines can follow; use --keep, or --unset", path)
+	}
+	for _, leaf := range leaves {
+		_, isText := leaf.Value.(string)
+		isUnmanaged := isAbsent(overrides.Lookup(e.managed.Values, leaf.Path))
+		if isUnmanaged && !e.Choices.Follows(leaf.Path) && (isText || !isAbsent(e.defaultList(leaf.Path))) {
+			return fmt.Errorf("--follow %s: the platform does not set this, and a default of the chart is not merged; use --keep", leaf.Path)
+		}
+		value, _, err := e.rebase(ctx, a, leaf.Path)
+		if err != nil {
+			return err
+		}
+		if err := e.write(leaf.Path, value); err != nil {
+			return err
+		}
+		e.Shown = append(e.Shown, leaf.Path)
+		e.did("follow", e.name(leaf.Path))
+	}
+	return nil
+}
+
+func (e *editor) keep(path values.Path) error {
+	a, err := e.current()
+	if err != nil {
+		return err
+	}
+	leaves, err := e.leaves(a, "--keep", path)
+	if err != nil {
+		return err
+	}
+	for _, leaf := range leaves {
+		e.Choices = e.Choices.Keeping(leaf.Path, overrides.Lookup(e.managed.Values, leaf.Path))
+	}
+	e.Shown = append(e.Shown, path)
+	e.did("keep", e.name(path))
+	return nil
+}
+
+// afterSet finds the edits again in the followed keys that --set has changed, and notes the lists that it has copied.
+func (e *editor) afterSet(before []byte, keys []values.Path, assignments []values.Assignment) {
+	old := sync.OnceValue(func() map[string]any {
+		tree, _ := values.DecodeObject(e.file, before) // The edit has parsed it.
+		return tree
+	})
+	for _, key := range keys {
+		value, managed := overrides.Lookup(e.App.Custom.Values, key), overrides.Lookup(e.managed.Values, key)
+		isFirst := overrides.IsMergeable(value) && isAbsent(overrides.Lookup(old(), key))
+		switch {
+		case !overrides.IsMergeable(value):
+		case e.Choices.Follows(key):
+			e.Choices = e.Choices.Following(key, managed, value)
+		case isFirst && overrides.IsMergeable(managed):
+			e.note(finding.Info, ruleCopied, key, "the override replaces the whole value, so the platform's later changes of it do not arrive",
+				"add --follow "+phrase.ShellQuote(e.name(key))+", or change a list with --append, --remove or a path by identity")
+		case isFirst && slices.ContainsFunc(assignments, mayHaveIndex) && !isAbsent(e.defaultList(key)):
+			e.noteCopyOfDefault(key)
+		}
+	}
+}
+
+func (e *editor) note(severity finding.Severity, rule string, key values.Path, message, next string) {
+	e.Findings = append(e.Findings, finding.Finding{
+		Rule: rule, Severity: severity, App: e.App.ID.String(), File: e.file, Path: e.name(key), Message: message, Next: next,
+	})
+}
+
+func (e *editor) name(path values.Path) string { return e.detector.MaskPath(path).String() }
+
+// nested returns a tree that has only the given value, at a path of keys.
+func nested(key values.Path, value any) map[string]any {
+	tree := map[string]any{}
+	values.Put(tree, key, value)
+	return tree
+}

@@ -1,0 +1,50 @@
+package operator
+
+import (
+	"context"
+	"io/fs"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/platform"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// follow makes the followed edits of an app on its new managed values, as apl-controller does. It leaves a key that is in
+// conflict, and files that cannot be read, to the comparison, which reports them.
+func (a *applier) follow(id app.ID) {
+	choices, err := overrides.Read(id, func(name string) ([]byte, error) { return fs.ReadFile(a.after.fs, name) })
+	if err != nil || len(choices.Followed()) == 0 {
+		return
+	}
+	name := layout.CustomFile(id)
+	text, isEdited := a.Work.Files[name]
+	if !isEdited {
+		text, _ = fs.ReadFile(a.after.fs, name) // A missing file has no overrides.
+	}
+	custom, err := values.Parse(name, text)
+	if err != nil {
+		return
+	}
+	managed := &values.Document{Values: a.after.valuesIn(layout.ManagedFile(id))}
+	past := overrides.Change{ManagedBefore: a.before.valuesIn(layout.ManagedFile(id)), CustomBefore: a.before.valuesIn(name), Managed: managed.Values}
+	followed := overrides.App{ID: id, Managed: managed, Custom: custom, Choices: choices, Past: past}
+	updates, choices := followed.Follow(context.Background(), a.after.releases[id].values) // This past reads nothing.
+	if recorded, err := choices.Text(); err == nil && recorded != nil {
+		a.Work.Files[platform.OverridesFile(id)] = recorded
+	}
+	for _, update := range updates {
+		if edited, err := overrides.Rewrite(name, text, update); err == nil {
+			text = edited
+			a.Work.Files[name] = text
+		}
+	}
+}
+
+// valuesIn returns nil for a file that is missing or invalid.
+func (r *round) valuesIn(name string) map[string]any {
+	text, _ := fs.ReadFile(r.fs, name)
+	tree, _ := values.DecodeObject(name, text)
+	return tree
+}

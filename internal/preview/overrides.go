@@ -1,0 +1,52 @@
+package preview
+
+import (
+	"context"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// checkOverrides reports the overrides that hide what the change does to the managed values or to the chart's defaults,
+// and the followed ones that are in conflict.
+func (c *comparison) checkOverrides(ctx context.Context, before, after *release) {
+	managedBefore, customBefore := before.overrides()
+	managed, custom := after.overrides()
+	if len(custom) == 0 {
+		return
+	}
+	a := overrides.App{
+		Managed: &values.Document{Values: managed}, Custom: &values.Document{Values: custom},
+		Past: overrides.Change{ManagedBefore: managedBefore, CustomBefore: customBefore, Managed: managed},
+	}
+	var found []finding.Finding
+	if before.Chart != after.Chart {
+		old, _, errOld := before.Chart.Defaults()
+		now, _, errNow := after.Chart.Defaults()
+		if errOld == nil && errNow == nil { // The render reports these.
+			found = a.HiddenDefaults(old, now, c.Detector)
+		}
+	}
+	if id, err := after.of.app.ID(); err == nil && after.managed() > 0 {
+		a.ID = id
+		a.Choices, err = overrides.Read(a.ID, after.of.side.Tree.ReadFile)
+		if err != nil {
+			c.Findings = append(c.Findings, overrides.Unreadable(a.ID, err))
+			return
+		}
+		// One change cannot show whether an older override is stale, which validate reports.
+		found = append(found, slices.DeleteFunc(a.Findings(ctx, c.Detector), func(f finding.Finding) bool { return f.Rule == overrides.RuleUnknown })...)
+	}
+	for _, f := range found {
+		at, _ := values.ParsePath(f.Path) // A finding has a valid path.
+		if c.values.Covers(at) || c.values.Contents.HasWord(f.Message) {
+			f.Message = "the override hides a change of a value that is secret"
+		}
+		f.App, f.File, f.Line, f.Column = c.Name, c.after.file, c.after.line, 0
+		f.Message = c.values.Hide(f.Message)
+		c.place(&f, after, at)
+		c.Findings = append(c.Findings, f)
+	}
+}

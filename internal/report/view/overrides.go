@@ -1,0 +1,73 @@
+package view
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
+
+// Overrides lists overrides with their states, and then the answer to each state that has one.
+func (v View) Overrides(list *workflow.OverrideList) *report.Report {
+	if len(list.Items) == 0 && len(list.Findings) == 0 {
+		return &report.Report{Verdict: "No overrides.", Next: []string{"kubectl apl values APP --search TEXT"}}
+	}
+	urgent := slices.DeleteFunc(slices.Clone(list.Items), func(o workflow.ListedOverride) bool { return !o.NeedsAttention })
+	notes := slices.DeleteFunc(slices.Clone(list.Items), func(o workflow.ListedOverride) bool { return o.NeedsAttention || o.Next == "" })
+	verdict := phrase.Join(" ", tally(list.Items, "override", func(o workflow.ListedOverride) string { return string(o.State) }), attention(len(urgent)))
+	return newReport(verdict, list.Findings, v.answers("NEED ATTENTION", urgent), v.OverrideTable(list), v.answers("NOTES", notes))
+}
+
+// attention returns "" for no overrides.
+func attention(count int) string {
+	switch count {
+	case 0:
+		return ""
+	case 1:
+		return "1 override needs attention."
+	}
+	return fmt.Sprintf("%d overrides need attention.", count)
+}
+
+// OverrideTable returns a row for each override.
+func (v View) OverrideTable(list *workflow.OverrideList) report.Group {
+	table := report.Table("", "APP", "KEY", "VALUE", "STATE", "BY", "REASON").With(report.Key, report.Key, report.Prose, report.Key, report.Key, report.Prose)
+	for _, o := range list.Items {
+		author, reason := "-", "-"
+		if c := o.LastChange; c != nil && c.Cause != history.Unknown {
+			author = cmp.Or(c.Submitter, c.Author)
+			reason = reasonOf(*c, o.App)
+		}
+		table.Row(o.App, o.Path, v.value(o.Value), string(o.State), author, v.pick(phrase.Cut(reason, maxValue), reason))
+	}
+	return table
+}
+
+// reasonOf returns the text of -m if values has made the commit, and otherwise its subject.
+func reasonOf(c history.Commit, app string) string {
+	subject := strings.TrimSuffix(c.Subject, " [ci skip]")
+	if _, reason, found := strings.Cut(subject, " of "+app+": "); found {
+		return reason
+	}
+	if body, _, _ := strings.Cut(c.Body, "\n\n"); strings.HasSuffix(subject, " of "+app) && body != "" && !strings.HasSuffix(body, " of "+app) {
+		return finding.OneLine(body)
+	}
+	return subject
+}
+
+// answers has one entry for the overrides that share a cause, such as a missing chart.
+func (v View) answers(title string, items []workflow.ListedOverride) report.Group {
+	g := report.Group{Title: title}
+	for _, same := range report.GroupBy(items, func(o workflow.ListedOverride) string { return o.Why + o.Next }) {
+		names := report.Distinct(same, func(o workflow.ListedOverride) string { return o.App + " " + o.Path })
+		g.Line("%s: %s", v.list(names), same[0].Why)
+		g.Line("  fix: %s", same[0].Next)
+	}
+	return g
+}

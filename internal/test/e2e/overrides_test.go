@@ -1,0 +1,129 @@
+//go:build e2e && long
+
+package e2e
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// TestOverrides has an owner add a variable and change a field of an artifact. After that, the only commands that write
+// are the two that answer conflicts.
+func TestOverrides(t *testing.T) {
+	inParallel(t)
+	u := startUnattended(t)
+	defer u.logControllerIfFailed()
+	edit := func(arguments string) {
+		u.run("cd values; git pull -q; kubectl-apl values " + arguments + " --charts ../platform --push --wait")
+	}
+	u.platformSets("apl.example.test", "console:80", "LEVEL=info")
+	u.collectorHas("HOST=apl.example.test LEVEL=info")
+	edit(`telemetry --append-json 'collector.env={"name":"MINE","value":"yes"}' --set 'collector.env[name=LEVEL].value=debug'`)
+	edit("edge-router-artifacts --set 'resources[kind=Route,name=console].spec.service=platform/console:8080'")
+
+	edited := u.git.Head(t)
+	u.platformSets("new.example.test", "console:80", "LEVEL=info")
+	u.collectorHas("HOST=new.example.test LEVEL=debug MINE=yes")
+	u.routeIs("console.new.example.test platform/console:8080")
+	u.onlyCommit(edited, "Update")
+
+	u.operator.change(func() { u.setReleases("new.example.test", "console:80", "LEVEL=info", "TRACING=on") })
+	if mixtures := u.upgradeTo(firstVersion, "v6.3.0").mixtures; len(mixtures) > 0 {
+		t.Errorf("new values on an old chart:\n%s", strings.Join(mixtures, "\n"))
+	}
+	u.collectorHas("HOST=new.example.test LEVEL=debug TRACING=on MINE=yes")
+	u.routeIs("console.new.example.test platform/console:8080")
+	u.conflictsAre(0)
+
+	u.platformSets("third.example.test", "console:81", "LEVEL=warn", "TRACING=on")
+	u.conflictsAre(2)
+	events, err := u.Client.CoreV1().Events("argocd").List(t.Context(), metav1.ListOptions{FieldSelector: "reason=OverrideConflict"})
+	u.check(errors.Join(err, contains(fmt.Sprint(events), "collector.env[name=LEVEL].value")))
+	u.collectorHas("HOST=new.example.test LEVEL=debug TRACING=on MINE=yes")
+	edit("edge-router-artifacts --keep resources")
+	u.conflictsAre(1)
+	edit("telemetry --set 'collector.env[name=LEVEL].value=error'")
+	u.conflictsAre(0)
+	u.collectorHas("HOST=third.example.test LEVEL=error TRACING=on MINE=yes")
+	u.routeIs("console.new.example.test platform/console:8080")
+}
+
+// platformSets has the operator compute other values, in a round of its own.
+func (u *unattended) platformSets(domain, service string, variables ...string) {
+	u.operator.change(func() {
+		u.setReleases(domain, service, variables...)
+		u.operator.lastRound = time.Time{}
+	})
+}
+
+func (u *unattended) setReleases(domain, service string, variables ...string) {
+	edit := func(name string, change func(map[string]any)) {
+		helm := kube.NestedMap(u.operator.release(name).Object, "spec", "source", "helm")
+		tree, err := values.DecodeObject(name, []byte(kube.NestedString(helm, "values")))
+		u.check(err)
+		change(tree)
+		text, err := values.Marshal(tree)
+		u.check(err)
+		helm["values"] = string(text)
+	}
+	var env []any
+	for _, variable := range append([]string{"HOST=" + domain}, variables...) {
+		name, value, _ := strings.Cut(variable, "=")
+		env = append(env, map[string]any{"name": name, "value": value})
+	}
+	edit("observe-telemetry", func(tree map[string]any) { values.Put(tree, values.Path{}.Key("collector").Key("env"), env) })
+	edit(routerArtifacts, func(tree map[string]any) {
+		route := kube.NestedMap(kube.Nested[[]any](tree, "resources")[1], "spec")
+		route["host"] = "console." + domain
+		route["service"] = "platform/" + service
+	})
+}
+
+func (u *unattended) collectorHas(want string) {
+	u.t.Helper()
+	u.eventually(func() error {
+		list, err := u.Client.AppsV1().Deployments("observe").List(u.t.Context(), metav1.ListOptions{})
+		if err != nil {
+			return err
+		}
+		var variables []string
+		for _, deployment := range list.Items {
+			for _, variable := range deployment.Spec.Template.Spec.Containers[0].Env {
+				variables = append(variables, variable.Name+"="+variable.Value)
+			}
+		}
+		return contains(strings.Join(variables, " "), want)
+	})
+}
+
+func (u *unattended) routeIs(want string) {
+	u.t.Helper()
+	routes := u.Dynamic.Resource(schema.GroupVersionResource{Group: "edge.example.test", Version: "v1", Resource: "routes"})
+	u.eventually(func() error {
+		route, err := routes.Namespace("edge-router").Get(u.t.Context(), "console", metav1.GetOptions{})
+		if err != nil {
+			return err
+		}
+		return contains(field(route, "spec", "host")+" "+field(route, "spec", "service"), want)
+	})
+}
+
+// conflictsAre waits for the metric, and until status, without a clone, exits 1 exactly if there is a conflict.
+func (u *unattended) conflictsAre(want int) {
+	u.t.Helper()
+	u.eventually(func() error {
+		command := u.command("kubectl-apl status telemetry edge-router-artifacts -o json")
+		out, _ := command.CombinedOutput()
+		got := fmt.Sprintf("metric %s, apps %d, exit %d", u.metric("override_conflicts"), strings.Count(string(out), `"OverrideConflict"`), command.ProcessState.ExitCode())
+		return contains(got, fmt.Sprintf("metric %d, apps %[1]d, exit %d", want, min(want, 1)))
+	})
+}

@@ -1,0 +1,152 @@
+package workflow
+
+import (
+	"context"
+	"runtime"
+	"slices"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/history"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/check"
+	"github.com/kubectl-apl/kubectl-apl/pkg/config"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/live"
+	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// OverridesRequest is the input of ListOverrides.
+type OverridesRequest struct {
+	Repo inventory.Repo
+	Apps []app.ID
+	// Charts and History can be nil. The state of an override that needs them is then unknown.
+	Charts  check.Charts
+	History *filelog.Log
+	// WarningsOnly finds only which overrides need attention. It leaves out their keys, values and authors.
+	WarningsOnly bool
+	// Flags is appended to the suggested commands.
+	Flags string
+}
+
+// OverrideList has the form of a Kubernetes list, so that kubectl's printers take it. Secrets are masked.
+type OverrideList struct {
+	APIVersion string           `json:"apiVersion"`
+	Kind       string           `json:"kind"`
+	Items      []ListedOverride `json:"items"`
+	// Findings names the files that cannot be read.
+	Findings []finding.Finding `json:"findings,omitempty"`
+}
+
+// ListedOverride is a key of a custom file.
+type ListedOverride struct {
+	APIVersion string          `json:"apiVersion"`
+	Kind       string          `json:"kind"`
+	App        string          `json:"app"`
+	Path       string          `json:"path"`
+	Value      any             `json:"value"`
+	State      overrides.State `json:"state"`
+	// NeedsAttention is true for a state that is a warning. Why explains the state, and Next answers it.
+	NeedsAttention bool   `json:"needsAttention"`
+	Why            string `json:"why,omitempty"`
+	Next           string `json:"next,omitempty"`
+	// LastChange is the last commit in which someone set the override. The platform's updates of a followed one do not count.
+	LastChange *history.Commit `json:"lastChange,omitempty"`
+}
+
+// ListOverrides lists the overrides of apps with their states.
+func ListOverrides(ctx context.Context, request OverridesRequest) (*OverrideList, error) {
+	detector := secret.New()
+	l := &overrideLister{OverridesRequest: request, detector: detector, rules: check.NewCustom(&config.Config{}, detector, schema.NewCache(nil))}
+	items, findings := make([][]ListedOverride, len(request.Apps)), make([][]finding.Finding, len(request.Apps))
+	var group errgroup.Group
+	group.SetLimit(runtime.GOMAXPROCS(0))
+	for i, id := range request.Apps {
+		group.Go(func() error {
+			items[i], findings[i] = l.list(ctx, id)
+			return ctx.Err()
+		})
+	}
+	if err := group.Wait(); err != nil {
+		return nil, err
+	}
+	list := &OverrideList{APIVersion: "kubectl-apl/v1", Kind: "OverrideList", Items: []ListedOverride{}, Findings: slices.Concat(findings...)}
+	list.Items = append(list.Items, slices.Concat(items...)...)
+	return list, nil
+}
+
+type overrideLister struct {
+	OverridesRequest
+	detector *secret.Detector
+	rules    *check.Custom
+}
+
+func (l *overrideLister) list(ctx context.Context, id app.ID) (items []ListedOverride, findings []finding.Finding) {
+	files, err := l.Repo.App(id)
+	if err != nil {
+		f := valuesinput.Unreadable(err, "correct the file, and run kubectl apl validate")
+		f.App = id.String()
+		return nil, []finding.Finding{f}
+	}
+	a, err := overrides.Load(l.Repo, files, l.History)
+	if err != nil {
+		return nil, []finding.Finding{overrides.Unreadable(id, err)}
+	}
+	a.WarningsOnly = l.WarningsOnly
+	a.Flags = l.Flags
+	a.Chart = l.chart(ctx, files, a)
+	for _, o := range a.Overrides(ctx, l.detector) {
+		items = append(items, ListedOverride{
+			APIVersion: "kubectl-apl/v1", Kind: "Override", App: id.String(), State: o.State, NeedsAttention: o.NeedsAttention(), Why: o.Why, Next: o.Next,
+		})
+	}
+	if !l.WarningsOnly {
+		l.describe(ctx, a, items)
+	}
+	return items, nil
+}
+
+// chart returns nil if the app's chart cannot be loaded.
+func (l *overrideLister) chart(ctx context.Context, files inventory.App, a overrides.App) *overrides.Chart {
+	if l.Charts == nil || files.Application == nil || len(a.Custom.Values) == 0 {
+		return nil
+	}
+	source, err := files.Application.ChartSource()
+	if err != nil {
+		return nil
+	}
+	loaded, err := l.Charts.Chart(ctx, live.ChartSource(source))
+	if err != nil || loaded.Incomplete() != nil {
+		return nil
+	}
+	without, err := loaded.Effective(a.Managed.Values)
+	if err != nil {
+		return nil
+	}
+	return &overrides.Chart{Without: without, Unread: unreadKeys(ctx, files, loaded, l.rules.Unknown(loaded, a.ID, a.Managed, a.Custom))}
+}
+
+// describe adds the key, the value and the author to each of an app's overrides.
+func (l *overrideLister) describe(ctx context.Context, a overrides.App, items []ListedOverride) {
+	masker := mask.New(l.detector, a.Managed.Values, a.Custom.Values, values.Merge(a.Managed.Values, a.Custom.Values))
+	past, _ := a.Past.(*overrides.History) // Load makes no other.
+	describer := history.NewDescriber(masker)
+	for i, leaf := range values.Leaves(a.Custom.Values, nil)[:len(items)] {
+		shown := masker.Path(leaf.Path)
+		items[i].Path = shown.String()
+		items[i].Value = masker.Tree(shown, leaf.Value)
+		for commit := past.Origin(ctx, leaf.Path, leaf.Value).Commit; commit != nil; commit = past.Earlier(ctx, commit, leaf.Path) {
+			items[i].LastChange = describer.Describe(*commit, a.ID)
+			if items[i].LastChange.Cause != history.Platform {
+				break
+			}
+		}
+	}
+}

@@ -1,0 +1,68 @@
+package workflow
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/live"
+	"github.com/kubectl-apl/kubectl-apl/pkg/valuefile"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// unreadKeys keeps the findings of those undefined keys that no template reads either. It renders the app to find out.
+func unreadKeys(ctx context.Context, a inventory.App, loaded *chart.Chart, undefined []finding.Finding) []finding.Finding {
+	if len(undefined) == 0 {
+		return nil
+	}
+	release := trial.App{Chart: loaded, Rendering: live.Rendering(a.Application, a.ID, a.User(), "", nil)}
+	release.SkipSchema = true
+	return release.Unread(ctx, undefined)
+}
+
+// OverrideFindings reports the overrides that are stale or in conflict. Report lists those that are dead or redundant.
+func (s *AppValues) OverrideFindings(ctx context.Context, flags string) []finding.Finding {
+	a, err := overrides.Load(s.repo.Files, s.App, s.request.History())
+	if err != nil {
+		return []finding.Finding{overrides.Unreadable(s.App.ID, err)}
+	}
+	a.Flags = flags
+	return a.Findings(ctx, s.detector)
+}
+
+// awaitedVersion returns the version of the platform that the settings name, if the app's chart has not got there yet.
+// The header of the managed file shows whether the chart has the platform's version at all.
+func (s *AppValues) awaitedVersion() string {
+	text, _ := s.request.Tree.Read(layout.SettingsFile) // The file is optional.
+	settings, _ := values.DecodeObject(layout.SettingsFile, text)
+	version := kube.NestedString(settings, "spec", "version")
+	if version == "" || s.chart == nil || s.source.Path == "" || argo.SameRevision(version, s.source.TargetRevision) {
+		return ""
+	}
+	text, _ = s.request.Tree.Read(layout.ManagedFile(s.App.ID)) // A missing file has no header.
+	if _, inputs, _ := valuefile.ReadManaged(text); inputs.Version != "" && !argo.SameRevision(inputs.Version, s.source.TargetRevision) {
+		return ""
+	}
+	return version
+}
+
+// useChartAt makes the checks use the app's chart at another version.
+func (s *AppValues) useChartAt(ctx context.Context, version string) error {
+	source := live.ChartSource(s.source)
+	source.Revision = version
+	loaded, err := s.request.Charts.Chart(ctx, source)
+	if err != nil {
+		return fmt.Errorf("%s waits for the chart at %s: %w: %s", s.App.ID, version, err, NextForChart(err))
+	}
+	s.chart = loaded
+	s.deps.Warn("%s waits for %s, so the edit is checked against that chart; the effect is that on %s, until reconcile or apl-controller upgrades the app",
+		s.App.ID, version, s.source.TargetRevision)
+	return nil
+}

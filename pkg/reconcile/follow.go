@@ -1,0 +1,205 @@
+package reconcile
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/platform"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
+	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+const ruleUncommitted = "override-uncommitted"
+
+// follower makes the followed edits of one app on its new managed values. It starts from the committed files, so that a
+// run which was killed between two writes gets the same result again.
+type follower struct {
+	*decision
+	app overrides.App
+	// customText is the custom file with the plan's changes so far, and choicesText is overrides.yaml.
+	customText, choicesText []byte
+	// refusals holds, by key, why a check has refused the new override.
+	refusals map[string]string
+}
+
+// followOverrides plans the custom file and overrides.yaml, and reports the overrides that need attention.
+func (d *decision) followOverrides(ctx context.Context) error {
+	if d.managed == nil || d.Action != Same && d.Action != Update && d.Action != Add {
+		return nil
+	}
+	f := &follower{decision: d, refusals: map[string]string{}}
+	if ok, err := f.read(); !ok || err != nil {
+		return err
+	}
+	updates, choices := f.app.Follow(ctx, d.managed.Values)
+	if err := f.planCustomFile(ctx, updates); err != nil {
+		return err
+	}
+	if err := f.planChoices(choices); err != nil {
+		return err
+	}
+	f.report(ctx)
+	return nil
+}
+
+// read reports false if there is nothing to follow or report.
+func (f *follower) read() (ok bool, err error) {
+	f.choicesText, _, err = f.readCommitted(platform.OverridesFile(f.id))
+	if err != nil {
+		return false, err
+	}
+	choices, err := overrides.Parse(f.id, f.choicesText)
+	if err != nil {
+		f.add(overrides.Unreadable(f.id, err))
+		return false, nil
+	}
+	file := layout.CustomFile(f.id)
+	f.customText, _, err = f.readCommitted(file)
+	if err != nil {
+		return false, err
+	}
+	if i := f.plannedChange(file); i >= 0 {
+		f.customText = f.changes[i].Data
+	}
+	custom, _ := f.in.Config.Helm.Parse(file, f.customText) // checkUserFiles blocks an update if it does not parse.
+	if custom == nil || len(custom.Values) == 0 && len(f.choicesText) == 0 {
+		return false, nil
+	}
+	text, _, err := f.readCommitted(layout.ManagedFile(f.id))
+	if err != nil {
+		return false, err
+	}
+	managed, _ := f.in.Config.Helm.Parse(layout.ManagedFile(f.id), text) // A broken file is replaced, and was never applied.
+	managed = cmp.Or(managed, f.managed)
+	past := overrides.NewHistory(f.log(), f.id, f.in.Config.Helm, managed.Values)
+	f.app = overrides.App{ID: f.id, Managed: managed, Custom: custom, Choices: choices, Past: past}
+	return true, nil
+}
+
+func (d *decision) plannedChange(path string) int {
+	return slices.IndexFunc(d.changes, func(c gitrepo.Change) bool { return c.Path == path })
+}
+
+// planCustomFile writes as many of the updates as pass the checks of an edit.
+func (f *follower) planCustomFile(ctx context.Context, updates []values.Leaf) error {
+	if len(updates) == 0 {
+		return nil
+	}
+	text, refusal, err := f.try(ctx, f.customText, updates...)
+	if err != nil {
+		return err
+	}
+	if refusal != "" {
+		text = f.customText
+		for _, update := range updates {
+			edited, refusal, err := f.try(ctx, text, update)
+			if err != nil {
+				return err
+			}
+			if refusal != "" {
+				f.refusals[f.detector.MaskPath(update.Path).String()] = refusal
+				continue
+			}
+			text = edited
+		}
+	}
+	file := layout.CustomFile(f.id)
+	f.app.Custom, err = f.in.Config.Helm.Parse(file, text)
+	if err != nil {
+		return err
+	}
+	return f.replace(file, f.customText, text)
+}
+
+// try returns a custom file with updates, or why that is refused.
+func (f *follower) try(ctx context.Context, text []byte, updates ...values.Leaf) (edited []byte, refusal string, err error) {
+	file := layout.CustomFile(f.id)
+	if _, _, err := f.in.Repo.ReadFile(file); errors.Is(err, gitrepo.ErrUnsafePath) {
+		return nil, "the custom file is a symbolic link", nil
+	}
+	edited, err = overrides.Rewrite(file, text, updates...)
+	if err != nil {
+		return nil, err.Error(), nil //nolint:nilerr // The rest of the update goes on.
+	}
+	doc, err := f.in.Config.Helm.Parse(file, edited)
+	if err != nil {
+		return nil, "", err
+	}
+	findings := slices.DeleteFunc(f.scanner.Values(f.id, file, doc, 0), func(found finding.Finding) bool {
+		at, _ := values.ParsePath(found.Path) // A secret elsewhere in the file is not the update's.
+		return len(at) > 0 && !slices.ContainsFunc(updates, func(u values.Leaf) bool { return at.HasPrefix(u.Path) })
+	})
+	if reviewer, ok := f.in.Repo.(repofiles.Reviewer); ok && !finding.HasError(findings) {
+		others := slices.DeleteFunc(slices.Clone(f.changes), func(c gitrepo.Change) bool { return c.Path == file })
+		findings, err = reviewer.Review(ctx, f.id, append(others, gitrepo.Change{Path: file, Data: edited}))
+		if err != nil {
+			return nil, "", err
+		}
+	}
+	if i := slices.IndexFunc(findings, func(found finding.Finding) bool { return found.Severity == finding.Error }); i >= 0 {
+		return nil, findings[i].Message + " (" + findings[i].Rule + ")", nil
+	}
+	return edited, "", nil
+}
+
+// planChoices records the edits that were made by hand or by a submission.
+func (f *follower) planChoices(choices overrides.Choices) error {
+	text, err := choices.Update(f.app.Choices, f.choicesText)
+	if err != nil || charset.SameText(text, f.choicesText) {
+		return err
+	}
+	f.app.Choices = choices
+	for _, found := range f.app.Secrets(f.detector) {
+		f.add(found)
+	}
+	return f.replace(platform.OverridesFile(f.id), f.choicesText, text)
+}
+
+// replace plans a new text for a file, or its deletion if that is nil. It blocks the app if the work tree has a third text.
+func (f *follower) replace(file string, before, after []byte) error {
+	if charset.SameText(before, after) {
+		return nil
+	}
+	if i := f.plannedChange(file); i >= 0 {
+		f.changes[i].Data = after
+		return nil
+	}
+	existing, _, err := f.in.Repo.ReadFile(file)
+	if err != nil {
+		return &readError{file, err}
+	}
+	switch {
+	case !charset.SameText(existing, before) && !charset.SameText(existing, after):
+		f.add(finding.Finding{Rule: ruleUncommitted, Severity: finding.Error, File: file,
+			Message: "an override has to follow the platform, but the file has uncommitted changes", Next: "commit them, or stash them"})
+	case after == nil:
+		f.write(file, before, nil, reasonFollows)
+		f.changes[len(f.changes)-1].Delete = true
+		f.Files[len(f.Files)-1].Change = DeleteFile
+	default:
+		f.write(file, before, after, reasonFollows)
+	}
+	return nil
+}
+
+// report adds the states that the overrides have after the update. Those of findHidden say more, and take their place.
+func (f *follower) report(ctx context.Context) {
+	f.hidden = slices.DeleteFunc(f.hidden, func(h hiddenValue) bool { return f.app.Choices.Answers(h.Path, f.managed.Values) })
+	f.app.Managed = f.managed
+	for _, found := range f.app.Findings(ctx, f.detector) {
+		isReported := slices.ContainsFunc(f.hidden, func(h hiddenValue) bool { return f.detector.MaskPath(h.Path).String() == found.Path })
+		if refusal := f.refusals[found.Path]; refusal != "" {
+			found.Message = "the override keeps its last value, because the followed one is refused: " + refusal
+		}
+		if !isReported {
+			f.add(found)
+		}
+	}
+}

@@ -1,0 +1,38 @@
+package status
+
+import (
+	"context"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
+
+// checkOverrides adds the warnings about an app's overrides to its entry. They come from the repo, without a chart.
+func (r *reporter) checkOverrides(ctx context.Context, found repoApp, result *entry) {
+	if found.Custom == nil || found.Managed == nil || found.Application == nil {
+		return
+	}
+	a, err := overrides.Load(*r.in.Repo, found.App, r.log())
+	if err != nil {
+		result.problem = r.masked(err.Error())
+		return
+	}
+	a.WarningsOnly = true
+	a.Flags = r.in.RepoFlags
+	result.overrides = slices.DeleteFunc(a.Findings(ctx, r.in.Detector), func(f finding.Finding) bool { return f.Severity == finding.Info })
+}
+
+func isConflict(f finding.Finding) bool { return f.Rule == overrides.RuleConflict }
+
+// conflict explains the first conflict that the repo or the controller knows of an app, or returns the zero reason.
+func (r *reporter) conflict(id app.ID, inRepo []finding.Finding) reason {
+	for _, f := range slices.Concat(r.in.Controller.ConflictsOf(id.String()), inRepo) {
+		if isConflict(f) {
+			return reason{codeOverrideConflict, phrase.Join(": ", f.Path, f.Message), f.Next, true}
+		}
+	}
+	return reason{}
+}

@@ -1,0 +1,73 @@
+package plugin
+
+import (
+	"context"
+	"errors"
+	"io"
+	"log"
+
+	"k8s.io/cli-runtime/pkg/printers"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/applist"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
+)
+
+// readOverrides finds the states of the apps' overrides. Without --overrides, it only counts those that need attention.
+func (o *getOptions) readOverrides(ctx context.Context, tree *repotree.Tree, repo inventory.Repo, apps *applist.List) (*workflow.OverrideList, error) {
+	request := workflow.OverridesRequest{Repo: repo, WarningsOnly: !o.overrides, Flags: o.repo.args() + o.charts.args()}
+	for _, a := range apps.Items {
+		if len(a.Overrides) > 0 || a.Files.Overrides != "" {
+			request.Apps = append(request.Apps, a.ID())
+		}
+	}
+	if len(request.Apps) > 0 {
+		request.History = o.fileLog(tree)
+	}
+	store, err := o.charts.store()
+	if err != nil && o.cmd.Flags().Changed("charts") {
+		return nil, err
+	}
+	if err == nil {
+		request.Charts = &workflow.ChartCache{Store: store, Helm: o.helm}
+	}
+	log.SetOutput(io.Discard) // Helm would warn about values that are never installed.
+	list, err := workflow.ListOverrides(ctx, request)
+	if err != nil {
+		return nil, err
+	}
+	for _, item := range list.Items {
+		if item.NeedsAttention {
+			apps.Find(item.App).NeedAttention++
+		}
+	}
+	for _, f := range list.Findings {
+		if a := apps.Find(f.App); len(a.Findings) == 0 && (o.overrides || f.File == a.Files.Overrides) {
+			a.Findings = append(a.Findings, f)
+		}
+	}
+	list.Findings = apps.Findings()
+	return list, nil
+}
+
+// printOverrides prints the list of --overrides. The template can be nil.
+func (o *getOptions) printOverrides(list *workflow.OverrideList, template printers.ResourcePrinter) error {
+	var data any = list
+	r := o.view().Overrides(list)
+	switch {
+	case template != nil:
+		data = printWith(template, data)
+	case o.format == formatName:
+		return errors.New("-o name lists apps; for overrides, use -o custom-columns=APP:.app,KEY:.path")
+	case o.output.noHeaders:
+		table := o.view().OverrideTable(list)
+		table.Header = nil
+		r = &report.Report{Groups: []report.Group{table}}
+	}
+	if !o.humanReadable() || o.output.noHeaders {
+		o.printStderr(&report.Report{Groups: []report.Group{{Findings: list.Findings}}})
+	}
+	return o.finish(r, data, len(list.Findings) > 0, outcome{})
+}
