@@ -48,7 +48,11 @@ func replay(edits []merge.Edit, managed, override any) (result any, conflicts []
 func (a App) edits(ctx context.Context, key values.Path) ([]merge.Edit, error) {
 	override, managed := Lookup(a.Custom.Values, key), Lookup(a.Managed.Values, key)
 	recorded, isFollowed := a.Choices.follow[key.String()]
-	if result, conflicts := replay(recorded, managed, override); len(conflicts) == 0 && same(result, override) {
+	fits := func(managed any) bool {
+		result, conflicts := replay(recorded, managed, override)
+		return len(conflicts) == 0 && same(result, override)
+	}
+	if fits(managed) {
 		return recorded, nil
 	}
 	if a.Choices.keep[key.String()] == digestOf(managed) {
@@ -59,6 +63,13 @@ func (a App) edits(ctx context.Context, key values.Path) ([]merge.Edit, error) {
 	result, _ := replay(recorded, origin.Managed, override)
 	if isFollowed && same(result, override) && !same(origin.Managed, managed) {
 		return recorded, nil
+	}
+	if isFollowed && origin.Older != nil {
+		for older := range origin.Older {
+			if fits(older) {
+				return recorded, nil
+			}
+		}
 	}
 	if !origin.IsExact {
 		return recorded, ErrNoHistory

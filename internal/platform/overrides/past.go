@@ -2,11 +2,13 @@ package overrides
 
 import (
 	"context"
+	"iter"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/merge"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -26,6 +28,9 @@ type Origin struct {
 	IsExact bool
 	// Commit is nil if the override is not committed, or if there is no history.
 	Commit *filelog.Commit
+	// Older yields the managed values before Managed, newest first. It is nil unless Commit has changed overrides.yaml too.
+	// Such a commit can have been made for one of them, and then been rebased or squashed.
+	Older iter.Seq[any]
 }
 
 // Lookup returns the value at a path, or merge.Absent.
@@ -103,7 +108,30 @@ func (h *History) Origin(ctx context.Context, key values.Path, override any) Ori
 		today.Commit = &commit
 		return today
 	}
-	return Origin{Managed: managed, IsExact: !commit.IsCut, Commit: &commit}
+	origin := Origin{Managed: managed, IsExact: !commit.IsCut, Commit: &commit}
+	if choices, err := h.log.LastChange(ctx, commit.ID, platform.OverridesFile(h.id)); err == nil && choices.ID == commit.ID {
+		origin.Older = h.olderManaged(ctx, commit.ID, key)
+	}
+	return origin
+}
+
+// maxOlder limits the versions of the managed file that a branch is taken to have missed.
+const maxOlder = 50
+
+func (h *History) olderManaged(ctx context.Context, from string, key values.Path) iter.Seq[any] {
+	file := layout.ManagedFile(h.id)
+	return func(yield func(any) bool) {
+		for at, n := from, 0; n < maxOlder; n++ {
+			commit, err := h.log.LastChange(ctx, at, file)
+			if err != nil || len(commit.Parents) == 0 {
+				return
+			}
+			at = commit.Parents[0]
+			if managed, err := h.valueAt(at, file, key); err == nil && !yield(managed) {
+				return
+			}
+		}
+	}
 }
 
 // Earlier returns the commit that gave a key the override that the given commit has changed, or nil.

@@ -34,9 +34,13 @@ func TestStatesFromHistory(t *testing.T) {
 			"managed: a: [{name: DB_PASSWORD, value: walnut-kettle-20}]"}, "stale a secret"},
 		"it is written on a branch": {[]string{"git switch -qc mine", "custom: a: [mine]", "git switch -q main", "managed: a: [z]",
 			"git merge -q --no-edit mine"}, "stale"},
-		"it follows":             {[]string{follows, "custom: a: [x, mine]"}, "following"},
-		"it is edited by hand":   {[]string{follows, "custom: a: [x, mine]", "custom: a: [x, other]"}, "following"},
-		"reconcile has left it":  {[]string{follows, "custom: a: [x, mine]", "managed: a: [z]"}, "conflict not made"},
+		"it follows":            {[]string{follows, "custom: a: [x, mine]"}, "following"},
+		"it is edited by hand":  {[]string{follows, "custom: a: [x, mine]", "custom: a: [x, other]"}, "following"},
+		"reconcile has left it": {[]string{follows, "custom: a: [x, mine]", "managed: a: [z]"}, "conflict not made"},
+		"the platform's change is undone by hand": {[]string{follows, "custom: a: [x, mine]", "managed: a: [z]", "custom: a: [z, mine]",
+			"custom: a: [x, mine]"}, "following"},
+		"its branch is squashed": {[]string{"git switch -qc mine", follows, "custom: a: [x, mine]", "git switch -q main", "managed: a: [z]",
+			"git merge -q --squash mine", "git commit -qm Squash"}, "conflict not made"},
 		"it is no list any more": {[]string{follows, "custom: a: null"}, "ok"},
 	} {
 		t.Run(name, func(t *testing.T) {
