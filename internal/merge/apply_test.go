@@ -56,10 +56,11 @@ func TestApplyToLists(t *testing.T) {
 		"a name stops to be one":   {"[{name: a}]", "[{name: a, v: 1}]", "[{name: a}, {name: a, w: 1}]", merge.BothChange},
 		"another namespace has it": {"[{kind: A, name: a}]", "[{kind: A, name: a, v: 1}]", "[{kind: A, name: a, namespace: b}, {kind: A, name: a}]", "[{kind: A, name: a, namespace: b}, {kind: A, name: a, v: 1}]"},
 
-		"no identity, moved":    {"[{k: a}]", "[{k: a, v: 1}]", "[{k: b}, {k: a}]", "[{k: b}, {k: a, v: 1}]"},
-		"no identity, changed":  {"[{k: a, h: x}]", "[{k: a, h: x, v: 1}]", "[{k: a, h: z}]", "[{k: a, h: z, v: 1}]"},
-		"no identity, replaced": {"[{k: a, h: x}]", "[{k: a, h: x, v: 1}]", "[{k: b, h: z}]", merge.Removed},
-		"no identity, doubtful": {"[{k: a, h: x}, {k: b, h: x}]", "[{k: a, h: x, v: 1}, {k: b, h: x}]", "[{k: c, h: x}]", merge.Removed},
+		"no identity, moved":     {"[{k: a}]", "[{k: a, v: 1}]", "[{k: b}, {k: a}]", "[{k: b}, {k: a, v: 1}]"},
+		"no identity, changed":   {"[{k: a, h: x}]", "[{k: a, h: x, v: 1}]", "[{k: a, h: z}]", "[{k: a, h: z, v: 1}]"},
+		"no identity, new hosts": {"[{to: [a, b], k: x}]", "[{to: [a, b, u], k: x}]", "[{to: [c, d], k: x}]", "[{to: [c, d, u], k: x}]"},
+		"no identity, replaced":  {"[{k: a, h: x}]", "[{k: a, h: x, v: 1}]", "[{k: b, h: z}]", merge.Removed},
+		"no identity, doubtful":  {"[{k: a, h: x}, {k: b, h: x}]", "[{k: a, h: x, v: 1}, {k: b, h: x}]", "[{k: c, h: x}]", merge.Removed},
 
 		"both set one flag":      {"[--a=1]", "[--a=1, --b=1]", "[--a=1, --b=2]", merge.BothChange},
 		"a flag is changed":      {"[--a=1, --b=1]", "[--a=2, --b=1]", "[--c, --a=1, --b=2]", "[--c, --a=2, --b=2]"},

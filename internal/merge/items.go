@@ -170,7 +170,7 @@ func (m *listMerge) find(c ItemChange) int {
 	best, bestScore, isTied := None, 0.0, false
 	for _, i := range gap.Added[:min(len(gap.Added), maxComparisons/len(gap.Removed))] {
 		score := similarity(c.Was, m.now[i])
-		if identity(c.Was) != identity(m.now[i]) || score < minSimilarity || score < bestScore {
+		if identity(c.Was) != identity(m.now[i]) || score == 0 || score < bestScore {
 			continue
 		}
 		isTied = score == bestScore
@@ -178,7 +178,8 @@ func (m *listMerge) find(c ItemChange) int {
 			best, bestScore = i, score
 		}
 	}
-	isCertain := bestScore == 1 || best == byPlace || byPlace == None && !isTied && len(gap.Added) > len(gap.Removed)
+	standsOut := bestScore >= minSimilarity && !isTied && len(gap.Added) > len(gap.Removed)
+	isCertain := bestScore == 1 || best == byPlace || standsOut
 	if best == None || !isCertain {
 		return None
 	}

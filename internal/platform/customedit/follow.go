@@ -46,6 +46,7 @@ func (e *editor) editItems(ctx context.Context, key values.Path, edits []ItemEdi
 	if !isAbsent(start) {
 		tree = values.Merge(tree, nested(key, start))
 	}
+	before := tree
 	var done []ItemEdit
 	for _, edit := range edits {
 		var changed values.Path
@@ -64,7 +65,7 @@ func (e *editor) editItems(ctx context.Context, key values.Path, edits []ItemEdi
 		e.Shown = append(e.Shown, key)
 		return nil
 	}
-	if err := e.requireAnswers(key, conflicts, edits, tree); err != nil {
+	if err := e.requireAnswers(a, key, conflicts, edits, before, tree); err != nil {
 		return err
 	}
 	for _, edit := range done {
@@ -104,23 +105,58 @@ func (e *editor) rebase(ctx context.Context, a overrides.App, key values.Path) (
 	return value, conflicts, nil
 }
 
-// requireAnswers returns an error for a conflict that none of the edits concerns, since the author may not know of it.
-func (e *editor) requireAnswers(key values.Path, conflicts []merge.Conflict, edits []ItemEdit, tree map[string]any) error {
+// requireAnswers returns an error for a conflict that the edits do not answer, since their author may not know of it. The
+// trees are the values before and after the edits.
+func (e *editor) requireAnswers(a overrides.App, key values.Path, conflicts []merge.Conflict, edits []ItemEdit, before, after map[string]any) error {
+	last := values.Merge(a.Managed.Values, a.Custom.Values)
 	for _, c := range conflicts {
-		place, errPlace := itempath.Resolve(tree, slices.Concat(itempath.Of(key), c.Path))
-		concerns := func(edit ItemEdit) bool {
-			at, err := itempath.Resolve(tree, edit.Path)
-			if edit.Operation == Delete || edit.Operation == Remove {
-				return err != nil || errPlace != nil || place.HasPrefix(at) || at.HasPrefix(place)
-			}
-			return err == nil && errPlace == nil && (at.HasPrefix(place) || edit.Operation == Set && place.HasPrefix(at))
+		path := slices.Concat(itempath.Of(key), c.Path)
+		place, now := valueAt(before, path)
+		_, result := valueAt(after, path)
+		_, lastGood := valueAt(last, path)
+		names := func(edit ItemEdit) bool {
+			at, _ := valueAt(before, edit.Path)
+			return edit.Operation == Set && place != nil && at != nil && place.HasPrefix(at)
 		}
-		if !slices.ContainsFunc(edits, concerns) {
+		isAnswered := slices.ContainsFunc(edits, names) || place != nil && isAbsent(result)
+		if items, isList := now.([]any); isList {
+			isAnswered = isAnswered || decidesNewItems(items, lastGood, edits)
+		}
+		if !isAnswered {
 			const format = "the override has a conflict: %s; answer it first with --follow %s, or with --keep"
 			return fmt.Errorf(format, overrides.DescribeConflict(key, c, e.detector.MaskPath), phrase.ShellQuote(key.String()))
 		}
 	}
 	return nil
+}
+
+// valueAt returns the value at a path, or merge.Absent. The path with indexes is nil if an item is missing.
+func valueAt(tree map[string]any, path merge.Path) (values.Path, any) {
+	at, err := itempath.Resolve(tree, path)
+	if err != nil {
+		return nil, merge.Absent{}
+	}
+	return at, overrides.Lookup(tree, at)
+}
+
+// decidesNewItems reports whether a list has items that its last good version lacks, and the edits name each of them.
+func decidesNewItems(items []any, lastGood any, edits []ItemEdit) bool {
+	old, _ := lastGood.([]any)
+	decided := 0
+	for i, partner := range merge.Pair(old, items) {
+		if partner != merge.None {
+			continue
+		}
+		names := func(edit ItemEdit) bool {
+			selector := edit.Path[len(edit.Path)-1].Item
+			return values.Equal(edit.Value, items[i]) || edit.names(items[i]) || selector != nil && slices.Contains(selector.Find(items), i)
+		}
+		if !slices.ContainsFunc(edits, names) {
+			return false
+		}
+		decided++
+	}
+	return decided > 0
 }
 
 // defaultList returns the list that the chart has at a key that the platform does not set, or merge.Absent if that is empty.

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -57,6 +58,10 @@ func (e ItemEdit) apply(tree map[string]any) (edited map[string]any, changed val
 		changed = at.Index(len(items))
 	case Remove:
 		value, err = e.removeFrom(items)
+	case Set:
+		if text, _ := old.(string); text != "" && argo.PrintsOtherwise(e.Typed) { // As a number, it would lose its digits in a template.
+			value = e.Typed
+		}
 	case Delete:
 		value = merge.Absent{}
 		changed = at[:len(at)-1]

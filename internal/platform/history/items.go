@@ -63,9 +63,7 @@ func (n *node) earlierPlace(path values.Path) (values.Path, bool) {
 		return nil, false
 	}
 	before, after := changes[0].before, changes[0].after
-	oldItems, _ := before.Value.([]any)
-	items, _ := after.Value.([]any)
-	pairs := merge.Pair(oldItems, items)
+	pairs := n.pairItems(key, before, after)
 	index := path[len(key)].Index
 	if index >= len(pairs) || pairs[index] == merge.None {
 		return nil, false
@@ -73,4 +71,16 @@ func (n *node) earlierPlace(path values.Path) (values.Path, bool) {
 	earlier := slices.Concat(key.Index(pairs[index]), path[len(key)+1:])
 	was, is := before.below(earlier[len(key):]), after.below(path[len(key):])
 	return earlier, was != nil && is != nil && values.Equal(was.Value, is.Value)
+}
+
+func (n *node) pairItems(key values.Path, before, after *Value) merge.Pairs {
+	if n.pairs == nil {
+		n.pairs = map[string]merge.Pairs{}
+	}
+	if _, known := n.pairs[key.String()]; !known {
+		oldItems, _ := before.Value.([]any)
+		items, _ := after.Value.([]any)
+		n.pairs[key.String()] = merge.Pair(oldItems, items)
+	}
+	return n.pairs[key.String()]
 }

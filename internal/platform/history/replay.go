@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
+	"github.com/kubectl-apl/kubectl-apl/internal/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -29,6 +30,8 @@ type node struct {
 	follows    []Setting
 	// written holds the changed values with their neighbours, for the search for secrets.
 	written map[string]any
+	// pairs caches the pairs of the items of each changed list, by its key.
+	pairs map[string]merge.Pairs
 }
 
 // parent is a parent of a node, and the paths at which the two differ. The first commit has a parent without a node.
