@@ -22,7 +22,7 @@ func changes(before, after any, at Path) (list []Change) {
 	}
 	old, wasList := before.([]any)
 	now, isList := after.([]any)
-	if (wasList || isAbsent(before)) && (isList || isAbsent(after)) {
+	if (wasList || IsAbsent(before)) && (isList || IsAbsent(after)) {
 		list = changedItems(old, now, at)
 	}
 	if list == nil {

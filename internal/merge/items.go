@@ -90,7 +90,7 @@ type listMerge struct {
 
 func (a *applier) applyItems(e Edit, value any) any {
 	now, isList := value.([]any)
-	if !isList && value != nil && !isAbsent(value) {
+	if !isList && value != nil && !IsAbsent(value) {
 		a.conflict(e.Path, BothChange)
 		return value
 	}
@@ -139,7 +139,7 @@ func isDigest(label string) bool { return strings.HasPrefix(label, digestMark) }
 
 func (m *listMerge) change(c ItemChange) {
 	i := m.find(c)
-	isRemoval := isAbsent(c.Value)
+	isRemoval := IsAbsent(c.Value)
 	switch {
 	case i == None && isRemoval:
 		isReplaced := slices.ContainsFunc(m.gaps[c.Index].Added, func(added int) bool { return !holds(m.Items.Add, m.now[added]) })
@@ -222,7 +222,7 @@ func (m *listMerge) additions() []any {
 
 // checkNarrowed reports a new item in a list that may have been narrowed on purpose.
 func (m *listMerge) checkNarrowed() {
-	if !slices.ContainsFunc(m.Items.Change, func(c ItemChange) bool { return isAbsent(c.Value) }) {
+	if !slices.ContainsFunc(m.Items.Change, func(c ItemChange) bool { return IsAbsent(c.Value) }) {
 		return
 	}
 	wanted := map[string]bool{}
@@ -264,7 +264,7 @@ func (m *listMerge) arrange(added []any) []any {
 	}
 	merged = append(merged, waiting...)
 	merged = append(merged, added...)
-	return slices.DeleteFunc(merged, isAbsent)
+	return slices.DeleteFunc(merged, IsAbsent)
 }
 
 // sequence returns the indexes of now in the order of the result. If the edit moves an item, the new items below it move too.

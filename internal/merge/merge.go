@@ -142,14 +142,14 @@ func (a *applier) applyBelow(groups [][]Edit, value any, depth int) any {
 		switch {
 		case step.Item == nil && isMap:
 			fields[step.Key] = a.apply(group, child(fields, step.Key), depth+1)
-			if isAbsent(fields[step.Key]) {
+			if IsAbsent(fields[step.Key]) {
 				delete(fields, step.Key)
 			}
 		case step.Item != nil && len(matches) == 1:
 			items[matches[0]] = a.apply(group, items[matches[0]], depth+1)
 		case len(matches) > 1:
 			a.conflict(group[0].Path[:depth+1], BothChange)
-		case slices.ContainsFunc(group, func(e Edit) bool { return !isAbsent(e.Value) }): // A key that is to go is gone.
+		case slices.ContainsFunc(group, func(e Edit) bool { return !IsAbsent(e.Value) }): // A key that is to go is gone.
 			a.conflict(group[0].Path[:depth+1], Removed)
 		}
 	}
@@ -166,14 +166,14 @@ func (a *applier) replace(e Edit, value any) any {
 	if equal(value, e.Was) || equal(value, e.Value) {
 		return e.Value
 	}
-	if _, _, areMaps := both[map[string]any](value, e.Value); areMaps && isAbsent(e.Was) {
+	if _, _, areMaps := both[map[string]any](value, e.Value); areMaps && IsAbsent(e.Was) {
 		return a.apply(diff(map[string]any{}, e.Value, e.Path), value, len(e.Path))
 	}
-	if _, _, areLists := both[[]any](value, e.Value); areLists && isAbsent(e.Was) {
+	if _, _, areLists := both[[]any](value, e.Value); areLists && IsAbsent(e.Was) {
 		return a.apply(diff([]any{}, e.Value, e.Path), value, len(e.Path))
 	}
 	cause := BothChange
-	if isAbsent(value) || isAbsent(e.Value) {
+	if IsAbsent(value) || IsAbsent(e.Value) {
 		cause = Removed
 	}
 	a.conflict(e.Path, cause)
@@ -200,7 +200,8 @@ func child(fields map[string]any, key string) any {
 	return Absent{}
 }
 
-func isAbsent(value any) bool {
+// IsAbsent reports whether a value is Absent.
+func IsAbsent(value any) bool {
 	_, absent := value.(Absent)
 	return absent
 }

@@ -43,8 +43,8 @@ func (e *editor) editItems(ctx context.Context, key values.Path, edits []ItemEdi
 		return err
 	}
 	tree := values.Merge(a.Managed.Values, a.Custom.Values)
-	if !isAbsent(start) {
-		tree = values.Merge(tree, nested(key, start))
+	if !merge.IsAbsent(start) {
+		tree = values.Merge(tree, overrides.Nested(key, start))
 	}
 	before := tree
 	var done []ItemEdit
@@ -79,11 +79,11 @@ func (e *editor) start(ctx context.Context, a overrides.App, key values.Path) (a
 	override, managed := overrides.Lookup(a.Custom.Values, key), overrides.Lookup(a.Managed.Values, key)
 	_, isList := override.([]any)
 	switch {
-	case isAbsent(override) && isAbsent(managed):
+	case merge.IsAbsent(override) && merge.IsAbsent(managed):
 		return e.defaultList(key), nil, nil
-	case isAbsent(override):
+	case merge.IsAbsent(override):
 		return managed, nil, nil
-	case !isList, isAbsent(managed) && !a.Choices.Follows(key):
+	case !isList, merge.IsAbsent(managed) && !a.Choices.Follows(key):
 		return override, nil, nil
 	}
 	return e.rebase(ctx, a, key)
@@ -118,7 +118,7 @@ func (e *editor) requireAnswers(a overrides.App, key values.Path, conflicts []me
 			at, _ := valueAt(before, edit.Path)
 			return edit.Operation == Set && place != nil && at != nil && place.HasPrefix(at)
 		}
-		isAnswered := slices.ContainsFunc(edits, names) || place != nil && isAbsent(result)
+		isAnswered := slices.ContainsFunc(edits, names) || place != nil && merge.IsAbsent(result)
 		if items, isList := now.([]any); isList {
 			isAnswered = isAnswered || decidesNewItems(items, lastGood, edits)
 		}
@@ -161,7 +161,7 @@ func decidesNewItems(items []any, lastGood any, edits []ItemEdit) bool {
 
 // defaultList returns the list that the chart has at a key that the platform does not set, or merge.Absent if that is empty.
 func (e *editor) defaultList(key values.Path) any {
-	if e.request.Chart == nil || !isAbsent(overrides.Lookup(e.managed.Values, key)) {
+	if e.request.Chart == nil || !merge.IsAbsent(overrides.Lookup(e.managed.Values, key)) {
 		return merge.Absent{}
 	}
 	custom, _ := e.parser.Parse(e.file, e.Text) // The caller has parsed it.
@@ -169,7 +169,7 @@ func (e *editor) defaultList(key values.Path) any {
 	others, _ := user.(map[string]any)
 	effective, _ := e.request.Chart.Effective(others) // The checks of the edit report this error.
 	value := overrides.Lookup(effective, key)
-	if items, isList := value.([]any); value == nil || isAbsent(value) || isList && len(items) == 0 {
+	if items, isList := value.([]any); value == nil || merge.IsAbsent(value) || isList && len(items) == 0 {
 		return merge.Absent{}
 	}
 	return asInFile(value)
@@ -186,7 +186,7 @@ func asInFile(value any) any {
 
 // write sets an override, which follows the platform unless it is a copy of the chart's default.
 func (e *editor) write(key values.Path, value any) (err error) {
-	isDefault := !isAbsent(e.defaultList(key))
+	isDefault := !merge.IsAbsent(e.defaultList(key))
 	e.Text, err = overrides.Rewrite(e.file, e.Text, values.Leaf{Path: key, Value: value})
 	if err != nil {
 		return err
@@ -220,8 +220,8 @@ func (e *editor) follow(ctx context.Context, path values.Path) error {
 	}
 	for _, leaf := range leaves {
 		_, isText := leaf.Value.(string)
-		isUnmanaged := isAbsent(overrides.Lookup(e.managed.Values, leaf.Path))
-		if isUnmanaged && !e.Choices.Follows(leaf.Path) && (isText || !isAbsent(e.defaultList(leaf.Path))) {
+		isUnmanaged := merge.IsAbsent(overrides.Lookup(e.managed.Values, leaf.Path))
+		if isUnmanaged && !e.Choices.Follows(leaf.Path) && (isText || !merge.IsAbsent(e.defaultList(leaf.Path))) {
 			return fmt.Errorf("--follow %s: the platform does not set this, and a default of the chart is not merged; use --keep", leaf.Path)
 		}
 		value, _, err := e.rebase(ctx, a, leaf.Path)
@@ -262,7 +262,7 @@ func (e *editor) afterSet(before []byte, keys []values.Path, assignments []value
 	})
 	for _, key := range keys {
 		value, managed := overrides.Lookup(e.App.Custom.Values, key), overrides.Lookup(e.managed.Values, key)
-		isFirst := overrides.IsMergeable(value) && isAbsent(overrides.Lookup(old(), key))
+		isFirst := overrides.IsMergeable(value) && merge.IsAbsent(overrides.Lookup(old(), key))
 		switch {
 		case !overrides.IsMergeable(value):
 		case e.Choices.Follows(key):
@@ -270,7 +270,7 @@ func (e *editor) afterSet(before []byte, keys []values.Path, assignments []value
 		case isFirst && overrides.IsMergeable(managed):
 			e.note(finding.Info, ruleCopied, key, "the override replaces the whole value, so the platform's later changes of it do not arrive",
 				"add --follow "+phrase.ShellQuote(e.name(key))+", or change a list with --append, --remove or a path by identity")
-		case isFirst && slices.ContainsFunc(assignments, mayHaveIndex) && !isAbsent(e.defaultList(key)):
+		case isFirst && slices.ContainsFunc(assignments, mayHaveIndex) && !merge.IsAbsent(e.defaultList(key)):
 			e.noteCopyOfDefault(key)
 		}
 	}
@@ -283,10 +283,3 @@ func (e *editor) note(severity finding.Severity, rule string, key values.Path, m
 }
 
 func (e *editor) name(path values.Path) string { return e.detector.MaskPath(path).String() }
-
-// nested returns a tree that has only the given value, at a path of keys.
-func nested(key values.Path, value any) map[string]any {
-	tree := map[string]any{}
-	values.Put(tree, key, value)
-	return tree
-}

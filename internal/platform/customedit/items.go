@@ -143,20 +143,15 @@ func with(parent any, path values.Path, depth int, value any) (_ any, err error)
 	case step.IsIndex:
 		items = slices.Clone(items)
 		items[step.Index], err = with(items[step.Index], path, depth+1, value)
-		return slices.DeleteFunc(items, isAbsent), err
+		return slices.DeleteFunc(items, merge.IsAbsent), err
 	case fields == nil && parent != nil:
 		return nil, fmt.Errorf("cannot set %s, because %s is %s and not a map", path, path[:depth], phrase.Type(parent))
 	}
 	copied := map[string]any{}
 	maps.Copy(copied, fields)
 	copied[step.Key], err = with(fields[step.Key], path, depth+1, value)
-	if isAbsent(copied[step.Key]) {
+	if merge.IsAbsent(copied[step.Key]) {
 		delete(copied, step.Key)
 	}
 	return copied, err
-}
-
-func isAbsent(value any) bool {
-	_, absent := value.(merge.Absent)
-	return absent
 }

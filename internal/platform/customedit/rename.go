@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -62,7 +63,7 @@ func (e *editor) move(doc *values.Document, r Rename) ([]byte, error) {
 	if _, err := with(rest.Values, r.To, 0, value); err != nil {
 		return nil, err
 	}
-	want := values.Merge(rest.Values, nested(r.To, value))
+	want := values.Merge(rest.Values, overrides.Nested(r.To, value))
 	line, column := doc.Position(r.From)
 	lines := strings.SplitAfter(string(e.Text), "\n")
 	if line > 0 && line <= len(lines) && column <= len(lines[line-1]) {
@@ -82,7 +83,7 @@ func (e *editor) moveEdits(ctx context.Context, before overrides.App, from, to v
 		return nil
 	}
 	managed := overrides.Lookup(e.managed.Values, to)
-	isWaiting := isAbsent(managed) && !isAbsent(overrides.Lookup(e.managed.Values, from))
+	isWaiting := merge.IsAbsent(managed) && !merge.IsAbsent(overrides.Lookup(e.managed.Values, from))
 	value, fits := before.Replay(ctx, from, managed)
 	if isWaiting || !fits {
 		e.note(finding.Warning, ruleCopied, to, "the override stops following, because its edits do not fit the managed value of the new key",

@@ -22,7 +22,7 @@ func itemChanges(key values.Path, before, after *Value) (changes []ItemChange) {
 		return nil
 	}
 	side := func(value any) *Value {
-		if _, isAbsent := value.(merge.Absent); isAbsent {
+		if merge.IsAbsent(value) {
 			return nil
 		}
 		return &Value{Value: value}

@@ -236,7 +236,7 @@ func (c Choices) Keeping(key values.Path, managed any) Choices {
 }
 
 func digestOf(managed any) string {
-	if isAbsent(managed) {
+	if merge.IsAbsent(managed) {
 		return "sha256:" + strings.Repeat("0", len(merge.Digest(nil)))
 	}
 	return "sha256:" + merge.Digest(managed)
@@ -260,7 +260,7 @@ func (c Choices) For(custom map[string]any) Choices {
 		}
 	}
 	for key := range c.keep {
-		if isAbsent(Lookup(custom, keyOf(key))) {
+		if merge.IsAbsent(Lookup(custom, keyOf(key))) {
 			c = c.Without(keyOf(key))
 		}
 	}

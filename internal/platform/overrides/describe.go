@@ -43,12 +43,12 @@ func (j *judge) describeConflicts(key values.Path, conflicts []merge.Conflict) s
 // describeChanges says what leads from one value of a key to another, as in `adds "grpc"; changes env[name=A].value`.
 func (j *judge) describeChanges(key values.Path, before, after any) string {
 	var trees []map[string]any
-	for _, value := range slices.DeleteFunc([]any{before, after}, isAbsent) {
-		trees = append(trees, nested(key, value))
+	for _, value := range slices.DeleteFunc([]any{before, after}, merge.IsAbsent) {
+		trees = append(trees, Nested(key, value))
 	}
 	masker := j.masker().For(trees...)
 	hide := func(value any) any {
-		if isAbsent(value) {
+		if merge.IsAbsent(value) {
 			return value
 		}
 		return masker.Tree(masker.Path(key), j.masker().Tree(masker.Path(key), value))
@@ -85,9 +85,9 @@ func describeChange(key values.Path, c merge.Change, masker *mask.Masker) string
 	old, wasText := c.Before.(string)
 	now, isText := c.After.(string)
 	switch {
-	case isAbsent(c.Before):
+	case merge.IsAbsent(c.Before):
 		return "adds " + name(c.After)
-	case isAbsent(c.After):
+	case merge.IsAbsent(c.After):
 		return "removes " + name(c.Before)
 	case wasText && isText && IsMergeable(old):
 		return "changes " + place + firstChangedLine(old, now)

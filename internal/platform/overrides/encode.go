@@ -17,7 +17,7 @@ const newItem = "new"
 type record map[string]any
 
 func (r record) put(name string, value any) {
-	if !isAbsent(value) {
+	if !merge.IsAbsent(value) {
 		r[name] = value
 	}
 }
@@ -97,7 +97,7 @@ func encodeItems(r record, items *merge.Items) {
 	}
 	for _, change := range items.Change {
 		item := map[string]any{"index": number(change.Index), "was": change.Was}
-		if isAbsent(change.Value) {
+		if merge.IsAbsent(change.Value) {
 			r.add("remove", item)
 			continue
 		}

@@ -26,7 +26,7 @@ func editsBetween(managed, override any) []merge.Edit {
 }
 
 func baseFor(managed, override any) any {
-	if _, isList := override.([]any); isList && (managed == nil || isAbsent(managed)) {
+	if _, isList := override.([]any); isList && (managed == nil || merge.IsAbsent(managed)) {
 		return []any{}
 	}
 	return managed
@@ -113,7 +113,7 @@ func Rewrite(file string, text []byte, updates ...values.Leaf) ([]byte, error) {
 		if err != nil {
 			return nil, err
 		}
-		with := func(value any) map[string]any { return values.Merge(doc.Values, nested(update.Path, value)) }
+		with := func(value any) map[string]any { return values.Merge(doc.Values, Nested(update.Path, value)) }
 		if IsMergeable(Lookup(doc.Values, update.Path)) {
 			text = withoutPlainValue(doc, text, with(""))
 		}
@@ -138,8 +138,8 @@ func withoutPlainValue(doc *values.Document, text []byte, blanked map[string]any
 	return blank
 }
 
-// nested returns a tree that has only the given value, at a path of keys.
-func nested(key values.Path, value any) map[string]any {
+// Nested returns a tree that has only the given value, at a path of keys.
+func Nested(key values.Path, value any) map[string]any {
 	tree := map[string]any{}
 	values.Put(tree, key, value)
 	return tree

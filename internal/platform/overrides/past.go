@@ -41,14 +41,9 @@ func Lookup(tree map[string]any, path values.Path) any {
 	return merge.Absent{}
 }
 
-func isAbsent(value any) bool {
-	_, absent := value.(merge.Absent)
-	return absent
-}
-
 func same(a, b any) bool {
-	if isAbsent(a) || isAbsent(b) {
-		return isAbsent(a) && isAbsent(b)
+	if merge.IsAbsent(a) || merge.IsAbsent(b) {
+		return merge.IsAbsent(a) && merge.IsAbsent(b)
 	}
 	return values.Equal(a, b)
 }
@@ -96,7 +91,7 @@ func (h *History) Origin(ctx context.Context, key values.Path, override any) Ori
 	}
 	if !same(committed, override) { // If both files are edited, nothing tells which was first.
 		managed, err := h.valueAt(h.log.Head, layout.ManagedFile(h.id), key)
-		today.IsExact = err == nil && (same(managed, today.Managed) || isAbsent(committed))
+		today.IsExact = err == nil && (same(managed, today.Managed) || merge.IsAbsent(committed))
 		return today
 	}
 	commit, err := h.written(ctx, h.log.Head, key, override)
@@ -140,7 +135,7 @@ func (h *History) Earlier(ctx context.Context, commit *filelog.Commit, key value
 		return nil
 	}
 	override, err := h.valueAt(commit.Parents[0], layout.CustomFile(h.id), key)
-	if err != nil || isAbsent(override) {
+	if err != nil || merge.IsAbsent(override) {
 		return nil
 	}
 	earlier, err := h.written(ctx, commit.Parents[0], key, override)

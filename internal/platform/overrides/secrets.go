@@ -70,7 +70,7 @@ func valuesOf(edit merge.Edit) (all []any) {
 	case edit.Items != nil:
 		all = append(all, edit.Items.Add)
 		for _, change := range edit.Items.Change {
-			all = append(all, slices.DeleteFunc([]any{change.Was, change.Value}, isAbsent))
+			all = append(all, slices.DeleteFunc([]any{change.Was, change.Value}, merge.IsAbsent))
 		}
 		for _, label := range edit.Items.Had {
 			if isScalar := !strings.HasPrefix(label, "#") && !strings.Contains(label, "name="); isScalar {
@@ -84,7 +84,7 @@ func valuesOf(edit merge.Edit) (all []any) {
 			}
 		}
 	default:
-		all = slices.DeleteFunc([]any{edit.Value, edit.Was}, isAbsent)
+		all = slices.DeleteFunc([]any{edit.Value, edit.Was}, merge.IsAbsent)
 	}
 	return all
 }

@@ -140,7 +140,7 @@ func (j *judge) unlessChartIsMissing(o Override) Override {
 // withoutHistory reports only a list or a text that replaces one of the platform, because only that could be a warning.
 func (j *judge) withoutHistory(leaf values.Leaf) Override {
 	o := Override{State: Unknown, Why: "it may hide a change of the platform: " + ErrNoHistory.Error(), Next: "use a clone with the whole history: git fetch --unshallow"}
-	if IsMergeable(leaf.Value) && !isAbsent(Lookup(j.Managed.Values, leaf.Path)) {
+	if IsMergeable(leaf.Value) && !merge.IsAbsent(Lookup(j.Managed.Values, leaf.Path)) {
 		o.Severity = finding.Info
 	}
 	return o
@@ -165,7 +165,7 @@ func (j *judge) dead(key values.Path) (Override, bool) {
 func (j *judge) redundant(leaf values.Leaf) (Override, bool) {
 	o := Override{State: Redundant, Why: "it repeats the managed value", Next: j.command("--unset", j.detector.MaskPath(leaf.Path))}
 	below := Lookup(j.Managed.Values, leaf.Path)
-	if isAbsent(below) && j.Chart != nil && leaf.Value != nil { // A null deletes a default, even one that is null.
+	if merge.IsAbsent(below) && j.Chart != nil && leaf.Value != nil { // A null deletes a default, even one that is null.
 		below = Lookup(j.Chart.Without, leaf.Path)
 		o.Why = "it repeats the chart's default"
 		o.Severity = finding.Info // validate has the rule shadowed-managed for a managed value.
@@ -243,8 +243,8 @@ func (a App) HiddenDefaults(before, after map[string]any, detector *secret.Detec
 	for _, leaf := range values.Leaves(a.Custom.Values, nil) {
 		old, now := Lookup(before, leaf.Path), Lookup(after, leaf.Path)
 		_, isMap := leaf.Value.(map[string]any)
-		isHidden := !isMap && isAbsent(Lookup(a.Managed.Values, leaf.Path)) && !same(now, leaf.Value)
-		if !isHidden || isAbsent(old) || isAbsent(now) || same(old, now) {
+		isHidden := !isMap && merge.IsAbsent(Lookup(a.Managed.Values, leaf.Path)) && !same(now, leaf.Value)
+		if !isHidden || merge.IsAbsent(old) || merge.IsAbsent(now) || same(old, now) {
 			continue
 		}
 		o := j.stale(leaf, "the chart's default", old, now)
