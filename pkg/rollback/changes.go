@@ -101,7 +101,7 @@ func (p *Plan) checkValues(ctx context.Context, a *App) error {
 // custom if the custom file sets it, and as managed otherwise.
 func (p *Plan) changedKeys(ctx context.Context, a *App) (custom, managed []string, err error) {
 	var files []map[string]any
-	for _, path := range a.paths()[1:] {
+	for _, path := range a.valueFiles() {
 		text, found, err := p.in.Repo.HeadFile(path)
 		if err == nil && !found {
 			err = errors.New("HEAD lacks a value file")

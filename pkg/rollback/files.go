@@ -19,6 +19,10 @@ func (a *App) paths() []string {
 	return []string{layout.ApplicationFile(a.id), layout.ManagedFile(a.id), layout.CustomFile(a.id), platform.OverridesFile(a.id)}
 }
 
+func (a *App) valueFiles() []string {
+	return []string{layout.ManagedFile(a.id), layout.CustomFile(a.id)}
+}
+
 // checkValueFiles refuses an app whose value files changed since the migration, because the backup's inline values lack
 // those changes. It also checks apps that are already restored: their files are about to be deleted.
 func (p *Plan) checkValueFiles(a *App) error {
@@ -26,7 +30,7 @@ func (p *Plan) checkValueFiles(a *App) error {
 		return nil
 	}
 	var changed, unknown []string
-	for _, path := range []string{layout.ManagedFile(a.id), layout.CustomFile(a.id)} {
+	for _, path := range a.valueFiles() {
 		data, found, err := p.in.Repo.HeadFile(path)
 		if err != nil {
 			return fmt.Errorf("read %s in HEAD: %w", path, err)
