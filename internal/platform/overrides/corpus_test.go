@@ -1,3 +1,5 @@
+//go:build long
+
 package overrides_test
 
 import (
@@ -30,11 +32,11 @@ type handEdit struct {
 }
 
 // TestRealChanges makes edits on the values before real changes of the platform, and compares the followed result with
-// the same edit, made on the value after the change. APL_CHANGES names a JSON file with a list of realChange.
+// the same edit, made on the value after the change.
 func TestRealChanges(t *testing.T) {
-	file := os.Getenv("APL_CHANGES")
-	if file == "" {
-		t.Skip("APL_CHANGES is not set")
+	const file = "../../../../shared/corpus/changes.json"
+	if _, err := os.Stat(file); err != nil {
+		t.Skip("the recorded platform is not here: ", err)
 	}
 	var changes []realChange
 	decoder := json.NewDecoder(bytes.NewReader(must(os.ReadFile(file))(t)))
