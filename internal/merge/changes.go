@@ -22,7 +22,9 @@ func changes(before, after any, at Path) (list []Change) {
 	}
 	old, wasList := before.([]any)
 	now, isList := after.([]any)
-	if (wasList || IsAbsent(before)) && (isList || IsAbsent(after)) {
+	hadItems := wasList || IsAbsent(before) // A missing list counts as an empty one.
+	hasItems := isList || IsAbsent(after)
+	if hadItems && hasItems {
 		list = changedItems(old, now, at)
 	}
 	if list == nil {

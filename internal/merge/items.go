@@ -34,7 +34,9 @@ func diffLists(before, after []any, at Path) (edits []Edit) {
 		switch {
 		case partner == None:
 			items.Add = append(items.Add, item)
-			needsLabels = needsLabels || len(oldPlaces[id]) > 0 || id == "" && holds(before, item)
+			repeatsIdentity := len(oldPlaces[id]) > 0
+			repeatsContent := id == "" && holds(before, item)
+			needsLabels = needsLabels || repeatsIdentity || repeatsContent
 		case isUnique && selectorOf(item) != nil:
 			edits = append(edits, diff(before[partner], item, at.with(Step{Item: selectorOf(item)}))...)
 		case !equal(before[partner], item):
@@ -102,7 +104,9 @@ func (a *applier) applyItems(e Edit, value any) any {
 	added := m.additions()
 	m.checkNarrowed()
 	merged := m.arrange(added)
-	if !slices.Equal(m.labels, e.Items.Had) && (isCommandLine(now) || isCommandLine(merged)) && !equal(merged, now) {
+	bothChange := !slices.Equal(m.labels, e.Items.Had) && !equal(merged, now)
+	hasSeparateValues := isCommandLine(now) || isCommandLine(merged)
+	if bothChange && hasSeparateValues {
 		a.conflict(e.Path, CommandLine)
 	}
 	if !isList && len(merged) == 0 {

@@ -183,7 +183,9 @@ func (l *Lines) splice(content string, comesLast bool) (result string, fits bool
 		if comesLast {
 			start = last
 		}
-		if first == None || first > last || start < done || isGuessed && l.Structure == "" {
+		hasPlace := first != None && first <= last && start >= done
+		isUncheckedGuess := isGuessed && l.Structure == ""
+		if !hasPlace || isUncheckedGuess {
 			return "", false
 		}
 		lines = append(lines, t.lines[done:start]...)

@@ -116,7 +116,8 @@ func (e *editor) requireAnswers(a overrides.App, key values.Path, conflicts []me
 		_, lastGood := valueAt(last, path)
 		names := func(edit ItemEdit) bool {
 			at, _ := valueAt(before, edit.Path)
-			return edit.Operation == Set && place != nil && at != nil && place.HasPrefix(at)
+			bothExist := place != nil && at != nil
+			return edit.Operation == Set && bothExist && place.HasPrefix(at)
 		}
 		isAnswered := slices.ContainsFunc(edits, names) || place != nil && merge.IsAbsent(result)
 		if items, isList := now.([]any); isList {
@@ -149,7 +150,9 @@ func decidesNewItems(items []any, lastGood any, edits []ItemEdit) bool {
 		}
 		names := func(edit ItemEdit) bool {
 			selector := edit.Path[len(edit.Path)-1].Item
-			return values.Equal(edit.Value, items[i]) || edit.names(items[i]) || selector != nil && slices.Contains(selector.Find(items), i)
+			byPath := selector != nil && slices.Contains(selector.Find(items), i)
+			byValue := values.Equal(edit.Value, items[i]) || edit.names(items[i])
+			return byPath || byValue
 		}
 		if !slices.ContainsFunc(edits, names) {
 			return false
@@ -169,7 +172,10 @@ func (e *editor) defaultList(key values.Path) any {
 	others, _ := user.(map[string]any)
 	effective, _ := e.request.Chart.Effective(others) // The checks of the edit report this error.
 	value := overrides.Lookup(effective, key)
-	if items, isList := value.([]any); value == nil || merge.IsAbsent(value) || isList && len(items) == 0 {
+	items, isList := value.([]any)
+	isUnset := value == nil || merge.IsAbsent(value)
+	isEmpty := isList && len(items) == 0
+	if isUnset || isEmpty {
 		return merge.Absent{}
 	}
 	return asInFile(value)
@@ -221,7 +227,8 @@ func (e *editor) follow(ctx context.Context, path values.Path) error {
 	for _, leaf := range leaves {
 		_, isText := leaf.Value.(string)
 		isUnmanaged := merge.IsAbsent(overrides.Lookup(e.managed.Values, leaf.Path))
-		if isUnmanaged && !e.Choices.Follows(leaf.Path) && (isText || !merge.IsAbsent(e.defaultList(leaf.Path))) {
+		replacesDefault := isUnmanaged && (isText || !merge.IsAbsent(e.defaultList(leaf.Path)))
+		if replacesDefault && !e.Choices.Follows(leaf.Path) {
 			return fmt.Errorf("--follow %s: the platform does not set this, and a default of the chart is not merged; use --keep", leaf.Path)
 		}
 		value, _, err := e.rebase(ctx, a, leaf.Path)

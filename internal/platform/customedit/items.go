@@ -69,8 +69,11 @@ func (e ItemEdit) apply(tree map[string]any) (edited map[string]any, changed val
 			err = fmt.Errorf("%s does not exist; kubectl apl values APP --search TEXT prints paths", itempath.String(e.Path))
 		}
 	}
-	if err != nil || found && e.Operation != Delete && values.Equal(old, value) {
+	if err != nil {
 		return tree, nil, err
+	}
+	if found && e.Operation != Delete && values.Equal(old, value) {
+		return tree, nil, nil
 	}
 	result, err := with(tree, at, 0, value)
 	edited, _ = result.(map[string]any)

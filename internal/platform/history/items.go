@@ -59,10 +59,14 @@ func (n *node) earlierPlace(path values.Path) (values.Path, bool) {
 		return nil, false
 	}
 	changes := n.changesAt(key)
-	if len(changes) != 1 || len(changes[0].path) != len(key) || !changes[0].before.isList() || !changes[0].after.isList() {
+	isReplacedWhole := len(changes) == 1 && len(changes[0].path) == len(key)
+	if !isReplacedWhole {
 		return nil, false
 	}
 	before, after := changes[0].before, changes[0].after
+	if !before.isList() || !after.isList() {
+		return nil, false
+	}
 	pairs := n.pairItems(key, before, after)
 	index := path[len(key)].Index
 	if index >= len(pairs) || pairs[index] == merge.None {

@@ -139,8 +139,9 @@ func decodeEdit(r record) (e merge.Edit, err error) {
 	isField := r.hasAny("set", "was")
 	isList := r.hasAny("add", "remove", "change", "had", "order")
 	isText := r.hasAny("lines", "finalNewline", "structure")
+	mixesField := isField && (isList || isText)
 	switch {
-	case isField && (isList || isText), isList && isText:
+	case mixesField, isList && isText:
 		return e, errors.New("an edit changes a field, a list or a text, but this one has keys of two of them")
 	case isList:
 		e.Items, err = decodeItems(r)

@@ -47,7 +47,7 @@ type App struct {
 	Managed, Custom *values.Document
 	Choices         Choices
 	Past            Past
-	// Chart is nil if the chart is not at hand. No override is then found to be dead or ok.
+	// Chart is nil if the chart was not loaded. An override that would be dead or ok is then unknown.
 	Chart *Chart
 	// WarningsOnly leaves the state unknown where the history could only lead to a note. That saves reading it.
 	WarningsOnly bool
@@ -244,7 +244,8 @@ func (a App) HiddenDefaults(before, after map[string]any, detector *secret.Detec
 		old, now := Lookup(before, leaf.Path), Lookup(after, leaf.Path)
 		_, isMap := leaf.Value.(map[string]any)
 		isHidden := !isMap && merge.IsAbsent(Lookup(a.Managed.Values, leaf.Path)) && !same(now, leaf.Value)
-		if !isHidden || merge.IsAbsent(old) || merge.IsAbsent(now) || same(old, now) {
+		defaultChanges := !merge.IsAbsent(old) && !merge.IsAbsent(now) && !same(old, now)
+		if !isHidden || !defaultChanges {
 			continue
 		}
 		o := j.stale(leaf, "the chart's default", old, now)

@@ -41,7 +41,7 @@ func TestStatesFromHistory(t *testing.T) {
 			"custom: a: [x, mine]"}, "following"},
 		"its branch is squashed": {[]string{"git switch -qc mine", follows, "custom: a: [x, mine]", "git switch -q main", "managed: a: [z]",
 			"git merge -q --squash mine", "git commit -qm Squash"}, "conflict not made"},
-		"it is no list any more": {[]string{follows, "custom: a: null"}, "ok"},
+		"the override becomes null": {[]string{follows, "custom: a: null"}, "ok"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
