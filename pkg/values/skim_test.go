@@ -48,7 +48,7 @@ func TestSkim(t *testing.T) {
 			taken++
 		}
 	})
-	if t.Logf("%d of %d texts", taken, all); taken == 0 {
+	if t.Logf("%d of %d texts", taken, all); taken == 0 && !testing.Short() { // The few draws of a short run can all miss.
 		t.Error("Skim takes nothing")
 	}
 }
@@ -69,7 +69,7 @@ func TestSkimOfLines(t *testing.T) {
 			taken++
 		}
 	})
-	if taken == 0 {
+	if taken == 0 && !testing.Short() { // The few draws of a short run can all miss.
 		t.Error("Skim takes nothing")
 	}
 }
