@@ -28,6 +28,8 @@ type Setting struct {
 	Subject string `json:"subject"`
 	// Earlier is true if the app was updated after this commit already, so that it is probably not the cause.
 	Earlier bool `json:"earlier,omitempty"`
+	// SetsVersion is true if the commit sets the platform's version to the one that the app is upgraded to.
+	SetsVersion bool `json:"setsVersion,omitempty"`
 }
 
 // followsSettings matches the end of a message of apl-controller. Commits stay as they are, so it must match what

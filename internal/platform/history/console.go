@@ -5,6 +5,7 @@ import (
 	"context"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -54,6 +55,9 @@ func (p *player) findConsoleUsers(ctx context.Context, n *node) {
 		}
 		p.followed[edit.id] = true
 	}
+	if upgrade := n.upgradeCause(); upgrade != nil && cause == Platform {
+		p.creditUpgrade(ctx, n, upgrade)
+	}
 	p.updateWithoutName = ""
 	if !hasNamed {
 		p.updateWithoutName = n.id
@@ -67,6 +71,17 @@ func (p *player) findConsoleUsers(ctx context.Context, n *node) {
 	}
 	for _, edit := range slices.Backward(edits) {
 		p.credit(ctx, edit, n.changes)
+	}
+}
+
+// creditUpgrade puts the commit that has set the platform's version first among those that a node follows.
+func (p *player) creditUpgrade(ctx context.Context, n, upgrade *node) {
+	setting := newSetting(upgrade.id, upgrade.author, upgrade.subject())
+	setting.SetsVersion = true
+	n.follows = slices.DeleteFunc(n.follows, func(s Setting) bool { return s.Earlier || strings.HasPrefix(upgrade.id, s.Commit) })
+	n.follows = slices.Insert(n.follows, 0, setting)
+	if p.onlySetsVersion(ctx, upgrade) {
+		n.revert = upgrade.id
 	}
 }
 

@@ -38,7 +38,8 @@ type Commit struct {
 // Entry is what one commit did to the app.
 type Entry struct {
 	Commit
-	// Follows holds the edits of the settings that can have led the platform to this commit, newest first.
+	// Follows holds the edits of the settings that can have led the platform to this commit, newest first. The edit that
+	// caused an upgrade comes before all others.
 	Follows []Setting `json:"follows,omitempty"`
 	Event   Event     `json:"event,omitempty"`
 	// Chart has the changed fields of the chart's source, such as targetRevision.

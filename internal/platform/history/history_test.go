@@ -197,6 +197,7 @@ func TestAMergeThatKeepsAllChangesIsNotListed(t *testing.T) {
 
 func TestUndoOfThePlatform(t *testing.T) {
 	c := moved(t, "a: 1", "{}")
+	c.console("ida", "env/settings/otomi.yaml", "spec: {version: v1}")
 	upgrade := c.console("ann", "env/settings/otomi.yaml", "spec: {version: v2}")
 	cause := c.Git(t, "rev-parse", "HEAD")[:10]
 	c.commit("apl-controller", upgrade, managed, "a: 2", application, chartAt("v2"))
@@ -206,6 +207,35 @@ func TestUndoOfThePlatform(t *testing.T) {
 	}
 	if undo := c.report("a").Entries[0].Undo; undo != "kubectl apl values shop/web --set a=1 --write" {
 		t.Errorf("one key is undone by %q", undo)
+	}
+}
+
+// TestAnUpgradeIsCreditedToItsVersion is case RA6: apl-controller names the newest edit of any settings.
+func TestAnUpgradeIsCreditedToItsVersion(t *testing.T) {
+	const version = "env/settings/otomi.yaml"
+	for name, test := range map[string]struct {
+		settings string // as Ann leaves them; "" if she changes nothing
+		reverts  bool
+	}{
+		"she only raises the version":   {settings: "spec: {version: v2}", reverts: true},
+		"she changes more":              {settings: "spec: {version: v2, isMultitenant: false}"},
+		"the version was set elsewhere": {},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := moved(t, "a: 1", "{}")
+			c.console("ida", version, "spec: {version: v1}")
+			if test.settings != "" {
+				c.console("ann", version, test.settings)
+			}
+			raised := c.Git(t, "rev-parse", "HEAD")[:10]
+			c.commit("apl-controller", c.console("bob", "env/apps/harbor.yaml", "spec: {enabled: true}"), managed, "a: 2", application, chartAt("v2"))
+			entry := c.report("").Entries[0]
+			isCredited := entry.Follows[0].SetsVersion && entry.Follows[0].User == "ann"
+			wantUndo := map[bool]string{true: "git revert " + raised}[test.reverts]
+			if isCredited != (test.settings != "") || entry.Undo != wantUndo {
+				t.Errorf("got %s", phrase.JSON(entry))
+			}
+		})
 	}
 }
 

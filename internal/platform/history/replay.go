@@ -28,6 +28,8 @@ type node struct {
 	changes    []change // sorted by path
 	unreadable []string
 	follows    []Setting
+	// revert is the commit of the settings whose revert undoes this upgrade and nothing else, or "".
+	revert string
 	// written holds the changed values with their neighbours, for the search for secrets.
 	written map[string]any
 	// pairs caches the pairs of the items of each changed list, by its key.
@@ -58,6 +60,8 @@ type state struct {
 	removal                   *node          // the last commit that removed the value files
 	movedWith                 map[string]any // the custom values of the last move, which were inline before it
 	settingsEdits             []*node        // newest first
+	version                   string         // the platform's, as the settings name it
+	versionSetBy              *node
 }
 
 // player replays the commits of an app, oldest first.
@@ -84,7 +88,9 @@ func (r Request) Files() []string {
 	return slices.Compact([]string{layout.ManagedFile(r.App), layout.CustomFile(r.App), application, cmp.Or(r.ApplicationFile, application)})
 }
 
-func (p *player) paths() []string { return slices.Concat(p.appFiles, p.settingsFiles) }
+func (p *player) paths() []string {
+	return slices.Concat(p.appFiles, p.settingsFiles, []string{layout.SettingsFile})
+}
 
 // replay returns a node for each commit that concerns the app. In both lists, a commit comes before its parents.
 func (p *player) replay(ctx context.Context, commits []*commit) ([]*node, error) {
@@ -106,6 +112,7 @@ func (p *player) replay(ctx context.Context, commits []*commit) ([]*node, error)
 			n.noteChart()
 			n.findDiscarded()
 			p.noteSettings(n)
+			p.noteVersion(ctx, n)
 			p.findConsoleUsers(ctx, n)
 			for _, parent := range n.parents {
 				children[parent.node]--

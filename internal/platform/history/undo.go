@@ -18,7 +18,7 @@ const maxNamed = 3
 
 // undo returns the command that undoes an entry with the given changes, and a note. Values are undone by an edit, which
 // is previewed and leaves other apps and later changes alone. A commit of the platform is never reverted, because
-// apl-controller would make it again.
+// apl-controller would make it again. Nor is an edit of the settings that it only may have followed.
 func (h *History) undo(n *node, entry *Entry, changes []change, dir string) (command, note string) {
 	git := "git"
 	target := h.id.String()
@@ -40,9 +40,9 @@ func (h *History) undo(n *node, entry *Entry, changes []change, dir string) (com
 		return "kubectl apl rollback " + target + " --push", "This takes the whole app back to inline values."
 	case entry.Cause == Rollback:
 		return "kubectl apl migrate " + target + " --push", ""
-	case entry.Cause == Platform && len(n.follows) == 1 && !n.follows[0].Earlier:
-		const note = "This reverts the settings for all apps. Preview it with diff --base before you push."
-		return fmt.Sprintf("%s revert -m 1 %.10s", git, n.follows[0].Commit), note
+	case n.revert != "":
+		const note = "This takes all apps back to the earlier version. Preview it with diff --base before you push."
+		return fmt.Sprintf("%s revert %.10s", git, n.revert), note
 	case entry.Cause == Platform:
 		return "", "change the platform's settings or version back, in the console"
 	case n.mainline > 0:

@@ -106,9 +106,14 @@ func (v View) reasons(e history.Entry) []string {
 		if !strings.HasSuffix(s.Subject, s.User) {
 			edit += ": " + s.Subject
 		}
-		if s.Earlier {
+		switch {
+		case s.SetsVersion:
+			lines = append(lines, "The version was set in settings commit "+edit)
+		case s.Earlier:
 			lines = append(lines, "The settings had not changed since the app's last update. Their last commit was "+edit)
-		} else {
+		case e.Follows[0].SetsVersion:
+			lines = append(lines, "May also follow settings commit "+edit)
+		default:
 			lines = append(lines, "Follows settings commit "+edit)
 		}
 	}
