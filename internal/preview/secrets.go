@@ -40,6 +40,9 @@ func (r *run) findSecrets(ctx context.Context, comparisons []*comparison, others
 	for _, p := range probes {
 		texts = append(texts, p.data...)
 	}
+	for _, c := range comparisons {
+		texts = append(texts, c.unknownInputs()...)
+	}
 	contents := mask.NewContents(texts)
 	inParallel(ctx, comparisons, func(c *comparison) { c.prepareMasker(ctx, contents, secrets) })
 	return contents

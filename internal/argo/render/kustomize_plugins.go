@@ -99,7 +99,7 @@ func (w *kustomizeWalk) followBuiltIn(ctx context.Context, k *kustomization, con
 		w.parsedFile(ctx, k, entry)
 	}
 	for _, entry := range inputs.Data {
-		w.include(ctx, k, entry)
+		w.includeData(ctx, k, entry, entry, plugin.Kind == "SecretGenerator")
 	}
 	for _, patch := range inputs.Inline {
 		w.noteInline(config.Name, []byte(patch))

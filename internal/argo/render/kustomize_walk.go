@@ -101,11 +101,7 @@ func (w *kustomizeWalk) refuseEntry(from *kustomization, entry, problem string) 
 		w.refuse(errors.New(message))
 		return
 	}
-	line := 0
-	if before, _, found := bytes.Cut(from.file.Text, []byte(entry)); found {
-		line = 1 + bytes.Count(before, []byte("\n"))
-	}
-	w.refuse(&values.Error{Name: from.file.Name, Line: line, Message: message})
+	w.refuse(&values.Error{Name: from.file.Name, Line: from.lineOf(entry), Message: message})
 }
 
 // need notes that an entry only works with a build option. If the options are unknown, it is taken to be set.
@@ -286,34 +282,9 @@ func (w *kustomizeWalk) followSettings(ctx context.Context, k *kustomization) {
 		k.OpenAPI["path"] = w.parsedFile(ctx, k, entry)
 	}
 	for _, generator := range k.ConfigMapGenerator {
-		w.followData(ctx, k, generator.KvPairSources)
+		w.followData(ctx, k, generator.KvPairSources, false)
 	}
 	for _, generator := range k.SecretGenerator {
-		w.followData(ctx, k, generator.KvPairSources)
+		w.followData(ctx, k, generator.KvPairSources, true)
 	}
-}
-
-func (w *kustomizeWalk) followData(ctx context.Context, k *kustomization, sources types.KvPairSources) {
-	reference := func(entry string) string {
-		if file := w.include(ctx, k, entry); file != nil {
-			return file.reference
-		}
-		return ""
-	}
-	for i, entry := range sources.EnvSources {
-		sources.EnvSources[i] = reference(entry)
-	}
-	for i, entry := range sources.FileSources {
-		key, name := splitFileSource(entry)
-		sources.FileSources[i] = key + "=" + reference(name)
-	}
-}
-
-// splitFileSource splits a file of a generator, which is KEY=PATH or a path. The key of a path is the name of its file.
-func splitFileSource(entry string) (key, name string) {
-	key, name, hasKey := strings.Cut(entry, "=")
-	if !hasKey {
-		return path.Base(entry), entry
-	}
-	return key, name
 }
