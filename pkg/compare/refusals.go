@@ -75,7 +75,7 @@ func (o *objectComparer) reportAnswer(r *appReader, object *Object) {
 	}
 	for _, p := range first(object.answer.Immutable) {
 		warn(RuleImmutable, p.At[:min(2, len(p.At))], willFail+phrase.Join(": ", o.masker().PathText(p.At), p.Message),
-			"revert the change, or delete the resource before the sync (--cascade=orphan keeps pods)")
+			"revert the change, or "+refusal.Recreate(object.ID))
 	}
 	for _, p := range first(object.answer.Dropped) {
 		warn(refusal.RuleDropped, p.At, refusal.DropsField, p.Next)

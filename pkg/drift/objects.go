@@ -8,6 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/refusal"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -39,10 +40,11 @@ func (u *appCheck) reportObjects(result gate.Result) {
 		f.File = cmp.Or(f.File, u.in.New.Origin)
 		u.add(f)
 	}
+	updates := slices.DeleteFunc(slices.Clone(result.Problems), func(p gate.Problem) bool { return !chartUpdate(p) })
 	for _, f := range findings(chartUpdate) {
 		f.Severity = finding.Warning
 		f.File = u.in.New.Origin
-		f.Next = "keep the old value through the custom file, or plan to delete the object and create it again"
+		f.Next = "keep the old value through the custom file, or " + refusal.Recreate(gate.Objects(updates)...)
 		u.add(f)
 	}
 	for _, f := range findings(func(p gate.Problem) bool { return !p.New && p.Custom && p.Refuses() }) {

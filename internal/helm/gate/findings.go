@@ -6,7 +6,9 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/refusal"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -85,6 +87,14 @@ func byCause(problems []Problem) (groups [][]Problem) {
 	return groups
 }
 
+// Objects returns the object of each problem.
+func Objects(problems []Problem) (ids []manifest.ID) {
+	for _, p := range problems {
+		ids = append(ids, p.Object)
+	}
+	return ids
+}
+
 func (r Result) finding(group []Problem, m masker) finding.Finding {
 	p := group[0]
 	f := finding.Finding{Rule: RuleRefused, Severity: finding.Error, Message: message(group, m), Next: m.secrets.Hide(p.Next)}
@@ -99,7 +109,7 @@ func (r Result) finding(group []Problem, m masker) finding.Finding {
 		f.Severity = finding.Warning
 		advice = "check the field's name and indentation"
 	case p.Type == dryrun.Immutable:
-		advice = "keep the old value, or plan to delete the object and create it again"
+		advice = "keep the old value, or " + refusal.Recreate(Objects(group)...)
 	case p.Key == nil:
 		advice = "correct the custom values: the object is accepted without them"
 	}

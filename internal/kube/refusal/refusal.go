@@ -56,6 +56,7 @@ func Ask(ctx context.Context, server dryrun.Server, change Change) Answer {
 	if change.Before != nil && !hasImmutable && (answer.Unchecked || result.Refused()) {
 		problems = slices.Concat(problems, listed(change))
 	}
+	problems = slices.Concat(problems, shrunkVolumes(change))
 	if len(problems) == 0 {
 		return answer
 	}
