@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -36,7 +37,9 @@ func Application(old, updated *argocd.Application) Verdict {
 			out.Denied = append(out.Denied, f)
 			continue
 		}
-		out.Warnings = append(out.Warnings, nonBlocking(f))
+		if !isOperatorsSource(f, updated) {
+			out.Warnings = append(out.Warnings, nonBlocking(f))
+		}
 	}
 	if !updated.HasSources() && inline(updated) {
 		out = inlineVerdict(out, !created && old.HasSources(), updated.AllowsInline())
@@ -48,6 +51,15 @@ func Application(old, updated *argocd.Application) Verdict {
 	slices.SortFunc(out.Denied, finding.Compare)
 	slices.SortFunc(out.Warnings, finding.Compare)
 	return out
+}
+
+// isOperatorsSource reports whether a finding is about the spec.source that apl-operator writes beside spec.sources. That
+// field is the input of apl-controller and of a rollback, so nobody should remove it.
+func isOperatorsSource(f finding.Finding, a *argocd.Application) bool {
+	if f.Rule != check.RuleShape || f.Path != sourcePath || !a.HasSources() {
+		return false
+	}
+	return slices.ContainsFunc(a.SourceOwners(), func(m argocd.Manager) bool { return m.Name == operator.Manager })
 }
 
 // sameCheckedSpec reports whether a and b agree in every spec field that a rule reads. Keep the list in sync with

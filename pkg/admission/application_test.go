@@ -105,6 +105,11 @@ func TestApplication(t *testing.T) {
 	annotate := func(object map[string]any, key, value string) map[string]any {
 		return with(object, func(m, _ map[string]any) { m["annotations"].(map[string]any)[key] = value })
 	}
+	byOperator := func(object map[string]any) map[string]any {
+		source := map[string]any{"f:spec": map[string]any{"f:source": map[string]any{"f:helm": map[string]any{"f:values": map[string]any{}}}}}
+		object["metadata"].(map[string]any)["managedFields"] = []any{map[string]any{"manager": "apl-operator", "operation": "Apply", "fieldsV1": source}}
+		return object
+	}
 	leftover := func(object map[string]any) map[string]any {
 		return with(object, func(_, s map[string]any) { s["source"] = oldSource() })
 	}
@@ -119,31 +124,32 @@ func TestApplication(t *testing.T) {
 		})
 	}
 	for name, p := range map[string]pair{
-		"good":              {reason: "what migrate writes", new: good()},
-		"good update":       {reason: "the way in", old: inlineTree(), new: good()},
-		"wrong order":       {reason: "managed would win", new: bad(), denied: "(value-files-order)"},
-		"repeated":          {reason: "managed would win on 3.2", new: tree(managedFile, customFile, managedFile), denied: "(value-files-order)"},
-		"glob":              {reason: "sorts custom before managed", new: tree("$values/env/values/harbor/harbor/values.*.yaml"), denied: "(value-files-order)"},
-		"mistyped ref":      {reason: "falls to the chart's root", new: tree("$value/env/values/harbor/harbor/values.managed.yaml", customFile), denied: "(value-files-order)"},
-		"ignore missing":    {reason: "syncs defaults into production", new: helm(good(), "ignoreMissingValueFiles", true), denied: "ignoreMissingValueFiles"},
-		"inline object":     {reason: "replaces both files", new: helm(good(), "valuesObject", map[string]any{}), denied: "(inline-values)"},
-		"parameters":        {reason: "win over the files", new: helm(good(), "parameters", []any{map[string]any{"name": "a", "value": "s3cr3t"}}), denied: "(inline-values)"},
-		"still bad":         {reason: "judged is what becomes of it", old: bad(), new: helm(bad(), "skipCrds", true), denied: "(value-files-order)"},
-		"status on bad":     {reason: "Argo CD writes status here", old: bad(), new: with(bad(), func(m, _ map[string]any) { m["generation"] = 2.0 })},
-		"metadata":          {reason: "a change of metadata alone is never refused", old: good(), new: with(good(), func(m, _ map[string]any) { delete(m, "annotations") })},
-		"numbers":           {reason: "1 is 1.0", old: helm(bad(), "x", json.Number("1")), new: helm(bad(), "x", 1.0)},
-		"deleting":          {reason: "it has to be able to go", old: with(good(), deleted), new: with(bad(), deleted)},
-		"born deleted":      {reason: "whoever makes it can say so", new: with(bad(), deleted), denied: "(value-files-order)"},
-		"not moved":         {reason: "the operator makes it so", new: inlineTree(), warned: "not migrated"},
-		"operator":          {reason: "an upgrade of what is not moved", old: with(inlineTree(), func(_, s map[string]any) { s["project"] = "x" }), new: inlineTree(), warned: "not migrated"},
-		"leftover":          {reason: "the operator puts it back every five minutes", old: good(), new: leftover(good()), warned: "spec.source is ignored"},
-		"leftover, bad":     {reason: "sources win", old: good(), new: leftover(bad()), denied: "(value-files-order)", warned: "spec.source is ignored"},
-		"back":              {reason: "custom would have no effect", old: good(), new: inlineTree(), denied: "apl.io/allow-inline"},
-		"back from bad":     {reason: "so it was moved", old: bad(), new: inlineTree(), denied: "apl.io/allow-inline"},
-		"back, reason":      {reason: "rollback", old: good(), new: annotate(inlineTree(), argocd.AllowInlineAnnotation, "s3cr3t"), warned: "allowed by the annotation"},
-		"back, blank":       {reason: "a blank reason is none", old: good(), new: annotate(inlineTree(), argocd.AllowInlineAnnotation, " "), denied: "apl.io/allow-inline"},
-		"reason, bad order": {reason: "the annotation is for the way back only", old: good(), new: annotate(bad(), argocd.AllowInlineAnnotation, "x"), denied: "(value-files-order)"},
-		"nothing":           {reason: "neither form", old: good(), new: with(good(), func(_, s map[string]any) { delete(s, "sources") }), denied: "no sources"},
+		"good":                  {reason: "what migrate writes", new: good()},
+		"good update":           {reason: "the way in", old: inlineTree(), new: good()},
+		"wrong order":           {reason: "managed would win", new: bad(), denied: "(value-files-order)"},
+		"repeated":              {reason: "managed would win on 3.2", new: tree(managedFile, customFile, managedFile), denied: "(value-files-order)"},
+		"glob":                  {reason: "sorts custom before managed", new: tree("$values/env/values/harbor/harbor/values.*.yaml"), denied: "(value-files-order)"},
+		"mistyped ref":          {reason: "falls to the chart's root", new: tree("$value/env/values/harbor/harbor/values.managed.yaml", customFile), denied: "(value-files-order)"},
+		"ignore missing":        {reason: "syncs defaults into production", new: helm(good(), "ignoreMissingValueFiles", true), denied: "ignoreMissingValueFiles"},
+		"inline object":         {reason: "replaces both files", new: helm(good(), "valuesObject", map[string]any{}), denied: "(inline-values)"},
+		"parameters":            {reason: "win over the files", new: helm(good(), "parameters", []any{map[string]any{"name": "a", "value": "s3cr3t"}}), denied: "(inline-values)"},
+		"still bad":             {reason: "judged is what becomes of it", old: bad(), new: helm(bad(), "skipCrds", true), denied: "(value-files-order)"},
+		"status on bad":         {reason: "Argo CD writes status here", old: bad(), new: with(bad(), func(m, _ map[string]any) { m["generation"] = 2.0 })},
+		"metadata":              {reason: "a change of metadata alone is never refused", old: good(), new: with(good(), func(m, _ map[string]any) { delete(m, "annotations") })},
+		"numbers":               {reason: "1 is 1.0", old: helm(bad(), "x", json.Number("1")), new: helm(bad(), "x", 1.0)},
+		"deleting":              {reason: "it has to be able to go", old: with(good(), deleted), new: with(bad(), deleted)},
+		"born deleted":          {reason: "whoever makes it can say so", new: with(bad(), deleted), denied: "(value-files-order)"},
+		"not moved":             {reason: "the operator makes it so", new: inlineTree(), warned: "not migrated"},
+		"operator":              {reason: "an upgrade of what is not moved", old: with(inlineTree(), func(_, s map[string]any) { s["project"] = "x" }), new: inlineTree(), warned: "not migrated"},
+		"the operator's source": {reason: "it is the controller's input (case RA10)", old: good(), new: byOperator(leftover(good()))},
+		"leftover":              {reason: "nobody keeps it current", old: good(), new: leftover(good()), warned: "spec.source is ignored"},
+		"leftover, bad":         {reason: "sources win", old: good(), new: leftover(bad()), denied: "(value-files-order)", warned: "spec.source is ignored"},
+		"back":                  {reason: "custom would have no effect", old: good(), new: inlineTree(), denied: "apl.io/allow-inline"},
+		"back from bad":         {reason: "so it was moved", old: bad(), new: inlineTree(), denied: "apl.io/allow-inline"},
+		"back, reason":          {reason: "rollback", old: good(), new: annotate(inlineTree(), argocd.AllowInlineAnnotation, "s3cr3t"), warned: "allowed by the annotation"},
+		"back, blank":           {reason: "a blank reason is none", old: good(), new: annotate(inlineTree(), argocd.AllowInlineAnnotation, " "), denied: "apl.io/allow-inline"},
+		"reason, bad order":     {reason: "the annotation is for the way back only", old: good(), new: annotate(bad(), argocd.AllowInlineAnnotation, "x"), denied: "(value-files-order)"},
+		"nothing":               {reason: "neither form", old: good(), new: with(good(), func(_, s map[string]any) { delete(s, "sources") }), denied: "no sources"},
 		"syncs stopped": {reason: "in an emergency nobody mends the app first", old: bad(), new: with(bad(), func(_, s map[string]any) {
 			s["syncPolicy"], s["ignoreDifferences"] = map[string]any{"automated": nil}, []any{}
 		})},
