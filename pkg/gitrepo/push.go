@@ -40,11 +40,12 @@ type Pushed struct {
 //
 // The inputs argument lists the files and folders that the commit depends on. If the remote has new commits that touch
 // neither the inputs nor the commit's files, Push rebases the commit once and pushes it. It then updates the branch,
-// the index and the work tree. Rebasing requires the git binary.
+// the index and the work tree. Rebasing requires the git binary. If commit is "" and the remote is ahead, Push fails if
+// the remote has changed an input.
 //
 // It returns the errors of Upstream, or ErrNotPushed with the cause and the next step. Errors contain no credentials.
 func (r *Repo) Push(ctx context.Context, commit string, inputs []string) (pushed Pushed, err error) {
-	p := &push{repo: r, next: "fix the cause, then run git push or retry"}
+	p := &push{repo: r, idle: commit == "", next: "fix the cause, then run git push or retry"}
 	err = r.withLock(ctx, func() (err error) {
 		if p.Upstream, err = r.Upstream(); err != nil {
 			return err
@@ -64,6 +65,9 @@ func (r *Repo) Push(ctx context.Context, commit string, inputs []string) (pushed
 				err = p.rebase(ctx, inputs)
 			}
 		}
+		if errors.Is(err, errStaleInputs) {
+			return fmt.Errorf("%w to %s: %w; run git pull and retry", ErrNotPushed, p.Upstream, err)
+		}
 		if err != nil && p.Onto == "" {
 			const format = "%w to %s: %w (commit %.10s is kept locally); %s"
 			return fmt.Errorf(format, ErrNotPushed, p.Upstream, err, p.Commit, p.next)
@@ -77,6 +81,7 @@ type push struct {
 	Pushed
 	repo *Repo
 	head Head
+	idle bool   // whether the caller has made no commit
 	next string // the next step to suggest if the current stage fails
 }
 
@@ -84,6 +89,7 @@ const pullFirst = "run git pull --rebase, review the changes and retry"
 
 var (
 	errRemoteMoved = errors.New("the remote has new commits")
+	errStaleInputs = errors.New("this clone needs no change, but new remote commits change files that it has compared")
 	// remoteMoved matches git's report of a branch that moved before or during the push.
 	remoteMoved = regexp.MustCompile(`(?m)^!\t.*\t.*(fetch first|non-fast-forward|cannot lock ref|failed to update ref|` +
 		`incorrect old value|reference already exists)`)

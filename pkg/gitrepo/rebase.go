@@ -24,9 +24,12 @@ func (p *push) rebase(ctx context.Context, inputs []string) error {
 	p.next = pullFirst
 	theirs, errRef := p.repo.readRef(fetchedRef)
 	base, err := git.Line(ctx, "merge-base", p.Commit, fetchedRef)
-	if err = cmp.Or(errRef, err); err != nil || base == p.Commit {
-		p.Already = err == nil
+	if err = cmp.Or(errRef, err); err != nil {
 		return err
+	}
+	if base == p.Commit {
+		p.Already = true
+		return p.checkInputs(ctx, theirs, inputs)
 	}
 	commit, err := p.recreate(ctx, base, theirs, inputs)
 	if err != nil {
@@ -45,6 +48,23 @@ func (p *push) rebase(ctx context.Context, inputs []string) error {
 	p.Commit, p.Onto = commit, theirs
 	if err := p.checkOut(always); err != nil {
 		return fmt.Errorf("pushed as commit %.10s, but cannot update the local branch: %w; run git pull --rebase", commit, err)
+	}
+	return nil
+}
+
+// checkInputs fails for a run that had nothing to commit, if the remote's later commits have changed what it compared.
+func (p *push) checkInputs(ctx context.Context, theirs string, inputs []string) error {
+	if !p.idle {
+		return nil
+	}
+	local, errLocal := p.repo.tree(ctx, p.Commit)
+	remote, err := p.repo.tree(ctx, theirs)
+	if err = cmp.Or(errLocal, err); err != nil {
+		return err
+	}
+	paths := slices.DeleteFunc(local.diff(remote).paths(), func(path string) bool { return !within(path, inputs) })
+	if len(paths) > 0 {
+		return fmt.Errorf("%w: %s", errStaleInputs, listSome(paths))
 	}
 	return nil
 }
