@@ -55,9 +55,9 @@ linters:
             - "${config-path}/{cmd,config,internal,pkg,plugin,webhook}/**"
             - "!$test"
             - &nouns "!${config-path}/{pkg/app,pkg/argocd,pkg/artifact,pkg/config,pkg/finding,pkg/layout,pkg/manifest,pkg/schema,pkg/secret,pkg/settings,pkg/stream,pkg/submission,pkg/valuefile,pkg/values,internal/argo,internal/argo/compareoptions,internal/argo/syncrules,internal/argo/fieldtypes,internal/controller/manifests,internal/helm,internal/helm/valuesinput,internal/instances/api/apps,internal/instances/api/ops,internal/kube,internal/kube/apitypes,internal/kube/dryrun,internal/kube/refusal,internal/limit,internal/merge,internal/platform,internal/platform/appname,internal/platform/artifactapps,internal/platform/githost,internal/platform/itempath,internal/platform/excepted,internal/platform/rawvalues,internal/redact,internal/redact/marker,internal/redact/mask,internal/text/charset,internal/text/flow,internal/text/jsonnum,internal/text/phrase,internal/text/suggest,internal/trust}/*.go"
-            - &edges "!${config-path}/{pkg/backup,pkg/chart,pkg/cluster,pkg/gitrepo,pkg/gitrepo/internal/gitconfig,internal/git/gitmatch,pkg/live,pkg/release,internal/argo/jsonnet,internal/argo/jsonnet/vm,internal/argo/kustomize,internal/argo/liveapps,internal/argo/pause,internal/argo/render,internal/argo/render/random,internal/controller/state,internal/git/filelog,internal/git/gitcmd,internal/git/procgroup,internal/git/stall,internal/helm/checkout,internal/helm/engine,internal/helm/sdk,internal/platform/operator,internal/platform/repofiles,internal/platform/valuesrepo,internal/preview/source}/*.go"
+            - &edges "!${config-path}/{pkg/backup,pkg/chart,pkg/cluster,pkg/gitrepo,pkg/gitrepo/internal/gitconfig,internal/git/gitmatch,pkg/live,pkg/release,internal/argo/arrival,internal/argo/jsonnet,internal/argo/jsonnet/vm,internal/argo/kustomize,internal/argo/liveapps,internal/argo/pause,internal/argo/render,internal/argo/render/random,internal/controller/state,internal/git/filelog,internal/git/gitcmd,internal/git/procgroup,internal/git/stall,internal/helm/checkout,internal/helm/engine,internal/helm/sdk,internal/platform/operator,internal/platform/repofiles,internal/platform/valuesrepo,internal/preview/source}/*.go"
             - &rules "!${config-path}/{pkg/admission,pkg/catalog,pkg/check,pkg/inventory,pkg/scan,internal/helm/gate,internal/helm/helmdiff,internal/helm/trial,internal/instances,internal/kube/apicheck,internal/platform/appgate,internal/platform/confignames,internal/platform/overrides,internal/platform/repotree}/*.go"
-            - &views "!${config-path}/{pkg/compare,pkg/drift,pkg/origin,pkg/preflight,pkg/status,internal/helm/proof,internal/platform/applied,internal/platform/applist,internal/platform/customedit,internal/platform/history}/*.go"
+            - &views "!${config-path}/{pkg/compare,pkg/drift,pkg/origin,pkg/preflight,pkg/status,internal/helm/proof,internal/platform/applied,internal/platform/applist,internal/platform/customedit,internal/platform/history,internal/platform/secretvalues}/*.go"
             - &moves "!${config-path}/{pkg/bootstrap,pkg/collect,pkg/export,pkg/handoff,pkg/handover,pkg/migrate,pkg/publish,pkg/reconcile,pkg/remove,pkg/rollback,internal/argo/appset,internal/argo/rootapp,internal/environments,internal/git,internal/git/clone,internal/instances/controller,internal/instances/run,internal/kube/steps,internal/preview,internal/preview/operator}/*.go"
             - &workflows "!${config-path}/{internal/editor,internal/workflow,internal/workflow/recording}/*.go"
             - &commands "!${config-path}/{cmd/apl-controller,cmd/apl-webhook,cmd/kubectl-apl,internal/kube/notranslations,config,internal/controller,internal/report,internal/report/rules,internal/report/view,plugin,plugin/printer,webhook}/*.go"
@@ -77,6 +77,7 @@ linters:
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/git/filelog$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/live$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/pkg/release$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/argo/arrival$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/argo/jsonnet$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/argo/jsonnet/vm$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize$, desc: *upward}
@@ -127,6 +128,7 @@ linters:
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/platform/customedit$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/platform/applist$, desc: *upward}
             - {pkg: github.com/kubectl-apl/kubectl-apl/internal/platform/history$, desc: *upward}
+            - {pkg: github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues$, desc: *upward}
         moves:
           list-mode: lax
           files: [*all, "!$test", *moves, *workflows, *commands, *tests]

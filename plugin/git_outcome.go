@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/rootapp"
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -69,9 +70,14 @@ func (c *command) withPushAndWait(did outcome, w workflow.Written, err error) ou
 	if w.Synced > 0 {
 		did.text += " Argo CD has synced " + finding.Count(w.Synced, "app") + "."
 	}
-	if did.err = err; errors.As(err, &workflow.WaitError{}) {
-		const format = "%w; commit %.10s is pushed, so run the same command again to keep waiting, or %s"
-		did.err, did.partial = fmt.Errorf(format, err, w.Pushed.Commit, c.statusCommand()), true
+	did.err = err
+	if errors.As(err, &workflow.WaitError{}) {
+		next := "run the same command again to keep waiting, or " + c.statusCommand()
+		if errors.Is(err, rootapp.ErrStuck) {
+			next = "see what to do with " + c.statusCommand()
+		}
+		did.err = fmt.Errorf("%w; commit %.10s is pushed, so %s", err, w.Pushed.Commit, next)
+		did.partial = true
 	}
 	return did
 }

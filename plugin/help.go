@@ -72,7 +72,9 @@ func setUpHelp(root *cobra.Command) {
 		if list := flagList(cmd.LocalNonPersistentFlags(), false); list != "" {
 			fmt.Fprintf(out, "\nFlags:\n%s", list)
 		}
-		fmt.Fprintf(out, "\nAll flags: kubectl apl options%s\n", strings.TrimPrefix(cmd.CommandPath(), "kubectl apl"))
+		if cmd.HasParent() { // The list of commands has just named options, and has no room to repeat that.
+			fmt.Fprintf(out, "\nAll flags: kubectl apl options%s\n", strings.TrimPrefix(cmd.CommandPath(), "kubectl apl"))
+		}
 		return err
 	})
 	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error {

@@ -25,6 +25,7 @@ type reconcileOptions struct {
 	rootApp                         string
 	filenames, accept, secrets      []string
 	artifacts, skipArtifacts, check bool
+	restore                         bool
 }
 
 // NewCmdReconcile returns the command kubectl apl reconcile for offline use. It takes all inputs from flags.
@@ -35,7 +36,7 @@ func NewCmdReconcile(streams Streams, env Env) *cobra.Command {
 func newCmdReconcile(streams Streams, env Env, connection *connection) *cobra.Command {
 	o := &reconcileOptions{command: newCommand(streams, env, nil)}
 	f := o.define(o.run, &cobra.Command{
-		Use:   "reconcile [--check | --push [--wait]]",
+		Use:   "reconcile [--check | --push [--wait] | --restore]",
 		Short: "Update managed values and chart versions in git",
 		Long: `Commits what apl-operator has computed since; custom values are never touched.
 Exits 1 if an app is blocked or --check finds a change.`,
@@ -56,6 +57,7 @@ Exits 1 if an app is blocked or --check finds a change.`,
 	f.BoolVar(&o.skipArtifacts, "skip-artifacts", false, "leave the objects of -artifacts releases alone")
 	f.BoolVar(&o.objects.Options.Prune, "prune", true, "remove the files of objects that are no longer rendered")
 	f.BoolVar(&o.check, "check", false, "write nothing, and exit 1 if anything would change")
+	f.BoolVar(&o.restore, "restore", false, "with helmfile, prepare for a new cluster and --values-repo-url")
 	f.BoolVar(&o.options.KeepGoing, "keep-going", false, "update the apps that are not blocked")
 	f.valuesRepo(&o.options.ValuesURL, &o.options.ValuesRevision)
 	o.platform.add(f)
@@ -78,6 +80,7 @@ func (o *reconcileOptions) complete(ctx context.Context) (err error) {
 		return err
 	}
 	err = cmp.Or(o.excludes("check", "no-commit"), o.checkHelmfileFlags("releases", "managed"),
+		o.excludes("restore", "filename", "wait", "keep-going", "skip-artifacts"),
 		o.excludes("artifacts", "skip-artifacts"), o.excludes("push", "check", "no-commit", "allow-detached"), o.checkWait())
 	if !o.platform.given() && err == nil {
 		if i := slices.IndexFunc(helmfileOnly(), o.has); i >= 0 {
@@ -98,7 +101,7 @@ func (o *reconcileOptions) complete(ctx context.Context) (err error) {
 	return err
 }
 
-func helmfileOnly() []string { return []string{"revision", "accept-new", "charts-repo-url"} }
+func helmfileOnly() []string { return []string{"revision", "accept-new", "charts-repo-url", "restore"} }
 
 func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 	if err := o.complete(ctx); err != nil {
@@ -116,7 +119,7 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 	o.options.AcceptAll = acceptAll
 	result, err := workflow.Reconcile(ctx, deps, workflow.ReconcileRequest{
 		Write: o.write(), Options: o.options, Helm: o.helm, RootApp: o.rootApp, Accept: accept,
-		Objects: o.objects.Objects, AddArtifacts: o.artifacts, SkipArtifacts: o.skipArtifacts, InCheckout: o.inCheckout,
+		Objects: o.objects.Objects, AddArtifacts: o.artifacts, SkipArtifacts: o.skipArtifacts, InCheckout: o.inCheckout, Restore: o.restore,
 	})
 	if result.Plan == nil {
 		return err
@@ -124,6 +127,9 @@ func (o *reconcileOptions) run(ctx context.Context, _ []string) error {
 	plan, did := result.Plan, o.gitOutcome(result.Written, err)
 	if o.check && result.Status == workflow.Planned {
 		did.next = "run the same command without --check"
+	}
+	if o.restore && result.Pushed != nil && err == nil {
+		did.next = "install the platform on the new cluster, with installation.mode=recovery"
 	}
 	differs := o.check && (plan.Summary.Files > 0 || result.OperatorStopped)
 	return o.finish(o.view().Reconcile(plan), plan, result.Status == workflow.Held || plan.Blocked() || differs, did)

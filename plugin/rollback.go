@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/rootapp"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -26,6 +27,7 @@ import (
 type rollbackOptions struct {
 	command
 	options           rollback.Options
+	charts            chartFlags
 	filenames         []string
 	list, clusterOnly bool
 	yes               bool
@@ -64,6 +66,7 @@ restores a backup; no resource is deleted. Exits 1 if an app is refused.`,
 	f.StringVar(&o.options.Manager, "field-manager", "", "owner of the restored spec.source (default: its old owner)")
 	f.BoolVar(&o.options.Force, "force", false, "discard changes made since the migration")
 	f.BoolVar(&o.options.AcceptOperator, "accept-operator", false, "continue even if apl-operator may be running")
+	o.charts.add(f, true)
 	f.writesRepo()
 	f.addDryRun("server")
 	f.output(printer.Formats()...)
@@ -101,10 +104,15 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 	if err != nil {
 		return err
 	}
+	options := source.Options{Charts: o.charts.dir, Cache: o.charts.cacheDir(), Fetch: !o.charts.offline, Helm: o.helm}
+	result, err := workflow.PreviewRollback(ctx, o.deps(), in, plan, options)
+	if err != nil {
+		return err
+	}
 	idle, begun := plan.Pending()+len(plan.Files) == 0, false
 	asks := o.push && !o.yes && !o.dry() && !idle && !plan.Refused()
 	if asks {
-		if err := o.confirm(ctx, plan); err != nil {
+		if err := o.confirm(ctx, result); err != nil {
 			return fmt.Errorf("%w; nothing was written", err)
 		}
 	}
@@ -133,19 +141,19 @@ func (o *rollbackOptions) run(ctx context.Context, apps []string) error {
 	case len(plan.Files) > 0:
 		did.text += " Removed " + files + " from the work tree; nothing was committed."
 	}
-	r := o.view().Rollback(plan)
+	r := o.view().RollbackWithEffect(result)
 	if asks && err == nil {
 		r = &report.Report{} // the plan was printed before the prompt
 	}
-	return o.finish(r, plan, isRefused, did)
+	return o.finish(r, result, isRefused, did)
 }
 
 // confirm shows the plan, including the values that will no longer apply, and prompts for confirmation.
-func (o *rollbackOptions) confirm(ctx context.Context, plan *rollback.Plan) error {
+func (o *rollbackOptions) confirm(ctx context.Context, plan workflow.RollbackResult) error {
 	if !o.humanReadable() {
 		return fmt.Errorf("-o %s cannot ask; confirm with --yes", o.format)
 	}
-	if err := cmp.Or(plan.Check(ctx), o.print(o.view().Rollback(plan), false)); err != nil {
+	if err := cmp.Or(plan.Check(ctx), o.print(o.view().RollbackWithEffect(plan), false)); err != nil {
 		return err
 	}
 	question := fmt.Sprintf("Take %s back to inline values, and push to %s? [y/N]", finding.Count(len(plan.Apps), "app"), o.branch.Upstream)

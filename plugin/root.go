@@ -107,7 +107,8 @@ func NewCmdRoot(streams Streams, env Env) *cobra.Command {
 	addGroup(cmd, "Move to git", NewCmdMigrate(streams, env, connection), NewCmdStatus(streams, env, connection),
 		NewCmdRollback(streams, env, connection))
 	addGroup(cmd, "Keep it running", newCmdController(streams, env, connection), NewCmdWebhook(streams),
-		newCmdReconcile(streams, env, connection), NewCmdRemove(streams, env, connection),
+		newCmdReconcile(streams, env, connection), newCmdSuspend(streams, env, connection),
+		newCmdResume(streams, env, connection), NewCmdRemove(streams, env, connection),
 		NewCmdSubmit(streams, env, connection), NewCmdCollect(streams, env, connection))
 	addGroup(cmd, "Change an app, and check the change", newCmdGet(streams, env), newCmdValues(streams, env, connection),
 		newCmdHistory(streams, env), NewCmdDiff(streams, env, connection), NewCmdValidate(streams, env),

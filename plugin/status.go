@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow/recording"
@@ -128,6 +129,7 @@ func (o *statusOptions) readCluster(ctx context.Context) error {
 	if o.in.Operator, err = client.Operator(ctx); err != nil {
 		return err
 	}
+	o.in.OperatorRound = operator.ReadRound(ctx, client)
 	o.in.Controller = state.Summarize(ctx, client, o.env.Now())
 	if o.watch {
 		return o.follow(ctx, client)

@@ -189,6 +189,9 @@ func (o *valuesOptions) read(ctx context.Context, tree *repotree.Tree, name stri
 	request.History = func() *filelog.Log { return o.fileLog(tree) }
 	// --unset only restores the platform's own value, so it needs a chart only if a flag says where to get one.
 	request.ChartOptional = o.edits() && !o.sets() && !o.has("charts") && !o.has("fetch")
+	if o.has("wait") { // Only then is the current context known to be the app's cluster.
+		request.Target = o.deps().ClusterTarget(ctx)
+	}
 	request.Schemas, err = schemaCache(o.schemaDir)
 	if err != nil {
 		return nil, err

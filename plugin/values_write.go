@@ -8,6 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
@@ -22,6 +23,9 @@ func (o *valuesOptions) override(ctx context.Context, s *workflow.AppValues, edi
 	result, err := s.Edit(ctx, request)
 	if err != nil {
 		return err
+	}
+	if len(result.NewSecrets) > 0 {
+		o.warn("a Secret gets %s, which git would hold in plaintext; use a reference to an existing Secret", phrase.List(result.NewSecrets, 3))
 	}
 	r := o.view().Edit(result, o.sets() || len(o.keep) > 0)
 	switch {
@@ -66,6 +70,11 @@ func (o *valuesOptions) writeEdit(ctx context.Context, result *workflow.EditResu
 			return fmt.Errorf("the chart does not read the key: %w; nothing was written", err)
 		}
 	}
+	if len(result.NewSecrets) > 0 && o.streams.interactive() && !o.yes {
+		if err := o.streams.confirm(ctx, "Write the value of a Secret to git anyway? [y/N]", "y", "yes"); err != nil {
+			return fmt.Errorf("the value goes to a Secret: %w; nothing was written", err)
+		}
+	}
 	if losesData {
 		if err := o.confirmLoss(ctx, result.Override.App); err != nil {
 			return fmt.Errorf("the change deletes data: %w; nothing was written", err)
@@ -85,7 +94,7 @@ func (o *valuesOptions) writeEdit(ctx context.Context, result *workflow.EditResu
 		did.undo = "the history has the command: kubectl apl history " + result.Override.App.String() + o.repo.args()
 	}
 	if written.Files == 0 && written.Pushed != nil && written.Pushed.Already {
-		did.text = o.unchanged(result.Change.File).text + " Only this clone was compared, so pull if it may be behind."
+		did.text = o.unchanged(result.Change.File).text
 		if written.Synced > 0 {
 			did.text += " Argo CD has synced the app."
 		}

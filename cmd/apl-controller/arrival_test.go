@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
@@ -133,6 +134,28 @@ func TestHealthyMeansArrived(t *testing.T) {
 			return
 		}
 	}
+
+	t.Run("a failing operator stays reported while it tries again", func(t *testing.T) { // This is case RA4.
+		p := p
+		p.t = t
+		u := p.user()
+		report := func(status string) {
+			state := fmt.Sprintf(`{"status": %q, "errorMessage": "no default storage class for https://me:%s@db.example.test"}`, status, appPassword)
+			p.apply("apl-operator", corev1.SchemeGroupVersion.WithResource("configmaps"), "apl-operator", "apl-operator-state",
+				fmt.Sprintf("{apiVersion: v1, kind: ConfigMap, data: {state: %q}}", state))
+		}
+		report("failed")
+		u.want(1, "status", "the last round of apl-operator failed: no default storage class")
+		await.Until(t, "the state", func() bool {
+			_, out := u.run("status", "-o=json")
+			return controller.metric("operator_failing") == 1 && strings.Contains(out, "operatorError")
+		})
+		report("in-progress")
+		u.want(1, "status shop/web", "the last round of apl-operator failed")
+		report("succeeded")
+		await.Until(t, "the metric", func() bool { return controller.metric("operator_failing") == 0 })
+		u.awaitHealth(controller)
+	})
 
 	t.Run("a commit that changes no app leaves none behind", func(t *testing.T) {
 		p.git.Commit(t, "Add a note", map[string]string{"README.md": ""})

@@ -21,7 +21,7 @@ func TestApplicationSetOfTheManual(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	set := decode(t, regexp.MustCompile("(?s)```yaml\n(.*?)```").FindStringSubmatch(string(page))[1])["ApplicationSet argocd/apl"]
+	set := decode(t, regexp.MustCompile("(?s)## Many clusters.*?```yaml\n(.*?)```").FindStringSubmatch(string(page))[1])["ApplicationSet argocd/apl"]
 	modes := []string{"audit", "enforce"}
 	var clusters []any
 	for _, mode := range modes {

@@ -3,9 +3,16 @@ package argo
 const (
 	// Refresh is the annotation that makes Argo CD compare an Application with git again. Argo CD then removes it.
 	Refresh = "argocd.argoproj.io/refresh"
+	// Refreshed is the annotation that keeps the result of a refresh. Package arrival defines its value.
+	Refreshed = "apl.io/refreshed"
 	// SkipReconcile is the annotation that makes Argo CD leave an Application alone: it neither compares, syncs, heals nor
 	// deletes it.
 	SkipReconcile = "argocd.argoproj.io/skip-reconcile"
 	// Paused is the annotation that marks a SkipReconcile as ours. Package pause defines its value.
 	Paused = "apl.io/paused"
+	// Suspended is the annotation that marks a SkipReconcile as a person's. Package pause defines its value.
+	Suspended = "apl.io/suspended"
+	// AwaitsOperator is the annotation that marks a SkipReconcile in an Application file as ours. It stands there from the
+	// moment that an app is enabled again until git has the operator's values.
+	AwaitsOperator = "apl.io/awaits-operator"
 )

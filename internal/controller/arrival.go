@@ -6,12 +6,14 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/arrival"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/pause"
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // targets is what Argo CD has to sync, according to a round's plan.
@@ -27,18 +29,19 @@ type target struct {
 	lag  state.Lag // set if git itself lacks what the operator wrote
 }
 
-// arrival compares the targets of the last round with Argo CD's status, which keeps changing between rounds.
-type arrival struct {
+// progress compares the targets of the last round with Argo CD's status, which keeps changing between rounds.
+type progress struct {
 	mu       sync.Mutex
 	targets  *targets        // nil before the first round, and after one that could not plan
 	contains map[string]bool // whether a commit contains targets.head
-	seen     int             // the watch's version for which lags is current and saved
+	judge    arrival.Judge
+	seen     int // the watch's version for which lags is current and saved
 	lags     []state.Lag
 }
 
-// measure sets the metrics, and returns the apps that are behind. The caller holds the lock of arrival.
+// measure sets the metrics, and returns the apps that are behind. The caller holds the lock of progress.
 func (c *controller) measure(ctx context.Context, apps map[string]*liveApp) []state.Lag {
-	if c.arrival.targets == nil {
+	if c.progress.targets == nil {
 		unknown := 0
 		for _, a := range apps {
 			if a.moved {
@@ -54,7 +57,7 @@ func (c *controller) measure(ctx context.Context, apps map[string]*liveApp) []st
 		root = live.Application
 	}
 	var lags []state.Lag
-	for id, t := range c.arrival.targets.apps {
+	for id, t := range c.progress.targets.apps {
 		if lag := c.lagOf(ctx, t, apps[id.Name()], root); lag.Reason != "" {
 			lag.App = id.String()
 			lag.Message = phrase.Cut(lag.Message, maxText)
@@ -83,7 +86,7 @@ func (c *controller) lagOf(ctx context.Context, t target, live *liveApp, root *a
 	}
 
 	reads := liveapps.ValuesBranch(live.Application)
-	if branch := c.arrival.targets.branch; reads.Differs(branch) {
+	if branch := c.progress.targets.branch; reads.Differs(branch) {
 		return state.Lag{Reason: state.RepoDiffers, Message: "it reads " + reads.String() + ", but the git Secret names " + branch.String(),
 			Next: "make Secret " + c.GitSecret.String() + " and the root app " + c.RootApp + " name the same values repo"}
 	}
@@ -99,6 +102,8 @@ func (c *controller) lagOf(ctx context.Context, t target, live *liveApp, root *a
 		lag.Reason = state.SyncFailing
 		lag.Message = "Argo CD fails to sync it"
 	case c.synced(ctx, t, live):
+		return c.doubt(ctx, live)
+	case c.isSuspendedInSync(ctx, t, live):
 		return state.Lag{}
 	case pause.Skipped(live.Application):
 		lag.Reason = state.Paused
@@ -110,7 +115,32 @@ func (c *controller) lagOf(ctx context.Context, t target, live *liveApp, root *a
 	return lag
 }
 
-// synced reports whether Argo CD has synced an app's chart together with the values of the target's commit, or newer ones.
+// isSuspendedInSync reports whether an app is suspended, but lacks no change. The suspension has replaced its sync
+// status, and its last sync can be older than a change that altered no object.
+func (c *controller) isSuspendedInSync(ctx context.Context, t target, live *liveApp) bool {
+	if _, suspended := pause.SuspensionOf(live.Application); !suspended {
+		return false
+	}
+	object := argocd.Copy(live.Object())
+	values.Put(object, values.Path{}.Key("status").Key("sync").Key("status"), "Synced")
+	asCompared, err := argocd.New(object)
+	return err == nil && c.synced(ctx, t, newLiveApp(asCompared)) && c.progress.judge.Of(ctx, asCompared).State == arrival.Arrived
+}
+
+// doubt returns the lag of an app that looks synced, or the zero Lag if it really is.
+func (c *controller) doubt(ctx context.Context, live *liveApp) state.Lag {
+	synced := state.SyncedOf(live.Application)
+	switch verdict := c.progress.judge.Of(ctx, live.Application); verdict.State {
+	case arrival.Refused:
+		return state.Lag{Reason: state.Refused, Message: verdict.Refusal.String(), Synced: synced}
+	case arrival.Unconfirmed, arrival.Unreadable:
+		return state.Lag{Reason: state.Unconfirmed, Message: "it shows Synced, but no sync or refresh confirms that yet", Synced: synced}
+	default:
+		return state.Lag{}
+	}
+}
+
+// synced reports whether Argo CD claims to have synced an app's chart together with the values of the target's commit, or newer ones.
 func (c *controller) synced(ctx context.Context, t target, live *liveApp) bool {
 	deployed, ok := live.Deployed()
 	if !ok || !t.file.chart.Matches(pause.ChartOf(deployed.Application)) {
@@ -119,22 +149,22 @@ func (c *controller) synced(ctx context.Context, t target, live *liveApp) bool {
 	if liveapps.ValuesBranch(deployed.Application).Differs(t.file.values) {
 		return false
 	}
-	head := c.arrival.targets.head
+	head := c.progress.targets.head
 	if deployed.Commit == head || c.clone.SameAt(deployed.Commit, head, valuesFolder(live.id)) {
 		return true
 	}
-	contains, known := c.arrival.contains[deployed.Commit]
+	contains, known := c.progress.contains[deployed.Commit]
 	if !known {
 		// If git fails here, the poll starts a round, which reports that and asks again.
 		contains, _ = c.clone.Contains(ctx, deployed.Commit, head)
-		c.arrival.contains[deployed.Commit] = contains
+		c.progress.contains[deployed.Commit] = contains
 	}
 	return contains
 }
 
 // followArrival measures again if an Application has changed, and saves a result that is new.
 func (c *controller) followArrival(ctx context.Context) error {
-	a := &c.arrival
+	a := &c.progress
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	apps, version := c.watch.apps()

@@ -18,12 +18,14 @@ const maxTick = time.Second
 // delays no release.
 func (c *controller) start(ctx context.Context, q queue) error {
 	go c.poll(ctx, q)
-	go c.repeat(ctx, "cannot report which apps are behind", c.followArrival)
+	tick := min(c.Poll, maxTick)
+	go c.repeat(ctx, tick, "cannot report which apps are behind", c.followArrival)
+	go c.repeat(ctx, c.Poll, "cannot report whether apl-operator fails", c.followOperator)
 	if c.DryRun {
 		return nil
 	}
 	suspended := false
-	go c.repeat(ctx, "cannot pause or release apps", func(ctx context.Context) error {
+	go c.repeat(ctx, tick, "cannot pause or release apps", func(ctx context.Context) error {
 		now, err := state.IsSuspended(ctx, c.cluster, c.Namespace)
 		if err == nil && now != suspended { // The round reports an error.
 			suspended = now
@@ -47,8 +49,8 @@ func (c *controller) setSuspended(ctx context.Context, suspended bool) {
 }
 
 // repeat calls step until ctx ends. It logs each error once, with its effect.
-func (c *controller) repeat(ctx context.Context, effect string, step func(context.Context) error) {
-	for steps.Sleep(ctx, min(c.Poll, maxTick)) == nil {
+func (c *controller) repeat(ctx context.Context, interval time.Duration, effect string, step func(context.Context) error) {
+	for steps.Sleep(ctx, interval) == nil {
 		if err := step(ctx); err != nil && ctx.Err() == nil {
 			c.logOnce(slog.LevelWarn, effect, "error", err.Error())
 		}

@@ -90,7 +90,7 @@ type controller struct {
 	refresher refresher
 	reporter  reporter
 	pauser    pauser
-	arrival   arrival
+	progress  progress
 	stateMu   sync.Mutex // makes each update of the state one step
 }
 

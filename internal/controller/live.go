@@ -77,7 +77,7 @@ func liveFieldsDiffer(old, now *unstructured.Unstructured) bool {
 }
 
 // trim shrinks an Application for caching. It hashes the Helm values, and keeps only the operator's managedFields, the
-// annotations of a pause, and the part of the status that tells what has been synced.
+// annotations of a pause and a refresh, and the part of the status that tells what has been synced.
 func trim(object any) (any, error) {
 	a, ok := object.(*unstructured.Unstructured)
 	if !ok {
@@ -85,7 +85,7 @@ func trim(object any) (any, error) {
 	}
 	delete(a.Object, "operation")
 	metadata := kube.NestedMap(a.Object, "metadata")
-	keepOnly(kube.NestedMap(metadata, "annotations"), argo.SkipReconcile, argo.Paused)
+	keepOnly(kube.NestedMap(metadata, "annotations"), argo.SkipReconcile, argo.Paused, argo.Suspended, argo.Refreshed)
 	metadata["managedFields"] = slices.DeleteFunc(kube.Nested[[]any](metadata, "managedFields"), func(entry any) bool {
 		return kube.NestedString(entry, "manager") != operator.Manager
 	})
@@ -105,7 +105,8 @@ func trimStatus(status map[string]any) {
 	}
 	if history := kube.Nested[[]any](status, "history"); len(history) > 0 {
 		last := kube.NestedMap(history[len(history)-1])
-		keepOnly(last, "sources", "revisions")
+		keepOnly(last, "id", "source", "sources", "revisions")
+		keepOnly(kube.NestedMap(last, "source"), "repoURL") // Without its chart, an inline sync confirms nothing.
 		status["history"] = []any{last}
 	}
 }

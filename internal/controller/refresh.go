@@ -8,7 +8,9 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/rootapp"
+	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
@@ -23,9 +25,14 @@ const (
 // refresher makes Argo CD read the controller's commits, in the background, so that a slow sync delays no round.
 type refresher struct {
 	current bool     // whether names is complete; false after a restart or a failed push
+	head    string   // the commit up to which changed apps have been added to names
 	names   []string // the Applications that still need a refresh
 	stop    func()   // nil unless a refresh has been started
+	done    chan error
 }
+
+// running reports whether a refresh has been started, and has not ended.
+func (f *refresher) running() bool { return f.stop != nil && len(f.done) == 0 }
 
 // halt stops the refresh, and keeps its unfinished Applications for the next one. It must be called before a push: an
 // app that is refreshed for an older commit would read the new values before the root app has given it the new chart.
@@ -40,10 +47,13 @@ func (f *refresher) halt() {
 // restart or a failed push, every app counts as changed.
 func (r *round) refresh(ctx context.Context) error {
 	f := &r.refresher
-	if r.planned && !f.current {
-		f.halt()
-		f.names = append(f.names, r.inGit...)
+	if r.planned {
+		if names := r.toRefresh(); len(names) > 0 {
+			f.halt()
+			f.names = append(f.names, names...)
+		}
 		f.current = true
+		f.head = r.cache.commit
 	}
 	if f.stop != nil || len(f.names) == 0 || r.DryRun {
 		return nil
@@ -56,6 +66,7 @@ func (r *round) refresh(ctx context.Context) error {
 	ctx, cancel := context.WithCancel(ctx)
 	done := make(chan error, 1)
 	f.names = nil
+	f.done = done
 	f.stop = func() {
 		cancel()
 		if errors.Is(<-done, context.Canceled) {
@@ -75,11 +86,41 @@ func (r *round) refresh(ctx context.Context) error {
 	return nil
 }
 
+// toRefresh returns the Applications whose files anyone has changed since the last call, those that were resumed, and those
+// that still wait for a confirmation, as after a refresh that timed out. An app that the API server has refused is not asked again.
+func (r *round) toRefresh() (names []string) {
+	f := &r.refresher
+	if !f.current {
+		return r.inGit
+	}
+	names = r.watch.takeResumed()
+	changed := func(path string) bool {
+		return f.head != r.cache.commit && !r.clone.SameAt(f.head, r.cache.commit, path)
+	}
+	for id := range r.plannedApps {
+		if changed(valuesFolder(id)) || changed(layout.ApplicationFile(id)) {
+			names = append(names, id.Name())
+		}
+	}
+	if f.running() {
+		return names
+	}
+	r.progress.mu.Lock()
+	defer r.progress.mu.Unlock()
+	for _, lag := range r.progress.lags {
+		if id, err := app.Parse(lag.App); err == nil && lag.Reason == state.Unconfirmed {
+			names = append(names, id.Name())
+		}
+	}
+	return names
+}
+
 // awaitApps is like rootapp.AwaitApps, but goes on after a request has failed.
 func awaitApps(ctx context.Context, push rootapp.Push, names []string) (err error) {
 	for range refreshAttempts {
 		err = rootapp.AwaitApps(ctx, push, names, refreshTime, nil)
-		if err == nil || errors.Is(err, rootapp.ErrTimeout) || steps.Sleep(ctx, time.Second) != nil {
+		ended := err == nil || errors.Is(err, rootapp.ErrTimeout) || errors.Is(err, rootapp.ErrStuck)
+		if ended || steps.Sleep(ctx, time.Second) != nil {
 			break
 		}
 	}

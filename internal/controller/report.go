@@ -15,6 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/arrival"
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -85,11 +86,12 @@ func (r *round) report(ctx context.Context, failed error) error {
 		r.metrics.conflicts.Set(float64(len(r.conflicts())))
 		r.reportApps(ctx)
 	}
-	a := &r.arrival
+	a := &r.progress
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.targets = r.targets(ctx)
 	a.contains = map[string]bool{}
+	a.judge = arrival.Judge{Repo: r.clone}
 	apps, version := r.watch.apps()
 	a.lags = r.measure(ctx, apps)
 	a.seen = version

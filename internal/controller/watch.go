@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
@@ -32,6 +33,7 @@ type watch struct {
 	// within seconds, before a round lists the Applications.
 	written     map[string]*unstructured.Unstructured
 	live        map[string]*liveApp
+	resumed     []string  // the Applications whose suspension has ended since takeResumed
 	version     int       // counts changes to live
 	changes     int       // counts changes to the spec of any Application
 	writes      int       // counts apl-operator's writes
@@ -61,6 +63,10 @@ func (w *watch) handler() handler.Funcs {
 			now := e.ObjectNew.(*unstructured.Unstructured)
 			if liveFieldsDiffer(old, now) {
 				w.store(now)
+			}
+			if old.GetAnnotations()[argo.Suspended] != "" && now.GetAnnotations()[argo.Suspended] == "" {
+				w.noteResumed(now.GetName())
+				q.Add(reconcile.Request{})
 			}
 			// Do not compare generations: Argo CD's status updates raise them too, as status is not a subresource.
 			if !reflect.DeepEqual(old.Object["spec"], now.Object["spec"]) || old.GetUID() != now.GetUID() ||
@@ -96,6 +102,21 @@ func (w *watch) changed(object client.Object, q queue) {
 		w.first = w.last
 	}
 	w.cancel()
+}
+
+func (w *watch) noteResumed(name string) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.resumed = append(w.resumed, name)
+}
+
+// takeResumed returns the Applications that were resumed since the last call.
+func (w *watch) takeResumed() []string {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	names := w.resumed
+	w.resumed = nil
+	return names
 }
 
 // byOperator reports whether apl-operator wrote between two versions of an Application. The earlier version may be nil.

@@ -14,6 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
@@ -98,7 +99,14 @@ func Search(ctx context.Context, tree *repotree.Tree, query Query) (*KeyList, er
 		}
 		s := &searcher{app: id.String(), words: strings.Fields(strings.ToLower(query.Text)), below: query.Below}
 		all := layers{values.Plain(b.defaults), cmp.Or(a.Managed, &values.Document{}).Values, cmp.Or(a.Custom, &values.Document{}).Values}
-		s.masker = sync.OnceValue(func() *mask.Masker { return all.masker(b.detector) })
+		s.masker = sync.OnceValue(func() *mask.Masker {
+			m := all.masker(b.detector)
+			if c != nil {
+				found, _ := secretvalues.Find(ctx, a, c, []values.Path{nil})
+				m.AddTexts(secretvalues.Texts(found))
+			}
+			return m
+		})
 		s.walk(nil, b.root, all)
 		result.Keys = append(result.Keys, s.found...)
 	}

@@ -50,6 +50,19 @@ func (t Target) Capabilities(ctx context.Context, client *cluster.Client, namesp
 	return out, nil
 }
 
+// ClusterTarget returns the cluster's version and APIs. If they cannot be read, it warns and returns the zero Target.
+func (d Deps) ClusterTarget(ctx context.Context) Target {
+	served := &migrate.Capabilities{}
+	client, err := d.Cluster()
+	if err == nil {
+		served, err = Target{}.Capabilities(ctx, client, d.Namespace)
+	}
+	if err != nil && ctx.Err() == nil {
+		d.Warn("apps are checked without the cluster's version and APIs: %v", err)
+	}
+	return Target{KubeVersion: served.KubeVersion, APIVersions: served.APIVersions}
+}
+
 // orRecorded returns the target with its empty fields read from a recording.
 func (t Target) orRecorded(recorded *recording.Cluster) Target {
 	if t.KubeVersion == "" {

@@ -71,6 +71,9 @@ func Migrate(ctx context.Context, deps Deps, request MigrateRequest) (MigrateRes
 	if err != nil {
 		return MigrateResult{}, fmt.Errorf("plan again after the root app's fix: %w; no app was moved", err)
 	}
+	if chosen.settings != nil {
+		excuseOwnSync(plan)
+	}
 	return m.finish(ctx, plan, done)
 }
 
@@ -88,6 +91,11 @@ func planMigration(ctx context.Context, deps Deps, request MigrateRequest) (*mig
 	}
 	if err := request.Backup.check(r); err != nil {
 		return nil, nil, err
+	}
+	if request.Push {
+		if err := r.checkSettingsCommitted(ctx); err != nil {
+			return nil, nil, err
+		}
 	}
 	m := &migration{objectPlanner: objectPlanner{run: r, Objects: request.Objects}, request: request}
 	m.input, err = m.read(ctx)
@@ -144,6 +152,11 @@ func (m *migration) apply(ctx context.Context, plan *migrate.Plan) (Written, err
 		files.Message = git.SkipCI(files.Message)
 	}
 	files.Inputs = []string{layout.SettingsFile}
+	if len(files.Changes) == 0 { // "Nothing to do" has to hold for the remote too, where the apps may be rolled back.
+		for _, name := range appsToAwait(plan) {
+			files.Inputs = append(files.Inputs, layout.Application{Name: name}.Path())
+		}
+	}
 	files.Refusal = backup.checkUnused(plan)
 	if files.Refusal == nil && !m.write.DryRun {
 		files.Refusal = backup.write(plan, m.run)

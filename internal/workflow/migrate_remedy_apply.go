@@ -10,6 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/migrate"
@@ -40,6 +41,15 @@ func (m *migration) applyRemedy(ctx context.Context, r *remedy) (string, error) 
 		return "", fmt.Errorf("%s is pushed: %w", argoSettingsFile, err)
 	}
 	return "Pushed " + remedyOption + " in " + argoSettingsFile + ", and argocd-cm has it.", nil
+}
+
+// excuseOwnSync drops the warning that Argo CD's own app is syncing, because the remedy has started that sync.
+func excuseOwnSync(plan *migrate.Plan) {
+	for i := range plan.Apps {
+		if a := &plan.Apps[i]; a.Application == compareoptions.Application {
+			a.Findings = slices.DeleteFunc(a.Findings, func(f finding.Finding) bool { return f.Rule == "app-syncing" })
+		}
+	}
 }
 
 // checkWritable returns an error if git or the backup would refuse the plan, so that the remedy is not applied in vain.

@@ -11,8 +11,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/history"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -101,20 +103,26 @@ func (l *overrideLister) list(ctx context.Context, id app.ID) (items []ListedOve
 	}
 	a.WarningsOnly = l.WarningsOnly
 	a.Flags = l.Flags
-	a.Chart = l.chart(ctx, files, a)
+	loaded := l.load(ctx, files, a)
+	a.Chart = l.chart(ctx, files, a, loaded)
 	for _, o := range a.Overrides(ctx, l.detector) {
 		items = append(items, ListedOverride{
 			APIVersion: "kubectl-apl/v1", Kind: "Override", App: id.String(), State: o.State, NeedsAttention: o.NeedsAttention(), Why: o.Why, Next: o.Next,
 		})
 	}
 	if !l.WarningsOnly {
-		l.describe(ctx, a, items)
+		var hidden secret.Texts
+		if loaded != nil {
+			found, _ := secretvalues.Find(ctx, files, loaded, nil)
+			hidden = secretvalues.Texts(found)
+		}
+		l.describe(ctx, a, items, hidden)
 	}
 	return items, nil
 }
 
-// chart returns nil if the app's chart cannot be loaded.
-func (l *overrideLister) chart(ctx context.Context, files inventory.App, a overrides.App) *overrides.Chart {
+// load returns nil if the app has no overrides, or if its chart cannot be loaded.
+func (l *overrideLister) load(ctx context.Context, files inventory.App, a overrides.App) *chart.Chart {
 	if l.Charts == nil || files.Application == nil || len(a.Custom.Values) == 0 {
 		return nil
 	}
@@ -126,6 +134,14 @@ func (l *overrideLister) chart(ctx context.Context, files inventory.App, a overr
 	if err != nil || loaded.Incomplete() != nil {
 		return nil
 	}
+	return loaded
+}
+
+// chart returns what a chart tells about the overrides, or nil. The chart can be nil.
+func (l *overrideLister) chart(ctx context.Context, files inventory.App, a overrides.App, loaded *chart.Chart) *overrides.Chart {
+	if loaded == nil {
+		return nil
+	}
 	without, err := loaded.Effective(a.Managed.Values)
 	if err != nil {
 		return nil
@@ -134,8 +150,9 @@ func (l *overrideLister) chart(ctx context.Context, files inventory.App, a overr
 }
 
 // describe adds the key, the value and the author to each of an app's overrides.
-func (l *overrideLister) describe(ctx context.Context, a overrides.App, items []ListedOverride) {
+func (l *overrideLister) describe(ctx context.Context, a overrides.App, items []ListedOverride, hidden secret.Texts) {
 	masker := mask.New(l.detector, a.Managed.Values, a.Custom.Values, values.Merge(a.Managed.Values, a.Custom.Values))
+	masker.AddTexts(hidden)
 	past, _ := a.Past.(*overrides.History) // Load makes no other.
 	describer := history.NewDescriber(masker)
 	for i, leaf := range values.Leaves(a.Custom.Values, nil)[:len(items)] {

@@ -41,6 +41,8 @@ type ReconcileRequest struct {
 	// Objects updates the -artifacts releases that are in git. AddArtifacts adds the others; SkipArtifacts ignores all.
 	Objects                     Objects
 	AddArtifacts, SkipArtifacts bool
+	// Restore prepares the repo for a new cluster. It needs Deps.Helmfile and Deps.Charts, and no Deps.Snapshot.
+	Restore bool
 	// InCheckout reports whether the local folder of Deps.Charts has a revision. It can be nil.
 	InCheckout func(ctx context.Context, revision string) bool
 	// History is the history of Deps.Repo. If it is set, the run is unattended: it applies changed raw values, has
@@ -65,6 +67,11 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 	if err != nil {
 		return result, err
 	}
+	if request.Push || request.Restore && !request.NoCommit {
+		if err := r.checkSettingsCommitted(ctx); err != nil {
+			return result, err
+		}
+	}
 	in, err := r.reconcileInput(ctx, request)
 	if err != nil {
 		return result, err
@@ -74,7 +81,7 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 		platform.Observed = deps.Observed
 	}
 	review := &reviewer{run: r, helm: request.Helm, target: request.Objects.Target, controller: request.History != nil,
-		liveApp: in.liveApp, recorded: in.recorded, inCheckout: request.InCheckout}
+		liveApp: in.liveApp, recorded: in.recorded, inCheckout: request.InCheckout, newCluster: request.Restore}
 	if deps.Charts != nil {
 		in.Repo = reviewedRepo{r.repo, review}
 	}
@@ -95,6 +102,11 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 	}
 	plan.Findings = append(plan.Findings, in.findings...)
 	in.excuseGitHost(plan)
+	if request.Restore {
+		if err := r.checkRestore(ctx, in, plan, review); err != nil {
+			return result, err
+		}
+	}
 	result.Plan = plan
 	result.OperatorStopped = fromOperator && platform.Stopped()
 	pauser := r.newPushPauser(ctx, request)
@@ -117,11 +129,17 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 	if plan.Summary.Remove > 0 || deps.Helmfile != nil { // newer settings on the remote could give another plan
 		files.Inputs = []string{path.Dir(layout.SettingsFile), layout.AppsDir}
 	}
+	if plan.Summary.Files == 0 { // "Nothing to do" has to hold for the remote too.
+		files.Inputs = append(files.Inputs, comparedFiles(plan)...)
+	}
 	if pauser != nil {
 		r.Push = pauser.push
 	}
 	result.Written, err = r.commit(ctx, files)
 	pauser.finish(ctx, result.Pushed)
+	if result.Commit != "" {
+		r.WarnIfUncommitted(r.repo, layout.ConfigFile)
+	}
 	plan.Commit = result.Commit
 	plan.Git = result.Git
 	if result.Pushed != nil {
@@ -134,6 +152,27 @@ func Reconcile(ctx context.Context, deps Deps, request ReconcileRequest) (result
 	return result, err
 }
 
+// comparedFiles returns the managed file and the Application file of each app of a plan.
+func comparedFiles(plan *reconcile.Plan) (files []string) {
+	for _, a := range plan.Apps {
+		id, _ := app.Parse(a.App) // A plan has only valid IDs.
+		files = append(files, layout.ManagedFile(id), layout.ApplicationFile(id))
+	}
+	return files
+}
+
+// checkSettingsCommitted refuses values that helmfile has computed from settings which the remote will not have.
+func (r *run) checkSettingsCommitted(ctx context.Context) error {
+	if r.write.DryRun || r.Helmfile == nil {
+		return nil
+	}
+	files, err := WorkTree{r.repo}.settingsFiles(ctx)
+	if err != nil {
+		return err
+	}
+	return WorkTree{r.repo}.checkCommitted(files)
+}
+
 func platformReleases(registry *release.Registry) (ids []app.ID) {
 	for r := range registry.All() {
 		if !app.IsTeam(r.ID.Namespace) {
@@ -144,14 +183,14 @@ func platformReleases(registry *release.Registry) (ids []app.ID) {
 }
 
 // changedApplications returns the Applications whose files a plan changes. If no file changes, it returns all
-// Applications that are up to date in git, so that a second run can continue to wait.
+// Applications that are not blocked, so that a second run can continue to wait, or confirm what git has.
 func changedApplications(plan *reconcile.Plan) (names []string) {
 	for _, a := range plan.Apps {
 		if a.Action == reconcile.Blocked {
 			continue // its file may follow the values repo, but the app need not be able to sync
 		}
 		id, _ := app.Parse(a.App) // a plan has only valid ids
-		if len(a.Files) > 0 || plan.Summary.Files == 0 && a.Action == reconcile.Same {
+		if len(a.Files) > 0 || plan.Summary.Files == 0 {
 			names = append(names, id.Name())
 		}
 	}
@@ -164,7 +203,9 @@ type planInput struct {
 	findings []finding.Finding
 	gitHost  []app.ID // the apps that serve the values repo
 	apps     []*argocd.Application
-	recorded *recording.Cluster // It is nil unless the input is a recording.
+	// formerRepos holds the values repos that Application files name, and the flags do not. It is set only without apps.
+	formerRepos []argocd.ValuesRepo
+	recorded    *recording.Cluster // It is nil unless the input is a recording.
 }
 
 func (in *planInput) liveApp(_ context.Context, id app.ID) *argocd.Application {
@@ -190,7 +231,8 @@ func (r *run) reconcileInput(ctx context.Context, request ReconcileRequest) (in 
 		}
 	}
 	if apps == nil {
-		return in, nil
+		err = r.chooseValuesRepo(ctx, &in, request)
+		return in, err
 	}
 	in.apps = apps
 	in.findValuesRepo(apps, request)

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/reconcile"
@@ -62,4 +63,38 @@ func TestEnabledAgain(t *testing.T) {
 			})
 		}
 	}
+}
+
+// TestEnabledAgainBeforeTheOperator is case RA3: an app must not sync without its overrides, nor with its old values.
+func TestEnabledAgainBeforeTheOperator(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, nil, files{"web": "a: 1", "db": "a: 1", "plain": "a: 1"})
+	s.commit(customFile, "storage: 200Gi\n")
+	setEnabled := func(enabled string) {
+		s.server.Commit(s, "Switch", files{webSettings: "spec: {enabled: " + enabled + "}\n", "env/apps/plain.yaml": "spec: {enabled: " + enabled + "}\n"})
+	}
+	setEnabled("false")
+	s.round("remove application-removed")
+	delete(s.apps, "web")
+	delete(s.apps, "plain")
+	s.round("")
+
+	setEnabled("true")
+	if plain := appOf(s.round("add app-awaits-operator"), "plain"); plain.Action != "" {
+		t.Errorf("an app without overrides loses nothing by starting inline, but got %+v", plain)
+	}
+	placeholder := s.server.File(t, webFile)
+	if !strings.Contains(placeholder, argo.SkipReconcile) || !strings.Contains(placeholder, customFile) {
+		t.Fatalf("the file is\n%s", placeholder)
+	}
+	s.round("skipped app-awaits-operator")
+
+	s.apps["web"] = &applied{values: "a: 2", revision: "v2.0.0", repo: chartsURL, uid: "2", moved: true}
+	s.round("add")
+	if text := s.server.File(t, webFile); strings.Contains(text, argo.SkipReconcile) || !strings.Contains(text, "v2.0.0") {
+		t.Errorf("the file is\n%s", text)
+	}
+	s.wantValues(managedFile, "a: 2")
+	s.wantValues(customFile, "storage: 200Gi")
+	s.round("same")
 }

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/arrival"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
@@ -29,6 +31,8 @@ type reviewer struct {
 	target Target
 	// submitted is true if the changes are to custom files, and false if they come from the platform.
 	submitted bool
+	// newCluster is true if the changes are for a restore.
+	newCluster bool
 	// controller is true if no person waits for the run. Its time is limited then, because other commits wait.
 	controller bool
 	// interrupt ends when other work is more urgent than a check. It may be nil.
@@ -106,11 +110,16 @@ func (r *reviewer) base() readFile {
 
 func (r *reviewer) readChange(ctx context.Context, id app.ID, changes []gitrepo.Change) change {
 	c := change{id: id, before: r.readApp(id, r.repo.HeadFile, nil), after: r.readApp(id, r.base(), changes)}
+	isPlaceholder := c.before.application != nil && c.before.application.Annotation(argo.AwaitsOperator) != ""
+	if isPlaceholder || r.newCluster { // No object exists that could refuse an update.
+		c.before.application = nil
+		return c
+	}
 	running := r.liveApp(ctx, id)
 	if running == nil {
 		return c
 	}
-	c.stuck = syncRefused(running)
+	c.stuck = syncRefused(ctx, running)
 	if c.after.application == nil {
 		c.before.setApplication(running)
 		c.after.setApplication(running)
@@ -119,13 +128,14 @@ func (r *reviewer) readChange(ctx context.Context, id app.ID, changes []gitrepo.
 }
 
 // syncRefused reports whether Argo CD fails to sync an app because the API server finds an object invalid.
-func syncRefused(a *argocd.Application) bool {
+func syncRefused(ctx context.Context, a *argocd.Application) bool {
 	reported := a.Reported()
 	messages := reported.Message
 	for _, condition := range reported.Errors {
 		messages += "\n" + condition.Message
 	}
-	return liveapps.Failing(a) && strings.Contains(messages, " is invalid")
+	failsNow := liveapps.Failing(a) && strings.Contains(messages, " is invalid")
+	return failsNow || new(arrival.Judge).Of(ctx, a).Refusal.Final
 }
 
 // judge checks a change by the chart's schemas, and then by its objects. It returns an error if it cannot finish.

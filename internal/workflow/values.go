@@ -36,6 +36,8 @@ type ValuesRequest struct {
 	App     string
 	Helm    helm.Major
 	Schemas *schema.Cache
+	// Target is the cluster that an edit is checked for. It is zero if that is not known.
+	Target Target
 	// Charts loads the app's chart. If it is nil, the values are those of the value files.
 	Charts check.Charts
 	// LocalCharts loads the charts of other apps. They only have CRDs to add, which is not worth a question.
@@ -61,7 +63,8 @@ type AppValues struct {
 	rules    *check.Custom
 	repo     *gate.Repo // finds CRDs
 	detector *secret.Detector
-	hidden   secret.Texts // secrets to hide in addition to those in the parsed files
+	hidden   secret.Texts    // secrets to hide in addition to those in the parsed files
+	written  map[string]bool // the values that look generated, and that the app had before an edit
 }
 
 // ReadValues reads an app's files from the work tree, and loads its chart.
@@ -86,7 +89,8 @@ func ReadValues(ctx context.Context, deps Deps, request ValuesRequest) (*AppValu
 	if err != nil {
 		return nil, err
 	}
-	s := &AppValues{deps: deps, request: request, detector: secret.New(), repo: &gate.Repo{Files: repo, Charts: request.LocalCharts}}
+	s := &AppValues{deps: deps, request: request, detector: secret.New()}
+	s.repo = &gate.Repo{Files: repo, Charts: request.LocalCharts, KubeVersion: request.Target.KubeVersion, APIVersions: request.Target.APIVersions}
 	s.rules = check.NewCustom(config, s.detector, request.Schemas)
 	repo.Read = func(file string) ([]byte, error) {
 		text, err := tree.Read(file)

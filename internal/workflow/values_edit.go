@@ -46,6 +46,8 @@ type EditResult struct {
 	Effect *preview.Report `json:"effect,omitempty"`
 	// Choices is nil unless the edit changes overrides.yaml.
 	Choices *ChoicesChange `json:"overrides,omitempty"`
+	// NewSecrets holds the keys of the new values that look generated and reach a Secret, although the scan lets them pass.
+	NewSecrets []string `json:"newSecrets,omitempty"`
 	// Pushed is the branch that has the commit, with --push.
 	Pushed string `json:"pushed,omitempty"`
 
@@ -82,6 +84,11 @@ func (s *AppValues) Edit(ctx context.Context, request EditRequest) (*EditResult,
 	if err != nil {
 		return nil, err
 	}
+	s.App = edit.App
+	newSecrets := s.hideEdited(ctx, slices.Concat(edit.Paths, edit.Shown, request.Paths()))
+	if err := s.checkReason(request.Reason); err != nil {
+		return nil, err
+	}
 	checked, err := s.check(ctx, request.Request, edit)
 	if err != nil {
 		return nil, err
@@ -91,6 +98,9 @@ func (s *AppValues) Edit(ctx context.Context, request EditRequest) (*EditResult,
 		s.deps.Warn("%s waits for %s, but was checked at %s; --rename OLD=NEW checks the new chart", s.App.ID, awaited, s.source.TargetRevision)
 	}
 	result := &EditResult{Report: checked, Changes: !refused && (len(edit.Paths) > 0 || !bytes.Equal(choices, s.choices))}
+	if result.Changes {
+		result.NewSecrets = newSecrets
+	}
 	result.Override = OverrideRequest{
 		Write: request.Write, App: s.App.ID, Message: OverrideMessage(s.App.ID, edit.Clauses, request.Reason),
 		Custom: Texts{Before: s.custom, After: edit.Text}, Choices: Texts{Before: s.choices, After: choices},
@@ -111,7 +121,7 @@ func (s *AppValues) Edit(ctx context.Context, request EditRequest) (*EditResult,
 	return result, err
 }
 
-// prepare completes a request, and returns an error if the files or the message rule out the edit.
+// prepare completes a request, and returns an error if the files rule out the edit.
 func (s *AppValues) prepare(ctx context.Context, request *EditRequest) (err error) {
 	if request.Writes() && request.Helm.Is4() && s.App.Custom != nil && s.App.Custom.MoreDocuments {
 		return fmt.Errorf("%s has more than one YAML document; merge them, or edit the file by hand", layout.CustomFile(s.App.ID))
@@ -132,8 +142,14 @@ func (s *AppValues) prepare(ctx context.Context, request *EditRequest) (err erro
 	if !request.Write.DryRun && !request.Write.NoCommit {
 		s.resume(ctx, &request.Request)
 	}
+	s.hideUnedited(ctx, slices.Concat(request.Paths(), request.Unset))
 	s.releaseCustom()
-	if finding.HasError(secretsInText(s.detector, request.Reason)) || s.hidden.In(request.Reason) {
+	return nil
+}
+
+// checkReason refuses a commit message that has a secret.
+func (s *AppValues) checkReason(reason string) error {
+	if finding.HasError(secretsInText(s.detector, reason)) || s.hidden.In(reason) {
 		return errors.New("-m seems to hold a secret, which would stay in git; leave that out of the message")
 	}
 	return nil
@@ -155,7 +171,6 @@ func secretsInText(detector *secret.Detector, text string) (findings []finding.F
 
 // check validates an edit, and reports its lines and the values that it leads to. It frees the parsed custom file.
 func (s *AppValues) check(ctx context.Context, request customedit.Request, edit *customedit.Edit) (*origin.Report, error) {
-	s.App = edit.App
 	edit.App.Custom = nil
 	paths := edit.Set
 	if len(paths) == 0 { // The values are set already, so the report tells where they come from.
@@ -182,6 +197,12 @@ func (s *AppValues) check(ctx context.Context, request customedit.Request, edit 
 	}
 	if !checked.Change.Refused {
 		checked.Change.Findings = slices.Concat(checked.Change.Findings, edit.Findings, notes)
+	}
+	for i := range checked.Change.Findings {
+		f := &checked.Change.Findings[i]
+		f.Path = s.hidden.Hide(f.Path)
+		f.Message = s.hidden.Hide(f.Message)
+		f.Next = s.hidden.Hide(f.Next)
 	}
 	return checked, nil
 }

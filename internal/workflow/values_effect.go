@@ -1,11 +1,13 @@
 package workflow
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -16,7 +18,7 @@ import (
 const maxPreviewed = 1 << 20
 
 // previewBase returns the upstream branch if --push would publish earlier commits too, so that the preview covers them.
-// Otherwise it returns "".
+// Otherwise it returns "". It fails if the checks have read uncommitted changes, which the push would leave out.
 func (s *AppValues) previewBase(ctx context.Context, write Write) (string, error) {
 	if !write.Push {
 		return "", nil
@@ -26,11 +28,36 @@ func (s *AppValues) previewBase(ctx context.Context, write Write) (string, error
 		return "", err
 	}
 	branch, err := ReadBranch(ctx, repo)
-	if err != nil || branch.Ahead == 0 {
+	if err != nil {
+		return "", err
+	}
+	if err := s.checkCommitted(ctx, WorkTree{repo}, branch.Ahead > 0); err != nil || branch.Ahead == 0 {
 		return "", err
 	}
 	s.deps.Warn("the push also publishes %s of this branch, which the effect includes", finding.Count(branch.Ahead, "earlier commit"))
 	return "refs/remotes/" + branch.Upstream.Remote + "/" + branch.Upstream.Branch, nil
+}
+
+// checkCommitted checks the files that an edit is judged by: those of its app, or of all apps, and the exceptions for
+// secrets. Override checks the two files that it writes.
+func (s *AppValues) checkCommitted(ctx context.Context, tree WorkTree, allApps bool) error {
+	files := []string{layout.ManagedFile(s.App.ID), layout.ApplicationFile(s.App.ID)}
+	if allApps {
+		all, err := tree.yamlFiles(ctx, "env")
+		if err != nil {
+			return err
+		}
+		written := []string{layout.CustomFile(s.App.ID), platform.OverridesFile(s.App.ID)}
+		files = slices.DeleteFunc(all, func(file string) bool { return slices.Contains(written, file) })
+	}
+	now, err := ReadConfig(tree.Repo)
+	if err != nil {
+		return err
+	}
+	if len(now.Secrets) > 0 {
+		files = append(files, layout.ConfigFile)
+	}
+	return tree.checkCommitted(files)
 }
 
 // effect previews the work tree with a new text of the custom file. If it cannot, the app counts as not compared.
@@ -55,13 +82,15 @@ func (s *AppValues) effect(ctx context.Context, request EditRequest, text []byte
 func (s *AppValues) previewEdit(ctx context.Context, request EditRequest, text []byte, base string) (*preview.Report, error) {
 	// The app's chart is in the cache by now, so nothing is fetched.
 	options := source.Options{Dir: s.request.Tree.Dir, Base: base, MergeBase: base != "", Charts: request.ChartsDir, Cache: request.ChartsCache, Helm: request.Helm}
-	repo, err := source.OpenEdit(ctx, options, layout.CustomFile(s.App.ID), s.custom, text)
+	file := layout.CustomFile(s.App.ID)
+	repo, err := source.OpenEdit(ctx, options, map[string][]byte{file: s.custom}, map[string][]byte{file: text})
 	if err != nil {
 		return nil, err
 	}
 	defer repo.Close()
 	return preview.Run(ctx, repo, preview.Request{
-		Helm: request.Helm, Schemas: s.request.Schemas, Detector: s.detector, KubeVersion: BuiltInKubernetes,
+		Helm: request.Helm, Schemas: s.request.Schemas, Detector: s.detector,
+		KubeVersion: cmp.Or(s.request.Target.KubeVersion, BuiltInKubernetes), ClusterVersion: s.request.Target.KubeVersion, APIVersions: s.request.Target.APIVersions,
 		Server: &apicheck.Server{}, Manifests: request.Manifests,
 	})
 }

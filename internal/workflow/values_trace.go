@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/secretvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -20,12 +21,17 @@ const maxTraced = 128 << 10
 // the edit changes the key that marked them as secret.
 func (s *AppValues) releaseCustom() {
 	if s.App.Custom != nil {
-		s.hidden, s.App.Custom = s.detector.Texts(s.App.Custom.Values), nil
+		s.hidden = append(s.hidden, s.detector.Texts(s.App.Custom.Values)...)
+		s.App.Custom = nil
 	}
 }
 
 // Report reports all values of the app.
 func (s *AppValues) Report(ctx context.Context) (*origin.Report, error) {
+	if s.chart != nil {
+		found, _ := secretvalues.Find(ctx, s.App, s.chart, []values.Path{nil})
+		s.hidden = secretvalues.Texts(found)
+	}
 	unknown := unreadKeys(ctx, s.App, s.chart, s.undefined(s.App.Custom))
 	return s.trace(s.App, unknown)
 }

@@ -8,7 +8,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/rootapp"
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
 
@@ -138,21 +137,4 @@ func (r *run) await(ctx context.Context, written *Written, rootApp string, names
 	}
 	written.Synced = len(names)
 	return nil
-}
-
-// WorkTree compares a repo's files with HEAD.
-type WorkTree struct{ *gitrepo.Repo }
-
-// Uncommitted reports whether a file differs from HEAD. It ignores read errors, which the caller has already handled.
-func (w WorkTree) Uncommitted(path string) bool {
-	now, _, _ := w.ReadFile(path)
-	head, _, err := w.HeadFile(path)
-	return err == nil && !charset.SameText(now, head)
-}
-
-// WarnIfUncommitted warns if a result depends on a file whose changes CI and Argo CD will not see.
-func (d Deps) WarnIfUncommitted(repo *gitrepo.Repo, path string) {
-	if (WorkTree{repo}).Uncommitted(path) {
-		d.Warn("%s has uncommitted changes; commit it before you push", path)
-	}
 }

@@ -169,7 +169,7 @@ func isTransient(annotation string) bool {
 		"argocd.argoproj.io/hydrate-timestamp",
 		"argocd.argoproj.io/deletion-approved",
 		"notified.notifications.argoproj.io",
-		BackupAnnotation, AllowInlineAnnotation,
+		BackupAnnotation, AllowInlineAnnotation, argo.Refreshed,
 	}, annotation)
 }
 

@@ -47,9 +47,11 @@ func declaredMeta(live map[string]any) map[string]any {
 		}
 	}
 	annotations := cloneMap(child(live, "annotations"))
-	if _, paused := annotations[argo.Paused]; paused { // In git or in a backup, the pause would never end.
-		delete(annotations, argo.Paused)
-		delete(annotations, argo.SkipReconcile)
+	for _, mark := range []string{argo.Paused, argo.Suspended, argo.AwaitsOperator} {
+		if _, paused := annotations[mark]; paused { // In git or in a backup, the pause would never end.
+			delete(annotations, mark)
+			delete(annotations, argo.SkipReconcile)
+		}
 	}
 	maps.DeleteFunc(annotations, func(key string, _ any) bool { return isTransient(key) })
 	if len(annotations) > 0 {

@@ -158,7 +158,7 @@ func (p *planner) compare(i *artifact.Item, at layout.Object) error {
 	case file.contains(id):
 		if field := claimChange(*file.object, i.Object); field != "" {
 			return refuse(ruleImmutable, field+" is immutable on an existing claim",
-				"restore the setting; to replace the volume, edit the file yourself")
+				"restore the setting; to replace the volume and lose its data, edit the file yourself")
 		}
 		r.add(i, Change, path, "")
 	case file.belongsTo(p.moves[path]):

@@ -45,6 +45,9 @@ func (d *decision) blockIfFileConflict() (bool, error) {
 		d.block(ruleOtherFile, fmt.Sprintf("the Application is in %s, expected %s", file, own), "move it there")
 		return true, nil
 	}
+	if d.hasPlaceholder() {
+		return false, nil
+	}
 	_, found, err := d.in.Repo.ReadFile(own)
 	if err != nil {
 		return false, &readError{own, err}

@@ -37,6 +37,9 @@ type decision struct {
 
 // run plans one release, and checks that plan.
 func (d *decision) run(ctx context.Context) error {
+	if slices.Contains(d.dormant, d.id) {
+		return d.planPlaceholder(ctx)
+	}
 	if err := d.decide(ctx); err != nil {
 		return err
 	}
@@ -100,7 +103,7 @@ func (d *decision) decide(ctx context.Context) error {
 		return nil
 	}
 	switch {
-	case on && d.file == nil:
+	case on && d.file == nil, on && d.hasPlaceholder():
 		return d.planAdd(ctx)
 	case on:
 		return d.planUpdate(ctx)
@@ -158,7 +161,11 @@ func (d *decision) planAdd(ctx context.Context) error {
 	if err := d.planValues(ctx); err != nil {
 		return err
 	}
-	d.write(layout.ApplicationFile(d.id), nil, text, "")
+	var existing []byte
+	if d.hasPlaceholder() {
+		existing = d.file.text
+	}
+	d.write(layout.ApplicationFile(d.id), existing, text, "")
 	return nil
 }
 

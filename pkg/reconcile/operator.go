@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -18,7 +19,7 @@ import (
 // releases returns the releases to plan, sorted by ID.
 func (p *planner) releases() []release.Release {
 	all := slices.Collect(p.in.Registry.All())
-	for _, id := range p.withoutRelease() {
+	for _, id := range slices.Concat(p.withoutRelease(), p.dormant) {
 		all = append(all, release.Release{ID: id})
 	}
 	for id := range p.files {
@@ -37,6 +38,23 @@ func (p *planner) withoutRelease() []app.ID {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Collect(maps.Keys(p.files)), func(id app.ID) bool { _, ok := p.applied.Get(id); return ok })
+}
+
+// readDormant finds the apps of which git has only the value files, and for which the operator has applied nothing.
+func (p *planner) readDormant() error {
+	if p.applied == nil {
+		return nil
+	}
+	files, err := p.in.Repo.List(layout.ValuesDir)
+	if err != nil {
+		return err
+	}
+	_, ids := repofiles.Apps(files)
+	p.dormant = slices.DeleteFunc(ids, func(id app.ID) bool {
+		_, isApplied := p.applied.Get(id)
+		return isApplied || p.files[id] != nil
+	})
+	return nil
 }
 
 // appliedVersion returns the chart revision that most releases have.
@@ -96,6 +114,9 @@ func (d *decision) followOperator(ctx context.Context) error {
 		}
 	}
 	switch {
+	case !found && d.hasPlaceholder():
+		d.Action, d.Reason = Skipped, reasonAwaited
+		d.noteAwaited()
 	case !found:
 		d.Action, d.Reason = Skipped, applied.NoSource
 	case d.applied.Stopped():
@@ -103,7 +124,7 @@ func (d *decision) followOperator(ctx context.Context) error {
 	case d.version != "" && argocd.CheckRevision(d.version) != nil:
 		d.block(ruleCharts, "spec.source.targetRevision is not a valid revision", "correct the platform's version")
 	case d.skipOtherRepository(written):
-	case d.file == nil:
+	case d.file == nil, d.hasPlaceholder():
 		return d.planAdd(ctx)
 	default:
 		return d.planUpdate(ctx)

@@ -130,6 +130,9 @@ func New(ctx context.Context, in Input, options Options) (*Plan, error) {
 		return nil, err
 	}
 	p.readClashes()
+	if err := p.readDormant(); err != nil {
+		return nil, err
+	}
 	for _, id := range options.Accept {
 		if _, known := in.Registry.Get(id); !known {
 			return nil, fmt.Errorf("--accept-new: the release registry has no release %s", id)
@@ -180,6 +183,7 @@ type planner struct {
 
 	settings string // the digest of the settings
 	files    map[app.ID]*applicationFile
+	dormant  []app.ID // the apps that have only their value files
 	// renamed maps an Application's name to its file, if the file has an unexpected name.
 	renamed map[string]string
 	clashes map[app.ID]app.ID

@@ -14,7 +14,7 @@ func (d *decision) decideUnattended(ctx context.Context) error {
 	if !d.unattended() {
 		return nil
 	}
-	if d.Action == Add {
+	if d.Action == Add && !d.hasPlaceholder() {
 		if disabled, err := d.wasDisabled(ctx); err != nil || !disabled {
 			d.skipDeletedFile()
 			return err

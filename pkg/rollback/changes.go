@@ -12,6 +12,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -79,7 +80,7 @@ func (p *Plan) checkValues(ctx context.Context, a *App) error {
 		return p.nameDeletedKeys(a)
 	}
 	if len(custom) > 0 {
-		warn("custom values stop applying: "+strings.Join(custom, ", "), "to keep them, set them as raw values in the console first")
+		warn("custom values stop applying: "+strings.Join(custom, ", "), a.keepAdvice())
 	}
 	if len(managed) == 0 {
 		return nil
@@ -95,6 +96,14 @@ func (p *Plan) checkValues(ctx context.Context, a *App) error {
 	}
 	warn("managed values change to those of spec.source: "+keys, "")
 	return nil
+}
+
+// keepAdvice says how the app's custom values can outlast the rollback.
+func (a *App) keepAdvice() string {
+	if rawvalues.Reach(a.id) {
+		return "to keep them, set them as raw values in the console first"
+	}
+	return "the console has no overrides for this release; use the platform's own settings where it has them, or leave the app in git"
 }
 
 // changedKeys returns the keys that differ between the value files in HEAD and the inline values. A key counts as

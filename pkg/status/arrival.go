@@ -19,6 +19,14 @@ func (r *reporter) paused(live *argocd.Application) reason {
 	if live == nil {
 		return reason{}
 	}
+	if suspension, suspended := pause.SuspensionOf(live); suspended {
+		return r.suspended(live, suspension)
+	}
+	if live.Annotation(argo.AwaitsOperator) != "" {
+		found := r.chartBehind("enabled again, and not synced until git has the values of apl-operator")
+		found.code = state.Paused
+		return found
+	}
 	mark, marked := pause.MarkOf(live)
 	_, moved := live.InNewForm()
 	until := mark.Until.UTC().Format(time.RFC3339)
@@ -34,6 +42,20 @@ func (r *reporter) paused(live *argocd.Application) reason {
 	}
 	why := "paused by " + r.masked(mark.By) + " until it has chart " + r.masked(argo.ShortRevision(mark.Chart.Revision)) + ", at most until " + until
 	return reason{state.Paused, why, "kubectl apl status --watch" + r.rootFlag() + r.in.ClusterFlags, true}
+}
+
+func (r *reporter) suspended(live *argocd.Application, suspension pause.Suspension) reason {
+	id, _ := live.ID() // A platform app has one.
+	next := "kubectl apl resume " + id.String() + r.rootFlag() + r.in.ClusterFlags
+	why := "suspended"
+	if suspension.Reason != "" {
+		why += " (" + r.masked(suspension.Reason) + ")"
+	}
+	until := suspension.Until.UTC().Format(time.RFC3339)
+	if r.now().After(suspension.Until) {
+		return reason{codeSuspensionOverdue, why + " and overdue since " + until + ", so it neither syncs nor heals", next, true}
+	}
+	return reason{state.Suspended, why + ", expected until " + until, next, true}
 }
 
 func (r *reporter) now() time.Time {

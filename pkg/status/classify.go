@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/arrival"
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/githost"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -21,6 +22,10 @@ func (r *reporter) update(ctx context.Context, id app.ID, found repoApp) error {
 	}
 	a := App{App: id.String(), Application: id.Name(), Managed: countKeys(found.Managed), Custom: countKeys(found.Custom), Drift: n}
 	result := entry{App: a, problem: found.problem, incomparable: incomparable, behind: r.behind(found.App, r.live[id])}
+	if live := r.live[id]; live != nil {
+		result.arrival = r.judge.Of(ctx, live)
+	}
+	result.cloneIsBehind = r.cloneIsBehind(ctx, r.live[id])
 	r.checkOverrides(ctx, found, &result)
 	if n != nil && *n > 0 {
 		if result.drifts, err = r.driftReason(ctx, id, r.live[id]); err != nil {
@@ -41,6 +46,10 @@ func (r *reporter) classify(id app.ID, result entry) entry {
 	e := evidence{live: live, root: r.root, file: r.written[id.Name()], inGit: r.inGit[a.Application], operator: r.operatorActive()}
 	a.Stage, a.RevertedBy = stageOf(e)
 	stage := r.reasonOf(a, e)
+	goneFromRemote := e.file && !e.inGit && r.root != nil && r.root.Compared()
+	if result.cloneIsBehind && goneFromRemote && r.committed[a.Application] { // As after the app was disabled or rolled back.
+		stage = reason{codeCloneBehind, "only the clone has its Application file, and the clone is behind its remote", r.pullCommand(), true}
+	}
 	var trouble reason
 	if live != nil {
 		reported := live.Reported()
@@ -56,10 +65,14 @@ func (r *reporter) classify(id app.ID, result entry) entry {
 	held := r.held(id)
 	disabled := r.disabled(id, e)
 	otherRepo := r.otherRepo(live)
+	doubt := r.doubt(live, result.arrival)
 	lag := r.lag(id, live)
+	if lag.code == state.Unconfirmed && result.arrival.State == arrival.Arrived { // The controller has yet to see that.
+		lag = reason{}
+	}
 	conflict := r.conflict(id, result.overrides)
 	switch {
-	case paused.code == codePauseOverdue:
+	case paused.code == codePauseOverdue, paused.code == codeSuspensionOverdue, paused.code == state.Suspended:
 		stage = paused
 	case held.waits:
 		stage = held
@@ -71,6 +84,8 @@ func (r *reporter) classify(id app.ID, result entry) entry {
 		stage = disabled
 	case paused.waits:
 		stage = paused
+	case doubt.code == state.Refused:
+		stage = doubt
 	case trouble.waits:
 		stage = trouble
 	case result.problem != "":
@@ -85,10 +100,18 @@ func (r *reporter) classify(id app.ID, result entry) entry {
 		stage = result.drifts
 	case result.incomparable != nil && a.Stage == HandedOff:
 		stage = r.incomparable(a, result.incomparable)
+	case doubt.waits && !stage.waits:
+		stage = doubt
 	case lag.waits && !stage.waits:
 		stage = lag
 	case slices.Contains(r.gitHost, id) && !stage.waits:
 		stage = r.servesValuesRepo(a)
+	case stage.why == "":
+		stage = doubt
+	}
+	a.NeedsPull = result.cloneIsBehind && r.pullAnswers(stage)
+	if a.NeedsPull {
+		stage.next = r.pullCommand()
 	}
 	a.Reason = string(stage.code)
 	a.Why, a.Next, a.Waits = stage.why, stage.next, stage.waits
@@ -119,12 +142,14 @@ func (r *reporter) report(ids []app.ID) *Report {
 	return out
 }
 
-// needsAction reports whether a finding about the platform counts as waiting. If apps were named, only a finding about
-// the controller does, and only if one of them depends on it.
+// needsAction reports whether a finding about the platform counts as waiting. If apps were named, only a failing
+// operator does, or a finding about the controller if one of them depends on it.
 func (r *reporter) needsAction(f finding.Finding, anyMoved bool) bool {
 	switch f.Rule {
 	case ruleControllerStopped, ruleControllerFailing, ruleControllerSuspended:
 		return r.wanted == nil || anyMoved
+	case ruleOperatorFailing: // No app gets what the settings say.
+		return true
 	case preflight.RuleRootStalls: // The operator always sets the options that can stall a root app, so wait for a stall.
 		return r.wanted == nil && r.root != nil && r.root.Reported().Sync == "Unknown"
 	case githost.Rule: // Someone may have chosen that risk.

@@ -47,7 +47,7 @@ func (r *reporter) held(id app.ID) reason {
 // usually pushed that change already.
 func (r *reporter) cloneBehind(why string) reason {
 	if r.in.Controller.Is(state.Running) && !r.in.Controller.Suspended {
-		return reason{codeGitBehind, why + "; apl-controller updates git, so pull", "git -C " + r.in.RepoDir + " pull", true}
+		return reason{codeGitBehind, why + "; apl-controller updates git, so pull", r.pullCommand(), true}
 	}
 	return reason{codeGitBehind, why, r.reconcileCommand(), true}
 }

@@ -2,11 +2,15 @@ package status
 
 import (
 	"context"
+	"errors"
+	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 )
 
@@ -31,7 +35,7 @@ func (r *reporter) driftReason(ctx context.Context, id app.ID, live *argocd.Appl
 	case remote == "":
 		return reason{codeDrifted, why, r.diffCommand(id.String()), true}, nil
 	case !merged:
-		return reason{codeCloneBehind, why + ": the clone is behind its remote", "git -C " + r.in.RepoDir + " pull", true}, nil
+		return reason{codeCloneBehind, why + ": the clone is behind its remote", r.pullCommand(), true}, nil
 	}
 	pushed, err := r.matchesWorkTree(id, func(path string) ([]byte, bool, error) { return clone.FileAt(ctx, remote, path) })
 	switch {
@@ -44,6 +48,42 @@ func (r *reporter) driftReason(ctx context.Context, id app.ID, live *argocd.Appl
 	}
 	return reason{state.NotSynced, why + ": pushed, but not synced yet" + r.detail(live), r.syncCommand(live), true}, nil
 }
+
+// cloneIsBehind reports whether the remote has commits that HEAD lacks: fetched ones, or one that Argo CD has read for the
+// root app or for the given Application, which may be nil.
+func (r *reporter) cloneIsBehind(ctx context.Context, live *argocd.Application) bool {
+	if r.in.Clone == nil || r.remoteIsAhead {
+		return r.remoteIsAhead
+	}
+	var commits []string
+	if r.root != nil {
+		sync := kube.NestedMap(r.root.Object(), "status", "sync")
+		commits = append(commits, kube.NestedString(sync, "revision"))
+		if revisions := kube.Nested[[]any](sync, "revisions"); len(revisions) > 0 { // The other field can be stale then.
+			commits[0] = kube.NestedString(revisions[0])
+		}
+	}
+	if live != nil {
+		deployed, _ := live.Deployed()
+		commits = append(commits, deployed.Commit)
+	}
+	return slices.ContainsFunc(commits, func(commit string) bool {
+		if commit == "" {
+			return false
+		}
+		_, _, err := r.in.Clone.FileAt(ctx, commit, layout.ConfigFile)
+		return errors.Is(err, gitrepo.ErrNoCommit)
+	})
+}
+
+// pullAnswers reports whether a reason comes from comparing the clone with the cluster, so that a pull can end it.
+func (r *reporter) pullAnswers(found reason) bool {
+	return found.next == r.pullCommand() || found.next == r.fetchCommand()
+}
+
+func (r *reporter) pullCommand() string { return "git -C " + r.in.RepoDir + " pull" }
+
+func (r *reporter) fetchCommand() string { return "git -C " + r.in.RepoDir + " fetch" }
 
 // matchesWorkTree reports whether both value files of an app, as returned by the read function, match the work tree.
 func (r *reporter) matchesWorkTree(id app.ID, read func(path string) ([]byte, bool, error)) (bool, error) {

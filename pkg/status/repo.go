@@ -110,7 +110,7 @@ func (r *reporter) incomparable(a *App, f *finding.Finding) reason {
 	case f.Rule == compare.RuleUnsynced:
 		return reason{codeDriftUnknown, f.Message, r.describeCommand(a.Application), true}
 	case f.Rule == compare.RuleCommit && r.in.Comparer.Commits != nil:
-		return reason{codeDriftUnknown, f.Message, "git -C " + r.in.RepoDir + " fetch", true}
+		return reason{codeDriftUnknown, f.Message, r.fetchCommand(), true}
 	}
 	return reason{codeDriftUnknown, r.masked(f.Message), r.diffCommand(a.App), true}
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/arrival"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
@@ -40,6 +41,9 @@ type reporter struct {
 	gitHost []app.ID
 	// platform holds the findings about the platform as a whole.
 	platform []finding.Finding
+	judge    arrival.Judge
+	// remoteIsAhead is true if the clone has fetched commits that HEAD lacks.
+	remoteIsAhead bool
 	// log returns nil without a history.
 	log func() *filelog.Log
 }
@@ -55,6 +59,10 @@ type entry struct {
 	drifts reason
 	// behind explains how git lags behind apl-operator.
 	behind reason
+	// cloneIsBehind is true if the remote is known to have commits that the work tree lacks.
+	cloneIsBehind bool
+	// arrival tells what the app's sync status is worth.
+	arrival arrival.Verdict
 	// overrides holds the warnings about the overrides in the repo.
 	overrides []finding.Finding
 }
@@ -72,6 +80,7 @@ func New(ctx context.Context, in Input) (*Report, error) {
 func newReporter(ctx context.Context, in Input) (*reporter, error) {
 	r := &reporter{in: in, live: map[app.ID]*argocd.Application{}, apps: map[app.ID]entry{}}
 	r.log = sync.OnceValue(func() *filelog.Log { return overrides.LogOf(in.Clone) })
+	r.judge = arrival.Judge{Repo: in.Clone}
 	root, _ := argocd.Find(in.Applications, in.RootApp)
 	r.setRoot(root)
 	r.platform = r.findings()
@@ -147,6 +156,8 @@ func (r *reporter) listApplicationFiles(ctx context.Context) error {
 	if known {
 		r.pushed = applicationFiles(remote)
 	}
+	tracked, merged, _ := r.in.Clone.Tracked(ctx) // An error has come up above.
+	r.remoteIsAhead = tracked != "" && !merged
 	return nil
 }
 

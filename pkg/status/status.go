@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
@@ -79,6 +80,8 @@ type App struct {
 	Next string `json:"next"`
 	// Waits reports whether the app needs manual action, because its migration has stalled or it is not running properly.
 	Waits bool `json:"waits"`
+	// NeedsPull is true if the app waits only because the clone is behind its remote. The app itself may be fine.
+	NeedsPull bool `json:"needsPull,omitempty"`
 }
 
 // Clone reads the files of HEAD and of the remote-tracking branch. gitrepo.Repo implements it.
@@ -105,6 +108,8 @@ type Input struct {
 	Detector *secret.Detector
 	ArgoCD   cluster.ArgoCD
 	Operator cluster.Operator
+	// OperatorRound is the result of apl-operator's last round. It is zero if no cluster was read.
+	OperatorRound operator.Round
 	// Controller is the state of apl-controller, or nil if no cluster was read.
 	Controller *state.Summary
 	// RootApp is the name of the root app, and Namespace is Argo CD's namespace.

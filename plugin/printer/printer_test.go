@@ -71,7 +71,8 @@ func TestPlanAsTable(t *testing.T) {
 	const (
 		none    = "No app to move."
 		stopped = "The preflight failed. Otherwise: " + none
-		basis   = "\nBASIS\n  Root app: . \n  Proof (--verify=, Helm ): 0 equal, 0 different, 0 unproven."
+		restore = `  After the move, a restore of the platform needs one more step; see "Restore a platform" in the manual.`
+		basis   = "\nBASIS\n  Root app: . \n  Proof (--verify=, Helm ): 0 equal, 0 different, 0 unproven.\n" + restore
 	)
 	places := func(n int) string { return "    " + strings.Join(paths(n), "\n    ") }
 	cases := map[string]struct {
@@ -249,6 +250,7 @@ func TestPlanAsTable(t *testing.T) {
 				"  Proof (--verify=manifests, Helm v3.0.0): 2 equal, 1 different, 1 unproven.",
 				"  Rendered for Kubernetes v1.36.4 (from the cluster). API versions: a/v1, b/v1, c/v1 and 1 more.",
 				"  Argo CD v3.2.11 uses Helm v3.18.4.",
+				restore,
 				why,
 			),
 		},
@@ -289,6 +291,7 @@ func TestPlanAsTable(t *testing.T) {
 				"  Values repo: https://git.example.test/values.git, revision main (from flags)",
 				"  Root app: root. It is live.",
 				"  Proof (--verify=, Helm v3.0.0): 0 equal, 0 different, 0 unproven.",
+				restore,
 			),
 		},
 	}

@@ -49,6 +49,20 @@ tests:
       - {alertname: AplControllerFailing, eval_time: 44m}
       - {alertname: AplControllerFailing, eval_time: 45m, exp_alerts: *failing}
 
+  - name: the rounds of the operator fail
+    interval: 1m
+    input_series:
+      - {series: 'apl_controller_operator_failing{pod="leader"}', values: 1+0x20}
+    alert_rule_test:
+      - {alertname: AplOperatorFailing, eval_time: 14m}
+      - alertname: AplOperatorFailing
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {namespace: apl-controller, severity: warning}
+            exp_annotations:
+              summary: The rounds of apl-operator fail.
+              description: Changes from the console or an upgrade reach no app. Run kubectl apl status.
+
   - name: a conflict is not answered
     interval: 1m
     input_series:
@@ -83,7 +97,7 @@ tests:
         exp_alerts: &overdue
           - exp_labels: {application: shop-web, namespace: apl-controller, severity: critical}
             exp_annotations:
-              summary: An app is still paused after its deadline.
+              summary: An app is still paused or suspended after its deadline.
               description: Argo CD neither syncs nor heals shop-web. kubectl apl status gives the command that releases it.
 
   - name: the controller goes while an app is paused, and a new one comes much later

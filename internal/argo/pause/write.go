@@ -69,15 +69,20 @@ func (p Apps) Release(ctx context.Context, names []string, due func(*argocd.Appl
 		}
 		wanted := maps.Clone(annotations(a))
 		delete(wanted, argo.Paused)
-		if wanted[argo.Refresh] == nil {
-			wanted[argo.Refresh] = "normal"
-		}
-		if declaredSince(a) {
-			return append(replaceAnnotations(a, wanted), disown(a)...)
-		}
-		delete(wanted, argo.SkipReconcile)
-		return replaceAnnotations(a, wanted)
+		return released(a, wanted)
 	})
+}
+
+// released returns the patch that lets Argo CD work on an Application again. The wanted annotations lack our mark.
+func released(a *argocd.Application, wanted map[string]any) []cluster.Operation {
+	if wanted[argo.Refresh] == nil {
+		wanted[argo.Refresh] = "normal"
+	}
+	if declaredSince(a) {
+		return append(replaceAnnotations(a, wanted), disown(a)...)
+	}
+	delete(wanted, argo.SkipReconcile)
+	return replaceAnnotations(a, wanted)
 }
 
 // Marked returns the names of the Applications that have a mark.

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/pause"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -20,7 +21,14 @@ const maxNamed = 5
 
 const refreshPending = "its refresh is pending; check that argocd-application-controller runs"
 
-// checkApps describes the Applications that are not ready, grouped by state.
+// pending describes an Application that is not ready. It is zero for one that is.
+type pending struct {
+	state string
+	final bool // whether the state lasts until a person acts
+}
+
+// checkApps describes the Applications that are not ready, grouped by state. The error wraps ErrStuck if all of their
+// states are final.
 func (w *waiter) checkApps(ctx context.Context, names []string) (string, error) {
 	if w.root == nil {
 		return "the root app " + w.RootApp + " does not exist", nil
@@ -38,15 +46,18 @@ func (w *waiter) checkApps(ctx context.Context, names []string) (string, error) 
 	for _, a := range list {
 		live[a.Name()] = a
 	}
-	waiting, ready := map[string][]string{}, len(names)
+	waiting := map[string][]string{}
+	ready := len(names)
+	allFinal := true
 	for _, name := range names {
-		state, err := w.checkApp(ctx, tip, name, live[name])
+		result, err := w.checkApp(ctx, tip, name, live[name])
 		if err != nil {
 			return "", err
 		}
-		if state != "" {
-			waiting[state] = append(waiting[state], name)
+		if result.state != "" {
+			waiting[result.state] = append(waiting[result.state], name)
 			ready--
+			allFinal = allFinal && result.final
 		}
 	}
 	if ready == len(names) {
@@ -56,38 +67,57 @@ func (w *waiter) checkApps(ctx context.Context, names []string) (string, error) 
 	for _, state := range slices.Sorted(maps.Keys(waiting)) {
 		states = append(states, phrase.List(waiting[state], maxNamed)+": "+state)
 	}
-	return fmt.Sprintf("%s (%d of %d apps are ready)", strings.Join(states, "; "), ready, len(names)), nil
+	summary := fmt.Sprintf("%s (%d of %d apps are ready)", strings.Join(states, "; "), ready, len(names))
+	if allFinal {
+		return "", fmt.Errorf("%w: %s", ErrStuck, summary)
+	}
+	return summary, nil
 }
 
-// checkApp returns the state of an Application, or "" if it is ready. Pass nil for an Application that does not exist.
-func (w *waiter) checkApp(ctx context.Context, tip, name string, a *argocd.Application) (string, error) {
+// checkApp returns what an Application still waits for. Pass nil for an Application that does not exist.
+func (w *waiter) checkApp(ctx context.Context, tip, name string, a *argocd.Application) (pending, error) {
 	path := layout.ApplicationsDir + "/" + name + ".yaml"
 	text, found, err := w.Repo.FileAt(ctx, tip, path)
 	if err != nil || !found {
-		return "", err
+		return pending{}, err
 	}
 	file, err := values.DecodeObject(path, text)
 	if err != nil {
-		return "", err
+		return pending{}, err
 	}
 	want := sources(file, "spec")
 	if a == nil || !values.Equal(sources(a.Object(), "spec"), want) {
-		return fmt.Sprintf("its file is not applied yet by the root app %s, which %s", w.RootApp, syncState(w.root)), nil
+		state := fmt.Sprintf("its file is not applied yet by the root app %s, which %s", w.RootApp, syncState(w.root))
+		return pending{state: state}, nil
+	}
+
+	if _, suspended := pause.SuspensionOf(a); suspended {
+		return pending{state: "is suspended until someone runs kubectl apl resume", final: true}, nil
+	}
+	if kube.NestedString(file, "metadata", "annotations", argo.AwaitsOperator) != "" {
+		return pending{state: "is enabled again, and syncs once git has the values of apl-operator's next round", final: true}, nil
+	}
+
+	c := w.confirmation(a)
+	before := c.before
+	refreshing := a.Annotation(argo.Refresh) != ""
+	c.before = nil
+	if refreshing {
+		c.before = a
 	}
 	if state, err := w.follow(ctx, a); state != "" || err != nil {
-		return state, err
+		return pending{state: state}, err
 	}
+	_, refreshed := w.refreshAt[name]
 	switch {
-	case !w.refreshed[name]:
-		return refreshPending, w.refresh(ctx, a)
-	case a.Annotation(argo.Refresh) != "":
-		return refreshPending, nil
+	case !refreshed:
+		return pending{state: refreshPending}, w.refresh(ctx, a)
+	case refreshing:
+		return pending{state: refreshPending}, nil
 	case !values.Equal(sources(a.Object(), "status", "sync", "comparedTo"), want):
-		return "is not compared with its new sources yet" + causeSuffix(a), nil
-	case a.Syncing(), a.Reported().Sync != "Synced":
-		return syncState(a), nil
+		return pending{state: "is not compared with its new sources yet" + causeSuffix(a)}, nil
 	}
-	return "", nil
+	return w.confirm(ctx, a, before)
 }
 
 // sources returns the sources field at path, normalized for comparison.

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/arrival"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -18,6 +19,9 @@ import (
 
 // ErrTimeout is wrapped when Argo CD does not catch up in time. The wrapping error lists the Applications' states.
 var ErrTimeout = errors.New("timed out")
+
+// ErrStuck is wrapped when more waiting would not help, as after the API server has refused an object.
+var ErrStuck = errors.New("the change has not arrived")
 
 // Cluster reads Applications and annotates them.
 type Cluster interface {
@@ -61,9 +65,9 @@ func AwaitRoot(ctx context.Context, push Push, timeout time.Duration, progress P
 // the commit, and is Synced. An app is refreshed only once it has those sources, so that it does not sync new values
 // with its old chart. Names without a file are skipped. The timeout covers the whole call.
 //
-// Every named app is refreshed at least once. Argo CD resolves the branch once for the chart's value files, and again
-// for the commit that it reports. After a push in between, the app shows Synced at the new commit with the old values.
-// With server-side diff, polls keep that result, and only a requested refresh corrects it.
+// Every named app is refreshed at least once, because Synced can come from Argo CD's cache (see package arrival). It can
+// also be stale after a push during a render: Argo CD resolves the branch once for the chart's value files, and again
+// for the commit that it reports. The result of the refresh is recorded on the Application, unless a sync makes it plain.
 func AwaitApps(ctx context.Context, push Push, names []string, timeout time.Duration, progress Progress) error {
 	w := newWaiter(push, progress)
 	return w.wait(ctx, timeout, func(ctx context.Context) (string, error) {
@@ -84,18 +88,22 @@ type waiter struct {
 	Push
 	progress Progress
 
-	root      *argocd.Application // as last read
-	round     int
-	refreshAt map[string]int  // for each Application, the round from which it may be refreshed again
-	refreshed map[string]bool // the Applications that this waiter has asked to refresh
-	contains  map[string]bool // caches whether a revision contains the commit
+	root          *argocd.Application // as last read
+	round         int
+	refreshAt     map[string]int  // for each Application that this waiter has refreshed, the round from which it may again
+	contains      map[string]bool // caches whether a revision contains the commit
+	judge         arrival.Judge
+	confirmations map[string]*confirmation
 }
 
 func newWaiter(push Push, progress Progress) *waiter {
 	if progress == nil {
 		progress = func(string, int, int) {}
 	}
-	return &waiter{Push: push, progress: progress, refreshAt: map[string]int{}, refreshed: map[string]bool{}, contains: map[string]bool{}}
+	return &waiter{
+		Push: push, progress: progress, judge: arrival.Judge{Repo: push.Repo},
+		refreshAt: map[string]int{}, contains: map[string]bool{}, confirmations: map[string]*confirmation{},
+	}
 }
 
 // wait calls the check function until it returns "". Any other result describes what is still pending.
@@ -110,6 +118,8 @@ func (w *waiter) wait(ctx context.Context, timeout time.Duration, check func(con
 		return state == "" && err == nil, err
 	})
 	switch {
+	case errors.Is(err, ErrStuck):
+		return err
 	case err != nil:
 		return fmt.Errorf("wait for Argo CD: %w", err)
 	case !done:
@@ -179,17 +189,19 @@ func (w *waiter) containing(ctx context.Context, revisions []string) (string, er
 	return "", nil
 }
 
-// refresh makes Argo CD resolve an Application's branches again.
+// refresh makes Argo CD resolve an Application's branches again, unless that was asked for recently.
 func (w *waiter) refresh(ctx context.Context, a *argocd.Application) error {
 	if a.Annotation(argo.Refresh) != "" || w.round < w.refreshAt[a.Name()] {
 		return nil
 	}
-	request := steps.Patch(w.Cluster, a, steps.Annotate(a, argo.Refresh, "normal"))
-	err := request(ctx, cluster.WriteOptions{Manager: steps.Manager})
-	if errors.Is(err, cluster.ErrChanged) || errors.Is(err, cluster.ErrNotFound) {
-		return nil // the next check reads the Application again
+	return w.requestRefresh(ctx, a)
+}
+
+func (w *waiter) requestRefresh(ctx context.Context, a *argocd.Application) error {
+	requested, err := w.annotate(ctx, a, argo.Refresh, "normal")
+	if requested {
+		w.refreshAt[a.Name()] = w.round + refreshRounds
+		w.confirmation(a).before = a
 	}
-	w.refreshAt[a.Name()] = w.round + refreshRounds
-	w.refreshed[a.Name()] = true
 	return err
 }

@@ -82,17 +82,28 @@ func (s *script) Application(ctx context.Context, _, name string) (*argocd.Appli
 	return nil, cluster.ErrNotFound
 }
 
-func (s *script) Patch(_ context.Context, _, name string, _ []cluster.Operation, _ cluster.WriteOptions) (*argocd.Application, error) {
-	s.refreshed = append(s.refreshed, fmt.Sprintf("%d:%s", s.second(), name))
+func (s *script) Patch(_ context.Context, _, name string, patch []cluster.Operation, _ cluster.WriteOptions) (*argocd.Application, error) {
+	if strings.Contains(fmt.Sprint(patch), "normal") {
+		s.refreshed = append(s.refreshed, fmt.Sprintf("%d:%s", s.second(), name))
+	}
 	return nil, nil
 }
 
 func TestAwait(t *testing.T) {
 	read := root("pushed", "")
+	// It has no history, so after OutOfSync it takes another refresh to confirm it.
 	synced := web("pushed", "pushed", "pushed", "Synced")
 	refreshing := strings.Replace(synced, "name: web", "name: web, annotations: {argocd.argoproj.io/refresh: normal}", 1)
 	broken := strings.Replace(web("pushed", "pushed", "main", "Unknown"), "status: {",
 		"status: {conditions: [{type: ComparisonError, message: 'cannot fetch https://me:otter-umbrella-83@git.test/v'}], ", 1)
+	failing := func(message string) string {
+		return strings.Replace(web("pushed", "pushed", "pushed", "Unknown"), "status: {",
+			"status: {conditions: [{type: ComparisonError, message: 'Failed to compare desired state to live state: "+message+"'}], ", 1)
+	}
+	updated := func(times int) string {
+		return strings.Replace(synced, "name: web", fmt.Sprint("name: web, generation: ", times), 1)
+	}
+	suspended := strings.Replace(synced, "name: web", `name: web, annotations: {argocd.argoproj.io/skip-reconcile: "true", apl.io/suspended: "{}"}`, 1)
 	for name, test := range map[string]struct {
 		reason    string
 		states    [][]string
@@ -100,6 +111,7 @@ func TestAwait(t *testing.T) {
 		optional  bool
 		refreshed string
 		says      string // after the timeout; "" if the last state ends the wait
+		stuck     bool   // the wait says that at once
 	}{
 		"Read": {reason: "status.sync.revision does not count with spec.sources",
 			states: [][]string{{root("older", "")}, {read}}, refreshed: "0:root"},
@@ -118,13 +130,23 @@ func TestAwait(t *testing.T) {
 			{read, web("pushed", "older", "older", "Synced")},
 			{read, web("pushed", "older", "pushed", "Synced")},
 			{read, web("pushed", "pushed", "pushed", "OutOfSync")},
-			{read, web("pushed", "pushed", "pushed", "Synced")}}, refreshed: "0:root 2:web"},
+			{read, synced}, {read, synced}, {read, synced}}, refreshed: "0:root 2:web 6:web"},
 		"LaterFile": {reason: "the root app applies the file of the commit that it has read", apps: []string{"web"},
 			states: slices.Repeat([][]string{{root("later", ""), web("later", "later", "later", "Synced")}}, 2), refreshed: "0:web"},
 		"Reported": {reason: "an app can report a commit whose values it has not rendered", apps: []string{"web"}, states: [][]string{
-			{read, synced}, {read, refreshing}, {read, web("pushed", "pushed", "pushed", "OutOfSync")}, {read, synced}}, refreshed: "0:web"},
+			{read, synced}, {read, refreshing}, {read, web("pushed", "pushed", "pushed", "OutOfSync")}, {read, synced}, {read, synced}, {read, synced}},
+			refreshed: "0:web 4:web"},
 		"EarlierRefresh": {reason: "it may have begun before the push", apps: []string{"web"},
 			states: [][]string{{read, refreshing}, {read, synced}, {read, synced}}, refreshed: "1:web"},
+		"Refused": {reason: "more waiting would only bring Synced from the cache (case RA1)", apps: []string{"web"},
+			states: [][]string{{read, synced}, {read, failing("the claim is forbidden")}}, refreshed: "0:web", says: "the claim is forbidden", stuck: true},
+		"Passing": {reason: "a webhook can come back, and only a refresh shows that", apps: []string{"web"},
+			states: [][]string{{read, synced}, {read, failing("connection refused")}, {read, updated(2)}, {read, updated(3)}}, refreshed: "0:web 2:web"},
+		"Hidden": {reason: "an error can have come and gone between two looks", apps: []string{"web"},
+			states: [][]string{{read, synced}, {read, updated(2)}, {read, updated(2)}, {read, updated(3)}}, refreshed: "0:web 2:web"},
+		"Lasting": {reason: "it is asked ever less often", apps: []string{"web"}, states: [][]string{{read, failing("connection refused")}},
+			refreshed: "0:web 2:web 5:web 10:web", says: "Argo CD's diff fails: connection refused"},
+		"Suspended": {reason: "only a person ends that", apps: []string{"web"}, states: [][]string{{read, suspended}}, says: "kubectl apl resume", stuck: true},
 		"NotApplied": {reason: "the root app is the cause", apps: []string{"web"}, states: [][]string{{read}},
 			says: "web: its file is not applied yet by the root app root"},
 		"Manual": {reason: "nobody will sync it", apps: []string{"web"}, states: [][]string{{read, web("pushed", "pushed", "pushed", "OutOfSync")}},
@@ -143,16 +165,45 @@ func TestAwait(t *testing.T) {
 				} else {
 					err = rootapp.AwaitApps(t.Context(), push, test.apps, timeout, nil)
 				}
+				want := rootapp.ErrTimeout
+				if test.stuck {
+					want = rootapp.ErrStuck
+				}
 				switch text := fmt.Sprint(err); {
 				case test.says == "" && (err != nil || s.second() != len(test.states)-1):
 					t.Errorf("%s: ended in state %d of %d: %v", test.reason, s.second()+1, len(test.states), err)
-				case test.says != "" && (!errors.Is(err, rootapp.ErrTimeout) || !strings.Contains(text, test.says) || strings.Contains(text, "otter")):
-					t.Errorf("%s: got %v, want a timeout with %q and no password", test.reason, err, test.says)
+				case test.says != "" && (!errors.Is(err, want) || !strings.Contains(text, test.says) || strings.Contains(text, "otter")):
+					t.Errorf("%s: got %v, want %q with %q and no password", test.reason, err, want, test.says)
 				}
 				if diff := cmp.Diff(test.refreshed, strings.Join(s.refreshed, " ")); diff != "" {
 					t.Errorf("%s: refreshes (-want +got):\n%s", test.reason, diff)
 				}
 			})
+		})
+	}
+}
+
+func TestAwaitApplied(t *testing.T) {
+	rootWith := func(status, child string) string {
+		return fmt.Sprintf(
+			"{metadata: {name: root}, spec: {}, status: {sync: {status: %s}, resources: [{kind: Application, name: web, status: %s}]}}", status, child)
+	}
+	applied := rootWith("Synced", "Synced")
+	for name, test := range map[string]struct {
+		states [][]string
+		ends   bool // in the last state
+	}{
+		"only the refresh finds a new chart": {[][]string{{applied}, {rootWith("OutOfSync", "OutOfSync")}, {applied}}, true},
+		"another app is out of sync":         {[][]string{{applied}, {rootWith("OutOfSync", "Synced")}}, true},
+		"there is no root app":               {[][]string{{}}, true},
+		"the root app cannot read git":       {[][]string{{rootWith("Unknown", "Synced")}}, false},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			s := &script{states: test.states, start: time.Now()}
+			err := rootapp.AwaitApplied(t.Context(), rootapp.Push{Cluster: s, RootApp: "root"}, "web", time.Minute, nil)
+			if ended := err == nil && s.second() == len(test.states)-1; ended != test.ends {
+				t.Errorf("%s: got %v after %d s", name, err, s.second())
+			}
 		})
 	}
 }

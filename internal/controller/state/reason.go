@@ -33,7 +33,9 @@ const (
 	NotApplied   Reason = "NotApplied"
 	Paused       Reason = "Paused"
 	SyncFailing  Reason = "SyncFailing"
+	Refused      Reason = "Refused"
 	NotSynced    Reason = "NotSynced"
+	Unconfirmed  Reason = "Unconfirmed"
 )
 
 // Lag explains why an app is behind.

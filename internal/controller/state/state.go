@@ -37,6 +37,8 @@ type State struct {
 	Idle bool `json:"idle,omitempty"`
 	// Error is why the last round failed.
 	Error string `json:"error,omitempty"`
+	// OperatorError is why the last finished round of apl-operator failed.
+	OperatorError string `json:"operatorError,omitempty"`
 	// Held has one finding for each app whose changes the controller holds back. It gives the cause and the fix.
 	Held []finding.Finding `json:"held,omitempty"`
 	// Conflicts has a finding for each followed override that keeps its last value.

@@ -38,6 +38,22 @@ func (s Side) Secrets(ctx context.Context, changed []values.Path, shown *marker.
 	return append(texts, marker.Texts(secrets)...), fields
 }
 
+// SecretsAmong returns those of the side's values that reach a Secret. If the side does not render, it returns them all,
+// and known is false.
+func (s Side) SecretsAmong(ctx context.Context, candidates []marker.Value) (secrets []marker.Value, known bool) {
+	if len(candidates) == 0 {
+		return nil, true
+	}
+	s.SkipSchema = true
+	rendered, err := s.renderWith(ctx, s.Values)
+	if err != nil {
+		return candidates, false
+	}
+	effective, _ := s.Chart.Effective(s.Values) // The render has coalesced the same values.
+	release := marker.Release{Supplied: s.Values, Effective: effective, Render: s.renderWith, Rendered: rendered}
+	return release.Secrets(ctx, candidates), true
+}
+
 func (s Side) renderWith(ctx context.Context, supplied map[string]any) ([]manifest.Text, error) {
 	s.Values = supplied
 	output, err := random.Pinned(ctx, func(ctx context.Context) ([]manifest.Text, error) {

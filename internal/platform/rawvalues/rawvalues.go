@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -49,6 +50,22 @@ func TargetOf(name string, releases []app.ID) (Target, bool) {
 		return Target{Release: releases[i]}, true
 	}
 	return Target{}, false
+}
+
+// Reach reports whether the console has raw values for a release. It has none for a database or an -artifacts release,
+// whose templates in helmfile.d read none, nor for the releases that are only a part of an app.
+func Reach(id app.ID) bool {
+	parts := []string{
+		"apl-network-policies", "argocd-image-updater", "cert-manager-webhook-civo", "cert-manager-webhook-linode", "cloudnative-pg",
+		"cloudnative-pg-plugin-barman-cloud", "gitea-valkey", "grafana-dashboards", "istio-base", "istio-cni", "istio-egressgateway", "istiod",
+		"knative-operator", "knative-serving", "kubernetes-gateways", "otel-operator", "prometheus-blackbox-exporter", "prometheus-msteams",
+		"tekton-dashboard", "tekton-triggers", "trivy-operator", "ztunnel",
+	}
+	if strings.HasSuffix(id.Release, "-otomi-db") || strings.HasSuffix(id.Release, "-artifacts") {
+		return false
+	}
+	target, _ := TargetOf(id.Release, []app.ID{id})
+	return target.Release == id && !slices.Contains(parts, id.Release)
 }
 
 // Files returns the files of the console's apps that are named after a release, or are a part of it.

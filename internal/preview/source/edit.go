@@ -8,10 +8,10 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 )
 
-// OpenEdit returns a repo whose sides are the work tree with two texts of one file. Nothing is written. Options.Dir is
+// OpenEdit returns a repo whose sides are the work tree with other texts of some files. Nothing is written. Options.Dir is
 // the root of the files. Unlike Open, it also works without git, and outside a clone. If Options.Base is set, that
 // revision is the base instead, which does need git.
-func OpenEdit(ctx context.Context, o Options, file string, before, after []byte) (*Repo, error) {
+func OpenEdit(ctx context.Context, o Options, before, after map[string][]byte) (*Repo, error) {
 	hasBase := o.Base != ""
 	o.Base = cmp.Or(o.Base, Head)
 	open := (*Repo).open
@@ -24,9 +24,9 @@ func OpenEdit(ctx context.Context, o Options, file string, before, after []byte)
 		return nil, err
 	}
 	if !hasBase {
-		r.Base.Tree = r.Work.Tree.With(map[string][]byte{file: before})
+		r.Base.Tree = r.Work.Tree.With(before)
 	}
-	r.Work.Tree = r.Work.Tree.With(map[string][]byte{file: after})
+	r.Work.Tree = r.Work.Tree.With(before).With(after)
 	r.Work.revision = nextCommit
 	return r, nil
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/bootstrap"
 	"github.com/kubectl-apl/kubectl-apl/pkg/catalog"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -136,6 +137,25 @@ func (v View) Rollback(plan *rollback.Plan) *report.Report {
 	groups := append([]report.Group{v.limit(table)}, v.mergeAlike(steps)...)
 	r := newReport(verdict+" Root app: "+plan.RootApp+".", findings, groups...)
 	r.Next = plan.Next
+	return r
+}
+
+// RollbackWithEffect is like Rollback, but first shows the risks of the preview.
+func (v View) RollbackWithEffect(result workflow.RollbackResult) *report.Report {
+	r := v.Rollback(result.Plan)
+	if result.Effect == nil {
+		return r
+	}
+	summary, risks, _ := v.risks(result.Effect.Apps)
+	r.Summary = summary
+	if result.Effect.Uncertain() {
+		r.Summary = phrase.Join(" ", "Its effect on the objects is not fully known.", summary)
+	}
+	ofPlan := r.Groups
+	r.Groups = nil
+	r.Add(risks...)
+	r.Add(v.notCompared(result.Effect.Apps, false))
+	r.Add(ofPlan...)
 	return r
 }
 

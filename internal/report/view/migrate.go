@@ -40,6 +40,7 @@ func (v View) Migrate(plan *migrate.Plan) *report.Report {
 	var facts report.Group
 	if v.Wide || plan.Summary.Migrate > 0 && (plan.Refused() || !plan.Held()) {
 		facts = planFacts(plan)
+		facts.Line(`After the move, a restore of the platform needs one more step; see "Restore a platform" in the manual.`)
 	} else if plan.Summary.Migrate+plan.Summary.Blocked > 0 {
 		warnings.Lines = managedFrom(plan.ManagedFrom)
 	}

@@ -14,13 +14,25 @@ import (
 // Status reports each app's migration stage and, if the app needs action, the reason.
 func (v View) Status(s *status.Report) *report.Report {
 	waiting := slices.DeleteFunc(slices.Clone(s.Apps), func(a status.App) bool { return !a.Waits })
-	verdict := "No action needed. "
-	if s.Waiting > 0 {
-		verdict = "Action needed for " + finding.Count(len(waiting), "app")
-		if n := s.Waiting - len(waiting); n > 0 {
-			verdict += " and " + finding.Count(n, "platform finding")
-		}
-		verdict += ". "
+	var pull []string
+	if i := slices.IndexFunc(waiting, func(a status.App) bool { return a.NeedsPull }); i >= 0 {
+		pull = []string{waiting[i].Next}
+	}
+	findings := s.Waiting - len(waiting)
+	waiting = slices.DeleteFunc(waiting, func(a status.App) bool { return a.NeedsPull })
+	verdict := ""
+	switch {
+	case findings > 0 && len(waiting) == 0:
+		verdict = "Action needed for " + finding.Count(findings, "platform finding") + ". "
+	case findings > 0:
+		verdict = "Action needed for " + finding.Count(len(waiting), "app") + " and " + finding.Count(findings, "platform finding") + ". "
+	case len(waiting) > 0:
+		verdict = "Action needed for " + finding.Count(len(waiting), "app") + ". "
+	case pull == nil:
+		verdict = "No action needed. "
+	}
+	if pull != nil {
+		verdict += "The clone is behind its remote: pull. "
 	}
 	held, waiting := heldBack(s, waiting)
 	reasons := report.Group{}
@@ -30,7 +42,8 @@ func (v View) Status(s *status.Report) *report.Report {
 	verdict += tally(s.Apps, "app", func(a status.App) string { return string(a.Stage) })
 	r := newReport(verdict, s.Findings, held, reasons, v.Stages(s.Apps))
 	r.Outcome = controllerLine(s.Controller)
-	r.Failed, r.Next = s.Waiting > 0, report.Distinct(waiting, func(a status.App) string { return a.Next })
+	r.Failed = s.Waiting > 0
+	r.Next = slices.Concat(pull, report.Distinct(waiting, func(a status.App) string { return a.Next }))
 	if more := len(r.Next) - maxRows; more > 0 && !v.Wide {
 		r.Next = append(r.Next[:maxRows], fmt.Sprintf("and %d more (-o wide lists them)", more))
 	}

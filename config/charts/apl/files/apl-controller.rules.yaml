@@ -11,6 +11,15 @@ groups:
         annotations:
           summary: Apps are behind apl-operator.
           description: Changes from the console or an upgrade do not reach some apps. Run kubectl apl status.
+      - alert: AplOperatorFailing
+        expr: max(apl_controller_operator_failing) > 0
+        for: 15m
+        labels:
+          namespace: apl-controller
+          severity: warning
+        annotations:
+          summary: The rounds of apl-operator fail.
+          description: Changes from the console or an upgrade reach no app. Run kubectl apl status.
       - alert: AplOverrideConflict
         expr: max(apl_controller_override_conflicts) > 0
         for: 15m
@@ -31,7 +40,7 @@ groups:
           namespace: apl-controller
           severity: critical
         annotations:
-          summary: An app is still paused after its deadline.
+          summary: An app is still paused or suspended after its deadline.
           description: Argo CD neither syncs nor heals {{ "{{ $labels.application }}" }}. kubectl apl status gives the command that releases it.
       # A controller that is gone counts no apps. It makes a round at least every five minutes.
       - alert: AplControllerFailing

@@ -123,7 +123,8 @@ rules:
   fix: >-
     Add `ignoreResourceStatusField: none` to `resource.compareoptions` of ConfigMap `argocd-cm`. `migrate --push
     --fix-root-app` does that before the root app exists. After the move, run the command that the finding gives: an
-    override of `argocd/argocd` where that app sets the key, and else a patch.
+    override of `argocd/argocd` where that app sets the key, and else a patch. The root app then turns OutOfSync
+    now and then while the status of its Applications changes, and syncs without changing a spec.
   example: |-
     configs:
       cm:

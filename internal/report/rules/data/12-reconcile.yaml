@@ -10,6 +10,41 @@ rules:
   example: |-
     kubectl apl reconcile --helmfile ../apl-core --accept-new=harbor/harbor
 
+- id: app-awaits-operator
+  severity: warning, info
+  meaning: an app is enabled again, and does not sync yet
+  cause: >-
+    Its Application file is back before apl-operator creates the app, so that the first sync has the overrides. The file
+    has `argocd.argoproj.io/skip-reconcile`, because the managed values are as old as the day the app was disabled.
+  fix: Run `reconcile --push` again after the operator's round, which replaces the file. apl-controller does that by itself.
+  example: |-
+    kubectl apl reconcile --push --wait
+
+- id: restore-stale
+  severity: error, warning
+  meaning: a new cluster would get something old from git
+  cause: >-
+    `reconcile --restore` cannot update an app that has an Application file, for example because `.apl.yaml` excludes it
+    (error). Or another file still has the old URL of the values repo (warning).
+  fix: Remove the cause, or delete the app's Application file so that the operator installs it inline. Edit other files by hand.
+  example: |-
+    git grep -l git.old.example.com
+
+- id: restore-fixed
+  severity: warning
+  meaning: an override comes too late on a new cluster
+  cause: >-
+    In a restore, the operator creates each app with the managed values alone, and the root app brings the overrides a
+    minute later. By then the API server refuses a change of an immutable field, and with it the app's whole sync. A volume
+    can grow later, but a database needs its size for the recovery. The warning also says if the chart is not available.
+  fix: >-
+    Put the value into the platform's settings too, before the installation. Otherwise `kubectl apl status` names the object to
+    create again. Deleting a claim or a database can lose its data.
+  example: |-
+    # env/databases/harbor.yaml
+    spec:
+      size: 20Gi
+
 - id: secret-changed
   severity: error, info
   meaning: another value is at a place that .apl.yaml excepts

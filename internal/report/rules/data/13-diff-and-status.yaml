@@ -66,7 +66,7 @@ rules:
     PersistentVolumeClaim's file would be rewritten.
   fix: >-
     Keep the old value (`--exact` in `migrate`), or delete the resource before the sync; `--cascade=orphan` keeps its
-    pods. For a claim, restore the setting, or edit the file yourself to replace the volume.
+    pods. For a claim, restore the setting, or back up its data and edit the file yourself to replace the volume.
   example: |-
     kubectl delete statefulset web -n shop --cascade=orphan
 
@@ -122,7 +122,7 @@ rules:
 - id: status-operator-unknown
   severity: info
   meaning: cannot tell whether apl-operator is running
-  cause: The operator's state could not be read. If it is running, it restores the old `spec.source` of migrated apps.
+  cause: The operator's state could not be read. If it is running, it restores the old `spec.source` of migrated apps, and its rounds may fail unnoticed.
   fix: Ask someone with access to check.
   example: |-
     kubectl get deployment apl-operator -n apl-operator
@@ -146,6 +146,16 @@ rules:
   fix: Fix the cause. The controller tries again at least once a minute, and reads its Secret each time.
   example: |-
     kubectl logs deployment/apl-controller -n apl-controller
+
+- id: operator-failing
+  severity: warning
+  meaning: apl-operator does not apply the settings
+  cause: >-
+    Its last round has failed, or it has upgraded itself but no app yet. Changes from the console and upgrades then reach
+    no app, and git stays as it is. The second form also appears for a minute at the start of a healthy upgrade.
+  fix: Read the operator's log, and correct the settings that it names. It tries again after each commit, and every five minutes.
+  example: |-
+    kubectl logs deployment/apl-operator -n apl-operator
 
 - id: controller-suspended
   severity: warning

@@ -113,7 +113,9 @@ rules:
   cause: >-
     The inline values lack what the custom file sets, or differ from the managed file. The finding names the keys, or
     says why they cannot be compared. For an app that is inline or disabled, it names every key of the custom file.
-  fix: Set the custom values that you need as raw values in the console, and wait for the operator's round.
+  fix: >-
+    Set the custom values that you need as raw values in the console, and wait for the operator's round. A database or an
+    `-artifacts` release gets no raw values. Use the platform's own settings, such as `size` in `env/databases`, or leave it in git.
   example: |-
     git show HEAD:env/values/shop/web/values.custom.yaml
 

@@ -1,0 +1,35 @@
+package controller
+
+import (
+	"context"
+	"log/slog"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
+)
+
+// followOperator sets the metric for a failing operator. It saves the error in the state too, because the operator
+// erases its own record whenever it tries again.
+func (c *controller) followOperator(ctx context.Context) error {
+	round := operator.ReadRound(ctx, c.cluster)
+	if round.Unknown != "" {
+		c.logOnce(slog.LevelInfo, "cannot tell whether the rounds of apl-operator fail", "error", round.Unknown)
+		c.metrics.operatorFailing.Set(0)
+		return nil
+	}
+	report := func(s *state.State) {
+		if !round.Running {
+			s.OperatorError = round.Error
+		}
+		failing := 0.0
+		if s.OperatorError != "" {
+			failing = 1
+		}
+		c.metrics.operatorFailing.Set(failing)
+	}
+	if c.DryRun {
+		report(&state.State{})
+		return nil
+	}
+	return c.updateState(ctx, report)
+}

@@ -1,0 +1,63 @@
+package status
+
+import (
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+)
+
+const ruleOperatorFailing = "operator-failing"
+
+// roundFindings reports an operator whose rounds fail, or that has not given its own version to any app.
+func (r *reporter) roundFindings() (out []finding.Finding) {
+	if !r.operatorActive() {
+		return nil
+	}
+	round := r.in.OperatorRound
+	if round.Running && r.in.Controller.Is(state.Running) {
+		round.Error = r.in.Controller.OperatorError
+	}
+	failing := finding.Finding{Rule: ruleOperatorFailing, Severity: finding.Warning,
+		Next: "kubectl logs deployment/apl-operator -n " + operator.Namespace + r.in.ClusterFlags}
+	switch version := r.undeployedVersion(); {
+	case round.Error != "":
+		failing.Message = "the last round of apl-operator failed: " + round.Error
+		return []finding.Finding{failing}
+	case version != "":
+		failing.Message = "apl-operator is at " + r.masked(version) + ", but has not upgraded any app yet"
+		out = append(out, failing)
+	}
+	if round.Unknown != "" && r.in.Operator.Unknown == "" {
+		out = append(out, finding.Finding{Rule: RuleOperator, Severity: finding.Info,
+			Message: "cannot tell whether the rounds of apl-operator fail: " + round.Unknown})
+	}
+	return out
+}
+
+// undeployedVersion returns the version of the operator's own Application if all others have an older one, or else "".
+// An upgrade begins with that Application.
+func (r *reporter) undeployedVersion() string {
+	own, found := argocd.Find(r.in.Applications, argocd.OperatorApp)
+	if !found {
+		return ""
+	}
+	itself, found := applied.Of(own)
+	if !found {
+		return ""
+	}
+	version := ""
+	for _, a := range r.in.Applications {
+		release, found := applied.Of(a)
+		if a == own || !found || !argocd.SameRepo(release.Source.RepoURL, itself.Source.RepoURL) {
+			continue
+		}
+		if !newer(itself.Source.TargetRevision, release.Source.TargetRevision, false) {
+			return ""
+		}
+		version = argo.ShortRevision(itself.Source.TargetRevision)
+	}
+	return version
+}

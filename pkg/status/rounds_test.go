@@ -1,0 +1,38 @@
+package status_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
+	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
+	"github.com/kubectl-apl/kubectl-apl/pkg/status"
+)
+
+func TestRoundsOfTheOperator(t *testing.T) {
+	for name, test := range map[string]struct {
+		round    operator.Round
+		replicas int32
+		says     string // "" for no finding
+		waiting  int
+	}{
+		"it has failed":                {operator.Round{Error: "no storage class"}, 1, "failed: no storage class", 1},
+		"it was paused after that":     {operator.Round{Error: "no storage class"}, 0, "", 0},
+		"the right to read is missing": {operator.Round{Unknown: "forbidden"}, 1, "cannot tell whether the rounds", 0},
+	} {
+		in := status.Input{Operator: cluster.Operator{Found: true, Replicas: test.replicas}, OperatorRound: test.round, Detector: secret.New()}
+		report, err := status.New(t.Context(), in)
+		if err != nil {
+			t.Fatal(err)
+		}
+		said := slices.ContainsFunc(report.Findings, func(f finding.Finding) bool {
+			return strings.Contains(f.Message, "apl-operator") && strings.Contains(f.Message, test.says)
+		})
+		if said != (test.says != "") || report.Waiting != test.waiting {
+			t.Errorf("%s: got %+v", name, report)
+		}
+	}
+}

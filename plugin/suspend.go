@@ -1,0 +1,95 @@
+package plugin
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/pause"
+	"github.com/kubectl-apl/kubectl-apl/internal/report"
+	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
+)
+
+func newCmdSuspend(streams Streams, env Env, connection *connection) *cobra.Command {
+	c := newCommand(streams, env, connection)
+	var duration time.Duration
+	var reason string
+	run := func(ctx context.Context, args []string) error {
+		if duration <= 0 {
+			return errors.New("--for must be a positive duration, such as 30m or 4h")
+		}
+		until := c.env.Now().Add(duration)
+		id, err := workflow.SuspendApp(ctx, c.deps(), args[0], pause.Suspension{Reason: reason, Until: until})
+		if err != nil {
+			return err
+		}
+		return c.print(&report.Report{
+			Verdict: "Suspended " + id.String() + ": Argo CD neither syncs nor heals it.",
+			Outcome: "It stays so until you resume it, and counts as overdue after " + until.UTC().Format(time.RFC3339) + ".",
+			Undo:    []string{"kubectl apl resume " + id.String() + c.connection.args()},
+		}, true)
+	}
+	f := c.define(run, &cobra.Command{
+		Use:   "suspend APP [--for DURATION] [-m REASON]",
+		Short: "Stop Argo CD from syncing an app, for maintenance",
+		Long: `Makes Argo CD leave an app alone, so that you can scale or change its objects.
+No commit, upgrade, restart or rollback ends that; only resume does.`,
+		Example: `  # Before you scale the app down to restore its database
+  kubectl apl suspend harbor/harbor -m 'Restore the database'
+
+  # Let status and the alert call it overdue only after four hours
+  kubectl apl suspend harbor/harbor --for 4h`,
+		Args:              exactArgs("APP"),
+		ValidArgsFunction: completeApps(clusterApps(connection)).app,
+	})
+	f.DurationVar(&duration, "for", time.Hour, "when the suspension counts as overdue; it does not end then")
+	f.StringVarP(&reason, "message", "m", "", "why you suspend the app, for status")
+	return c.cmd
+}
+
+func newCmdResume(streams Streams, env Env, connection *connection) *cobra.Command {
+	c := newCommand(streams, env, connection)
+	var request workflow.ResumeRequest
+	run := func(ctx context.Context, args []string) error {
+		switch {
+		case request.Timeout < 0:
+			return errors.New("--timeout must not be negative")
+		case request.RootApp == "":
+			return errNoRootApp
+		}
+		request.App = args[0]
+		deps := c.deps()
+		deps.Progress = c.progress(logPause)
+		result, err := workflow.ResumeApp(ctx, deps, request)
+		if err != nil {
+			return err
+		}
+		r := &report.Report{Verdict: "Resumed " + result.App.String() + ".", Next: []string{c.statusCommand()}}
+		switch {
+		case !result.WasSuspended:
+			r.Verdict = "Nothing to do: " + result.App.String() + " is not suspended."
+		case result.AwaitedChart != "":
+			r.Outcome = "apl-controller keeps it paused until it has chart " + result.AwaitedChart + "."
+		}
+		return c.print(r, true)
+	}
+	f := c.define(run, &cobra.Command{
+		Use:   "resume APP",
+		Short: "Let Argo CD sync a suspended app again",
+		Long: `Ends a suspension. It first waits until the root app has applied the app's file,
+so that new values are not synced on an old chart.`,
+		Example: `  # After the maintenance
+  kubectl apl resume harbor/harbor
+
+  # Wait at most 30 seconds for the root app
+  kubectl apl resume harbor/harbor --timeout 30s`,
+		Args:              exactArgs("APP"),
+		ValidArgsFunction: completeApps(clusterApps(connection)).app,
+	})
+	f.DurationVar(&request.Timeout, "timeout", suspendTime, "how long to wait for the root app")
+	f.rootApp(&request.RootApp)
+	f.mark(rare, "root-app")
+	return c.cmd
+}
