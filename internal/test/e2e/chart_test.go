@@ -31,7 +31,7 @@ metadata: {name: eu, namespace: argocd, labels: {argocd.argoproj.io/secret-type:
 stringData: {name: eu_1, server: "https://kubernetes.default.svc"}
 `, label))
 	}
-	set := regexp.MustCompile("(?s)```yaml\n(.*?)```").FindSubmatch(f.read("../../../docs/guide/deploy.md"))[1]
+	set := regexp.MustCompile("(?s)## Many clusters.*?```yaml\n(.*?)```").FindSubmatch(f.read("../../../docs/guide/deploy.md"))[1]
 	f.Install(t, []byte(strings.Replace(string(set), "https://git.example.com/platform/kubectl-apl.git", "file://"+f.dir+"/clone", 1)))
 
 	configurations := f.Client.AdmissionregistrationV1().ValidatingWebhookConfigurations()

@@ -51,8 +51,8 @@ func (u *unattended) upgradeWithoutPause() {
 	u.check(errors.Join(contains(all, "has run"), contains(all, "has synced"), contains(result.hookSaw, "v6.3.0")))
 }
 
-// upgradeTo stops the root app until Argo CD has polled the controller's commit.
-func (u *unattended) upgradeTo(from, to string) (result upgradeResult) {
+// upgradeTo stops the root app until Argo CD has polled the controller's commit, and the given functions have run.
+func (u *unattended) upgradeTo(from, to string, meanwhile ...func()) (result upgradeResult) {
 	u.waitUntilSynced()
 	probes := u.record(u.Dynamic.Resource(corev1.SchemeGroupVersion.WithResource("configmaps")), metav1.ListOptions{LabelSelector: "probe"})
 	applications := u.record(u.apps, metav1.ListOptions{})
@@ -74,6 +74,9 @@ func (u *unattended) upgradeTo(from, to string) (result upgradeResult) {
 	result.settings = u.consoleCommit(layout.SettingsFile, strings.Replace(u.git.File(u.t, layout.SettingsFile), from, to, 1))
 	u.eventually(func() error { return contains(u.git.File(u.t, applicationFile(hookApp)), to) })
 	u.awaitPoll()
+	for _, run := range meanwhile {
+		run()
+	}
 	u.patch(argocd.RootApp, `{"metadata": {"annotations": {"`+argo.SkipReconcile+`": null}}}`)
 
 	u.eventually(func() (err error) {
@@ -101,7 +104,7 @@ func (u *unattended) upgradeTo(from, to string) (result upgradeResult) {
 		}
 	}
 	result.mixtures = append(result.mixtures, u.mixedHistory(applications(), to)...)
-	for _, app := range u.list() {
+	for _, app := range slices.DeleteFunc(u.list(), isSuspended) {
 		if app.GetAnnotations()[argo.SkipReconcile]+app.GetAnnotations()[argo.Paused] != "" {
 			u.t.Errorf("%s is still paused", app.GetName())
 		}

@@ -53,6 +53,10 @@ type operator struct {
 	lastRound  time.Time
 	// postHook runs once, in the next round, as the post hook of hookApp does in an upgrade. It can be nil.
 	postHook func(context.Context) error
+	// derive returns the values that a release gets from the settings of a commit, besides its recorded ones. It can be nil.
+	derive func(ctx context.Context, commit, name string) (map[string]any, error)
+	// beforeFolders stands for the minute between the operator's apps and its root app in a first round. It can be nil.
+	beforeFolders func(context.Context) error
 }
 
 func (o *operator) run(ctx context.Context, failed func(error)) {
@@ -125,6 +129,11 @@ func (o *operator) round(ctx context.Context, commit string) error {
 	if err := o.runPostHook(ctx); err != nil {
 		return err
 	}
+	if o.beforeFolders != nil {
+		if err := o.beforeFolders(ctx); err != nil {
+			return err
+		}
+	}
 	if err := o.applyFolders(ctx, commit); err != nil {
 		return err
 	}
@@ -175,7 +184,15 @@ func (o *operator) applyRelease(ctx context.Context, commit, tag string, app *un
 	if isArtifacts {
 		settings = artifactsSettings(recorded, settings)
 	}
-	if computed := compute(recorded, settings, tag); !values.Equal(computed, recorded) {
+	computed := compute(recorded, settings, tag)
+	if o.derive != nil {
+		derived, err := o.derive(ctx, commit, app.GetName())
+		if err != nil {
+			return err
+		}
+		computed = values.Merge(computed, derived)
+	}
+	if !values.Equal(computed, recorded) {
 		text, err := values.Marshal(computed)
 		if err != nil {
 			return err

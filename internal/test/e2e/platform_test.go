@@ -19,6 +19,7 @@ import (
 	"k8s.io/client-go/restmapper"
 	"sigs.k8s.io/yaml"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -149,7 +150,7 @@ func (p *platform) push() {
 func (p *platform) waitUntilSynced() {
 	p.t.Helper()
 	p.eventually(func() error {
-		for _, app := range p.list() {
+		for _, app := range slices.DeleteFunc(p.list(), isSuspended) {
 			busy := app.Object["operation"] != nil || field(&app, "metadata", "annotations", "argocd.argoproj.io/refresh") != ""
 			stale := (field(&app, "spec", "sources") == "") != (field(&app, "status", "sync", "comparedTo", "sources") == "")
 			if status := field(&app, "status", "sync", "status"); busy || stale || status != "Synced" {
@@ -159,6 +160,10 @@ func (p *platform) waitUntilSynced() {
 		}
 		return nil
 	})
+}
+
+func isSuspended(app unstructured.Unstructured) bool {
+	return app.GetAnnotations()[argo.Suspended] != ""
 }
 
 // objects returns every object that an Application deploys, and the Applications, by "Kind namespace/name".

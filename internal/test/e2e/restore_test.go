@@ -1,0 +1,176 @@
+//go:build e2e && long
+
+package e2e
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	networkingv1 "k8s.io/api/networking/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/steps"
+	"github.com/kubectl-apl/kubectl-apl/internal/test/gitserver"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/app"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+const (
+	lostDomain, lostRepo = "apl.example.test", "https://git.apl.example.test/otomi/values.git"
+	databaseSettings     = "env/databases/wiki.yaml"
+)
+
+// TestRestore follows docs/guide/restore.md, from the repo of a lost cluster onto an empty API server (cases RA2 and RA3).
+func TestRestore(t *testing.T) {
+	inParallel(t)
+	u := &unattended{
+		git:    gitserver.Start(t, gitserver.Options{User: "otomi-admin", Password: gitPassword}),
+		charts: gitserver.Start(t, gitserver.Options{}),
+	}
+	u.platform = newPlatform(t)
+	defer u.logApplicationsIfFailed()
+	u.makeLostRepo()
+
+	// The steps before the installation need no cluster.
+	u.run(`cd values; sed -i s/` + lostDomain + `/restored.example.test/ env/settings/cluster.yaml
+		echo 'spec: {recovery: {source: backup}}' >` + databaseSettings + `; git commit -qam 'Prepare the restore'
+		git remote set-url origin ` + u.git.Dir)
+	u.writeHelmfileOutput()
+	out := u.run("cd values; KUBECONFIG=none kubectl-apl reconcile --restore --releases ../releases.json --managed ../managed --charts ../platform" +
+		" --values-repo-url " + u.git.URL + " --push")
+	u.check(contains(out, "persistence.size: StatefulSet db is created without this override"))
+
+	configMaps := u.record(u.Dynamic.Resource(corev1.SchemeGroupVersion.WithResource("configmaps")).Namespace("docs"), metav1.ListOptions{})
+	ingresses := u.record(u.Dynamic.Resource(networkingv1.SchemeGroupVersion.WithResource("ingresses")), metav1.ListOptions{})
+	u.installInRecoveryMode()
+	u.eventually(func() error { // The root app has brought the controller back.
+		_, err := u.Client.AppsV1().Deployments("apl-controller").Get(t.Context(), "apl-controller", metav1.GetOptions{})
+		return err
+	})
+	u.run("mkdir work tmp")
+	u.startController("")
+	defer u.logControllerIfFailed()
+	u.reaches("docs", "wiki", "--search=true")
+
+	u.aplSays("status", 1, "the API server refuses StatefulSet db", "kubectl delete statefulset.apps db -n docs --cascade=orphan")
+	u.behindAre(1)
+	u.check(u.Client.AppsV1().StatefulSets("docs").Delete(t.Context(), "db", metav1.DeleteOptions{PropagationPolicy: new(metav1.DeletePropagationOrphan)}))
+	u.aplSays("status", 0)
+	u.behindAre(0)
+	set, err := u.Client.AppsV1().StatefulSets("docs").Get(t.Context(), "db", metav1.GetOptions{})
+	u.check(err)
+	u.check(contains(set.Spec.VolumeClaimTemplates[0].Spec.Resources.Requests.Storage().String(), "20Gi"))
+
+	var everSeen string
+	for _, event := range slices.Concat(configMaps(), ingresses()) {
+		everSeen += field(event.Object.(*unstructured.Unstructured), "data") + field(event.Object.(*unstructured.Unstructured), "spec") + "\n"
+	}
+	u.check(errors.Join(contains(everSeen, "bootstrap recovery"), contains(everSeen, "wiki.restored.example.test")))
+	if strings.Contains(everSeen, "initdb") || strings.Contains(everSeen, lostDomain) {
+		t.Errorf("an object has had an old setting:\n%s", everSeen)
+	}
+}
+
+// makeLostRepo leaves in values/ the repo of a moved platform: two apps with overrides, and our chart as the manual installs it.
+func (u *unattended) makeLostRepo() {
+	u.check(os.CopyFS(filepath.Join(u.dir, "platform/config/charts/apl"), os.DirFS("../../../config/charts/apl")))
+	u.run("rm values/.apl.yaml; mkdir values/env/databases; echo 'spec: {}' >values/" + databaseSettings)
+	u.commit()
+	u.run("git -C platform tag v1; git -C platform push -q --tags " + u.charts.Dir + " main")
+
+	u.operator.derive = u.deriveValues
+	var live []any
+	for _, release := range [][2]string{{"wiki", "wiki"}, {"db", "keyval"}} {
+		id := app.ID{Namespace: "docs", Release: release[0]}
+		made := argocd.Made(id, u.charts.URL, "charts/"+release[1], "refs/tags/"+firstVersion).Object()
+		values.Put(made, values.Path{}.Key("spec").Key("syncPolicy").Key("automated").Key("selfHeal"), true)
+		own := &unstructured.Unstructured{}
+		u.check(own.UnmarshalJSON([]byte(phrase.JSON(made))))
+		u.operator.releases = append(u.operator.releases, own)
+		derived, err := u.deriveValues(u.t.Context(), "main", id.Name())
+		u.check(err)
+		kube.NestedMap(made, "spec", "source", "helm")["values"] = phrase.JSON(derived)
+		live = append(live, made)
+	}
+	u.write("live.json", phrase.JSON(map[string]any{"apiVersion": "v1", "kind": "List", "items": live}))
+
+	page := string(u.read("../../../docs/guide/deploy.md"))
+	_, ourChart, _ := strings.Cut(page, "```yaml\n")
+	ourChart, _, _ = strings.Cut(ourChart, "```")
+	u.run("cd values; kubectl-apl migrate -f ../live.json --charts ../platform --backup none --values-revision main --values-repo-url " + lostRepo)
+	u.write("values/"+applicationFile("apl"), strings.ReplaceAll(ourChart, "https://git.example.com/platform/kubectl-apl.git", u.charts.URL))
+	u.write("values/env/values/docs/db/values.custom.yaml", "persistence: {size: 20Gi}\n")
+	u.write("values/env/values/docs/wiki/values.custom.yaml", "search: {enabled: true}\n")
+	u.run("cd values; git add -A; git commit -qm 'Override values'; kubectl-apl validate --charts ../platform")
+}
+
+// deriveValues stands for the platform's templates: the wiki has the domain, and the database its way to start.
+func (u *unattended) deriveValues(ctx context.Context, commit, name string) (map[string]any, error) {
+	cluster, errCluster := u.operator.settings(ctx, commit, "env/settings/cluster.yaml")
+	database, errDatabase := u.operator.settings(ctx, commit, databaseSettings)
+	derived := map[string]any{"ingress": map[string]any{"hosts": []any{map[string]any{"host": fmt.Sprint("wiki.", cluster["domainSuffix"])}}}}
+	switch {
+	case name == "docs-db" && database["recovery"] != nil:
+		derived = map[string]any{"config": map[string]any{"bootstrap": "recovery"}}
+	case name == "docs-db":
+		derived = map[string]any{"config": map[string]any{"bootstrap": "initdb"}}
+	}
+	return derived, errors.Join(errCluster, errDatabase)
+}
+
+// writeHelmfileOutput writes what helmfile would compute from the clone's settings.
+func (u *unattended) writeHelmfileOutput() {
+	u.operator.repo = filepath.Join(u.dir, "values/.git")
+	u.run("mkdir managed")
+	var releases []any
+	for _, release := range u.operator.releases {
+		releases = append(releases, map[string]any{
+			"name": field(release, "spec", "source", "helm", "releaseName"), "namespace": "docs", "enabled": true, "installed": true,
+			"chart": "../" + field(release, "spec", "source", "path"),
+		})
+		derived, err := u.deriveValues(u.t.Context(), "main", release.GetName())
+		u.check(err)
+		u.write("managed/"+release.GetName()+".yaml", phrase.JSON(derived))
+	}
+	u.write("releases.json", phrase.JSON(releases))
+}
+
+// installInRecoveryMode does what the platform's installer does. The operator creates the apps inline, and the root app
+// only once they have synced.
+func (u *unattended) installInRecoveryMode() {
+	t := u.t
+	for _, name := range []string{"apl-secrets", "apl-operator", "otomi", "docs"} {
+		u.Namespace(t, name)
+	}
+	u.createSecret("apl-secrets", "apl-git-config", nil, u.git.Secret())
+	u.registerRepo("values-repo")
+	u.Install(t, []byte(`{apiVersion: apps/v1, kind: Deployment, metadata: {name: apl-operator, namespace: apl-operator}, spec: {selector: {matchLabels: {a: b}},
+  template: {metadata: {labels: {a: b}}, spec: {containers: [{name: operator, image: operator}]}}}}`))
+	u.operator.repo = u.git.Dir
+	u.operator.url = u.git.URL
+	u.operator.roundEvery = 5 * time.Minute
+	u.operator.beforeFolders = func(ctx context.Context) error {
+		_, err := steps.Wait(ctx, u.patience, func() (bool, error) {
+			_, errSet := u.Client.AppsV1().StatefulSets("docs").Get(ctx, "db", metav1.GetOptions{})
+			_, errIngress := u.Client.NetworkingV1().Ingresses("docs").Get(ctx, "wiki", metav1.GetOptions{})
+			return errSet == nil && errIngress == nil, nil
+		})
+		return err
+	}
+	var running sync.WaitGroup
+	t.Cleanup(running.Wait)
+	running.Go(func() { u.operator.run(t.Context(), func(err error) { t.Errorf("apl-operator: %v", err) }) })
+}
