@@ -4,6 +4,7 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
@@ -76,8 +77,12 @@ func liveFieldsDiffer(old, now *unstructured.Unstructured) bool {
 	return !reflect.DeepEqual(fields(old), fields(now))
 }
 
+// hashed begins the digest that stands for Helm values. No YAML text begins with it.
+const hashed = "\x00"
+
 // trim shrinks an Application for caching. It hashes the Helm values, and keeps only the operator's managedFields, the
-// annotations of a pause and a refresh, and the part of the status that tells what has been synced.
+// annotations of a pause and a refresh, and the part of the status that tells what has been synced. A second call
+// changes nothing: the informer trims the objects of its first list twice.
 func trim(object any) (any, error) {
 	a, ok := object.(*unstructured.Unstructured)
 	if !ok {
@@ -89,8 +94,9 @@ func trim(object any) (any, error) {
 	metadata["managedFields"] = slices.DeleteFunc(kube.Nested[[]any](metadata, "managedFields"), func(entry any) bool {
 		return kube.NestedString(entry, "manager") != operator.Manager
 	})
-	if helm := kube.NestedMap(a.Object, "spec", "source", "helm"); helm["values"] != nil {
-		helm["values"] = valuefile.Digest([]byte(kube.NestedString(helm, "values")))
+	helm := kube.NestedMap(a.Object, "spec", "source", "helm")
+	if text, found := helm["values"].(string); found && !strings.HasPrefix(text, hashed) {
+		helm["values"] = hashed + valuefile.Digest([]byte(text))
 	}
 	trimStatus(kube.NestedMap(a.Object, "status"))
 	return a, nil
