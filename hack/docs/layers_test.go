@@ -1,90 +1,72 @@
 package main
 
 import (
-	"errors"
+	"go/parser"
+	"go/token"
 	"io/fs"
 	"maps"
 	"os"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"github.com/google/go-cmp/cmp"
-	"sigs.k8s.io/yaml"
 )
 
 const module = "github.com/kubectl-apl/kubectl-apl/"
 
-// TestEveryPackageHasALayer checks that the tree, depguard and the picture of the architecture agree.
-func TestEveryPackageHasALayer(t *testing.T) {
+// TestLayers holds the imports of every package to the table in docs/design/architecture.md.
+func TestLayers(t *testing.T) {
 	repo := os.DirFS("../..")
-	var lint struct {
-		Linters struct {
-			Settings struct {
-				Depguard struct {
-					Rules map[string]struct{ Deny []struct{ Pkg string } }
-				}
-			}
-		}
-	}
-	config, errConfig := fs.ReadFile(repo, ".golangci.yml")
-	page, errPage := fs.ReadFile(repo, "docs/design/architecture.md")
-	if err := errors.Join(errConfig, errPage, yaml.Unmarshal(config, &lint)); err != nil {
+	page, err := fs.ReadFile(repo, "docs/design/architecture.md")
+	if err != nil {
 		t.Fatal(err)
 	}
-	layers := map[string]string{}
-	for _, line := range regexp.MustCompile(`- &(\w+) "!\$\{config-path\}/\{(.*)\}/\*\.go"`).FindAllStringSubmatch(string(config), -1) {
-		layer := line[1]
-		var importable, denied []string
-		for dir := range strings.SplitSeq(line[2], ",") {
-			if layers[dir] += layer; layer != "nouns" && layer != "tests" && !strings.HasPrefix(dir, "cmd/") {
-				importable = append(importable, module+dir+"$")
-			}
-		}
-		for _, entry := range lint.Linters.Settings.Depguard.Rules[layer].Deny {
-			denied = append(denied, entry.Pkg)
-		}
-		if diff := cmp.Diff(slices.Sorted(slices.Values(importable)), slices.Sorted(slices.Values(denied))); diff != "" {
-			t.Errorf("rule %s of .golangci.yml must deny the packages of that layer (-want +got):\n%s", layer, diff)
-		}
-	}
-	if diff := cmp.Diff(packagesOf(t, repo), slices.Sorted(maps.Keys(layers))); diff != "" {
-		t.Errorf("rule no-layer of .golangci.yml must list every package (-tree +listed):\n%s", diff)
-	}
-	if diff := cmp.Diff(layers, pictured(string(page))); diff != "" {
-		t.Errorf("the picture in docs/design/architecture.md differs from .golangci.yml (-linter +picture):\n%s", diff)
+	for _, problem := range checkLayers(readLayers(string(page)), readImports(t, repo)) {
+		t.Error(problem)
 	}
 }
 
-func packagesOf(t *testing.T, repo fs.FS) (dirs []string) {
-	for _, top := range []string{"cmd", "config", "internal", "pkg", "plugin", "webhook"} {
-		err := fs.WalkDir(repo, top, func(name string, _ fs.DirEntry, err error) error {
-			if path.Ext(name) == ".go" && !strings.Contains(name, "/testdata/") {
-				dirs = append(dirs, path.Dir(name))
-			}
-			return err
-		})
-		if err != nil {
-			t.Fatal(err)
-		}
+func TestLayersAreEnforced(t *testing.T) {
+	const page = "```\nlayer | pkg/ | internal/\n--+--+--\nupper | ./plugin |\n | gone | twice\n--+--+--\nlower | low | twice\n```"
+	importing := func(name string) *fstest.MapFile {
+		return &fstest.MapFile{Data: []byte(`package p; import _ "` + module + name + `"`)}
 	}
-	slices.Sort(dirs)
-	return slices.Compact(dirs)
+	repo := fstest.MapFS{
+		"plugin/a.go": importing("pkg/low"), "pkg/low/a.go": importing("plugin"), "internal/new/a.go": importing("pkg/low"),
+		"internal/twice/a.go": importing("pkg/low"), "internal/twice/a_test.go": importing("plugin"),
+	}
+	want := []string{
+		"internal/new needs a place in the table of layers",
+		"internal/twice is in the table of layers twice",
+		"pkg/gone is in the table of layers, but has no Go files",
+		"pkg/low (lower) imports plugin, which is in the higher layer upper",
+	}
+	if diff := cmp.Diff(want, checkLayers(readLayers(page), readImports(t, repo))); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
 }
 
-// pictured returns the layer of each package in the first picture of a page. A row has the columns layer, pkg/ and
+// layer is a row of the table. The top layer has the depth 1.
+type layer struct {
+	name  string
+	depth int
+}
+
+// readLayers returns the layers of each package in the first picture of a page. A row has the columns layer, pkg/ and
 // internal/; a name that starts with "./" is relative to the root.
-func pictured(page string) map[string]string {
-	layers, layer := map[string]string{}, ""
+func readLayers(page string) map[string][]layer {
+	layers := map[string][]layer{}
+	var current layer
 	for _, row := range strings.Split(strings.Split(page, "```")[1], "\n")[2:] {
 		cells := strings.Split(row, "|")
-		if len(cells) < 4 {
+		if len(cells) < 3 {
 			continue
 		}
 		if name := strings.TrimSpace(cells[0]); name != "" {
-			layer = name
+			current = layer{name, current.depth + 1}
 		}
 		for i, top := range []string{"pkg/", "internal/"} {
 			for name := range strings.FieldsSeq(cells[i+1]) {
@@ -92,9 +74,71 @@ func pictured(page string) map[string]string {
 				if !rooted {
 					dir = top + name
 				}
-				layers[dir] += layer
+				layers[dir] = append(layers[dir], current)
 			}
 		}
 	}
 	return layers
+}
+
+// readImports returns the packages of this module that each package imports, under any build tag and without its tests.
+func readImports(t *testing.T, repo fs.FS) map[string][]string {
+	t.Helper()
+	imports := map[string][]string{}
+	read := func(name string, _ fs.DirEntry, _ error) error {
+		if path.Ext(name) != ".go" || strings.Contains(name, "/testdata/") {
+			return nil
+		}
+		dir := path.Dir(name)
+		imports[dir] = slices.Clip(imports[dir]) // A package that has only tests needs a layer too.
+		if strings.HasSuffix(name, "_test.go") {
+			return nil
+		}
+		text, err := fs.ReadFile(repo, name)
+		if err != nil {
+			return err
+		}
+		file, err := parser.ParseFile(token.NewFileSet(), name, text, parser.ImportsOnly)
+		if err != nil {
+			return err
+		}
+		for _, spec := range file.Imports {
+			if imported, isOwn := strings.CutPrefix(strings.Trim(spec.Path.Value, `"`), module); isOwn {
+				imports[dir] = append(imports[dir], imported)
+			}
+		}
+		return nil
+	}
+	for _, top := range []string{"cmd", "config", "internal", "pkg", "plugin", "webhook"} {
+		if err := fs.WalkDir(repo, top, read); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return imports
+}
+
+// checkLayers returns each way in which the table and the imports disagree, sorted.
+func checkLayers(layers map[string][]layer, imports map[string][]string) []string {
+	problems := map[string]bool{}
+	for dir, places := range layers {
+		if len(places) > 1 {
+			problems[dir+" is in the table of layers twice"] = true
+		}
+		if _, exists := imports[dir]; !exists {
+			problems[dir+" is in the table of layers, but has no Go files"] = true
+		}
+	}
+	for dir, imported := range imports {
+		if layers[dir] == nil {
+			problems[dir+" needs a place in the table of layers"] = true
+			continue
+		}
+		own := layers[dir][0]
+		for _, other := range imported {
+			if layers[other] != nil && layers[other][0].depth < own.depth {
+				problems[dir+" ("+own.name+") imports "+other+", which is in the higher layer "+layers[other][0].name] = true
+			}
+		}
+	}
+	return slices.Sorted(maps.Keys(problems))
 }
