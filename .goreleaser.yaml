@@ -21,7 +21,9 @@ builds:
     # make krew-archives replaces this list with KREW_PLATFORMS.
     targets: [linux_amd64, linux_arm64, darwin_amd64, darwin_arm64, windows_amd64, windows_arm64] # KREW_PLATFORMS
     flags: &flags [-trimpath, -buildvcs=true]
-    ldflags: &ldflags ['-s -w -X main.version=v{{ .Version }}']
+    ldflags: &ldflags
+      - -s -w -X main.version=v{{ .Version }}
+      - -X github.com/kubectl-apl/kubectl-apl/internal/report/rules.Repository={{ .Env.HOMEPAGE }}
     mod_timestamp: '{{ .CommitTimestamp }}'
   - &server
     id: apl-webhook

@@ -81,16 +81,18 @@ help: ## List the targets
 
 ## Product
 
+LDFLAGS = -X main.version=$(VERSION) -X $(MODULE)/internal/report/rules.Repository=$(REPOSITORY)
+
 .PHONY: build
 build: ## Build bin/kubectl-apl, bin/apl-webhook and bin/apl-controller
-	$(GO) build -trimpath -ldflags '-X main.version=$(VERSION)' -o $(dir $(BIN)) ./cmd/kubectl-apl ./cmd/apl-webhook ./cmd/apl-controller
+	$(GO) build -trimpath -ldflags '$(LDFLAGS)' -o $(dir $(BIN)) ./cmd/kubectl-apl ./cmd/apl-webhook ./cmd/apl-controller
 
 # Static, since the image holds nothing else; one folder for each platform, as docker names them.
 .PHONY: image-binary
 image-binary: ## Build apl-webhook and apl-controller for the Dockerfile (IMAGE_ARCH="amd64 arm64")
 	@for arch in $(IMAGE_ARCH); do \
 		echo "building bin/image/linux/$$arch"; \
-		CGO_ENABLED=0 GOOS=linux GOARCH=$$arch $(GO) build -trimpath -ldflags '-s -w -X main.version=$(VERSION)' \
+		CGO_ENABLED=0 GOOS=linux GOARCH=$$arch $(GO) build -trimpath -ldflags '-s -w $(LDFLAGS)' \
 			-o "bin/image/linux/$$arch/" ./cmd/apl-webhook ./cmd/apl-controller || exit 1; \
 	done
 

@@ -2,7 +2,6 @@ package main
 
 import (
 	"os"
-	"path"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -11,9 +10,10 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/report/rules"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
-// TestValidateRules checks that each rule of validate has its severity, and the page that reports link to.
+// TestValidateRules checks that each rule of validate has its severity.
 func TestValidateRules(t *testing.T) {
 	for _, want := range check.Rules() {
 		got, _ := rules.Lookup(want.ID)
@@ -23,8 +23,19 @@ func TestValidateRules(t *testing.T) {
 		if !strings.HasPrefix(got.Severity, string(want.Severity)) {
 			t.Errorf("%s: severities %q do not start with %s", want.ID, got.Severity, want.Severity)
 		}
-		if ruleLink(got) != path.Base(want.URL()) {
-			t.Errorf("%s is documented in %s, but reports link to %s", want.ID, ruleLink(got), want.URL())
+	}
+}
+
+// TestReportsLinkToPages follows the link that a report gives for each rule.
+func TestReportsLinkToPages(t *testing.T) {
+	pages := readPages(t, "../../docs/rules")
+	for _, r := range rules.All() {
+		link := finding.RuleURL(strings.Replace(r.ID, "<id>", "github-pat", 1))
+		file, anchor, isSection := strings.Cut(strings.TrimPrefix(link, rules.Repository+"/blob/main/docs/rules/"), "#")
+		hasHeading := strings.Contains(pages[file], "# `"+r.ID+"`\n")
+		hasAnchor := anchor == strings.NewReplacer("<", "", ">", "").Replace(r.ID)
+		if !hasHeading || isSection != hasAnchor {
+			t.Errorf("%s links to %s, which does not explain it", r.ID, link)
 		}
 	}
 }

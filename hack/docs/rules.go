@@ -14,14 +14,6 @@ import (
 //go:embed rules.tmpl
 var ruleTemplates string
 
-// ruleLink returns the link to a rule's documentation. Each validation rule has its own page, for SARIF reports.
-func ruleLink(r rules.Rule) string {
-	if r.Topic == "Validate" {
-		return r.ID + ".md"
-	}
-	return strings.NewReplacer(" ", "-", "<", "", ">", "").Replace(strings.ToLower(r.Topic) + ".md#" + r.ID)
-}
-
 func writeRules(dir string) error {
 	type page struct {
 		template string
@@ -30,7 +22,7 @@ func writeRules(dir string) error {
 	pages := map[string]page{"README.md": {"index", rules.All()}}
 	topics := map[string][]rules.Rule{}
 	for _, r := range rules.All() {
-		if file, _, shared := strings.Cut(ruleLink(r), "#"); shared {
+		if file, _, shared := strings.Cut(r.Page(), "#"); shared {
 			topics[file] = append(topics[file], r)
 			pages[file] = page{"topic", topics[file]}
 		} else {
@@ -40,7 +32,7 @@ func writeRules(dir string) error {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return err
 	}
-	templates := template.Must(template.New("").Funcs(template.FuncMap{"link": ruleLink}).Parse(ruleTemplates))
+	templates := template.Must(template.New("").Parse(ruleTemplates))
 	for file, p := range pages {
 		var b bytes.Buffer
 		if err := templates.ExecuteTemplate(&b, p.template, p.data); err != nil {

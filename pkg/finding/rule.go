@@ -1,7 +1,6 @@
 package finding
 
-// docs is the base URL of the rule pages, docs/rules/<id>.md.
-const docs = "https://github.com/kubectl-apl/kubectl-apl/blob/main/docs/rules/"
+import "github.com/kubectl-apl/kubectl-apl/internal/report/rules"
 
 // Rule describes a check. Severity is the default severity of its findings, which .apl.yaml can override. Summary
 // describes in one sentence the problem that the rule detects.
@@ -15,4 +14,10 @@ type Rule struct {
 func (r Rule) URL() string { return RuleURL(r.ID) }
 
 // RuleURL returns the address of the page that explains the rule with the given id.
-func RuleURL(id string) string { return docs + escapeURI(id) + ".md" }
+func RuleURL(id string) string {
+	page, known := rules.PageOf(id)
+	if !known {
+		page = escapeURI(id) + ".md"
+	}
+	return rules.Repository + "/blob/main/docs/rules/" + page
+}

@@ -8,13 +8,12 @@ import (
 	"fmt"
 	"io"
 	"strings"
+
+	ruletexts "github.com/kubectl-apl/kubectl-apl/internal/report/rules"
 )
 
-// The tool's identity in SARIF. GitHub shows the name with each alert.
-const (
-	toolName = "kubectl-apl"
-	toolURL  = "https://github.com/kubectl-apl/kubectl-apl"
-)
+// toolName is the name that GitHub shows with each alert.
+const toolName = "kubectl-apl"
 
 // sarifSchema is the URL of the SARIF 2.1.0 schema, including its errata.
 const sarifSchema = "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json"
@@ -55,7 +54,7 @@ func newSARIF(r *Report) sarifLog {
 		results = append(results, result)
 	}
 	return sarifLog{Schema: sarifSchema, Version: "2.1.0", Runs: []sarifRun{{
-		Tool:               sarifTool{Driver: sarifDriver{Name: toolName, Version: Visible(r.Run.Version), InformationURI: toolURL, Rules: rules}},
+		Tool:               sarifTool{Driver: sarifDriver{Name: toolName, Version: Visible(r.Run.Version), InformationURI: ruletexts.Repository, Rules: rules}},
 		OriginalURIBaseIDs: map[string]sarifBase{root: {Description: sarifText{Text: "The root of the values repo."}}},
 		ColumnKind:         "unicodeCodePoints",
 		Results:            results,

@@ -22,14 +22,40 @@ type Rule struct {
 	Example  string // verbatim lines, without a final newline
 }
 
+// Repository is the address of the project, below which reports link to the pages. The build sets it from release.env.
+var Repository = "https://github.com/kubectl-apl/kubectl-apl" //nolint:gochecknoglobals // Only the linker changes it.
+
+// Page returns the file of docs/rules that explains the rule, with the anchor of its section if the file has several
+// rules. Each rule of validate has its own page, for SARIF reports.
+func (r Rule) Page() string {
+	if r.Topic == "Validate" {
+		return r.ID + ".md"
+	}
+	return strings.NewReplacer(" ", "-", "<", "", ">", "").Replace(strings.ToLower(r.Topic) + ".md#" + r.ID)
+}
+
+// PageOf returns the Page of the rule with the given id, and reports whether there is such a rule.
+func PageOf(id string) (string, bool) {
+	r, found := find(id)
+	return r.Page(), found
+}
+
 // All returns every rule once, by topic, in page order.
 func All() []Rule { return slices.Clone(loaded()) }
 
 // Lookup returns the rule with the given id. All gitleaks rules share the text of secret-gitleaks-<id>.
 func Lookup(id string) (Rule, bool) {
+	r, found := find(id)
+	if found {
+		r.ID = id
+	}
+	return r, found
+}
+
+func find(id string) (Rule, bool) {
 	for _, r := range loaded() {
-		if prefix, family := strings.CutSuffix(r.ID, "<id>"); r.ID == id || family && strings.HasPrefix(id, prefix) {
-			r.ID = id
+		prefix, isFamily := strings.CutSuffix(r.ID, "<id>")
+		if r.ID == id || (isFamily && strings.HasPrefix(id, prefix)) {
 			return r, true
 		}
 	}
