@@ -62,7 +62,7 @@ linters:
           files: [*all, "!**/pkg/schema/*.go"]
           deny: [{pkg: github.com/santhosh-tekuri/jsonschema, desc: *confined}]
         jsonnet:
-          files: [*all, "!**/internal/argo/jsonnet/vm/*.go"]
+          files: [*all, "!**/internal/argo/tools/*.go"]
           deny: [{pkg: github.com/google/go-jsonnet, desc: *confined}]
         gitleaks:
           files: [*all, "!**/pkg/secret/*.go"]
@@ -94,6 +94,9 @@ linters:
         controller-runtime:
           files: ["${config-path}/{cmd/kubectl-apl,config,internal,pkg,plugin}/**", "!$test", "!**/internal/{controller,instances/controller}/**"]
           deny: [{pkg: sigs.k8s.io/controller-runtime, desc: *confined}]
+        unsafe: # go:linkname needs this import too.
+          files: [$all, "!**/*_windows.go"]
+          deny: [{pkg: unsafe, desc: "use a library's public API; only a system call on Windows may need unsafe"}]
         cobra:
           files: ["${config-path}/{config,internal,pkg,plugin/printer,webhook}/**"]
           deny: [{pkg: github.com/spf13/cobra, desc: *confined}, {pkg: github.com/spf13/pflag, desc: *confined}]
@@ -130,7 +133,6 @@ linters:
             - go.yaml.in/yaml/v2
             - go.yaml.in/yaml/v3
             - golang.org/x/
-            - gopkg.in/evanphx/json-patch.v4
             - helm.sh/helm/v3
             - helm.sh/helm/v4
             - k8s.io/api/

@@ -59,7 +59,7 @@ func (o *chartOptions) adopt(ctx context.Context, args []string, given adoptFlag
 	if given.timeout <= 0 {
 		return errors.New("--timeout must be greater than 0")
 	}
-	in := appset.Input{Namespace: o.connection.namespace(), Old: args[0], New: args[1], AcceptUnreadValues: given.acceptUnread}
+	in := appset.Input{Namespace: o.connection.namespace(), Old: args[0], New: args[1], AcceptUnreadValues: given.acceptUnread, Worker: o.env.Executable}
 	if in.Manifest, err = o.readManifest(ctx, in.New); err != nil {
 		return err
 	}

@@ -12,7 +12,7 @@ import (
 // deps returns the dependencies of a workflow that needs neither charts nor helmfile.
 func (c *command) deps() workflow.Deps {
 	return workflow.Deps{
-		Repo: c.openRepo, Cluster: c.connection.client, Namespace: c.connection.namespace(),
+		Repo: c.openRepo, Cluster: c.connection.client, Namespace: c.connection.namespace(), Worker: c.env.Executable,
 		Now: c.env.Now, Warn: c.warn, Progress: c.progress(0),
 	}
 }

@@ -81,7 +81,7 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 		Apps: names, Outside: outside, Clusters: clusters, Helm: o.helm, Schemas: schemas, Detector: secret.New(),
 		KubeVersion: cmp.Or(b.target.KubeVersion, workflow.BuiltInKubernetes), APIVersions: b.target.APIVersions,
 		Server: &apicheck.Server{}, ClusterVersion: b.target.KubeVersion, Manifests: o.view().Wide,
-		Ignored: o.ignoredInBase(repo), ArgoNamespace: o.connection.namedNamespace(),
+		Ignored: o.ignoredInBase(repo), ArgoNamespace: o.connection.namedNamespace(), Worker: o.env.Executable,
 		Progress: func(done, total int) { o.streams.Progress("comparing", done, total) },
 	})
 	if err != nil {

@@ -42,7 +42,7 @@ func writeKustomizedApps(b *testing.B, r *platformRepo, services int, tag string
 }
 
 // BenchmarkDiffKustomize compares the CPU time of diff --base, after a new image for each of 50 Kustomize apps, with
-// kustomize build of both sides. The best time of each counts.
+// kustomize build of both sides. The best time of each counts. The command waits for its workers, so their time is part of its own.
 func BenchmarkDiffKustomize(b *testing.B) {
 	const services = 25
 	kustomize, err := exec.LookPath("kustomize")
@@ -75,7 +75,7 @@ func BenchmarkDiffKustomize(b *testing.B) {
 	share := float64(ours) / float64(rival)
 	b.ReportMetric(ours.Seconds(), "cpu-s/diff")
 	b.ReportMetric(share, "of-kustomize")
-	if share > 0.5 {
-		b.Errorf("diff --base takes %.2f of the CPU time of kustomize build (%s), want at most half", share, rival)
+	if share > 0.25 {
+		b.Errorf("diff --base takes %.2f of the CPU time of kustomize build (%s), want at most a quarter", share, rival)
 	}
 }

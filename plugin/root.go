@@ -15,6 +15,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
@@ -36,6 +37,11 @@ type Env struct {
 	Version string
 	// Build is the build information of this binary, or nil if it is unknown.
 	Build *debug.BuildInfo
+	// Executable is the path of a program that passes its arguments and standard streams to Main, and exits with its result.
+	// Kustomize and Jsonnet then run in processes of that program, which are killed at their limit of time or memory.
+	// If it is empty, they run in this process: each source still fails after a minute, but nothing bounds its memory,
+	// and a hostile one can end the process.
+	Executable string
 }
 
 // Exit codes. They follow kubectl diff.
@@ -54,6 +60,9 @@ type commandLine struct{}
 // Main runs the command with the given arguments, which exclude the program's name. It returns the exit code, and
 // prints any error to streams.ErrOut. It also reconfigures the process's standard logger and garbage collector.
 func Main(ctx context.Context, args []string, streams Streams, env Env) int {
+	if slices.Equal(args, []string{tools.WorkerArgument}) {
+		return tools.Serve(streams.In, streams.Out)
+	}
 	streams.ErrOut = newProgressWriter(streams.ErrOut, env)
 	defer streams.Quiet()
 	ctx, cancel := context.WithCancel(ctx)

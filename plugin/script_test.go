@@ -24,6 +24,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 	"go.yaml.in/yaml/v3"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
 	_ "github.com/kubectl-apl/kubectl-apl/internal/kube/notranslations"
 	"github.com/kubectl-apl/kubectl-apl/plugin"
 )
@@ -60,6 +61,9 @@ var commands = map[string]func(ts *testscript.TestScript, neg bool, args []strin
 
 // TestMain makes the test binary the program kubectl-apl too, so that scripts run it as a process of its own.
 func TestMain(m *testing.M) {
+	if slices.Equal(os.Args[1:], []string{tools.WorkerArgument}) { // A worker has the name of whichever program has started it.
+		os.Exit(runPlugin(os.Args[1:]))
+	}
 	apl := func() {
 		code := runPlugin(plugin.Arguments(os.Args))
 		err := reportPeakMemory()
@@ -84,9 +88,10 @@ func runPlugin(args []string) int {
 		Settings: []debug.BuildSetting{{Key: "vcs.revision", Value: "5eed"}, {Key: "vcs.time", Value: "2026-10-05T09:00:00Z"}, {Key: "vcs.modified", Value: "true"}},
 		Deps:     []*debug.Module{{Path: "helm.sh/helm/v3", Version: "v3.0.0"}, {Path: "k8s.io/client-go", Version: "v0.1.0"}},
 	}
+	self, _ := os.Executable()
 	return plugin.Main(context.Background(), args,
 		plugin.Streams{In: os.Stdin, Out: os.Stdout, ErrOut: os.Stderr},
-		plugin.Env{Lookup: os.LookupEnv, Now: time.Now, Version: "v0.0.0-script", Build: built})
+		plugin.Env{Lookup: os.LookupEnv, Now: time.Now, Version: "v0.0.0-script", Build: built, Executable: self})
 }
 
 //test:race

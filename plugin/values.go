@@ -204,7 +204,7 @@ func (o *valuesOptions) read(ctx context.Context, tree *repotree.Tree, name stri
 		request.Charts = charts
 		request.LocalCharts = charts.cache
 	}
-	return workflow.ReadValues(ctx, workflow.Deps{Repo: o.openRepo, Warn: o.warn}, request)
+	return workflow.ReadValues(ctx, workflow.Deps{Repo: o.openRepo, Warn: o.warn, Worker: o.env.Executable}, request)
 }
 
 // show lists the values at or below a path.

@@ -28,9 +28,10 @@ func run() int {
 	context.AfterFunc(ctx, stop)      // a second signal kills the process immediately
 	klog.SetLogger(logr.Discard())    // discard client-go's log: its errors are returned too
 	build, _ := debug.ReadBuildInfo() // nil if the binary has no build info
+	self, _ := os.Executable()        // empty if the system does not know it
 	return plugin.Main(ctx, plugin.Arguments(os.Args),
 		plugin.Streams{In: os.Stdin, Out: os.Stdout, ErrOut: os.Stderr},
-		plugin.Env{Lookup: os.LookupEnv, Now: time.Now, Version: binaryVersion(build), Build: build})
+		plugin.Env{Lookup: os.LookupEnv, Now: time.Now, Version: binaryVersion(build), Build: build, Executable: self})
 }
 
 func binaryVersion(build *debug.BuildInfo) string {

@@ -15,8 +15,8 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/jsonnet/vm"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
@@ -55,6 +55,8 @@ type Request struct {
 	Ignored func(path string) bool
 	// ArgoNamespace is the namespace of Argo CD, or "" if the user did not name it.
 	ArgoNamespace string
+	// Worker is the executable that runs Kustomize and Jsonnet; see tools.New.
+	Worker string
 	// Core is the clone of --helmfile, or nil.
 	Core operator.Core
 	// Server judges the added and changed objects. ClusterVersion is KubeVersion if the user gave that, or else "".
@@ -83,7 +85,9 @@ type run struct {
 
 // Run compares the two sides of a repo. What cannot be read or rendered is part of the report, not an error.
 func Run(ctx context.Context, repo *source.Repo, request Request) (*Report, error) {
-	r := newRun(repo, request)
+	workers := tools.New(request.Worker)
+	defer workers.Close()
+	r := newRun(repo, request, workers)
 	if err := r.followOperator(ctx); err != nil {
 		return nil, err
 	}
@@ -124,13 +128,14 @@ func Run(ctx context.Context, repo *source.Repo, request Request) (*Report, erro
 	return report, nil
 }
 
-func newRun(repo *source.Repo, request Request) *run {
+func newRun(repo *source.Repo, request Request, workers *tools.Tools) *run {
 	r := &run{Request: request, repo: repo, changes: newChanges(repo), failedGuesses: map[string]error{}}
 	r.base = &side{Side: repo.Base, run: r}
 	r.work = &side{Side: repo.Work, run: r}
 	r.clustersInFiles = sync.OnceValue(r.findClusters)
 	r.loader = &render.Loader{
-		Helm: r.Helm, KubeVersion: r.KubeVersion, APIVersions: r.APIVersions, Namespace: r.ArgoNamespace, Jsonnet: vm.New(), Assume: true,
+		Helm: r.Helm, KubeVersion: r.KubeVersion, APIVersions: r.APIVersions, Namespace: r.ArgoNamespace,
+		Kustomize: workers, Jsonnet: workers, Assume: true,
 	}
 	r.loader.Prepare = func(c *chart.Chart, rendering chart.Rendering) (chart.Rendering, string, error) {
 		return trial.App{Chart: c, Rendering: rendering, Schemas: r.Schemas}.Prepare()

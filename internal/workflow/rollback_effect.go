@@ -141,7 +141,7 @@ func (d Deps) previewFiles(ctx context.Context, options source.Options, names []
 	}
 	defer repo.Close()
 	return preview.Run(ctx, repo, preview.Request{
-		Apps: names, Helm: major, Schemas: schema.NewCache(nil), Detector: secret.New(), Server: &apicheck.Server{},
+		Apps: names, Helm: major, Schemas: schema.NewCache(nil), Detector: secret.New(), Server: &apicheck.Server{}, Worker: d.Worker,
 		KubeVersion: cmp.Or(served.KubeVersion, BuiltInKubernetes), ClusterVersion: served.KubeVersion, APIVersions: served.APIVersions,
 		Progress: func(done, total int) { d.Progress("comparing", done, total) },
 	})

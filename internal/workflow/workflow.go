@@ -43,6 +43,8 @@ type Deps struct {
 	Cluster func() (*cluster.Client, error)
 	// Namespace is the namespace of Argo CD.
 	Namespace string
+	// Worker is the executable that runs Kustomize and Jsonnet for a preview; see tools.New.
+	Worker string
 
 	// Snapshot reads Applications from files, in place of the cluster's. It is nil if there are no such files.
 	Snapshot func(ctx context.Context) (Snapshot, error)

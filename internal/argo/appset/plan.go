@@ -17,6 +17,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
 	"github.com/kubectl-apl/kubectl-apl/internal/environments"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
@@ -46,6 +47,7 @@ type Input struct {
 	Namespace string
 	Old, New  string
 	Manifest  map[string]any // the new set, to be applied; nil if it is already live
+	Worker    string         // the executable that runs Kustomize; see tools.New
 
 	AcceptUnreadValues bool // only warn about value files that the new set does not read
 }
@@ -72,7 +74,9 @@ type Plan struct {
 func New(ctx context.Context, in Input) (*Plan, error) {
 	p := &Plan{APIVersion: migrate.APIVersion, Kind: "AdoptPlan", Old: in.Old, New: in.New, in: in, uids: map[string]string{}}
 	p.Applications, p.Steps, p.Findings = []string{}, []Step{}, []finding.Finding{}
-	p.loader = &render.Loader{Helm: in.Helm, KubeVersion: in.KubeVersion, APIVersions: in.APIVersions, Namespace: in.Namespace}
+	workers := tools.New(in.Worker)
+	defer workers.Close()
+	p.loader = &render.Loader{Helm: in.Helm, KubeVersion: in.KubeVersion, APIVersions: in.APIVersions, Namespace: in.Namespace, Kustomize: workers}
 	p.repos = &fetched{store: in.Repos, charts: in.Charts, roots: map[string]*os.Root{}}
 	defer p.repos.close()
 	names, err := p.readSets(ctx)

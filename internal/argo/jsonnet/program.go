@@ -1,13 +1,11 @@
 // Package jsonnet finds the files of a Jsonnet program in a repo, as the importer of Argo CD's repo server does. It
-// evaluates nothing: package vm does, so that only the programs that need go-jsonnet link it.
+// evaluates nothing: package tools does, so that only the programs that need go-jsonnet link it.
 package jsonnet
 
 import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"iter"
-	"maps"
 	"path"
 	"regexp"
 	"slices"
@@ -38,27 +36,23 @@ type Program struct {
 	// Main holds the files that are evaluated, each by itself.
 	Main []string
 
-	search  []string          // the folders that are tried after that of the importing file
-	texts   map[string][]byte // by file name
-	imports map[site]target
-	// refused has an entry for each file that was scanned as code. It is nil if the file is fit for the parser.
-	refused map[string]error
+	// Texts holds the content of all files by name, and Imports the file that each import means.
+	Texts   map[string][]byte
+	Imports map[Site]string
+
+	search     []string // the folders that are tried after that of the importing file
+	unresolved map[Site]error
 }
 
-// site is an import in a file. The file is empty for the code of a variable.
-type site struct{ file, path string }
-
-type target struct {
-	file string
-	err  error
-}
+// Site is an import in a file. The file is empty for the code of a variable.
+type Site struct{ File, Path string }
 
 // Load reads the main files of the source in dir, and every file that they name in an import. Jsonnet is lazy, so an
 // import that fails is no error until it is evaluated.
 func Load(files fs.FS, dir string, main []string, options Options) (*Program, error) {
 	p := &Program{
 		Options: options, Main: main, search: []string{dir},
-		texts: map[string][]byte{}, imports: map[site]target{}, refused: map[string]error{},
+		Texts: map[string][]byte{}, Imports: map[Site]string{}, unresolved: map[Site]error{},
 	}
 	for _, lib := range options.Libs {
 		folder, err := library(files, lib)
@@ -69,26 +63,21 @@ func Load(files fs.FS, dir string, main []string, options Options) (*Program, er
 	}
 	queue := slices.Clone(main)
 	for _, v := range slices.Concat(options.ExtVars, options.TLAs) {
-		if !v.Code {
-			continue
+		if v.Code {
+			queue = append(queue, p.follow(files, "", []byte(v.Value))...)
 		}
-		imported, err := p.follow(files, "", []byte(v.Value))
-		if err != nil {
-			return nil, fmt.Errorf("the code of the Jsonnet variable %s: %w", phrase.Printable(v.Name), err)
-		}
-		queue = append(queue, imported...)
 	}
+	scanned := map[string]bool{}
 	for ; len(queue) > 0; queue = queue[1:] {
 		name := queue[0]
-		if _, scanned := p.refused[name]; scanned {
+		if scanned[name] {
 			continue
 		}
+		scanned[name] = true
 		if err := p.read(files, name); err != nil {
 			return nil, err
 		}
-		imported, err := p.follow(files, name, p.texts[name])
-		p.refused[name] = err
-		queue = append(queue, imported...)
+		queue = append(queue, p.follow(files, name, p.Texts[name])...)
 	}
 	return p, nil
 }
@@ -115,35 +104,41 @@ func library(files fs.FS, lib string) (string, error) {
 }
 
 // follow resolves the imports of a text, and returns the files that it imports as code.
-func (p *Program) follow(files fs.FS, name string, text []byte) (code []string, err error) {
-	imports, err := scan(string(text))
-	for _, i := range imports {
-		at := site{name, i.path}
-		found, known := p.imports[at]
-		if !known {
-			found.file, found.err = p.find(files, at)
-			p.imports[at] = found
+func (p *Program) follow(files fs.FS, name string, text []byte) (code []string) {
+	for _, i := range scan(string(text)) {
+		at := Site{name, i.path}
+		if p.Imports[at] == "" && p.unresolved[at] == nil {
+			p.resolve(files, at)
 		}
-		if found.err == nil && i.isCode {
-			code = append(code, found.file)
+		if file := p.Imports[at]; file != "" && i.isCode {
+			code = append(code, file)
 		}
 	}
-	return code, err
+	return code
+}
+
+func (p *Program) resolve(files fs.FS, at Site) {
+	file, err := p.find(files, at)
+	if err != nil {
+		p.unresolved[at] = err
+		return
+	}
+	p.Imports[at] = file
 }
 
 // find reads the first file that an import can mean.
-func (p *Program) find(files fs.FS, at site) (string, error) {
-	outside := fmt.Errorf("the import of %s %w", phrase.Printable(at.path), ErrOutside)
-	if path.IsAbs(at.path) {
+func (p *Program) find(files fs.FS, at Site) (string, error) {
+	outside := fmt.Errorf("the import of %s %w", phrase.Printable(at.Path), ErrOutside)
+	if path.IsAbs(at.Path) {
 		return "", outside
 	}
 	folders := p.search
-	if at.file != "" {
-		folders = append([]string{path.Dir(at.file)}, folders...)
+	if at.File != "" {
+		folders = append([]string{path.Dir(at.File)}, folders...)
 	}
-	missing := fmt.Errorf("the import of %s finds no file, neither beside this one nor in the source's folder or libs", phrase.Printable(at.path))
+	missing := fmt.Errorf("the import of %s finds no file, neither beside this one nor in the source's folder or libs", phrase.Printable(at.Path))
 	for _, folder := range folders {
-		name := path.Join(folder, at.path)
+		name := path.Join(folder, at.Path)
 		if !fs.ValidPath(name) {
 			missing = outside
 			continue
@@ -156,48 +151,30 @@ func (p *Program) find(files fs.FS, at site) (string, error) {
 }
 
 func (p *Program) read(files fs.FS, name string) error {
-	if _, known := p.texts[name]; known {
+	if _, known := p.Texts[name]; known {
 		return nil
 	}
 	text, err := fs.ReadFile(files, name)
 	if err != nil {
 		return err
 	}
-	p.texts[name] = text
+	p.Texts[name] = text
 	return nil
 }
 
-// Resolve returns the file that an import means. The importing file is empty for the code of a variable.
-func (p *Program) Resolve(from, imported string) (string, error) {
-	found, known := p.imports[site{from, imported}]
-	if !known {
-		return "", fmt.Errorf("the path of an import has an escape sequence: %w", errors.ErrUnsupported)
+// Unresolved returns why an import is not among the Imports.
+func (p *Program) Unresolved(at Site) error {
+	if err := p.unresolved[at]; err != nil {
+		return err
 	}
-	return found.file, found.err
+	return fmt.Errorf("the path of an import has an escape sequence: %w", errors.ErrUnsupported)
 }
-
-// Text returns the content of a file, and reports whether the program has it.
-func (p *Program) Text(name string) ([]byte, bool) {
-	text, ok := p.texts[name]
-	return text, ok
-}
-
-// Code is like Text, but returns an error if the file is too large or too deep for the parser.
-func (p *Program) Code(name string) ([]byte, error) {
-	if err := p.refused[name]; err != nil {
-		return nil, fmt.Errorf("%s: %w", name, err)
-	}
-	return p.texts[name], nil
-}
-
-// Texts yields the content of all files, in no order.
-func (p *Program) Texts() iter.Seq[[]byte] { return maps.Values(p.texts) }
 
 var externalVariable = regexp.MustCompile(`std\.extVar\(\s*["']([\w.-]+)["']\s*\)`)
 
 // ExternalVariables returns the sorted names that the files pass to std.extVar. It misses a name that is computed.
 func (p *Program) ExternalVariables() (names []string) {
-	for text := range p.Texts() {
+	for _, text := range p.Texts {
 		for _, call := range externalVariable.FindAllSubmatch(text, -1) {
 			names = append(names, string(call[1]))
 		}

@@ -1,16 +1,6 @@
 package jsonnet
 
-import (
-	"strings"
-
-	"github.com/kubectl-apl/kubectl-apl/internal/limit"
-)
-
-// The bounds of one file. go-jsonnet's parser is recursive, and Go cannot recover from the end of its stack.
-const (
-	maxTokens = 2_000_000
-	maxDepth  = 20_000
-)
+import "strings"
 
 type importExpression struct {
 	path   string
@@ -18,57 +8,22 @@ type importExpression struct {
 }
 
 // scan returns the imports of a text, whose paths Jsonnet allows only as literals. It does not check the syntax, and is
-// far faster than the parser. It returns an error if the text is too large or too deep for the parser.
-func scan(text string) (imports []importExpression, err error) {
-	var nesting nesting
+// far faster than the parser.
+func scan(text string) (imports []importExpression) {
 	previous := ""
-	for tokens := 0; text != ""; {
+	for text != "" {
 		token := text[:tokenLength(text)]
 		text = text[len(token):]
-		if token[0] <= ' ' || token[0] == '#' || token[0] == '/' && len(token) > 1 {
+		isComment := token[0] == '#' || (token[0] == '/' && len(token) > 1)
+		if token[0] <= ' ' || isComment {
 			continue
-		}
-		tokens++
-		if tokens > maxTokens {
-			return imports, limit.Errorf("more than %d million tokens", maxTokens/1_000_000)
-		}
-		if nesting.after(token) > maxDepth {
-			return imports, limit.Errorf("an expression that is nested or chained over %d tokens deep", maxDepth)
 		}
 		if previous == "import" || previous == "importstr" || previous == "importbin" {
 			imports = append(imports, importExpression{unquote(token), previous == "import"})
 		}
 		previous = token
 	}
-	return imports, nil
-}
-
-// nesting is an upper bound for the depth of the syntax tree: the tokens since the last comma, in all open brackets.
-type nesting struct {
-	level
-	outer []level
-}
-
-// level has the current depth inside a bracket, and the floor to which a comma returns.
-type level struct{ depth, floor int }
-
-func (n *nesting) after(token string) int {
-	n.depth++
-	switch token {
-	case "(", "[", "{":
-		n.outer = append(n.outer, n.level)
-		n.floor = n.depth
-	case ")", "]", "}":
-		if last := len(n.outer) - 1; last >= 0 {
-			n.level = n.outer[last]
-			n.outer = n.outer[:last]
-		}
-	case "local": // Its commas do not end the expression around it.
-		n.floor = n.depth
-	case ",":
-		n.depth = n.floor
-	}
-	return n.depth
+	return imports
 }
 
 // tokenLength returns the length of the word, string or comment at the start of a text, or else 1.

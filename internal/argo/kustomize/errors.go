@@ -49,8 +49,8 @@ var harmless = regexp.MustCompile(strings.NewReplacer("NAME", `[\w.:/\[\]-]+`).R
 // fileInError matches the file that the library was reading. It also tries each folder as a file first.
 var fileInError = regexp.MustCompile(`(?:accumulating|merging) resources from '\./([^'\n]+\.(?:ya?ml|json))'`)
 
-// withoutValues reduces an error of the library to what cannot quote a value.
-func withoutValues(err error) error {
+// WithoutValues reduces an error of the library to what cannot quote a value.
+func WithoutValues(err error) error {
 	text := strings.ReplaceAll(err.Error(), `\"`, `"`) // The error of a component is quoted.
 	file := ""
 	if m := fileInError.FindStringSubmatch(text); m != nil {

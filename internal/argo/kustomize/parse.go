@@ -74,18 +74,18 @@ func Plugins(text []byte) ([]Plugin, error) {
 	}
 	nodes, err := provider.NewDepProvider().GetResourceFactory().RNodesFromBytes(text)
 	if err != nil {
-		return nil, withoutValues(err)
+		return nil, WithoutValues(err)
 	}
 	var plugins []Plugin
 	for _, node := range nodes {
 		p := Plugin{APIVersion: node.GetApiVersion(), Kind: node.GetKind()}
 		p.YAML, err = node.MarshalJSON()
 		if err != nil {
-			return nil, withoutValues(err)
+			return nil, WithoutValues(err)
 		}
 		p.YAML, err = yaml.JSONToYAML(p.YAML)
 		if err != nil {
-			return nil, withoutValues(err)
+			return nil, WithoutValues(err)
 		}
 		plugins = append(plugins, p)
 	}
@@ -173,10 +173,7 @@ func ChartValues(chart types.HelmChart, file []byte) (text []byte, err error) {
 	if err := checkText(file); err != nil {
 		return nil, err
 	}
-	err = useLibrary(false, func() error {
-		text, err = mergeValues(chart, file)
-		return err
-	})
+	text, err = UseLibrary(false, func() ([]byte, error) { return mergeValues(chart, file) })
 	if err != nil {
 		return nil, errors.New("valuesInline cannot be merged with the value file; " + seeDetails)
 	}

@@ -3,6 +3,7 @@ package render
 import (
 	"bytes"
 	"io/fs"
+	"maps"
 	"slices"
 	"sync"
 
@@ -30,7 +31,7 @@ func (l *Loader) MayDefine(s *Source, group, kind string) bool {
 	case *kustomizeSource:
 		return slices.ContainsFunc(r.parsed, fileDefines) || slices.ContainsFunc(r.charts, chartDefines)
 	case *directory:
-		if r.program != nil && slices.ContainsFunc(slices.Collect(r.program.Texts()), textDefines) {
+		if r.program != nil && slices.ContainsFunc(slices.Collect(maps.Values(r.program.Texts)), textDefines) {
 			return true
 		}
 	}

@@ -33,7 +33,7 @@ func (s *loading) loadJsonnet(main []string) *jsonnet.Program {
 		s.fail(err)
 		return nil
 	}
-	for text := range program.Texts() {
+	for _, text := range program.Texts {
 		found = found.with(wordsOf(text))
 	}
 	s.Declares = max(s.Declares, found.likelihood())

@@ -34,11 +34,17 @@ type KustomizeRepos interface {
 	Download(ctx context.Context, url string) ([]byte, error)
 }
 
+// KustomizeBuilder returns the objects of the kustomization in a folder of a snapshot, as YAML.
+type KustomizeBuilder interface {
+	Build(ctx context.Context, snapshot kustomize.Snapshot, dir string) ([]string, error)
+}
+
 // helmTest matches the annotation of a hook that only helm test runs, as the library writes it.
 var helmTest = regexp.MustCompile(`(?m)^    helm\.sh/hook: test(-success|-failure)?$`)
 
 // kustomizeSource renders a kustomization.
 type kustomizeSource struct {
+	builder  KustomizeBuilder
 	snapshot kustomize.Snapshot
 	// dir is the folder of the source in the snapshot, and file the name of its kustomization in the repo.
 	dir, file string
@@ -65,7 +71,10 @@ func (k *kustomizeSource) render(ctx context.Context, _ []chart.Document) ([]cha
 		}
 		snapshot.Files[name] = text
 	}
-	objects, err := snapshot.Build(ctx, k.dir)
+	objects, err := k.builder.Build(ctx, snapshot, k.dir)
+	if errors.Is(err, errors.ErrUnsupported) {
+		return nil, Unsupported("%s: %s", k.file, err)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", k.file, err)
 	}
@@ -93,6 +102,10 @@ func (s *loading) loadKustomize(ctx context.Context) {
 	if options.Version != "" && !strings.HasPrefix(strings.TrimPrefix(options.Version, "v"), "5.") {
 		w.skip(Unsupported("%s.kustomize.version names another program than Kustomize 5", s.At))
 	}
+	if s.loader.Kustomize == nil {
+		w.skip(Unsupported("Kustomize is not supported"))
+	}
+	w.result.builder = s.loader.Kustomize
 	s.fail(w.refused)
 	s.fail(w.skipped)
 	s.renderer = w.result
@@ -143,16 +156,10 @@ func expandPattern(from *kustomization, entry string) []string {
 	return matches
 }
 
-// checkAnnotations skips a source whose objects would be annotated with paths of the snapshot that its repo lacks, or
-// with the transformer that bounds vars.
+// checkAnnotations skips a source whose objects would be annotated with paths of the snapshot that its repo lacks.
 func (w *kustomizeWalk) checkAnnotations(top *kustomization) {
 	namesFiles := slices.Contains(top.BuildMetadata, types.OriginAnnotations) || slices.Contains(top.BuildMetadata, types.TransformerAnnotations)
 	if namesFiles && w.mounts > 0 {
 		w.skip(Unsupported("buildMetadata is not supported together with remote bases, charts or plugins"))
-	}
-	for _, k := range w.result.snapshot.Kustomizations {
-		if len(k.Vars) > 0 && slices.Contains(top.BuildMetadata, types.TransformerAnnotations) { //nolint:staticcheck // Kustomize still reads it.
-			w.skip(Unsupported("transformerAnnotations is not supported together with vars"))
-		}
 	}
 }

@@ -273,6 +273,8 @@ func TestKustomizeLimits(t *testing.T) {
 	doubling["l30/kustomization.yaml"] = "resources: []"
 	check(t, kustomized("", "resources: [../l0]", doubling), "fails: limit exceeded")
 	check(t, kustomized("", "resources: [bomb.yaml]", doubling), "fails: web/bomb.yaml: limit exceeded")
+	const inItself = "{apiVersion: a/v1, kind: T, metadata: {name: t}, spec: &a [*a]}"
+	check(t, kustomized("", "transformers: [t]", files{"web/t": inItself}), "fails: web/t: limit exceeded")
 }
 
 // The library keeps one OpenAPI schema for the whole process.

@@ -58,8 +58,9 @@ type Loader struct {
 	APIVersions []string
 	// Namespace is the namespace that Argo CD runs in. If it is empty, the loader decides by the files that it finds.
 	Namespace string
-	// Jsonnet may be nil, and a source with Jsonnet files is then not supported.
-	Jsonnet JsonnetEvaluator
+	// Kustomize and Jsonnet may be nil, and a source that needs one is then not supported.
+	Kustomize KustomizeBuilder
+	Jsonnet   JsonnetEvaluator
 	// Assume lets a plugin's source be rendered by the tool of its folder, and an encrypted file with stand-ins.
 	Assume bool
 	// Prepare may be nil. It can refuse the input of a chart, or change it and return a warning.

@@ -13,8 +13,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/jsonnet/vm"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -63,6 +63,8 @@ type app struct {
 	source, spec             string
 	namespace, argoNamespace string
 	files                    files
+	// worker is the executable that runs Kustomize and Jsonnet, or "" for this process.
+	worker string
 }
 
 func (a app) load(t *testing.T) (*render.Source, *repo, error) {
@@ -91,7 +93,9 @@ func (a app) load(t *testing.T) (*render.Source, *repo, error) {
 	if err != nil {
 		return nil, r, err
 	}
-	loader := &render.Loader{KubeVersion: "1.34.0", Namespace: a.argoNamespace, Jsonnet: vm.New()}
+	workers := tools.New(a.worker)
+	t.Cleanup(workers.Close)
+	loader := &render.Loader{KubeVersion: "1.34.0", Namespace: a.argoNamespace, Kustomize: workers, Jsonnet: workers}
 	return loader.Load(t.Context(), r, application, a.namespace, sources[0]), r, nil
 }
 

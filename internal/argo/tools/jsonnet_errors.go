@@ -1,17 +1,14 @@
-package vm
+package tools
 
 import (
 	"bytes"
 	"errors"
-	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	gojsonnet "github.com/google/go-jsonnet"
-
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // These expressions are compiled when a program fails, not at each start of the process.
@@ -30,25 +27,25 @@ const (
 )
 
 // explain returns the error of a main file with its place. go-jsonnet's own text can quote any value.
-func (e *evaluation) explain(main string, err error) error {
-	place := values.Error{Name: main}
+func (e *evaluation) explain(main string, err error) *failure {
+	place := &failure{File: main, Import: e.failedImport}
 	message := err.Error()
-	if failure, ok := errors.AsType[gojsonnet.RuntimeError](err); ok {
-		message = failure.Msg
-		for _, frame := range slices.Backward(failure.StackTrace) {
-			if e.locate(&place, frame.Loc.FileName, frame.Loc.Begin.Line, frame.Loc.Begin.Column) {
+	if cause, ok := errors.AsType[gojsonnet.RuntimeError](err); ok {
+		message = cause.Msg
+		for _, frame := range slices.Backward(cause.StackTrace) {
+			if e.locate(place, frame.Loc.FileName, frame.Loc.Begin.Line, frame.Loc.Begin.Column) {
 				break
 			}
 		}
 	}
-	if e.importErr != nil {
-		return fmt.Errorf("%s%w", place.Error(), e.importErr)
+	if place.Import != nil {
+		return place
 	}
 	fallback := "the evaluation fails; its message can quote a secret, so run jsonnet to see it"
 	if match := regexp.MustCompile(staticError).FindStringSubmatch(message); match != nil {
 		line, _ := strconv.Atoi(match[2])
 		column, _ := strconv.Atoi(match[3])
-		if e.locate(&place, match[1], line, column) {
+		if e.locate(place, match[1], line, column) {
 			message = match[4]
 			fallback = "invalid syntax"
 		} else if strings.HasPrefix(match[1], "<extvar:") || strings.HasPrefix(match[1], "<top-level-arg:") {
@@ -56,39 +53,37 @@ func (e *evaluation) explain(main string, err error) error {
 		}
 	}
 	place.Message = regexp.MustCompile(quotesNoValue).FindString(message)
-	if e.endsInWrittenName(message, place.Name) {
+	if e.endsInWrittenName(message, place.File) {
 		place.Message = message
 	}
 	if place.Message == "" {
 		place.Message = fallback
 	}
 	place.Message = "Jsonnet: " + place.Message
-	if place.Name != main {
+	if place.File != main {
 		place.Message += " (for " + main + ")"
 	}
-	return &place
+	return place
 }
 
 // locate sets the place, and reports true, if the file is one of the program.
-func (e *evaluation) locate(place *values.Error, file string, line, column int) bool {
-	if _, isOwn := e.program.Text(file); !isOwn {
+func (e *evaluation) locate(place *failure, file string, line, column int) bool {
+	if _, isOwn := e.Program.Texts[file]; !isOwn {
 		return false
 	}
-	if line == 1 {
-		column -= len(prelude)
-	}
-	*place = values.Error{Name: file, Line: line, Column: column}
+	place.File = file
+	place.Line = line
+	place.Column = column
 	return true
 }
 
-// endsInWrittenName reports whether a message names a field or a variable that the file asks for in so many words.
+// endsInWrittenName reports whether a message names a field or a variable that the file asks for by a literal name.
 func (e *evaluation) endsInWrittenName(message, file string) bool {
 	match := regexp.MustCompile(missingName).FindStringSubmatch(message)
 	if match == nil {
 		return false
 	}
-	text, _ := e.program.Text(file)
 	return slices.ContainsFunc([]string{".", "extVar('", `extVar("`}, func(before string) bool {
-		return bytes.Contains(text, []byte(before+match[1]))
+		return bytes.Contains(e.Program.Texts[file], []byte(before+match[1]))
 	})
 }

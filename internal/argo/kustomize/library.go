@@ -1,0 +1,48 @@
+// Package kustomize holds what the renderer needs to prepare a build: the parser of kustomizations, the edits that Argo CD
+// makes, the build options, and the syntax of remote bases. Package tools runs the build.
+package kustomize
+
+import (
+	"errors"
+	"sync"
+
+	"sigs.k8s.io/kustomize/api/types"
+	"sigs.k8s.io/kustomize/kyaml/openapi"
+)
+
+// Version is the version of Kustomize that Argo CD 3.2 comes with.
+const Version = "v5.7.0"
+
+// Snapshot is all that the library can read in a build. The library starts git and uses the network for any URL that it
+// meets, and no option prevents that. So each reference must be a path to what has been read. The keys are absolute slash paths.
+type Snapshot struct {
+	// Kustomizations holds the kustomization of each folder. Their references must start with "./".
+	Kustomizations map[string]*types.Kustomization
+	Files          map[string][]byte
+}
+
+// ErrCrash means that the library has panicked, or has ended its process.
+var ErrCrash = errors.New("the input crashes Kustomize; " + seeDetails)
+
+// schemaLock is held for reading while the library's built-in OpenAPI schema is in use, and for writing while another one is.
+var schemaLock sync.RWMutex //nolint:gochecknoglobals // The library keeps one schema for the process.
+
+// UseLibrary runs a function that can use the library's schema. Those that use the built-in one run in parallel.
+func UseLibrary[T any](hasOwnSchema bool, use func() (T, error)) (_ T, err error) {
+	if hasOwnSchema {
+		schemaLock.Lock()
+		defer schemaLock.Unlock()
+		openapi.ResetOpenAPI()
+		defer openapi.ResetOpenAPI()
+	} else {
+		schemaLock.RLock()
+		defer schemaLock.RUnlock()
+		openapi.Schema() // The library would parse it on first use, while others read it without a lock.
+	}
+	defer func() {
+		if recover() != nil {
+			err = ErrCrash
+		}
+	}()
+	return use()
+}

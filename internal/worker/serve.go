@@ -1,0 +1,55 @@
+package worker
+
+import (
+	"encoding/gob"
+	"io"
+	"runtime/debug"
+	"time"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/limit"
+)
+
+// The exit codes of a worker. Go's runtime uses 2.
+const (
+	exitDone   = 0
+	exitFatal  = 1 // that of log.Fatal
+	exitMemory = 3
+)
+
+// Serve answers the jobs of a Pool until the input closes or a job needs too much memory, and returns an exit code. The
+// caller must then exit, since a job can still be running. Serve takes over the memory settings of the process.
+func Serve[Job, Answer any](in io.Reader, out io.Writer, do func(Job) Answer) int {
+	decoder := gob.NewDecoder(in)
+	var memory int64
+	if decoder.Decode(&memory) != nil {
+		return exitDone
+	}
+	debug.SetGCPercent(400)
+	debug.SetMemoryLimit(memory)
+	debug.SetMaxStack(int(memory / 2))
+	restrictMemory(memory + memory/2) // The watch below cannot prevent one huge allocation.
+
+	closed := make(chan struct{})
+	go func() {
+		defer close(closed)
+		encoder := gob.NewEncoder(out)
+		for {
+			var job Job
+			if decoder.Decode(&job) != nil {
+				return
+			}
+			// The parent sends no job before it has the answer, so this loop only waits for the end of the input.
+			go func() { _ = encoder.Encode(do(job)) }() // A parent that takes no answer has closed the input too.
+		}
+	}()
+	watch := time.NewTicker(50 * time.Millisecond)
+	defer watch.Stop()
+	for !limit.Heap(0).GrewBy(memory) {
+		select {
+		case <-closed:
+			return exitDone
+		case <-watch.C:
+		}
+	}
+	return exitMemory
+}
