@@ -10,7 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/refusal"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -58,7 +58,7 @@ func (f *Fleet) compare(ctx context.Context, r Renderer, e *Environment, to stri
 	}
 	// A changed immutable field is only a warning. The user deletes the object, and the next sync creates it again.
 	for _, text := range immutable {
-		add(ruleBreaking, finding.Warning, "the sync will fail on an immutable field: "+text, "plan to recreate the resource; "+refusal.MindData)
+		add(ruleBreaking, finding.Warning, "the sync will fail on an immutable field: "+text, "plan to recreate the resource; "+dryrun.MindData)
 	}
 	for _, refusal := range slices.Concat(judged.refusedObjects(r, e), pending.refusedObjects(r, e)) {
 		if !slices.Contains(found, refusal) {

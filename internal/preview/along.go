@@ -3,7 +3,8 @@ package preview
 import (
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/refusal"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -42,10 +43,10 @@ func (c *comparison) replacedAlong(changed []Object) (replaced []Object) {
 		return nil
 	}
 	for _, o := range c.unlisted(force, changed) {
-		if o.Hook || !isReplaced(o.ID, o.Tree, app) {
+		if o.Hook || !syncrules.OptionsOf(app).AlwaysRecreates(o.Tree) {
 			continue
 		}
-		_, risks := c.lossInPlace(o.ID, o, o, refusal.Answer{})
+		_, risks := c.lossInPlace(o.ID, o, o, dryrun.Answer{})
 		if !startsSync(changed) {
 			if risks == nil {
 				risks = []Risk{{Kind: Prune}}
@@ -66,7 +67,7 @@ func (c *comparison) hooksAlong(changed []Object) (withData []Object) {
 		if !runsInSync(o.Tree) {
 			continue
 		}
-		if _, risks := c.lossInPlace(o.ID, o, o, refusal.Answer{}); risks != nil {
+		if _, risks := c.lossInPlace(o.ID, o, o, dryrun.Answer{}); risks != nil {
 			withData = append(withData, Object{ID: o.ID, Change: manifest.Changed, Hook: true, Risks: risks})
 		} else {
 			c.Hooks = append(c.Hooks, c.maskedID(o.ID))

@@ -6,7 +6,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/refusal"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -85,7 +84,7 @@ func (c *comparison) noteEncryptedChanges() {
 }
 
 // withoutStandIns leaves an object unchecked where the API server refuses a stand-in, as it does one for .dockerconfigjson.
-func (c *comparison) withoutStandIns(answer refusal.Answer, tree object) refusal.Answer {
+func (c *comparison) withoutStandIns(answer dryrun.Answer, tree object) dryrun.Answer {
 	if encryptedFiles(c.pair.after) == nil {
 		return answer
 	}

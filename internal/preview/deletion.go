@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -117,7 +118,7 @@ func (p *pair) fateInPlace(child *pair) (fate, bool) {
 	case isHook(child.after.tree):
 		f.detail = child.after.name + " is a hook"
 		waits = waits || !prunes(app) || isHook(child.before.tree)
-	case isReplaced(manifest.ID{}, child.after.tree, app):
+	case syncrules.OptionsOf(app).AlwaysRecreates(child.after.tree):
 		f.detail = child.after.name + " has " + force + " and " + replace
 	}
 	if waits {

@@ -7,7 +7,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/refusal"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -30,37 +29,25 @@ func (c *comparison) dryRun(ctx context.Context) {
 }
 
 // answerFromList is for a CRD that was not parsed. It is large, and a dry run does not check its spec.
-func answerFromList(differences []manifest.Difference) refusal.Answer {
-	answer := refusal.Answer{Unchecked: true}
+func answerFromList(differences []manifest.Difference) dryrun.Answer {
+	answer := dryrun.Answer{Unchecked: true}
 	for _, d := range differences {
 		if d.Immutable {
-			answer.Immutable = append(answer.Immutable, refusal.Immutable(d.Path))
+			answer.Immutable = append(answer.Immutable, dryrun.ImmutableField(d.Path))
 		}
 	}
 	return answer
 }
 
-func (c *comparison) ask(ctx context.Context, e edit) refusal.Answer {
-	app := c.after.app
-	change := refusal.Change{ID: e.id}
-	change.Object = e.after.In(e.id.Namespace).Tree
-	change.ServerSide = isServerSide(e.after.Tree, app)
-	change.KubeVersion = c.ClusterVersion
-	change.Definitions = c.definitions
-	for _, d := range e.differences {
-		change.Fields = append(change.Fields, d.Path)
-	}
+func (c *comparison) ask(ctx context.Context, e edit) dryrun.Answer {
+	options := syncrules.OptionsOf(c.after.app)
+	change := dryrun.Change{ID: e.id, Object: e.after.In(e.id.Namespace).Tree, Sync: &options, KubeVersion: c.ClusterVersion, Definitions: c.definitions}
 	if e.before.Tree != nil {
-		change.Earlier = e.before.In(e.id.Namespace).Tree
-		// With Force alone, a sync first tries an update, and deletes the object only if that is refused.
-		triesUpdate := !e.after.Hook && !isReplaced(e.id, e.after.Tree, app)
-		if triesUpdate || syncrules.Updated(e.before.Tree, e.after.Tree) {
-			change.Before = change.Earlier
-		}
+		change.Before = e.before.In(e.id.Namespace).Tree
 	}
-	answer := refusal.Ask(ctx, c.Server, change)
+	answer := dryrun.Ask(ctx, c.Server, change, change.Before)
 	if slices.ContainsFunc(slices.Concat(answer.Invalid, answer.Inherited), isAboutVersion) && c.asksForAPI(e.id.Kind) {
-		return refusal.Answer{Unchecked: true}
+		return dryrun.Answer{Unchecked: true}
 	}
 	return answer
 }
@@ -87,15 +74,15 @@ func (r *run) askAboutDeclarations(ctx context.Context, pairs []*pair) {
 		if p.owner == nil && n.broken != nil && isInKustomization(n.side.Tree, n.file) { // It may be a patch.
 			return
 		}
-		var change refusal.Change
-		change.Object = n.tree
+		change := dryrun.Change{Object: n.tree}
+		var earlier object
 		if p.before != nil {
-			change.Earlier = p.before.tree
+			earlier = p.before.tree
 		}
 		if p.owner != nil && p.owner.after.destination() != nil {
-			change.ServerSide = isServerSide(n.tree, p.owner.after.app)
+			change.Sync = new(syncrules.OptionsOf(p.owner.after.app))
 		}
-		p.answer = refusal.Ask(ctx, r.Server, change)
+		p.answer = dryrun.Ask(ctx, r.Server, change, earlier)
 		if p.hasSetAsOwner() { // The set's controller writes a required field that its template lacks, as an empty one.
 			p.answer.Invalid = slices.DeleteFunc(p.answer.Invalid, func(problem dryrun.Problem) bool {
 				_, isThere := values.Lookup(n.tree, problem.At)

@@ -9,7 +9,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/refusal"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
@@ -104,7 +104,7 @@ func ordinals(tree object) (from, to int) {
 }
 
 // lossInPlace reports whether a sync deletes an object that both sides have, and returns the risks for its data.
-func (c *comparison) lossInPlace(id manifest.ID, before, after manifest.Object, answer refusal.Answer) (recreated bool, risks []Risk) {
+func (c *comparison) lossInPlace(id manifest.ID, before, after manifest.Object, answer dryrun.Answer) (recreated bool, risks []Risk) {
 	condition := c.pair.awaitedSync()
 	app := c.after.app
 	cause := ""
@@ -121,10 +121,10 @@ func (c *comparison) lossInPlace(id manifest.ID, before, after manifest.Object, 
 		if !prunes(app) || hasOption(before.Tree, neverPrune) { // Nothing else makes the app sync.
 			condition = nextSync
 		}
-	case isReplaced(id, after.Tree, app):
+	case syncrules.OptionsOf(app).AlwaysRecreates(after.Tree):
 		cause = "it has " + force + " and " + replace
-	case !hasOption(after.Tree, force), isServerSide(after.Tree, app): // Server-side apply cannot be forced.
-	case len(answer.Immutable) > 0:
+	case !syncrules.OptionsOf(app).Forces(after.Tree):
+	case answer.Forced, len(answer.Immutable) > 0:
 		cause = "it has " + force + ", and an immutable field changes"
 	case len(answer.Invalid) > 0:
 		cause = "it has " + force + ", and its update is refused"
@@ -170,16 +170,6 @@ func (c *comparison) awaitConfirmation(ctx context.Context, objects []Object) {
 			o.Risks = append(o.Risks, Risk{Kind: Prune, Detail: "it is created again", Condition: condition})
 		}
 	}
-}
-
-// isReplaced reports whether each sync of an object deletes it. Argo CD only updates a CRD or a Namespace.
-func isReplaced(id manifest.ID, tree object, app *argocd.Application) bool {
-	return hasOption(tree, force) && (hasOption(tree, replace) || app.HasSyncOption(replace)) && id.Kind != kindCRD && id.Kind != "Namespace"
-}
-
-// isServerSide reports whether an app sends an object by server-side apply.
-func isServerSide(tree object, app *argocd.Application) bool {
-	return !app.HasSyncOption(replace) && syncrules.ServerSide(tree, app.HasSyncOption(syncrules.ServerSideOption))
 }
 
 // noteTakeovers adds a condition to the loss of each object that passes to another app. If that app syncs first, the

@@ -9,7 +9,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/refusal"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -33,7 +33,7 @@ type edit struct {
 	replaces manifest.Object
 	// differences is empty if Argo CD's diff finds the two equal. The API server may still refuse the new one.
 	differences []manifest.Difference
-	answer      refusal.Answer
+	answer      dryrun.Answer
 }
 
 // findEdits converts the differences of two renders to the objects that a sync would touch.

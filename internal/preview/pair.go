@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/refusal"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -30,7 +30,7 @@ type pair struct {
 	replaced bool
 	interest interest
 	// answer is what the API server has against the new manifest of the Application or set.
-	answer refusal.Answer
+	answer dryrun.Answer
 
 	held heldBack
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/refusal"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -31,7 +30,7 @@ func (c *comparison) describeDeclaration() {
 }
 
 // refusalRisks returns a risk for each of the API server's reasons. The trees are the versions of the object.
-func (c *comparison) refusalRisks(answer refusal.Answer, trees ...object) []Risk {
+func (c *comparison) refusalRisks(answer dryrun.Answer, trees ...object) []Risk {
 	if !answer.Refused() {
 		return nil
 	}
@@ -62,7 +61,7 @@ func risksByReason(kind RiskKind, problems []dryrun.Problem, found *mask.Masker)
 }
 
 // noteAnswer adds the parts of an answer that are no risk. The trees are the versions of the object.
-func (c *comparison) noteAnswer(subject string, answer refusal.Answer, trees ...object) {
+func (c *comparison) noteAnswer(subject string, answer dryrun.Answer, trees ...object) {
 	if answer.Unchecked {
 		c.Unchecked++
 	}
@@ -77,11 +76,11 @@ func (c *comparison) noteAnswer(subject string, answer refusal.Answer, trees ...
 		c.Findings = append(c.Findings, f)
 	}
 	for _, p := range answer.Dropped[:min(len(answer.Dropped), maxReasons)] {
-		note(finding.Finding{Rule: refusal.RuleDropped, Severity: finding.Warning, Message: refusal.DropsField, Next: found.Hide(p.Next)}, p)
+		note(finding.Finding{Rule: dryrun.RuleDropped, Severity: finding.Warning, Message: dryrun.DropsField, Next: found.Hide(p.Next)}, p)
 	}
 	if len(answer.Inherited) > 0 {
 		p := answer.Inherited[0]
-		note(finding.Finding{Rule: refusal.RuleRefused, Severity: finding.Info, Message: "it is invalid in the base too: " + p.Message}, p)
+		note(finding.Finding{Rule: dryrun.RuleRefused, Severity: finding.Info, Message: "it is invalid in the base too: " + p.Message}, p)
 	}
 }
 

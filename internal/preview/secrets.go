@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/refusal"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -99,7 +99,7 @@ func (c *comparison) addShown(shown *marker.Shown) {
 	}
 }
 
-func addProblems(shown *marker.Shown, answer refusal.Answer) {
+func addProblems(shown *marker.Shown, answer dryrun.Answer) {
 	for _, p := range slices.Concat(answer.Invalid, answer.Immutable, answer.Dropped, answer.Inherited) {
 		shown.AddName(p.At.String())
 	}

@@ -10,7 +10,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/refusal"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -76,7 +75,7 @@ func (r *reviewer) lateOverrides(ctx context.Context, c change) (found []finding
 	const viaSettings = "set it in the platform's settings too"
 	for _, p := range result.Problems {
 		if p.Type == dryrun.Immutable {
-			warn(p.Key, p.Object, "and cannot get it later", viaSettings+"; or afterwards, "+refusal.Recreate(p.Object))
+			warn(p.Key, p.Object, "and cannot get it later", viaSettings+"; or afterwards, "+dryrun.Recreate(p.Object))
 		}
 	}
 	for _, leaf := range values.Leaves(c.after.custom.Values, nil) {
@@ -99,7 +98,7 @@ func resizedVolume(ctx context.Context, a gate.App, key values.Path) (manifest.I
 		objects, _ := manifest.Objects(texts)
 		return objects
 	}
-	volumes := slices.DeleteFunc(render(), func(o manifest.Object) bool { return refusal.VolumeSizes(o.ID) == nil })
+	volumes := slices.DeleteFunc(render(), func(o manifest.Object) bool { return dryrun.VolumeSizes(o.ID) == nil })
 	if len(volumes) == 0 {
 		return manifest.ID{}, false
 	}
@@ -108,7 +107,7 @@ func resizedVolume(ctx context.Context, a gate.App, key values.Path) (manifest.I
 		if i < 0 {
 			continue
 		}
-		for _, at := range refusal.VolumeSizes(inline.ID) {
+		for _, at := range dryrun.VolumeSizes(inline.ID) {
 			first, _ := values.Lookup(inline.Tree, at)
 			wanted, _ := values.Lookup(volumes[i].Tree, at)
 			if !values.Equal(first, wanted) {

@@ -44,8 +44,8 @@ func (l *documentReader) types(item stream.Item) {
 // dryRun checks an object in full, or returns why it cannot. The Applications of the folders use server-side apply, which
 // refuses an unknown field. For a custom resource that is only a note, because the cluster's CRD can be another than the repo's.
 func (l *documentReader) dryRun(ctx context.Context, item stream.Item) (unchecked string) {
-	result := l.gate.Server.DryRun(ctx, dryrun.Request{Object: item.Object, ServerSide: syncrules.ServerSide(item.Object, true),
-		KubeVersion: l.gate.KubeVersion, Definitions: l.gate.Definitions})
+	change := dryrun.Change{Object: item.Object, Sync: &syncrules.Options{ServerSideApply: true}, KubeVersion: l.gate.KubeVersion, Definitions: l.gate.Definitions}
+	result := dryrun.Judge(ctx, l.gate.Server, change)
 	builtIn := len(result.Problems) > 0 && len(apitypes.Object(item.Object)) > 0
 	for _, p := range result.Problems {
 		at := l.at(slices.Concat(item.At, p.At), item.Line)

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/refusal"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -21,7 +21,7 @@ type Object struct {
 	Differences []Difference `json:"differences,omitempty"`
 
 	live, repo map[string]any // masked copies; nil if the cluster or the repo lacks the object
-	answer     refusal.Answer
+	answer     dryrun.Answer
 }
 
 // object compares two versions of an object, and returns nil if they are equal. A nil version means that the object is

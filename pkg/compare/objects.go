@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -43,11 +44,10 @@ type objectComparer struct {
 	// texts are the secrets in the values. Templates can copy them into any field.
 	texts secret.Texts
 	// masker also knows what reaches a Secret. Finding that takes renders, so it waits for the first object that differs.
-	masker func() *mask.Masker
-	// serverSideApply is the Application's sync option.
-	serverSideApply bool
-	definitions     *definitions
-	server          apicheck.Server
+	masker      func() *mask.Masker
+	sync        syncrules.Options
+	definitions *definitions
+	server      apicheck.Server
 }
 
 // outcome is the result of comparing one object. If both sides are equal, only id is set.

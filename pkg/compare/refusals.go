@@ -10,41 +10,30 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/refusal"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-const (
-	maxProblems = 5    // of one rule and one object
-	maxFields   = 1000 // of one object, that are looked up in the list of immutable fields
-)
+const maxProblems = 5 // of one rule and one object
 
 const willFail = "the sync will fail: "
 
 // ask tells what the API server has against a rendered object. before and after are the live object without and with the
 // apply, or nil if the cluster lacks it.
-func (o *objectComparer) ask(ctx context.Context, rendered manifest.Object, live, before, after map[string]any) refusal.Answer {
-	change := refusal.Change{ID: rendered.ID, Earlier: live}
-	change.Object = rendered.Tree
-	change.ServerSide = syncrules.ServerSide(rendered.Tree, o.serverSideApply)
-	change.KubeVersion = o.Capabilities.KubeVersion
-	change.Definitions = o.definitions
-	answer := refusal.Ask(ctx, &o.server, change)
-	if live == nil || !syncrules.Updated(live, rendered.Tree) {
+func (o *objectComparer) ask(ctx context.Context, rendered manifest.Object, live, before, after map[string]any) dryrun.Answer {
+	change := dryrun.Change{ID: rendered.ID, Object: rendered.Tree, Sync: &o.sync, KubeVersion: o.Capabilities.KubeVersion, Definitions: o.definitions}
+	answer := dryrun.Ask(ctx, &o.server, change, live)
+	if live == nil || !o.sync.TriesUpdate(live, rendered.Tree) {
 		return answer
 	}
-	// The manifest lacks what the cluster has filled in, such as the volume of a claim, so it cannot stand for the update.
+	// The manifest lacks what the cluster has filled in, such as the volume of a claim, so it cannot be judged as the update.
 	change.Object = after
 	change.Before = before
-	change.Earlier = nil
-	change.Fields = values.Differences(before, after, maxFields)
-	answer.Immutable = refusal.Ask(ctx, &o.server, change).Immutable
+	answer.Immutable = dryrun.Ask(ctx, &o.server, change, nil).Immutable
 	return answer
 }
 
@@ -71,14 +60,14 @@ func (o *objectComparer) reportAnswer(r *appReader, object *Object) {
 	}
 	first := func(problems []dryrun.Problem) []dryrun.Problem { return problems[:min(len(problems), maxProblems)] }
 	for _, p := range first(object.answer.Invalid) {
-		warn(refusal.RuleRefused, p.At, willFail+p.Message, p.Next)
+		warn(dryrun.RuleRefused, p.At, willFail+p.Message, p.Next)
 	}
 	for _, p := range first(object.answer.Immutable) {
 		warn(RuleImmutable, p.At[:min(2, len(p.At))], willFail+phrase.Join(": ", o.masker().PathText(p.At), p.Message),
-			"revert the change, or "+refusal.Recreate(object.ID))
+			"revert the change, or "+dryrun.Recreate(object.ID))
 	}
 	for _, p := range first(object.answer.Dropped) {
-		warn(refusal.RuleDropped, p.At, refusal.DropsField, p.Next)
+		warn(dryrun.RuleDropped, p.At, dryrun.DropsField, p.Next)
 	}
 }
 

@@ -8,6 +8,7 @@
 package drift
 
 import (
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -46,7 +47,7 @@ type App struct {
 	// ignored. A key is then reported as unused only if removing it changes no rendered object.
 	Rendering *chart.Rendering
 
-	serverSide bool // The Application uses server-side apply.
+	sync syncrules.Options
 }
 
 // File is a value file. Data is nil if the file does not exist.

@@ -8,7 +8,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/refusal"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -18,7 +17,7 @@ func (u *appCheck) tryNew(ctx context.Context) (trial.App, error) {
 		return u.trial(u.in.New).Try(ctx)
 	}
 	on := func(s Source) gate.App {
-		return gate.App{App: u.trial(s), Custom: u.custom, ServerSide: u.app.serverSide}
+		return gate.App{App: u.trial(s), Custom: u.custom, Sync: u.app.sync}
 	}
 	result, err := u.in.Gate.CheckChange(ctx, on(u.in.Old), on(u.in.New))
 	if err == nil {
@@ -44,7 +43,7 @@ func (u *appCheck) reportObjects(result gate.Result) {
 	for _, f := range findings(chartUpdate) {
 		f.Severity = finding.Warning
 		f.File = u.in.New.Origin
-		f.Next = "keep the old value through the custom file, or " + refusal.Recreate(gate.Objects(updates)...)
+		f.Next = "keep the old value through the custom file, or " + dryrun.Recreate(gate.Objects(updates)...)
 		u.add(f)
 	}
 	for _, f := range findings(func(p gate.Problem) bool { return !p.New && p.Custom && p.Refuses() }) {

@@ -55,7 +55,7 @@ func Users(repo inventory.Repo, names []string, wanted []app.ID) ([]App, []findi
 			open = slices.DeleteFunc(open, func(o app.ID) bool { return o == id })
 			one, more := valueFiles(repo, id)
 			one.Rendering = new(live.Rendering(a, id, nil, "", nil))
-			one.serverSide = a.HasSyncOption(syncrules.ServerSideOption)
+			one.sync = syncrules.OptionsOf(a)
 			out, unread = append(out, one), append(unread, more...)
 		}
 	}

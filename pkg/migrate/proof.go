@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/refusal"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -253,7 +253,7 @@ func (d *decision) checkProof() {
 		if fields := d.Proof.immutable; len(fields) > 0 {
 			d.add(finding.Finding{Rule: ruleImmutable, Severity: finding.Warning,
 				Message: "sync would fail on immutable fields: " + strings.Join(fields, "; "),
-				Next:    "pin them with --exact, or delete the resources before the sync (--cascade=orphan keeps pods); " + refusal.MindData})
+				Next:    "pin them with --exact, or delete the resources before the sync (--cascade=orphan keeps pods); " + dryrun.MindData})
 		}
 	}
 	if d.blocked() {

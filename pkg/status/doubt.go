@@ -5,7 +5,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/arrival"
 	"github.com/kubectl-apl/kubectl-apl/internal/controller/state"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/refusal"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -45,8 +45,8 @@ func (r *reporter) refusalNext(live *argocd.Application, refused arrival.Refusal
 			object.Namespace = resource.Namespace
 		}
 	}
-	advice := "undo the change with git revert, or " + refusal.Recreate(object)
-	if refusal.HoldsData(object) { // No command that loses data stands ready to be copied.
+	advice := "undo the change with git revert, or " + dryrun.Recreate(object)
+	if dryrun.HoldsData(object) { // No command that loses data stands ready to be copied.
 		return advice
 	}
 	command := "kubectl delete " + phrase.ShellQuote(strings.ToLower(phrase.Join(".", object.Kind, object.Group))) + " " + phrase.ShellQuote(object.Name)

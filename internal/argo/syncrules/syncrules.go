@@ -1,4 +1,4 @@
-// Package syncrules tells how a sync of Argo CD sends a manifest to the API server. It follows gitops-engine.
+// Package syncrules describes how a sync of Argo CD sends a manifest to the API server. It follows gitops-engine.
 package syncrules
 
 import (
@@ -11,9 +11,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// ServerSideOption is the sync option of an Application that turns on server-side apply.
-const ServerSideOption = common.SyncOptionServerSideApply
-
 // Applied reports whether a sync applies the object at all. It does not apply a Helm test or a pre-delete hook.
 func Applied(object map[string]any) bool {
 	o := &unstructured.Unstructured{Object: object}
@@ -22,31 +19,25 @@ func Applied(object map[string]any) bool {
 
 // Updated reports whether a sync updates the old object in place, and does not create it again.
 func Updated(before, after map[string]any) bool {
-	old := &unstructured.Unstructured{Object: before}
-	next := &unstructured.Unstructured{Object: after}
 	switch {
-	case !Applied(after):
+	case !survives(before, after):
 		return false
-	case deletes(next, common.HookDeletePolicyBeforeHookCreation), deletes(old, common.HookDeletePolicyHookSucceeded):
-		return false
-	case next.GetKind() == "CustomResourceDefinition", next.GetKind() == "PersistentVolumeClaim":
+	case after["kind"] == "CustomResourceDefinition", after["kind"] == "PersistentVolumeClaim":
 		return true // Forcing these would delete data, so the change stays a risk.
 	}
 	return !hasOption(after, common.SyncOptionForce) // Replace=true alone is an update.
 }
 
+// survives reports whether a sync applies the object, and no policy for hooks has deleted the old one by then.
+func survives(before, after map[string]any) bool {
+	old := &unstructured.Unstructured{Object: before}
+	next := &unstructured.Unstructured{Object: after}
+	return Applied(after) && !deletes(next, common.HookDeletePolicyBeforeHookCreation) && !deletes(old, common.HookDeletePolicyHookSucceeded)
+}
+
 // deletes reports whether the object is a hook with the policy. A hook without a name is a new one in each sync.
 func deletes(o *unstructured.Unstructured, policy common.HookDeletePolicy) bool {
 	return hook.IsHook(o) && (o.GetName() == "" || slices.Contains(hook.DeletePolicies(o), policy))
-}
-
-// ServerSide reports whether a sync uses server-side apply for the object. byDefault says whether its Application has
-// ServerSideOption.
-func ServerSide(object map[string]any, byDefault bool) bool {
-	if hasOption(object, common.SyncOptionDisableServerSideApply) || hasOption(object, common.SyncOptionReplace) {
-		return false
-	}
-	return byDefault || hasOption(object, ServerSideOption)
 }
 
 // Partial reports whether the object turns validation off, as Argo CD asks of a manifest that has only some fields of an

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -102,11 +103,9 @@ func (s *search) without(ctx context.Context, keys []values.Path) []effect {
 	if !rendered {
 		return effects
 	}
-	partners := match(s.problems, others)
-	hidden := hiddenBy(others, partners)
-	for i, p := range s.problems {
+	for i, trace := range traces(s.problems, others) {
 		effects[i] = cured
-		if partners[i] != nil || hidden(p) {
+		if trace.Shared() {
 			effects[i] = remains
 		}
 	}
@@ -127,47 +126,21 @@ func (s *search) reaches(ctx context.Context, key values.Path, problem int) bool
 	if !rendered {
 		return false
 	}
-	partner := match(s.problems, others)[problem]
-	return partner == nil || !values.Equal(partner.value(), s.problems[problem].value())
+	trace := traces(s.problems, others)[problem]
+	return trace.Partner == nil || trace.Rewritten
 }
 
 // try returns the app's problems with edited custom values, and whether the chart renders with them.
-func (s *search) try(ctx context.Context, edit editor) ([]Problem, bool) {
+func (s *search) try(ctx context.Context, edit tree.Edit) ([]Problem, bool) {
 	if s.left == 0 {
 		return nil, false
 	}
 	s.left--
 	problems, err := s.vary(ctx, func(a *App) {
-		a.Values = values.Merge(a.Below, edit.apply(a.custom(), nil).(map[string]any))
+		a.Values = values.Merge(a.Below, tree.Rewrite(a.custom(), edit))
 	})
 	if errors.Is(err, limit.ErrLimit) { // Each further render can take as long.
 		s.left = 0
 	}
 	return problems, err == nil
-}
-
-// editor returns the value to use at a path, and false to remove the key or list item.
-type editor func(path values.Path, v any) (any, bool)
-
-// apply returns an edited copy of the value at a path.
-func (e editor) apply(v any, path values.Path) any {
-	switch v := v.(type) {
-	case map[string]any:
-		out := make(map[string]any, len(v))
-		for key, child := range v {
-			if child, keep := e(path.Key(key), child); keep {
-				out[key] = e.apply(child, path.Key(key))
-			}
-		}
-		return out
-	case []any:
-		out := make([]any, 0, len(v))
-		for i, item := range v {
-			if item, keep := e(path.Index(i), item); keep {
-				out = append(out, e.apply(item, path.Index(i)))
-			}
-		}
-		return out
-	}
-	return v
 }

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/refusal"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
@@ -109,7 +108,7 @@ func (r Result) finding(group []Problem, m masker) finding.Finding {
 		f.Severity = finding.Warning
 		advice = "check the field's name and indentation"
 	case p.Type == dryrun.Immutable:
-		advice = "keep the old value, or " + refusal.Recreate(Objects(group)...)
+		advice = "keep the old value, or " + dryrun.Recreate(Objects(group)...)
 	case p.Key == nil:
 		advice = "correct the custom values: the object is accepted without them"
 	}

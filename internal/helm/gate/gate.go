@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
@@ -34,8 +35,7 @@ type App struct {
 	trial.App
 	// Custom is the layer in which causes are looked for. It may be nil.
 	Custom *values.Document
-	// ServerSide is true if the Application has syncrules.ServerSideOption.
-	ServerSide bool
+	Sync   syncrules.Options
 	// Output is the app's pinned output, if the caller has rendered it already. It may be nil.
 	Output *random.Side
 }
@@ -43,7 +43,7 @@ type App struct {
 // NewApp returns an app as Argo CD renders it for a cluster, whose version and APIs may be unknown. The app must have an
 // Application. The chart's schema is skipped, because package check has better findings for it.
 func NewApp(a inventory.App, loaded *chart.Chart, kubeVersion string, apiVersions []string) App {
-	out := App{Custom: a.Custom, ServerSide: a.Application.HasSyncOption(syncrules.ServerSideOption)}
+	out := App{Custom: a.Custom, Sync: syncrules.OptionsOf(a.Application)}
 	out.Chart = loaded
 	if a.Managed != nil {
 		out.Below = a.Managed.Values
@@ -74,10 +74,7 @@ type Result struct {
 // Problem is one reason why the API server refuses a rendered object, or drops a field. Its names and paths are the
 // user's text: show them through Result.Findings, which masks secrets.
 type Problem struct {
-	dryrun.Problem
-	// Object is zero if the document is no Kubernetes object. Source is its template.
-	Object manifest.ID
-	Source string
+	dryrun.Located
 	// Custom is true if the custom values cause the problem: the app does not have it without them. For a change, both
 	// states go without their custom values. If the chart does not render that way, Custom is true only if Key is set.
 	Custom bool
@@ -90,8 +87,17 @@ type Problem struct {
 	object *object
 }
 
-// Refuses reports whether the problem fails a sync, unlike a field that is only dropped.
-func (p Problem) Refuses() bool { return p.Type != dryrun.Dropped }
+// traces returns what another render has of each problem.
+func traces(problems, others []Problem) []dryrun.Trace {
+	located := func(problems []Problem) (out []dryrun.Located) {
+		for _, p := range problems {
+			out = append(out, p.Located)
+		}
+		return out
+	}
+	found, _ := dryrun.Traces(located(problems), located(others))
+	return found
+}
 
 // Check judges the objects of an app as if a sync created them. It leaves out those that a sync never applies, such as
 // Helm tests. The error is that of trial.App.Try, or of the context.
@@ -151,8 +157,8 @@ func (r *run) onAnyCluster(ctx context.Context, problems []Problem) []Problem {
 		return problems
 	}
 	var kept []Problem
-	for i, partner := range match(problems, other) {
-		if partner != nil {
+	for i, trace := range traces(problems, other) {
+		if trace.Partner != nil {
 			kept = append(kept, problems[i])
 		}
 	}
@@ -165,28 +171,17 @@ func (r *run) markNew(ctx context.Context, problems []Problem, before *App) {
 	if r.before != nil {
 		old, _ = r.judge(ctx, nil, *r.before)
 	}
-	partners := match(problems, old)
-	hidden := hiddenBy(old, partners)
-	for i := range problems {
+	for i, trace := range traces(problems, old) {
 		p := &problems[i]
 		switch {
 		case before == nil, p.Type == dryrun.Immutable:
 			p.New = true
-		case r.before == nil:
-			p.New = differs(before.custom(), r.after.custom(), p.Key)
-		case partners[i] != nil: // One wrong value in place of another is a new mistake.
-			p.New = !values.Equal(p.value(), partners[i].value()) && differs(before.custom(), r.after.custom(), p.Key)
+		case r.before == nil, trace.Rewritten: // One wrong value in place of another is a new mistake.
+			p.New = tree.Differs(before.custom(), r.after.custom(), p.Key)
 		default:
-			p.New = !hidden(*p)
+			p.New = !trace.Shared()
 		}
 	}
-}
-
-// differs reports whether two trees differ at a key, which may be nil.
-func differs(a, b map[string]any, key values.Path) bool {
-	x, inA := values.Lookup(a, key)
-	y, inB := values.Lookup(b, key)
-	return key != nil && (inA != inB || !values.Equal(x, y))
 }
 
 // Refusals returns the problems that fail a sync and that the change brings, whether or not the custom values cause them.

@@ -128,7 +128,7 @@ func TestServerSideApply(t *testing.T) {
 	} {
 		template := strings.Replace(deployment, "{token:", "{argocd.argoproj.io/sync-options: '"+c.option+"', token:", 1)
 		a := newApp(t, load(t, map[string]string{"templates/a.yaml": template}), "", "env: [{name: A, value: a}, {name: A, value: b}]")
-		a.ServerSide = c.app
+		a.Sync.ServerSideApply = c.app
 		result, err := gate.Gate{Server: &apicheck.Server{}}.Check(t.Context(), a)
 		if err != nil || (len(result.Refusals()) > 0) != c.refused {
 			t.Errorf("%s: %+v, %v", name, result.Problems, err)

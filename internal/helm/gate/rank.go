@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -46,7 +47,7 @@ func (s *search) likeliest(p Problem, path values.Path) (leaf values.Path, score
 
 func (s *search) resemblance(p Problem, leaf values.Path) int {
 	score := commonEnd(leaf, p.At)
-	if p.value() == nil && len(p.At) > 0 { // A missing field would stand next to the leaf.
+	if p.Value() == nil && len(p.At) > 0 { // A missing field would stand next to the leaf.
 		score = max(score, commonEnd(leaf[:len(leaf)-1], p.At[:len(p.At)-1]))
 	}
 	v, _ := values.Lookup(s.keys, leaf)
@@ -54,10 +55,10 @@ func (s *search) resemblance(p Problem, leaf values.Path) int {
 	switch {
 	case boolean && score == 0:
 		score += isSwitch
-	case v != nil && fmt.Sprint(v) == fmt.Sprint(p.value()):
+	case v != nil && fmt.Sprint(v) == fmt.Sprint(p.Value()):
 		score += sameValue
 	}
-	if s.before != nil && differs(s.before.custom(), s.after.custom(), leaf) {
+	if s.before != nil && tree.Differs(s.before.custom(), s.after.custom(), leaf) {
 		score += changed
 	}
 	return score
@@ -73,8 +74,8 @@ func commonEnd(a, b values.Path) int {
 }
 
 // children returns the paths of the keys or list items below a path of a tree.
-func children(tree map[string]any, parent values.Path) (out []values.Path) {
-	v, _ := values.Lookup(tree, parent)
+func children(root map[string]any, parent values.Path) (out []values.Path) {
+	v, _ := values.Lookup(root, parent)
 	switch v := v.(type) {
 	case map[string]any:
 		for _, key := range values.Keys(v, nil) {

@@ -6,12 +6,9 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render/random"
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // run is the check of one app. It parses and dry-runs only once what several renders have in common.
@@ -53,7 +50,7 @@ func (r *run) judge(ctx context.Context, before *rendered, after rendered) (prob
 			break
 		}
 		old := earlier[o.ID]
-		if old == nil || old == o || !o.named() || !syncrules.Updated(old.Tree, o.Tree) {
+		if old == o || !o.named() {
 			old = nil
 		}
 		result := r.dryRun(ctx, after, old, o)
@@ -63,7 +60,7 @@ func (r *run) judge(ctx context.Context, before *rendered, after rendered) (prob
 		}
 		counts.Count(result.Unchecked)
 		for _, p := range result.Problems {
-			problems = append(problems, Problem{Problem: p, Object: o.ID, Source: o.source, object: o})
+			problems = append(problems, Problem{Located: dryrun.Located{Problem: p, Object: o.ID, Source: o.source, Tree: o.Tree}, object: o})
 		}
 	}
 	return problems, counts
@@ -99,37 +96,12 @@ func (r *run) dryRun(ctx context.Context, state rendered, before, o *object) dry
 	if r.definitions[state.Chart] == nil {
 		r.definitions[state.Chart] = &ownDefinitions{texts: state.side.Texts, others: r.Definitions}
 	}
-	request := dryrun.Request{Object: o.Tree, ServerSide: syncrules.ServerSide(o.Tree, state.ServerSide),
-		KubeVersion: r.KubeVersion, Definitions: r.definitions[state.Chart]}
+	change := dryrun.Change{ID: o.ID, Object: o.Tree, Sync: &state.Sync, KubeVersion: r.KubeVersion, Definitions: r.definitions[state.Chart]}
 	if before != nil {
-		request.Before = before.Tree
+		change.Before = before.Tree
 	}
-	r.results[q] = r.allProblems(ctx, request)
+	r.results[q] = dryrun.Judge(ctx, r.Server, change)
 	return r.results[q]
-}
-
-// allProblems is like Server.DryRun, but also looks behind fields that do not decode, where an API server stops. It
-// validates the object without those fields, and keeps the problems of the parts that this leaves as they are.
-func (r *run) allProblems(ctx context.Context, request dryrun.Request) dryrun.Result {
-	result := r.Server.DryRun(ctx, request)
-	if !result.Refused() || len(apitypes.Object(request.Object)) == 0 {
-		return result
-	}
-	whole := request.Object
-	found := func(path values.Path) bool {
-		return slices.ContainsFunc(result.Problems, func(p dryrun.Problem) bool { return slices.Equal(p.At, path) })
-	}
-	withoutFound := editor(func(path values.Path, v any) (any, bool) {
-		return v, path[len(path)-1].IsIndex || !found(path) // Removing a list item would move the others.
-	})
-	request.Object = withoutFound.apply(whole, nil).(map[string]any)
-	for _, p := range r.Server.DryRun(ctx, request).Problems {
-		_, present := values.Lookup(request.Object, p.At)
-		if present && len(p.At) > 0 && !found(p.At) && !differs(whole, request.Object, p.At[:len(p.At)-1]) {
-			result.Problems = append(result.Problems, p)
-		}
-	}
-	return result
 }
 
 // vary returns the problems that the app has after the same edit of both its states.

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -84,7 +85,7 @@ func decodeFlow(t *testing.T, name, text string) map[string]any {
 
 // summary lists the problems as "path", "immutable path" or "dropped path".
 func summary(result dryrun.Result) string {
-	prefixes := map[dryrun.Type]string{dryrun.Immutable: "immutable ", dryrun.Dropped: "dropped "}
+	prefixes := map[apitypes.Type]string{dryrun.Immutable: "immutable ", dryrun.Dropped: "dropped "}
 	var parts []string
 	for _, p := range result.Problems {
 		parts = append(parts, prefixes[p.Type]+p.At.String())

@@ -13,7 +13,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/client-go/kubernetes/scheme"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -21,7 +20,7 @@ import (
 const OldestMinor = 29
 
 // Object returns the problems of an object. It reports only the first invalid field, and quotes no key or value.
-func Object(object map[string]any) []dryrun.Problem {
+func Object(object map[string]any) []Problem {
 	u := &unstructured.Unstructured{Object: object}
 	typed, problems := New(u.GroupVersionKind(), OldestMinor)
 	if typed == nil {
@@ -36,12 +35,12 @@ func Object(object map[string]any) []dryrun.Problem {
 
 // New returns an empty object of a built-in kind. It returns nil and a problem if Kubernetes 1.minor does not serve the
 // kind in this version, and nil alone for a kind that it does not know, such as a custom resource.
-func New(gvk schema.GroupVersionKind, minor int) (runtime.Object, []dryrun.Problem) {
+func New(gvk schema.GroupVersionKind, minor int) (runtime.Object, []Problem) {
 	typed, err := scheme.Scheme.New(gvk)
 	removed := removedIn(gvk, typed)
 	if removed > 0 && removed <= minor {
 		message := fmt.Sprintf("Kubernetes 1.%d removed %s from %s", removed, gvk.Kind, gvk.GroupVersion())
-		return nil, []dryrun.Problem{{At: values.Path{}.Key("apiVersion"), Message: message, Next: "use the current apiVersion"}}
+		return nil, []Problem{{At: values.Path{}.Key("apiVersion"), Message: message, Next: "use the current apiVersion"}}
 	}
 	if err != nil && removed == 0 {
 		return nil, unknownKind(gvk)
@@ -70,26 +69,26 @@ func removedIn(gvk schema.GroupVersionKind, typed runtime.Object) int {
 }
 
 // unknownKind reports a misspelt built-in kind. Other kinds pass as custom resources if their group has a dot.
-func unknownKind(gvk schema.GroupVersionKind) []dryrun.Problem {
-	problem := dryrun.Problem{At: values.Path{}.Key("kind"), Message: "this apiVersion has no such kind", Next: "kubectl api-resources lists both"}
+func unknownKind(gvk schema.GroupVersionKind) []Problem {
+	problem := Problem{At: values.Path{}.Key("kind"), Message: "this apiVersion has no such kind", Next: "kubectl api-resources lists both"}
 	for kind := range scheme.Scheme.KnownTypes(gvk.GroupVersion()) {
 		if strings.EqualFold(kind, gvk.Kind) {
 			problem.Next = "write kind: " + kind
-			return []dryrun.Problem{problem}
+			return []Problem{problem}
 		}
 	}
 	if strings.Contains(gvk.Group, ".") {
 		return nil
 	}
-	return []dryrun.Problem{problem}
+	return []Problem{problem}
 }
 
 // names validates the name and labels of an object. For a ConfigMap, it also validates the keys.
-func names(u *unstructured.Unstructured) (out []dryrun.Problem) {
+func names(u *unstructured.Unstructured) (out []Problem) {
 	check := func(what string, at values.Path, faults []string) {
 		if len(faults) > 0 {
 			rule, _, _ := strings.Cut(faults[0], " (e.g.")
-			out = append(out, dryrun.Problem{At: at, Message: "invalid " + what, Next: rule})
+			out = append(out, Problem{At: at, Message: "invalid " + what, Next: rule})
 		}
 	}
 	metadata := values.Path{}.Key("metadata")
@@ -108,6 +107,6 @@ func names(u *unstructured.Unstructured) (out []dryrun.Problem) {
 			check("key", values.Path{}.Key("data").Key(key), validation.IsConfigMapKey(key))
 		}
 	}
-	slices.SortFunc(out, func(a, b dryrun.Problem) int { return a.At.Compare(b.At) })
+	slices.SortFunc(out, func(a, b Problem) int { return a.At.Compare(b.At) })
 	return out
 }

@@ -12,7 +12,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	kjson "sigs.k8s.io/json"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -20,7 +19,7 @@ var errUnknownField = errors.New("unknown field")
 
 // Decode fills an empty typed object with the API server's own decoder. It returns each field that is unknown or does
 // not decode, in the order of their paths. The typed object is complete if all of them are only dropped.
-func Decode(object map[string]any, typed runtime.Object) []dryrun.Problem {
+func Decode(object map[string]any, typed runtime.Object) []Problem {
 	empty := typed.DeepCopyObject()
 	if decode(object, typed) == nil {
 		return nil
@@ -42,12 +41,12 @@ func decode(value any, into runtime.Object) error {
 
 // locate finds the fields that keep a value from decoding, by trying each alone. The decoder's own errors are
 // unsuitable: they lack list indexes and map keys, and can quote values.
-func locate(value any, at values.Path, decode func(any) error) []dryrun.Problem {
+func locate(value any, at values.Path, decode func(any) error) []Problem {
 	err := decode(value)
 	if err == nil {
 		return nil
 	}
-	var found []dryrun.Problem
+	var found []Problem
 	if m, ok := value.(map[string]any); ok && decode(map[string]any{}) == nil {
 		for _, key := range slices.Sorted(maps.Keys(m)) {
 			alone := func(v any) error { return decode(map[string]any{key: v}) }
@@ -65,16 +64,16 @@ func locate(value any, at values.Path, decode func(any) error) []dryrun.Problem 
 	}
 	problem := describe(err, value)
 	problem.At = at
-	return []dryrun.Problem{problem}
+	return []Problem{problem}
 }
 
 // UnknownField returns the problem of a field that the API server does not know.
-func UnknownField(at values.Path) dryrun.Problem {
-	return dryrun.Problem{Type: dryrun.Dropped, At: at, Message: "unknown field", Next: "check its spelling and indentation"}
+func UnknownField(at values.Path) Problem {
+	return Problem{Type: Dropped, At: at, Message: "unknown field", Next: "check its spelling and indentation"}
 }
 
 // describe says why a value does not decode, without quoting it.
-func describe(err error, value any) dryrun.Problem {
+func describe(err error, value any) Problem {
 	const explain = "kubectl explain shows what the field takes"
 	_, notBase64 := errors.AsType[base64.CorruptInputError](err)
 	wrong, wrongType := errors.AsType[*json.UnmarshalTypeError](err)
@@ -82,13 +81,13 @@ func describe(err error, value any) dryrun.Problem {
 	case errors.Is(err, errUnknownField):
 		return UnknownField(nil)
 	case errors.Is(err, resource.ErrFormatWrong), errors.Is(err, resource.ErrSuffix), errors.Is(err, resource.ErrNumeric):
-		return dryrun.Problem{Message: "expected a quantity", Next: "use a unit that Kubernetes knows, such as Mi, Gi, M, G or m"}
+		return Problem{Message: "expected a quantity", Next: "use a unit that Kubernetes knows, such as Mi, Gi, M, G or m"}
 	case notBase64:
-		return dryrun.Problem{Message: "expected base64", Next: "encode it"}
+		return Problem{Message: "expected base64", Next: "encode it"}
 	case !wrongType:
-		return dryrun.Problem{Message: "wrong type or format", Next: explain}
+		return Problem{Message: "wrong type or format", Next: explain}
 	}
-	problem := dryrun.Problem{Message: "expected " + typeName(wrong.Type), Next: explain}
+	problem := Problem{Message: "expected " + typeName(wrong.Type), Next: explain}
 	text, isString := value.(string)
 	isScalar := wrong.Value != "object" && wrong.Value != "array"
 	switch {

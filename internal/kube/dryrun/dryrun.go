@@ -1,15 +1,15 @@
-// Package dryrun describes a dry run of an object, and its result. Package apicheck runs it without a cluster. The two
-// are apart so that the rules, which the webhook shares, can ask for a dry run without linking the API server's code.
+// Package dryrun judges whether an API server refuses an object or its update, and whether a change is the cause. Package
+// apicheck has the server. The two are apart so that the rules, which the webhook shares, do not link the API server's code.
 package dryrun
 
 import (
 	"context"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
 )
 
-// Server tells what an API server would answer. It is safe for concurrent use, and does not modify the request.
+// Server returns what an API server would answer. It is safe for concurrent use, and does not modify the request.
 type Server interface {
 	DryRun(ctx context.Context, request Request) Result
 }
@@ -36,32 +36,21 @@ type Result struct {
 	Unchecked string
 	// Problems are sorted by path.
 	Problems []Problem
+	// Forced is true if Judge has left out the immutable fields of an update, because Force=true creates the object again.
+	Forced bool
 }
 
 // Refused reports whether the API server refuses the object.
 func (r Result) Refused() bool {
-	return slices.ContainsFunc(r.Problems, func(p Problem) bool { return p.Type != Dropped })
+	return slices.ContainsFunc(r.Problems, Problem.Refuses)
 }
 
-// Type tells what the API server does about a problem.
-type Type int
+// Problem is one reason why an object is refused, or loses a field. Package apitypes finds some too, so it has the type.
+type Problem = apitypes.Problem
 
+// The types of problems.
 const (
-	// Invalid means that it refuses the object, whatever the cluster has.
-	Invalid Type = iota
-	// Immutable means that it would create the object, but refuses to update the earlier one.
-	Immutable
-	// Dropped means that it does not know the field. It drops the field, unless the client asks for strict validation,
-	// as server-side apply does.
-	Dropped
+	Invalid   = apitypes.Invalid
+	Immutable = apitypes.Immutable
+	Dropped   = apitypes.Dropped
 )
-
-// Problem is one reason why an object is refused, or loses a field.
-type Problem struct {
-	Type Type
-	// At is a field of the manifest. It is absent from there only if it is required, or if an update removes it. Its keys
-	// are the user's text, so mask them before they are shown.
-	At values.Path
-	// Message is the API server's reason, without the values of the object. Next is advice, and may be empty.
-	Message, Next string
-}

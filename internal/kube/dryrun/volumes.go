@@ -1,11 +1,10 @@
-package refusal
+package dryrun
 
 import (
 	"fmt"
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -27,7 +26,7 @@ func isPostgres(id manifest.ID) bool { return id.Group == "postgresql.cnpg.io" &
 
 // shrunkVolumes returns a problem for each volume of a database that an update makes smaller. CloudNativePG's webhook
 // refuses that, which its CRD does not tell.
-func shrunkVolumes(change Change) (problems []dryrun.Problem) {
+func shrunkVolumes(change Change) (problems []Problem) {
 	if !isPostgres(change.ID) {
 		return nil
 	}
@@ -36,7 +35,7 @@ func shrunkVolumes(change Change) (problems []dryrun.Problem) {
 		after, hasSize := quantityAt(change.Object, at)
 		if hadSize && hasSize && after.Cmp(before) < 0 {
 			message := fmt.Sprintf("a volume cannot shrink from %s to %s", &before, &after)
-			problems = append(problems, dryrun.Problem{Type: dryrun.Immutable, At: at, Message: message})
+			problems = append(problems, Problem{Type: Immutable, At: at, Message: message})
 		}
 	}
 	return problems

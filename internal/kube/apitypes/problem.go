@@ -1,0 +1,29 @@
+package apitypes
+
+import "github.com/kubectl-apl/kubectl-apl/pkg/values"
+
+// Type says what the API server does about a problem.
+type Type int
+
+const (
+	// Invalid means that it refuses the object, whatever the cluster has.
+	Invalid Type = iota
+	// Immutable means that it would create the object, but refuses to update the earlier one.
+	Immutable
+	// Dropped means that it does not know the field. It drops the field, unless the client asks for strict validation,
+	// as server-side apply does.
+	Dropped
+)
+
+// Problem is one reason why an object is refused, or loses a field.
+type Problem struct {
+	Type Type
+	// At is a field of the manifest. It is absent from there only if it is required, or if an update removes it. Its keys
+	// are the user's text, so mask them before they are shown.
+	At values.Path
+	// Message is the API server's reason, without the values of the object. Next is advice, and may be empty.
+	Message, Next string
+}
+
+// Refuses reports whether the problem fails a sync, unlike a field that is only dropped.
+func (p Problem) Refuses() bool { return p.Type != Dropped }

@@ -1,0 +1,101 @@
+package dryrun
+
+import (
+	"context"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Change is an object that a sync applies.
+type Change struct {
+	ID     manifest.ID
+	Object map[string]any
+	// Before is the manifest that the cluster has of the object, or nil. Judge decides whether the sync updates it.
+	Before map[string]any
+	// Sync holds the options of the Application. It is nil if no sync sends the object, as for an app that a set generates.
+	Sync *syncrules.Options
+	// KubeVersion and Definitions are as in a Request.
+	KubeVersion string
+	Definitions Definitions
+}
+
+func (c Change) isServerSide() bool { return c.Sync != nil && c.Sync.ServerSide(c.Object) }
+
+// Judge returns all that an API server has against a change. Every command that predicts a refusal calls it.
+func Judge(ctx context.Context, server Server, c Change) Result {
+	request := Request{Object: c.Object, ServerSide: c.isServerSide(), KubeVersion: c.KubeVersion, Definitions: c.Definitions}
+	if c.Before != nil && c.Sync != nil && c.Sync.TriesUpdate(c.Before, c.Object) {
+		request.Before = c.Before
+	}
+	result := server.DryRun(ctx, request)
+	result.Problems = slices.Concat(result.Problems, behindUndecoded(ctx, server, request, result))
+	if request.Before == nil {
+		return result
+	}
+	mayHaveStopped := result.Unchecked != "" || result.Refused() // The dry run may not have reached the rules for updates.
+	if mayHaveStopped && !slices.ContainsFunc(result.Problems, isImmutable) {
+		result.Problems = append(result.Problems, listedAsImmutable(c)...)
+	}
+	result.Problems = append(result.Problems, shrunkVolumes(c)...)
+	if c.Sync.ForcesAway(c.Before, c.Object) {
+		result.Forced = slices.ContainsFunc(result.Problems, isImmutable)
+		result.Problems = slices.DeleteFunc(result.Problems, isImmutable)
+	}
+	return result
+}
+
+func isImmutable(p Problem) bool { return p.Type == Immutable }
+
+// behindUndecoded returns the problems that an API server does not reach, because a field does not decode. It validates the
+// object without such fields, and keeps the problems of the parts that this leaves as they are.
+func behindUndecoded(ctx context.Context, server Server, request Request, first Result) (problems []Problem) {
+	whole := request.Object
+	if !first.Refused() || len(apitypes.Object(whole)) == 0 {
+		return nil
+	}
+	isFound := func(path values.Path) bool {
+		return slices.ContainsFunc(first.Problems, func(p Problem) bool { return slices.Equal(p.At, path) })
+	}
+	request.Object = tree.Rewrite(whole, func(path values.Path, v any) (any, bool) {
+		return v, path[len(path)-1].IsIndex || !isFound(path) // Removing a list item would move the others.
+	})
+	for _, p := range server.DryRun(ctx, request).Problems {
+		_, isPresent := values.Lookup(request.Object, p.At)
+		if !isPresent || len(p.At) == 0 || isFound(p.At) {
+			continue
+		}
+		if !tree.Differs(whole, request.Object, p.At[:len(p.At)-1]) {
+			problems = append(problems, p)
+		}
+	}
+	return problems
+}
+
+// listedAsImmutable returns a problem for each changed field that package manifest lists as immutable.
+func listedAsImmutable(c Change) (problems []Problem) {
+	// Without hooks and sync options, only the API server's rules apply.
+	before := values.Merge(c.Before, map[string]any{"metadata": nil})
+	after := values.Merge(c.Object, map[string]any{"metadata": nil})
+	asText := func(object map[string]any) []manifest.Text {
+		named := values.Merge(object, map[string]any{"metadata": map[string]any{"name": "same"}})
+		return []manifest.Text{{Content: phrase.JSON(named)}}
+	}
+	differences, _ := manifest.Compare(asText(before), asText(after)) // The dry run has said why objects cannot be compared.
+	for _, d := range differences {
+		if manifest.Immutable(c.ID, before, after, d.Path) {
+			problems = append(problems, ImmutableField(d.Path))
+		}
+	}
+	return slices.CompactFunc(problems, func(a, b Problem) bool { return a.At.Compare(b.At) == 0 })
+}
+
+// ImmutableField returns the problem of a field that package manifest lists as immutable.
+func ImmutableField(at values.Path) Problem {
+	return Problem{Type: Immutable, At: at[:min(2, len(at))], Message: "field is immutable"}
+}

@@ -1,0 +1,122 @@
+package dryrun
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/tree"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Located is a problem with the object that has it.
+type Located struct {
+	Problem
+	// Object is zero if the document is no Kubernetes object. Source is its template, and Tree its manifest.
+	Object manifest.ID
+	Source string
+	Tree   map[string]any
+}
+
+// Trace tells what another version of the objects has of a problem.
+type Trace struct {
+	// Partner is the same problem in the other version, or nil.
+	Partner *Located
+	// Rewritten is true if the partner has another value in the field: one wrong value has replaced another.
+	Rewritten bool
+	// Hidden is true if the other version may have the problem unseen. The API server stops at some problems, so mending
+	// one can reveal the next.
+	Hidden bool
+}
+
+// Shared reports whether the other version has the problem too, or may have it.
+func (t Trace) Shared() bool { return t.Partner != nil || t.Hidden }
+
+// Traces returns a trace for each problem. It also returns the refusals that only the other version has.
+func Traces(problems, others []Located) (traces []Trace, mended []Located) {
+	partners := match(problems, others)
+	for i, other := range others {
+		if other.Refuses() && !slices.Contains(partners, &others[i]) {
+			mended = append(mended, other)
+		}
+	}
+	for i, p := range problems {
+		t := Trace{Partner: partners[i]}
+		if t.Partner != nil {
+			t.Rewritten = !values.Equal(p.Value(), t.Partner.Value())
+		} else {
+			t.Hidden = slices.ContainsFunc(mended, p.mayBeBehind)
+		}
+		traces = append(traces, t)
+	}
+	return traces, mended
+}
+
+// mayBeBehind reports whether the object of a mended problem was the same around the field of p.
+func (p Located) mayBeBehind(mended Located) bool {
+	if mended.Object != p.Object || len(p.At) == 0 {
+		return false
+	}
+	parent := p.At[:max(len(p.At)-1, 1)]
+	return !tree.Differs(mended.Tree, p.Tree, parent)
+}
+
+// match returns for each problem the same problem among the others, or nil. Values can rename an object and move the
+// items of a list, so it pairs the closest first, and then those that only have the template and the field in common.
+func match(problems, others []Located) []*Located {
+	partners := make([]*Located, len(problems))
+	taken := make([]bool, len(others))
+	for _, identify := range []func(Located) string{
+		func(p Located) string { return fmt.Sprint(p.Object, p.field(true), p.Value()) },
+		func(p Located) string { return fmt.Sprint(p.Source, p.field(true), p.Value()) },
+		func(p Located) string { return fmt.Sprint(p.Object, p.field(false), p.Value()) },
+		func(p Located) string { return fmt.Sprint(p.Object, p.field(false)) },
+		func(p Located) string { return fmt.Sprint(p.Source, p.field(false)) },
+	} {
+		free := map[string][]int{}
+		for i, other := range others {
+			if !taken[i] {
+				id := other.reason() + identify(other)
+				free[id] = append(free[id], i)
+			}
+		}
+		for i, p := range problems {
+			if partners[i] != nil {
+				continue
+			}
+			id := p.reason() + identify(p)
+			if list := free[id]; len(list) > 0 {
+				partners[i] = &others[list[0]]
+				taken[list[0]] = true
+				free[id] = list[1:]
+			}
+		}
+	}
+	return partners
+}
+
+func (p Located) reason() string { return fmt.Sprintln(p.Object.Kind, p.Type, p.Message) }
+
+// Value returns the value of the problem's field, or nil.
+func (p Located) Value() any {
+	v, _ := values.Lookup(p.Tree, p.At)
+	return v
+}
+
+// field returns the problem's path without indexes. With items, it identifies list items by their name or their content.
+func (p Located) field(items bool) string {
+	var out strings.Builder
+	for i, step := range p.At {
+		out.WriteString("/" + step.Key)
+		if !step.IsIndex || !items {
+			continue
+		}
+		item, _ := values.Lookup(p.Tree, p.At[:i+1])
+		if fields, _ := item.(map[string]any); fields["name"] != nil {
+			item = fields["name"]
+		}
+		fmt.Fprint(&out, item)
+	}
+	return out.String()
+}
