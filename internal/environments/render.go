@@ -9,12 +9,10 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"strings"
 
-	"golang.org/x/sync/errgroup"
-
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -136,16 +134,6 @@ func (f *Fleet) rendering(r Renderer, e *Environment, layers []*values.Document)
 // each calls do(i, e) for all environments in the list, in parallel. It returns the findings in list order.
 func each(ctx context.Context, list []*Environment, do func(i int, e *Environment) []finding.Finding) ([]finding.Finding, error) {
 	found := make([][]finding.Finding, len(list))
-	var group errgroup.Group
-	group.SetLimit(runtime.GOMAXPROCS(0))
-	for i, e := range list {
-		group.Go(func() error {
-			if ctx.Err() == nil {
-				found[i] = do(i, e)
-			}
-			return ctx.Err()
-		})
-	}
-	err := group.Wait()
+	err := concurrent.Each(ctx, list, func(i int, e *Environment) { found[i] = do(i, e) })
 	return slices.Concat(found...), err
 }

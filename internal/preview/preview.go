@@ -73,7 +73,7 @@ type run struct {
 	changes         *changes
 	platform        platform
 	secrets         mask.Contents
-	definitions     *definitions
+	definitions     dryrun.Definitions
 	causes          causes
 	clustersInFiles func() clusters
 	// failedGuesses holds why the Application that was assumed for a file is of no use.
@@ -178,7 +178,7 @@ func (r *run) compareAll(ctx context.Context, pairs []*pair, report *Report) ([]
 			r.Progress(done, len(comparisons))
 		}
 	})
-	r.definitions = &definitions{run: r, pairs: pairs}
+	r.definitions = r.newDefinitions(pairs)
 	inParallel(ctx, comparisons, func(c *comparison) { c.dryRun(ctx) })
 	r.secrets = r.findSecrets(ctx, comparisons, unchanged)
 	r.causes = r.newCauses(pairs)

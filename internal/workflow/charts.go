@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow/recording"
@@ -80,20 +80,18 @@ type ChartCache struct {
 	Store *chart.Store
 	Helm  helm.Major
 
-	found sync.Map // maps chart.Source to func() (*chart.Chart, error)
+	found concurrent.Cache[chart.Source, *chart.Chart]
 }
 
 // Chart implements check.Charts.
 func (c *ChartCache) Chart(ctx context.Context, source chart.Source) (*chart.Chart, error) {
-	load := sync.OnceValues(func() (*chart.Chart, error) {
+	return c.found.Try(source, func() (*chart.Chart, error) {
 		located, err := c.Store.Locate(ctx, source)
 		if err != nil {
 			return nil, err
 		}
 		return located.LoadFor(c.Helm)
 	})
-	kept, _ := c.found.LoadOrStore(source, load)
-	return kept.(func() (*chart.Chart, error))()
 }
 
 // NextForChart returns the next step for a chart that could not be loaded.

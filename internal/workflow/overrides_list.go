@@ -2,11 +2,9 @@ package workflow
 
 import (
 	"context"
-	"runtime"
 	"slices"
 
-	"golang.org/x/sync/errgroup"
-
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/history"
@@ -68,15 +66,8 @@ func ListOverrides(ctx context.Context, request OverridesRequest) (*OverrideList
 	detector := secret.New()
 	l := &overrideLister{OverridesRequest: request, detector: detector, rules: check.NewCustom(&config.Config{}, detector, schema.NewCache(nil))}
 	items, findings := make([][]ListedOverride, len(request.Apps)), make([][]finding.Finding, len(request.Apps))
-	var group errgroup.Group
-	group.SetLimit(runtime.GOMAXPROCS(0))
-	for i, id := range request.Apps {
-		group.Go(func() error {
-			items[i], findings[i] = l.list(ctx, id)
-			return ctx.Err()
-		})
-	}
-	if err := group.Wait(); err != nil {
+	err := concurrent.Each(ctx, request.Apps, func(i int, id app.ID) { items[i], findings[i] = l.list(ctx, id) })
+	if err != nil {
 		return nil, err
 	}
 	list := &OverrideList{APIVersion: "kubectl-apl/v1", Kind: "OverrideList", Items: []ListedOverride{}, Findings: slices.Concat(findings...)}

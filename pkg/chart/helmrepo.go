@@ -37,7 +37,7 @@ func (s *Store) fromHelm(ctx context.Context, source reference) (resolved, error
 		entry.Username = login.Username()
 		entry.Password, _ = login.Password()
 	}
-	index, err := once(&s.indexes, fmt.Sprint(entry.URL, trusted), func() (*repo.IndexFile, error) { return s.readIndex(ctx, entry) })
+	index, err := s.indexes.Try(fmt.Sprint(entry.URL, trusted), func() (*repo.IndexFile, error) { return s.readIndex(ctx, entry) })
 	if err != nil {
 		return resolved{}, err
 	}

@@ -9,11 +9,12 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"sync"
 	"time"
 
 	"helm.sh/helm/v3/pkg/chartutil"
+	"helm.sh/helm/v3/pkg/repo"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/trust"
 )
 
@@ -41,7 +42,8 @@ type Store struct {
 	offline bool
 	helm    helmConfig
 
-	trees, indexes sync.Map // results that the function named once has stored
+	trees   concurrent.Cache[string, *tree]
+	indexes concurrent.Cache[string, *repo.IndexFile]
 }
 
 // Option configures a Store.
@@ -160,13 +162,7 @@ func (s *Store) tree(ctx context.Context, source reference) (*tree, error) {
 	key := s.key(source)
 	// A lookup that failed without credentials can succeed once the URL is trusted.
 	attempt := fmt.Sprint(key, source.byHelm, trust.Allows(ctx, source.RepoURL))
-	return once(&s.trees, attempt, func() (*tree, error) { return s.lookUp(ctx, source, key) })
-}
-
-// once calls compute for the first caller with a given key, and returns the same result to all later callers.
-func once[T any](results *sync.Map, key string, compute func() (T, error)) (T, error) {
-	result, _ := results.LoadOrStore(key, sync.OnceValues(compute))
-	return result.(func() (T, error))()
+	return s.trees.Try(attempt, func() (*tree, error) { return s.lookUp(ctx, source, key) })
 }
 
 // key returns the cache key of a source. It omits the path, so charts of one repo share a checkout.

@@ -4,7 +4,7 @@ import (
 	"context"
 	"runtime"
 
-	"golang.org/x/sync/errgroup"
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 )
 
 // parallel calls the do function for each index from 0 to n-1, at most GOMAXPROCS at a time, and waits. If ctx ends, it
@@ -13,16 +13,11 @@ import (
 func parallel(ctx context.Context, n int, do func(i int)) error {
 	workers := max(min(n, runtime.GOMAXPROCS(0)), 1)
 	stretch := (n + workers - 1) / workers
-	var group errgroup.Group
-	group.SetLimit(workers)
+	var order []int
 	for turn := range workers * stretch {
-		group.Go(func() error {
-			if i := turn%workers*stretch + turn/workers; i < n && ctx.Err() == nil {
-				do(i)
-			}
-			return nil
-		})
+		if i := turn%workers*stretch + turn/workers; i < n {
+			order = append(order, i)
+		}
 	}
-	_ = group.Wait()
-	return ctx.Err()
+	return concurrent.Each(ctx, order, func(_, i int) { do(i) })
 }

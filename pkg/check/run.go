@@ -8,7 +8,9 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
 )
@@ -50,7 +52,7 @@ type run struct {
 	options  Options
 	selected selection
 	scanner  *scan.Scanner
-	known    sync.Map // the cached results of knownOf, by chart
+	known    concurrent.Cache[*chart.Chart, known]
 	missing  sync.Map // value files reported as missing; a misspelled copy is then not reported as unused
 	rendered atomic.Int64
 

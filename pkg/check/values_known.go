@@ -4,7 +4,6 @@ import (
 	"context"
 	"maps"
 	"slices"
-	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
@@ -26,7 +25,7 @@ type knownChart struct {
 
 // knownOf returns the defaults and schemas at the root of a chart's values. It computes them once per chart.
 func (r *run) knownOf(loaded *chart.Chart) known {
-	compute := sync.OnceValue(func() known {
+	return r.known.Get(loaded, func() known {
 		defaults, all, err := loaded.Defaults()
 		if err != nil {
 			return known{defaults: []any{nil}} // allow any key; another rule reports the error
@@ -37,8 +36,6 @@ func (r *run) knownOf(loaded *chart.Chart) known {
 		top := r.knownChart(all)
 		return known{defaults: []any{defaults}, schema: top.schema, charts: []knownChart{top}}
 	})
-	kept, _ := r.known.LoadOrStore(loaded, compute)
-	return kept.(func() known)() //nolint:forcetypeassert // nothing else is stored
 }
 
 // addSwitch adds a subchart's condition or tag key to the defaults, so that it counts as known. An existing key is

@@ -72,7 +72,7 @@ func (c *Manifests) app(ctx context.Context, repo inventory.App, application *ar
 	}
 	o := &objectComparer{Manifests: c, application: application, random: random, texts: c.Detector.Texts(rendering.Values)}
 	o.sync = syncrules.OptionsOf(source)
-	o.definitions = &definitions{rendered: rendered, cluster: c.Cluster}
+	o.definitions = newDefinitions(rendered, c.Cluster)
 	for _, i := range slices.Concat(c.Ignored, source.Ignored()) {
 		rule, err := manifest.NewIgnore(i.Group, i.Kind, i.Namespace, i.Name, i.Pointers, i.Expressions, i.Managers...)
 		if err != nil {

@@ -12,6 +12,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -46,7 +47,7 @@ type objectComparer struct {
 	// masker also knows what reaches a Secret. Finding that takes renders, so it waits for the first object that differs.
 	masker      func() *mask.Masker
 	sync        syncrules.Options
-	definitions *definitions
+	definitions dryrun.Definitions
 	server      apicheck.Server
 }
 

@@ -5,12 +5,10 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"sync"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -71,41 +69,29 @@ func (o *objectComparer) reportAnswer(r *appReader, object *Object) {
 	}
 }
 
-// definitions finds the CRDs of an app's custom resources: the one that the app renders, or else the cluster's.
-type definitions struct {
-	rendered []manifest.Object
-	cluster  Cluster
-	found    sync.Map // by group and kind
-}
-
-// Find implements dryrun.Definitions.
-func (d *definitions) Find(ctx context.Context, group, kind string) []*dryrun.Definition {
-	search, _ := d.found.LoadOrStore([2]string{group, kind}, sync.OnceValue(func() []*dryrun.Definition {
-		if object := d.search(ctx, group, kind); object != nil {
-			return []*dryrun.Definition{{Object: object}}
+// newDefinitions finds the CRDs of an app's custom resources: the one that the app renders, or else the cluster's.
+func newDefinitions(rendered []manifest.Object, cluster Cluster) dryrun.Definitions {
+	own := func(_ context.Context, group, kind string) []*dryrun.Definition {
+		for _, o := range rendered {
+			if dryrun.Defines(o.Tree, group, kind) {
+				return []*dryrun.Definition{{Object: o.Tree}}
+			}
 		}
 		return nil
-	}))
-	return search.(func() []*dryrun.Definition)()
+	}
+	return dryrun.Chain(own, func(ctx context.Context, group, kind string) []*dryrun.Definition {
+		return liveDefinition(ctx, cluster, group, kind)
+	})
 }
 
-func (d *definitions) search(ctx context.Context, group, kind string) map[string]any {
-	defines := func(object map[string]any) bool {
-		return object["kind"] == dryrun.DefinitionKind &&
-			kube.NestedString(object, "spec", "group") == group && kube.NestedString(object, "spec", "names", "kind") == kind
-	}
-	for _, o := range d.rendered {
-		if defines(o.Tree) {
-			return o.Tree
-		}
-	}
+func liveDefinition(ctx context.Context, cluster Cluster, group, kind string) []*dryrun.Definition {
 	// A CRD is named after its plural. One with an unusual plural, or that the user may not read, leaves its kind unchecked.
 	guess, _ := meta.UnsafeGuessKindToResource(schema.GroupVersionKind{Kind: kind})
 	for _, plural := range slices.Compact([]string{guess.Resource, strings.ToLower(kind) + "s"}) {
 		metadata := map[string]any{"name": phrase.Join(".", plural, group)}
-		live, err := d.cluster.Live(ctx, map[string]any{"apiVersion": "apiextensions.k8s.io/v1", "kind": dryrun.DefinitionKind, "metadata": metadata})
-		if err == nil && defines(live) {
-			return live
+		live, err := cluster.Live(ctx, map[string]any{"apiVersion": "apiextensions.k8s.io/v1", "kind": dryrun.DefinitionKind, "metadata": metadata})
+		if err == nil && dryrun.Defines(live, group, kind) {
+			return []*dryrun.Definition{{Object: live}}
 		}
 	}
 	return nil

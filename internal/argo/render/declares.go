@@ -6,7 +6,6 @@ import (
 	"path"
 	"regexp"
 	"strings"
-	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -91,11 +90,7 @@ func DeclaresApps(files fs.FS, dir string) (found bool) {
 
 // chartWords returns the words of a chart. It searches each chart once, however many apps use it.
 func (l *Loader) chartWords(c Chart) words {
-	scan, ok := l.scanned.Load(c.Key)
-	if !ok {
-		scan, _ = l.scanned.LoadOrStore(c.Key, sync.OnceValue(func() words { return scanChart(c) }))
-	}
-	return scan.(func() words)()
+	return l.scanned.Get(c.Key, func() words { return scanChart(c) })
 }
 
 func scanChart(c Chart) (w words) {

@@ -5,7 +5,6 @@ import (
 	"io/fs"
 	"maps"
 	"slices"
-	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 )
@@ -20,10 +19,8 @@ func (l *Loader) MayDefine(s *Source, group, kind string) bool {
 	textDefines := func(text []byte) bool { return hasDefinitionKind(text) && defines(string(text)) }
 	fileDefines := func(f File) bool { return textDefines(f.Text) }
 	chartDefines := func(c Chart) bool {
-		scan, _ := l.definitions.LoadOrStore(c.Key, sync.OnceValue(func() []string {
-			return definitionTexts(c, l.chartWords(c).unsearched)
-		}))
-		return slices.ContainsFunc(scan.(func() []string)(), defines)
+		texts := l.definitions.Get(c.Key, func() []string { return definitionTexts(c, l.chartWords(c).unsearched) })
+		return slices.ContainsFunc(texts, defines)
 	}
 	switch r := s.renderer.(type) {
 	case *helmSource:

@@ -11,8 +11,8 @@ import (
 	"fmt"
 	"io/fs"
 	"slices"
-	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -66,8 +66,8 @@ type Loader struct {
 	// Prepare may be nil. It can refuse the input of a chart, or change it and return a warning.
 	Prepare func(*chart.Chart, chart.Rendering) (chart.Rendering, string, error)
 
-	scanned     sync.Map // the words of each chart, by its key
-	definitions sync.Map // the files of each chart that can have a CRD, by its key
+	scanned     concurrent.Cache[string, words]    // by the key of a chart
+	definitions concurrent.Cache[string, []string] // the files of each chart that can have a CRD
 }
 
 // Source is a source of an Application, with the files that it reads.

@@ -1,12 +1,14 @@
 package gate
 
 import (
+	"bytes"
 	"context"
 	"io/fs"
 	"slices"
 	"strings"
 	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -14,6 +16,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/live"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -34,12 +37,12 @@ type Repo struct {
 	KubeVersion string
 	APIVersions []string
 
-	once    sync.Once
-	index   dryrun.Index
-	sources []source
-	found   memo[groupKind, []*dryrun.Definition]
-	files   memo[*chart.Chart, []string]
-	groups  memo[chartGroup, []string]
+	once      sync.Once
+	manifests []manifest.Text // those that may hold a CRD
+	sources   []source
+	found     concurrent.Cache[[2]string, []*dryrun.Definition]
+	files     concurrent.Cache[*chart.Chart, []string]
+	groups    concurrent.Cache[chartGroup, []string]
 
 	mutex   sync.Mutex
 	renders []sharedRender
@@ -72,7 +75,8 @@ func (r *Repo) Find(ctx context.Context, group, kind string) []*dryrun.Definitio
 		r.readManifests()
 		r.readSources(ctx)
 	})
-	return r.found.get(groupKind{group, kind}, func() []*dryrun.Definition {
+	return r.found.Get([2]string{group, kind}, func() []*dryrun.Definition {
+		texts := slices.Clip(r.manifests)
 		mayDefine := func(text string) bool { return dryrun.MayDefine(text, group, kind) }
 		for _, s := range r.sources {
 			if !slices.ContainsFunc(r.groupFiles(s.chart, group), mayDefine) {
@@ -84,10 +88,10 @@ func (r *Repo) Find(ctx context.Context, group, kind string) []*dryrun.Definitio
 			}
 			out, err := r.render(ctx, NewApp(a, s.chart, r.KubeVersion, r.APIVersions))
 			if err == nil {
-				addDefinitions(&r.index, out.side.Texts, group, kind)
+				texts = append(texts, out.side.Texts...)
 			}
 		}
-		return r.index.Find(ctx, group, kind)
+		return dryrun.FindIn(texts, group, kind)
 	})
 }
 
@@ -97,8 +101,8 @@ func (r *Repo) readManifests() {
 			continue
 		}
 		text, err := r.Files.Read(file)
-		if err == nil {
-			r.index.Add(string(text))
+		if err == nil && bytes.Contains(text, []byte(dryrun.DefinitionKind)) {
+			r.manifests = append(r.manifests, manifest.Text{Content: string(text)})
 		}
 	}
 }
@@ -132,12 +136,12 @@ func (r *Repo) readSources(ctx context.Context) {
 
 // definitionFiles returns the files of a chart that may hold a CRD.
 func (r *Repo) definitionFiles(c *chart.Chart) []string {
-	return r.files.get(c, func() []string { return c.FilesWith(dryrun.DefinitionKind) })
+	return r.files.Get(c, func() []string { return c.FilesWith(dryrun.DefinitionKind) })
 }
 
 // groupFiles returns those that name an API group. Most groups have several kinds, and the files are megabytes.
 func (r *Repo) groupFiles(c *chart.Chart, group string) []string {
-	return r.groups.get(chartGroup{c, group}, func() []string {
+	return r.groups.Get(chartGroup{c, group}, func() []string {
 		return slices.DeleteFunc(slices.Clone(r.definitionFiles(c)), func(text string) bool { return !strings.Contains(text, group) })
 	})
 }
@@ -165,12 +169,4 @@ func sameInput(a, b App) bool {
 	return a.Chart == b.Chart && a.Release == b.Release && a.Namespace == b.Namespace && a.KubeVersion == b.KubeVersion &&
 		a.SkipCRDs == b.SkipCRDs && a.SkipSchema == b.SkipSchema && slices.Equal(a.APIVersions, b.APIVersions) &&
 		values.Equal(a.Values, b.Values)
-}
-
-// memo computes the value of each key once. The zero value is empty, and it is safe for concurrent use.
-type memo[K comparable, V any] struct{ entries sync.Map }
-
-func (m *memo[K, V]) get(key K, compute func() V) V {
-	entry, _ := m.entries.LoadOrStore(key, sync.OnceValue(compute))
-	return entry.(func() V)()
 }

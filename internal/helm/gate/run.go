@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render/random"
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -19,7 +20,7 @@ type run struct {
 
 	parsed      map[manifest.Text][]*object
 	results     map[question]dryrun.Result
-	definitions map[*chart.Chart]*ownDefinitions
+	definitions concurrent.Cache[*chart.Chart, dryrun.Definitions]
 }
 
 // question identifies a dry run. The chart stands for its CRDs.
@@ -29,8 +30,7 @@ type question struct {
 }
 
 func newRun(g Gate) *run {
-	return &run{Gate: g, parsed: map[manifest.Text][]*object{}, results: map[question]dryrun.Result{},
-		definitions: map[*chart.Chart]*ownDefinitions{}}
+	return &run{Gate: g, parsed: map[manifest.Text][]*object{}, results: map[question]dryrun.Result{}}
 }
 
 // judge dry-runs the objects of a state. before is nil if all are created.
@@ -93,10 +93,7 @@ func (r *run) dryRun(ctx context.Context, state rendered, before, o *object) dry
 	if result, known := r.results[q]; known {
 		return result
 	}
-	if r.definitions[state.Chart] == nil {
-		r.definitions[state.Chart] = &ownDefinitions{texts: state.side.Texts, others: r.Definitions}
-	}
-	change := dryrun.Change{ID: o.ID, Object: o.Tree, Sync: &state.Sync, KubeVersion: r.KubeVersion, Definitions: r.definitions[state.Chart]}
+	change := dryrun.Change{ID: o.ID, Object: o.Tree, Sync: &state.Sync, KubeVersion: r.KubeVersion, Definitions: r.definitionsFor(state)}
 	if before != nil {
 		change.Before = before.Tree
 	}
@@ -128,34 +125,15 @@ func (r *run) vary(ctx context.Context, edit func(*App)) ([]Problem, error) {
 	return problems, ctx.Err()
 }
 
-// ownDefinitions finds the CRDs in an app's output, and asks others only for a kind that has none there.
-type ownDefinitions struct {
-	texts  []manifest.Text
-	others dryrun.Definitions
-	index  dryrun.Index
-	found  sync.Map // It maps a groupKind to its CRDs.
-}
-
-type groupKind struct{ group, kind string }
-
-// Find implements dryrun.Definitions.
-func (d *ownDefinitions) Find(ctx context.Context, group, kind string) []*dryrun.Definition {
-	if found, known := d.found.Load(groupKind{group, kind}); known {
-		return found.([]*dryrun.Definition)
-	}
-	addDefinitions(&d.index, d.texts, group, kind)
-	found := d.index.Find(ctx, group, kind)
-	if len(found) == 0 && d.others != nil {
-		found = d.others.Find(ctx, group, kind)
-	}
-	d.found.Store(groupKind{group, kind}, found)
-	return found
-}
-
-func addDefinitions(index *dryrun.Index, texts []manifest.Text, group, kind string) {
-	for _, text := range texts {
-		if dryrun.MayDefine(text.Content, group, kind) {
-			index.Add(text.Content)
+// definitionsFor finds the CRDs in an app's output, and asks those of the gate only for a kind that has none there.
+func (r *run) definitionsFor(state rendered) dryrun.Definitions {
+	return r.definitions.Get(state.Chart, func() dryrun.Definitions {
+		own := func(_ context.Context, group, kind string) []*dryrun.Definition {
+			return dryrun.FindIn(state.side.Texts, group, kind)
 		}
-	}
+		if r.Definitions == nil {
+			return dryrun.Chain(own)
+		}
+		return dryrun.Chain(own, r.Definitions.Find)
+	})
 }

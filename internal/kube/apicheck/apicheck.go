@@ -8,11 +8,11 @@ package apicheck
 import (
 	"context"
 	"slices"
-	"sync"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/version"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
@@ -30,7 +30,7 @@ const (
 
 // Server implements dryrun.Server. The zero value is ready. It keeps the CRDs that it has compiled.
 type Server struct {
-	schemas sync.Map // by schemaKey
+	schemas concurrent.Cache[schemaKey, *customSchema]
 }
 
 // DryRun implements dryrun.Server.

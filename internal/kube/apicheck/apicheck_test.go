@@ -1,13 +1,16 @@
 package apicheck_test
 
 import (
+	"context"
 	"fmt"
 	"strings"
 	"testing"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -181,7 +184,7 @@ func TestWebhooksOfOneName(t *testing.T) {
 }
 
 func TestSeveralDefinitions(t *testing.T) {
-	var definitions dryrun.Index
+	var definitions crdTexts
 	definitions.Add(cacheDefinition)
 	definitions.Add(strings.Replace(cacheDefinition, "default: 10", "default: 20", 1))
 	for size, refused := range map[int]bool{15: false, 25: true} {
@@ -197,7 +200,7 @@ func TestSeveralDefinitions(t *testing.T) {
 func TestMessagesQuoteNoValue(t *testing.T) {
 	const cronJob = "apiVersion: batch/v1, kind: CronJob, " + named +
 		"spec: {jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: a}]}}}}, "
-	var definitions dryrun.Index
+	var definitions crdTexts
 	definitions.Add(cacheDefinition)
 	for name, tc := range map[string]struct{ before, object, want string }{
 		"Enum":       {"", workload("Deployment", "", "imagePullPolicy: "+password), `supported values: "Always"`},
@@ -216,4 +219,16 @@ func TestMessagesQuoteNoValue(t *testing.T) {
 			}
 		})
 	}
+}
+
+// crdTexts finds the CRDs in the texts that were added before the first search for their kind.
+type crdTexts struct {
+	texts []manifest.Text
+	found concurrent.Cache[[2]string, []*dryrun.Definition]
+}
+
+func (c *crdTexts) Add(text string) { c.texts = append(c.texts, manifest.Text{Content: text}) }
+
+func (c *crdTexts) Find(_ context.Context, group, kind string) []*dryrun.Definition {
+	return c.found.Get([2]string{group, kind}, func() []*dryrun.Definition { return dryrun.FindIn(c.texts, group, kind) })
 }

@@ -36,9 +36,7 @@ type schemaKey struct {
 
 // schema compiles a version of a CRD once.
 func (s *Server) schema(definition *dryrun.Definition, version string) (*customSchema, error) {
-	once := sync.OnceValues(func() (*customSchema, error) { return compile(definition, version) })
-	first, _ := s.schemas.LoadOrStore(schemaKey{definition, version}, once)
-	return first.(func() (*customSchema, error))()
+	return s.schemas.Try(schemaKey{definition, version}, func() (*customSchema, error) { return compile(definition, version) })
 }
 
 func compile(definition *dryrun.Definition, version string) (*customSchema, error) {

@@ -110,7 +110,7 @@ type differential struct {
 	real        *realServer
 	ours        dryrun.Server
 	kubeVersion string
-	definitions dryrun.Index
+	definitions crdTexts
 	subjects    []*subject
 	seen        map[string][]any
 }

@@ -39,7 +39,7 @@ func TestDryRun(t *testing.T) {
 		_, err := client.ServerSideApply(t.Context(), object, cluster.WriteOptions{Manager: "test", DryRun: dryRun}, true)
 		return err
 	}
-	var definitions dryrun.Index
+	var definitions crdTexts
 	definitions.Add(cacheDefinition)
 	for name, tc := range map[string]struct{ before, object, want string }{
 		"Valid":      {"", workload("Deployment", "", "securityContext: {privileged: true}"), ""},

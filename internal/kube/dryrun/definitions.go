@@ -3,11 +3,11 @@ package dryrun
 import (
 	"context"
 	"regexp"
-	"slices"
 	"strings"
-	"sync"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -25,18 +25,54 @@ type Definitions interface {
 	Find(ctx context.Context, group, kind string) []*Definition
 }
 
-// Index holds CRDs as text, and parses only those that are asked for: a chart can have megabytes of them. The zero value
-// is empty, and it is safe for concurrent use.
-type Index struct {
-	mutex     sync.Mutex
-	documents []*document
-	added     map[string]bool
+// Source returns the CRDs of a kind that one place has, such as the output of an app.
+type Source func(ctx context.Context, group, kind string) []*Definition
+
+// Chain returns Definitions that ask the sources in turn, until one has the kind. It searches once for each kind.
+func Chain(sources ...Source) Definitions { return &chain{sources: sources} }
+
+type chain struct {
+	sources []Source
+	found   concurrent.Cache[[2]string, []*Definition]
 }
 
-type document struct {
-	text string
-	// parse returns nil if the text is no CRD.
-	parse func() *Definition
+func (c *chain) Find(ctx context.Context, group, kind string) []*Definition {
+	return c.found.Get([2]string{group, kind}, func() []*Definition {
+		for _, source := range c.sources {
+			if found := source(ctx, group, kind); len(found) > 0 {
+				return found
+			}
+		}
+		return nil
+	})
+}
+
+// FindIn returns the CRDs of a kind among YAML or JSON documents. It parses only those that have its words, because a
+// chart can have megabytes of CRDs.
+func FindIn(texts []manifest.Text, group, kind string) []*Definition {
+	var found []*Definition
+	seen := map[string]bool{}
+	for _, text := range texts {
+		if !MayDefine(text.Content, group, kind) {
+			continue
+		}
+		for _, document := range split(text.Content) {
+			if seen[document] || !MayDefine(document, group, kind) {
+				continue
+			}
+			seen[document] = true
+			object, err := values.DecodeObject(DefinitionKind, []byte(document))
+			if err == nil && object["apiVersion"] == "apiextensions.k8s.io/v1" && Defines(object, group, kind) {
+				found = append(found, &Definition{Object: object})
+			}
+		}
+	}
+	return found
+}
+
+// Defines reports whether an object is the CRD of a kind.
+func Defines(object map[string]any, group, kind string) bool {
+	return object["kind"] == DefinitionKind && kube.NestedString(object, "spec", "group") == group && kube.NestedString(object, "spec", "names", "kind") == kind
 }
 
 var separator = regexp.MustCompile(`^---[ \t]*(#.*)?\r?\n?$`)
@@ -53,57 +89,6 @@ func split(text string) []string {
 		end += len(line)
 	}
 	return append(parts, text[start:])
-}
-
-// Add adds the CRDs among the YAML or JSON documents of a text. It passes over all others, and those that it has.
-func (x *Index) Add(text string) {
-	if !strings.Contains(text, DefinitionKind) {
-		return
-	}
-	parts := split(text)
-	x.mutex.Lock()
-	defer x.mutex.Unlock()
-	if x.added == nil {
-		x.added = map[string]bool{}
-	}
-	for _, part := range parts {
-		if x.added[part] || !strings.Contains(part, DefinitionKind) {
-			continue
-		}
-		x.added[part] = true
-		parse := sync.OnceValue(func() *Definition { return parseDefinition(part) })
-		x.documents = append(x.documents, &document{text: part, parse: parse})
-	}
-}
-
-func parseDefinition(text string) *Definition {
-	object, err := values.DecodeObject(DefinitionKind, []byte(text))
-	if err != nil || object["kind"] != DefinitionKind || object["apiVersion"] != "apiextensions.k8s.io/v1" {
-		return nil
-	}
-	return &Definition{Object: object}
-}
-
-// Find implements Definitions.
-func (x *Index) Find(_ context.Context, group, kind string) []*Definition {
-	x.mutex.Lock()
-	documents := slices.Clone(x.documents)
-	x.mutex.Unlock()
-	var found []*Definition
-	for _, d := range documents {
-		if !MayDefine(d.text, group, kind) {
-			continue
-		}
-		definition := d.parse()
-		if definition == nil {
-			continue
-		}
-		spec := definition.Object["spec"]
-		if kube.NestedString(spec, "group") == group && kube.NestedString(spec, "names", "kind") == kind {
-			found = append(found, definition)
-		}
-	}
-	return found
 }
 
 // MayDefine reports whether a text, which may be a template, has the words of a CRD for the kind.

@@ -7,12 +7,10 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
-	"runtime"
 	"slices"
 	"strings"
 
-	"golang.org/x/sync/errgroup"
-
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/history"
@@ -106,24 +104,19 @@ func Select(repo inventory.Repo, names []string, namespace string) ([]app.ID, er
 func Read(ctx context.Context, repo inventory.Repo, ids []app.ID) (*List, error) {
 	list := &List{APIVersion: apiVersion, Kind: "AppList", Items: make([]App, len(ids))}
 	detector := secret.New()
-	var group errgroup.Group
-	group.SetLimit(runtime.GOMAXPROCS(0))
-	for i, id := range ids {
-		group.Go(func() error {
-			a := App{APIVersion: apiVersion, Kind: "App", App: id.String(), Metadata: Metadata{Name: id.Release, Namespace: id.Namespace}}
-			a.Files = Files{
-				Application: existing(repo, layout.ApplicationFile(id)),
-				Managed:     existing(repo, layout.ManagedFile(id)),
-				Custom:      existing(repo, layout.CustomFile(id)),
-				Overrides:   existing(repo, platform.OverridesFile(id)),
-			}
-			a.report(check.RuleShape, a.readApplication(repo))
-			a.report(check.RuleParse, a.readOverrides(repo, detector))
-			list.Items[i] = a
-			return ctx.Err()
-		})
-	}
-	return list, group.Wait()
+	err := concurrent.Each(ctx, ids, func(i int, id app.ID) {
+		a := App{APIVersion: apiVersion, Kind: "App", App: id.String(), Metadata: Metadata{Name: id.Release, Namespace: id.Namespace}}
+		a.Files = Files{
+			Application: existing(repo, layout.ApplicationFile(id)),
+			Managed:     existing(repo, layout.ManagedFile(id)),
+			Custom:      existing(repo, layout.CustomFile(id)),
+			Overrides:   existing(repo, platform.OverridesFile(id)),
+		}
+		a.report(check.RuleShape, a.readApplication(repo))
+		a.report(check.RuleParse, a.readOverrides(repo, detector))
+		list.Items[i] = a
+	})
+	return list, err
 }
 
 func existing(repo inventory.Repo, file string) string {

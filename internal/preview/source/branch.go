@@ -4,7 +4,8 @@ import (
 	"cmp"
 	"context"
 	"strings"
-	"sync"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 )
 
 // Head names the default branch if the clone does not know which that is.
@@ -30,9 +31,9 @@ func (r *Repo) findTarget(ctx context.Context) *target {
 	if base := r.options.Base; base != Head && base != "@" { // HEAD is the branch of the change, not its target.
 		t.named = r.own.branchOf(ctx, base)
 	}
-	var answers sync.Map
+	var answers concurrent.Cache[string, string]
 	t.mayHoldBase = func(branch string) bool {
-		_, err := once(&answers, branch, func() (string, error) {
+		_, err := answers.Try(branch, func() (string, error) {
 			ref, _ := r.own.resolve(branch)
 			if ref == "" || branch == Head {
 				return "", nil

@@ -36,22 +36,20 @@ type located struct {
 }
 
 func (t *Tree) chartKey(dir string) string {
-	key, _ := once(&t.chartKeys, dir, func() (string, error) { return t.Digest(inputs(t, dir)...), nil })
-	return key
+	return t.chartKeys.Get(dir, func() string { return t.Digest(inputs(t, dir)...) })
 }
 
 // inputs returns the folders of a chart and of its file:// dependencies.
 func inputs(t *Tree, dir string) []string {
-	folders, _ := once(&t.chartFolders, dir, func() ([]string, error) {
+	return t.chartFolders.Get(dir, func() []string {
 		folders := []string{dir}
 		for _, url := range dependencies(t, dir) {
 			if local, ok := strings.CutPrefix(url, "file://"); ok && !path.IsAbs(local) {
 				folders = append(folders, path.Join(dir, local))
 			}
 		}
-		return folders, nil
+		return folders
 	})
-	return folders
 }
 
 // dependencies returns the repositories that a chart names. Helm reports an invalid file when it loads the chart.
@@ -75,7 +73,7 @@ func dependencies(t *Tree, dir string) (urls []string) {
 
 // locate finds the folder of a source, once for each side.
 func (s *Side) locate(ctx context.Context, src chart.Source) (*located, error) {
-	return once(&s.located, fmt.Sprintf("%q", []string{src.RepoURL, src.Chart, src.Path, src.Revision}), func() (*located, error) {
+	return s.located.Try(fmt.Sprintf("%q", []string{src.RepoURL, src.Chart, src.Path, src.Revision}), func() (*located, error) {
 		found, err := s.find(ctx, src)
 		if err == nil && s == s.repo.Base && s.repo.options.Fetch { // The base vouches for the hosts that its charts name.
 			s.repo.trustDependencies(found.files, found.dir)
@@ -184,7 +182,7 @@ func (s *Side) inTree(ctx context.Context, t *Tree, dir string) *located {
 
 // load returns the chart in a folder, and a warning or "". Folders with the same input get the same chart.
 func (r *Repo) load(folder *located) (*chart.Chart, string, error) {
-	c, err := once(&r.loaded, folder.key(), folder.read)
+	c, err := r.loaded.Try(folder.key(), folder.read)
 	if err == nil {
 		err = incomplete(c)
 	}

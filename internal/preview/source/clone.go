@@ -15,6 +15,7 @@ import (
 
 	"github.com/Masterminds/semver/v3"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 )
 
@@ -30,7 +31,9 @@ type clone struct {
 	refs    func() map[string]bool
 	read    func(name string, e entry) ([]byte, error)
 
-	ids, commits, trees, contents sync.Map // results of once
+	ids, commits concurrent.Cache[string, string]
+	trees        concurrent.Cache[string, *Tree]
+	contents     concurrent.Cache[string, []byte]
 }
 
 func openClone(ctx context.Context, git gitcmd.Git) (*clone, error) {
@@ -62,7 +65,7 @@ func openClone(ctx context.Context, git gitcmd.Git) (*clone, error) {
 		return refs
 	})
 	c.read = func(name string, e entry) ([]byte, error) {
-		return once(&c.contents, e.id, func() ([]byte, error) { return c.blob(ctx, name, e.id) })
+		return c.contents.Try(e.id, func() ([]byte, error) { return c.blob(ctx, name, e.id) })
 	}
 	return c, nil
 }
@@ -90,7 +93,7 @@ func (c *clone) close() {
 
 // is reports whether the URL names this repo.
 func (c *clone) is(url string) bool {
-	id, _ := once(&c.ids, url, func() (string, error) { return repoID(url), nil })
+	id := c.ids.Get(url, func() string { return repoID(url) })
 	_, ok := c.names.Load(id)
 	return ok
 }
@@ -114,7 +117,7 @@ func (c *clone) blob(ctx context.Context, name, id string) ([]byte, error) {
 
 // commit returns the commit of a revision in git's syntax, or "".
 func (c *clone) commit(ctx context.Context, revision string) string {
-	id, _ := once(&c.commits, revision, func() (string, error) {
+	id, _ := c.commits.Try(revision, func() (string, error) {
 		name := revision
 		if strings.HasPrefix(name, ":/") { // a suffix would be part of the search
 			name, _ = c.git.Line(ctx, "rev-parse", "-q", "--verify", name)
@@ -172,7 +175,7 @@ func (c *clone) at(ctx context.Context, revision string) (*Tree, error) {
 }
 
 func (c *clone) tree(ctx context.Context, commit string) (*Tree, error) {
-	return once(&c.trees, commit, func() (*Tree, error) {
+	return c.trees.Try(commit, func() (*Tree, error) {
 		records, err := c.git.Records(ctx, nil, "ls-tree", "-r", "-z", "--full-tree", commit)
 		if err != nil {
 			return nil, fmt.Errorf("the files of commit %.12s are %w: %w", commit, ErrUnavailable, err)

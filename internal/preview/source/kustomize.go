@@ -24,10 +24,10 @@ const (
 // the side set. A repo can hold several installations, so an option counts if one of them has it.
 func (r *Reader) BuildOptions() kustomize.Flags {
 	side := r.side
-	flags, _ := once(&side.located, "kustomize.buildOptions", func() (kustomize.Flags, error) {
+	return side.buildOptions.Get(struct{}{}, func() kustomize.Flags {
 		flags := side.repo.options.Kustomize
 		if flags.From != "" {
-			return flags, nil
+			return flags
 		}
 		for _, name := range side.Tree.paths {
 			if ext := path.Ext(name); ext == ".yaml" || ext == ".yml" {
@@ -35,9 +35,8 @@ func (r *Reader) BuildOptions() kustomize.Flags {
 				flags.Find(name, text)
 			}
 		}
-		return flags, nil
+		return flags
 	})
-	return flags
 }
 
 // Download returns a file that a kustomization names by its URL. Both sides get the same text. Like Kustomize, it sends
@@ -47,7 +46,7 @@ func (r *Reader) Download(ctx context.Context, address string) ([]byte, error) {
 	if !repo.options.Fetch {
 		return nil, fmt.Errorf("%s is %w; pass --fetch", redact.URL(address), ErrUnavailable)
 	}
-	return once(&repo.downloads, address, func() ([]byte, error) {
+	return repo.downloads.Try(address, func() ([]byte, error) {
 		text, err := download(ctx, address)
 		if failed, ok := errors.AsType[*url.Error](err); ok { // It quotes the URL, which can have a token.
 			err = failed.Err

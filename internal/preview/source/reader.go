@@ -173,7 +173,7 @@ func (m missingRepo) Open(name string) (fs.File, error) {
 
 // reached returns the folders of a chart and of its dependencies, and what their links lead to.
 func (t *Tree) reached(dir string) []string {
-	paths, _ := once(&t.chartPaths, dir, func() ([]string, error) {
+	return t.chartPaths.Get(dir, func() []string {
 		paths := slices.Clone(inputs(t, dir))
 		add := func(name string) { paths = append(paths, name) }
 		for _, folder := range inputs(t, dir) {
@@ -185,7 +185,6 @@ func (t *Tree) reached(dir string) []string {
 				return nil
 			})
 		}
-		return paths, nil
+		return paths
 	})
-	return paths
 }

@@ -16,6 +16,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize"
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
@@ -57,9 +58,11 @@ type Repo struct {
 	store       *chart.Store
 	target      *target
 
-	trusted                    sync.Map  // by audience
-	baseCharts                 sync.Once // trusts the dependencies of the charts in Base
-	folders, loaded, downloads sync.Map  // results of once
+	trusted    sync.Map  // by audience
+	baseCharts sync.Once // trusts the dependencies of the charts in Base
+	folders    concurrent.Cache[string, *Tree]
+	loaded     concurrent.Cache[string, *chart.Chart]
+	downloads  concurrent.Cache[string, []byte]
 }
 
 // Open lists the files of the base and of the work tree. It changes nothing in the clone. The caller must call Close.
@@ -223,12 +226,3 @@ func (r *Repo) newFolder(dir string) string {
 
 // Alias makes a URL name this repo too.
 func (r *Repo) Alias(url string) { r.own.names.Store(repoID(url), true) }
-
-// once calls compute for the first caller with a key, and returns the same result to all later callers.
-func once[T any](results *sync.Map, key string, compute func() (T, error)) (T, error) {
-	result, ok := results.Load(key)
-	if !ok {
-		result, _ = results.LoadOrStore(key, sync.OnceValues(compute))
-	}
-	return result.(func() (T, error))()
-}

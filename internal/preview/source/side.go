@@ -9,9 +9,10 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize"
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/trust"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -24,7 +25,8 @@ type Side struct {
 	// revision is the commit that Argo CD sees for Tree.
 	revision string
 
-	located sync.Map // results of once
+	located      concurrent.Cache[string, *located]
+	buildOptions concurrent.Cache[struct{}, kustomize.Flags]
 }
 
 // Own reports whether a source is read from s.Tree: it is this repo, on the branch that the change is for.
@@ -94,7 +96,7 @@ func (r *Repo) download(ctx context.Context, url, revision string) (*Tree, error
 }
 
 func (r *Repo) folder(dir, note string) (*Tree, error) {
-	return once(&r.folders, dir+"\x00"+note, func() (*Tree, error) {
+	return r.folders.Try(dir+"\x00"+note, func() (*Tree, error) {
 		t, err := folderTree(dir)
 		t.note = note
 		return t, err

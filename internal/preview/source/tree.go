@@ -10,7 +10,8 @@ import (
 	"path"
 	"slices"
 	"strings"
-	"sync"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 )
 
 const (
@@ -44,7 +45,9 @@ type Tree struct {
 	read    func(name string, e entry) ([]byte, error)
 	note    string
 
-	chartKeys, chartFolders, chartPaths sync.Map // results of once, by folder
+	// These caches are keyed by the folder of a chart.
+	chartKeys                concurrent.Cache[string, string]
+	chartFolders, chartPaths concurrent.Cache[string, []string]
 }
 
 func newTree(files map[string]entry, read func(string, entry) ([]byte, error)) *Tree {

@@ -1,0 +1,45 @@
+// Package concurrent has a loop that uses all cores, and a cache that computes each value once.
+package concurrent
+
+import (
+	"context"
+	"runtime"
+	"sync"
+
+	"golang.org/x/sync/errgroup"
+)
+
+// Each calls a function for each item, on all cores, and waits. It starts no more calls once ctx is done, and then returns
+// its error.
+func Each[T any](ctx context.Context, items []T, do func(i int, item T)) error {
+	var group errgroup.Group
+	group.SetLimit(runtime.GOMAXPROCS(0))
+	for i, item := range items {
+		group.Go(func() error {
+			if ctx.Err() == nil {
+				do(i, item)
+			}
+			return nil
+		})
+	}
+	_ = group.Wait() // No function fails.
+	return ctx.Err()
+}
+
+// Cache computes the value of each key once. The zero value is empty, and it is safe for concurrent use.
+type Cache[K comparable, V any] struct{ entries sync.Map }
+
+// Get returns the value of a key. The first caller computes it, and the others wait for that.
+func (c *Cache[K, V]) Get(key K, compute func() V) V {
+	value, _ := c.Try(key, func() (V, error) { return compute(), nil })
+	return value
+}
+
+// Try is like Get for a computation that can fail. It keeps the error too.
+func (c *Cache[K, V]) Try(key K, compute func() (V, error)) (V, error) {
+	entry, found := c.entries.Load(key)
+	if !found {
+		entry, _ = c.entries.LoadOrStore(key, sync.OnceValues(compute))
+	}
+	return entry.(func() (V, error))()
+}
