@@ -3,8 +3,6 @@ package plugin
 import (
 	"context"
 	"errors"
-	"io"
-	"log"
 
 	"k8s.io/cli-runtime/pkg/printers"
 
@@ -33,7 +31,7 @@ func (o *getOptions) readOverrides(ctx context.Context, tree *repotree.Tree, rep
 	if err == nil {
 		request.Charts = &workflow.ChartCache{Store: store, Helm: o.helm}
 	}
-	log.SetOutput(io.Discard) // Helm would warn about values that are never installed.
+	silenceHelm()
 	list, err := workflow.ListOverrides(ctx, request)
 	if err != nil {
 		return nil, err

@@ -2,12 +2,22 @@ package plugin
 
 import (
 	"io"
+	"log"
 	"regexp"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
+
+// showHelmWarnings takes over the standard logger, to which Helm's library writes warnings that include values.
+func showHelmWarnings(out io.Writer) {
+	log.SetOutput(&helmWarnings{out: out})
+	log.SetFlags(0)
+}
+
+// silenceHelm is for a command that also tries values which are never installed, such as the defaults alone.
+func silenceHelm() { log.SetOutput(io.Discard) }
 
 // helmWarnings prints each distinct log line of Helm's library once, without the values that Helm adds in parentheses.
 type helmWarnings struct {

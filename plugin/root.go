@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"log"
 	"runtime/debug"
 	"slices"
 	"strings"
@@ -68,9 +67,7 @@ func Main(ctx context.Context, args []string, streams Streams, env Env) int {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	limitMemory(ctx, env)
-	// Helm's library logs warnings to the standard logger, and includes values in them.
-	log.SetOutput(&helmWarnings{out: streams.ErrOut})
-	log.SetFlags(0)
+	showHelmWarnings(streams.ErrOut)
 
 	root := NewCmdRoot(streams, env)
 	root.SetArgs(args)

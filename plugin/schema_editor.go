@@ -2,8 +2,6 @@ package plugin
 
 import (
 	"context"
-	"io"
-	"log"
 
 	"github.com/spf13/cobra"
 
@@ -39,7 +37,7 @@ git ignores, and prints or writes the setting for yaml-language-server.`,
 }
 
 func (o *schemaEditorOptions) run(ctx context.Context, names []string) error {
-	log.SetOutput(io.Discard) // Helm would warn about values that are never installed
+	silenceHelm()
 	tree, err := openTree(o.repo.dir)
 	if err != nil {
 		return err

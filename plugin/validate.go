@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"log"
 	"maps"
 	"slices"
 
@@ -85,8 +84,7 @@ func (o *validateOptions) run(ctx context.Context, paths []string) error {
 		o.options.Render = &chart.Rendering{KubeVersion: o.target.KubeVersion, APIVersions: o.target.APIVersions}
 	}
 	tuneGCForSmallHeap(o.env)
-	// Discard Helm's warnings: the checks also try values that are never installed, such as the defaults alone.
-	log.SetOutput(io.Discard)
+	silenceHelm()
 	dir, platform := o.findRepos(paths)
 	open := repotree.Open
 	if platform {

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"log"
 	"slices"
 	"strings"
 
@@ -161,7 +160,7 @@ func (o *valuesOptions) run(ctx context.Context, args []string) error {
 	if err := o.complete(); err != nil {
 		return err
 	}
-	log.SetOutput(io.Discard) // Helm would warn about values that are never installed
+	silenceHelm()
 	tree, err := openTree(o.repo.dir)
 	if err != nil {
 		return err

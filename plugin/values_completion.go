@@ -3,7 +3,6 @@ package plugin
 import (
 	"context"
 	"io"
-	"log"
 	"slices"
 	"strings"
 
@@ -49,7 +48,7 @@ func (o *valuesOptions) completePaths(format func(merge.Path) string, end string
 		}
 		ctx, cancel := context.WithTimeout(cmd.Context(), completionTime)
 		defer cancel()
-		log.SetOutput(io.Discard) // silence Helm's warnings
+		silenceHelm()
 		if o.applyInputs() != nil {
 			return nil, directive
 		}

@@ -1,7 +1,6 @@
 package controller
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -38,9 +37,8 @@ func (c *controller) chartStore() (*chart.Store, error) {
 
 // newChartStore returns a Store with the logins in a folder, which can be "". The error names the logins that it lacks.
 func newChartStore(cache, loginsDir string) (*chart.Store, error) {
-	remotes := gitrepo.NewRemotes()
 	if loginsDir == "" {
-		return chart.NewStore(chart.WithGit(remotes), chart.WithCache(cache)), nil
+		return chart.NewStore(chart.WithGit(gitrepo.NewRemotes()), chart.WithCache(cache)), nil
 	}
 	logins, errGit := readGitLogins(filepath.Join(loginsDir, gitLoginsFile))
 	repositories := filepath.Join(loginsDir, repositoriesFile)
@@ -52,7 +50,10 @@ func newChartStore(cache, loginsDir string) (*chart.Store, error) {
 	if _, err := os.Stat(registry); err != nil {
 		registry = filepath.Join(loginsDir, pullSecretFile)
 	}
-	store := chart.NewStore(chart.WithGit(gitWithLogins{remotes, logins}), chart.WithCache(cache), chart.WithHelmConfig(repositories, registry))
+	// Each login names its own host. The policy only keeps a host that a registry redirects to from asking for that login.
+	policy := trust.Only(func(string) bool { return true })
+	remotes := gitrepo.NewRemotes(gitrepo.WithRemotesTrust(policy))
+	store := chart.NewStore(chart.WithTrust(policy), chart.WithGit(gitWithLogins{remotes, logins}), chart.WithCache(cache), chart.WithHelmConfig(repositories, registry))
 	return store, errors.Join(errGit, errRepositories)
 }
 
@@ -76,14 +77,6 @@ func checkRepositories(file string) error {
 		}
 	}
 	return nil
-}
-
-// pinLogins returns a context in which a host that a registry redirects to cannot ask for that registry's login.
-func (o Options) pinLogins(ctx context.Context) context.Context {
-	if o.ChartLogins == "" {
-		return ctx
-	}
-	return trust.Only(ctx, func(string) bool { return true }) // Each login names its own host.
 }
 
 // withChartAdvice replaces the plugin's next step for a chart that cannot be reached, whose flag the controller lacks.

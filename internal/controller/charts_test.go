@@ -38,7 +38,7 @@ func locate(t *testing.T, files map[string]string, source chart.Source) (warning
 		}
 	}
 	store, warning := newChartStore(options.chartCache(), options.ChartLogins)
-	_, err = store.Locate(options.pinLogins(t.Context()), source)
+	_, err = store.Locate(t.Context(), source)
 	if text := fmt.Sprint(warning, err); strings.Contains(text, "otter") || strings.Contains(text, chartAuth()) {
 		t.Errorf("the password is in: %s", text)
 	}

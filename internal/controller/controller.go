@@ -155,7 +155,6 @@ func (c *controller) Reconcile(ctx context.Context, _ reconcile.Request) (reconc
 	if wait > 0 {
 		return reconcile.Result{RequeueAfter: wait}, nil
 	}
-	ctx = c.pinLogins(ctx)
 	start := c.Now()
 	r := &round{controller: c}
 	var done func()

@@ -1,7 +1,6 @@
 package chart
 
 import (
-	"context"
 	"crypto/tls"
 	"crypto/x509"
 	"fmt"
@@ -67,7 +66,7 @@ func (h helmConfig) resolveAlias(address string) (string, error) {
 
 // withTLS returns a client with the CA and the client certificate of a repository. Only trusted hosts get
 // the certificate.
-func withTLS(ctx context.Context, client *http.Client, e *repo.Entry) (*http.Client, error) {
+func withTLS(policy trust.Policy, client *http.Client, e *repo.Entry) (*http.Client, error) {
 	if e.CAFile == "" && e.CertFile == "" && !e.InsecureSkipTLSverify {
 		return client, nil
 	}
@@ -91,7 +90,7 @@ func withTLS(ctx context.Context, client *http.Client, e *repo.Entry) (*http.Cli
 	out := *client
 	identified := &http.Transport{Proxy: http.ProxyFromEnvironment, TLSClientConfig: config, DisableKeepAlives: true}
 	out.Transport = transport(func(request *http.Request) (*http.Response, error) {
-		if trust.Allows(ctx, request.URL.String()) {
+		if policy.Allows(request.URL.String()) {
 			return identified.RoundTrip(request)
 		}
 		return anonymous.RoundTrip(request)
@@ -100,11 +99,11 @@ func withTLS(ctx context.Context, client *http.Client, e *repo.Entry) (*http.Cli
 }
 
 // registryLogin returns the given credentials or, if they are nil, those saved by helm registry login or docker login.
-func (h helmConfig) registryLogin(ctx context.Context, host string, user *url.Userinfo) (auth.CredentialFunc, error) {
+func (h helmConfig) registryLogin(policy trust.Policy, host string, user *url.Userinfo) (auth.CredentialFunc, error) {
 	if password, _ := user.Password(); user != nil {
 		return auth.StaticCredential(host, auth.Credential{Username: user.Username(), Password: password}), nil
 	}
-	if !trust.Allows(ctx, ociScheme+host) {
+	if !policy.Allows(ociScheme + host) {
 		return auth.StaticCredential(host, auth.EmptyCredential), nil
 	}
 	options := credentials.StoreOptions{DetectDefaultNativeStore: true}

@@ -13,8 +13,6 @@ import (
 
 	"helm.sh/helm/v3/pkg/chart"
 	"helm.sh/helm/v3/pkg/ignore"
-
-	"github.com/kubectl-apl/kubectl-apl/internal/trust"
 )
 
 // Incomplete returns an error naming the dependencies that are not in charts/ and could not be fetched, or nil. An
@@ -113,11 +111,9 @@ func (s *Store) dependency(ctx context.Context, parent *Located, source Source) 
 		if err != nil {
 			return nil, err
 		}
-		if outer := ctx; trust.Limited(ctx) && trust.Allows(ctx, source.RepoURL) { // trust in an alias covers its URL
-			ctx = trust.Only(ctx, func(other string) bool { return other == url || trust.Allows(outer, other) })
-		}
+		policy := s.trust.WithAlias(source.RepoURL, url)
 		source.RepoURL = url
-		found, err := s.fetch(ctx, reference{Source: source, byHelm: true})
+		found, err := s.fetch(ctx, reference{Source: source, byHelm: true, trust: policy})
 		if err != nil {
 			return nil, err
 		}

@@ -31,13 +31,13 @@ type transport func(*http.Request) (*http.Response, error)
 
 func (t transport) RoundTrip(r *http.Request) (*http.Response, error) { return t(r) }
 
-func bounded(ctx context.Context, client *http.Client, limit int64) transport {
+func bounded(ctx context.Context, policy trust.Policy, client *http.Client, limit int64) transport {
 	return func(request *http.Request) (*http.Response, error) {
 		response, err := client.Do(request.WithContext(ctx))
 		if err != nil {
 			return nil, err
 		}
-		if last := response.Request; trust.Limited(ctx) && last != nil && last.URL.Host != request.URL.Host {
+		if last := response.Request; policy.Limited() && last != nil && last.URL.Host != request.URL.Host {
 			response.Header.Del("WWW-Authenticate") // oras would answer it with the login of the first host
 		}
 		response.Body = http.MaxBytesReader(nil, response.Body, limit)
@@ -46,15 +46,15 @@ func bounded(ctx context.Context, client *http.Client, limit int64) transport {
 }
 
 // get downloads a file from a Helm repository. It uses Helm's getter, which decides which hosts get the credentials.
-func (s *Store) get(ctx context.Context, entry *repo.Entry, address, accept string, limit int64) ([]byte, error) {
-	client, err := withTLS(ctx, s.http, entry)
+func (s *Store) get(ctx context.Context, policy trust.Policy, entry *repo.Entry, address, accept string, limit int64) ([]byte, error) {
+	client, err := withTLS(policy, s.http, entry)
 	if err != nil {
 		return nil, fmt.Errorf("%w: TLS files of Helm repository %q: %w", ErrUnreachable, entry.Name, err)
 	}
 	send := transport(func(request *http.Request) (*http.Response, error) {
 		// Some servers send a .tgz with Content-Encoding: gzip. Helm does not decode it, but Go's default transport would.
 		request.Header.Set("Accept-Encoding", "identity")
-		response, err := bounded(ctx, client, limit)(request)
+		response, err := bounded(ctx, policy, client, limit)(request)
 		if err == nil && response.StatusCode != http.StatusOK { // the getter reports a status only as text
 			return nil, errors.Join(&errcode.ErrorResponse{StatusCode: response.StatusCode}, response.Body.Close())
 		}
@@ -66,7 +66,7 @@ func (s *Store) get(ctx context.Context, entry *repo.Entry, address, accept stri
 	via.RegisterProtocol("https", send)
 	data, err := (&getter.HTTPGetter{}).Get(address, getter.WithTransport(via), getter.WithURL(entry.URL),
 		getter.WithBasicAuth(entry.Username, entry.Password), getter.WithAcceptHeader(accept),
-		getter.WithPassCredentialsAll(entry.PassCredentialsAll && trust.Allows(ctx, address)))
+		getter.WithPassCredentialsAll(entry.PassCredentialsAll && policy.Allows(address)))
 	if err != nil {
 		return nil, fmt.Errorf("get %s: %w", redacted(address), downloadError(err, "helm repo add"))
 	}

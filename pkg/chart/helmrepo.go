@@ -26,7 +26,7 @@ func (s *Store) fromHelm(ctx context.Context, source reference) (resolved, error
 	if source.Revision == "" {
 		return resolved{}, fmt.Errorf("%w: targetRevision is required for a Helm repository chart", ErrNotFound)
 	}
-	trusted := trust.Allows(ctx, source.RepoURL)
+	trusted := source.trust.Allows(source.RepoURL)
 	entry, err := s.helm.find(func(e *repo.Entry) bool {
 		return trusted && strings.TrimSuffix(e.URL, "/") == strings.TrimSuffix(plain, "/")
 	})
@@ -37,7 +37,7 @@ func (s *Store) fromHelm(ctx context.Context, source reference) (resolved, error
 		entry.Username = login.Username()
 		entry.Password, _ = login.Password()
 	}
-	index, err := s.indexes.Try(fmt.Sprint(entry.URL, trusted), func() (*repo.IndexFile, error) { return s.readIndex(ctx, entry) })
+	index, err := s.indexes.Try(fmt.Sprint(entry.URL, trusted), func() (*repo.IndexFile, error) { return s.readIndex(ctx, source.trust, entry) })
 	if err != nil {
 		return resolved{}, err
 	}
@@ -57,7 +57,7 @@ func (s *Store) fromHelm(ctx context.Context, source reference) (resolved, error
 		registry, tagged := path.Split(address)
 		name, tag, _ := strings.Cut(tagged, ":")
 		pulled := Source{RepoURL: strings.TrimSuffix(registry, "/"), Chart: name, Revision: cmp.Or(tag, version.Version)}
-		return s.fromRegistry(ctx, reference{Source: pulled, byHelm: true})
+		return s.fromRegistry(ctx, reference{Source: pulled, byHelm: true, trust: source.trust})
 	}
 	answer := func(digest string) resolved {
 		return resolved{Tree: packageTree(digest), Origin: fmt.Sprintf("%s-%s of %s, sha256:%.12s", source.Chart, version.Version, redacted(plain), digest)}
@@ -71,7 +71,7 @@ func (s *Store) fromHelm(ctx context.Context, source reference) (resolved, error
 	if err != nil {
 		return resolved{}, fmt.Errorf("%w: the index has an invalid URL for version %s", ErrUnreachable, version.Version)
 	}
-	data, err := s.get(ctx, entry, address, "application/gzip,application/octet-stream", maxDownload)
+	data, err := s.get(ctx, source.trust, entry, address, "application/gzip,application/octet-stream", maxDownload)
 	if err == nil {
 		err = source.checkFolder(data)
 	}
@@ -82,12 +82,12 @@ func (s *Store) fromHelm(ctx context.Context, source reference) (resolved, error
 	return answer(digest), s.cache.unpack(data, packageTree(digest), true)
 }
 
-func (s *Store) readIndex(ctx context.Context, entry *repo.Entry) (index *repo.IndexFile, err error) {
+func (s *Store) readIndex(ctx context.Context, policy trust.Policy, entry *repo.Entry) (index *repo.IndexFile, err error) {
 	address, err := repo.ResolveReferenceURL(entry.URL, "index.yaml")
 	if err != nil {
 		return nil, fmt.Errorf("%w: invalid repository URL", ErrUnreachable)
 	}
-	data, err := s.get(ctx, entry, address, "", maxIndex)
+	data, err := s.get(ctx, policy, entry, address, "", maxIndex)
 	if err != nil {
 		return nil, err
 	}

@@ -33,8 +33,8 @@ func (s *Store) fromRegistry(ctx context.Context, source reference) (resolved, e
 	if err != nil {
 		return resolved{}, fmt.Errorf("%w: invalid registry address; write HOST/PATH in lower case, without a final slash", ErrUnreachable)
 	}
-	client := &auth.Client{Client: &http.Client{Transport: bounded(ctx, s.http, maxDownload)}, Cache: auth.NewCache()}
-	if client.Credential, err = s.helm.registryLogin(ctx, repository.Reference.Registry, user); err != nil {
+	client := &auth.Client{Client: &http.Client{Transport: bounded(ctx, source.trust, s.http, maxDownload)}, Cache: auth.NewCache()}
+	if client.Credential, err = s.helm.registryLogin(source.trust, repository.Reference.Registry, user); err != nil {
 		return resolved{}, err
 	}
 	repository.Client = client

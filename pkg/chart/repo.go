@@ -10,7 +10,7 @@ import (
 // ignores source.Path and source.Chart, and returns the same errors as Locate.
 func (s *Store) Repo(ctx context.Context, source Source) (*Located, error) {
 	source = Source{RepoURL: source.RepoURL, Revision: source.Revision, Path: "."}
-	t, err := s.tree(ctx, reference{Source: source})
+	t, err := s.tree(ctx, reference{Source: source, trust: s.trust})
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", source, err)
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/trust"
 )
 
 // Errors of Locate, in addition to ErrNotFound. After any of them, callers must not report the chart as checked.
@@ -77,6 +78,7 @@ func (s Source) misnamed() bool {
 type reference struct {
 	Source
 	byHelm bool // a dependency or a URL of an index, which Argo CD leaves to Helm
+	trust  trust.Policy
 }
 
 // kind classifies the reference. To Helm, an oci:// URL is a registry, and the chart's name is appended to it.

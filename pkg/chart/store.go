@@ -41,6 +41,7 @@ type Store struct {
 	http    *http.Client
 	offline bool
 	helm    helmConfig
+	trust   trust.Policy
 
 	trees   concurrent.Cache[string, *tree]
 	indexes concurrent.Cache[string, *repo.IndexFile]
@@ -83,6 +84,10 @@ func WithHelmConfig(repositories, registry string) Option {
 	return func(s *Store) { s.helm = helmConfig{repositories, registry} }
 }
 
+// WithTrust limits which URLs get the user's credentials. The git client needs the same policy. Only this module can
+// make one.
+func WithTrust(policy trust.Policy) Option { return func(s *Store) { s.trust = policy } }
+
 // NewStore returns a Store. It does no I/O.
 func NewStore(options ...Option) *Store {
 	s := &Store{http: withSafeRedirects(&http.Client{}), helm: defaultHelmConfig()}
@@ -106,7 +111,7 @@ func (s *Store) Locate(ctx context.Context, source Source) (found *Located, err 
 		found, err = s.inFolder(ctx, *s.folder, source)
 	}
 	if found == nil && err == nil {
-		found, err = s.fetch(ctx, reference{Source: source})
+		found, err = s.fetch(ctx, reference{Source: source, trust: s.trust})
 	}
 	if err != nil && source.misnamed() {
 		err = fmt.Errorf("%w; Argo CD ignores chart beside oci://, so remove oci:// from repoURL or append /%s", err, source.Chart)
@@ -161,7 +166,7 @@ type tree struct{ dir, origin, note string }
 func (s *Store) tree(ctx context.Context, source reference) (*tree, error) {
 	key := s.key(source)
 	// A lookup that failed without credentials can succeed once the URL is trusted.
-	attempt := fmt.Sprint(key, source.byHelm, trust.Allows(ctx, source.RepoURL))
+	attempt := fmt.Sprint(key, source.byHelm, source.trust.Allows(source.RepoURL))
 	return s.trees.Try(attempt, func() (*tree, error) { return s.lookUp(ctx, source, key) })
 }
 

@@ -34,6 +34,7 @@ var ErrNoRevision error = &remoteError{text: "the repo has no such branch, tag o
 type Remotes struct {
 	options []Option
 	limit   int64
+	trust   trust.Policy
 }
 
 // RemotesOption configures NewRemotes.
@@ -46,6 +47,11 @@ func WithRemotesEnviron(environ []string) RemotesOption {
 
 // WithFetchLimit limits the download size of a fetch, in bytes. The default is 1 GiB.
 func WithFetchLimit(limit int64) RemotesOption { return func(f *Remotes) { f.limit = limit } }
+
+// WithRemotesTrust limits which URLs get the user's credentials. Only this module can make a policy.
+func WithRemotesTrust(policy trust.Policy) RemotesOption {
+	return func(f *Remotes) { f.trust = policy }
+}
 
 // NewRemotes returns a Remotes with the given options.
 func NewRemotes(options ...RemotesOption) *Remotes {
@@ -118,10 +124,10 @@ func (f *Remotes) connect(ctx context.Context, address, gitDir string, do func(c
 		return err
 	}
 	// After a redirect, git would send the user's headers and credentials to an unchecked host.
-	pinned := trust.Limited(ctx) && trust.Allows(ctx, address)
+	pinned := f.trust.Limited() && f.trust.Allows(address)
 	if pinned {
 		r.git = r.git.WithConfig("http.followRedirects=false")
-	} else if trust.Limited(ctx) {
+	} else if f.trust.Limited() {
 		if err := r.dropCredentials(address, gitDir); err != nil {
 			return err
 		}
@@ -143,7 +149,9 @@ func (f *Remotes) connect(ctx context.Context, address, gitDir string, do func(c
 	case err == nil:
 		return nil
 	case pinned && redirected.MatchString(err.Error()):
-		if err := f.connect(trust.Only(ctx, func(string) bool { return false }), address, gitDir, do); err != nil {
+		anonymous := *f
+		anonymous.trust = trust.Only(func(string) bool { return false })
+		if err := anonymous.connect(ctx, address, gitDir, do); err != nil {
 			return fmt.Errorf("the server redirects, so it got no credentials; use the URL that it redirects to: %w", err)
 		}
 		return nil

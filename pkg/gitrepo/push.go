@@ -105,11 +105,12 @@ func (p *push) withGit(ctx context.Context, commit string) error {
 	}
 	spec := commit + ":" + branchPrefix + p.Branch
 	hooked := len(p.repo.hooks("pre-push")) > 0
+	limit := p.repo.stallLimit
 	if hooked {
-		ctx = stall.WithLimit(ctx, hookTime)
+		limit = hookTime
 	}
-	report, err := stall.Run(ctx, func(ctx context.Context) (string, error) {
-		return p.repo.git.Output(ctx, "push", "--porcelain", "--progress", "--", p.remote, spec)
+	report, err := stall.Run(ctx, limit, func(ctx context.Context, progress io.Writer) (string, error) {
+		return p.repo.git.WithProgress(progress).Output(ctx, "push", "--porcelain", "--progress", "--", p.remote, spec)
 	})
 	if rejected := remoteRejected.FindStringSubmatch(report); err != nil && rejected != nil {
 		err = p.refusal(rejected[1], err)
@@ -154,8 +155,8 @@ func (p *push) withGoGit(ctx context.Context) error {
 	defer stop()
 	specs := []config.RefSpec{config.RefSpec(branchPrefix + p.head.Branch + ":" + branchPrefix + p.Branch)}
 	for _, address := range p.repo.pushURLs(p.remote) {
-		_, err := stall.Run(ctx, func(ctx context.Context) (string, error) {
-			return "", p.repo.pushWithGoGit(ctx, address, specs)
+		_, err := stall.Run(ctx, p.repo.stallLimit, func(ctx context.Context, progress io.Writer) (string, error) {
+			return "", p.repo.pushWithGoGit(ctx, progress, address, specs)
 		})
 		p.Already = errors.Is(err, gogit.NoErrAlreadyUpToDate)
 		if err != nil && !p.Already {
@@ -169,15 +170,15 @@ func (p *push) withGoGit(ctx context.Context) error {
 	return nil
 }
 
-func (r *Repo) pushWithGoGit(ctx context.Context, address string, specs []config.RefSpec) error {
+func (r *Repo) pushWithGoGit(ctx context.Context, progress io.Writer, address string, specs []config.RefSpec) error {
 	endpoint, err := transport.NewEndpoint(address)
 	if err != nil {
 		return err
 	}
 	var said gitcmd.Messages
-	options := &gogit.PushOptions{RefSpecs: specs, Progress: io.MultiWriter(&said, stall.Progress(ctx))}
+	options := &gogit.PushOptions{RefSpecs: specs, Progress: io.MultiWriter(&said, progress)}
 	if strings.HasPrefix(endpoint.Protocol, "http") {
-		options.Auth = &stall.HTTPLogin{User: endpoint.User, Password: endpoint.Password, Progress: stall.Progress(ctx)}
+		options.Auth = &stall.HTTPLogin{User: endpoint.User, Password: endpoint.Password, Progress: progress}
 	}
-	return said.Explain(r.goGitRemote(ctx, address).PushContext(ctx, options))
+	return said.Explain(r.goGitRemote(progress, address).PushContext(ctx, options))
 }

@@ -30,6 +30,7 @@ type Repo struct {
 	detached   bool
 	now        func() time.Time
 	wait       time.Duration
+	stallLimit time.Duration // Only tests set it; see stall.Run.
 
 	git       gitcmd.Git
 	config    gitconfig.Config

@@ -7,8 +7,6 @@ import (
 	"math/rand/v2"
 	"testing"
 	"time"
-
-	"github.com/kubectl-apl/kubectl-apl/internal/git/stall"
 )
 
 // noise returns data that does not compress.
@@ -24,7 +22,7 @@ func TestDownloadStalls(t *testing.T) {
 		l := newLinked(t)
 		commit := l.server.Commit(t, "Large", map[string]string{"large": noise(1200 << 10)})
 		remotes := NewRemotes(WithRemotesEnviron(l.Environ()))
-		remotes.options = append(remotes.options, way)
+		remotes.options = append(remotes.options, way, stallAfter(2*time.Second))
 		l.link.StallAfter(200 << 10)
 		wantStall(t, "the server stops in the middle of the pack", func(ctx context.Context) error {
 			_, err := remotes.Fetch(ctx, l.url, "main", t.TempDir())
@@ -33,8 +31,7 @@ func TestDownloadStalls(t *testing.T) {
 
 		l.link.StallAfter(-1)
 		l.link.Throttle(100 << 10)
-		ctx := stall.WithLimit(t.Context(), 10*time.Second)
-		found, err := openTest(t, l.Repo, way).Contains(ctx, commit, l.at(t))
+		found, err := openTest(t, l.Repo, way, stallAfter(10*time.Second)).Contains(t.Context(), commit, l.at(t))
 		if err != nil || !found {
 			t.Errorf("a download that takes longer than the limit: %t, %v", found, err)
 		}
@@ -47,7 +44,7 @@ func TestLargeUploadStalls(t *testing.T) {
 	bothWays(t, func(t *testing.T, way Option) {
 		l := newLinked(t)
 		l.Commit(t, map[string]string{"large": noise(16 << 20)})
-		repo := openTest(t, l.Repo, way)
+		repo := openTest(t, l.Repo, way, stallAfter(2*time.Second))
 		l.link.StallAfter(200 << 10)
 		wantStall(t, "the server stops reading the pack", func(ctx context.Context) error {
 			_, err := repo.Push(ctx, "", nil)
@@ -56,7 +53,7 @@ func TestLargeUploadStalls(t *testing.T) {
 
 		l.link.StallAfter(-1)
 		l.link.Throttle(800 << 10)
-		pushed, err := repo.Push(stall.WithLimit(t.Context(), 15*time.Second), "", nil)
+		pushed, err := openTest(t, l.Repo, way, stallAfter(15*time.Second)).Push(t.Context(), "", nil)
 		if err != nil || pushed.Commit != l.server.Head(t) {
 			t.Errorf("an upload that takes longer than the limit: %+v, %v", pushed, err)
 		}

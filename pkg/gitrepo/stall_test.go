@@ -34,10 +34,12 @@ func newLinked(t *testing.T) linked {
 	return l
 }
 
+func stallAfter(limit time.Duration) Option { return func(r *Repo) { r.stallLimit = limit } }
+
 // wantStall demands that a call gives up by itself. The deadline only keeps a failing test from hanging.
 func wantStall(t *testing.T, reason string, call func(context.Context) error) {
 	t.Helper()
-	ctx, stop := context.WithTimeout(stall.WithLimit(t.Context(), 2*time.Second), time.Minute)
+	ctx, stop := context.WithTimeout(t.Context(), time.Minute)
 	defer stop()
 	wantError(t, reason, call(ctx), stall.ErrStalled)
 }
@@ -59,7 +61,7 @@ func TestSilentServerStalls(t *testing.T) {
 			l.link.StallAfter(0)
 			address := strings.Replace(l.url, "http", test.protocol, 1)
 			setConfig("remote.origin.url", address, "core.sshCommand", "sleep 60 #", "ssh.variant", "ssh")(t, l.Repo)
-			repo := openTest(t, l.Repo, test.options...)
+			repo := openTest(t, l.Repo, append(test.options, stallAfter(2*time.Second))...)
 			save(t, repo, map[string]string{"env/a": "2\n"})
 			wantStall(t, "the push", func(ctx context.Context) error {
 				_, err := repo.Push(ctx, "", nil)
@@ -76,7 +78,7 @@ func TestSilentServerStalls(t *testing.T) {
 func TestSilentHookIsNoStall(t *testing.T) {
 	l := newLinked(t)
 	hook("pre-push", "sleep 2")(t, l.Repo)
-	repo := openTest(t, l.Repo)
-	_, err := repo.Push(stall.WithLimit(t.Context(), time.Second), save(t, repo, map[string]string{"env/a": "2\n"}), nil)
+	repo := openTest(t, l.Repo, stallAfter(time.Second))
+	_, err := repo.Push(t.Context(), save(t, repo, map[string]string{"env/a": "2\n"}), nil)
 	wantError(t, "a hook may be silent for longer than a server", err, nil)
 }

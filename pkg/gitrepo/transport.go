@@ -29,8 +29,8 @@ func init() { //nolint:gochecknoinits // the list is global and has no lock, so 
 	})
 }
 
-func (r *Repo) goGitRemote(ctx context.Context, address string) *gogit.Remote {
-	storage := watchedStorage{r.objects[0], stall.Progress(ctx)}
+func (r *Repo) goGitRemote(progress io.Writer, address string) *gogit.Remote {
+	storage := watchedStorage{r.objects[0], progress}
 	return gogit.NewRemote(storage, &config.RemoteConfig{Name: "origin", URLs: []string{address}})
 }
 
@@ -58,11 +58,11 @@ func (s watchedStorage) PackfileWriter() (io.WriteCloser, error) {
 
 // listRemote returns the object IDs of a remote's refs by name. Annotated tags are resolved to their commits.
 func (r *Repo) listRemote(ctx context.Context, remote string) (map[string]string, error) {
-	ids, err := stall.Run(ctx, func(ctx context.Context) (map[string]string, error) {
+	ids, err := stall.Run(ctx, r.stallLimit, func(ctx context.Context, progress io.Writer) (map[string]string, error) {
 		if r.git.Found() {
-			return r.listWithGit(ctx, remote)
+			return r.listWithGit(ctx, progress, remote)
 		}
-		return r.listWithGoGit(ctx, remote)
+		return r.listWithGoGit(ctx, progress, remote)
 	})
 	for name, id := range ids {
 		if tag, ok := strings.CutSuffix(name, "^{}"); ok {
@@ -73,9 +73,9 @@ func (r *Repo) listRemote(ctx context.Context, remote string) (map[string]string
 	return ids, err
 }
 
-func (r *Repo) listWithGit(ctx context.Context, remote string) (map[string]string, error) {
+func (r *Repo) listWithGit(ctx context.Context, progress io.Writer, remote string) (map[string]string, error) {
 	ids := map[string]string{}
-	out, err := r.git.Output(ctx, "ls-remote", "--", remote)
+	out, err := r.git.WithProgress(progress).Output(ctx, "ls-remote", "--", remote)
 	for line := range strings.Lines(out) {
 		if id, name, _ := strings.Cut(strings.TrimSpace(line), "\t"); objectID.MatchString(id) {
 			ids[name] = id
@@ -84,9 +84,9 @@ func (r *Repo) listWithGit(ctx context.Context, remote string) (map[string]strin
 	return ids, err
 }
 
-func (r *Repo) listWithGoGit(ctx context.Context, remote string) (map[string]string, error) {
+func (r *Repo) listWithGoGit(ctx context.Context, progress io.Writer, remote string) (map[string]string, error) {
 	ids := map[string]string{}
-	refs, err := r.goGitRemote(ctx, remote).ListContext(ctx, &gogit.ListOptions{PeelingOption: gogit.AppendPeeled})
+	refs, err := r.goGitRemote(progress, remote).ListContext(ctx, &gogit.ListOptions{PeelingOption: gogit.AppendPeeled})
 	for _, ref := range refs {
 		ids[ref.Name().String()] = ref.Hash().String()
 	}
@@ -100,26 +100,26 @@ func (r *Repo) listWithGoGit(ctx context.Context, remote string) (map[string]str
 
 // fetch fetches refspecs with the given history depth. A depth of 0 fetches the full history.
 func (r *Repo) fetch(ctx context.Context, remote string, depth int, specs ...string) error {
-	_, err := stall.Run(ctx, func(ctx context.Context) (string, error) {
+	_, err := stall.Run(ctx, r.stallLimit, func(ctx context.Context, progress io.Writer) (string, error) {
 		if !r.git.Found() {
-			return "", r.fetchWithGoGit(ctx, remote, depth, specs)
+			return "", r.fetchWithGoGit(ctx, progress, remote, depth, specs)
 		}
 		args := []string{"fetch", "--progress", "--no-tags", "--no-recurse-submodules"}
 		if depth > 0 {
 			args = append(args, fmt.Sprint("--depth=", depth))
 		}
 		// git shows the progress of a download only if it keeps the pack.
-		return r.git.WithConfig("fetch.unpackLimit=1").Output(ctx, slices.Concat(args, []string{"--", remote}, specs)...)
+		return r.git.WithProgress(progress).WithConfig("fetch.unpackLimit=1").Output(ctx, slices.Concat(args, []string{"--", remote}, specs)...)
 	})
 	return err
 }
 
-func (r *Repo) fetchWithGoGit(ctx context.Context, remote string, depth int, specs []string) error {
-	options := &gogit.FetchOptions{Depth: depth, Tags: gogit.NoTags, Progress: stall.Progress(ctx)}
+func (r *Repo) fetchWithGoGit(ctx context.Context, progress io.Writer, remote string, depth int, specs []string) error {
+	options := &gogit.FetchOptions{Depth: depth, Tags: gogit.NoTags, Progress: progress}
 	for _, spec := range specs {
 		options.RefSpecs = append(options.RefSpecs, config.RefSpec(spec))
 	}
-	if err := r.goGitRemote(ctx, remote).FetchContext(ctx, options); !errors.Is(err, gogit.NoErrAlreadyUpToDate) {
+	if err := r.goGitRemote(progress, remote).FetchContext(ctx, options); !errors.Is(err, gogit.NoErrAlreadyUpToDate) {
 		return err
 	}
 	return nil

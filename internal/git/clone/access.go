@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/go-git/go-git/v5/plumbing"
 	"github.com/go-git/go-git/v5/plumbing/transport"
@@ -32,14 +33,15 @@ type Access struct {
 
 // remote is a checked Access.
 type remote struct {
-	url      string // without credentials
-	branch   plumbing.ReferenceName
-	email    string
-	endpoint transport.Endpoint
-	client   transport.Transport
-	key      *ssh.PublicKeys // for SSH
-	login    stall.HTTPLogin // for HTTP
-	secrets  []string
+	url        string // without credentials
+	branch     plumbing.ReferenceName
+	email      string
+	endpoint   transport.Endpoint
+	client     transport.Transport
+	key        *ssh.PublicKeys // for SSH
+	login      stall.HTTPLogin // for HTTP
+	secrets    []string
+	stallLimit time.Duration
 }
 
 // newRemote validates an Access. Its errors never quote the URL, because a malformed URL can have a password anywhere.
@@ -48,7 +50,7 @@ func (c *Clone) newRemote(a Access) (*remote, error) {
 	if err != nil || e.Protocol != "https" && e.Protocol != "http" && e.Protocol != "ssh" {
 		return nil, errors.New("repoUrl is not an HTTP, HTTPS or SSH URL; correct it in the git Secret")
 	}
-	r := &remote{branch: plumbing.NewBranchReferenceName(a.Branch), email: a.Email}
+	r := &remote{branch: plumbing.NewBranchReferenceName(a.Branch), email: a.Email, stallLimit: c.stallLimit}
 	if r.branch.Validate() != nil {
 		return nil, fmt.Errorf("%q is not a branch name; correct branch in the git Secret", a.Branch)
 	}

@@ -40,6 +40,7 @@ type Clone struct {
 	now func() time.Time
 
 	maxFileSize int64
+	stallLimit  time.Duration // Only tests set it; see stall.Run.
 
 	mu       sync.Mutex
 	remote   *remote

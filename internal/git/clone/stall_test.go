@@ -52,10 +52,19 @@ func noise(size int) string {
 	return string(data)
 }
 
+func (f *fixture) stallAfter(limit time.Duration) {
+	f.stallLimit = limit
+	if f.remote != nil {
+		f.remote.stallLimit = limit
+	}
+}
+
 // wantStall demands that a call gives up by itself. The deadline only keeps a failing test from hanging.
 func (f *fixture) wantStall(call func(context.Context) error) {
 	f.t.Helper()
-	ctx, stop := context.WithTimeout(stall.WithLimit(f.t.Context(), stallLimit), time.Minute)
+	f.stallAfter(stallLimit)
+	defer f.stallAfter(0)
+	ctx, stop := context.WithTimeout(f.t.Context(), time.Minute)
 	defer stop()
 	err := call(ctx)
 	f.wantError(err, "the git server has stalled: no progress for 3s")

@@ -30,16 +30,17 @@ const (
 // each push, and cannot require the remote's head to be the one that a plan was based on.
 type session struct {
 	transport.Session
-	login  stall.HTTPLogin
-	offers *capability.List
-	head   plumbing.Hash
+	login      stall.HTTPLogin
+	offers     *capability.List
+	head       plumbing.Hash
+	stallLimit time.Duration
 }
 
 // connect opens a session and reads the branch's head. It waits in a goroutine, because go-git's SSH ignores ctx.
 func (r *remote) connect(ctx context.Context, push bool) (*session, error) {
 	ctx, stop := context.WithTimeout(ctx, connectTime)
 	defer stop()
-	s := &session{login: r.login}
+	s := &session{login: r.login, stallLimit: r.stallLimit}
 	done := make(chan error)
 	go func() {
 		err := s.open(ctx, r, push)
@@ -102,14 +103,14 @@ func (s *session) close() {
 
 // transfer runs the session's fetch or push, and gives up if it stalls. The connection goes to that call, which closes
 // it, because the call can outlive transfer.
-func transfer[T any](ctx context.Context, s *session, do func(context.Context, transport.Session) (T, error)) (T, error) {
+func transfer[T any](ctx context.Context, s *session, do func(context.Context, transport.Session, io.Writer) (T, error)) (T, error) {
 	ctx, stop := context.WithTimeout(ctx, transferTime)
 	defer stop()
 	connection := s.Session
 	s.Session = nil
-	return stall.Run(ctx, func(ctx context.Context) (T, error) {
+	return stall.Run(ctx, s.stallLimit, func(ctx context.Context, progress io.Writer) (T, error) {
 		defer connection.Close() //nolint:errcheck // the result is known by then
-		return do(ctx, connection)
+		return do(ctx, connection, progress)
 	})
 }
 
@@ -131,13 +132,13 @@ func (s *session) fetch(ctx context.Context, store *filesystem.Storage, into *pa
 			request.Depth = packp.DepthCommits(depth)
 		}
 	}
-	shallows, err := transfer(ctx, s, func(ctx context.Context, connection transport.Session) ([]plumbing.Hash, error) {
+	shallows, err := transfer(ctx, s, func(ctx context.Context, connection transport.Session, progress io.Writer) ([]plumbing.Hash, error) {
 		response, err := connection.(transport.UploadPackSession).UploadPack(ctx, request)
 		if err != nil {
 			return nil, err
 		}
 		defer response.Close() //nolint:errcheck // read only
-		var data io.Reader = download{response, stall.Progress(ctx)}
+		var data io.Reader = download{response, progress}
 		if request.Capabilities.Supports(capability.Sideband64k) || request.Capabilities.Supports(capability.Sideband) {
 			data = sideband.NewDemuxer(sideband.Sideband64k, data)
 		}
@@ -178,11 +179,11 @@ func (s *session) push(ctx context.Context, store *filesystem.Storage, branch pl
 			return err
 		}
 	}
-	report, err := transfer(ctx, s, func(ctx context.Context, connection transport.Session) (*packp.ReportStatus, error) {
+	report, err := transfer(ctx, s, func(ctx context.Context, connection transport.Session, progress io.Writer) (*packp.ReportStatus, error) {
 		var said gitcmd.Messages
-		request.Progress = io.MultiWriter(&said, stall.Progress(ctx))
-		s.login.Progress = stall.Progress(ctx)
-		request.Packfile = io.NopCloser(io.TeeReader(&pack, stall.Progress(ctx)))
+		request.Progress = io.MultiWriter(&said, progress)
+		s.login.Progress = progress
+		request.Packfile = io.NopCloser(io.TeeReader(&pack, progress))
 		report, err := connection.(transport.ReceivePackSession).ReceivePack(ctx, request)
 		return report, said.Explain(err)
 	})

@@ -16,7 +16,6 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/procgroup"
-	"github.com/kubectl-apl/kubectl-apl/internal/git/stall"
 )
 
 const (
@@ -37,6 +36,7 @@ type Git struct {
 	Lock    *os.File // passed to git, so that the lock is held even if this process is killed
 
 	path, input string
+	progress    io.Writer
 	env, config []string
 }
 
@@ -81,8 +81,13 @@ func (g Git) WithInput(text string) Git {
 	return g
 }
 
-// Output returns git's standard output, even if git fails. Cancelling ctx stops git and its child processes. Within
-// stall.Run, all that git prints counts as progress.
+// WithProgress copies all that git prints to a writer.
+func (g Git) WithProgress(progress io.Writer) Git {
+	g.progress = progress
+	return g
+}
+
+// Output returns git's standard output, even if git fails. Cancelling ctx stops git and its child processes.
 func (g Git) Output(ctx context.Context, args ...string) (string, error) {
 	if !g.Found() {
 		return "", fmt.Errorf("git %s: %w", args[0], exec.ErrNotFound)
@@ -98,8 +103,8 @@ func (g Git) Output(ctx context.Context, args ...string) (string, error) {
 	cmd := exec.CommandContext(ctx, g.path, append(g.config, args...)...)
 	cmd.Dir, cmd.Env, cmd.WaitDelay = g.Dir, g.env, grace
 	cmd.Stdin = strings.NewReader(g.input)
-	cmd.Stdout = io.MultiWriter(&stdout, stall.Progress(ctx))
-	cmd.Stderr = io.MultiWriter(&stderr, stall.Progress(ctx))
+	cmd.Stdout = io.MultiWriter(&stdout, cmp.Or(g.progress, io.Discard))
+	cmd.Stderr = io.MultiWriter(&stderr, cmp.Or(g.progress, io.Discard))
 	if g.Lock != nil {
 		cmd.ExtraFiles = []*os.File{g.Lock}
 	}

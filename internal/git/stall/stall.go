@@ -2,6 +2,7 @@
 package stall
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -19,24 +20,11 @@ const (
 // ErrStalled means that a transfer was ended because it made no progress.
 var ErrStalled = errors.New("the git server has stalled")
 
-type (
-	limitKey    struct{}
-	progressKey struct{}
-)
-
-// WithLimit sets the time for which Run waits for progress. The default is 40 seconds.
-func WithLimit(ctx context.Context, limit time.Duration) context.Context {
-	return context.WithValue(ctx, limitKey{}, limit)
-}
-
-// Run calls transfer, and cancels it once nothing has been written to Progress of its context for the time limit. The
-// error is then ErrStalled. go-git's SSH client can block whatever its context says, so a transfer that does not return
-// soon after a cancellation is left behind. It must therefore not change its caller's variables.
-func Run[T any](ctx context.Context, transfer func(context.Context) (T, error)) (T, error) {
-	limit, ok := ctx.Value(limitKey{}).(time.Duration)
-	if !ok {
-		limit = defaultLimit
-	}
+// Run calls transfer, and cancels it once it has written nothing to progress for the time limit, which is 40 seconds if
+// it is 0. The error is then ErrStalled. go-git's SSH client can block whatever its context says, so a transfer that does not
+// return soon after a cancellation is left behind. It must therefore not change its caller's variables.
+func Run[T any](ctx context.Context, limit time.Duration, transfer func(ctx context.Context, progress io.Writer) (T, error)) (T, error) {
+	limit = cmp.Or(limit, defaultLimit)
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	timer := time.AfterFunc(limit, func() { cancel(fmt.Errorf("%w: no progress for %s", ErrStalled, limit)) })
@@ -48,7 +36,7 @@ func Run[T any](ctx context.Context, transfer func(context.Context) (T, error)) 
 	}
 	done := make(chan result, 1)
 	go func() {
-		value, err := transfer(context.WithValue(ctx, progressKey{}, watchdog{timer, limit}))
+		value, err := transfer(ctx, watchdog{timer, limit})
 		done <- result{value, err}
 	}()
 	var r result
@@ -65,15 +53,6 @@ func Run[T any](ctx context.Context, transfer func(context.Context) (T, error)) 
 		return r.value, cause
 	}
 	return r.value, r.err
-}
-
-// Progress returns a writer that discards its input, and takes each write as progress of the transfer that ctx belongs
-// to, if there is one.
-func Progress(ctx context.Context) io.Writer {
-	if w, ok := ctx.Value(progressKey{}).(watchdog); ok {
-		return w
-	}
-	return io.Discard
 }
 
 type watchdog struct {

@@ -3,6 +3,7 @@ package stall_test
 import (
 	"context"
 	"errors"
+	"io"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -14,26 +15,26 @@ import (
 func TestRun(t *testing.T) {
 	for name, test := range map[string]struct {
 		reason   string
-		transfer func(context.Context) error
+		transfer func(context.Context, io.Writer) error
 		want     error
 		took     time.Duration
 	}{
-		"Silent": {reason: "a silent transfer ends within a minute", want: stall.ErrStalled, took: 40 * time.Second, transfer: func(ctx context.Context) error {
+		"Silent": {reason: "a silent transfer ends within a minute", want: stall.ErrStalled, took: 40 * time.Second, transfer: func(ctx context.Context, _ io.Writer) error {
 			<-ctx.Done()
 			return ctx.Err()
 		}},
-		"Deaf": {reason: "so does one that ignores its context", want: stall.ErrStalled, took: 45 * time.Second, transfer: func(context.Context) error {
+		"Deaf": {reason: "so does one that ignores its context", want: stall.ErrStalled, took: 45 * time.Second, transfer: func(context.Context, io.Writer) error {
 			time.Sleep(time.Hour)
 			return nil
 		}},
-		"JustInTime": {reason: "a push that has arrived is no failure", took: 41 * time.Second, transfer: func(context.Context) error {
+		"JustInTime": {reason: "a push that has arrived is no failure", took: 41 * time.Second, transfer: func(context.Context, io.Writer) error {
 			time.Sleep(41 * time.Second)
 			return nil
 		}},
-		"Slow": {reason: "progress restarts the clock", took: 5 * time.Minute, transfer: func(ctx context.Context) error {
+		"Slow": {reason: "progress restarts the clock", took: 5 * time.Minute, transfer: func(ctx context.Context, progress io.Writer) error {
 			for range 10 {
 				time.Sleep(30 * time.Second)
-				_, _ = stall.Progress(ctx).Write([]byte("x"))
+				_, _ = progress.Write([]byte("x"))
 			}
 			return ctx.Err()
 		}},
@@ -41,7 +42,7 @@ func TestRun(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				start := time.Now()
-				_, err := stall.Run(t.Context(), func(ctx context.Context) (int, error) { return 0, test.transfer(ctx) })
+				_, err := stall.Run(t.Context(), 0, func(ctx context.Context, progress io.Writer) (int, error) { return 0, test.transfer(ctx, progress) })
 				if took := time.Since(start); !errors.Is(err, test.want) || took != test.took {
 					t.Errorf("%s\ngot %v after %s, want %v after %s", test.reason, err, took, test.want, test.took)
 				}

@@ -13,7 +13,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/trust"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -84,7 +83,6 @@ func (s *Side) locate(ctx context.Context, src chart.Source) (*located, error) {
 
 func (s *Side) find(ctx context.Context, src chart.Source) (*located, error) {
 	r, dir := s.repo, path.Clean(src.Path)
-	ctx = trust.Only(ctx, r.trusts)
 	if src.Chart != "" {
 		found, err := r.store.Locate(ctx, src)
 		if err != nil {

@@ -20,6 +20,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git/gitcmd"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
+	"github.com/kubectl-apl/kubectl-apl/internal/trust"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/gitrepo"
 )
@@ -166,14 +167,16 @@ func sameFolder(a, b string) bool {
 	return errFirst == nil && errSecond == nil && os.SameFile(first, second)
 }
 
-// newStore returns a store that takes the revision of a git source for the folder to read it from.
+// newStore returns a store that takes the revision of a git source for the folder to read it from. It sends
+// credentials only to the hosts that the base names.
 func (r *Repo) newStore() *chart.Store {
 	cache := filepath.Join(r.temp, "cache")
 	if home, err := os.UserCacheDir(); err == nil {
 		cache = filepath.Join(home, "kubectl-apl", "charts")
 	}
+	policy := trust.Only(r.trusts)
 	options := []chart.Option{
-		chart.WithGit(gitrepo.NewRemotes()), chart.WithCache(cmp.Or(r.options.Cache, cache)),
+		chart.WithTrust(policy), chart.WithGit(gitrepo.NewRemotes(gitrepo.WithRemotesTrust(policy))), chart.WithCache(cmp.Or(r.options.Cache, cache)),
 		chart.WithFolder(cmp.Or(r.options.Charts, filepath.Join(r.temp, "none"))),
 		chart.WithFolderAt(func(_ context.Context, folder string) string { return folder }),
 	}

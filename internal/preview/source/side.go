@@ -14,7 +14,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
-	"github.com/kubectl-apl/kubectl-apl/internal/trust"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
@@ -88,7 +87,7 @@ func (r *Repo) download(ctx context.Context, url, revision string) (*Tree, error
 			r.Trust(src.RepoURL)
 		}
 	}
-	found, err := r.store.Repo(trust.Only(ctx, r.trusts), src)
+	found, err := r.store.Repo(ctx, src)
 	if err != nil {
 		return nil, r.explain(err, src)
 	}
