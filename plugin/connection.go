@@ -19,7 +19,6 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -75,7 +74,7 @@ func (c *connection) contexts(names []string, all bool) (api.Config, []string, e
 	}
 	for _, name := range names {
 		if config.Contexts[name] == nil {
-			next := cmp.Or(suggest.Word(name, known), "; see kubectl config get-contexts")
+			next := cmp.Or(phrase.Suggest(name, known), "; see kubectl config get-contexts")
 			return config, nil, fmt.Errorf("the kubeconfig has no context %q%s", name, next)
 		}
 	}

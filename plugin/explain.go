@@ -10,7 +10,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/report/rules"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -52,7 +52,7 @@ func (c *command) explain(_ context.Context, args []string) error {
 	id := strings.ToLower(strings.Trim(args[0], "[]"))
 	rule, ok := rules.Lookup(id)
 	if !ok {
-		next := cmp.Or(suggest.Word(id, ruleIDs()), "; kubectl apl explain lists them")
+		next := cmp.Or(phrase.Suggest(id, ruleIDs()), "; kubectl apl explain lists them")
 		return fmt.Errorf("unknown rule %q%s", id, next)
 	}
 	return c.finish(&report.Report{Verdict: rule.ID + ": " + rule.Meaning, Groups: []report.Group{

@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
 // rare is the annotation of a flag that is hidden from --help. kubectl apl options COMMAND still lists it.
@@ -85,7 +85,7 @@ func setUpHelp(root *cobra.Command) {
 		if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok && unknown.GetSpecifiedShortnames() == "" {
 			var known []string
 			cmd.Flags().VisitAll(func(f *pflag.Flag) { known = append(known, "--"+f.Name) })
-			next = suggest.Word("--"+unknown.GetSpecifiedName(), known)
+			next = phrase.Suggest("--"+unknown.GetSpecifiedName(), known)
 		}
 		return fmt.Errorf("%w%s", err, cmp.Or(next, "; see "+cmd.CommandPath()+" --help"))
 	})
@@ -104,7 +104,7 @@ func onlySubcommands(cmd *cobra.Command, args []string) error {
 	if len(args) == 0 {
 		return nil
 	}
-	return fmt.Errorf("unknown command %q for %q%s", args[0], cmd.CommandPath(), suggest.Word(args[0], subcommands(cmd)))
+	return fmt.Errorf("unknown command %q for %q%s", args[0], cmd.CommandPath(), phrase.Suggest(args[0], subcommands(cmd)))
 }
 
 func subcommands(cmd *cobra.Command) (names []string) {

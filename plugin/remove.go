@@ -9,9 +9,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/appgate"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/enabled"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -111,11 +111,11 @@ func (o *removeOptions) readRepo() (in remove.Input, err error) {
 	if err != nil {
 		return in, err
 	}
-	gates, err := appgate.Read(repo.ReadFile)
+	gates, err := enabled.Read(repo.ReadFile)
 	if err != nil {
 		return in, err
 	}
-	committed, err := appgate.Read(repo.HeadFile)
+	committed, err := enabled.Read(repo.HeadFile)
 	if err != nil {
 		return in, fmt.Errorf("read HEAD: %w", err)
 	}

@@ -16,7 +16,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -250,5 +250,5 @@ func (n node) finding(f finding.Finding) finding.Finding {
 // isTypo reports whether the typed word is a slight misspelling of the right one. A longer word that merely contains
 // the right one does not count.
 func isTypo(typed, right string) bool {
-	return max(len(typed)-len(right), len(right)-len(typed)) <= 1 && suggest.Word(typed, []string{right}) != ""
+	return max(len(typed)-len(right), len(right)-len(typed)) <= 1 && phrase.Suggest(typed, []string{right}) != ""
 }

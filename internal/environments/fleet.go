@@ -10,7 +10,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
@@ -190,7 +190,7 @@ func (f *Fleet) Existing() []*Environment {
 func (f *Fleet) find(id string) (*Environment, error) {
 	switch e := f.byID[id]; {
 	case e == nil:
-		next := cmp.Or(suggest.Word(id, slices.Sorted(maps.Keys(f.byID))), "; for each APP/ENV, run kubectl apl chart list"+f.Args)
+		next := cmp.Or(phrase.Suggest(id, slices.Sorted(maps.Keys(f.byID))), "; for each APP/ENV, run kubectl apl chart list"+f.Args)
 		return nil, fmt.Errorf("environment %q not found%s", id, next)
 	case e.editable() == nil:
 		return nil, fmt.Errorf("%s is a Flight environment, and its ApplicationEnvironment was not found in "+

@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
@@ -117,7 +116,7 @@ func readBlock(n node, level string, base Resolved) *block {
 	b := &block{node: n, own: Reference{}}
 	for _, key := range slices.Sorted(maps.Keys(n.mapping(referenceForm))) {
 		if !slices.Contains(Fields(), key) {
-			n.child(key).fail("unknown key"+suggest.Word(key, Fields()), referenceForm)
+			n.child(key).fail("unknown key"+phrase.Suggest(key, Fields()), referenceForm)
 		} else {
 			b.own = b.own.with(key, n.child(key).text())
 		}

@@ -14,7 +14,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -49,7 +49,7 @@ func (f *Fleet) Set(target string, fields Reference, live Cluster) (*Plan, error
 			}
 			b = e.editable()
 		} else if b == nil {
-			return fmt.Errorf("app %q not found in --apps%s", target, suggest.Word(target, slices.Sorted(maps.Keys(f.apps))))
+			return fmt.Errorf("app %q not found in --apps%s", target, phrase.Suggest(target, slices.Sorted(maps.Keys(f.apps))))
 		}
 		want := fields
 		if len(fields) > 0 && cmp.Or(fields[RepoURL], b.Chart[RepoURL]) == b.Chart[RepoURL] {

@@ -15,7 +15,6 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/apps"
 	"github.com/kubectl-apl/kubectl-apl/internal/instances/api/ops"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -110,7 +109,7 @@ func CheckOperation(o *ops.Operation) (params Parameters, p Problems) {
 	for _, name := range slices.Sorted(maps.Keys(given)) {
 		if !slices.Contains(known, name) {
 			if delete(given, name); len(p) < 20 {
-				p.add(finding.Warning, inParameters+name, "unknown parameter, ignored"+suggest.Word(name, known), "")
+				p.add(finding.Warning, inParameters+name, "unknown parameter, ignored"+phrase.Suggest(name, known), "")
 			}
 		}
 	}

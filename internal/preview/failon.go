@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
@@ -33,7 +33,7 @@ func ParseFailOn(values []string) (FailOn, error) {
 	for _, value := range values {
 		value = strings.TrimSpace(value)
 		if !slices.Contains(known, value) {
-			return nil, fmt.Errorf("--fail-on %q is unknown; %s%s", value, choices, suggest.Word(value, known))
+			return nil, fmt.Errorf("--fail-on %q is unknown; %s%s", value, choices, phrase.Suggest(value, known))
 		}
 		if !slices.Contains(failOn, value) {
 			failOn = append(failOn, value)

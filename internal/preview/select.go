@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
 
@@ -63,7 +63,7 @@ func hint(name string, pairs []*pair, known map[string]bool) string {
 			ids = append(ids, id)
 		}
 	}
-	return cmp.Or(suggest.Word(name, slices.Sorted(maps.Keys(known))), appname.Hint(name, ids))
+	return cmp.Or(phrase.Suggest(name, slices.Sorted(maps.Keys(known))), appname.Hint(name, ids))
 }
 
 // names returns the names by which a user can select the app. The node may be nil.

@@ -9,9 +9,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/git"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/appgate"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/enabled"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/githost"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow/recording"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -278,7 +278,7 @@ func (r *run) inputFromOperator(ctx context.Context, in *planInput) ([]*argocd.A
 	if r.write.NoCommit {
 		read = r.repo.ReadFile
 	}
-	gates, err := appgate.Read(read)
+	gates, err := enabled.Read(read)
 	if err != nil {
 		in.findings = append(in.findings, valuesinput.Unreadable(err, "fix the file; until then, no app counts as disabled"))
 	} else {

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -27,7 +27,7 @@ func newSeverities(c *config.Config) (severities, error) {
 	for _, r := range c.Rules {
 		if !slices.Contains(known, r.Rule) {
 			problems = append(problems, fmt.Errorf("%s:%d:%d: unknown rule %q%s", layout.ConfigFile, r.Line, r.Column, r.Rule,
-				cmp.Or(suggest.Word(r.Rule, known), "; valid rules: "+strings.Join(known, ", "))))
+				cmp.Or(phrase.Suggest(r.Rule, known), "; valid rules: "+strings.Join(known, ", "))))
 		}
 		out[r.Rule] = r.Severity
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/appname"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/githost"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -66,7 +66,7 @@ func (p *planner) suggest(want string) string {
 			known = append(known, id)
 		}
 	}
-	return suggest.App(want, known)
+	return phrase.SuggestApp(want, known)
 }
 
 // findConflicts finds apps that several Applications deploy, and apps that would share an Application file.

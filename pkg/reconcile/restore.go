@@ -4,8 +4,8 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/appgate"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/enabled"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/excepted"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -40,7 +40,7 @@ func (d *decision) wasDisabled(ctx context.Context) (bool, error) {
 	if commit == "" {
 		return false, nil
 	}
-	gates, err := appgate.Read(func(path string) ([]byte, bool, error) { return history.FileAt(ctx, commit, path) })
+	gates, err := enabled.Read(func(path string) ([]byte, bool, error) { return history.FileAt(ctx, commit, path) })
 	if err != nil {
 		return false, ctx.Err() // invalid settings disable nothing
 	}

@@ -12,7 +12,7 @@ import (
 	"sync/atomic"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/excepted"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -45,7 +45,7 @@ func New(c *config.Config, detector *secret.Detector) (*Scanner, error) {
 	for _, e := range c.Secrets {
 		if e.Rule != RuleLeftOut && !detector.Knows(e.Rule) {
 			problems = append(problems, fmt.Errorf("%s:%d:%d: unknown rule %q%s", layout.ConfigFile, e.Line, e.Column, e.Rule,
-				cmp.Or(suggest.Word(e.Rule, known), "; valid rules: "+strings.Join(known, ", "))))
+				cmp.Or(phrase.Suggest(e.Rule, known), "; valid rules: "+strings.Join(known, ", "))))
 		}
 		s.exceptions = append(s.exceptions, secret.Exception{App: e.App.String(), Path: e.Path, Rule: e.Rule, Reason: e.Reason})
 	}

@@ -10,8 +10,8 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/appgate"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/enabled"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/operator"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -98,7 +98,7 @@ func (r *reporter) readGates() {
 	if r.in.Repo == nil {
 		return
 	}
-	gates, err := appgate.Read(r.readFile)
+	gates, err := enabled.Read(r.readFile)
 	if err != nil {
 		r.platform = append(r.platform, finding.Finding{Rule: "settings-parse", Severity: finding.Info,
 			Message: "disabled apps not checked: " + r.masked(err.Error()), Next: "kubectl apl validate" + r.in.RepoFlags})

@@ -20,7 +20,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
 	"github.com/kubectl-apl/kubectl-apl/internal/environments"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -171,7 +171,7 @@ func (p *Plan) readSets(ctx context.Context) (names []string, err error) {
 }
 
 func (p *Plan) notFound(name string, known []string) error {
-	return fmt.Errorf("ApplicationSet %q not found in namespace %s%s", name, p.in.Namespace, suggest.Word(name, known))
+	return fmt.Errorf("ApplicationSet %q not found in namespace %s%s", name, p.in.Namespace, phrase.Suggest(name, known))
 }
 
 func (p *Plan) add(rule string, severity finding.Severity, app, message, next string) {

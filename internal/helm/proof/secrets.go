@@ -3,7 +3,7 @@ package proof
 import (
 	"context"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render/random"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"

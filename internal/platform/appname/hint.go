@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/rawvalues"
-	"github.com/kubectl-apl/kubectl-apl/internal/text/suggest"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
@@ -37,7 +37,7 @@ func Similar(name string, known []app.ID) string {
 		return hint
 	}
 	if !NeedsList(name) {
-		return suggest.App(name, known)
+		return phrase.SuggestApp(name, known)
 	}
 	var similar []app.ID
 	var shortNames []string

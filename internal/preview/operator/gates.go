@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/platform/appgate"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/artifactapps"
+	"github.com/kubectl-apl/kubectl-apl/internal/platform/enabled"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/settings"
@@ -60,8 +60,8 @@ func disabledReleases(base, work *side) []Deletion {
 
 // disabledElsewhere returns a deletion if the change turns off a flag that only later versions of the platform can read.
 func disabledElsewhere(id app.ID, base, work *side) []Deletion {
-	before, errBefore := appgate.Read(base.readFile)
-	after, errAfter := appgate.Read(work.readFile)
+	before, errBefore := enabled.Read(base.readFile)
+	after, errAfter := enabled.Read(work.readFile)
 	if errBefore != nil || errAfter != nil {
 		return nil
 	}

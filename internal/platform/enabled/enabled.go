@@ -1,6 +1,6 @@
-// Package appgate reports whether the settings in a values repo enable an app. Unlike pkg/settings, it also reads
+// Package enabled reports whether the settings in a values repo enable an app. Unlike pkg/settings, it also reads
 // env/apps. The console edits that folder, and the operator reads it as long as it exists.
-package appgate
+package enabled
 
 import (
 	"fmt"
@@ -14,27 +14,27 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Gates holds the settings of one revision of a repo.
-type Gates struct {
+// Flags holds the settings of one revision of a repo.
+type Flags struct {
 	settings *settings.Settings
 	read     func(path string) ([]byte, bool, error)
 }
 
 // Read reads the settings with a function such as gitrepo's ReadFile. Files of env/apps are read on demand.
-func Read(read func(path string) (data []byte, found bool, err error)) (Gates, error) {
+func Read(read func(path string) (data []byte, found bool, err error)) (Flags, error) {
 	s, err := settings.Read(read)
-	return Gates{s, read}, err
+	return Flags{s, read}, err
 }
 
 // Gate reports whether a release is enabled. known is false if the settings do not decide this, and the why result
 // names the deciding flags. For a release that pkg/settings does not list, the flag is apps.RELEASE.enabled, and
 // APP-artifacts goes with APP.
-func (g Gates) Gate(id app.ID) (on, known bool, why string) {
+func (f Flags) Gate(id app.ID) (on, known bool, why string) {
 	gate, listed := settings.GateOf(id)
 	if !listed && artifactapps.Named(id) {
-		return g.Gate(artifactapps.Owner(id))
+		return f.Gate(artifactapps.Owner(id))
 	}
-	verdict, _ := g.settings.Evaluate(id)
+	verdict, _ := f.settings.Evaluate(id)
 	switch {
 	case !listed:
 		gate.Flags = []settings.Flag{{Root: "apps", Path: values.Path{}.Key(id.Release).Key("enabled")}}
@@ -44,7 +44,7 @@ func (g Gates) Gate(id app.ID) (on, known bool, why string) {
 	}
 	texts := map[settings.State][]string{}
 	for i, flag := range gate.Flags {
-		reading := g.readAppFlag(flag, verdict.Readings[i])
+		reading := f.readAppFlag(flag, verdict.Readings[i])
 		texts[reading.State] = append(texts[reading.State], reading.Text)
 	}
 	switch {
@@ -58,12 +58,12 @@ func (g Gates) Gate(id app.ID) (on, known bool, why string) {
 
 // readAppFlag reads a flag from env/apps. If the flag is not set there, it returns the given reading unchanged. An
 // unreadable file makes the flag unknown, so that it cannot cause a removal.
-func (g Gates) readAppFlag(flag settings.Flag, other settings.Reading) settings.Reading {
+func (f Flags) readAppFlag(flag settings.Flag, other settings.Reading) settings.Reading {
 	if flag.Root != "apps" || other.State == settings.On && other.File == platform.ClusterFile {
 		return other
 	}
 	file := layout.AppsDir + "/" + flag.Path[0].Key + ".yaml"
-	data, _, readErr := g.read(file)
+	data, _, readErr := f.read(file)
 	doc, err := values.Parse(file, data)
 	if readErr != nil || err != nil {
 		return settings.Reading{State: settings.Unknown}

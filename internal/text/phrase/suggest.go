@@ -1,6 +1,4 @@
-// Package suggest proposes corrections for mistyped names. Its results are suffixes for an error message, and are ""
-// when no name is similar.
-package suggest
+package phrase
 
 import (
 	"slices"
@@ -10,20 +8,22 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
 
-// Word suggests the known word that is nearest in spelling.
-func Word(typed string, known []string) string {
+// Suggest returns the end of an error message, which proposes the known word that is nearest in spelling. It returns "" if
+// none is similar.
+func Suggest(typed string, known []string) string {
 	if nearest := schema.Nearest(typed, known); nearest != typed {
 		return question(nearest)
 	}
 	return ""
 }
 
-// App suggests up to three apps: the nearest in spelling, then those that share the namespace or the release.
-func App(typed string, known []app.ID) string {
+// SuggestApp is like Suggest for up to three apps: the nearest in spelling, then those that share the namespace or the release.
+func SuggestApp(typed string, known []app.ID) string {
 	namespace, release, _ := strings.Cut(typed, "/")
 	var related, all []string
 	for _, id := range known {
-		if all = append(all, id.String()); id.Release == release || id.Release == typed || id.Namespace == namespace {
+		all = append(all, id.String())
+		if id.Release == release || id.Release == typed || id.Namespace == namespace {
 			related = append(related, id.String())
 		}
 	}
