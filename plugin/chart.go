@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/environments"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
@@ -136,7 +136,7 @@ func (o *chartOptions) renderer(ctx context.Context, target *objectFlags, store 
 	return environments.Renderer{
 		Charts: &workflow.ChartCache{Store: store, Helm: o.helm}, Repos: store, Detector: secret.New(), Helm: o.helm,
 		KubeVersion: cmp.Or(served.KubeVersion, workflow.BuiltInKubernetes), APIVersions: served.APIVersions, Schemas: schemas,
-		Gate: gate.Gate{Server: &apicheck.Server{}, KubeVersion: served.KubeVersion},
+		Checker: objectcheck.Checker{Server: &apicheck.Server{}, KubeVersion: served.KubeVersion},
 	}
 }
 

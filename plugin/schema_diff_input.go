@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -134,7 +135,7 @@ func (o *schemaDiffOptions) compare(ctx context.Context, in drift.Input, folders
 	if err != nil {
 		return nil, err
 	}
-	definitions := &gate.Repo{Files: repo, KubeVersion: in.KubeVersion}
-	in.Gate = definitions.Gate(&apicheck.Server{})
+	definitions := &objectcheck.Repo{Files: repo, KubeVersion: in.KubeVersion}
+	in.Gate = gate.Gate(definitions.Checker(&apicheck.Server{}))
 	return drift.Compare(ctx, in)
 }

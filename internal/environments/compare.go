@@ -6,7 +6,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
@@ -71,7 +72,7 @@ func (f *Fleet) compare(ctx context.Context, r Renderer, e *Environment, to stri
 // proven is an environment that was rendered on two charts.
 type proven struct {
 	proof.Result
-	before, after gate.App
+	before, after objectcheck.App
 	layers        []*values.Document
 }
 
@@ -100,8 +101,8 @@ func (f *Fleet) prove(ctx context.Context, r Renderer, e *Environment, next Refe
 		return proven{}, err
 	}
 	rendering := f.rendering(r, e, layers)
-	c.Before = proof.Side{Name: e.Chart[Revision], Chart: before, Rendering: rendering}
-	c.After = proof.Side{Name: next[Revision], Chart: after, Rendering: rendering}
+	c.Before = proof.Side{Name: e.Chart[Revision], Input: helmtemplate.Input{Chart: before, Rendering: rendering}}
+	c.After = proof.Side{Name: next[Revision], Input: helmtemplate.Input{Chart: after, Rendering: rendering}}
 	if err := cmp.Or(c.Before.Prepare(r.Schemas, warn), c.After.Prepare(r.Schemas, warn)); err != nil {
 		return proven{}, err
 	}
@@ -119,7 +120,7 @@ func (p proven) judge(ctx context.Context, r Renderer) (judgement, error) {
 	if p.before.Output != nil && slices.Equal(p.before.Output.Texts, p.after.Output.Texts) {
 		return judgement{}, nil
 	}
-	result, err := r.Gate.CheckChange(ctx, p.before, p.after)
+	result, err := r.Checker.CheckChange(ctx, p.before, p.after)
 	return judgement{result, p.layers}, err
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmdiff"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -181,15 +182,15 @@ func (c checker) checkChart(ctx context.Context, e *Environment, ref Resolved, l
 }
 
 // render reports why a release does not render, or else what the API server would refuse of it.
-func (c checker) render(ctx context.Context, e *Environment, ref Resolved, release gate.App, layers []*values.Document) []finding.Finding {
+func (c checker) render(ctx context.Context, e *Environment, ref Resolved, release objectcheck.App, layers []*values.Document) []finding.Finding {
 	c.rendered.Store(e, true)
-	result, err := c.Gate.Check(ctx, release)
+	result, err := c.Checker.Check(ctx, release)
 	if err == nil {
 		err = unusableOutput(result)
 	}
 	if err == nil {
 		c.objects.Add(result.Counts)
-		return judgement{result, layers}.findings(c.Renderer, e, ref.place(), func(gate.Problem) bool { return true })
+		return judgement{result, layers}.findings(c.Renderer, e, ref.place(), func(objectcheck.Problem) bool { return true })
 	}
 	f := failure(ruleRender, e, ref, err, "correct the values or the chart")
 	if errors.Is(err, chart.ErrRender) {
@@ -202,7 +203,7 @@ func (c checker) render(ctx context.Context, e *Environment, ref Resolved, relea
 }
 
 // unusableOutput returns an error for a render without objects, or with a document that is no object.
-func unusableOutput(result gate.Result) error {
+func unusableOutput(result objectcheck.Result) error {
 	for _, p := range result.Problems {
 		if p.Object.Kind == "" {
 			return fmt.Errorf("%s: %s", p.Source, p.Message)

@@ -9,8 +9,7 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -62,10 +61,10 @@ func (c *comparison) askedAPIs() (asked []string) {
 		}
 		for _, in := range n.inputs {
 			loaded, _ := in.Release() // Rendering the source reports the error.
-			if loaded == nil || len(loaded.Rendering.APIVersions) > 0 {
+			if loaded == nil {
 				continue
 			}
-			own := slices.DeleteFunc(loaded.Chart.APIVersions(), builtInAPI.MatchString)
+			own := slices.DeleteFunc(loaded.UnknownAPIs(), builtInAPI.MatchString)
 			if len(own) > 0 {
 				c.apis.askers[in] = loaded
 				asked = append(asked, own...)
@@ -140,22 +139,18 @@ func (c *comparison) differsWith(ctx context.Context, versions []string) bool {
 
 func (c *comparison) renderWithAPIs(ctx context.Context, side rendered, versions []string) (texts []manifest.Text, err error) {
 	for _, in := range side.inputs {
-		output := in.output
+		output := in.output.Texts
 		if loaded := c.apis.askers[in]; loaded != nil {
-			rendering := loaded.Rendering
-			rendering.APIVersions = versions
-			rendering.SkipSchema = true
-			rendering.Known = asDocuments(output.Texts)
-			output, err = random.Pinned(ctx, func(ctx context.Context) ([]manifest.Text, error) {
-				documents, err := loaded.Chart.Render(ctx, rendering)
-				applied, _ := proof.Applied(documents, in.namespace)
-				return applied, err
-			})
+			other := *loaded
+			other.APIVersions = versions
+			other.Known = helmtemplate.AsKnown(output)
+			other.Engine.Parsed = c.parsed
+			output, err = in.renderChart(ctx, &other, other.Values)
 		}
 		if err != nil {
 			return nil, err
 		}
-		texts = append(texts, output.Texts...)
+		texts = append(texts, output...)
 	}
 	return texts, nil
 }

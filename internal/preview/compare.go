@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
@@ -40,6 +41,7 @@ type comparison struct {
 	edits       []edit
 	warnings    []string
 	apis        apis
+	parsed      *engine.Parsed
 }
 
 func (r *run) newComparison(p *pair) *comparison {
@@ -99,7 +101,7 @@ func (c *comparison) renderSide(ctx context.Context, side *rendered, other *node
 		if loaded := c.newRelease(side.node, in); loaded != nil {
 			side.releases = append(side.releases, loaded)
 		}
-		texts, err := in.objects(ctx, c.before.texts...)
+		texts, err := in.objectsWith(ctx, c.before.texts, c.parsed)
 		side.texts = append(side.texts, texts...)
 		unchanged := other != nil && !in.ReadsAnything && slices.ContainsFunc(other.inputs, func(o *input) bool { return o.key == in.key })
 		if skipped(err) && unchanged && len(side.inputs) > 1 {

@@ -7,16 +7,17 @@ import (
 	"slices"
 	"sync"
 	"sync/atomic"
+	"text/template"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -72,7 +73,7 @@ type input struct {
 	namespace string // the default of its objects
 
 	rendering sync.Once
-	output    random.Output
+	output    random.Side
 	failed    error
 }
 
@@ -178,31 +179,31 @@ func sameInputs(a, b *node) bool {
 	return slices.EqualFunc(a.inputs, b.inputs, func(x, y *input) bool { return x.key == y.key })
 }
 
-// objects returns the documents that Argo CD applies, with their random parts pinned. It renders once. The known
-// documents are those of the other side, most of which are the same.
-func (in *input) objects(ctx context.Context, known ...manifest.Text) ([]manifest.Text, error) {
+// objects returns the documents that Argo CD applies, with their random parts pinned. It renders once.
+func (in *input) objects(ctx context.Context) ([]manifest.Text, error) {
+	return in.objectsWith(ctx, nil, nil)
+}
+
+// objectsWith is like objects, and saves work with the documents and the parsed templates of the other side.
+func (in *input) objectsWith(ctx context.Context, known []manifest.Text, parsed *engine.Parsed) ([]manifest.Text, error) {
 	in.rendering.Do(func() {
-		in.output, in.failed = random.Pinned(ctx, func(ctx context.Context) ([]manifest.Text, error) { return in.renderBeside(ctx, known) })
+		in.output, in.failed = random.Pinned(ctx, func(ctx context.Context, functions template.FuncMap) ([]manifest.Text, error) {
+			options := render.Options{Known: helmtemplate.AsKnown(slices.Concat(known, in.output.Texts)), Engine: engine.Options{Functions: functions, Parsed: parsed}}
+			documents, err := in.Render(ctx, options)
+			texts, _ := helmtemplate.Applied(documents, in.namespace)
+			return texts, err
+		})
 	})
 	return in.output.Texts, in.failed
 }
 
-// applied renders the source again.
-func (in *input) applied(ctx context.Context) ([]manifest.Text, error) {
-	return in.renderBeside(ctx, in.output.Texts)
-}
-
-func (in *input) renderBeside(ctx context.Context, known []manifest.Text) ([]manifest.Text, error) {
-	documents, err := in.Render(ctx, asDocuments(known)...)
-	texts, _ := proof.Applied(documents, in.namespace)
-	return texts, err
-}
-
-func asDocuments(texts []manifest.Text) (documents []chart.Document) {
-	for _, text := range texts {
-		documents = append(documents, chart.Document{Source: text.Source, Text: text.Content})
+// renderChart renders the chart of the source again, with other values or options.
+func (in *input) renderChart(ctx context.Context, release *render.Release, user object) ([]manifest.Text, error) {
+	texts, err := release.Render(ctx, user)
+	for i := range texts {
+		texts[i].Namespace = in.namespace // helm.namespace only changes what the templates see.
 	}
-	return documents
+	return texts, err
 }
 
 // objects returns the documents of the sources that render, and the error of another one. A failure comes first.

@@ -19,7 +19,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/operator"
@@ -138,7 +138,7 @@ func newRun(repo *source.Repo, request Request, workers *tools.Tools) *run {
 		Kustomize: workers, Jsonnet: workers, Assume: true,
 	}
 	r.loader.Prepare = func(c *chart.Chart, rendering chart.Rendering) (chart.Rendering, string, error) {
-		return trial.App{Chart: c, Rendering: rendering, Schemas: r.Schemas}.Prepare()
+		return helmtemplate.Input{Chart: c, Rendering: rendering, Schemas: r.Schemas}.Prepare()
 	}
 	return r
 }
@@ -168,9 +168,10 @@ func (r *run) compareAll(ctx context.Context, pairs []*pair, report *Report) ([]
 	var lock sync.Mutex
 	done := 0
 	inParallel(ctx, comparisons, func(c *comparison) {
-		reusing := engine.WithReuse(ctx)
-		c.render(reusing)
-		c.checkAPIs(reusing)
+		c.parsed = &engine.Parsed{}
+		defer c.parsed.Clear()
+		c.render(ctx)
+		c.checkAPIs(ctx)
 		lock.Lock()
 		defer lock.Unlock()
 		done++

@@ -5,8 +5,6 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -66,12 +64,7 @@ func (p *probe) open(ctx context.Context) {
 }
 
 func (p *probe) renderWith(ctx context.Context, supplied object) ([]manifest.Text, error) {
-	output, err := random.Pinned(ctx, func(ctx context.Context) ([]manifest.Text, error) {
-		documents, err := p.loaded.Chart.Render(ctx, p.loaded.With(supplied))
-		texts, _ := proof.Applied(documents, p.in.namespace)
-		return texts, err
-	})
-	return output.Texts, err
+	return p.in.renderChart(ctx, p.loaded, supplied)
 }
 
 // coalesce adds the defaults of the chart and its subcharts to the effective values. That is slow, and matters only for

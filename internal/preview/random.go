@@ -45,7 +45,7 @@ func sameField(a, b manifest.Difference) bool {
 // reseeded returns the documents of a side with the second seed. Only a source with random output is rendered again.
 func (r rendered) reseeded(ctx context.Context) (texts []manifest.Text, err error) {
 	for _, in := range r.inputs {
-		more, err := random.Reseeded(ctx, in.applied, in.output)
+		more, err := random.Reseeded(ctx, in.output.Render, in.output.Output)
 		if err != nil {
 			return nil, err
 		}

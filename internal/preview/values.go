@@ -4,7 +4,8 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/artifactapps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -81,8 +82,8 @@ func (r *release) locate(l render.Layer) layer {
 	}}
 }
 
-func (r *run) trial(loaded *release) trial.App {
-	return trial.App{Chart: loaded.Chart, Rendering: loaded.Rendering, Schemas: r.Schemas}
+func (r *run) trial(loaded *release) objectcheck.App {
+	return objectcheck.App{Input: helmtemplate.Input{Chart: loaded.Chart, Rendering: loaded.Rendering, Schemas: r.Schemas}}
 }
 
 func merged(layers []layer) (tree object) {

@@ -6,7 +6,7 @@ import (
 	"reflect"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/drift"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -78,7 +78,7 @@ func (c *comparison) droppedByDependencies(ctx context.Context, before, after *c
 
 // withDefaultsAsValues returns an app from which a trial can remove the keys of some findings, although they are defaults.
 // Removing such a key leaves a null, which is how a value file removes a default.
-func withDefaultsAsValues(app trial.App, defaults object, findings []finding.Finding) trial.App {
+func withDefaultsAsValues(app objectcheck.App, defaults object, findings []finding.Finding) objectcheck.App {
 	app.Values = values.Merge(defaults, app.Values)
 	app.SkipSchema = true
 	app.Below = object{}

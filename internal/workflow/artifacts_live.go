@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"text/template"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
@@ -105,9 +106,10 @@ func compare(
 }
 
 // pinned renders a release with its random functions pinned.
-func pinned(ctx context.Context, renderer publish.Renderer, entry release.Release) (side random.Side, err error) {
+func pinned(ctx context.Context, renderer publish.Renderer, entry release.Release) (random.Side, error) {
 	renderer.Progress = nil
-	side.Render = func(ctx context.Context) ([]manifest.Text, error) {
+	return random.Pinned(ctx, func(ctx context.Context, functions template.FuncMap) ([]manifest.Text, error) {
+		renderer.Engine.Functions = functions
 		sources, err := renderer.Sources(ctx, []release.Release{entry})
 		if err != nil {
 			return nil, err
@@ -116,9 +118,7 @@ func pinned(ctx context.Context, renderer publish.Renderer, entry release.Releas
 			return nil, errors.New(failed[0].Message)
 		}
 		return texts(sources[0]), nil
-	}
-	side.Output, err = random.Pinned(ctx, side.Render)
-	return side, err
+	})
 }
 
 // compareResources compares without rendering, since the "raw" chart only adds labels to each entry of "resources".

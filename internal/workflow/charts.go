@@ -8,7 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow/recording"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/cluster"
@@ -16,7 +16,7 @@ import (
 )
 
 // BuiltInKubernetes is the Kubernetes version to render for without a cluster. Its API types are compiled in.
-const BuiltInKubernetes = trial.Kubernetes
+const BuiltInKubernetes = helmtemplate.Kubernetes
 
 // Target is the cluster that charts are rendered for. Empty fields are read from the cluster, if there is one.
 type Target struct {

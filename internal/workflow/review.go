@@ -11,7 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/arrival"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/liveapps"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow/recording"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -46,9 +46,9 @@ type reviewer struct {
 
 	store *chart.Store // It is nil until a chart is needed.
 	// These are set once a chart has been found.
-	cache *ChartCache
-	rules *check.Custom
-	gate  gate.Gate
+	cache   *ChartCache
+	rules   *check.Custom
+	checker objectcheck.Checker
 
 	fetching, judging time.Duration // The run has spent these times so far.
 }

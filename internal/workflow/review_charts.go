@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
@@ -36,7 +36,7 @@ func (r *reviewer) within(ctx context.Context, budget time.Duration, spent *time
 	}
 }
 
-// Chart implements gate.Charts, but not for concurrent use.
+// Chart implements objectcheck.Charts, but not for concurrent use.
 func (r *reviewer) Chart(ctx context.Context, source chart.Source) (*chart.Chart, error) {
 	ctx, stop := r.within(ctx, fetchBudget, &r.fetching)
 	defer stop()
@@ -78,11 +78,11 @@ func (r *reviewer) prepare(ctx context.Context, source chart.Source) (err error)
 	}
 	r.cache = &ChartCache{Store: r.store, Helm: r.helm}
 	r.rules = check.NewCustom(r.config, secret.New(), schema.NewCache(nil))
-	definitions := &gate.Repo{Files: r.inventory(ctx), KubeVersion: r.target.KubeVersion, APIVersions: r.target.APIVersions}
+	definitions := &objectcheck.Repo{Files: r.inventory(ctx), KubeVersion: r.target.KubeVersion, APIVersions: r.target.APIVersions}
 	if r.submitted { // An update of the platform can change the CRDs of other apps too, and should not wait for all charts.
 		definitions.Charts = r
 	}
-	r.gate = definitions.Gate(&apicheck.Server{})
+	r.checker = definitions.Checker(&apicheck.Server{})
 	return nil
 }
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/config"
@@ -40,14 +40,14 @@ func (r *reviewer) judgeObjects(ctx context.Context, c change, old, loaded *char
 	}
 	ctx, stop := r.within(ctx, judgeBudget, &r.judging)
 	defer stop()
-	var before *gate.App
-	var result gate.Result
+	var before *objectcheck.App
+	var result objectcheck.Result
 	var err error
 	if old == nil {
-		result, err = r.gate.Check(ctx, r.state(c, c.after, loaded))
+		result, err = r.checker.Check(ctx, r.state(c, c.after, loaded))
 	} else {
 		before = new(r.state(c, c.before, old))
-		result, err = r.gate.CheckChange(ctx, *before, r.state(c, c.after, loaded))
+		result, err = r.checker.CheckChange(ctx, *before, r.state(c, c.after, loaded))
 	}
 	var found []finding.Finding
 	switch {
@@ -72,14 +72,14 @@ func (r *reviewer) judgeObjects(ctx context.Context, c change, old, loaded *char
 	return r.configured(c, found), nil
 }
 
-func (r *reviewer) state(c change, files appFiles, loaded *chart.Chart) gate.App {
+func (r *reviewer) state(c change, files appFiles, loaded *chart.Chart) objectcheck.App {
 	a := inventory.App{ID: c.id, Application: files.application, Managed: files.managed, Custom: files.custom}
-	return gate.NewApp(a, loaded, r.target.KubeVersion, r.target.APIVersions)
+	return objectcheck.NewApp(a, loaded, r.target.KubeVersion, r.target.APIVersions)
 }
 
 // problems returns the findings for what a change brings.
-func (r *reviewer) problems(c change, result gate.Result) []finding.Finding {
-	var certain, doubtful []gate.Problem
+func (r *reviewer) problems(c change, result objectcheck.Result) []finding.Finding {
+	var certain, doubtful []objectcheck.Problem
 	for _, p := range result.Problems {
 		switch {
 		case !p.New, !p.Custom && !p.Refuses():
@@ -94,9 +94,9 @@ func (r *reviewer) problems(c change, result gate.Result) []finding.Finding {
 	for i := range found {
 		f := &found[i]
 		switch {
-		case f.Rule != gate.RuleChart:
+		case f.Rule != objectcheck.RuleChart:
 		case r.submitted:
-			f.Rule = gate.RuleRefused
+			f.Rule = objectcheck.RuleRefused
 			f.Severity = finding.Error
 			f.File = c.after.custom.Name
 			f.Next = "override the value with a valid one: the chart and the managed values do not sync by themselves"
@@ -113,9 +113,9 @@ func (r *reviewer) problems(c change, result gate.Result) []finding.Finding {
 }
 
 // gaps returns the notes on what a dry run has left out.
-func gaps(c change, result gate.Result, old *chart.Chart) (notes []finding.Finding) {
+func gaps(c change, result objectcheck.Result, old *chart.Chart) (notes []finding.Finding) {
 	reasons := slices.Sorted(maps.Keys(result.Unchecked))
-	reasons = slices.DeleteFunc(reasons, func(reason string) bool { return reason == gate.IsDefinition })
+	reasons = slices.DeleteFunc(reasons, func(reason string) bool { return reason == objectcheck.IsDefinition })
 	if len(reasons) > 0 {
 		note := unchecked(strings.Join(reasons, ", "))
 		note.Message = "some " + note.Message
@@ -130,10 +130,10 @@ func gaps(c change, result gate.Result, old *chart.Chart) (notes []finding.Findi
 }
 
 // renderFailure returns the finding for an app that does not render. before is nil if the earlier state is unknown.
-func (r *reviewer) renderFailure(ctx context.Context, before *gate.App, after gate.App, cause error) finding.Finding {
+func (r *reviewer) renderFailure(ctx context.Context, before *objectcheck.App, after objectcheck.App, cause error) finding.Finding {
 	f := finding.Finding{Rule: ruleRender, Severity: finding.Warning, Message: cause.Error(),
 		Next: "fix the values or the chart: Argo CD cannot sync the app"}
-	renders := func(a gate.App) bool {
+	renders := func(a objectcheck.App) bool {
 		_, err := a.Try(ctx)
 		return err == nil
 	}

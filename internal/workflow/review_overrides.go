@@ -5,7 +5,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -27,7 +27,7 @@ const (
 
 // deadOverrides returns a warning for each override that an app's new chart stops reading. If the upgrade also
 // deletes data, the key that is to blame gets an error instead. before is nil if the old chart is not available.
-func (r *reviewer) deadOverrides(ctx context.Context, c change, before *gate.App, result gate.Result) ([]finding.Finding, error) {
+func (r *reviewer) deadOverrides(ctx context.Context, c change, before *objectcheck.App, result objectcheck.Result) ([]finding.Finding, error) {
 	isUpgrade := c.before.application != nil && live.ChartSource(c.before.source) != live.ChartSource(c.after.source)
 	if r.submitted || !isUpgrade {
 		return nil, nil
@@ -82,7 +82,7 @@ func pathOf(f finding.Finding) values.Path {
 }
 
 // droppedKeys returns what "schema diff" and the preview report about keys that only the old chart defines or reads.
-func droppedKeys(ctx context.Context, c change, before, after gate.App) ([]finding.Finding, error) {
+func droppedKeys(ctx context.Context, c change, before, after objectcheck.App) ([]finding.Finding, error) {
 	file := func(doc *values.Document) drift.File { return drift.File{Path: doc.Name, Data: []byte(doc.Text())} }
 	report, err := drift.Compare(ctx, drift.Input{
 		Old:     drift.Source{Chart: before.Chart, Origin: before.Chart.Name()},
@@ -98,14 +98,14 @@ func droppedKeys(ctx context.Context, c change, before, after gate.App) ([]findi
 
 // keyBehind returns an override that the old chart needs for one of the objects, and that the new chart ignores, or nil.
 // It asks only the templates, so it also finds a key that the new chart still lists among its defaults.
-func keyBehind(ctx context.Context, objects []manifest.Object, before, after gate.App) values.Path {
+func keyBehind(ctx context.Context, objects []manifest.Object, before, after objectcheck.App) values.Path {
 	var keys []values.Path
 	for _, leaf := range values.Leaves(after.Custom.Values, nil) {
 		keys = append(keys, leaf.Path)
 	}
-	before.App, _ = before.Try(ctx) // The gate has rendered it already.
+	before.Input, _ = before.Try(ctx) // The checker has rendered it already.
 	for _, key := range after.Unused(ctx, keys) {
-		side, err := before.Pinned(ctx, key)
+		side, err := before.Without(key).Pinned(ctx)
 		if err != nil {
 			continue
 		}

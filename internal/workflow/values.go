@@ -9,7 +9,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/git/filelog"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/merge"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/itempath"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repofiles"
@@ -61,7 +61,7 @@ type AppValues struct {
 	source   argocd.Source
 	chart    *chart.Chart // nil if charts are skipped
 	rules    *check.Custom
-	repo     *gate.Repo // finds CRDs
+	repo     *objectcheck.Repo // finds CRDs
 	detector *secret.Detector
 	hidden   secret.Texts    // secrets to hide in addition to those in the parsed files
 	written  map[string]bool // the values that look generated, and that the app had before an edit
@@ -90,7 +90,7 @@ func ReadValues(ctx context.Context, deps Deps, request ValuesRequest) (*AppValu
 		return nil, err
 	}
 	s := &AppValues{deps: deps, request: request, detector: secret.New()}
-	s.repo = &gate.Repo{Files: repo, Charts: request.LocalCharts, KubeVersion: request.Target.KubeVersion, APIVersions: request.Target.APIVersions}
+	s.repo = &objectcheck.Repo{Files: repo, Charts: request.LocalCharts, KubeVersion: request.Target.KubeVersion, APIVersions: request.Target.APIVersions}
 	s.rules = check.NewCustom(config, s.detector, request.Schemas)
 	repo.Read = func(file string) ([]byte, error) {
 		text, err := tree.Read(file)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -30,7 +31,7 @@ func (s *AppValues) validateEdit(ctx context.Context, set *origin.Override, chan
 		return known[[3]string{f.Rule, f.Path, f.Message}] && !s.concerns(f, set.Paths)
 	})
 	if edited.Custom != nil && !finding.HasError(found) {
-		more, objects := s.rules.Edit(ctx, s.repo.Gate(&apicheck.Server{}), s.chart, edited, before)
+		more, objects := s.rules.Edit(ctx, gate.Gate(s.repo.Checker(&apicheck.Server{})), s.chart, edited, before)
 		found = append(found, more...)
 		change.Objects = objects.Report()
 	}

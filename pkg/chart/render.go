@@ -12,6 +12,7 @@ import (
 
 	"helm.sh/helm/v3/pkg/chart"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/sdk"
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -36,6 +37,8 @@ type Rendering struct {
 	SkipCRDs, SkipSchema bool
 	// Known holds documents from an earlier Render. Identical documents are not parsed again.
 	Known []Document
+	// Engine replaces functions of the templates, and keeps parsed ones. Only this module can set it.
+	Engine engine.Options
 }
 
 // Document is one rendered document.
@@ -110,7 +113,7 @@ func (c *Chart) render(ctx context.Context, in Rendering) ([]Document, error) {
 			return nil, fmt.Errorf("%w: %w", ErrRender, redactSchemaError(err.Error()))
 		}
 	}
-	release := sdk.Release{Name: in.Release, Namespace: in.Namespace, KubeVersion: in.KubeVersion, APIVersions: in.APIVersions}
+	release := sdk.Release{Name: in.Release, Namespace: in.Namespace, KubeVersion: in.KubeVersion, APIVersions: in.APIVersions, Engine: in.Engine}
 	rendered, err := c.library().Render(ctx, own, coalesced, release)
 	switch {
 	case ctx.Err() != nil:

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	apps "github.com/kubectl-apl/kubectl-apl/pkg/inventory"
@@ -19,17 +20,17 @@ func (c *Custom) Edit(ctx context.Context, g gate.Gate, loaded *chart.Chart, a a
 		return nil, gate.Counts{}
 	}
 	check := c.newCheck(a.ID, a.Application)
-	edited := gate.NewApp(a, loaded, g.KubeVersion, nil)
+	edited := objectcheck.NewApp(a, loaded, g.KubeVersion, nil)
 	a.Custom = before
-	old := gate.NewApp(a, loaded, g.KubeVersion, nil)
-	result, err := g.CheckChange(ctx, old, edited)
+	old := objectcheck.NewApp(a, loaded, g.KubeVersion, nil)
+	result, err := objectcheck.Checker(g).CheckChange(ctx, old, edited)
 	if err != nil {
 		if _, errBefore := old.Try(ctx); errBefore == nil || ctx.Err() != nil {
 			check.renderFailed(ctx, source, result.App, err)
 		}
 		return c.findings(check), gate.Counts{}
 	}
-	problems := slices.DeleteFunc(slices.Clone(result.Problems), func(p gate.Problem) bool { return !p.New })
+	problems := slices.DeleteFunc(slices.Clone(result.Problems), func(p objectcheck.Problem) bool { return !p.New })
 	for i := range problems {
 		problems[i].Custom = true // The edit is the cause, also if it only uncovers a problem of the chart.
 	}

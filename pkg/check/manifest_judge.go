@@ -6,6 +6,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apitypes"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -20,11 +21,11 @@ func (l *documentReader) judge(ctx context.Context, item stream.Item) {
 	}
 	var counts gate.Counts
 	switch {
-	case l.gate.Server == nil, !syncrules.Applied(item.Object):
+	case l.checker.Server == nil, !syncrules.Applied(item.Object):
 		l.types(item)
 	case item.Object["kind"] == dryrun.DefinitionKind:
 		l.types(item)
-		counts.Count(gate.IsDefinition)
+		counts.Count(objectcheck.IsDefinition)
 	case syncrules.Partial(item.Object):
 		l.types(item)
 		counts.Count("Validate=false")
@@ -44,8 +45,8 @@ func (l *documentReader) types(item stream.Item) {
 // dryRun checks an object in full, or returns why it cannot. The Applications of the folders use server-side apply, which
 // refuses an unknown field. For a custom resource that is only a note, because the cluster's CRD can be another than the repo's.
 func (l *documentReader) dryRun(ctx context.Context, item stream.Item) (unchecked string) {
-	change := dryrun.Change{Object: item.Object, Sync: &syncrules.Options{ServerSideApply: true}, KubeVersion: l.gate.KubeVersion, Definitions: l.gate.Definitions}
-	result := dryrun.Judge(ctx, l.gate.Server, change)
+	change := dryrun.Change{Object: item.Object, Sync: &syncrules.Options{ServerSideApply: true}, KubeVersion: l.checker.KubeVersion, Definitions: l.checker.Definitions}
+	result := dryrun.Judge(ctx, l.checker.Server, change)
 	builtIn := len(result.Problems) > 0 && len(apitypes.Object(item.Object)) > 0
 	for _, p := range result.Problems {
 		at := l.at(slices.Concat(item.At, p.At), item.Line)

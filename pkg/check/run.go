@@ -10,6 +10,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/scan"
@@ -35,7 +36,7 @@ func Run(ctx context.Context, in Input, options Options) (*Result, error) {
 	if err := r.readInventory(ctx); err != nil {
 		return nil, err
 	}
-	r.gate = r.newGate()
+	r.checker = r.newChecker()
 	for _, stage := range []func(context.Context) error{
 		r.checkApps, r.readManifests, r.checkOwners, r.checkApplications, r.checkOrphans,
 		r.checkManifests, r.checkSettings, r.checkRepo, r.checkExceptions,
@@ -56,7 +57,7 @@ type run struct {
 	missing  sync.Map // value files reported as missing; a misspelled copy is then not reported as unused
 	rendered atomic.Int64
 
-	gate        gate.Gate // its Server may be nil
+	checker     objectcheck.Checker // its Server may be nil
 	counts      gate.Counts
 	countsMutex sync.Mutex
 

@@ -121,7 +121,7 @@ func (c *valueCheck) schemas(source argocd.Source, report schema.ChartReport) {
 	if report.Schemas == 0 && len(report.Errors) == 0 {
 		f := c.atChart(source)
 		f.Path, f.Message = "", "the chart has no schema, so values are not validated" // no path, so reports can group it
-		if c.run.gate.Server != nil && c.renders(source) {
+		if c.run.checker.Server != nil && c.renders(source) {
 			f.Message = "the chart has no schema, so only its rendered objects are checked"
 		}
 		c.add(RuleSchemaMissing, finding.Info, f)

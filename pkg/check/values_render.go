@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -13,9 +14,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// newGate returns a gate that knows the CRDs of the whole repo, whatever is selected.
-func (r *run) newGate() gate.Gate {
-	repo := &gate.Repo{Files: apps.Repo{Read: r.in.Read, Helm: r.in.Config.Helm}}
+// newChecker returns a checker that knows the CRDs of the whole repo, whatever is selected.
+func (r *run) newChecker() objectcheck.Checker {
+	repo := &objectcheck.Repo{Files: apps.Repo{Read: r.in.Read, Helm: r.in.Config.Helm}}
 	for _, file := range r.in.Files {
 		if !file.Irregular {
 			repo.Files.Files = append(repo.Files.Files, file.Path)
@@ -26,7 +27,7 @@ func (r *run) newGate() gate.Gate {
 		repo.KubeVersion = target.KubeVersion
 		repo.APIVersions = target.APIVersions
 	}
-	return repo.Gate(r.in.Server)
+	return repo.Checker(r.in.Server)
 }
 
 func (r *run) count(objects gate.Counts) {
@@ -36,9 +37,9 @@ func (r *run) count(objects gate.Counts) {
 }
 
 // app returns the app as Argo CD renders it.
-func (c *valueCheck) app(managed, custom *values.Document) gate.App {
+func (c *valueCheck) app(managed, custom *values.Document) objectcheck.App {
 	a := apps.App{ID: c.unit.id, Application: c.unit.application.app, Managed: managed, Custom: custom}
-	return gate.NewApp(a, c.loaded, c.run.options.Render.KubeVersion, c.run.options.Render.APIVersions)
+	return objectcheck.NewApp(a, c.loaded, c.run.options.Render.KubeVersion, c.run.options.Render.APIVersions)
 }
 
 // renders reports whether the app is rendered. It is not if another rule reports why that could fail, such as values that
@@ -57,12 +58,12 @@ func renderable(source argocd.Source, loaded *chart.Chart) bool {
 // render reports a chart that fails with the app's values, and the objects that the API server would refuse.
 func (c *valueCheck) render(ctx context.Context, source argocd.Source, managed, custom *values.Document) {
 	c.run.rendered.Add(1)
-	result := gate.Result{App: c.app(managed, custom)}
+	result := objectcheck.Result{App: c.app(managed, custom)}
 	var err error
-	if c.run.gate.Server == nil {
-		result.App.App, err = result.App.Try(ctx)
+	if c.run.checker.Server == nil {
+		result.App.Input, err = result.App.Try(ctx)
 	} else {
-		result, err = c.run.gate.Check(ctx, result.App)
+		result, err = c.run.checker.Check(ctx, result.App)
 	}
 	if err != nil {
 		c.renderFailed(ctx, source, result.App, err)
@@ -72,7 +73,7 @@ func (c *valueCheck) render(ctx context.Context, source argocd.Source, managed, 
 	c.objects(source, result, result.Problems)
 }
 
-func (c *valueCheck) renderFailed(ctx context.Context, source argocd.Source, a gate.App, err error) {
+func (c *valueCheck) renderFailed(ctx context.Context, source argocd.Source, a objectcheck.App, err error) {
 	f := c.atChart(source)
 	f.Message, f.Next = err.Error(), "fix the values or the chart: Argo CD cannot sync the app"
 	if errors.Is(err, chart.ErrRender) { // after a timeout, each further render would take as long
@@ -86,7 +87,7 @@ func (c *valueCheck) renderFailed(ctx context.Context, source argocd.Source, a g
 }
 
 // objects reports problems of rendered objects. Those that the custom file does not cause stand at the chart's source.
-func (c *valueCheck) objects(source argocd.Source, result gate.Result, problems []gate.Problem) {
+func (c *valueCheck) objects(source argocd.Source, result objectcheck.Result, problems []objectcheck.Problem) {
 	for _, f := range result.Findings(problems, c.run.in.Detector) {
 		if f.File == "" {
 			at := c.atChart(source)

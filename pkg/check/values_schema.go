@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -80,7 +80,7 @@ func (j *schemaCheck) coalesce(ctx context.Context, n int) layerResult {
 }
 
 // Schemas converts a chart and its subcharts to the tree of schemas that package schema validates against.
-func Schemas(p chart.Part) schema.Chart { return trial.Schemas(p) }
+func Schemas(p chart.Part) schema.Chart { return helmtemplate.Schemas(p) }
 
 // skipped warns that the Application disables schema validation. It does nothing if the chart has no schema.
 func (j *schemaCheck) skipped() {

@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -91,7 +92,7 @@ func (c *Manifests) app(ctx context.Context, repo inventory.App, application *ar
 	o.masker = sync.OnceValue(func() *mask.Masker {
 		m := mask.New(c.Detector)
 		m.AddTexts(o.texts)
-		m.Contents = secretContents(ctx, proof.Side{Chart: loaded, Rendering: rendering}, liveValues)
+		m.Contents = secretContents(ctx, proof.Side{Input: helmtemplate.Input{Chart: loaded, Rendering: rendering}}, liveValues)
 		return m
 	})
 	err = o.app(ctx, &out, r, rendered)

@@ -4,9 +4,10 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"text/template"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/artifactapps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -35,10 +36,12 @@ func (c *Manifests) chart(ctx context.Context, a *argocd.Application) (*chart.Ch
 func (c *Manifests) render(
 	ctx context.Context, loaded *chart.Chart, in chart.Rendering, warn func(finding.Finding),
 ) (out []manifest.Object, fields []manifest.Difference, err error) {
-	if in, err = (trial.App{Chart: loaded, Rendering: in}).Checked(warn); err != nil {
+	in, err = helmtemplate.Input{Chart: loaded, Rendering: in}.Checked(warn)
+	if err != nil {
 		return nil, nil, err
 	}
-	render := func(ctx context.Context) (texts []manifest.Text, err error) {
+	render := func(ctx context.Context, functions template.FuncMap) (texts []manifest.Text, err error) {
+		in.Engine.Functions = functions
 		in.Known, err = loaded.Render(ctx, in)
 		for _, d := range in.Known {
 			// helm template adds a newline, which a block scalar with |+ keeps.

@@ -6,16 +6,19 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // trial returns the app on one of the charts. It skips the schema, which checkSchemas has applied.
-func (u *appCheck) trial(s Source) trial.App {
-	a := trial.App{Chart: s.Chart, Rendering: *u.app.Rendering, Below: u.managed.Values}
-	a.Values, a.SkipSchema = values.Merge(u.managed.Values, u.custom.Values), true
+func (u *appCheck) trial(s Source) objectcheck.App {
+	a := objectcheck.App{Below: u.managed.Values, Custom: u.custom, Sync: u.app.sync}
+	a.Chart = s.Chart
+	a.Rendering = *u.app.Rendering
+	a.Values = values.Merge(u.managed.Values, u.custom.Values)
+	a.SkipSchema = true
 	a.KubeVersion = cmp.Or(a.KubeVersion, u.in.KubeVersion)
 	return a
 }

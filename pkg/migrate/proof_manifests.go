@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/artifactapps"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -22,8 +23,8 @@ func (d *decision) proofByManifests(ctx context.Context) *Proof {
 	}
 	written := values.Merge(d.managed.Values, d.custom) // readBack checked that the files hold these values
 	c := proof.Comparison{
-		Before:   proof.Side{Name: "the live values", Chart: d.loaded, Rendering: d.rendering(d.live.Values)},
-		After:    proof.Side{Name: "managed and custom", Chart: d.loaded, Rendering: d.rendering(written)},
+		Before:   proof.Side{Name: "the live values", Input: helmtemplate.Input{Chart: d.loaded, Rendering: d.rendering(d.live.Values)}},
+		After:    proof.Side{Name: "managed and custom", Input: helmtemplate.Input{Chart: d.loaded, Rendering: d.rendering(written)}},
 		Detector: d.detector, Layers: []map[string]any{d.managed.Values, d.custom},
 		MayBeEmpty: d.isArtifacts(d.id) && artifactapps.Empty(d.id, d.live.Values) && artifactapps.Empty(d.id, written),
 	}

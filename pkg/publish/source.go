@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
@@ -93,6 +94,8 @@ type Renderer struct {
 	APIVersions []string
 	// Helm is the major version of Helm used for rendering. The default is 3.
 	Helm helm.Major
+	// Engine is as in chart.Rendering.
+	Engine engine.Options
 	// Progress, if not nil, is called before each release is rendered.
 	Progress func(what string, done, all int)
 }
@@ -156,7 +159,7 @@ func (r Renderer) render(ctx context.Context, s *Source, of release.Release, cha
 		return
 	}
 	documents, err := loaded.Render(ctx, chart.Rendering{Release: of.ID.Release, Namespace: of.ID.Namespace, Values: doc.Values,
-		KubeVersion: r.KubeVersion, APIVersions: r.APIVersions})
+		KubeVersion: r.KubeVersion, APIVersions: r.APIVersions, Engine: r.Engine})
 	if err != nil {
 		s.fail(ruleRender, err.Error(), "fix the values or the chart")
 		return

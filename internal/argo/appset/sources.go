@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -82,9 +83,9 @@ func (s *source) side(ctx context.Context) (proof.Side, error) {
 		return proof.Side{}, err
 	}
 	if release != nil {
-		return proof.Side{Chart: release.Chart, Rendering: release.Rendering}, nil
+		return proof.Side{Input: helmtemplate.Input{Chart: release.Chart, Rendering: release.Rendering}}, nil
 	}
-	documents, err := s.loaded.Render(ctx)
+	documents, err := s.loaded.Render(ctx, render.Options{})
 	return proof.Side{Static: documents}, err
 }
 

@@ -120,7 +120,7 @@ func AsUTF8(text []byte) []byte {
 }
 
 // render returns one document for each object, as JSON.
-func (d *directory) render(ctx context.Context, _ []chart.Document) ([]chart.Document, error) {
+func (d *directory) render(ctx context.Context, _ Options) ([]chart.Document, error) {
 	outputs, err := d.evaluate(ctx)
 	if err != nil {
 		return nil, err

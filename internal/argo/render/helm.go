@@ -12,8 +12,10 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
 // maxReleaseName is Helm's limit, in characters.
@@ -21,9 +23,8 @@ const maxReleaseName = 53
 
 // Release is the input of helm template for one source.
 type Release struct {
-	Chart *chart.Chart
-	// Rendering has the Values as Helm gets them, so an integer of a parameter is an int64 there.
-	Rendering chart.Rendering
+	// Input has the Values as Helm gets them, so an integer of a parameter is an int64 there.
+	helmtemplate.Input
 	// Values holds the user-supplied values, and Layers their parts, lowest precedence first.
 	Values map[string]any
 	Layers []Layer
@@ -34,12 +35,9 @@ type Release struct {
 	Warnings []string
 }
 
-// With returns the input of a render with other user-supplied values. The schema is not applied to them.
-func (r *Release) With(user map[string]any) chart.Rendering {
-	rendering := r.Rendering
-	rendering.Values = withIntegers(user, r.Layers)
-	rendering.SkipSchema = true
-	return rendering
+// Render is like that of the Input, for user-supplied values whose parameters are not converted yet.
+func (r *Release) Render(ctx context.Context, user map[string]any) ([]manifest.Text, error) {
+	return r.Input.Render(ctx, withIntegers(user, r.Layers))
 }
 
 // Release parses the values and loads the chart, once. It returns nil for a source of another tool.
@@ -58,21 +56,22 @@ type helmSource struct {
 	loading *loading
 }
 
-func (h *helmSource) render(ctx context.Context, known []chart.Document) ([]chart.Document, error) {
-	documents, err := h.template(ctx, known)
+func (h *helmSource) render(ctx context.Context, options Options) ([]chart.Document, error) {
+	documents, err := h.template(ctx, options)
 	if err != nil {
 		return nil, h.loading.doubtStandIns(ctx, h.files, err)
 	}
 	return documents, nil
 }
 
-func (h *helmSource) template(ctx context.Context, known []chart.Document) ([]chart.Document, error) {
+func (h *helmSource) template(ctx context.Context, options Options) ([]chart.Document, error) {
 	release, err := h.release()
 	if err != nil {
 		return nil, err
 	}
 	rendering := release.Rendering
-	rendering.Known = known
+	rendering.Known = options.Known
+	rendering.Engine = options.Engine
 	return release.Chart.Render(ctx, rendering)
 }
 
@@ -127,7 +126,7 @@ func (s *loading) newRelease(files Chart) (*Release, error) {
 	if err != nil {
 		return nil, err
 	}
-	release := &Release{Chart: loaded, Inexact: files.Inexact, Warnings: []string{warning}}
+	release := &Release{Input: helmtemplate.Input{Chart: loaded}, Inexact: files.Inexact, Warnings: []string{warning}}
 	release.Layers, release.Values, err = s.layers()
 	if err != nil {
 		return nil, err

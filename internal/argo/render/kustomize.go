@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/kustomize/api/types"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
@@ -53,10 +54,10 @@ type kustomizeSource struct {
 	// charts holds those that its kustomizations render.
 	charts []Chart
 	// generated holds the files of the snapshot that are made for each render, by their paths.
-	generated map[string]func(context.Context) ([]byte, error)
+	generated map[string]func(context.Context, engine.Options) ([]byte, error)
 }
 
-func (k *kustomizeSource) render(ctx context.Context, _ []chart.Document) ([]chart.Document, error) {
+func (k *kustomizeSource) render(ctx context.Context, options Options) ([]chart.Document, error) {
 	for _, file := range k.parsed {
 		if err := limit.YAML(string(file.Text)); err != nil {
 			return nil, fmt.Errorf("%s: %w", file.Name, err)
@@ -65,7 +66,7 @@ func (k *kustomizeSource) render(ctx context.Context, _ []chart.Document) ([]cha
 	snapshot := k.snapshot
 	snapshot.Files = maps.Clone(snapshot.Files)
 	for _, name := range slices.Sorted(maps.Keys(k.generated)) {
-		text, err := k.generated[name](ctx)
+		text, err := k.generated[name](ctx, options.Engine)
 		if err != nil {
 			return nil, err
 		}

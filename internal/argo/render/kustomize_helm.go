@@ -13,6 +13,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo"
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -145,12 +146,13 @@ func (w *kustomizeWalk) chartRendering(entry types.HelmChart) chart.Rendering {
 }
 
 // render returns the output of helm template.
-func (c *inflatedChart) render(ctx context.Context) ([]byte, error) {
+func (c *inflatedChart) render(ctx context.Context, options engine.Options) ([]byte, error) {
 	loaded, _, err := c.files.Load()
 	if err != nil {
 		return nil, err
 	}
 	rendering := c.rendering
+	rendering.Engine = options
 	rendering.Values, err = c.values()
 	if err != nil {
 		return nil, err

@@ -65,7 +65,7 @@ func built(t *testing.T, a app) string {
 	if err != nil {
 		return err.Error()
 	}
-	documents, err := source.Render(t.Context())
+	documents, err := source.Render(t.Context(), render.Options{})
 	if err != nil {
 		return err.Error()
 	}

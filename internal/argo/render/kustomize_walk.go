@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/kustomize/api/types"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/kustomize"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
@@ -69,7 +70,7 @@ func newKustomizeWalk(s *loading) *kustomizeWalk {
 	w := &kustomizeWalk{loading: s, repos: map[kustomize.Remote]*kustomizeRepo{}, sizes: map[string]int{}}
 	w.result = &kustomizeSource{
 		snapshot:  kustomize.Snapshot{Kustomizations: map[string]*types.Kustomization{}, Files: map[string][]byte{}},
-		generated: map[string]func(context.Context) ([]byte, error){},
+		generated: map[string]func(context.Context, engine.Options) ([]byte, error){},
 	}
 	if repos, ok := s.repos.(KustomizeRepos); ok && s.PluginRuns == "" {
 		w.flags = repos.BuildOptions()

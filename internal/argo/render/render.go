@@ -14,6 +14,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -113,16 +114,24 @@ type File struct {
 
 // renderer renders a source of one tool, from files that it has read before.
 type renderer interface {
-	render(ctx context.Context, known []chart.Document) ([]chart.Document, error)
+	render(ctx context.Context, options Options) ([]chart.Document, error)
+}
+
+// Options holds what differs between the renders of one source.
+type Options struct {
+	// Known holds documents of an earlier render, whose syntax is not checked again.
+	Known []chart.Document
+	// Engine applies to each chart of the source.
+	Engine engine.Options
 }
 
 // Render returns the documents of the source. An error that wraps neither ErrUnsupported nor an error of the Repos
-// means that Argo CD fails too. The syntax of documents that an earlier render has returned is not checked again.
-func (s *Source) Render(ctx context.Context, known ...chart.Document) ([]chart.Document, error) {
+// means that Argo CD fails too.
+func (s *Source) Render(ctx context.Context, options Options) ([]chart.Document, error) {
 	if s.Err != nil {
 		return nil, s.Err
 	}
-	documents, err := s.renderer.render(ctx, known)
+	documents, err := s.renderer.render(ctx, options)
 	return documents, s.inPlugin(err)
 }
 

@@ -105,7 +105,7 @@ func (a app) result(t *testing.T) string {
 	source, _, err := a.load(t)
 	var documents []chart.Document
 	if err == nil {
-		documents, err = source.Render(t.Context())
+		documents, err = source.Render(t.Context(), render.Options{})
 	}
 	if errors.Is(err, render.ErrUnsupported) {
 		return "unsupported: " + err.Error()

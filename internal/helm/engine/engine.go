@@ -27,16 +27,17 @@ type File struct {
 type Result struct {
 	// Files holds the text of each template by its name. Partials have none.
 	Files map[string]string
-	// Called lists the functions that were called, except for those that only pass on or inspect their arguments. A call
-	// of keys whose order is lost does not count.
+	// Called lists the functions that were called, except for those that only pass on or inspect their arguments. The
+	// function keys does not count where its order cannot matter, as in "keys . | sortAlpha".
 	Called []string
 }
 
-type functionsKey struct{}
-
-// WithFunctions returns a context in which Render uses the given functions in place of those of the same names.
-func WithFunctions(ctx context.Context, functions template.FuncMap) context.Context {
-	return context.WithValue(ctx, functionsKey{}, functions)
+// Options changes how templates run. The zero value runs them as Helm does.
+type Options struct {
+	// Functions are used in place of those of the same names.
+	Functions template.FuncMap
+	// Parsed lets several renders parse the same templates only once. It may be nil.
+	Parsed *Parsed
 }
 
 // render is the state of one call of Render.
@@ -47,14 +48,14 @@ type render struct {
 
 // Render runs the templates, which are keyed by name. If a bound is exceeded, the error wraps limit.ErrLimit and quotes no
 // value. If ctx ends, the error wraps its cause. Other errors have the form of Helm 3's, and can quote values.
-func Render(ctx context.Context, major helm.Major, files map[string]File) (result Result, err error) {
+func Render(ctx context.Context, major helm.Major, files map[string]File, options Options) (result Result, err error) {
 	defer func() {
 		if cause := recover(); cause != nil {
 			err = fmt.Errorf("rendering template failed: %v", cause)
 		}
 	}()
 	r := &render{budget: newBudget(ctx), called: map[string]bool{}}
-	set, err := r.templates(ctx, major, files)
+	set, err := r.templates(major, files, options)
 	if err != nil {
 		return Result{}, err
 	}

@@ -20,12 +20,12 @@ func TestATemplateStopsWithItsContext(t *testing.T) {
 	ctx, cancel := context.WithCancelCause(t.Context())
 	defer cancel(nil)
 	rounds := 0
-	ctx = engine.WithFunctions(ctx, template.FuncMap{"hello": func() string {
+	options := engine.Options{Functions: template.FuncMap{"hello": func() string {
 		rounds++
 		cancel(errLate)
 		return ""
-	}})
-	_, err := engine.Render(ctx, helm.V3, map[string]engine.File{"a": file("{{ range 1000 }}{{ hello }}{{ end }}")})
+	}}}
+	_, err := engine.Render(ctx, helm.V3, map[string]engine.File{"a": file("{{ range 1000 }}{{ hello }}{{ end }}")}, options)
 	if !errors.Is(err, errLate) || rounds != 1 {
 		t.Errorf("got %v after %d rounds", err, rounds)
 	}
@@ -36,23 +36,23 @@ func TestTheOutputOfAllFilesIsLimited(t *testing.T) {
 	for i := range 10 {
 		files[fmt.Sprint(i)] = file(`{{ repeat 10000000 "x" }}`)
 	}
-	_, err := engine.Render(t.Context(), helm.V3, files)
+	_, err := engine.Render(t.Context(), helm.V3, files, engine.Options{})
 	if !errors.Is(err, limit.ErrLimit) || !strings.Contains(err.Error(), "MiB of output") {
 		t.Errorf("got %v", err)
 	}
 }
 
 func TestReusedTemplatesRunWithTheirOwnTextFunctionsAndBounds(t *testing.T) {
-	shared := engine.WithReuse(t.Context())
+	shared := &engine.Parsed{}
 	run := func(greeting, partial string, rounds int) (string, error) {
-		ctx := engine.WithFunctions(shared, template.FuncMap{"hello": func() string { return greeting }})
-		result, err := engine.Render(ctx, helm.V3, map[string]engine.File{
+		options := engine.Options{Parsed: shared, Functions: template.FuncMap{"hello": func() string { return greeting }}}
+		result, err := engine.Render(t.Context(), helm.V3, map[string]engine.File{
 			"_a": file(`{{ define "a" }}` + partial + `{{ end }}`),
 			"b": {
 				Text:  `{{ range . }}{{ end }}{{ include "a" . }}/{{ tpl "{{ define \"a\" }}own{{ end }}{{ hello }}" . }}`,
 				Scope: func() any { return rounds },
 			},
-		})
+		}, options)
 		return result.Files["b"], err
 	}
 	for _, c := range []struct{ greeting, partial, want string }{

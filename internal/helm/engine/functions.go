@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"context"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -17,10 +16,9 @@ import (
 )
 
 // functions returns the functions of templates, each with its guard. The method bind adds include and tpl.
-func (r *render) functions(ctx context.Context, major helm.Major) template.FuncMap {
+func (r *render) functions(major helm.Major, replaced template.FuncMap) template.FuncMap {
 	functions := helmFunctions(major)
 	functions[unorderedKeys] = functions["keys"]
-	replaced, _ := ctx.Value(functionsKey{}).(template.FuncMap)
 	maps.Copy(functions, replaced)
 	for name, function := range functions {
 		functions[name] = r.guard(name, function)

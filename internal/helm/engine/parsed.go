@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"context"
 	"maps"
 	"slices"
 	"sync"
@@ -10,16 +9,9 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 )
 
-type parsedKey struct{}
-
-// WithReuse returns a context in which Render parses the same templates only once. It keeps them as long as the context
-// lives, so make one for the renders of a single app.
-func WithReuse(ctx context.Context) context.Context {
-	return context.WithValue(ctx, parsedKey{}, &parsedSets{})
-}
-
-// parsedSets holds instrumented templates, which nothing changes any more. A nil pointer keeps nothing.
-type parsedSets struct {
+// Parsed keeps instrumented templates, which nothing changes any more. They are large, so make one for the renders of a
+// single app. The zero value is empty, and a nil pointer keeps nothing.
+type Parsed struct {
 	mutex sync.Mutex
 	sets  []parsedSet
 }
@@ -30,7 +22,7 @@ type parsedSet struct {
 	set   *template.Template
 }
 
-func (p *parsedSets) find(major helm.Major, texts map[string]string) *template.Template {
+func (p *Parsed) find(major helm.Major, texts map[string]string) *template.Template {
 	if p == nil {
 		return nil
 	}
@@ -43,7 +35,7 @@ func (p *parsedSets) find(major helm.Major, texts map[string]string) *template.T
 	return p.sets[i].set
 }
 
-func (p *parsedSets) keep(set parsedSet) {
+func (p *Parsed) keep(set parsedSet) {
 	if p == nil {
 		return
 	}
@@ -52,22 +44,28 @@ func (p *parsedSets) keep(set parsedSet) {
 	p.sets = append(p.sets, set)
 }
 
+// Clear drops the templates.
+func (p *Parsed) Clear() {
+	p.mutex.Lock()
+	defer p.mutex.Unlock()
+	p.sets = nil
+}
+
 // templates returns the files as a set that is parsed, instrumented, and has the functions of this render.
-func (r *render) templates(ctx context.Context, major helm.Major, files map[string]File) (*template.Template, error) {
+func (r *render) templates(major helm.Major, files map[string]File, options Options) (*template.Template, error) {
 	texts := make(map[string]string, len(files))
 	for name, file := range files {
 		texts[name] = file.Text
 	}
-	kept, _ := ctx.Value(parsedKey{}).(*parsedSets)
-	if earlier := kept.find(major, texts); earlier != nil {
+	if earlier := options.Parsed.find(major, texts); earlier != nil {
 		set, err := earlier.Clone()
 		if err != nil {
 			return nil, err
 		}
-		r.bind(set.Option(missingKey).Funcs(r.functions(ctx, major)))
+		r.bind(set.Option(missingKey).Funcs(r.functions(major, options.Functions)))
 		return set, nil
 	}
-	set := template.New("gotpl").Option(missingKey).Funcs(r.functions(ctx, major))
+	set := template.New("gotpl").Option(missingKey).Funcs(r.functions(major, options.Functions))
 	r.bind(set)
 	for _, name := range slices.SortedFunc(maps.Keys(texts), deepestFirst) {
 		err := r.parse(set.New(name), texts[name])
@@ -79,6 +77,6 @@ func (r *render) templates(ctx context.Context, major helm.Major, files map[stri
 	if err != nil {
 		return nil, err
 	}
-	kept.keep(parsedSet{major: major, texts: texts, set: set})
+	options.Parsed.keep(parsedSet{major: major, texts: texts, set: set})
 	return set, nil
 }

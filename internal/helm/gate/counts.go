@@ -2,7 +2,7 @@ package gate
 
 import "github.com/kubectl-apl/kubectl-apl/pkg/finding"
 
-// Counts tells how many objects were judged.
+// Counts holds how many objects were judged.
 type Counts struct {
 	// Checked counts the objects that were fully checked, with or without problems.
 	Checked int
@@ -16,14 +16,14 @@ func (c *Counts) Count(unchecked string) {
 		c.Checked++
 		return
 	}
-	c.skip(unchecked, 1)
+	c.Skip(unchecked, 1)
 }
 
 // Add adds other counts.
 func (c *Counts) Add(other Counts) {
 	c.Checked += other.Checked
 	for reason, n := range other.Unchecked {
-		c.skip(reason, n)
+		c.Skip(reason, n)
 	}
 }
 
@@ -35,7 +35,8 @@ func (c Counts) Report() *finding.Objects {
 	return &finding.Objects{Checked: c.Checked, Unchecked: c.Unchecked}
 }
 
-func (c *Counts) skip(reason string, n int) {
+// Skip adds objects that were not checked.
+func (c *Counts) Skip(reason string, n int) {
 	if n == 0 {
 		return
 	}

@@ -3,14 +3,15 @@ package proof
 import (
 	"fmt"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 )
 
-// Prepare lets the side render although its schema has a remote reference; see trial.App.Prepare.
+// Prepare lets the side render although its schema has a remote reference; see helmtemplate.Input.Prepare.
 func (s *Side) Prepare(schemas *schema.Cache, warn func(finding.Finding)) (err error) {
-	if s.Rendering, err = (trial.App{Chart: s.Chart, Rendering: s.Rendering, Schemas: schemas}).Checked(warn); err != nil {
+	s.Schemas = schemas
+	s.Rendering, err = s.Checked(warn)
+	if err != nil {
 		return fmt.Errorf("%s: %w", s.Name, err)
 	}
 	return nil

@@ -6,9 +6,10 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
+	"text/template"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -19,9 +20,8 @@ import (
 
 // Side is a chart and its rendering options. Name identifies it in errors.
 type Side struct {
-	Name  string
-	Chart *chart.Chart
-	chart.Rendering
+	Name string
+	helmtemplate.Input
 	Static []chart.Document // plain manifests, for a side without a chart
 	More   []Side           // the other sources of an Application
 }
@@ -34,22 +34,22 @@ type rendered struct {
 
 // pinned renders the side. Its Known documents, and later those of this render, are not checked again.
 func (s Side) pinned(ctx context.Context) (out rendered, err error) {
-	out.Render = func(ctx context.Context) ([]manifest.Text, error) {
-		documents, err := s.render(ctx)
+	out.Side, err = random.Pinned(ctx, func(ctx context.Context, functions template.FuncMap) ([]manifest.Text, error) {
+		documents, err := s.render(ctx, engine.Options{Functions: functions, Parsed: s.Engine.Parsed})
 		if err != nil {
 			return nil, err
 		}
 		s.Known = documents
 		s.SkipSchema = true
-		texts, _ := Applied(documents, s.Namespace)
+		texts, _ := helmtemplate.Applied(documents, s.Namespace)
 		return texts, nil
-	}
-	out.Output, err = random.Pinned(ctx, out.Render)
+	})
 	out.documents = s.Known
 	return out, err
 }
 
-func (s Side) render(ctx context.Context) ([]chart.Document, error) {
+func (s Side) render(ctx context.Context, options engine.Options) ([]chart.Document, error) {
+	s.Engine = options
 	documents := s.Static
 	if s.Chart != nil {
 		var err error
@@ -59,7 +59,7 @@ func (s Side) render(ctx context.Context) ([]chart.Document, error) {
 		}
 	}
 	for _, other := range s.More {
-		more, err := other.render(ctx)
+		more, err := other.render(ctx, options)
 		if err != nil {
 			return nil, err
 		}
@@ -102,7 +102,10 @@ type Difference struct {
 
 // Run compares the sides. Unless MayBeEmpty is set, a side that renders no object is an error, never "equal".
 func (c Comparison) Run(ctx context.Context) (Result, error) {
-	ctx = engine.WithReuse(ctx)
+	parsed := &engine.Parsed{}
+	defer parsed.Clear() // The caller can keep the outputs, which refer to it.
+	c.Before.Engine.Parsed = parsed
+	c.After.Engine.Parsed = parsed
 	before, err := c.Before.pinned(ctx)
 	if err != nil {
 		return Result{}, fmt.Errorf("%s: %w", c.Before.Name, err)
@@ -126,7 +129,7 @@ func (c Comparison) Run(ctx context.Context) (Result, error) {
 		return Result{}, fmt.Errorf("rendered manifests: %w", err)
 	}
 	r := Result{Objects: len(before.Texts), ObjectsAfter: len(after.Texts), Hooks: hooks(before.documents)}
-	_, r.Tests = Applied(before.documents, c.Before.Namespace)
+	_, r.Tests = helmtemplate.Applied(before.documents, c.Before.Namespace)
 	if c.Ignore != nil {
 		all := len(differences)
 		differences = slices.DeleteFunc(differences, c.Ignore)
@@ -164,9 +167,6 @@ func bothHaveObjects(before, after []manifest.Text) error {
 	return nil
 }
 
-// argoHook makes an object an Argo CD hook, and overrides Helm's hook annotation.
-const argoHook = "argocd.argoproj.io/hook"
-
 func objects(has bool, texts []manifest.Text) string {
 	if !has {
 		return "0 objects"
@@ -178,35 +178,9 @@ func objects(has bool, texts []manifest.Text) string {
 func hooks(documents []chart.Document) int {
 	n := 0
 	for _, doc := range documents {
-		if doc.Hook && !isTest(doc) && !blank(doc.Text) {
+		if doc.Hook && !helmtemplate.IsTest(doc) && !helmtemplate.IsBlank(doc.Text) {
 			n++
 		}
 	}
 	return n
-}
-
-// isTest reports whether a document is used only by the "helm test" command.
-func isTest(doc chart.Document) bool { return doc.Test && !strings.Contains(doc.Text, argoHook) }
-
-// Applied returns the documents that Argo CD applies, and the number of Helm tests. It skips tests and empty documents.
-func Applied(documents []chart.Document, namespace string) (out []manifest.Text, tests int) {
-	for _, doc := range documents {
-		switch {
-		case isTest(doc):
-			tests++
-		case !blank(doc.Text):
-			out = append(out, manifest.Text{Source: doc.Source, Content: doc.Text, Namespace: namespace})
-		}
-	}
-	return out, tests
-}
-
-func blank(text string) bool {
-	for line := range strings.Lines(text) {
-		line = strings.TrimSpace(line)
-		if line != "" && !strings.HasPrefix(line, "#") && line != "---" {
-			return false
-		}
-	}
-	return true
 }

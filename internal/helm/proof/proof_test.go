@@ -9,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/sdk"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -39,7 +40,7 @@ func configMap(t *testing.T, major helm.Major, other, file string) *chart.Chart 
 }
 
 func side(c *chart.Chart, release string, values map[string]any) proof.Side {
-	return proof.Side{Chart: c, Rendering: chart.Rendering{Release: release, KubeVersion: "1.34.0", Values: values}}
+	return proof.Side{Input: helmtemplate.Input{Chart: c, Rendering: chart.Rendering{Release: release, KubeVersion: "1.34.0", Values: values}}}
 }
 
 func changed(t *testing.T, before, after proof.Side) (paths, random []string) {

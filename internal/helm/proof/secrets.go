@@ -3,9 +3,8 @@ package proof
 import (
 	"context"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -15,21 +14,24 @@ import (
 func (s Side) Secrets(ctx context.Context, changed []values.Path, shown *marker.Shown) (texts []string, fields marker.Fields) {
 	fields = marker.Fields{}
 	for _, other := range s.More {
+		other.Engine = s.Engine
 		moreTexts, moreFields := other.Secrets(ctx, nil, shown)
 		texts = append(texts, moreTexts...)
 		fields.Add(moreFields)
 	}
-	s.More = nil
-	s.SkipSchema = true
-	release := marker.Release{Supplied: s.Values, Render: s.renderWith}
+	if s.Chart == nil {
+		static, _ := helmtemplate.Applied(s.Static, s.Namespace)
+		return append(texts, marker.Data(static)...), fields
+	}
+	release := marker.Release{Supplied: s.Values, Render: s.Render}
 	var err error
-	release.Rendered, err = s.renderWith(ctx, s.Values)
+	release.Rendered, err = s.Render(ctx, s.Values)
 	if err != nil {
 		return texts, fields
 	}
 	data := marker.Data(release.Rendered)
 	texts = append(texts, data...)
-	if s.Chart == nil || len(data) == 0 {
+	if len(data) == 0 {
 		return texts, fields
 	}
 	release.Effective, _ = s.Chart.Effective(s.Values) // The render has coalesced the same values.
@@ -44,22 +46,11 @@ func (s Side) SecretsAmong(ctx context.Context, candidates []marker.Value) (secr
 	if len(candidates) == 0 {
 		return nil, true
 	}
-	s.SkipSchema = true
-	rendered, err := s.renderWith(ctx, s.Values)
+	rendered, err := s.Render(ctx, s.Values)
 	if err != nil {
 		return candidates, false
 	}
 	effective, _ := s.Chart.Effective(s.Values) // The render has coalesced the same values.
-	release := marker.Release{Supplied: s.Values, Effective: effective, Render: s.renderWith, Rendered: rendered}
+	release := marker.Release{Supplied: s.Values, Effective: effective, Render: s.Render, Rendered: rendered}
 	return release.Secrets(ctx, candidates), true
-}
-
-func (s Side) renderWith(ctx context.Context, supplied map[string]any) ([]manifest.Text, error) {
-	s.Values = supplied
-	output, err := random.Pinned(ctx, func(ctx context.Context) ([]manifest.Text, error) {
-		documents, err := s.render(ctx)
-		texts, _ := Applied(documents, s.Namespace)
-		return texts, err
-	})
-	return output.Texts, err
 }

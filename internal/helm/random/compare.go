@@ -56,8 +56,8 @@ func Compare(ctx context.Context, before, after Side) (differences, random []man
 // maxBlanked limits the random fields and lines that are taken out of differences. Each line takes a pass over its text.
 const maxBlanked = 1000
 
-// blank replaces each difference with its form in blanked, which has no random lines, items or names. It returns those
-// that have no such form, because they are in a random part.
+// blank replaces each difference with its counterpart in blanked, where the random lines, items and names are left out.
+// It returns the differences without a counterpart, which lie wholly in a random part.
 func blank(differences, blanked []manifest.Difference) (inRandom []manifest.Difference) {
 	forms := map[place][]manifest.Difference{}
 	for _, d := range blanked {

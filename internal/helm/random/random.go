@@ -1,4 +1,4 @@
-// Package random tells random output from changes. It renders charts with their random functions and the clock pinned:
+// Package random separates random output from changes. It renders charts with their random functions and the clock pinned:
 // each then returns a value of the usual shape that depends only on a seed and on its arguments. So two renders of the
 // same input are equal, and a hash or certificate differs only if its inputs do. A second seed shows what is random.
 //
@@ -11,13 +11,13 @@ import (
 	"fmt"
 	"maps"
 	"strings"
+	"text/template"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
-// Render renders something with the given context, such as through chart.Chart.Render. It can be called several times.
-type Render func(ctx context.Context) ([]manifest.Text, error)
+// Render renders something with the given template functions in place of the usual ones. It can be called several times.
+type Render func(ctx context.Context, functions template.FuncMap) ([]manifest.Text, error)
 
 // Output is the result of a render.
 type Output struct {
@@ -37,9 +37,10 @@ type options struct {
 	realKeys bool
 }
 
-// Pinned returns the output of a render whose random functions are pinned.
-func Pinned(ctx context.Context, render Render) (Output, error) {
-	return withoutCollisions(ctx, render, options{})
+// Pinned renders with the random functions pinned.
+func Pinned(ctx context.Context, render Render) (Side, error) {
+	out, err := withoutCollisions(ctx, render, options{})
+	return Side{Render: render, Output: out}, err
 }
 
 // withoutCollisions renders so that objects with random names have different ones, although equal calls have equal
@@ -75,7 +76,7 @@ const maxTries = 16
 // pinned also returns the calls that were made more than once.
 func pinned(ctx context.Context, render Render, o options) (Output, []string, error) {
 	p := &pins{options: o, calls: map[string]int{}}
-	texts, err := render(engine.WithFunctions(ctx, p.functions()))
+	texts, err := render(ctx, p.functions())
 	if err != nil {
 		return Output{}, nil, err
 	}
@@ -89,7 +90,7 @@ func duplicates(texts []manifest.Text) (n int) {
 		if strings.Contains(text.Content, "\nkind: CustomResourceDefinition\n") {
 			continue
 		}
-		added, _ := manifest.Compare(nil, []manifest.Text{text}) // whoever compares the text reports an invalid one
+		added, _ := manifest.Compare(nil, []manifest.Text{text}) // The comparison reports an invalid text.
 		for _, d := range added {
 			if seen[d.Object] {
 				n++
@@ -103,7 +104,7 @@ func duplicates(texts []manifest.Text) (n int) {
 // Real returns the output of a render as Helm gives it, for Fields. Unlike pinned output, it may be sent to a cluster.
 func Real(ctx context.Context, render Render) (Output, error) {
 	p := &pins{}
-	texts, err := render(engine.WithFunctions(ctx, p.observers()))
+	texts, err := render(ctx, p.observers())
 	if err != nil {
 		return Output{}, err
 	}

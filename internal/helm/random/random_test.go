@@ -7,9 +7,11 @@ import (
 	"regexp"
 	"testing"
 	"testing/fstest"
+	gotemplate "text/template"
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -30,8 +32,8 @@ func renderOf(t *testing.T, template string) random.Render {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return func(ctx context.Context) (texts []manifest.Text, err error) {
-		documents, err := loaded.Render(ctx, chart.Rendering{Release: "web", KubeVersion: "1.34.0"})
+	return func(ctx context.Context, functions gotemplate.FuncMap) (texts []manifest.Text, err error) {
+		documents, err := loaded.Render(ctx, chart.Rendering{Release: "web", KubeVersion: "1.34.0", Engine: engine.Options{Functions: functions}})
 		for _, d := range documents {
 			texts = append(texts, manifest.Text{Source: d.Source, Content: d.Text})
 		}
@@ -55,7 +57,7 @@ func side(t *testing.T, template string) random.Side {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return random.Side{Render: render, Output: out}
+	return out
 }
 
 func pathsOf(differences []manifest.Difference) (out []string) {
@@ -149,7 +151,7 @@ func TestPinnedFunctionsFailAsTheRealOnes(t *testing.T) {
 		`buildCustomCert "bm8=" "bm8="`, `encryptAES "k" "text" | decryptAES "k"`, `encryptAES "k" ""`, `keys dict`,
 	} {
 		render := renderOf(t, configMap(expression))
-		want, wantErr := render(t.Context())
+		want, wantErr := render(t.Context(), nil)
 		got, err := random.Pinned(t.Context(), render)
 		if diff := cmp.Diff(want, got.Texts); diff != "" || (err == nil) != (wantErr == nil) {
 			t.Errorf("%s: got error %v, want %v\n%s", expression, err, wantErr, diff)
@@ -205,7 +207,7 @@ func TestRandomNamesDoNotCollide(t *testing.T) {
 
 func TestSteadyOutputIsRenderedOnce(t *testing.T) {
 	steady := side(t, configMap(`keys (dict "x" 1 "y" 2) | sortAlpha`, `date "2006" 0`, `tpl "{{ if false }}{{ now }}{{ end }}" .`))
-	fields, err := random.Fields(t.Context(), func(context.Context) ([]manifest.Text, error) {
+	fields, err := random.Fields(t.Context(), func(context.Context, gotemplate.FuncMap) ([]manifest.Text, error) {
 		t.Error("it is rendered again")
 		return nil, nil
 	}, steady.Output)
@@ -216,7 +218,7 @@ func TestSteadyOutputIsRenderedOnce(t *testing.T) {
 
 func TestPinsDoNotOutlastTheirRender(t *testing.T) {
 	pinned := side(t, configMap(`randAlpha 30`))
-	texts, err := pinned.Render(t.Context())
+	texts, err := pinned.Render(t.Context(), nil)
 	if err != nil || cmp.Equal(texts, pinned.Texts) {
 		t.Errorf("got %v, %v", texts, err)
 	}

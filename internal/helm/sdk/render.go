@@ -38,7 +38,7 @@ func render(ctx context.Context, l library, c *chart.Chart, coalesced map[string
 			}}
 		}
 	}
-	result, err := engine.Render(ctx, l.major(), files)
+	result, err := engine.Render(ctx, l.major(), files, r.Engine)
 	return Rendered{Documents: splitAll(result.Files, l.split), Variance: varianceOf(result.Called)}, err
 }
 

@@ -8,6 +8,7 @@ import (
 	"helm.sh/helm/v3/pkg/chart"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 )
 
 // Helm provides the steps of helm template, listed in order.
@@ -40,6 +41,7 @@ type library interface {
 type Release struct {
 	Name, Namespace, KubeVersion string
 	APIVersions                  []string // added to Helm's defaults
+	Engine                       engine.Options
 }
 
 // For returns the library of a major version.

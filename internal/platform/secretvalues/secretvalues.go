@@ -6,8 +6,8 @@ import (
 	"context"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -45,10 +45,10 @@ func Find(ctx context.Context, a inventory.App, loaded *chart.Chart, paths []val
 		}
 	}
 	search := func(tree map[string]any, candidates []marker.Value) ([]marker.Value, bool) {
-		release := trial.App{Chart: loaded, Rendering: live.Rendering(a.Application, a.ID, tree, "", nil)}
+		release := helmtemplate.Input{Chart: loaded, Rendering: live.Rendering(a.Application, a.ID, tree, "", nil)}
 		release.SkipSchema = true
 		release, _ = release.Try(ctx) // It picks a version and APIs that the chart takes. An error comes up again below.
-		return proof.Side{Chart: loaded, Rendering: release.Rendering}.SecretsAmong(ctx, candidates)
+		return proof.Side{Input: release}.SecretsAmong(ctx, candidates)
 	}
 	found, known = search(user, applied)
 	if len(overridden) > 0 {

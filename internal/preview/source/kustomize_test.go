@@ -19,7 +19,7 @@ func build(t *testing.T, side *Side) (text string, err error) {
 	const manifest = "{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: web}, spec: {source: {repoURL: %q, path: web}}}"
 	app := must(argocd.New(must(values.DecodeObject("app", fmt.Appendf(nil, manifest, ownURL)))))
 	loader := &render.Loader{KubeVersion: "1.34.0", Kustomize: tools.New("")}
-	documents, err := loader.Load(t.Context(), side.Reader(), app, "", must(render.Sources(app))[0]).Render(t.Context())
+	documents, err := loader.Load(t.Context(), side.Reader(), app, "", must(render.Sources(app))[0]).Render(t.Context(), render.Options{})
 	for _, d := range documents {
 		text += d.Text
 	}

@@ -13,7 +13,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/proof"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
@@ -49,7 +49,7 @@ func release(t *testing.T, template, supplied string, files map[string]string) (
 	r.Render = func(ctx context.Context, supplied map[string]any) ([]manifest.Text, error) {
 		renders++
 		documents, err := loaded.Render(ctx, chart.Rendering{Release: "web", KubeVersion: "1.34.0", Values: supplied})
-		texts, _ := proof.Applied(documents, "")
+		texts, _ := helmtemplate.Applied(documents, "")
 		return texts, err
 	}
 	if r.Effective, err = loaded.Effective(doc.Values); err != nil {

@@ -1,4 +1,4 @@
-package gate
+package objectcheck
 
 import (
 	"context"
@@ -13,15 +13,6 @@ import (
 
 // maxTrials limits the renders that look for the keys of one app. The problems that are left get no key.
 const maxTrials = 100
-
-// effect is what the removal of custom keys does to a problem.
-type effect int
-
-const (
-	unknown effect = iota // The chart does not render without the keys.
-	remains
-	cured
-)
 
 // search looks for the custom keys that cause problems.
 type search struct {
@@ -64,29 +55,11 @@ func (s *search) key(ctx context.Context, problem int, alone effect) values.Path
 			return likely
 		}
 	}
-	return s.among(ctx, problem, s.ranked(problem, nil))
-}
-
-// among bisects keys of one parent, and then descends into the key without which the problem is gone.
-func (s *search) among(ctx context.Context, problem int, keys []values.Path) values.Path {
-	if len(keys) == 0 || s.left == 0 || ctx.Err() != nil {
-		return nil
-	}
-	removal := s.without(ctx, keys)[problem]
-	if removal == remains {
-		return nil
-	}
-	if len(keys) > 1 {
-		if key := s.among(ctx, problem, keys[:len(keys)/2]); key != nil {
-			return key
-		}
-		return s.among(ctx, problem, keys[len(keys)/2:])
-	}
-	deeper := s.among(ctx, problem, s.ranked(problem, keys[0]))
-	if deeper == nil && removal == cured {
-		return keys[0]
-	}
-	return deeper
+	return bisection{
+		without: func(keys []values.Path) effect { return s.without(ctx, keys)[problem] },
+		below:   func(key values.Path) []values.Path { return s.ranked(problem, key) },
+		isOver:  func() bool { return s.left == 0 || ctx.Err() != nil },
+	}.among(s.ranked(problem, nil))
 }
 
 // without returns the effect on each problem of removing keys.

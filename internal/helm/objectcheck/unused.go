@@ -1,13 +1,11 @@
-package trial
+package objectcheck
 
 import (
 	"context"
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
-	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -15,23 +13,21 @@ import (
 // chart has no templates or does not render. It tries the keys in groups, and all that it returns can be removed
 // together. If either of two keys is enough, only the first is unused.
 func (a App) Unused(ctx context.Context, keys []values.Path) []values.Path {
-	if keys = a.removable(keys); len(keys) == 0 || !a.Chart.HasTemplates() {
+	keys = a.removable(keys)
+	if len(keys) == 0 || !a.Chart.HasTemplates() {
 		return nil
 	}
-	assumed := len(a.APIVersions) == 0
-	a, base, err := a.TryPinned(ctx)
+	input, base, err := a.TryPinned(ctx)
 	if err != nil {
 		return nil
 	}
+	a.Input = input
 	keys = a.unused(ctx, base, keys)
 	// A key may be read only where the cluster serves some API, such as that of ServiceMonitors.
-	if !assumed || len(a.APIVersions) > 0 || len(keys) == 0 {
+	if len(keys) == 0 || len(a.UnknownAPIs()) == 0 {
 		return keys
 	}
-	a.APIVersions = a.Chart.APIVersions()
-	if len(a.APIVersions) == 0 {
-		return keys
-	}
+	a.APIVersions = a.UnknownAPIs()
 	base, err = a.Pinned(ctx)
 	if err != nil {
 		return keys
@@ -39,24 +35,10 @@ func (a App) Unused(ctx context.Context, keys []values.Path) []values.Path {
 	return a.unused(ctx, base, keys)
 }
 
-// TryPinned is like Try, but pins the random functions, and also returns the output.
-func (a App) TryPinned(ctx context.Context) (App, random.Side, error) {
-	var base random.Side
-	a, err := a.try(func(a App) (_ []chart.Document, err error) {
-		base, err = a.Pinned(ctx)
-		var known []chart.Document
-		for _, text := range base.Texts {
-			known = append(known, chart.Document{Source: text.Source, Text: text.Content})
-		}
-		return known, err
-	})
-	return a, base, err
-}
-
 // unused returns the keys without which the app still renders the base.
 func (a App) unused(ctx context.Context, base random.Side, keys []values.Path) (unused []values.Path) {
 	same := func(without []values.Path) bool {
-		other, err := a.Pinned(ctx, without...)
+		other, err := a.Without(without...).Pinned(ctx)
 		if err != nil {
 			return false
 		}
@@ -74,19 +56,6 @@ func (a App) unused(ctx context.Context, base random.Side, keys []values.Path) (
 	}
 	try(keys)
 	return unused
-}
-
-// Pinned renders the app without the given keys, and with its random functions pinned.
-func (a App) Pinned(ctx context.Context, without ...values.Path) (side random.Side, err error) {
-	side.Render = func(ctx context.Context) (texts []manifest.Text, err error) {
-		documents, err := a.Render(ctx, without...)
-		for _, d := range documents {
-			texts = append(texts, manifest.Text{Source: d.Source, Content: d.Text, Namespace: a.Namespace})
-		}
-		return texts, err
-	}
-	side.Output, err = random.Pinned(ctx, side.Render)
-	return side, err
 }
 
 // Confirm filters the findings about one app: of those that call a key unused, it keeps the ones that Unused confirms.

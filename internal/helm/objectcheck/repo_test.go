@@ -1,4 +1,4 @@
-package gate_test
+package objectcheck_test
 
 import (
 	"context"
@@ -8,7 +8,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -42,7 +42,7 @@ func (c charts) Chart(_ context.Context, source chart.Source) (*chart.Chart, err
 }
 
 // newRepo returns a repo with the given files, and an app for each chart.
-func newRepo(loaded charts, files map[string]string) *gate.Repo {
+func newRepo(loaded charts, files map[string]string) *objectcheck.Repo {
 	const application = `apiVersion: argoproj.io/v1alpha1
 kind: Application
 metadata: {name: lab-%[1]s, namespace: argocd}
@@ -61,7 +61,7 @@ spec:
 		}
 		return nil, fs.ErrNotExist
 	}
-	return &gate.Repo{Charts: loaded, Files: inventory.Repo{Files: slices.Sorted(maps.Keys(files)), Read: read}}
+	return &objectcheck.Repo{Charts: loaded, Files: inventory.Repo{Files: slices.Sorted(maps.Keys(files)), Read: read}}
 }
 
 func TestRepoFindsWhatIsRenderedOrHeld(t *testing.T) {
@@ -90,7 +90,7 @@ func TestRepoRendersOnlyWhatMayDefineTheKindAndOnlyOnce(t *testing.T) {
 		"web":      load(t, map[string]string{"templates/a.yaml": cache}),
 	}
 	repo := newRepo(loaded, map[string]string{"env/values/lab/web/values.custom.yaml": "cache: {size: large}"})
-	g := repo.Gate(&apicheck.Server{})
+	g := repo.Checker(&apicheck.Server{})
 	for _, c := range []struct {
 		name string
 		want []string
@@ -99,7 +99,7 @@ func TestRepoRendersOnlyWhatMayDefineTheKindAndOnlyOnce(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		result, err := g.Check(t.Context(), gate.NewApp(a, loaded[c.name], "", nil))
+		result, err := g.Check(t.Context(), objectcheck.NewApp(a, loaded[c.name], "", nil))
 		if got := causes(result.Problems); err != nil || !slices.Equal(got, c.want) {
 			t.Errorf("%s: the causes are %q, want %q: %v", c.name, got, c.want, err)
 		}
@@ -112,9 +112,9 @@ func TestRepoRendersOnlyWhatMayDefineTheKindAndOnlyOnce(t *testing.T) {
 func TestOwnDefinitions(t *testing.T) {
 	loaded := load(t, map[string]string{"crds/a.yaml": definition("Cache"), "templates/a.yaml": cache})
 	a := newApp(t, loaded, "", "cache: {}")
-	g := gate.Gate{Server: &apicheck.Server{}}
+	g := objectcheck.Checker{Server: &apicheck.Server{}}
 	result, err := g.Check(t.Context(), a)
-	if err != nil || !slices.Equal(causes(result.Problems), []string{"cache"}) || result.Checked != 1 || result.Unchecked[gate.IsDefinition] != 1 {
+	if err != nil || !slices.Equal(causes(result.Problems), []string{"cache"}) || result.Checked != 1 || result.Unchecked[objectcheck.IsDefinition] != 1 {
 		t.Errorf("with the CRD: %+v, %+v, %v", result.Problems, result.Counts, err)
 	}
 	a.SkipCRDs = true

@@ -1,4 +1,4 @@
-package gate_test
+package objectcheck_test
 
 import (
 	"fmt"
@@ -6,7 +6,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
@@ -62,9 +62,9 @@ func parse(t *testing.T, text string) *values.Document {
 	return doc
 }
 
-func newApp(t *testing.T, c *chart.Chart, managed, custom string) gate.App {
+func newApp(t *testing.T, c *chart.Chart, managed, custom string) objectcheck.App {
 	t.Helper()
-	a := gate.App{Custom: parse(t, custom)}
+	a := objectcheck.App{Custom: parse(t, custom)}
 	a.Chart = c
 	a.Below = parse(t, managed).Values
 	a.Rendering = chart.Rendering{Release: "web", Namespace: "web", Values: values.Merge(a.Below, a.Custom.Values)}
@@ -72,7 +72,7 @@ func newApp(t *testing.T, c *chart.Chart, managed, custom string) gate.App {
 }
 
 // causes describes each problem by its key, or as "chart" or "custom" if it has none. An old one starts with "old".
-func causes(problems []gate.Problem) (out []string) {
+func causes(problems []objectcheck.Problem) (out []string) {
 	for _, p := range problems {
 		cause := fmt.Sprint(p.Key)
 		switch {

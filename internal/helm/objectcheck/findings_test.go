@@ -1,11 +1,11 @@
-package gate_test
+package objectcheck_test
 
 import (
 	"fmt"
 	"strings"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
@@ -14,7 +14,7 @@ import (
 func findings(t *testing.T, template, custom string) []finding.Finding {
 	t.Helper()
 	a := newApp(t, load(t, map[string]string{"templates/a.yaml": template}), "", custom)
-	result, err := gate.Gate{Server: &apicheck.Server{}}.Check(t.Context(), a)
+	result, err := objectcheck.Checker{Server: &apicheck.Server{}}.Check(t.Context(), a)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -24,7 +24,7 @@ func findings(t *testing.T, template, custom string) []finding.Finding {
 func TestOneCauseIsOneFinding(t *testing.T) {
 	twice := deployment + "---\n" + strings.Replace(deployment, `.Values.name | default "web"`, `"worker"`, 1)
 	got := findings(t, twice, "env:\n- name: A\n  value: a\n- name: B\n  value: true\n")
-	if len(got) != 1 || got[0].Place() != "custom.yaml:5:3" || got[0].Rule != gate.RuleRefused ||
+	if len(got) != 1 || got[0].Place() != "custom.yaml:5:3" || got[0].Rule != objectcheck.RuleRefused ||
 		!strings.Contains(got[0].Message, "Deployment web and 1 more: spec.template.spec.containers[0].env[1].value: ") {
 		t.Errorf("got %+v", got)
 	}

@@ -1,4 +1,4 @@
-package gate
+package objectcheck
 
 import (
 	"context"
@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
@@ -14,7 +15,7 @@ import (
 
 // run is the check of one app. It parses and dry-runs only once what several renders have in common.
 type run struct {
-	Gate
+	Checker
 	before *rendered // It is nil without an earlier state that renders.
 	after  rendered
 
@@ -29,12 +30,12 @@ type question struct {
 	before, object *object
 }
 
-func newRun(g Gate) *run {
-	return &run{Gate: g, parsed: map[manifest.Text][]*object{}, results: map[question]dryrun.Result{}}
+func newRun(c Checker) *run {
+	return &run{Checker: c, parsed: map[manifest.Text][]*object{}, results: map[question]dryrun.Result{}}
 }
 
 // judge dry-runs the objects of a state. before is nil if all are created.
-func (r *run) judge(ctx context.Context, before *rendered, after rendered) (problems []Problem, counts Counts) {
+func (r *run) judge(ctx context.Context, before *rendered, after rendered) (problems []Problem, counts gate.Counts) {
 	earlier := map[manifest.ID]*object{}
 	if before != nil {
 		for _, o := range r.objects(before.side.Texts) {
@@ -125,7 +126,7 @@ func (r *run) vary(ctx context.Context, edit func(*App)) ([]Problem, error) {
 	return problems, ctx.Err()
 }
 
-// definitionsFor finds the CRDs in an app's output, and asks those of the gate only for a kind that has none there.
+// definitionsFor finds the CRDs in an app's output, and asks those of the checker only for a kind that has none there.
 func (r *run) definitionsFor(state rendered) dryrun.Definitions {
 	return r.definitions.Get(state.Chart, func() dryrun.Definitions {
 		own := func(_ context.Context, group, kind string) []*dryrun.Definition {

@@ -1,4 +1,4 @@
-package gate_test
+package objectcheck_test
 
 import (
 	"cmp"
@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/gate"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 )
 
@@ -60,7 +60,7 @@ metadata: {name: web}
 	} {
 		t.Run(name, func(t *testing.T) {
 			loaded := load(t, map[string]string{"templates/a.yaml": cmp.Or(c.template, deployment)})
-			result, err := gate.Gate{Server: &apicheck.Server{}}.Check(t.Context(), newApp(t, loaded, c.managed, c.custom))
+			result, err := objectcheck.Checker{Server: &apicheck.Server{}}.Check(t.Context(), newApp(t, loaded, c.managed, c.custom))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -94,7 +94,7 @@ func TestCheckChange(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			loaded := load(t, map[string]string{"templates/a.yaml": cmp.Or(c.template, deployment)})
-			g := gate.Gate{Server: &apicheck.Server{}}
+			g := objectcheck.Checker{Server: &apicheck.Server{}}
 			result, err := g.CheckChange(t.Context(), newApp(t, loaded, "", c.before), newApp(t, loaded, "", c.after))
 			if err != nil {
 				t.Fatal(err)
@@ -108,7 +108,7 @@ func TestCheckChange(t *testing.T) {
 
 func TestUpdateThatTheManagedValuesBreak(t *testing.T) {
 	loaded := load(t, map[string]string{"templates/a.yaml": deployment})
-	g := gate.Gate{Server: &apicheck.Server{}}
+	g := objectcheck.Checker{Server: &apicheck.Server{}}
 	result, err := g.CheckChange(t.Context(), newApp(t, loaded, "", "replicas: 2"), newApp(t, loaded, "app: other", "replicas: 2"))
 	if got := causes(result.Refusals()); err != nil || !slices.Equal(got, []string{"chart"}) {
 		t.Errorf("the causes are %q: %v", got, err)
@@ -129,7 +129,7 @@ func TestServerSideApply(t *testing.T) {
 		template := strings.Replace(deployment, "{token:", "{argocd.argoproj.io/sync-options: '"+c.option+"', token:", 1)
 		a := newApp(t, load(t, map[string]string{"templates/a.yaml": template}), "", "env: [{name: A, value: a}, {name: A, value: b}]")
 		a.Sync.ServerSideApply = c.app
-		result, err := gate.Gate{Server: &apicheck.Server{}}.Check(t.Context(), a)
+		result, err := objectcheck.Checker{Server: &apicheck.Server{}}.Check(t.Context(), a)
 		if err != nil || (len(result.Refusals()) > 0) != c.refused {
 			t.Errorf("%s: %+v, %v", name, result.Problems, err)
 		}

@@ -1,4 +1,4 @@
-package gate
+package objectcheck
 
 // Renders counts the renders of charts that have CRDs.
 func (r *Repo) Renders() int { return len(r.renders) }

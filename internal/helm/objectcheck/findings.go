@@ -1,4 +1,4 @@
-package gate
+package objectcheck
 
 import (
 	"fmt"
@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
@@ -61,9 +62,9 @@ func (r Result) Immutable(detector *secret.Detector) []string {
 	var out []string
 	for _, p := range updates {
 		id := p.object.written
-		id.Name = m.name(id.Name)
-		field := strings.TrimSpace(m.secrets.Hide(id.String()) + " " + m.path(p.At))
-		out = append(out, field+": "+m.secrets.Hide(p.Message))
+		id.Name = maskedName(m, id.Name)
+		field := strings.TrimSpace(m.Hide(id.String()) + " " + cut(m.PathText(p.At)))
+		out = append(out, field+": "+m.Hide(p.Message))
 	}
 	return out
 }
@@ -94,9 +95,9 @@ func Objects(problems []Problem) (ids []manifest.ID) {
 	return ids
 }
 
-func (r Result) finding(group []Problem, m masker) finding.Finding {
+func (r Result) finding(group []Problem, m *mask.Masker) finding.Finding {
 	p := group[0]
-	f := finding.Finding{Rule: RuleRefused, Severity: finding.Error, Message: message(group, m), Next: m.secrets.Hide(p.Next)}
+	f := finding.Finding{Rule: RuleRefused, Severity: finding.Error, Message: message(group, m), Next: m.Hide(p.Next)}
 	advice := "correct this value: Argo CD cannot sync the app"
 	switch {
 	case !p.Custom:
@@ -118,7 +119,7 @@ func (r Result) finding(group []Problem, m masker) finding.Finding {
 	if p.Custom && r.App.Custom != nil {
 		f.File = r.App.Custom.Name
 		if p.Key != nil {
-			f.Path = m.path(p.Key)
+			f.Path = cut(m.PathText(p.Key))
 			f.Line, f.Column = r.App.Custom.Position(p.Key)
 		}
 	}
@@ -126,16 +127,16 @@ func (r Result) finding(group []Problem, m masker) finding.Finding {
 }
 
 // message names the first object of a group, its field, and the API server's reason.
-func message(group []Problem, m masker) string {
+func message(group []Problem, m *mask.Masker) string {
 	p := group[0]
-	subject := m.name(p.Object.Kind)
+	subject := maskedName(m, p.Object.Kind)
 	switch {
 	case p.Object.Kind == "":
 		return "Argo CD refuses the output of " + p.Source + ": " + p.Message
 	case p.At.String() == "metadata.name": // The name is the value at fault, and values are never shown.
 		subject += " of " + p.Source
 	default:
-		subject += " " + m.name(p.Object.Name)
+		subject += " " + maskedName(m, p.Object.Name)
 	}
 	objects := map[*object]bool{}
 	for _, other := range group {
@@ -144,9 +145,9 @@ func message(group []Problem, m masker) string {
 	if len(objects) > 1 {
 		subject += fmt.Sprintf(" and %d more", len(objects)-1)
 	}
-	reason := m.secrets.Hide(p.Message)
+	reason := m.Hide(p.Message)
 	if len(p.At) > 0 {
-		reason = m.path(p.At) + ": " + reason
+		reason = cut(m.PathText(p.At)) + ": " + reason
 	}
 	switch p.Type {
 	case dryrun.Dropped:
@@ -158,21 +159,14 @@ func message(group []Problem, m masker) string {
 }
 
 // masker hides what looks like a secret, and the secrets of the app's values.
-type masker struct {
-	detector *secret.Detector
-	secrets  secret.Texts
+func (r Result) masker(detector *secret.Detector) *mask.Masker {
+	m := mask.New(detector)
+	m.AddTexts(detector.Texts(r.App.Values, r.App.Below))
+	return m
 }
 
-func (r Result) masker(detector *secret.Detector) masker {
-	return masker{detector, detector.Texts(r.App.Values, r.App.Below)}
-}
-
-func (m masker) path(path values.Path) string {
-	return cut(m.secrets.Hide(m.detector.MaskPath(path).String()))
-}
-
-func (m masker) name(name string) string {
-	return cut(m.secrets.Hide(m.detector.MaskPath(values.Path{{Key: name}})[0].Key))
+func maskedName(m *mask.Masker, name string) string {
+	return cut(m.Path(values.Path{{Key: name}})[0].Key)
 }
 
 func cut(text string) string {

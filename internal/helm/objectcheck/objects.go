@@ -1,4 +1,4 @@
-package gate
+package objectcheck
 
 import (
 	"cmp"
@@ -29,7 +29,7 @@ func render(ctx context.Context, a App) (rendered, error) {
 	}
 	out := rendered{App: a}
 	var err error
-	out.App.App, out.side, err = a.TryPinned(ctx)
+	out.Input, out.side, err = a.TryPinned(ctx)
 	return out, err
 }
 

@@ -1,4 +1,4 @@
-package trial
+package objectcheck
 
 import (
 	"context"
@@ -26,20 +26,33 @@ func (a App) Culprit(ctx context.Context, keys []values.Path) values.Path {
 // afterLimit is how long a search goes on after a render has exceeded a limit. Each such render can take seconds.
 const afterLimit = 3 * time.Second
 
-// search looks for a culprit.
-type search struct {
+// renderSearch looks for the key that makes a render fail.
+type renderSearch struct {
 	App
-	ctx      context.Context
-	stop     context.CancelFunc
-	stopSoon func()
+	bisection
+	stop context.CancelFunc
 }
 
-func (a App) newSearch(ctx context.Context) search {
+func (a App) newSearch(ctx context.Context) renderSearch {
 	ctx, stop := context.WithCancel(ctx)
-	return search{App: a, ctx: ctx, stop: stop, stopSoon: sync.OnceFunc(func() { time.AfterFunc(afterLimit, stop) })}
+	stopSoon := sync.OnceFunc(func() { time.AfterFunc(afterLimit, stop) })
+	without := func(keys []values.Path) effect {
+		if len(keys) > 1 && len(keys) <= fewKeys {
+			return unknown
+		}
+		_, err := a.Without(keys...).Documents(ctx)
+		if errors.Is(err, limit.ErrLimit) {
+			stopSoon()
+		}
+		if err != nil {
+			return remains
+		}
+		return cured
+	}
+	return renderSearch{App: a, bisection: bisection{without: without, isOver: func() bool { return ctx.Err() != nil }}, stop: stop}
 }
 
-func (s search) culprit(keys []values.Path) values.Path {
+func (s renderSearch) culprit(keys []values.Path) values.Path {
 	var switches, others []values.Path
 	for _, key := range s.removable(keys) {
 		if v, _ := values.Lookup(s.Values, key); v == true || v == false {
@@ -48,10 +61,10 @@ func (s search) culprit(keys []values.Path) values.Path {
 			others = append(others, key)
 		}
 	}
-	if key := s.bisect(others); key != nil {
+	if key := s.among(others); key != nil {
 		return key
 	}
-	return s.bisect(switches)
+	return s.among(switches)
 }
 
 // Blame is like Culprit for all keys of one layer of the values. If no single leaf is at fault, it tries their parents.
@@ -61,7 +74,8 @@ func (a App) Blame(ctx context.Context, layer map[string]any) values.Path {
 	var keys []values.Path
 	depth := 0
 	for _, leaf := range values.Leaves(layer, nil) {
-		keys, depth = append(keys, leaf.Path), max(depth, len(leaf.Path))
+		keys = append(keys, leaf.Path)
+		depth = max(depth, len(leaf.Path))
 	}
 	for level := keys; depth > 0; depth-- {
 		if key := s.culprit(level); key != nil {
@@ -76,26 +90,4 @@ func (a App) Blame(ctx context.Context, layer map[string]any) values.Path {
 		level = slices.CompactFunc(level, slices.Equal)
 	}
 	return nil
-}
-
-func (s search) bisect(keys []values.Path) values.Path {
-	if len(keys) == 0 || s.ctx.Err() != nil {
-		return nil
-	}
-	if len(keys) == 1 || len(keys) > fewKeys {
-		_, err := s.Render(s.ctx, keys...)
-		if errors.Is(err, limit.ErrLimit) {
-			s.stopSoon()
-		}
-		if err != nil {
-			return nil
-		}
-	}
-	if len(keys) == 1 {
-		return keys[0]
-	}
-	if key := s.bisect(keys[:len(keys)/2]); key != nil {
-		return key
-	}
-	return s.bisect(keys[len(keys)/2:])
 }

@@ -1,4 +1,4 @@
-package trial_test
+package objectcheck_test
 
 import (
 	"errors"
@@ -10,24 +10,15 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/trial"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-func parse(t *testing.T, text string) map[string]any {
-	t.Helper()
-	doc, err := values.Parse("values.yaml", []byte(text))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return doc.Values
-}
-
-// newApp returns an app whose chart renders one ConfigMap with the given data, and the keys of its custom values.
-func newApp(t *testing.T, data, schemaText, managed, custom string) (trial.App, []values.Path) {
+// configMapApp returns an app whose chart renders one ConfigMap with the given data, and the keys of its custom values.
+func configMapApp(t *testing.T, data, schemaText, managed, custom string) (objectcheck.App, []values.Path) {
 	t.Helper()
 	files := fstest.MapFS{"Chart.yaml": {Data: []byte("apiVersion: v2\nname: web\nversion: 1.0.0\n")}}
 	if data != "" {
@@ -44,10 +35,11 @@ func newApp(t *testing.T, data, schemaText, managed, custom string) (trial.App, 
 	if err != nil {
 		t.Fatal(err)
 	}
-	a := trial.App{Chart: loaded, Below: parse(t, managed)}
-	a.Rendering = chart.Rendering{Release: "web", KubeVersion: "1.33.0", Values: values.Merge(a.Below, parse(t, custom))}
+	a := objectcheck.App{Below: parse(t, managed).Values}
+	a.Chart = loaded
+	a.Rendering = chart.Rendering{Release: "web", KubeVersion: "1.33.0", Values: values.Merge(a.Below, parse(t, custom).Values)}
 	var keys []values.Path
-	for _, leaf := range values.Leaves(parse(t, custom), nil) {
+	for _, leaf := range values.Leaves(parse(t, custom).Values, nil) {
 		keys = append(keys, leaf.Path)
 	}
 	return a, keys
@@ -68,7 +60,7 @@ func TestUnused(t *testing.T) {
 		"a key that only changes a comment":     {data: "a: x # {{ .Values.a }}", custom: "a: x", want: "[a]"},
 		"the last key of a map removes the map": {data: `a: x{{ hasKey .Values "a" }}`, custom: "a: {b: x}", want: "[]"},
 	} {
-		a, keys := newApp(t, c.data, "", c.managed, c.custom)
+		a, keys := configMapApp(t, c.data, "", c.managed, c.custom)
 		if got := fmt.Sprint(a.Unused(t.Context(), keys)); got != c.want {
 			t.Errorf("%s: got %s, want %s", name, got, c.want)
 		}
@@ -86,7 +78,7 @@ func TestCulprit(t *testing.T) {
 		"a null over a managed value":     {data: "a: {{ .Values.a.b }}", managed: "a: {b: x}", custom: "a: null", want: "a"},
 		"no custom key is at fault":       {data: `a: {{ fail "no" }}`, custom: many},
 	} {
-		a, keys := newApp(t, c.data, "", c.managed, c.custom)
+		a, keys := configMapApp(t, c.data, "", c.managed, c.custom)
 		got := ""
 		if key := a.Culprit(t.Context(), keys); key != nil {
 			got = key.String()
@@ -100,28 +92,28 @@ func TestCulprit(t *testing.T) {
 func TestBlameTriesAMapAsAWhole(t *testing.T) {
 	t.Parallel()
 	const custom = "{a: x, b: {c: {d: x, e: x}, f: x}}"
-	a, _ := newApp(t, `a: x{{ upper (.Values.b.c | default "") }}`, "", "", custom)
-	if got := a.Blame(t.Context(), parse(t, custom)).String(); got != "b.c" {
+	a, _ := configMapApp(t, `a: x{{ upper (.Values.b.c | default "") }}`, "", "", custom)
+	if got := a.Blame(t.Context(), parse(t, custom).Values).String(); got != "b.c" {
 		t.Errorf("got %s, want b.c", got)
 	}
 }
 
 func TestPrepareAppliesARemoteSchemaOrWarns(t *testing.T) {
 	t.Parallel()
-	a, _ := newApp(t, "a: x", `{"properties": {"a": {"$ref": "https://schemas.example/a.json"}}}`, "", "a: hunter2")
+	a, _ := configMapApp(t, "a: x", `{"properties": {"a": {"$ref": "https://schemas.example/a.json"}}}`, "", "a: hunter2")
 	a.Schemas = schema.NewCache(nil)
 	r, warning, err := a.Prepare()
 	if err != nil || !r.SkipSchema || !strings.Contains(warning, "DIR/schemas.example/a.json and pass --schema-dir") {
 		t.Errorf("without a copy: %v, %q, %v", r.SkipSchema, warning, err)
 	}
-	if _, err := a.Render(t.Context()); err != nil {
+	if _, err := a.Documents(t.Context()); err != nil {
 		t.Error(err)
 	}
 	a.Schemas = schema.NewCache(fstest.MapFS{"schemas.example/a.json": {Data: []byte(`{"type": "integer"}`)}})
 	if _, warning, err = a.Prepare(); warning != "" || !errors.Is(err, chart.ErrRender) || !strings.HasSuffix(err.Error(), "rejects the values at a") {
 		t.Errorf("with a copy: %q, %v", warning, err)
 	}
-	a, _ = newApp(t, "a: x", `{"type": "object"}`, "", "a: x")
+	a, _ = configMapApp(t, "a: x", `{"type": "object"}`, "", "a: x")
 	if r, warning, err = a.Prepare(); r.SkipSchema || warning != "" || err != nil {
 		t.Errorf("Helm validates a local schema: %v, %q, %v", r.SkipSchema, warning, err)
 	}
@@ -129,7 +121,7 @@ func TestPrepareAppliesARemoteSchemaOrWarns(t *testing.T) {
 
 func TestConfirmDropsAdviceToRemoveAUsedKey(t *testing.T) {
 	t.Parallel()
-	a, _ := newApp(t, "a: {{ .Values.a }}", "", "", "{a: x, b.c: x}")
+	a, _ := configMapApp(t, "a: {{ .Values.a }}", "", "", "{a: x, b.c: x}")
 	dotted := values.Path{}.Key("b.c").String()
 	all := []finding.Finding{{Rule: "custom-without-effect", Path: "a"}, {Rule: "custom-unknown", Path: dotted}, {Rule: "custom-retyped", Path: "a"}}
 	if diff := cmp.Diff(all[1:], a.Confirm(t.Context(), all)); diff != "" {

@@ -1,4 +1,4 @@
-package gate
+package objectcheck
 
 import (
 	"bytes"
@@ -64,9 +64,9 @@ type sharedRender struct {
 	result func() (rendered, error)
 }
 
-// Gate returns a gate that knows the repo's CRDs. It does not render an app again that the Repo has rendered, or the reverse.
-func (r *Repo) Gate(server dryrun.Server) Gate {
-	return Gate{Server: server, Definitions: r, KubeVersion: r.KubeVersion, repo: r}
+// Checker returns a checker that knows the repo's CRDs. It does not render an app again that the Repo has rendered, or the reverse.
+func (r *Repo) Checker(server dryrun.Server) Checker {
+	return Checker{Server: server, Definitions: r, KubeVersion: r.KubeVersion}
 }
 
 // Find implements dryrun.Definitions.
@@ -166,7 +166,11 @@ func (r *Repo) render(ctx context.Context, a App) (rendered, error) {
 }
 
 func sameInput(a, b App) bool {
-	return a.Chart == b.Chart && a.Release == b.Release && a.Namespace == b.Namespace && a.KubeVersion == b.KubeVersion &&
-		a.SkipCRDs == b.SkipCRDs && a.SkipSchema == b.SkipSchema && slices.Equal(a.APIVersions, b.APIVersions) &&
-		values.Equal(a.Values, b.Values)
+	sameRelease := a.Chart == b.Chart && a.Release == b.Release && a.Namespace == b.Namespace
+	sameCluster := a.KubeVersion == b.KubeVersion && slices.Equal(a.APIVersions, b.APIVersions)
+	sameFlags := a.SkipCRDs == b.SkipCRDs && a.SkipSchema == b.SkipSchema
+	if !sameRelease || !sameCluster || !sameFlags {
+		return false
+	}
+	return values.Equal(a.Values, b.Values)
 }

@@ -1,4 +1,4 @@
-package trial
+package helmtemplate
 
 import (
 	"cmp"
@@ -23,35 +23,35 @@ const (
 // Prepare returns the input for Chart.Render. Helm would fetch a schema's remote $ref, so for such a chart Prepare sets
 // SkipSchema and validates the values itself. The warning names a schema that it could not apply, and the next step.
 // The error wraps chart.ErrRender, and never quotes a value.
-func (a App) Prepare() (r chart.Rendering, warning string, err error) {
-	r, err = a.Checked(func(f finding.Finding) { warning = f.Message + "; " + f.Next })
+func (in Input) Prepare() (r chart.Rendering, warning string, err error) {
+	r, err = in.Checked(func(f finding.Finding) { warning = f.Message + "; " + f.Next })
 	return r, warning, err
 }
 
 // Checked is like Prepare, but passes the warning to a function.
-func (a App) Checked(warn func(finding.Finding)) (chart.Rendering, error) {
-	r := a.Rendering
-	if r.SkipSchema || !refersOutside(a.Chart.Whole()) {
+func (in Input) Checked(warn func(finding.Finding)) (chart.Rendering, error) {
+	r := in.Rendering
+	if r.SkipSchema || !refersOutside(in.Chart.Whole()) {
 		return r, nil
 	}
 	r.SkipSchema = true
-	tree, top, err := a.Chart.Judged(r.Values)
+	tree, top, err := in.Chart.Judged(r.Values)
 	if err != nil {
-		return r, fmt.Errorf("render chart %s: %w: %w", a.Chart.Title(), chart.ErrRender, err)
+		return r, fmt.Errorf("render chart %s: %w: %w", in.Chart.Title(), chart.ErrRender, err)
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), maxValidateTime)
 	defer cancel()
-	report := cmp.Or(a.Schemas, &schema.Cache{}).ForChart(ctx, Schemas(top), tree)
+	report := cmp.Or(in.Schemas, &schema.Cache{}).ForChart(ctx, Schemas(top), tree)
 	if len(report.Errors) > 0 {
 		f := finding.Finding{Rule: "schema-unchecked", Severity: finding.Warning,
 			Message: "the values are not validated: " + report.Errors[0].Error(), Next: report.Errors[0].Next}
-		if a.Schemas == nil { // the command has no --schema-dir
+		if in.Schemas == nil { // the command has no --schema-dir
 			f.Next = "validate them with kubectl apl validate --schema-dir DIR"
 		}
 		warn(f)
 	}
 	if len(report.Violations) > 0 {
-		err = fmt.Errorf("render chart %s: %w: values.schema.json rejects the values at %s", a.Chart.Title(), chart.ErrRender, places(report.Violations))
+		err = fmt.Errorf("render chart %s: %w: values.schema.json rejects the values at %s", in.Chart.Title(), chart.ErrRender, places(report.Violations))
 	}
 	return r, err
 }
@@ -66,7 +66,8 @@ func places(violations []schema.Violation) string {
 	for _, v := range violations {
 		out = append(out, secret.New().MaskPath(v.Path).String())
 	}
-	if out = slices.Compact(out); len(out) > maxPlaces {
+	out = slices.Compact(out)
+	if len(out) > maxPlaces {
 		out = append(out[:maxPlaces], "more")
 	}
 	return strings.Join(out, ", ")

@@ -1,0 +1,68 @@
+package helmtemplate
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
+	"github.com/kubectl-apl/kubectl-apl/internal/limit"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+)
+
+// Kubernetes is the version to render for without a cluster. Its API types are compiled in.
+const Kubernetes = "1.36.0"
+
+// UnknownAPIs returns the APIs that the chart asks the cluster for, unless the release names those that the cluster has.
+// A command must not blame an app for what only follows from lacking them.
+func (in Input) UnknownAPIs() []string {
+	if len(in.APIVersions) > 0 {
+		return nil
+	}
+	return in.Chart.APIVersions()
+}
+
+// Try renders the release for a cluster that is not fully known, so that it fails only for its values. An empty KubeVersion
+// becomes one that the chart supports. If the render fails, Try assumes that the cluster serves all UnknownAPIs. It returns
+// the input of the last render.
+func (in Input) Try(ctx context.Context) (Input, error) {
+	return in.try(func(in Input) ([]chart.Document, error) { return in.Documents(ctx) })
+}
+
+// TryPinned is like Try, but pins the random functions, and also returns the output.
+func (in Input) TryPinned(ctx context.Context) (Input, random.Side, error) {
+	var output random.Side
+	in, err := in.try(func(in Input) (_ []chart.Document, err error) {
+		output, err = in.Pinned(ctx)
+		return AsKnown(output.Texts), err
+	})
+	return in, output, err
+}
+
+func (in Input) try(render func(Input) ([]chart.Document, error)) (Input, error) {
+	in.KubeVersion = in.kubeVersion()
+	var err error
+	in.Known, err = render(in)
+	if !errors.Is(err, chart.ErrRender) || errors.Is(err, limit.ErrLimit) {
+		return in, err
+	}
+	if unknown := in.UnknownAPIs(); len(unknown) > 0 {
+		in.APIVersions = unknown
+		in.Known, err = render(in)
+	}
+	return in, err
+}
+
+func (in Input) kubeVersion() string {
+	if in.KubeVersion != "" {
+		return in.KubeVersion
+	}
+	const lastMinor = 99
+	for version, minor := Kubernetes, lastMinor; minor >= 0; minor-- {
+		if takes, _ := in.Chart.Takes(version); takes {
+			return version
+		}
+		version = fmt.Sprintf("1.%d.99", minor)
+	}
+	return Kubernetes
+}

@@ -1,0 +1,86 @@
+package objectcheck
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
+	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
+	"github.com/kubectl-apl/kubectl-apl/pkg/inventory"
+	"github.com/kubectl-apl/kubectl-apl/pkg/live"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// App is one state of an app. If it has Custom, its Values must be those, merged over Below.
+type App struct {
+	helmtemplate.Input
+	// Below holds the lower layers of Values. A removed key falls back to its value there. It may be nil.
+	Below map[string]any
+	// Custom is the layer in which causes are looked for. It may be nil.
+	Custom *values.Document
+	Sync   syncrules.Options
+	// Output is the app's pinned output, if the caller has rendered it already. It may be nil.
+	Output *random.Side
+}
+
+// NewApp returns an app as Argo CD renders it for a cluster, whose version and APIs may be unknown. The app must have an
+// Application. The chart's schema is skipped, because package check has better findings for it.
+func NewApp(a inventory.App, loaded *chart.Chart, kubeVersion string, apiVersions []string) App {
+	out := App{Custom: a.Custom, Sync: syncrules.OptionsOf(a.Application)}
+	out.Chart = loaded
+	if a.Managed != nil {
+		out.Below = a.Managed.Values
+	}
+	out.Rendering = live.Rendering(a.Application, a.ID, values.Merge(out.Below, out.custom()), kubeVersion, apiVersions)
+	out.SkipSchema = true
+	return out
+}
+
+func (a App) custom() map[string]any {
+	if a.Custom == nil {
+		return nil
+	}
+	return a.Custom.Values
+}
+
+// Without returns the input of a render that lacks some keys.
+func (a App) Without(keys ...values.Path) helmtemplate.Input {
+	for _, key := range keys {
+		a.Values = remove(a.Values, a.Below, key)
+	}
+	return a.Input
+}
+
+// remove returns a copy of tree in which path has its value from below, or none. It drops the maps that this empties.
+func remove(tree, below map[string]any, path values.Path) map[string]any {
+	key := path[0].Key
+	tree = maps.Clone(tree)
+	lower, inLower := below[key]
+	if len(path) > 1 {
+		child, isMap := tree[key].(map[string]any)
+		if !isMap {
+			return tree
+		}
+		lowerMap, _ := lower.(map[string]any)
+		child = remove(child, lowerMap, path[1:])
+		if len(child) > 0 {
+			tree[key] = child
+			return tree
+		}
+	}
+	delete(tree, key)
+	if inLower {
+		tree[key] = lower
+	}
+	return tree
+}
+
+// removable returns the keys that the values have. It skips paths into lists, which Helm replaces whole.
+func (a App) removable(keys []values.Path) []values.Path {
+	return slices.DeleteFunc(slices.Clone(keys), func(key values.Path) bool {
+		_, has := values.Lookup(a.Values, key)
+		return !has || len(key) == 0 || slices.ContainsFunc(key, func(s values.Step) bool { return s.IsIndex })
+	})
+}
