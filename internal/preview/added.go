@@ -17,14 +17,12 @@ import (
 // maxManifestLines limits the lines that are shown of an added object.
 const maxManifestLines = 500
 
-// showsManifest reports whether the report has the whole text of an object. That of a CRD is too long to read.
-func (c *comparison) showsManifest(e edit) bool {
-	return c.Manifests && e.change == manifest.Added && e.after.Tree != nil && e.replaces.Tree == nil && e.id.Kind != kindCRD
-}
+// showsManifest reports whether the report has the whole text of an object.
+func (c *subject) showsManifest(e edit) bool { return c.showsManifests && e.isNewObject() }
 
 // pathsInManifests returns the paths of the values that the manifests of added objects can give away. A template may
 // write any of them there, in a form that no search for its text would find.
-func (c *comparison) pathsInManifests(p *probe) (paths []values.Path) {
+func (c *subject) pathsInManifests(p *probe) (paths []values.Path) {
 	if p.of != c.pair.after || !slices.ContainsFunc(c.edits, c.showsManifest) {
 		return nil
 	}
@@ -41,8 +39,8 @@ func (c *comparison) pathsInManifests(p *probe) (paths []values.Path) {
 
 // maskedManifest returns an object as lines of YAML, without secrets.
 func (m *masker) maskedManifest(id manifest.ID, tree object) (lines []string) {
-	concealer := objectMasker{id: id, found: m.values.For(tree)}
-	shown := concealer.conceal(nil, m.secretFields.Conceal(id, nil, tree), false)
+	concealer := objectMasker{id: id, found: m.For(tree)}
+	shown := concealer.conceal(nil, m.Fields.Conceal(id, nil, tree), false)
 	text, err := values.Marshal(shown)
 	if err != nil { // It refuses a number that Helm would round.
 		text = []byte(phrase.JSON(shown))
@@ -102,5 +100,3 @@ func (m objectMasker) isSecretField(parent object, at values.Path) bool {
 	key := at[len(at)-1].Key
 	return parent["kind"] == "Secret" && (key == "data" || key == "stringData")
 }
-
-func isSecretID(id manifest.ID) bool { return id.Group == "" && id.Kind == "Secret" }

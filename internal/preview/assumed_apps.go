@@ -74,12 +74,12 @@ func (g *guess) declare(namespace string) *declared {
 }
 
 // place gives the guess a node on each side. On a side without the folder, the node has no objects.
-func (g *guess) place(r *run, before, after *declared) {
+func (g *guess) place(r guesser, before, after *declared) {
 	nodeOn := func(s *side, d *declared) *node {
 		n := s.node(d, nil)
 		n.assumptions = []Assumption{{AssumedApplication, "an Application that is not in git applies " + g.what, "-f with that Application"}}
 		if !slices.ContainsFunc(g.needs(), func(name string) bool { return has(s.Tree, name) }) {
-			n.loading.Do(func() {})
+			n.leaveEmpty()
 		}
 		return n
 	}
@@ -181,7 +181,7 @@ func withoutNewBases(ctx context.Context, guesses []*guess) []*guess {
 		}
 	}
 	return slices.DeleteFunc(guesses, func(g *guess) bool {
-		if len(g.before.inputs) > 0 || !g.after.side.hasKustomization(g.dir) {
+		if len(g.before.inputs) > 0 || !hasKustomization(g.after.side.Tree, g.dir) {
 			return false
 		}
 		for other, read := range built {
@@ -191,12 +191,4 @@ func withoutNewBases(ctx context.Context, guesses []*guess) []*guess {
 		}
 		return false
 	})
-}
-
-// doubtOfGuess returns the condition under which a root exists, if it is a guess.
-func (d *declared) doubtOfGuess() string {
-	if !d.guessed {
-		return ""
-	}
-	return "if an Application applies " + d.file + " and prunes"
 }

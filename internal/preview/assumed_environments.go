@@ -3,12 +3,10 @@ package preview
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"path"
 	"regexp"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
@@ -17,10 +15,10 @@ var environmentFile = regexp.MustCompile(`^(values[-_.].+|.+[-_.]values)\.ya?ml$
 
 // byEnvironment replaces each root chart that does not work with its default values by a guess for each of its
 // environments. It keeps the chart if none of those yields an Application. The guesses must have been loaded.
-func (r *run) byEnvironment(ctx context.Context, guesses []*guess) (replaced []*guess) {
+func (r guesser) byEnvironment(ctx context.Context, guesses []*guess) (replaced []*guess) {
 	for _, g := range guesses {
 		var environments []*guess
-		if !g.before.yieldsWorkingApps() && !g.after.yieldsWorkingApps() {
+		if !yieldsWorkingApps(g.before) && !yieldsWorkingApps(g.after) {
 			environments = r.environmentsOf(ctx, g)
 		}
 		if len(environments) == 0 {
@@ -32,7 +30,7 @@ func (r *run) byEnvironment(ctx context.Context, guesses []*guess) (replaced []*
 }
 
 // yieldsWorkingApps reports whether a node has children, and the files of none show that Argo CD would fail on it.
-func (n *node) yieldsWorkingApps() bool {
+func yieldsWorkingApps(n *node) bool {
 	fails := func(child *node) bool {
 		err := child.broken
 		for _, in := range child.inputs {
@@ -44,7 +42,7 @@ func (n *node) yieldsWorkingApps() bool {
 }
 
 // environmentsOf returns a loaded guess for each value file of a chart with which it renders Applications.
-func (r *run) environmentsOf(ctx context.Context, chart *guess) (guesses []*guess) {
+func (r guesser) environmentsOf(ctx context.Context, chart *guess) (guesses []*guess) {
 	var names []string
 	for _, s := range []*side{r.base, r.work} {
 		entries, _ := s.Tree.ReadDir(chart.dir) // One side can lack the chart.
@@ -66,26 +64,4 @@ func (r *run) environmentsOf(ctx context.Context, chart *guess) (guesses []*gues
 	}
 	loadGuesses(ctx, guesses)
 	return slices.DeleteFunc(guesses, func(g *guess) bool { return len(g.before.children)+len(g.after.children) == 0 })
-}
-
-// guessedOwner returns the guess that is the topmost owner of a pair, or nil.
-func (p *pair) guessedOwner() *node {
-	top := p
-	for top.owner != nil {
-		top = top.owner
-	}
-	if top == p || !top.node().guessed {
-		return nil
-	}
-	return top.node()
-}
-
-// doubtGuessedOwner leaves out an app that fails alike on both sides if its spec comes from a guess. The real owner
-// most likely has other values, with which the app renders.
-func (c *comparison) doubtGuessedOwner() {
-	before, after := c.before.failed, c.after.failed
-	if c.pair.guessedOwner() == nil || before == nil || after == nil || skipped(after) || before.Error() != after.Error() {
-		return
-	}
-	c.after.failed = fmt.Errorf("%w: %w", render.Unsupported("it fails on both sides with the spec that its assumed owner gives it"), after)
 }

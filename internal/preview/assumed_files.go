@@ -3,7 +3,6 @@ package preview
 import (
 	"context"
 	"fmt"
-	"io/fs"
 	"path"
 	"slices"
 	"strings"
@@ -11,6 +10,7 @@ import (
 	"github.com/gobwas/glob"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/valuesinput"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
@@ -18,21 +18,26 @@ import (
 // defaultNamespace is the destination of a guess, as it is that of helm template and kubectl apply.
 const defaultNamespace = "default"
 
-// assumeOwners adds a pair for the chart, kustomization or folder that is nearest to each unowned file. It runs when all
-// known apps are paired, so that a guess never changes what happens to those.
-func (w *pairing) assumeOwners(ctx context.Context) {
-	if len(w.Apps) > 0 {
-		return
-	}
-	known := w.current()
+// ownerGuesser looks for the apps of unowned files.
+type ownerGuesser struct {
+	guesser
+	// kustomizations holds what the kustomizations above unowned files read, by folder.
+	kustomizations map[string]pathSet
+}
+
+// assumeOwners returns a root for the chart, kustomization or folder that is nearest to each file that no known pair reads.
+// It also returns why the Application that was assumed for a file is of no use, by the file.
+func assumeOwners(ctx context.Context, apps *graph, known []*pair) (roots []*pair, failed map[string]error) {
+	w := ownerGuesser{guesser{apps}, map[string]pathSet{}}
+	failed = map[string]error{}
 	guesses := w.guessOwners(ctx, known)
 	for _, g := range guesses {
 		w.assumeVariables(ctx, g)
 		d := g.declare(defaultNamespace)
-		g.place(w.run, d, d)
+		g.place(w.guesser, d, d)
 	}
 	loadGuesses(ctx, guesses)
-	inParallel(ctx, guesses, func(g *guess) { g.failed = worse(failure(ctx, g.before), failure(ctx, g.after)) })
+	_ = concurrent.Each(ctx, guesses, func(_ int, g *guess) { g.failed = worse(failure(ctx, g.before), failure(ctx, g.after)) })
 	var useful []*guess
 	for _, g := range guesses {
 		if g.failed == nil {
@@ -40,19 +45,17 @@ func (w *pairing) assumeOwners(ctx context.Context) {
 			continue
 		}
 		for _, name := range g.files {
-			w.failedGuesses[name] = fmt.Errorf("%s does not render: %w", g.what, g.failed)
+			failed[name] = fmt.Errorf("%s does not render: %w", g.what, g.failed)
 		}
 	}
-	first := len(w.pairs)
 	for _, g := range withoutOwned(withoutNewBases(ctx, useful)) {
-		w.add(ctx, &pair{before: g.before, after: g.after, doubt: g.after.doubtOfGuess()})
+		roots = append(roots, &pair{before: g.before, after: g.after})
 	}
-	w.walk(ctx)
-	dropRepeated(known, w.pairs[first:])
+	return roots, failed
 }
 
 // assumeVariables gives a guessed folder the external variables that its Jsonnet files ask for, on either side.
-func (r *run) assumeVariables(ctx context.Context, g *guess) {
+func (r guesser) assumeVariables(ctx context.Context, g *guess) {
 	if !g.isFolder {
 		return
 	}
@@ -69,37 +72,14 @@ func (r *run) assumeVariables(ctx context.Context, g *guess) {
 	}
 }
 
-// dropRepeated hides the added pairs that have the same Application or set as a known one, on both sides.
-func dropRepeated(known, added []*pair) {
-	if len(added) == 0 {
-		return
-	}
-	key := func(p *pair) (text string) {
-		for _, n := range []*node{p.before, p.after} {
-			if n != nil {
-				text += n.name + n.spec()
-			}
-			text += "\n"
-		}
-		return text
-	}
-	isKnown := map[string]bool{}
-	for _, p := range known {
-		isKnown[key(p)] = true
-	}
-	for _, p := range added {
-		p.replaced = isKnown[key(p)]
-	}
-}
-
 // guessOwners returns one guess for all the unowned files of a chart, a kustomization or a folder.
-func (w *pairing) guessOwners(ctx context.Context, known []*pair) (guesses []*guess) {
+func (w ownerGuesser) guessOwners(ctx context.Context, known []*pair) (guesses []*guess) {
 	// A root chart with its default values does not show what its other value files do.
 	rootCharts, environments := pathSet{}, pathSet{}
 	l := w.newLedger(slices.DeleteFunc(slices.Clone(known), func(p *pair) bool {
 		n := p.node()
 		switch {
-		case n.isProgram(): // It has no other values, so it accounts for all that it reads.
+		case isProgram(n): // It has no other values, so it accounts for all that it reads.
 			return false
 		case n.guessed && environmentFile.MatchString(path.Base(n.file)):
 			environments.add(n.file)
@@ -114,7 +94,10 @@ func (w *pairing) guessOwners(ctx context.Context, known []*pair) (guesses []*gu
 			continue
 		}
 		g := w.guessOwner(ctx, name, l)
-		if g == nil || environments[name] || g.valueFile == "" && rootCharts.covers(name) {
+		if g == nil || environments[name] {
+			continue
+		}
+		if g.valueFile == "" && rootCharts.covers(name) { // The root chart is compared with its default values already.
 			continue
 		}
 		i := slices.IndexFunc(guesses, func(other *guess) bool { return other.what == g.what })
@@ -128,19 +111,19 @@ func (w *pairing) guessOwners(ctx context.Context, known []*pair) (guesses []*gu
 }
 
 // guessOwner returns nil for a file that nothing near it reads, such as a value file far from its chart.
-func (w *pairing) guessOwner(ctx context.Context, name string, l ledger) *guess {
+func (w ownerGuesser) guessOwner(ctx context.Context, name string, l ledger) *guess {
 	s := w.work
 	if !has(s.Tree, name) {
 		s = w.base
 	}
 	dir, found := nearest(name, func(dir string) bool {
-		if s.hasKustomization(dir) {
+		if hasKustomization(s.Tree, dir) {
 			return w.kustomizationReads(ctx, dir, name)
 		}
-		return s.isTopChart(dir)
+		return isTopChart(s.Tree, dir)
 	})
 	switch {
-	case found && s.hasKustomization(dir):
+	case found && hasKustomization(s.Tree, dir):
 		return &guess{dir: dir, what: "the kustomization " + dir}
 	case found:
 		return guessChart(dir, name)
@@ -149,7 +132,7 @@ func (w *pairing) guessOwner(ctx context.Context, name string, l ledger) *guess 
 	switch path.Ext(name) {
 	case ".jsonnet":
 	case ".libsonnet":
-		dir, found = nearest(name, s.hasJsonnet)
+		dir, found = nearest(name, func(dir string) bool { return hasJsonnet(s.Tree, dir) })
 		if !found {
 			return nil
 		}
@@ -158,7 +141,7 @@ func (w *pairing) guessOwner(ctx context.Context, name string, l ledger) *guess 
 			return nil
 		}
 	}
-	if l.listed[dir] || s.hasKustomization(dir) { // What applies the folder passes over the file.
+	if l.listed[dir] || hasKustomization(s.Tree, dir) { // What applies the folder passes over the file.
 		return nil
 	}
 	return &guess{dir: dir, what: "the folder " + dir, isFolder: true}
@@ -176,7 +159,7 @@ func guessChart(dir, name string) *guess {
 }
 
 // kustomizationReads reports whether the kustomization of a folder reads a file, on either side.
-func (w *pairing) kustomizationReads(ctx context.Context, dir, name string) bool {
+func (w ownerGuesser) kustomizationReads(ctx context.Context, dir, name string) bool {
 	if w.kustomizations[dir] == nil {
 		g := &guess{dir: dir}
 		d := g.declare(defaultNamespace)
@@ -192,9 +175,9 @@ func (w *pairing) kustomizationReads(ctx context.Context, dir, name string) bool
 	return w.kustomizations[dir].covers(name)
 }
 
-// isLooseManifest reports whether a file is a manifest that a folder's app could apply. It is none if it is encrypted,
-// or has an Application that was not compared: there is a reason then to think that nothing applies it.
-func (r *run) isLooseManifest(s *side, name string, l ledger) bool {
+// isLooseManifest reports whether a file is a manifest that a folder's app could apply. It reports false for an
+// encrypted file, and for a file with an Application that was not compared, such as one in apps/disabled.
+func (r guesser) isLooseManifest(s *side, name string, l ledger) bool {
 	text, _ := s.Tree.ReadFile(name) // A file that cannot be read is no manifest.
 	text = render.AsUTF8(text)
 	_, isEncrypted := valuesinput.Encrypted(name, text)
@@ -221,22 +204,4 @@ func includePattern(files []string) string {
 		patterns = append(patterns, strings.ReplaceAll(glob.QuoteMeta(path.Base(name)), ",", `\,`))
 	}
 	return "{" + strings.Join(patterns, ",") + "}"
-}
-
-// nearest returns the first folder above a file for which a function holds.
-func nearest(name string, holds func(dir string) bool) (found string, ok bool) {
-	ok = isBelow(name, func(dir, _ string) bool {
-		found = dir
-		return holds(dir)
-	})
-	return found, ok
-}
-
-func (s *side) hasKustomization(dir string) bool {
-	return slices.ContainsFunc(render.KustomizationFiles(), func(base string) bool { return has(s.Tree, path.Join(dir, base)) })
-}
-
-func (s *side) hasJsonnet(dir string) bool {
-	entries, _ := s.Tree.ReadDir(dir) // What cannot be listed has none.
-	return slices.ContainsFunc(entries, func(entry fs.DirEntry) bool { return path.Ext(entry.Name()) == ".jsonnet" })
 }

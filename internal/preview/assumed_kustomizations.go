@@ -13,7 +13,7 @@ import (
 
 // assumeRootKustomizations adds a root for each kustomization that no known app reads, and that patches, renames or
 // drops a root. The file of such a root is not what Argo CD gets. The roots must have been found, and are found again.
-func (r *run) assumeRootKustomizations(ctx context.Context, base, work *forest) {
+func (r guesser) assumeRootKustomizations(ctx context.Context, base, work *forest) {
 	guesses := r.rootKustomizations(ctx, base, work)
 	loadGuesses(ctx, guesses)
 	guesses = slices.DeleteFunc(guesses, func(g *guess) bool {
@@ -23,15 +23,13 @@ func (r *run) assumeRootKustomizations(ctx context.Context, base, work *forest) 
 		return
 	}
 	addRoots(withoutOwned(guesses), base, work)
-	for _, f := range []*forest{base, work} {
-		f.roots = nil
-		f.findRoots()
-	}
+	base.findRoots()
+	work.findRoots()
 }
 
 // rootKustomizations returns a guess for each kustomization that includes the file of a root, unless a known app or
 // another such kustomization reads it. It builds none.
-func (r *run) rootKustomizations(ctx context.Context, base, work *forest) (guesses []*guess) {
+func (r guesser) rootKustomizations(ctx context.Context, base, work *forest) (guesses []*guess) {
 	rootFiles := pathSet{}
 	for _, n := range slices.Concat(base.roots, work.roots) {
 		if isInKustomization(n.side.Tree, n.file) {
@@ -61,7 +59,7 @@ func (r *run) rootKustomizations(ctx context.Context, base, work *forest) (guess
 }
 
 // partsOf returns the parts of a guessed kustomization on both sides, and the paths that it reads besides its own file.
-func (r *run) partsOf(ctx context.Context, d *declared, file string) (parts []render.File, others []string) {
+func (r guesser) partsOf(ctx context.Context, d *declared, file string) (parts []render.File, others []string) {
 	sources, _ := render.Sources(d.app) // The Application of a guess is valid.
 	for _, s := range []*side{r.base, r.work} {
 		reader := s.Reader()
@@ -78,7 +76,7 @@ func altersRoot(kustomization *node, f *forest) bool {
 	}
 	built := map[string]bool{}
 	for _, child := range kustomization.children {
-		built[child.essence()] = true
+		built[essence(child.declared)] = true
 	}
 	parts := pathSet{}
 	for _, in := range kustomization.inputs {
@@ -86,11 +84,11 @@ func altersRoot(kustomization *node, f *forest) bool {
 			parts.add(part.Name)
 		}
 	}
-	return slices.ContainsFunc(f.roots, func(root *node) bool { return parts[root.file] && !built[root.essence()] })
+	return slices.ContainsFunc(f.roots, func(root *node) bool { return parts[root.file] && !built[essence(root.declared)] })
 }
 
 // essence returns the fields of a declaration that decide what it deploys, and what its deletion does.
-func (d *declared) essence() string {
+func essence(d *declared) string {
 	metadata := kube.NestedMap(d.tree, "metadata")
 	options := kube.NestedString(metadata, "annotations", argocd.SyncOptionsAnnotation)
 	return phrase.JSON([]any{d.tree["kind"], d.name, metadata["finalizers"], options, d.tree["spec"]})

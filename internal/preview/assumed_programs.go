@@ -11,7 +11,7 @@ import (
 )
 
 // assumeRootPrograms adds a root for each folder with Jsonnet files that no known app reads, and that yield Applications.
-func (r *run) assumeRootPrograms(ctx context.Context, base, work *forest) {
+func (r guesser) assumeRootPrograms(ctx context.Context, base, work *forest) {
 	guesses := r.rootPrograms(ctx, reachOf(base, work))
 	loadGuesses(ctx, guesses)
 	guesses = slices.DeleteFunc(guesses, func(g *guess) bool { return len(g.before.children)+len(g.after.children) == 0 })
@@ -20,7 +20,7 @@ func (r *run) assumeRootPrograms(ctx context.Context, base, work *forest) {
 
 // rootPrograms returns a guess for each folder with Jsonnet files that are not read. It leaves out a folder that needs
 // external variables, because its apps would have stand-ins for their repo, path or revision.
-func (r *run) rootPrograms(ctx context.Context, read pathSet) (guesses []*guess) {
+func (r guesser) rootPrograms(ctx context.Context, read pathSet) (guesses []*guess) {
 	files := map[string][]string{}
 	for _, name := range slices.Concat(r.base.Tree.Paths(), r.work.Tree.Paths()) {
 		if path.Ext(name) == ".jsonnet" && !read.covers(name) && !r.ignores(name) {
@@ -31,7 +31,7 @@ func (r *run) rootPrograms(ctx context.Context, read pathSet) (guesses []*guess)
 		slices.Sort(files[dir])
 		g := &guess{dir: dir, what: "the folder " + dir, isFolder: true, files: slices.Compact(files[dir])}
 		r.assumeVariables(ctx, g)
-		if len(g.variables) > 0 || r.work.hasKustomization(dir) || r.work.isTopChart(dir) {
+		if len(g.variables) > 0 || hasKustomization(r.work.Tree, dir) || isTopChart(r.work.Tree, dir) {
 			continue
 		}
 		d := g.declare(cmp.Or(r.ArgoNamespace, argocd.Namespace))
@@ -42,6 +42,6 @@ func (r *run) rootPrograms(ctx context.Context, read pathSet) (guesses []*guess)
 }
 
 // isProgram reports whether an app has Jsonnet files.
-func (n *node) isProgram() bool {
+func isProgram(n *node) bool {
 	return slices.ContainsFunc(n.inputs, func(in *input) bool { return in.HasJsonnet })
 }

@@ -10,9 +10,23 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 )
 
+// guesser assumes the Applications that are not in git.
+type guesser struct{ *graph }
+
+// assumeRoots adds the charts, Jsonnet programs and kustomizations that yield Applications and that no known app reads.
+// It then picks the roots of both forests.
+func assumeRoots(ctx context.Context, apps *graph, base, work *forest) {
+	r := guesser{apps}
+	r.assumeRootCharts(ctx, base, work)
+	r.assumeRootPrograms(ctx, base, work)
+	base.findRoots()
+	work.findRoots()
+	r.assumeRootKustomizations(ctx, base, work)
+}
+
 // assumeRootCharts adds a root for each chart that no known app reads, and that renders Applications with its default
 // values. The forests must have been expanded.
-func (r *run) assumeRootCharts(ctx context.Context, base, work *forest) {
+func (r guesser) assumeRootCharts(ctx context.Context, base, work *forest) {
 	guesses := r.rootCharts(base, work)
 	loadGuesses(ctx, guesses)
 	guesses = r.byEnvironment(ctx, guesses)
@@ -49,9 +63,9 @@ func reachOf(base, work *forest) pathSet {
 }
 
 // rootCharts returns a guess for each chart of either side that is written for Applications, and that nothing reads.
-func (r *run) rootCharts(base, work *forest) (guesses []*guess) {
+func (r guesser) rootCharts(base, work *forest) (guesses []*guess) {
 	read := reachOf(base, work)
-	dirs := slices.Concat(r.base.topCharts(), r.work.topCharts())
+	dirs := slices.Concat(topCharts(r.base.Tree), topCharts(r.work.Tree))
 	slices.Sort(dirs)
 	for _, dir := range slices.Compact(dirs) {
 		chart := path.Join(dir, render.ChartFile)
@@ -59,7 +73,7 @@ func (r *run) rootCharts(base, work *forest) (guesses []*guess) {
 			continue
 		}
 		isChanged := r.changes.touch(dir)
-		if !r.work.mayBeRootChart(dir) && (!isChanged || !r.base.mayBeRootChart(dir)) {
+		if !mayBeRootChart(r.work, dir) && (!isChanged || !mayBeRootChart(r.base, dir)) {
 			continue
 		}
 		g := &guess{dir: dir, what: chartWithDefaults(dir), files: []string{chart}}
@@ -71,15 +85,15 @@ func (r *run) rootCharts(base, work *forest) (guesses []*guess) {
 }
 
 // mayBeRootChart reports whether a chart has Applications in its templates, or whole ones in its default values.
-func (s *side) mayBeRootChart(dir string) bool {
+func mayBeRootChart(s *side, dir string) bool {
 	defaults, _ := s.Tree.ReadFile(path.Join(dir, "values.yaml")) // A chart need not have any.
-	return declares(defaults) && render.HasKindField(defaults) || render.DeclaresApps(s.Tree, dir)
+	return declares(defaults) || render.DeclaresApps(s.Tree, dir)
 }
 
 func chartWithDefaults(dir string) string { return "the chart " + dir + " with its default values" }
 
 // takeOwnRoot replaces the guessed Application with the one that the chart renders for itself, if it does.
-func (g *guess) takeOwnRoot(r *run) {
+func (g *guess) takeOwnRoot(r guesser) {
 	ownRoot := func(n *node) *declared {
 		for _, child := range n.children {
 			if child.app != nil && readBy(child).covers(g.files[0]) {

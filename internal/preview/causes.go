@@ -1,16 +1,8 @@
 package preview
 
 import (
-	"bytes"
 	"slices"
-	"strings"
 	"sync"
-
-	"github.com/aymanbagabas/go-udiff"
-
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
-	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
 // causes describes the changed files that apps read. It is safe for concurrent use.
@@ -21,16 +13,16 @@ type causes struct {
 	valueFiles func() pathSet
 }
 
-func (r *run) newCauses(pairs []*pair) causes {
+func newCauses(apps *graph, pairs []*pair) causes {
 	c := causes{files: map[string]func() ChangedFile{}}
-	for _, name := range r.changes.paths {
-		c.files[name] = sync.OnceValue(func() ChangedFile { return changedFile(r.base.Tree, r.work.Tree, name) })
+	for _, name := range apps.changes.paths {
+		c.files[name] = sync.OnceValue(func() ChangedFile { return changedFile(apps.base.Tree, apps.work.Tree, name) })
 	}
 	c.valueFiles = sync.OnceValue(func() pathSet {
 		names := pathSet{}
 		for _, p := range pairs {
-			names.add(p.before.valueFileNames()...)
-			names.add(p.after.valueFileNames()...)
+			names.add(valueFileNames(p.before)...)
+			names.add(valueFileNames(p.after)...)
 		}
 		return names
 	})
@@ -38,7 +30,7 @@ func (r *run) newCauses(pairs []*pair) causes {
 }
 
 // valueFileNames returns the value files of all sources of a node, which may be nil.
-func (n *node) valueFileNames() (names []string) {
+func valueFileNames(n *node) (names []string) {
 	if n == nil {
 		return nil
 	}
@@ -52,7 +44,7 @@ func (n *node) valueFileNames() (names []string) {
 
 // changedFiles returns the changed files that the app reads on either side, if the app differs. A chart's folder is read
 // whole, so its documentation and the value files of other apps are left out.
-func (c *comparison) changedFiles() (files []ChangedFile) {
+func (c *description) changedFiles() (files []ChangedFile) {
 	if c.Result != Changed && c.Result != Added && c.Result != Removed {
 		return nil
 	}
@@ -60,68 +52,11 @@ func (c *comparison) changedFiles() (files []ChangedFile) {
 	for _, reader := range slices.Concat(c.pair.before.readers(), c.pair.after.readers()) {
 		read.add(reader.Paths...)
 	}
-	for _, name := range c.changes.paths {
-		if read[name] || read.covers(name) && !isDocumentation(name) && !c.causes.valueFiles()[name] {
+	for _, name := range c.apps.changes.paths {
+		isInReadFolder := read.covers(name) && !isDocumentation(name) && !c.causes.valueFiles()[name]
+		if read[name] || isInReadFolder {
 			files = append(files, c.causes.files[name]())
 		}
 	}
 	return files
-}
-
-func changedFile(base, work *source.Tree, name string) ChangedFile {
-	file := ChangedFile{File: name, Change: manifest.Changed}
-	was, errBefore := base.Lstat(name)
-	is, errAfter := work.Lstat(name)
-	switch {
-	case errBefore != nil:
-		file.Change = manifest.Added
-	case errAfter != nil:
-		file.Change = manifest.Removed
-	case was.Mode().IsRegular() && is.Mode().IsRegular():
-		before, wasText := readText(base, name)
-		after, isText := readText(work, name)
-		if wasText && isText {
-			file.Lines, file.RemovedLines = editedLines(before, after)
-		}
-	}
-	return file
-}
-
-// readText reports false for a file that is binary or too large. It drops carriage returns, which git can add to each
-// line of a work tree.
-func readText(tree *source.Tree, name string) (string, bool) {
-	data, err := tree.ReadFile(name)
-	if err != nil {
-		return "", false
-	}
-	data = render.AsUTF8(data)
-	return strings.ReplaceAll(string(data), "\r\n", "\n"), bytes.IndexByte(data, 0) < 0
-}
-
-// editedLines returns the new and changed lines of the second text, and the lines of the first that nothing replaces.
-func editedLines(before, after string) (edited, removed []LineRange) {
-	offset := 0
-	oldLine, newLine := 1, 1
-	for _, edit := range udiff.Lines(before, after) {
-		equal := countLines(before[offset:edit.Start])
-		oldLine += equal
-		newLine += equal
-		deleted, inserted := countLines(before[edit.Start:edit.End]), countLines(edit.New)
-		if inserted > 0 {
-			edited = append(edited, LineRange{From: newLine, To: newLine + inserted - 1})
-		} else {
-			removed = append(removed, LineRange{From: oldLine, To: oldLine + deleted - 1})
-		}
-		oldLine += deleted
-		newLine += inserted
-		offset = edit.End
-	}
-	return edited, removed
-}
-
-func countLines(text string) int {
-	if text == "" {
-		return 0
-	}
-	return strings.Count(strings.TrimSuffix(text, "\n"), "\n") + 1
 }

@@ -26,12 +26,13 @@ func (e clustersError) Unwrap() error { return appset.ErrUnsupported }
 type clusters map[*side][]appset.Cluster
 
 // findClusters reads the cluster Secrets that are plain manifests of the repo.
-func (r *run) findClusters() clusters {
+func (g *graph) findClusters() clusters {
 	found := clusters{}
 	byDigest := map[string][]appset.Cluster{}
-	for _, s := range []*side{r.work, r.base} {
+	for _, s := range []*side{g.work, g.base} {
 		for _, name := range s.Tree.Paths() {
-			if !isData(name) || toolFolder.MatchString(name) || templatesOf(s.Tree, name) != "" || r.ignores(name) {
+			isPlainManifest := isData(name) && !isInToolFolder(name) && templatesOf(s.Tree, name) == ""
+			if !isPlainManifest || g.ignores(name) {
 				continue
 			}
 			digest := s.Tree.Digest(name)
@@ -47,8 +48,8 @@ func (r *run) findClusters() clusters {
 
 // clustersOf returns the clusters that the generators of a set see. A Secret of -f stands for the one in the repo,
 // unless the change edits that.
-func (r *run) clustersOf(set *node) clusters {
-	namespace := r.ArgoNamespace
+func (g *graph) clustersOf(set *node) clusters {
+	namespace := g.ArgoNamespace
 	if namespace == "" && render.IsUsualNamespace(set.namespace) {
 		namespace = set.namespace
 	}
@@ -61,9 +62,9 @@ func (r *run) clustersOf(set *node) clusters {
 		}
 		return kept
 	}
-	base := visible(r.clustersInFiles()[r.base])
-	work := visible(r.clustersInFiles()[r.work])
-	for _, given := range visible(r.Clusters) {
+	base := visible(g.clustersInFiles()[g.base])
+	work := visible(g.clustersInFiles()[g.work])
+	for _, given := range visible(g.Clusters) {
 		isSame := func(c appset.Cluster) bool { return c.Name == given.Name }
 		isOther := func(c appset.Cluster) bool { return !isSame(c) }
 		before := slices.DeleteFunc(slices.Clone(base), isOther)
@@ -75,11 +76,13 @@ func (r *run) clustersOf(set *node) clusters {
 			base = append(base, given)
 		}
 	}
-	return clusters{r.base: base, r.work: work}
+	return clusters{g.base: base, g.work: work}
 }
 
+// equalClusters reports whether two Secrets describe a cluster alike.
 func equalClusters(a, b appset.Cluster) bool { return a.Secret == b.Secret && reflect.DeepEqual(a, b) }
 
+// hasEqual reports whether a list has an equal cluster.
 func hasEqual(list []appset.Cluster, c appset.Cluster) bool {
 	return slices.ContainsFunc(list, func(other appset.Cluster) bool { return equalClusters(c, other) })
 }
@@ -97,15 +100,15 @@ func (c clusters) names() (names []string) {
 
 // readClusters gives a set the clusters of its side, and states the assumption.
 func (n *node) readClusters() ([]appset.Cluster, error) {
-	r := n.side.run
+	g := n.side.graph
 	if n.clusters == nil {
-		n.clusters = r.clustersOf(n)
+		n.clusters = g.clustersOf(n)
 		detail := "the only cluster is the local one"
 		if names := n.clusters.names(); names != nil {
 			const few = 3
 			detail = "the clusters are the local one and those with a Secret in the repo (" + phrase.List(names, few) + ")"
 		}
-		if r.Clusters == nil {
+		if g.Clusters == nil {
 			n.assumptions = append(n.assumptions, Assumption{Kind: AssumedClusters, Detail: detail, Flag: clustersFlag})
 		}
 	}
@@ -121,18 +124,18 @@ func (n *node) readClusters() ([]appset.Cluster, error) {
 
 // assumesClusters reports whether the node, which may be nil, is a set with a cluster generator and no clusters of -f.
 func (n *node) assumesClusters() bool {
-	return n != nil && n.clusters != nil && n.side.run.Clusters == nil
+	return n != nil && n.clusters != nil && n.side.graph.Clusters == nil
 }
 
 // knowsNoSecret is like assumesClusters, but only holds if the repo has no cluster Secret either.
 func (n *node) knowsNoSecret() bool {
-	return n.assumesClusters() && len(n.clusters[n.side.run.base])+len(n.clusters[n.side.run.work]) == 0
+	return n.assumesClusters() && len(n.clusters[n.side.graph.base])+len(n.clusters[n.side.graph.work]) == 0
 }
 
 // metadataParameter matches an action of a set's template that uses the labels or annotations of a cluster.
 var metadataParameter = regexp.MustCompile(`\{\{[^}]*\bmetadata\b`)
 
-// missesMetadata reports whether a set was made for clusters with a Secret, so that the local one cannot stand in.
+// missesMetadata reports whether a set was made for clusters with a Secret, so that the local one cannot replace them.
 func (n *node) missesMetadata() bool {
 	return n.knowsNoSecret() && metadataParameter.MatchString(n.spec())
 }
@@ -143,7 +146,7 @@ func (p *pair) losesCluster() bool {
 	if !p.hasSetAsOwner() || p.owner.after == nil {
 		return false
 	}
-	r := p.before.side.run
+	g := p.before.side.graph
 	destination := p.before.destination()
 	isDestination := func(c appset.Cluster) bool {
 		if name := kube.NestedString(destination, "name"); name != "" {
@@ -152,7 +155,8 @@ func (p *pair) losesCluster() bool {
 		return strings.TrimRight(c.Server, "/") == strings.TrimRight(kube.NestedString(destination, "server"), "/")
 	}
 	known := p.owner.after.clusters
-	return p.before.cluster() != "" && slices.ContainsFunc(known[r.base], isDestination) && !slices.ContainsFunc(known[r.work], isDestination)
+	wasKnown := p.before.cluster() != "" && slices.ContainsFunc(known[g.base], isDestination)
+	return wasKnown && !slices.ContainsFunc(known[g.work], isDestination)
 }
 
 // fateWithoutCluster returns the fate of the objects of an app that loses its cluster. If the change also edits the set
@@ -165,3 +169,6 @@ func (p *pair) fateWithoutCluster(f fate) fate {
 	f.condition = phrase.Join(", ", f.condition, "unless its cluster Secret is deleted first")
 	return f
 }
+
+// errNoCluster is the error of a set that has no apps for the assumed clusters.
+const errNoCluster clustersError = "it generates nothing for the known clusters"

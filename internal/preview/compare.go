@@ -1,55 +1,48 @@
 package preview
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
-)
-
-// The rule IDs of this package's findings.
-const (
-	ruleFailed = "preview-failed"
-	ruleInput  = "preview-input"
 )
 
 // rendered is an app on one side. Its node is nil if the side lacks the app.
 type rendered struct {
 	*node
 	releases []*release // one for each chart that loads
-	probes   []*probe   // one for each input
 	texts    []manifest.Text
 	failed   error // why the objects are unknown
 }
 
-// comparison is the state of one app's comparison.
+// comparison is a pair with both its sides rendered. Nothing in it is masked.
 type comparison struct {
-	*run
-	masker
-	App
 	pair          *pair
 	before, after rendered
-	// differences holds the differences of the objects, unmasked.
-	differences []manifest.Difference
-	edits       []edit
-	warnings    []string
-	apis        apis
-	parsed      *engine.Parsed
+	// differences holds the differences of the objects, and randomFields counts the fields that differ in each render.
+	differences  []manifest.Difference
+	randomFields int
+	warnings     []string
+	// parsed keeps the templates for further renders, until the caller clears it.
+	parsed *engine.Parsed
 }
 
-func (r *run) newComparison(p *pair) *comparison {
-	return &comparison{run: r, App: entryOf(p), pair: p, before: rendered{node: p.before}, after: rendered{node: p.after}}
-}
+// hasObjects reports whether the objects of both sides are known. A side that lacks the app has none.
+func (c *comparison) hasObjects() bool { return c.before.failed == nil && c.after.failed == nil }
 
-// render renders both sides, and compares their objects if both render.
-func (c *comparison) render(ctx context.Context) {
+// renderPair renders both sides of a pair, and compares their objects if both render.
+func renderPair(ctx context.Context, p *pair) *comparison {
+	c := &comparison{pair: p, before: rendered{node: p.before}, after: rendered{node: p.after}, parsed: &engine.Parsed{}}
 	c.renderSide(ctx, &c.before, c.pair.after)
 	c.renderSide(ctx, &c.after, c.pair.before)
 	c.pairCharts(func(before, after *release) {
@@ -57,7 +50,8 @@ func (c *comparison) render(ctx context.Context) {
 			c.after.failed = worse(c.after.failed, render.Unsupported("the revision changes, and --charts is no clone that has both revisions"))
 		}
 	})
-	if was, is := c.before.branches(), c.after.branches(); len(was) > 0 && len(is) > 0 && !slices.Equal(was, is) {
+	was, is := c.before.branches(), c.after.branches()
+	if len(was) > 0 && len(is) > 0 && !slices.Equal(was, is) {
 		c.after.failed = render.Unsupported("it moves to another branch of this repo; name the branch that the change is for in --base")
 	}
 	if hasCluster(c.pair.before) && c.after.destination() != nil && !hasCluster(c.pair.after) {
@@ -68,11 +62,12 @@ func (c *comparison) render(ctx context.Context) {
 	}
 	c.doubtClusters()
 	c.doubtGuessedOwner()
-	if c.before.failed == nil && c.after.failed == nil {
+	if c.hasObjects() {
 		c.compareObjects(ctx)
 	} else if c.after.failed == nil {
 		_, c.after.failed = manifest.Objects(c.after.texts)
 	}
+	return c
 }
 
 func hasCluster(n *node) bool {
@@ -98,10 +93,10 @@ func (c *comparison) renderSide(ctx context.Context, side *rendered, other *node
 	}
 	side.failed = side.broken
 	for _, in := range side.inputs {
-		if loaded := c.newRelease(side.node, in); loaded != nil {
+		if loaded := newRelease(side.node, in); loaded != nil {
 			side.releases = append(side.releases, loaded)
 		}
-		texts, err := in.objectsWith(ctx, c.before.texts, c.parsed)
+		texts, err := in.objectsReusing(ctx, c.before.texts, c.parsed)
 		side.texts = append(side.texts, texts...)
 		unchanged := other != nil && !in.ReadsAnything && slices.ContainsFunc(other.inputs, func(o *input) bool { return o.key == in.key })
 		if skipped(err) && unchanged && len(side.inputs) > 1 {
@@ -131,7 +126,7 @@ func (c *comparison) compareObjects(ctx context.Context) {
 	if err != nil {
 		_, c.before.failed = manifest.Objects(c.before.texts)
 		_, c.after.failed = manifest.Objects(c.after.texts)
-		if c.before.failed == nil && c.after.failed == nil {
+		if c.hasObjects() {
 			c.after.failed = err
 		}
 		return
@@ -156,3 +151,23 @@ func (c *comparison) pairCharts(each func(before, after *release)) {
 		}
 	}
 }
+
+// sources counts the sources of the side.
+func (r rendered) sources() int {
+	if r.node == nil {
+		return 0
+	}
+	return len(r.inputs)
+}
+
+// place returns an ID with the namespace that the object gets in the cluster. An unknown kind counts as namespaced.
+func (r rendered) place(id manifest.ID) manifest.ID {
+	id.Namespace = cmp.Or(id.Namespace, kube.NestedString(r.destination(), "namespace"))
+	if namespaced, known := scopes().Namespaced(artifact.GroupKind{Group: id.Group, Kind: id.Kind}); known && !namespaced {
+		id.Namespace = ""
+	}
+	return id
+}
+
+//nolint:gochecknoglobals // a table, built on first use
+var scopes = sync.OnceValue(func() *artifact.Scopes { return artifact.NewScopes(nil) })

@@ -19,6 +19,7 @@ import (
 )
 
 const (
+	// argoGroup is the API group of Argo CD and of its sister projects.
 	argoGroup = "argoproj.io"
 	kindSet   = "ApplicationSet"
 )
@@ -40,6 +41,7 @@ type declared struct {
 	locate func(values.Path) int
 }
 
+// isSet reports whether the declaration is an ApplicationSet.
 func (d *declared) isSet() bool { return d.tree["kind"] == kindSet }
 
 // spec returns a field of the spec as JSON.
@@ -63,16 +65,11 @@ type parsedFile struct {
 }
 
 // parse returns the declarations in a file, once for each name and text.
-func (r *run) parse(file render.File) *parsedFile {
+func (g *graph) parse(file render.File) *parsedFile {
 	if !bytes.Contains(file.Text, []byte(argoGroup)) || !bytes.Contains(file.Text, []byte(argocd.Kind)) {
 		return &parsedFile{}
 	}
-	key := file.Name + "\n" + string(file.Text)
-	parsed, ok := r.parsed.Load(key)
-	if !ok {
-		parsed, _ = r.parsed.LoadOrStore(key, parse(file))
-	}
-	return parsed.(*parsedFile)
+	return g.parsed.Get(file.Name+"\n"+string(file.Text), func() *parsedFile { return parse(file) })
 }
 
 // bareAction matches an action of a template where YAML cannot have one. Those of a set stand in strings.
@@ -157,7 +154,7 @@ func declare(tree object, file string, line int) *declared {
 }
 
 // generate is like declare for an object that a set or a chart yields, which has the place of its owner.
-func (r *run) generate(tree object, owner *declared) *declared {
+func (g *graph) generate(tree object, owner *declared) *declared {
 	d := declare(tree, owner.file, owner.line)
 	if d == nil {
 		return nil
@@ -165,6 +162,5 @@ func (r *run) generate(tree object, owner *declared) *declared {
 	if owner.isSet() {
 		d.set = owner.name
 	}
-	known, _ := r.generated.LoadOrStore(phrase.JSON([]any{d.file, d.line, owner.name, tree}), d)
-	return known.(*declared)
+	return g.generated.Get(phrase.JSON([]any{d.file, d.line, owner.name, tree}), func() *declared { return d })
 }

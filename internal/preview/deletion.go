@@ -5,13 +5,11 @@ import (
 	"context"
 	"path"
 	"slices"
-	"strings"
 	"sync"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/syncrules"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
-	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -26,30 +24,8 @@ type fate struct {
 	finalized bool
 }
 
-// isFinal reports whether the object stays for good.
+// isFinal reports whether the object stays whatever happens.
 func (f fate) isFinal() bool { return f.kept != "" && f.condition == "" }
-
-// The sync options that decide about deletions.
-const (
-	neverPrune    = "Prune=false"
-	confirmPrune  = "Prune=confirm"
-	neverDelete   = "Delete=false"
-	confirmDelete = "Delete=confirm"
-)
-
-// hasOption reports whether an object's own sync options have one.
-func hasOption(tree object, option string) bool {
-	return annotated(tree, argocd.SyncOptionsAnnotation, option)
-}
-
-// keptByHelm reports whether an object has Helm's annotation against deletion.
-func keptByHelm(tree object) bool { return annotated(tree, "helm.sh/resource-policy", "keep") }
-
-// annotated reports whether an annotation's comma-separated list has an option.
-func annotated(tree object, key, option string) bool {
-	list := strings.Split(kube.NestedString(tree, "metadata", "annotations", key), ",")
-	return slices.ContainsFunc(list, func(item string) bool { return strings.TrimSpace(item) == option })
-}
 
 // fateOfRoot returns the fate of a root that its folder no longer has.
 func fateOfRoot(n *node) fate {
@@ -65,7 +41,7 @@ func (p *pair) fateOf(ctx context.Context, tree object) fate {
 	switch {
 	case p.isSet():
 		return p.fateInSet()
-	case tree["kind"] == kindCRD:
+	case tree["kind"] == dryrun.DefinitionKind:
 		return fate{kept: "Argo CD does not delete CRDs"}
 	case p.after == nil:
 		return p.fateInDeletion(ctx, tree)
@@ -91,7 +67,7 @@ func (p *pair) fateInDeletion(ctx context.Context, tree object) fate {
 	f := p.inherited()
 	switch {
 	case f.isFinal():
-	case !cascades(p.before) && !p.fate.finalized && !p.before.side.run.platform.deletes(p.before):
+	case !cascades(p.before) && !p.fate.finalized && !p.before.side.graph.operatorDeletes(p.before):
 		return fate{kept: "the Application has no resources finalizer"}
 	case hasOption(tree, neverDelete), keptByHelm(tree):
 		return fate{kept: "it is protected from deletion"}
@@ -127,12 +103,6 @@ func (p *pair) fateInPlace(child *pair) (fate, bool) {
 	return f, f.detail != ""
 }
 
-// isHook reports whether a sync deletes an object and creates it again as a hook.
-func isHook(tree object) bool {
-	annotations := kube.NestedMap(tree, "metadata", "annotations")
-	return (annotations[argoHook] != nil || annotations[helmHook] != nil) && !isSkipped(tree)
-}
-
 // inherited returns the fate that a deleted Application or set passes on to what it owns.
 func (p *pair) inherited() fate {
 	f := p.fate
@@ -163,10 +133,6 @@ func (p *pair) fateInSync(ctx context.Context, tree object) fate {
 		return fate{condition: "if the old and the new destination are one cluster"}
 	}
 	return fate{condition: p.awaitedSync()}
-}
-
-func prunes(app *argocd.Application) bool {
-	return app.Automated() && app.Automation()["prune"] == true
 }
 
 // awaitedSync returns the condition for a change that needs the new spec of the pair, if an owner only applies that in a
@@ -202,7 +168,7 @@ func (p *pair) awaitedBranch() string {
 	}
 	for _, reader := range p.after.readers() {
 		for _, branch := range reader.Branches {
-			if !p.after.side.run.repo.IsTarget(branch) {
+			if !p.after.side.graph.repo.IsTarget(branch) {
 				return "once " + branch + " has the change"
 			}
 		}
@@ -217,6 +183,7 @@ type heldBack struct {
 	empty, confirm bool
 }
 
+// holdsBack returns the reasons for which the app deletes none of its objects by itself.
 func (p *pair) holdsBack(ctx context.Context) *heldBack {
 	h := &p.held
 	h.once.Do(func() {
@@ -231,7 +198,9 @@ func (p *pair) holdsBack(ctx context.Context) *heldBack {
 		before, _ := p.before.objects(ctx)
 		for _, o := range objectsWith(before, option) {
 			stays := slices.ContainsFunc(objectsWith(after, o.ID.Name), func(other manifest.Object) bool { return other.ID == o.ID })
-			h.confirm = h.confirm || hasOption(o.Tree, option) && !stays
+			if hasOption(o.Tree, option) && !stays {
+				h.confirm = true
+			}
 		}
 	})
 	return h
@@ -244,11 +213,4 @@ func hasOnlyHooks(texts []manifest.Text) bool {
 		objects, _ := manifest.Objects([]manifest.Text{t}) // The comparison reports an invalid document.
 		return slices.ContainsFunc(objects, func(o manifest.Object) bool { return !o.Hook || isSkipped(o.Tree) })
 	})
-}
-
-// objectsWith parses only the documents that contain a text.
-func objectsWith(texts []manifest.Text, text string) []manifest.Object {
-	texts = slices.DeleteFunc(slices.Clone(texts), func(t manifest.Text) bool { return !strings.Contains(t.Content, text) })
-	objects, _ := manifest.Objects(texts) // The comparison reports an invalid document.
-	return objects
 }

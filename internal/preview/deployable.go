@@ -2,10 +2,8 @@ package preview
 
 import (
 	"bytes"
-	"io/fs"
 	"path"
 	"regexp"
-	"slices"
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
@@ -29,6 +27,7 @@ var (
 	program = regexp.MustCompile(`\.(jsonnet|libsonnet|gotmpl|cue)$`)
 )
 
+// isDocumentation reports whether a file is written for people, judged by its name.
 func isDocumentation(name string) bool { return documentation.MatchString(name) }
 
 // isData reports whether a file can hold manifests, judged by its name.
@@ -78,50 +77,10 @@ func isDeployableData(name string, text []byte) bool {
 	return !hidden.MatchString(name) && !otherTool.MatchString(name) && !otherFormat.Match(text)
 }
 
+// isManifest reports whether a text has the keys of a Kubernetes object. It need not be valid.
 func isManifest(text []byte) bool {
 	return manifestKey.Match(text) && bytes.Contains(text, []byte("kind"))
 }
 
-// isInChart reports whether a file is part of a chart.
-func isInChart(tree *source.Tree, name string) bool {
-	return isBelow(name, func(dir, rest string) bool {
-		return has(tree, path.Join(dir, render.ChartFile)) && (!hidden.MatchString(rest) || rest == ".helmignore")
-	})
-}
-
-// isInKustomization reports whether a kustomization in a folder above a file names it.
-func isInKustomization(tree *source.Tree, name string) bool {
-	return isBelow(name, func(dir, rest string) bool {
-		return slices.ContainsFunc(render.KustomizationFiles(), func(base string) bool {
-			text, _ := tree.ReadFile(path.Join(dir, base)) // Most folders have none.
-			return bytes.Contains(text, []byte(rest))
-		})
-	})
-}
-
-// isBelow reports whether a function holds for a folder above a file, and the file's path from there.
-func isBelow(name string, holds func(dir, rest string) bool) bool {
-	for dir := path.Dir(name); ; dir = path.Dir(dir) {
-		if holds(dir, strings.TrimPrefix(name, dir+"/")) {
-			return true
-		}
-		if dir == path.Dir(dir) {
-			return false
-		}
-	}
-}
-
-// templatesOf returns the folder of the chart among whose templates a file is, or "".
-func templatesOf(tree *source.Tree, name string) string {
-	dir, _, found := strings.Cut("/"+name, "/templates/")
-	dir = path.Join(".", dir)
-	if !found || !has(tree, path.Join(dir, render.ChartFile)) {
-		return ""
-	}
-	return dir
-}
-
-func has(files fs.FS, name string) bool {
-	_, err := fs.Stat(files, name)
-	return err == nil
-}
+// isInToolFolder reports whether a file is among the settings of a CI system or an editor.
+func isInToolFolder(name string) bool { return toolFolder.MatchString(name) }

@@ -55,7 +55,7 @@ func (f FailOn) Found(r *Report) []string {
 		risks := slices.Clone(app.Risks)
 		for _, o := range app.Objects {
 			risks = append(risks, o.Risks...)
-			if o.mayRestart {
+			if o.MayRestart {
 				present[string(Restart)] = true
 			}
 			// What an invalid update would do is unknown, so it must not pass a gate on updates that fail.

@@ -10,16 +10,16 @@ import (
 )
 
 // place points a finding at the line that sets a value.
-func (c *comparison) place(f *finding.Finding, l *release, at values.Path) {
+func (c *description) place(f *finding.Finding, l *release, at values.Path) {
 	if i := origin(l.layers, at); i >= 0 {
-		f.File, f.Line, f.Path = l.layers[i].file, l.layers[i].line(at), c.values.Hide(c.Detector.MaskPath(at).String())
+		f.File, f.Line, f.Path = l.layers[i].file, l.layers[i].line(at), c.mask.Hide(c.detector.MaskPath(at).String())
 	}
 }
 
 // failure reports why the work tree does not render. Where it can, it points to the value that is the cause.
-func (c *comparison) failure(ctx context.Context, err error) finding.Finding {
-	f := finding.Finding{Rule: ruleFailed, Severity: finding.Error, App: c.Name, File: c.after.file, Line: c.after.line, Message: c.values.Hide(err.Error())}
-	if at, ok := errors.AsType[*values.Error](err); ok && has(c.repo.Work.Tree, at.Name) {
+func (c *description) failure(ctx context.Context, err error) finding.Finding {
+	f := finding.Finding{Rule: ruleFailed, Severity: finding.Error, App: c.Name, File: c.after.file, Line: c.after.line, Message: c.mask.Hide(err.Error())}
+	if at, ok := errors.AsType[*values.Error](err); ok && has(c.apps.repo.Work.Tree, at.Name) {
 		f.File, f.Line, f.Column, f.Message = at.Name, at.Line, at.Column, at.Message
 	}
 	if before := c.before.failed; before != nil && !skipped(before) {

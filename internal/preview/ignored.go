@@ -28,7 +28,7 @@ type ignoring struct {
 
 // findIgnoring returns the rules that both sides have. The app can sync before it gets a new one, and the jq expressions
 // of a change are not to be run.
-func (c *comparison) findIgnoring() ignoring {
+func findIgnoring(c *comparison) ignoring {
 	if c.before.destination() == nil || c.after.destination() == nil {
 		return ignoring{}
 	}
@@ -51,7 +51,9 @@ func (c *comparison) findIgnoring() ignoring {
 
 // compared returns an edit as Argo CD compares it, without the ignored fields. Hooks are not compared, but applied whole.
 func (g ignoring) compared(e edit) edit {
-	if g.rules == nil || e.before.Tree == nil || e.after.Tree == nil || e.before.Hook || e.after.Hook {
+	isParsed := e.before.Tree != nil && e.after.Tree != nil
+	areHooks := e.before.Hook || e.after.Hook
+	if g.rules == nil || !isParsed || areHooks {
 		return e
 	}
 	before, after := withEncodedData(e.id, e.before.Tree), withEncodedData(e.id, e.after.Tree)
@@ -107,47 +109,27 @@ func length(value any) int {
 	return len(list)
 }
 
-// mark marks the fields of a changed object that the rules ignore. The differences are those of its fields, in order.
-// It removes no field and no risk, since some sync can always apply them.
-func (g ignoring) mark(o *Object, e edit, differences []manifest.Difference) {
+// mark marks the fields of a changed object that the rules ignore. It removes no field and no risk, since some sync can
+// always apply them.
+func (g ignoring) mark(o *objectEffect, e edit) {
 	compared := g.compared(e)
 	if len(compared.differences) == len(e.differences) {
 		return
 	}
 	o.onlyIgnored = len(compared.differences) == 0
-	for i, d := range differences {
-		isCompared := slices.ContainsFunc(compared.differences, func(other manifest.Difference) bool { return sameField(d, other) })
-		o.Fields[i].Ignored = !isCompared
-		o.Fields[i].NotSynced = !isCompared && g.respected
+	for i, field := range o.fields {
+		isCompared := slices.ContainsFunc(compared.differences, func(other manifest.Difference) bool { return sameField(field.Difference, other) })
+		o.fields[i].ignored = !isCompared
+		o.fields[i].notSynced = !isCompared && g.respected
 	}
-	if !g.respected || o.Recreated {
+	if !g.respected || o.recreated {
 		return
 	}
-	synced := Object{ID: o.ID}
-	synced.addRisks(compared)
-	for i, risk := range o.Risks {
-		followsFromOthers := risk.Kind != Restart && risk.Kind != Image || slices.ContainsFunc(synced.Risks, func(r Risk) bool { return r.Kind == risk.Kind })
-		if o.onlyIgnored || !followsFromOthers {
-			o.Risks[i].Condition = phrase.Join(", ", risk.Condition, syncWithoutRespect)
-		}
-	}
-}
-
-// awaitSync makes the effects of a sync depend on the next one, if only ignored fields would start it.
-func (c *comparison) awaitSync(changed, along []Object) {
-	compared := slices.DeleteFunc(slices.Clone(changed), func(o Object) bool { return o.onlyIgnored })
-	if !startsSync(changed) || startsSync(compared) {
-		return
-	}
-	c.Hooks = nil
-	for _, o := range slices.Concat(changed, along) {
-		if o.Change == manifest.Removed {
-			continue
-		}
-		for i, risk := range o.Risks {
-			if risk.Condition == "" {
-				o.Risks[i].Condition = nextSync
-			}
+	synced := objectChange{id: e.id, before: compared.before, after: compared.after, differences: compared.differences, answer: e.answer}
+	needsIgnored := map[RiskKind]bool{Restart: restart(synced) == nil, Image: newImages(synced) == nil}
+	for i, r := range o.risks {
+		if o.onlyIgnored || needsIgnored[r.Kind] {
+			o.risks[i].await(syncWithoutRespect)
 		}
 	}
 }

@@ -20,16 +20,16 @@ import (
 
 // masker turns the differences of one app into Fields without secrets.
 type masker struct {
-	// values knows what the detector finds in the values of both sides, and the secrets of all apps.
-	values *mask.Masker
-	// secretFields holds the fields that secret values are written to, and followed the texts of those values.
-	secretFields marker.Fields
-	followed     []string
+	// Masker knows what the detector finds in the values of both sides, and the secrets of all apps.
+	marker.Masker
+	// followed holds the texts of the secret values whose fields are known.
+	followed       []string
+	showsManifests bool
 	// blind is true if the app did not render, so that any text may be meant for a Secret.
 	blind bool
 }
 
-// inValues stands for the values of an app, among the IDs of its objects.
+// inValues is the key for the values of an app, among the IDs of its objects.
 var inValues manifest.ID //nolint:gochecknoglobals // a constant
 
 // changedValue describes a difference between two trees of values. Its paths in them can differ. Secrets are known by
@@ -53,7 +53,7 @@ func (m *masker) changedValue(change artifactapps.Change, before, after object) 
 func (m *masker) valueAt(at values.Path, change artifactapps.Change, before, after object) Field {
 	a, had := lookupIfSet(before, change.Before)
 	b, has := lookupIfSet(after, change.After)
-	f := m.fieldOf(inValues, manifest.Difference{Path: at, Before: a, After: b, Secret: m.blind && (hasText(a) || hasText(b))}, m.values)
+	f := m.fieldOf(inValues, manifest.Difference{Path: at, Before: a, After: b, Secret: m.blind && (hasText(a) || hasText(b))}, m.Masker.Masker)
 	if had && a == nil {
 		f.Before = "null"
 	}
@@ -98,9 +98,7 @@ func (m *masker) objectField(id manifest.ID, d manifest.Difference, found *mask.
 
 // fieldOf describes a difference in which the fields that secrets are written to are still to be masked.
 func (m *masker) fieldOf(id manifest.ID, d manifest.Difference, found *mask.Masker) Field {
-	d.Before = m.secretFields.Conceal(id, d.Path, d.Before)
-	d.After = m.secretFields.Conceal(id, d.Path, d.After)
-	return maskedField(d, found)
+	return maskedField(m.Conceal(id, d), found)
 }
 
 // maskedField describes a difference. The found argument holds the secrets of the trees that its path points into.
@@ -111,7 +109,8 @@ func maskedField(d manifest.Difference, found *mask.Masker) Field {
 	onlySecretsDiffer := before != nil && values.Equal(before, after)
 	if ok && !d.Secret && !onlySecretsDiffer {
 		a, b = mask.Shorten(before, after)
-		if len(a) > longValue || len(b) > longValue || strings.HasPrefix(a, "...") || strings.Contains(a+b, `\n`) {
+		isCut := max(len(a), len(b)) > longValue || strings.HasPrefix(a, "...")
+		if isCut || strings.Contains(a+b, `\n`) {
 			f.Lines = changedLines(before, after)
 		}
 	}
@@ -126,8 +125,8 @@ func maskedField(d manifest.Difference, found *mask.Masker) Field {
 
 // maskedID returns an ID without secrets. A secret that is a word is masked only in a name that was made from it.
 func (m *masker) maskedID(id manifest.ID) manifest.ID {
-	hide := m.values.Hide
-	if m.secretFields.Renamed(id) {
+	hide := m.Hide
+	if m.Fields.Renamed(id) {
 		hide = m.hideFollowed
 	}
 	id.Name = hide(id.Name)
@@ -135,61 +134,12 @@ func (m *masker) maskedID(id manifest.ID) manifest.ID {
 	return id
 }
 
-// maskRisks masks the details of an object's risks. The found argument holds the secrets of its two trees.
-func (m *masker) maskRisks(o Object, found *mask.Masker) {
-	for i, r := range o.Risks {
-		if r.Kind == Image && m.secretFields.HasKey(o.ID, "image") {
-			r.Detail = m.hideFollowed(r.Detail)
-		}
-		o.Risks[i].Detail = found.Hide(r.Detail)
-	}
-}
-
 func (m *masker) hideFollowed(text string) string {
 	known := slices.Clone(m.followed)
 	for _, secret := range m.followed {
 		known = append(known, strings.ToLower(secret)) // Names are in lower case.
 	}
-	return m.values.Hide(redact.Text(text, known...))
-}
-
-// hideIn masks the secrets of an app that was not rendered in a text about it.
-func (r *run) hideIn(n *node, text string) string { return mask.Find(r.Detector, n.tree).Hide(text) }
-
-// hideInEntry masks the secrets of all apps in the names and sentences of an entry.
-func hideInEntry(a *App, secrets mask.Contents) {
-	for _, name := range []*string{&a.Name, &a.Application, &a.Set} {
-		*name = secrets.HideTokens(*name)
-	}
-	a.Reason = secrets.HideInMessage(a.Reason)
-	a.Kept = secrets.HideTokens(a.Kept)
-	for i, assumption := range a.Assumptions {
-		a.Assumptions[i].Detail = secrets.HideTokens(assumption.Detail)
-		a.Assumptions[i].Flag = secrets.HideTokens(assumption.Flag)
-	}
-	for i, file := range a.Files {
-		a.Files[i].File = secrets.HideTokens(file.File)
-	}
-	hideInRisks := func(risks []Risk) {
-		for i, r := range risks {
-			risks[i].Detail = secrets.HideTokens(r.Detail)
-			risks[i].Reason = secrets.HideTokens(r.Reason)
-			risks[i].Next = secrets.HideTokens(r.Next)
-			risks[i].Condition = secrets.HideTokens(r.Condition)
-		}
-	}
-	hideInRisks(a.Risks)
-	for i, o := range a.Objects {
-		a.Objects[i].Kept = secrets.HideTokens(o.Kept)
-		hideInRisks(o.Risks)
-	}
-	for i := range a.Findings {
-		f := &a.Findings[i]
-		f.App = secrets.HideTokens(f.App)
-		f.Path = secrets.HideTokens(f.Path)
-		f.Message = secrets.HideInMessage(f.Message)
-		f.Next = secrets.HideTokens(f.Next)
-	}
+	return m.Hide(redact.Text(text, known...))
 }
 
 // A value is shown line by line if its JSON is longer than longValue. maxLines and maxLine limit those lines.

@@ -7,12 +7,8 @@ import (
 	"slices"
 	"sync"
 	"sync/atomic"
-	"text/template"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/limit"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
@@ -29,7 +25,7 @@ var errTooMany = limit.Errorf("Applications are nested over %d deep, or there ar
 // side is the base or the work tree, with the nodes that were found in it.
 type side struct {
 	*source.Side
-	run   *run
+	graph *graph
 	nodes sync.Map // by nodeKey
 	count atomic.Int64
 }
@@ -64,19 +60,6 @@ type node struct {
 	assumptions []Assumption
 }
 
-// input is a source of an Application, with what it has read.
-type input struct {
-	*render.Source
-	reads *source.Reader
-	// key is equal for sources that render the same objects.
-	key       string
-	namespace string // the default of its objects
-
-	rendering sync.Once
-	output    random.Side
-	failed    error
-}
-
 // node returns the node of a declaration. The owner is nil for a root.
 func (s *side) node(d *declared, owner *node) *node {
 	n := &node{declared: d, side: s, namespace: kube.NestedString(d.tree, "metadata", "namespace")}
@@ -93,16 +76,19 @@ func (s *side) node(d *declared, owner *node) *node {
 	return known.(*node)
 }
 
-// unknown returns a stand-in for a node on a side where its owner's objects are not known.
+// unknown returns a placeholder for a node on a side where its owner's objects are not known.
 func (s *side) unknown(n *node, err error) *node {
-	standIn := &node{declared: n.declared, side: s, namespace: n.namespace, broken: err, hidden: err}
-	standIn.loading.Do(func() {})
-	return standIn
+	placeholder := &node{declared: n.declared, side: s, namespace: n.namespace, broken: err, hidden: err}
+	placeholder.leaveEmpty()
+	return placeholder
 }
+
+// leaveEmpty makes a node that has not been loaded one without sources and objects.
+func (n *node) leaveEmpty() { n.loading.Do(func() {}) }
 
 // id identifies the Application or set in its cluster.
 func (n *node) id() string {
-	return fmt.Sprint(n.tree["kind"], " ", cmp.Or(n.namespace, n.side.run.ArgoNamespace, argocd.Namespace), "/", n.name)
+	return fmt.Sprint(n.tree["kind"], " ", cmp.Or(n.namespace, n.side.graph.ArgoNamespace, argocd.Namespace), "/", n.name)
 }
 
 // destination returns nil for a set or an error. The node may be nil.
@@ -147,8 +133,8 @@ func (n *node) loadApp(ctx context.Context) {
 	}
 	identity := n.identity()
 	for _, s := range sources {
-		in := &input{reads: n.side.Reader(), namespace: n.app.DestinationNamespace()}
-		in.Source = n.side.run.loader.Load(ctx, in.reads, n.app, n.namespace, s)
+		in := &input{reads: n.side.Reader(), namespace: n.app.DestinationNamespace(), first: &firstRender{}}
+		in.Source = n.side.graph.loader.Load(ctx, in.reads, n.app, n.namespace, s)
 		in.key = fmt.Sprintln(identity, s.RepoURL, s.Chart, s.Path, s.TargetRevision, in.Options, in.reads.Content(), in.Err)
 		n.inputs = append(n.inputs, in)
 		n.assumptions = append(n.assumptions, assumptionsOf(in.Source)...)
@@ -179,34 +165,8 @@ func sameInputs(a, b *node) bool {
 	return slices.EqualFunc(a.inputs, b.inputs, func(x, y *input) bool { return x.key == y.key })
 }
 
-// objects returns the documents that Argo CD applies, with their random parts pinned. It renders once.
-func (in *input) objects(ctx context.Context) ([]manifest.Text, error) {
-	return in.objectsWith(ctx, nil, nil)
-}
-
-// objectsWith is like objects, and saves work with the documents and the parsed templates of the other side.
-func (in *input) objectsWith(ctx context.Context, known []manifest.Text, parsed *engine.Parsed) ([]manifest.Text, error) {
-	in.rendering.Do(func() {
-		in.output, in.failed = random.Pinned(ctx, func(ctx context.Context, functions template.FuncMap) ([]manifest.Text, error) {
-			options := render.Options{Known: helmtemplate.AsKnown(slices.Concat(known, in.output.Texts)), Engine: engine.Options{Functions: functions, Parsed: parsed}}
-			documents, err := in.Render(ctx, options)
-			texts, _ := helmtemplate.Applied(documents, in.namespace)
-			return texts, err
-		})
-	})
-	return in.output.Texts, in.failed
-}
-
-// renderChart renders the chart of the source again, with other values or options.
-func (in *input) renderChart(ctx context.Context, release *render.Release, user object) ([]manifest.Text, error) {
-	texts, err := release.Render(ctx, user)
-	for i := range texts {
-		texts[i].Namespace = in.namespace // helm.namespace only changes what the templates see.
-	}
-	return texts, err
-}
-
-// objects returns the documents of the sources that render, and the error of another one. A failure comes first.
+// objects returns the documents of the sources that render, and the error of a source that does not. An error on which
+// Argo CD would fail too wins over one that only leaves the app not compared.
 func (n *node) objects(ctx context.Context) (texts []manifest.Text, first error) {
 	first = n.broken
 	for _, in := range n.inputs {
@@ -215,14 +175,6 @@ func (n *node) objects(ctx context.Context) (texts []manifest.Text, first error)
 		first = worse(first, err)
 	}
 	return texts, first
-}
-
-// worse returns the first error, unless only the second makes Argo CD fail.
-func worse(first, second error) error {
-	if first == nil || second != nil && skipped(first) && !skipped(second) {
-		return second
-	}
-	return first
 }
 
 // readers returns the records of all that the node has read. The node may be nil.
@@ -237,4 +189,34 @@ func (n *node) readers() (readers []*source.Reader) {
 		readers = append(readers, in.reads)
 	}
 	return readers
+}
+
+// assumptionsOf returns what was assumed to load a source.
+func assumptionsOf(s *render.Source) (assumptions []Assumption) {
+	if s.PluginRuns != "" {
+		assumptions = append(assumptions, Assumption{Kind: AssumedPlugin, Detail: "the plugin only runs " + s.PluginRuns + ", with its default options"})
+	}
+	if s.Encrypted != nil {
+		assumptions = append(assumptions, Assumption{Kind: AssumedEncrypted, Detail: "the encrypted values are opaque, since nothing is decrypted"})
+	}
+	return assumptions
+}
+
+// encryptedFiles returns the encrypted files of all sources of a node, which may be nil.
+func encryptedFiles(n *node) (files []render.EncryptedFile) {
+	if n == nil {
+		return nil
+	}
+	for _, in := range n.inputs {
+		files = append(files, in.Encrypted...)
+	}
+	return files
+}
+
+// doubtOfGuess returns the condition under which a root exists, if it is a guess.
+func (d *declared) doubtOfGuess() string {
+	if !d.guessed {
+		return ""
+	}
+	return "if an Application applies " + d.file + " and prunes"
 }

@@ -8,8 +8,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
-// notes returns the sentences about apps that the change does not reach as a reader would expect.
-func (r *run) notes(pairs []*pair) (notes []string) {
+// branchNotes returns the sentences about apps that the change does not reach as a reader would expect.
+func branchNotes(apps *graph, pairs []*pair) (notes []string) {
 	const few = 3
 	elsewhere, assumed := map[string][]string{}, map[string][]string{}
 	var frozen []string
@@ -26,13 +26,13 @@ func (r *run) notes(pairs []*pair) (notes []string) {
 				elsewhere[branch] = slices.Compact(append(elsewhere[branch], name))
 			}
 			for _, branch := range reader.Branches {
-				if !r.repo.IsTarget(branch) && !p.sameInput() {
+				if !apps.repo.IsTarget(branch) && !p.sameInput() {
 					assumed[branch] = slices.Compact(append(assumed[branch], name))
 				}
 			}
 		}
 	}
-	if len(r.changes.paths) == 0 {
+	if len(apps.changes.paths) == 0 {
 		return nil
 	}
 	for _, branch := range slices.Sorted(maps.Keys(elsewhere)) {

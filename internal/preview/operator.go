@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -16,46 +17,45 @@ import (
 // platform is what apl-operator does about a change to a values repo.
 type platform struct {
 	*operator.Result
-	// deleted holds the fates of the Applications that the operator deletes, whatever git declares, by name.
-	deleted map[string]fate
-	// inputs holds the changed files that the operator accounts for.
-	inputs map[string]bool
 }
 
-// followOperator fills r.platform. It runs before any app is read, so it can replace the trees of the sides.
-func (r *run) followOperator(ctx context.Context) error {
-	change := operator.Change{Base: r.base.Tree, Work: r.work.Tree, Paths: r.changes.paths}
-	result, err := operator.Follow(ctx, change, r.Core)
+// followOperator runs before any app is read, because it lays the files that the operator would write over both sides.
+func followOperator(ctx context.Context, repo *source.Repo, changed *changes, core operator.Core) (*platform, error) {
+	followed, err := operator.Follow(ctx, operator.Change{Base: repo.Base.Tree, Work: repo.Work.Tree, Paths: changed.paths}, core)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	r.platform = platform{Result: result, deleted: map[string]fate{}, inputs: map[string]bool{}}
-	r.base.Tree = r.base.Tree.With(result.Base.Files)
-	r.work.Tree = r.work.Tree.With(result.Work.Files)
-	if result.ValuesRepoURL != "" {
-		r.repo.Alias(result.ValuesRepoURL)
+	repo.Base.Tree = repo.Base.Tree.With(followed.Base.Files)
+	repo.Work.Tree = repo.Work.Tree.With(followed.Work.Files)
+	if followed.ValuesRepoURL != "" {
+		repo.Alias(followed.ValuesRepoURL)
 	}
-	for _, d := range result.Deleted {
-		r.platform.deleted[d.ID.Name()] = fate{condition: d.Condition}
-	}
-	for _, name := range result.Explained {
-		r.platform.inputs[name] = true
-	}
-	for _, file := range result.NotCompared {
-		r.platform.inputs[file.Path] = true
-	}
-	// A recording of the cluster has the inline Applications too, but the same for both sides.
-	r.Outside = maps.Clone(r.Outside)
-	for file, apps := range r.Outside {
-		r.Outside[file] = slices.DeleteFunc(slices.Clone(apps), func(a *argocd.Application) bool { return r.platform.inline(a.Name()) != nil })
-	}
-	return nil
+	return &platform{followed}, nil
 }
 
-// deletes reports whether the operator deletes the Application of a node. It adds the resources finalizer first.
-func (p *platform) deletes(n *node) bool {
-	_, isDeleted := p.deleted[n.name]
-	return isDeleted && n.app != nil
+// actions returns what the graph needs to know of the operator.
+func (p *platform) actions() operatorActions {
+	actions := operatorActions{Before: p.Base.Applications, After: p.Work.Applications, Deletes: map[string]string{}, Inputs: map[string]bool{}}
+	for _, d := range p.Deleted {
+		actions.Deletes[d.ID.Name()] = d.Condition
+	}
+	for _, name := range p.Explained {
+		actions.Inputs[name] = true
+	}
+	for _, file := range p.NotCompared {
+		actions.Inputs[file.Path] = true
+	}
+	return actions
+}
+
+// withoutInline drops the Applications of -f that helmfile gives. A recording of the cluster has the inline Applications
+// too, but the same for both sides.
+func (p *platform) withoutInline(outside map[string][]*argocd.Application) map[string][]*argocd.Application {
+	kept := map[string][]*argocd.Application{}
+	for file, apps := range outside {
+		kept[file] = slices.DeleteFunc(slices.Clone(apps), func(a *argocd.Application) bool { return p.inline(a.Name()) != nil })
+	}
+	return kept
 }
 
 // inline returns the Application that helmfile gave for a release that is not in git, or nil.
@@ -67,23 +67,25 @@ func (p *platform) inline(name string) *argocd.Application {
 	return application
 }
 
-// reportOperator adds what the operator does to a report that has all other entries.
-func (r *run) reportOperator(report *Report, pairs []*pair) {
+// addTo adds what the operator does to a report that has all other entries.
+func (p *platform) addTo(report *Report, pairs []*pair) {
 	for i := range report.Apps {
-		r.platform.explain(&report.Apps[i])
-		r.platform.qualifyRisks(&report.Apps[i])
+		p.explain(&report.Apps[i])
+		p.qualifyRisks(&report.Apps[i])
 	}
-	for _, file := range r.platform.NotCompared {
+	for _, file := range p.NotCompared {
 		report.Apps = append(report.Apps, App{Name: file.Path, File: file.Path, Result: NotCompared, Cause: CauseOperator, Reason: file.Reason})
 	}
 	// The operator deletes a disabled app together with the releases that share its flag, so a selection hides none.
-	for _, d := range r.platform.Deleted {
-		isKnown := slices.ContainsFunc(pairs, func(p *pair) bool { return p.before != nil && p.before.app != nil && p.before.name == d.ID.Name() })
+	for _, d := range p.Deleted {
+		isKnown := slices.ContainsFunc(pairs, func(app *pair) bool {
+			return app.before != nil && app.before.app != nil && app.before.name == d.ID.Name()
+		})
 		if !isKnown {
 			report.Apps = append(report.Apps, unknownRelease(d))
 		}
 	}
-	report.Notes = slices.Concat(r.platform.deletionNotes(), r.platform.Notes, report.Notes)
+	report.Notes = slices.Concat(p.deletionNotes(), p.Notes, report.Notes)
 }
 
 // unknownRelease returns the entry of a deleted release that is not in git.
@@ -140,7 +142,8 @@ func (p *platform) explain(entry *App) {
 		at, _ := values.ParsePath(field.Path) // An invalid path is empty.
 		isRevision := len(at) > 0 && at[len(at)-1].Key == "targetRevision"
 		_, isOverlaid := p.Work.Files[field.File]
-		if isRevision && file != "" && (isOverlaid || field.File == operator.InlineFile) {
+		isComputed := isOverlaid || field.File == operator.InlineFile
+		if isRevision && file != "" && isComputed {
 			entry.Settings[i].File = file
 			entry.Settings[i].Line = line
 		}
@@ -162,10 +165,11 @@ func (p *platform) qualifyRisks(entry *App) {
 	}
 }
 
-// isComputed reports whether a place of values stands for the output of helmfile.
+// isComputed reports whether a place of values is the output of helmfile.
 func (p *platform) isComputed(file string) bool {
 	place, _ := layout.Parse(file)
 	valueFile, isValues := place.(layout.Values)
 	_, isOverlaid := p.Work.Files[file]
-	return file == operator.InlineFile || isOverlaid && isValues && valueFile.Layer == layout.Managed
+	isManaged := isValues && valueFile.Layer == layout.Managed
+	return file == operator.InlineFile || (isOverlaid && isManaged)
 }

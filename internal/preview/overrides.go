@@ -11,7 +11,7 @@ import (
 
 // checkOverrides reports the overrides that hide what the change does to the managed values or to the chart's defaults,
 // and the followed ones that are in conflict.
-func (c *comparison) checkOverrides(ctx context.Context, before, after *release) {
+func (c *description) checkOverrides(ctx context.Context, before, after *release) {
 	managedBefore, customBefore := before.overrides()
 	managed, custom := after.overrides()
 	if len(custom) == 0 {
@@ -26,7 +26,7 @@ func (c *comparison) checkOverrides(ctx context.Context, before, after *release)
 		old, _, errOld := before.Chart.Defaults()
 		now, _, errNow := after.Chart.Defaults()
 		if errOld == nil && errNow == nil { // The render reports these.
-			found = a.HiddenDefaults(old, now, c.Detector)
+			found = a.HiddenDefaults(old, now, c.detector)
 		}
 	}
 	if id, err := after.of.app.ID(); err == nil && after.managed() > 0 {
@@ -37,15 +37,15 @@ func (c *comparison) checkOverrides(ctx context.Context, before, after *release)
 			return
 		}
 		// One change cannot show whether an older override is stale, which validate reports.
-		found = append(found, slices.DeleteFunc(a.Findings(ctx, c.Detector), func(f finding.Finding) bool { return f.Rule == overrides.RuleUnknown })...)
+		found = append(found, slices.DeleteFunc(a.Findings(ctx, c.detector), func(f finding.Finding) bool { return f.Rule == overrides.RuleUnknown })...)
 	}
 	for _, f := range found {
 		at, _ := values.ParsePath(f.Path) // A finding has a valid path.
-		if c.values.Covers(at) || c.values.Contents.HasWord(f.Message) {
+		if c.mask.Covers(at) || c.mask.Contents.HasWord(f.Message) {
 			f.Message = "the override hides a change of a value that is secret"
 		}
 		f.App, f.File, f.Line, f.Column = c.Name, c.after.file, c.after.line, 0
-		f.Message = c.values.Hide(f.Message)
+		f.Message = c.mask.Hide(f.Message)
 		c.place(&f, after, at)
 		c.Findings = append(c.Findings, f)
 	}

@@ -9,20 +9,18 @@ import (
 
 // pairing walks the trees of owners of both sides together.
 type pairing struct {
-	*run
+	*graph
 	pairs []*pair
 	// walked is the number of pairs whose children have been paired.
 	walked int
-	// seen holds the declarations that a pair has, by side. An app can apply its own file, and two can apply one.
+	// seen holds the declarations that have a pair already, by side. Without it, an app that applies its own file would be
+	// paired without end, and a file that two apps apply would be paired twice.
 	seen map[*side]map[*declared]bool
-	// kustomizations holds what the kustomizations above unowned files read, by folder.
-	kustomizations map[string]pathSet
 }
 
-// pairOwners returns every Application and set of both sides, each after its owner.
-func (r *run) pairOwners(ctx context.Context) []*pair {
-	base, work := r.findForests(ctx)
-	w := &pairing{run: r, seen: map[*side]map[*declared]bool{r.base: {}, r.work: {}}, kustomizations: map[string]pathSet{}}
+// pairOwners pairs every Application and set of both forests, whose roots must have been picked.
+func (g *graph) pairOwners(ctx context.Context, base, work *forest) *pairing {
+	w := &pairing{graph: g, seen: map[*side]map[*declared]bool{g.base: {}, g.work: {}}}
 	for _, p := range match(slices.Concat(base.given, base.operated), slices.Concat(work.given, work.operated), (*node).id, fileAndID) {
 		p.doubt = p.node().doubtOfGuess()
 		w.add(ctx, p)
@@ -37,8 +35,19 @@ func (r *run) pairOwners(ctx context.Context) []*pair {
 	w.followOrphans(ctx)
 	w.walk(ctx)
 	w.dropRepeatedByGiven()
-	w.assumeOwners(ctx)
-	return w.current()
+	return w
+}
+
+// addAssumed adds roots that are only assumed, and all that they own. It leaves out what a known pair has too.
+func (w *pairing) addAssumed(ctx context.Context, roots []*pair) {
+	known := w.current()
+	first := len(w.pairs)
+	for _, p := range roots {
+		p.doubt = p.after.doubtOfGuess()
+		w.add(ctx, p)
+	}
+	w.walk(ctx)
+	dropRepeated(known, w.pairs[first:])
 }
 
 // dropRepeatedByGiven hides the apps of a root of -f that a root in git has too. That happens if the live root differs a
@@ -57,6 +66,7 @@ func (w *pairing) dropRepeatedByGiven() {
 	dropRepeated(inGit, given)
 }
 
+// current returns the pairs so far, each after its owner.
 func (w *pairing) current() []*pair {
 	return slices.DeleteFunc(slices.Clone(w.pairs), func(p *pair) bool { return p.isAtOrBelow(func(p *pair) bool { return p.replaced }) })
 }
@@ -69,8 +79,8 @@ func (w *pairing) add(ctx context.Context, p *pair) {
 			w.seen[n.side][n.declared] = true
 		}
 	}
-	if w.platform.deletes(p.node()) {
-		p.fate = w.platform.deleted[p.node().name]
+	if w.operatorDeletes(p.node()) {
+		p.fate = fate{condition: w.Operator.Deletes[p.node().name]}
 		p.after = nil
 	}
 	if p.before != nil || p.after != nil {
@@ -141,7 +151,8 @@ func (w *pairing) settle(ctx context.Context, p *pair) bool {
 		}
 		return !owner.isAtOrBelow(func(above *pair) bool { return above.before != nil && above.before.declared == p.before.declared })
 	}
-	if p.before != nil && owner.isSet() && !setMay(owner.after, "update") && !p.sameSpec() {
+	setUpdatesNothing := owner.isSet() && !setMay(owner.after, "update")
+	if p.before != nil && setUpdatesNothing && !p.sameSpec() {
 		p.after = w.work.node(p.before.declared, owner.after)
 		p.frozen = true
 	}
@@ -161,12 +172,16 @@ func (w *pairing) handOver(ctx context.Context) bool {
 	for _, p := range pairs {
 		next := added[p.place()]
 		isFromSet := p.hasSetAsOwner()
+		if p.after != nil || next == nil {
+			continue
+		}
+		gainsFinalizer := !cascades(p.before) && cascades(next.after)
 		switch {
-		case p.after != nil || next == nil || next.owner == p.owner && p.owner != nil:
+		case p.owner != nil && next.owner == p.owner:
 		case p.fate.kept != "": // The app stays, and gets the new spec.
 			w.join(ctx, p, next)
 			return true
-		case isFromSet && !next.hasSetAsOwner() && !cascades(p.before) && cascades(next.after):
+		case isFromSet && !next.hasSetAsOwner() && gainsFinalizer:
 			p.fate.detail = "its new owner adds the resources finalizer, and its set then deletes it"
 			p.fate.race = "unless the set is refreshed first"
 			p.fate.finalized = true
@@ -208,5 +223,28 @@ func (w *pairing) followOrphans(ctx context.Context) {
 			}
 			w.add(ctx, &pair{before: p.before, after: w.work.node(p.before.declared, owner), orphan: true})
 		}
+	}
+}
+
+// dropRepeated hides the added pairs that have the same Application or set as a known one, on both sides.
+func dropRepeated(known, added []*pair) {
+	if len(added) == 0 {
+		return
+	}
+	key := func(p *pair) (text string) {
+		for _, n := range []*node{p.before, p.after} {
+			if n != nil {
+				text += n.name + n.spec()
+			}
+			text += "\n"
+		}
+		return text
+	}
+	isKnown := map[string]bool{}
+	for _, p := range known {
+		isKnown[key(p)] = true
+	}
+	for _, p := range added {
+		p.replaced = isKnown[key(p)]
 	}
 }

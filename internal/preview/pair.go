@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
-	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
@@ -26,11 +25,9 @@ type pair struct {
 	recreated bool
 	// unplaced marks a root that has moved to a folder which nothing is known to apply.
 	unplaced bool
-	// replaced marks a pair, and all that it owns, for which another pair stands.
+	// replaced marks a pair, and all that it owns, that another pair has taken the place of.
 	replaced bool
 	interest interest
-	// answer is what the API server has against the new manifest of the Application or set.
-	answer dryrun.Answer
 
 	held heldBack
 }
@@ -43,32 +40,52 @@ func (p *pair) node() *node {
 	return p.before
 }
 
+// name returns the name that a report gives the pair: that of the Application or set, or namespace/release for an app of
+// the platform.
+func (p *pair) name() string {
+	n := p.node()
+	if n.app != nil && !n.guessed {
+		if form, moved := n.app.InNewForm(); moved {
+			return form.ID.String()
+		}
+	}
+	return n.name
+}
+
+// isSet reports whether the pair is an ApplicationSet.
 func (p *pair) isSet() bool { return p.node().isSet() }
 
+// hasSetAsOwner reports whether an ApplicationSet generates the pair.
 func (p *pair) hasSetAsOwner() bool { return p.owner != nil && p.owner.isSet() }
 
 // sameSpec reports whether the change leaves the manifest of the Application or set alone.
 func (p *pair) sameSpec() bool {
 	a, b := p.before, p.after
-	return a != nil && b != nil && (a.declared == b.declared || a.tree != nil && values.Equal(a.tree, b.tree))
+	if a == nil || b == nil {
+		return false
+	}
+	return a.declared == b.declared || (a.tree != nil && values.Equal(a.tree, b.tree))
 }
 
 // sameInput reports whether the change leaves the declaration and the files of an app alone.
 func (p *pair) sameInput() bool {
 	a, b := p.before, p.after
-	switch {
-	case a == nil || b == nil, p.recreated, fmt.Sprint(a.broken) != fmt.Sprint(b.broken), !sameInputs(a, b):
+	if a == nil || b == nil || p.recreated {
 		return false
-	case a.isSet() && b.isSet() && a.broken != nil && a.reads != nil && b.reads != nil:
+	}
+	if fmt.Sprint(a.broken) != fmt.Sprint(b.broken) || !sameInputs(a, b) {
+		return false
+	}
+	ranGenerators := a.reads != nil && b.reads != nil // Only a set has such a reader.
+	switch {
+	case ranGenerators && a.broken != nil:
 		return p.sameSpec() && a.reads.Content() == b.reads.Content()
 	case p.sameSpec():
 		return true
 	}
-	return a.app != nil && b.app != nil && a.broken == nil && values.Equal(settings(a), settings(b))
+	areValidApps := a.app != nil && b.app != nil && a.broken == nil
+	return areValidApps && values.Equal(settings(a), settings(b))
 }
-
-// isCompared reports whether the pair is rendered on both sides.
-func (p *pair) isCompared() bool { return p.interest != none && (!p.sameInput() || p.answer.Refused()) }
 
 // movesCluster reports whether the app gets another destination cluster. The move is unsure if one side names the
 // cluster and the other gives its URL, because git does not tell whether those are the same.

@@ -51,7 +51,7 @@ func (p *probe) open(ctx context.Context) {
 	}
 	if err != nil {
 		p.failed = true
-		for _, file := range p.of.side.filesOf(p.in) {
+		for _, file := range filesOf(p.of.side, p.in) {
 			p.data = append(p.data, secretsIn(file)...)
 		}
 		return
@@ -120,7 +120,7 @@ func (p *probe) written() (out []marker.Value) {
 		files = append(files, loaded.Defaults)
 	}
 	for _, file := range files {
-		if doc, err := p.of.side.run.Helm.Parse(file.Name, file.Text); err == nil { // No app can show a file that does not parse.
+		if doc, err := p.of.side.graph.loader.Helm.Parse(file.Name, file.Text); err == nil { // No app can show a file that does not parse.
 			out = append(out, marker.Values(values.Plain(doc.Values))...)
 		}
 	}
@@ -134,7 +134,7 @@ func (p *probe) written() (out []marker.Value) {
 	return out
 }
 
-// secretsIn returns the entries of the Secrets in a file that is a manifest as it stands.
+// secretsIn returns the entries of the Secrets in a file that is a manifest without rendering.
 func secretsIn(file render.File) []string {
 	return marker.Data([]manifest.Text{{Source: file.Name, Content: string(file.Text)}})
 }

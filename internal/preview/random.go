@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
@@ -19,7 +18,7 @@ func (c *comparison) compareReseeded(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	c.Random = len(slices.CompactFunc(noise, sameField))
+	c.randomFields = len(slices.CompactFunc(noise, sameField))
 	if len(c.differences) > 0 {
 		return nil
 	}
@@ -38,14 +37,10 @@ func (c *comparison) compareReseeded(ctx context.Context) error {
 	return err
 }
 
-func sameField(a, b manifest.Difference) bool {
-	return a.Object == b.Object && a.Path.Compare(b.Path) == 0
-}
-
 // reseeded returns the documents of a side with the second seed. Only a source with random output is rendered again.
 func (r rendered) reseeded(ctx context.Context) (texts []manifest.Text, err error) {
 	for _, in := range r.inputs {
-		more, err := random.Reseeded(ctx, in.output.Render, in.output.Output)
+		more, err := in.reseeded(ctx)
 		if err != nil {
 			return nil, err
 		}

@@ -26,14 +26,19 @@ type Report struct {
 	Notes []string `json:"notes,omitempty"`
 }
 
-const reportKind = "ChangeReport"
+// newReport returns a report without apps.
+func newReport() *Report {
+	return &Report{APIVersion: compare.APIVersion, Kind: "ChangeReport", Apps: []App{}}
+}
 
 // Unknown returns the report of a change to one app that could not be previewed.
 func Unknown(a App, cause Cause, reason string) *Report {
 	a.Result = NotCompared
 	a.Cause = cause
 	a.Reason = reason
-	return &Report{APIVersion: compare.APIVersion, Kind: reportKind, Apps: []App{a}}
+	report := newReport()
+	report.Apps = append(report.Apps, a)
+	return report
 }
 
 // LosesData reports whether the change has a risk of data loss.
@@ -95,7 +100,7 @@ type App struct {
 	Reason    string `json:"reason,omitempty"`
 	Cause     Cause  `json:"cause,omitempty"`
 	Untouched bool   `json:"untouched,omitempty"`
-	// Assumptions holds what the result rests on, although git does not tell it.
+	// Assumptions holds what the result rests on, although git does not show it.
 	Assumptions []Assumption `json:"assumptions,omitempty"`
 	// Kept explains why a removed Application stays in the cluster.
 	Kept string `json:"kept,omitempty"`
@@ -137,10 +142,8 @@ type Object struct {
 	// Manifest holds an added object as lines of YAML, if the request asks for that. It is meant for people only.
 	Manifest []string `json:"-"`
 
-	// mayRestart is true for a workload that the API server refuses, and that can restart once it is corrected.
-	mayRestart bool
-	// onlyIgnored is true if ignoreDifferences covers all fields that change.
-	onlyIgnored bool
+	// MayRestart is true for a workload that the API server refuses, and that can restart once it is corrected.
+	MayRestart bool `json:"-"`
 }
 
 // Field is a changed field of an object, or a changed value.
@@ -184,7 +187,7 @@ type Risk struct {
 	// Reason is why the API server refuses the fields in Detail, and Next is advice.
 	Reason string `json:"reason,omitempty"`
 	Next   string `json:"next,omitempty"`
-	// Condition is set if the effect depends on something that git does not tell, such as a sync by hand.
+	// Condition is set if the effect depends on something that git does not show, such as a sync by hand.
 	Condition string `json:"condition,omitempty"`
 }
 

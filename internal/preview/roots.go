@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -24,33 +25,29 @@ type forest struct {
 	applied, listed pathSet
 }
 
-// findForests returns the forests of both sides. The base comes first, because only it decides which hosts get
-// credentials, and which branch the change is for.
-func (r *run) findForests(ctx context.Context) (base, work *forest) {
-	base = r.base.findDeclarations(ctx, r.platform.Base.Applications)
-	work = r.work.findDeclarations(ctx, r.platform.Work.Applications)
-	for _, file := range slices.Sorted(maps.Keys(r.Outside)) {
-		for _, a := range r.Outside[file] {
+// findForests returns the forests of both sides, with all that their declarations own. Their roots are not picked yet.
+// The base comes first, because only it decides which hosts get credentials, and which branch the change is for.
+func (g *graph) findForests(ctx context.Context) (base, work *forest) {
+	base = g.base.findDeclarations(ctx, g.Operator.Before)
+	work = g.work.findDeclarations(ctx, g.Operator.After)
+	for _, file := range slices.Sorted(maps.Keys(g.Outside)) {
+		for _, a := range g.Outside[file] {
 			d := &declared{name: a.Name(), file: file, tree: a.Object(), app: a}
 			inGit := func(n *node) bool { return n.name == d.name && n.spec() == d.spec() }
 			if !slices.ContainsFunc(base.inFiles, inGit) {
-				base.given = append(base.given, r.base.node(d, nil))
-				work.given = append(work.given, r.work.node(d, nil))
+				base.given = append(base.given, g.base.node(d, nil))
+				work.given = append(work.given, g.work.node(d, nil))
 			}
 		}
 	}
-	r.repo.Follow(r.followedBranches(base.tops()))
+	g.repo.Follow(g.followedBranches(base.tops()))
 	for _, f := range []*forest{base, work} {
 		expand(ctx, f.tops())
 	}
-	r.assumeRootCharts(ctx, base, work)
-	r.assumeRootPrograms(ctx, base, work)
-	base.findRoots()
-	work.findRoots()
-	r.assumeRootKustomizations(ctx, base, work)
 	return base, work
 }
 
+// tops returns the nodes that were not found through an owner.
 func (f *forest) tops() []*node { return slices.Concat(f.inFiles, f.given, f.operated) }
 
 func (s *side) findDeclarations(ctx context.Context, operated []*argocd.Application) *forest {
@@ -65,7 +62,7 @@ func (s *side) findDeclarations(ctx context.Context, operated []*argocd.Applicat
 			files = append(files, &file{name: name})
 		}
 	}
-	inParallel(ctx, files, func(f *file) { f.parsed = s.parseFile(f.name) })
+	_ = concurrent.Each(ctx, files, func(_ int, f *file) { f.parsed = s.parseFile(f.name) })
 	for _, file := range files {
 		if file.parsed == nil {
 			break // The run was interrupted.
@@ -78,20 +75,17 @@ func (s *side) findDeclarations(ctx context.Context, operated []*argocd.Applicat
 		f.operated = append(f.operated, s.node(d, nil))
 	}
 	for _, a := range operated {
-		f.operated = append(f.operated, s.node(s.run.generate(a.Object(), &declared{file: a.File}), nil))
+		f.operated = append(f.operated, s.node(s.graph.generate(a.Object(), &declared{file: a.File}), nil))
 	}
 	return f
 }
 
 // parseFile returns the declarations in a file of the side, which need not exist.
 func (s *side) parseFile(name string) *parsedFile {
-	key := name + "\x00" + s.Tree.Digest(name)
-	parsed, ok := s.run.parsed.Load(key)
-	if !ok {
+	return s.graph.parsed.Get(name+"\x00"+s.Tree.Digest(name), func() *parsedFile {
 		text, _ := s.Tree.ReadFile(name) // Argo CD does not read a huge file or a link out of the repo either.
-		parsed, _ = s.run.parsed.LoadOrStore(key, s.run.parse(render.File{Name: name, Text: render.AsUTF8(text)}))
-	}
-	return parsed.(*parsedFile)
+		return s.graph.parse(render.File{Name: name, Text: render.AsUTF8(text)})
+	})
 }
 
 // folderApps returns the Applications with which apl-operator applies env/manifests, if this is a values repo. They are
@@ -104,7 +98,7 @@ func (s *side) folderApps(inFiles []*node) (apps []*declared) {
 		}
 		if _, moved := n.app.InNewForm(); moved {
 			url, revision, _ = n.app.ValuesSource()
-			s.run.repo.Alias(url)
+			s.graph.repo.Alias(url)
 		}
 	}
 	if url == "" {
@@ -112,7 +106,8 @@ func (s *side) folderApps(inFiles []*node) (apps []*declared) {
 	}
 	for _, file := range s.Tree.Paths() {
 		name, namespace := argocd.FolderAppOf(file)
-		if name == "" || len(apps) > 0 && apps[len(apps)-1].name == name {
+		isListed := len(apps) > 0 && apps[len(apps)-1].name == name
+		if name == "" || isListed {
 			continue
 		}
 		dir := layout.GlobalDir
@@ -122,17 +117,17 @@ func (s *side) folderApps(inFiles []*node) (apps []*declared) {
 		folder := argocd.FolderApp{
 			Name: name, Namespace: argocd.Namespace, RepoURL: url, Revision: revision, Path: dir, Destination: namespace, Automated: true,
 		}
-		apps = append(apps, s.run.generate(folder.Object(), &declared{file: dir}))
+		apps = append(apps, s.graph.generate(folder.Object(), &declared{file: dir}))
 	}
 	return apps
 }
 
 // followedBranches returns the branches of this repo that Applications and the templates of sets name.
-func (r *run) followedBranches(nodes []*node) (branches []string) {
+func (g *graph) followedBranches(nodes []*node) (branches []string) {
 	for _, n := range nodes {
 		sources := append(templateSources(n.tree), kube.NestedMap(n.tree, "spec", "source"))
 		for _, s := range append(sources, kube.Nested[[]any](n.tree, "spec", "sources")...) {
-			branch := r.repo.Branch(kube.NestedString(s, "repoURL"), kube.NestedString(s, "targetRevision"))
+			branch := g.repo.Branch(kube.NestedString(s, "repoURL"), kube.NestedString(s, "targetRevision"))
 			if strings.Contains(branch, "{{") { // Its apps can follow any branch, so also the one that the change is for.
 				branch = source.Head
 			}
@@ -146,8 +141,8 @@ func (r *run) followedBranches(nodes []*node) (branches []string) {
 
 // trust lets hosts get the user's credentials, if it is the base that names them.
 func (s *side) trust(urls ...string) {
-	if s == s.run.base {
-		s.run.repo.Trust(urls...)
+	if s == s.graph.base {
+		s.graph.repo.Trust(urls...)
 	}
 }
 
@@ -166,7 +161,7 @@ func expand(ctx context.Context, level []*node) {
 				n.side.trust(n.app.RepoURLs()...)
 			}
 		}
-		inParallel(ctx, fresh, func(n *node) { n.load(ctx) })
+		_ = concurrent.Each(ctx, fresh, func(_ int, n *node) { n.load(ctx) })
 		level = nil
 		for _, n := range fresh {
 			level = append(level, n.children...)
@@ -187,7 +182,7 @@ func appliedBy(nodes ...*node) (files, folders pathSet) {
 		seen[n] = true
 		queue = append(queue, n.children...)
 		for _, in := range n.inputs {
-			if n.side.run.repo.Branch(in.RepoURL, source.Head) == "" {
+			if n.side.graph.repo.Branch(in.RepoURL, source.Head) == "" {
 				continue
 			}
 			folders.add(in.Folders...)
@@ -234,6 +229,7 @@ func (f *forest) doubt(n *node) string {
 // findRoots picks the declarations that no other app applies. An app that nothing applies must not count as applying
 // others, so the roots are found in rounds, from the top.
 func (f *forest) findRoots() {
+	f.roots = nil
 	f.applied, f.listed = appliedBy(slices.Concat(f.given, f.operated)...)
 	for open := slices.DeleteFunc(slices.Clone(f.inFiles), isBrokenInput); ; {
 		open = slices.DeleteFunc(open, func(n *node) bool { return f.applied[n.file] })

@@ -6,30 +6,53 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/secret"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// findSecrets gives each comparison its masker, and returns the secrets of all apps as far as the report could show
-// them. The other pairs are those that were not rendered.
-func (r *run) findSecrets(ctx context.Context, comparisons []*comparison, others []*pair) mask.Contents {
+// secretSearch holds the settings of the search for secrets.
+type secretSearch struct {
+	detector *secret.Detector
+	// showsManifests is true if the report has the whole text of added objects.
+	showsManifests bool
+	answers        declarationAnswers
+}
+
+// subject is a compared app during the search.
+type subject struct {
+	*comparison
+	secretSearch
+	edits []edit
+	// The probes have one item for each source of a side.
+	probesBefore, probesAfter []*probe
+}
+
+func (c *subject) probes() []*probe { return slices.Concat(c.probesBefore, c.probesAfter) }
+
+// findSecrets returns a masker for each app, and the secrets of all apps as far as the report could show them. It needs all
+// apps at once, because any of them can make a value a secret. The other pairs are those that were not rendered.
+func (s secretSearch) findSecrets(ctx context.Context, apps []*comparison, effects []syncEffect, others []*pair) ([]*masker, mask.Contents) {
 	shown := &marker.Shown{}
-	for _, c := range comparisons {
-		c.addShown(shown)
+	subjects := make([]*subject, len(apps))
+	for i, c := range apps {
+		subjects[i] = &subject{comparison: c, secretSearch: s, edits: effects[i].edits}
+		subjects[i].addShown(shown)
 	}
-	inParallel(ctx, comparisons, func(c *comparison) { c.search(ctx, shown) })
-	manifests, suspects := r.suspects(others, shown)
-	inParallel(ctx, suspects, func(p *probe) {
+	_ = concurrent.Each(ctx, subjects, func(_ int, c *subject) { c.search(ctx, shown) })
+	manifests, suspects := findSuspects(others, shown)
+	_ = concurrent.Each(ctx, suspects, func(_ int, p *probe) {
 		p.open(ctx)
 		p.search(ctx, nil, shown)
 	})
 
 	probes := suspects
-	for _, c := range comparisons {
-		probes = append(probes, slices.Concat(c.before.probes, c.after.probes)...)
+	for _, c := range subjects {
+		probes = append(probes, c.probes()...)
 	}
 	var secrets []marker.Value
 	for _, p := range probes {
@@ -40,18 +63,19 @@ func (r *run) findSecrets(ctx context.Context, comparisons []*comparison, others
 	for _, p := range probes {
 		texts = append(texts, p.data...)
 	}
-	for _, c := range comparisons {
-		texts = append(texts, c.unknownInputs()...)
+	for _, c := range subjects {
+		texts = append(texts, unknownInputs(c.comparison)...)
 	}
 	contents := mask.NewContents(texts)
-	inParallel(ctx, comparisons, func(c *comparison) { c.prepareMasker(ctx, contents, secrets) })
-	return contents
+	maskers := make([]*masker, len(apps))
+	_ = concurrent.Each(ctx, subjects, func(i int, c *subject) { maskers[i] = c.newMasker(ctx, contents, secrets) })
+	return maskers, contents
 }
 
 // addShown adds all that the entry of the app can show.
-func (c *comparison) addShown(shown *marker.Shown) {
-	addProblems(shown, c.pair.answer)
-	if c.pair.interest != selected && c.before.failed == nil && c.after.failed == nil {
+func (c *subject) addShown(shown *marker.Shown) {
+	addProblems(shown, c.answers[c.pair])
+	if c.pair.interest != selected && c.hasObjects() {
 		return
 	}
 	addDifferences := func(before, after object, passesDown bool) {
@@ -71,8 +95,9 @@ func (c *comparison) addShown(shown *marker.Shown) {
 		isParent := len(before.of.children)+len(after.of.children) > 0
 		addDifferences(before.listed(), after.listed(), isParent)
 	})
-	if a, b := c.pair.before, c.pair.after; a != nil && b != nil && a.err == nil && b.err == nil {
-		addDifferences(settings(a), settings(b), false)
+	isValid := func(n *node) bool { return n != nil && n.err == nil }
+	if isValid(c.pair.before) && isValid(c.pair.after) {
+		addDifferences(settings(c.pair.before), settings(c.pair.after), false)
 	}
 	for _, d := range c.differences {
 		shown.AddName(d.Object.String() + " " + d.Path.String())
@@ -91,7 +116,7 @@ func (c *comparison) addShown(shown *marker.Shown) {
 			shown.AddName(id.String())
 		}
 	}
-	shown.AddName(c.Name)
+	shown.AddName(c.pair.name())
 	for _, err := range []error{c.before.failed, c.after.failed} {
 		if err != nil {
 			shown.AddName(err.Error())
@@ -106,17 +131,17 @@ func addProblems(shown *marker.Shown, answer dryrun.Answer) {
 }
 
 // search finds the secrets among the values of both sides that change or are shown.
-func (c *comparison) search(ctx context.Context, shown *marker.Shown) {
-	c.before.probes = newProbes(c.pair.before, c.pair.after)
-	c.after.probes = newProbes(c.pair.after, c.pair.before)
-	probes := slices.Concat(c.before.probes, c.after.probes)
+func (c *subject) search(ctx context.Context, shown *marker.Shown) {
+	c.probesBefore = newProbes(c.pair.before, c.pair.after)
+	c.probesAfter = newProbes(c.pair.after, c.pair.before)
+	probes := c.probes()
 	for _, p := range probes {
 		p.open(ctx)
 	}
 	counterparts := map[*probe]*probe{}
 	c.pairCharts(func(before, after *release) {
-		a := c.before.probes[slices.Index(c.before.inputs, before.in)]
-		b := c.after.probes[slices.Index(c.after.inputs, after.in)]
+		a := c.probesBefore[slices.Index(c.before.inputs, before.in)]
+		b := c.probesAfter[slices.Index(c.after.inputs, after.in)]
 		counterparts[a] = b
 		counterparts[b] = a
 		a.changed = values.Differences(before.listed(), after.listed(), maxValues)
@@ -154,7 +179,11 @@ func passedDown(probes []*probe, secrets []marker.Value) []marker.Value {
 			continue
 		}
 		for _, v := range p.exposed {
-			if text := strings.TrimSpace(v.Text()); !mask.Ordinary(text) && (isPart(text) || slices.ContainsFunc(mask.Digests(v.Text()), isPart)) {
+			text := strings.TrimSpace(v.Text())
+			if mask.Ordinary(text) {
+				continue
+			}
+			if isPart(text) || slices.ContainsFunc(mask.Digests(v.Text()), isPart) {
 				out = append(out, v)
 			}
 		}
@@ -162,16 +191,14 @@ func passedDown(probes []*probe, secrets []marker.Value) []marker.Value {
 	return out
 }
 
-// prepareMasker sets the masker of an app from the secrets of all apps.
-func (c *comparison) prepareMasker(ctx context.Context, contents mask.Contents, secrets []marker.Value) {
+// newMasker returns the masker of an app, from the secrets of all apps.
+func (c *subject) newMasker(ctx context.Context, contents mask.Contents, secrets []marker.Value) *masker {
 	var trees []object
 	for _, loaded := range slices.Concat(c.before.releases, c.after.releases) {
 		trees = append(trees, loaded.listed())
 	}
-	c.values = mask.New(c.Detector, trees...)
-	c.values.Contents = contents
-	c.blind = c.before.failed != nil || c.after.failed != nil
-	c.secretFields = marker.Fields{}
+	m := &masker{Masker: marker.NewMasker(c.detector, trees...), blind: !c.hasObjects(), showsManifests: c.showsManifests}
+	m.Contents = contents
 
 	// A secret too short for the contents is still the same secret where a second app has it at the same path.
 	places := map[string]bool{}
@@ -179,23 +206,25 @@ func (c *comparison) prepareMasker(ctx context.Context, contents mask.Contents, 
 	for _, v := range secrets {
 		places[place(v)] = true
 	}
-	for _, p := range slices.Concat(c.before.probes, c.after.probes) {
+	for _, p := range c.probes() {
 		var followed []marker.Value
 		for _, v := range p.exposed {
-			isSecret := places[place(v)] || contents.HasToken(v.Text()) || marker.Changes(p.changed, v) && contents.HasWord(v.Text())
+			isEditedWord := marker.Changes(p.changed, v) && contents.HasWord(v.Text())
+			isSecret := places[place(v)] || contents.HasToken(v.Text()) || isEditedWord
 			if !isSecret || v.IsKey {
 				continue
 			}
 			if places[place(v)] {
-				c.secretFields[inValues] = append(c.secretFields[inValues], v.Path)
+				m.Fields[inValues] = append(m.Fields[inValues], v.Path)
 			}
 			if !slices.Contains(p.of.names(), v.Text()) && v.Text() != p.of.app.DestinationNamespace() {
 				followed = append(followed, v)
 			}
 		}
 		if p.Rendered != nil && len(c.differences) > 0 {
-			c.secretFields.Add(p.Fields(ctx, followed))
-			c.followed = append(c.followed, marker.Texts(followed)...)
+			m.Fields.Add(p.Fields(ctx, followed))
+			m.followed = append(m.followed, marker.Texts(followed)...)
 		}
 	}
+	return m
 }

@@ -14,6 +14,7 @@ import (
 // interest is how much of a pair the report shows.
 type interest int
 
+// The levels of interest.
 const (
 	none interest = iota
 	// ifUnknown is for the owner of a selected app. If it fails or is not compared, the app's own result says too little.
@@ -21,19 +22,21 @@ const (
 	selected
 )
 
-// selectPairs sets the interest of each pair. It returns an error for an unknown name.
-func (r *run) selectPairs(pairs []*pair) error {
+// selectPairs sets the interest of each pair, from the names of apps. Without names, it selects all. It
+// returns an error for an unknown name.
+func selectPairs(pairs []*pair, apps []string) error {
 	known := map[string]bool{}
 	for _, p := range pairs {
-		if len(r.Apps) == 0 || p.after == nil && p.owner != nil && p.owner.interest == selected {
+		goesWithOwner := p.after == nil && p.owner != nil && p.owner.interest == selected
+		if len(apps) == 0 || goesWithOwner {
 			p.interest = selected
 		}
-		if len(r.Apps) == 0 {
+		if len(apps) == 0 {
 			continue
 		}
 		for _, name := range append(p.before.names(), p.after.names()...) {
 			known[name] = true
-			if slices.Contains(r.Apps, name) {
+			if slices.Contains(apps, name) {
 				p.interest = selected
 			}
 		}
@@ -43,7 +46,7 @@ func (r *run) selectPairs(pairs []*pair) error {
 			above.interest = max(above.interest, ifUnknown)
 		}
 	}
-	for _, name := range r.Apps {
+	for _, name := range apps {
 		if !known[name] || name == "" {
 			return fmt.Errorf("no Application is named %q%s", name, hint(name, pairs, known))
 		}
@@ -76,33 +79,4 @@ func (n *node) names() []string {
 	}
 	release := n.app.Release()
 	return []string{n.name, n.set, n.namespace + "/" + n.name, release, n.app.DestinationNamespace() + "/" + release}
-}
-
-// entries returns the results that the report lists.
-func entries(comparisons []*comparison) (apps []App) {
-	hasApps := map[*pair]bool{}
-	for _, c := range comparisons {
-		hasApps[c.pair.owner] = true
-	}
-	for _, c := range comparisons {
-		p := c.pair
-		isKnown := c.Result != Failed && c.Reason == "" && c.Risks == nil
-		shownByOthers := p.isSet() && (p.owner != nil || hasApps[p] && c.Result != Changed)
-		if c.Assumptions != nil && !hasApps[p] { // The set may have apps that the assumption hides.
-			shownByOthers = false
-		}
-		staysWithoutOwner := p.after == nil && p.fate.isFinal() && p.owner != nil && p.owner.after == nil
-		isOrphan := p.isAtOrBelow(func(above *pair) bool { return above.orphan })
-		switch {
-		case isKnown && (p.interest == ifUnknown || shownByOthers), staysWithoutOwner:
-		case isOrphan && (c.Result == Failed || c.Result == Same): // Its files usually go with its manifest.
-		case p.recreated:
-			dropped := entryOf(&pair{before: p.before})
-			dropped.Result = Removed
-			apps = append(apps, dropped, c.App)
-		default:
-			apps = append(apps, c.App)
-		}
-	}
-	return apps
 }

@@ -18,7 +18,7 @@ import (
 
 // loadSet generates the Applications of a set.
 func (n *node) loadSet(ctx context.Context) {
-	r := n.side.run
+	g := n.side.graph
 	n.reads = n.side.Reader()
 	set := values.Merge(n.tree, object{"metadata": object{"namespace": n.namespace}})
 	apps, err := appset.GenerateForClusters(ctx, set, func(ctx context.Context, url, revision string) (fs.FS, error) {
@@ -38,7 +38,7 @@ func (n *node) loadSet(ctx context.Context) {
 		return
 	}
 	for _, a := range apps {
-		n.children = append(n.children, n.side.node(r.generate(a.Object(), n.declared), n))
+		n.children = append(n.children, n.side.node(g.generate(a.Object(), n.declared), n))
 	}
 }
 
@@ -56,13 +56,14 @@ func (n *node) findScope(ctx context.Context) {
 	sources := templateSources(n.tree)
 	generators := kube.Nested[[]any](n.tree, "spec", "generators")
 	elsewhere := phrase.JSON(generators) + kube.NestedString(n.tree, "spec", "templatePatch")
-	if len(sources) == 0 || strings.Contains(elsewhere, `"source`) || strings.Contains(elsewhere, "source:") || strings.Contains(elsewhere, "sources:") {
+	setsSource := strings.Contains(elsewhere, `"source`) || strings.Contains(elsewhere, "source:") || strings.Contains(elsewhere, "sources:")
+	if len(sources) == 0 || setsSource {
 		n.scope = append(n.scope, ".")
 	}
 	n.scopePatterns(generators)
 	for _, s := range sources {
 		url, dir := kube.NestedString(s, "repoURL"), kube.NestedString(s, "path")
-		inThisRepo := dir != "" && (strings.Contains(url, "{{") || n.side.run.repo.Branch(url, "") != "")
+		inThisRepo := dir != "" && (strings.Contains(url, "{{") || n.side.graph.repo.Branch(url, "") != "")
 		if inThisRepo {
 			n.scope = append(n.scope, fixedPart(dir))
 			n.readFolders(ctx, url, dir)
@@ -104,7 +105,8 @@ var placeholder = regexp.MustCompile(`\{\{.*?\}\}`)
 
 // readFolders reads what the Applications of a path read beyond it, such as a base or a library chart.
 func (n *node) readFolders(ctx context.Context, url, pattern string) {
-	if strings.Contains(url, "{{") || fixedPart(pattern) == "." && pattern != "." {
+	startsWithPlaceholder := fixedPart(pattern) == "." && pattern != "."
+	if strings.Contains(url, "{{") || startsWithPlaceholder {
 		return
 	}
 	dirs, _ := fs.Glob(n.side.Tree, path.Clean(placeholder.ReplaceAllString(pattern, "*"))) // An invalid pattern matches nothing.
@@ -115,7 +117,7 @@ func (n *node) readFolders(ctx context.Context, url, pattern string) {
 			return
 		}
 		sources, _, _ := a.Sources() // Its fields are strings.
-		n.side.run.loader.Load(ctx, n.reads, a, "", sources[0])
+		n.side.graph.loader.Load(ctx, n.reads, a, "", sources[0])
 	}
 }
 
@@ -131,4 +133,15 @@ func fixedPart(pattern string) string {
 func setMay(set *node, action string) bool {
 	policy := kube.NestedString(set.tree, "spec", "syncPolicy", "applicationsSync")
 	return !strings.HasPrefix(policy, "create-") || strings.HasSuffix(policy, action)
+}
+
+// mayReachOtherClusters reports whether the change touches a file that the apps of a set can read, for any cluster.
+func (n *node) mayReachOtherClusters(ctx context.Context) bool {
+	changed := n.side.graph.changes
+	if !changed.anyDeployable() {
+		return false
+	}
+	scoped := &node{declared: n.declared, side: n.side, reads: n.side.Reader()}
+	scoped.findScope(ctx)
+	return slices.ContainsFunc(slices.Concat(scoped.scope, scoped.reads.Paths), changed.touch)
 }

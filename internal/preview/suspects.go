@@ -35,9 +35,9 @@ type fileMatch struct {
 	words    []string
 }
 
-// suspects returns the entries of the plain Secrets of apps that were not rendered, and a probe for each of their charts
+// findSuspects returns the entries of the plain Secrets of apps that were not rendered, and a probe for each of their charts
 // whose inputs have a text that the report would show. Only those can make that text a secret.
-func (r *run) suspects(pairs []*pair, shown *marker.Shown) (data []string, probes []*probe) {
+func findSuspects(pairs []*pair, shown *marker.Shown) (data []string, probes []*probe) {
 	if shown.Empty() {
 		return nil, nil
 	}
@@ -49,7 +49,8 @@ func (r *run) suspects(pairs []*pair, shown *marker.Shown) (data []string, probe
 			all = append(all, newProbes(p.before, p.after)...)
 		}
 		for _, candidate := range all {
-			if s.chooses(candidate) || unselected && p.owner != nil && shown.HasPart(candidate.in.Options) {
+			getsValuesFromOwner := unselected && p.owner != nil && shown.HasPart(candidate.in.Options)
+			if s.chooses(candidate) || getsValuesFromOwner {
 				probes = append(probes, candidate)
 			}
 		}
@@ -57,7 +58,7 @@ func (r *run) suspects(pairs []*pair, shown *marker.Shown) (data []string, probe
 	return s.data, probes
 }
 
-// chooses reports whether a source must be rendered. It must for each token. For a word, one app stands for all that
+// chooses reports whether a source must be rendered. It must for each token. For a word, one app is enough for all that
 // read it from the same file with the same chart, or a default of a shared chart would have them all rendered.
 func (s *scan) chooses(p *probe) (chosen bool) {
 	in := p.in
@@ -79,7 +80,7 @@ func (s *scan) chooses(p *probe) (chosen bool) {
 		holder := in.RepoURL + " " + in.Chart + in.Path + " " + m.name
 		for _, word := range m.words {
 			key := word
-			if p.of.side == p.of.side.run.base {
+			if p.of.side == p.of.side.graph.base {
 				key = "base " + word
 			}
 			if len(s.holders[key]) < maxHolders && !slices.Contains(s.holders[key], holder) {
@@ -108,7 +109,7 @@ func (s *scan) matchBelow(at sidePath) []fileMatch {
 	if known {
 		return matches
 	}
-	for _, file := range at.side.filesBelow(at.path) {
+	for _, file := range filesBelow(at.side, at.path) {
 		if m := s.match(file); m.hasToken || len(m.words) > 0 {
 			matches = append(matches, m)
 		}
@@ -125,15 +126,15 @@ func otherPaths(in *input) []string {
 }
 
 // filesOf returns the files of this repo that a source has read, apart from its value files.
-func (s *side) filesOf(in *input) (files []render.File) {
+func filesOf(s *side, in *input) (files []render.File) {
 	for _, path := range otherPaths(in) {
-		files = append(files, s.filesBelow(path)...)
+		files = append(files, filesBelow(s, path)...)
 	}
 	return files
 }
 
 // filesBelow returns a file, or the files below a folder. It leaves out those that cannot be read, as no app shows them.
-func (s *side) filesBelow(path string) (files []render.File) {
+func filesBelow(s *side, path string) (files []render.File) {
 	_ = fs.WalkDir(s.Tree, path, func(name string, _ fs.DirEntry, _ error) error { // It never fails.
 		if text, err := s.Tree.ReadFile(name); err == nil {
 			files = append(files, render.File{Name: name, Text: text})

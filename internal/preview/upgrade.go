@@ -9,13 +9,8 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// overrides returns the values that the platform sets, and those that the user sets on top of them.
-func (r *release) overrides() (managed, custom object) {
-	return merged(r.layers[:r.managed()]), merged(r.layers[r.managed():])
-}
-
 // checkUpgrade reports the overrides that a new chart rejects, or that stop having an effect.
-func (c *comparison) checkUpgrade(ctx context.Context, before, after *release) {
+func (c *description) checkUpgrade(ctx context.Context, before, after *release) {
 	c.checkOverrides(ctx, before, after)
 	if before.Chart == after.Chart {
 		return
@@ -26,7 +21,7 @@ func (c *comparison) checkUpgrade(ctx context.Context, before, after *release) {
 	}
 	findings, err := c.drift(ctx, before, after)
 	if err != nil {
-		c.warn("the overrides were not checked against the new chart: " + c.values.Hide(err.Error()))
+		c.warn("the overrides were not checked against the new chart: " + c.mask.Hide(err.Error()))
 	}
 	for _, f := range findings {
 		f.App, f.File, f.Line, f.Column = c.Name, c.after.file, c.after.line, 0
@@ -45,7 +40,7 @@ func (c *comparison) checkUpgrade(ctx context.Context, before, after *release) {
 }
 
 // drift returns what "schema diff" reports about the new values. Its positions are not those of any file.
-func (c *comparison) drift(ctx context.Context, before, after *release) ([]finding.Finding, error) {
+func (c *description) drift(ctx context.Context, before, after *release) ([]finding.Finding, error) {
 	managed, custom := after.overrides()
 	below, errBelow := values.Marshal(values.Merge(object{}, managed))
 	above, errAbove := values.Marshal(custom)
@@ -55,7 +50,7 @@ func (c *comparison) drift(ctx context.Context, before, after *release) ([]findi
 	report, err := drift.Compare(ctx, drift.Input{
 		Old: drift.Source{Chart: before.Chart, Origin: before.Chart.Name()}, New: drift.Source{Chart: after.Chart, Origin: after.Chart.Name()},
 		Apps:    []drift.App{{Managed: drift.File{Data: below}, Custom: drift.File{Data: above}, Rendering: &after.Rendering}},
-		Schemas: c.Schemas, Secrets: c.Detector,
+		Schemas: c.schemas, Secrets: c.detector,
 	})
 	if err != nil {
 		return nil, err

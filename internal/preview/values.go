@@ -3,130 +3,18 @@ package preview
 import (
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
-	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/artifactapps"
-	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// release is the chart of a source with its values, and the places that set them.
-type release struct {
-	*render.Release
-	of       *node
-	in       *input
-	layers   []layer // of the user's values, lowest precedence first
-	defaults []layer // the chart's values.yaml, if the chart is in this repo
-}
-
-// layer is a value file, the inline values or the parameters of a source.
-type layer struct {
-	values object
-	file   string
-	line   func(values.Path) int
-}
-
-// newRelease returns nil if the source is no chart, or does not load.
-func (r *run) newRelease(n *node, in *input) *release {
-	loaded, _ := in.Release() // Rendering the source reports the error.
-	if loaded == nil {
-		return nil
-	}
-	out := &release{Release: loaded, of: n, in: in}
-	for _, l := range loaded.Layers {
-		out.layers = append(out.layers, out.locate(l))
-	}
-	if in.Chart == "" && n.side.Own(in.RepoURL, in.TargetRevision) {
-		if doc, err := r.Helm.Parse(loaded.Defaults.Name, loaded.Defaults.Text); err == nil {
-			out.defaults = []layer{{doc.Values, doc.Name, linesOf(doc)}}
-		}
-	}
-	return out
-}
-
-func linesOf(doc *values.Document) func(values.Path) int {
-	return func(at values.Path) int {
-		line, _ := doc.Position(at)
-		return line
-	}
-}
-
-// locate finds the place of a layer: its file, the last override file that sets its field, or the Application.
-func (r *release) locate(l render.Layer) layer {
-	if l.Field == "" {
-		return layer{l.Values, l.Name, linesOf(l.Document)}
-	}
-	field := values.Path{}.Key("helm").Key(l.Field)
-	file, lineOf := r.of.file, func(at values.Path) int { return r.of.lineOf(slices.Concat(pathOf(r.in.Source.Source), at)) }
-	hasLines := r.of.locate != nil
-	for _, override := range r.in.Overrides {
-		doc, err := values.Parse(override.Name, override.Text)
-		if err != nil {
-			continue
-		}
-		if value, _ := values.Lookup(doc.Values, field); value != nil {
-			file = override.Name
-			lineOf = linesOf(doc)
-			hasLines = true
-		}
-	}
-	return layer{l.Values, file, func(at values.Path) int {
-		switch {
-		case l.Field == render.FieldValuesObject:
-			return lineOf(slices.Concat(field, at))
-		case l.Field == render.FieldValues && hasLines: // This assumes a block scalar.
-			return lineOf(field) + linesOf(l.Document)(at)
-		}
-		return lineOf(field)
-	}}
-}
-
-func (r *run) trial(loaded *release) objectcheck.App {
-	return objectcheck.App{Input: helmtemplate.Input{Chart: loaded.Chart, Rendering: loaded.Rendering, Schemas: r.Schemas}}
-}
-
-func merged(layers []layer) (tree object) {
-	for _, l := range layers {
-		tree = values.Merge(tree, l.values)
-	}
-	return tree
-}
-
-// listed returns the values whose changes the report lists: the user's, and the defaults of a chart in this repo.
-func (r *release) listed() object { return values.Merge(merged(r.defaults), r.Values) }
-
-// managed returns how many layers the platform owns: 1 if the first is a managed file, and otherwise 0.
-func (r *release) managed() int {
-	if id, err := r.of.app.ID(); err == nil && r.layers[0].file == layout.ManagedFile(id) {
-		return 1
-	}
-	return 0
-}
-
-// origin returns the index of the layer that decides a value, or -1. A nil path stands for a value that is absent.
-func origin(layers []layer, at values.Path) int {
-	if at == nil {
-		return -1
-	}
-	for i, l := range slices.Backward(layers) {
-		if _, ok := values.Lookup(l.values, at); ok {
-			return i
-		}
-	}
-	return -1
-}
-
-// maxValues limits the changed values that are listed for a chart.
-const maxValues = 1000
-
 // changedValues returns the values that differ between two loads of a chart, each with the place that was edited.
-func (m *masker) changedValues(before, after *release) (out []Field) {
+func (c *description) changedValues(before, after *release) (out []Field) {
 	id, _ := after.of.app.ID() // Without an ID, it is no -artifacts release.
 	was, is := slices.Concat(before.defaults, before.layers), slices.Concat(after.defaults, after.layers)
 	a, b := before.listed(), after.listed()
 	for _, change := range artifactapps.Changes(id, a, b, maxValues) {
-		f := m.changedValue(change, a, b)
+		f := c.mask.changedValue(change, a, b)
 		i := origin(was, change.Before)
 		j := origin(is, change.After)
 		// If a lower layer decides the value now, the edit removed it from a higher one.
@@ -147,4 +35,18 @@ func sets(layers []layer, l layer, at values.Path) bool {
 		got, ok := values.Lookup(other.values, at)
 		return ok && other.file == l.file && values.Equal(got, want)
 	})
+}
+
+func (c *description) changedSettings() (fields []Field) {
+	a, b := settings(c.pair.before), settings(c.pair.after)
+	found := c.mask.For(a, b)
+	for _, at := range values.Differences(a, b, maxValues) {
+		x, _ := values.Lookup(a, at)
+		y, _ := values.Lookup(b, at)
+		f := maskedField(manifest.Difference{Path: at, Before: x, After: y}, found)
+		f.File = c.after.file
+		f.Line = c.after.lineOf(at)
+		fields = append(fields, f)
+	}
+	return fields
 }

@@ -17,7 +17,7 @@ const ruleDead = "custom-without-effect"
 
 // checkWrapper reports the keys that a new version of a dependency stops reading, if a chart of this repo sets them in
 // its own values.yaml. They are overrides, although Helm counts them among the defaults.
-func (c *comparison) checkWrapper(ctx context.Context, before, after *release) {
+func (c *description) checkWrapper(ctx context.Context, before, after *release) {
 	if len(after.defaults) == 0 || sameDependencies(before.Chart, after.Chart) {
 		return
 	}
@@ -34,12 +34,12 @@ func (c *comparison) checkWrapper(ctx context.Context, before, after *release) {
 	}
 	dropped, err := c.droppedByDependencies(ctx, before.Chart, after.Chart, overrides)
 	if err != nil {
-		c.warn(own.file + " was not checked against the new dependencies: " + c.values.Hide(err.Error()))
+		c.warn(own.file + " was not checked against the new dependencies: " + c.mask.Hide(err.Error()))
 	}
 	for _, f := range withDefaultsAsValues(c.trial(after), overrides, dropped).Confirm(ctx, dropped) {
 		at, _ := values.ParsePath(f.Path) // Confirm has parsed it.
 		f.App, f.File, f.Line, f.Column = c.Name, own.file, own.line(at), 0
-		f.Path = c.values.Hide(f.Path)
+		f.Path = c.mask.Hide(f.Path)
 		c.Findings = append(c.Findings, f)
 	}
 }
@@ -50,7 +50,7 @@ func sameDependencies(a, b *chart.Chart) bool {
 }
 
 // droppedByDependencies returns a finding for each key of the overrides that only the old dependencies define.
-func (c *comparison) droppedByDependencies(ctx context.Context, before, after *chart.Chart, overrides object) ([]finding.Finding, error) {
+func (c *description) droppedByDependencies(ctx context.Context, before, after *chart.Chart, overrides object) ([]finding.Finding, error) {
 	var sources [2]drift.Source
 	for i, wrapper := range []*chart.Chart{before, after} {
 		bare := wrapper.Interface()
@@ -68,7 +68,7 @@ func (c *comparison) droppedByDependencies(ctx context.Context, before, after *c
 		return nil, err
 	}
 	report, err := drift.Compare(ctx, drift.Input{
-		Old: sources[0], New: sources[1], Apps: []drift.App{{Custom: drift.File{Data: text}}}, Schemas: c.Schemas, Secrets: c.Detector,
+		Old: sources[0], New: sources[1], Apps: []drift.App{{Custom: drift.File{Data: text}}}, Schemas: c.schemas, Secrets: c.detector,
 	})
 	if err != nil {
 		return nil, err

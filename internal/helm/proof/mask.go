@@ -17,16 +17,10 @@ import (
 // maxDifferences is the most differences that a Result lists. The same limit applies to its random fields.
 const maxDifferences = 50
 
-// masker knows the secrets of both sides, and the fields that they are written to.
-type masker struct {
-	*mask.Masker
-	fields marker.Fields
-}
-
 // newMasker returns a masker for the differences. It knows the literal secrets in the values, and all that the
 // differences could show of what reaches a Secret.
-func (c Comparison) newMasker(ctx context.Context, differences []manifest.Difference) masker {
-	m := masker{Masker: mask.New(c.Detector), fields: marker.Fields{}}
+func (c Comparison) newMasker(ctx context.Context, differences []manifest.Difference) marker.Masker {
+	m := marker.NewMasker(c.Detector)
 	m.AddTexts(c.Detector.Texts(append([]map[string]any{c.Before.Values, c.After.Values}, c.Layers...)...))
 	if len(differences) == 0 {
 		return m
@@ -41,14 +35,14 @@ func (c Comparison) newMasker(ctx context.Context, differences []manifest.Differ
 	for _, side := range []Side{c.Before, c.After} {
 		found, fields := side.Secrets(ctx, changed, shown)
 		texts = append(texts, found...)
-		m.fields.Add(fields)
+		m.Fields.Add(fields)
 	}
 	m.Contents = mask.NewContents(texts)
 	return m
 }
 
 // maskedDifferences converts differences for display: masked, shortened and limited in number.
-func maskedDifferences(differences []manifest.Difference, m masker) []Difference {
+func maskedDifferences(differences []manifest.Difference, m marker.Masker) []Difference {
 	var out []Difference
 	for i, x := range differences {
 		if i == maxDifferences {
@@ -61,7 +55,8 @@ func maskedDifferences(differences []manifest.Difference, m masker) []Difference
 		case x.Secret:
 			shown.Before, shown.After = redact.Mask, redact.Mask
 		default:
-			shown.Before, shown.After = m.Pair(x.Path, m.fields.Conceal(x.Object, x.Path, x.Before), m.fields.Conceal(x.Object, x.Path, x.After))
+			x = m.Conceal(x.Object, x)
+			shown.Before, shown.After = m.Pair(x.Path, x.Before, x.After)
 		}
 		out = append(out, shown)
 	}
@@ -69,13 +64,13 @@ func maskedDifferences(differences []manifest.Difference, m masker) []Difference
 }
 
 // maskedField names the object and the path of a difference.
-func maskedField(x manifest.Difference, m masker) string {
+func maskedField(x manifest.Difference, m marker.Masker) string {
 	return strings.TrimSpace(m.Hide(x.Object.String()) + " " + m.PathText(x.Path))
 }
 
 // randomFields lists the fields that differ between renders of the same values. Its input must be sorted by object and
 // path.
-func randomFields(noise []manifest.Difference, m masker) []string {
+func randomFields(noise []manifest.Difference, m marker.Masker) []string {
 	var out []string
 	for _, n := range noise {
 		out = append(out, maskedField(n, m))
