@@ -12,6 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -34,8 +35,8 @@ const buildOptionsFlag = "build-options"
 func (b *baseFlags) add(f flags) {
 	f.StringVar(&b.revision, "base", "", "compare the work tree with this git revision, without a cluster")
 	f.BoolVar(&b.mergeBase, "merge-base", false, "with --base, compare with the common ancestor; the same as REV...")
-	f.StringSliceVar(&b.failOn, "fail-on", nil, "with --base, exit 1 only for these: "+strings.Join(preview.FailOnValues(), ", "))
-	f.complete("fail-on", cobra.FixedCompletions(preview.FailOnValues(), cobra.ShellCompDirectiveNoFileComp))
+	f.StringSliceVar(&b.failOn, "fail-on", nil, "with --base, exit 1 only for these: "+strings.Join(result.FailOnValues(), ", "))
+	f.complete("fail-on", cobra.FixedCompletions(result.FailOnValues(), cobra.ShellCompDirectiveNoFileComp))
 	f.StringArrayVar(&b.repos, "repo-map", nil, "with --base, read a repo from a clone, as URL=DIR; repeatable")
 	f.StringVar(&b.buildOptions, buildOptionsFlag, "", "with --base, kustomize.buildOptions of argocd-cm (default: from the repo)")
 	f.mark(rare, buildOptionsFlag)
@@ -91,11 +92,11 @@ func (o *diffOptions) runBase(ctx context.Context, names []string) error {
 }
 
 // parseFailOn returns nil if --fail-on is not set.
-func (o *diffOptions) parseFailOn() (preview.FailOn, error) {
+func (o *diffOptions) parseFailOn() (result.FailOn, error) {
 	if !o.cmd.Flags().Changed("fail-on") {
 		return nil, nil
 	}
-	return preview.ParseFailOn(o.base.failOn)
+	return result.ParseFailOn(o.base.failOn)
 }
 
 func (o *diffOptions) openSides(ctx context.Context) (*source.Repo, error) {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/repotree"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/pkg/release"
 )
@@ -15,7 +16,7 @@ func (b *baseFlags) addHelmfile(f flags) {
 }
 
 // runPreview runs a preview, with the clone of --helmfile if that is set.
-func (o *diffOptions) runPreview(ctx context.Context, repo *source.Repo, request preview.Request) (*preview.Report, error) {
+func (o *diffOptions) runPreview(ctx context.Context, repo *source.Repo, request preview.Request) (*result.Report, error) {
 	if o.base.helmfile == "" {
 		return preview.Run(ctx, repo, request)
 	}

@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/customedit"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/internal/workflow"
@@ -112,7 +112,7 @@ func (o *valuesOptions) confirmLoss(ctx context.Context, id app.ID) error {
 }
 
 // confirmUnknown asks before it pushes a change that was not previewed, which could delete data too.
-func (o *valuesOptions) confirmUnknown(ctx context.Context, effect *preview.Report) error {
+func (o *valuesOptions) confirmUnknown(ctx context.Context, effect *result.Report) error {
 	if o.yes || !o.push || effect == nil || !effect.Uncertain() || effect.LosesData() {
 		return nil
 	}

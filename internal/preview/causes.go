@@ -3,26 +3,30 @@ package preview
 import (
 	"slices"
 	"sync"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 )
 
 // causes describes the changed files that apps read. It is safe for concurrent use.
 type causes struct {
 	// files describes each changed file when it is first asked to, because many apps can read one.
-	files map[string]func() ChangedFile
+	files map[string]func() result.ChangedFile
 	// valueFiles returns the value files of all apps.
-	valueFiles func() pathSet
+	valueFiles func() changeset.Paths
 }
 
-func newCauses(apps *graph, pairs []*pair) causes {
-	c := causes{files: map[string]func() ChangedFile{}}
-	for _, name := range apps.changes.paths {
-		c.files[name] = sync.OnceValue(func() ChangedFile { return changedFile(apps.base.Tree, apps.work.Tree, name) })
+func newCauses(apps *graph.Graph, pairs []*graph.Pair) causes {
+	c := causes{files: map[string]func() result.ChangedFile{}}
+	for _, name := range apps.Changes.Paths {
+		c.files[name] = sync.OnceValue(func() result.ChangedFile { return changeset.Describe(apps.Base.Tree, apps.Work.Tree, name) })
 	}
-	c.valueFiles = sync.OnceValue(func() pathSet {
-		names := pathSet{}
+	c.valueFiles = sync.OnceValue(func() changeset.Paths {
+		names := changeset.Paths{}
 		for _, p := range pairs {
-			names.add(valueFileNames(p.before)...)
-			names.add(valueFileNames(p.after)...)
+			names.Add(valueFileNames(p.Before)...)
+			names.Add(valueFileNames(p.After)...)
 		}
 		return names
 	})
@@ -30,11 +34,11 @@ func newCauses(apps *graph, pairs []*pair) causes {
 }
 
 // valueFileNames returns the value files of all sources of a node, which may be nil.
-func valueFileNames(n *node) (names []string) {
+func valueFileNames(n *graph.Node) (names []string) {
 	if n == nil {
 		return nil
 	}
-	for _, in := range n.inputs {
+	for _, in := range n.Inputs {
 		for _, file := range in.ValueFiles {
 			names = append(names, file.Name)
 		}
@@ -44,16 +48,16 @@ func valueFileNames(n *node) (names []string) {
 
 // changedFiles returns the changed files that the app reads on either side, if the app differs. A chart's folder is read
 // whole, so its documentation and the value files of other apps are left out.
-func (c *description) changedFiles() (files []ChangedFile) {
-	if c.Result != Changed && c.Result != Added && c.Result != Removed {
+func (c *description) changedFiles() (files []result.ChangedFile) {
+	if c.Result != result.Changed && c.Result != result.Added && c.Result != result.Removed {
 		return nil
 	}
-	read := pathSet{}
-	for _, reader := range slices.Concat(c.pair.before.readers(), c.pair.after.readers()) {
-		read.add(reader.Paths...)
+	read := changeset.Paths{}
+	for _, reader := range slices.Concat(c.Pair.Before.Readers(), c.Pair.After.Readers()) {
+		read.Add(reader.Paths...)
 	}
-	for _, name := range c.apps.changes.paths {
-		isInReadFolder := read.covers(name) && !isDocumentation(name) && !c.causes.valueFiles()[name]
+	for _, name := range c.apps.Changes.Paths {
+		isInReadFolder := read.Covers(name) && !changeset.IsDocumentation(name) && !c.causes.valueFiles()[name]
 		if read[name] || isInReadFolder {
 			files = append(files, c.causes.files[name]())
 		}

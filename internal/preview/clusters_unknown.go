@@ -5,21 +5,25 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
 // unreadCluster returns a reason if the change edits a cluster Secret that the generators have not read: one that a
 // tool renders or patches, or that an operator makes from another object. Otherwise it returns "".
-func unreadCluster(apps *graph, comparisons []*comparison) string {
+func unreadCluster(apps *graph.Graph, comparisons []*rendered.Comparison) string {
 	for _, c := range comparisons {
-		if len(c.differences) == 0 {
+		if len(c.Differences) == 0 {
 			continue
 		}
-		before := clusterObjects(c.before.texts)
-		after := clusterObjects(c.after.texts)
-		if hasUnread(apps, apps.base, before, after) || hasUnread(apps, apps.work, after, before) {
-			return c.pair.name() + " changes a cluster whose Secret is no plain manifest"
+		before := clusterObjects(c.Before.Texts)
+		after := clusterObjects(c.After.Texts)
+		if hasUnread(apps, apps.Base, before, after) || hasUnread(apps, apps.Work, after, before) {
+			return c.Pair.Name() + " changes a cluster whose Secret is no plain manifest"
 		}
 	}
 	return ""
@@ -27,28 +31,28 @@ func unreadCluster(apps *graph, comparisons []*comparison) string {
 
 // clusterObjects returns the objects that are cluster Secrets, or that seem to have the template of one.
 func clusterObjects(texts []manifest.Text) []manifest.Object {
-	return slices.DeleteFunc(objectsWith(texts, appset.SecretTypeLabel), func(o manifest.Object) bool {
-		return o.ID.Group == argoGroup || !clusterSecret.MatchString(phrase.JSON(o.Tree))
+	return slices.DeleteFunc(graph.ObjectsWith(texts, appset.SecretTypeLabel), func(o manifest.Object) bool {
+		return o.ID.Group == graph.ArgoGroup || !changeset.ClusterSecret.MatchString(phrase.JSON(o.Tree))
 	})
 }
 
 // hasUnread reports whether a side has an object that registers a cluster in a way that neither its own files nor the
 // objects of the other side do.
-func hasUnread(apps *graph, s *side, objects, others []manifest.Object) bool {
-	other := apps.base
-	if s == apps.base {
-		other = apps.work
+func hasUnread(apps *graph.Graph, s *graph.Side, objects, others []manifest.Object) bool {
+	other := apps.Base
+	if s == apps.Base {
+		other = apps.Work
 	}
 	return slices.ContainsFunc(objects, func(o manifest.Object) bool {
 		cluster, isPlain := appset.ClusterOf(o.Tree)
 		isUnchanged := slices.ContainsFunc(others, func(counterpart manifest.Object) bool {
 			same, ok := appset.ClusterOf(counterpart.Tree)
-			return (ok && equalClusters(cluster, same)) || phrase.JSON(o.Tree) == phrase.JSON(counterpart.Tree)
+			return (ok && graph.EqualClusters(cluster, same)) || phrase.JSON(o.Tree) == phrase.JSON(counterpart.Tree)
 		})
 		withoutNamespace := cluster // A tool or the destination can add the namespace.
 		withoutNamespace.Namespace = ""
-		isInFiles := func(s *side) bool {
-			return hasEqual(apps.clustersInFiles()[s], cluster) || hasEqual(apps.clustersInFiles()[s], withoutNamespace)
+		isInFiles := func(s *graph.Side) bool {
+			return graph.HasEqual(apps.ClustersInFiles()[s], cluster) || graph.HasEqual(apps.ClustersInFiles()[s], withoutNamespace)
 		}
 		isRead := isPlain && isInFiles(s) && !isInFiles(other)
 		return !isUnchanged && !isRead
@@ -58,10 +62,10 @@ func hasUnread(apps *graph, s *side, objects, others []manifest.Object) bool {
 // reportClusters lists the sets with a cluster generator that the change can affect in more ways than their apps show.
 // One is an unread cluster. The other is a file that an app would read for a cluster that is not known; any set can
 // have such an app, so those are only listed if the report would otherwise say that nothing happens.
-func reportClusters(ctx context.Context, apps *graph, report *Report, pairs []*pair, comparisons []*comparison) {
-	sets := slices.DeleteFunc(slices.Clone(pairs), func(p *pair) bool {
-		readsClusters := p.after != nil && p.after.clusters != nil && p.after.broken == nil
-		return p.interest == none || !readsClusters
+func reportClusters(ctx context.Context, apps *graph.Graph, report *result.Report, pairs []*graph.Pair, comparisons []*rendered.Comparison) {
+	sets := slices.DeleteFunc(slices.Clone(pairs), func(p *graph.Pair) bool {
+		readsClusters := p.After != nil && p.After.Clusters != nil && p.After.Broken == nil
+		return p.Interest == graph.Unselected || !readsClusters
 	})
 	if len(sets) == 0 {
 		return
@@ -70,26 +74,26 @@ func reportClusters(ctx context.Context, apps *graph, report *Report, pairs []*p
 	isQuiet := !report.Differs() && !report.Incomplete()
 	for _, p := range sets {
 		entry := entryOf(p)
-		listed := slices.IndexFunc(report.Apps, func(a App) bool {
+		listed := slices.IndexFunc(report.Apps, func(a result.App) bool {
 			samePlace := a.File == entry.File && a.Line == entry.Line
 			return a.Application == "" && a.Set == entry.Set && samePlace
 		})
 		switch {
 		case unread != "" && listed >= 0:
 			report.Apps[listed].Reason = unread
-			report.Apps[listed].Cause = CauseGenerator
+			report.Apps[listed].Cause = result.CauseGenerator
 			continue
 		case unread != "":
 			entry.Reason = unread
 		case !isQuiet, listed >= 0:
 			continue
-		case p.after.assumesClusters() && p.after.mayReachOtherClusters(ctx):
-			entry.Reason = clustersError("its apps for clusters that are not known may read a changed file").Error()
+		case p.After.AssumesClusters() && p.After.MayReachOtherClusters(ctx):
+			entry.Reason = graph.ClustersError("its apps for clusters that are not known may read a changed file").Error()
 		default:
 			continue
 		}
-		entry.Result = NotCompared
-		entry.Cause = CauseGenerator
+		entry.Result = result.NotCompared
+		entry.Cause = result.CauseGenerator
 		report.Apps = append(report.Apps, entry)
 	}
 }

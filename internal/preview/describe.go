@@ -6,6 +6,11 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
@@ -21,34 +26,34 @@ const (
 
 // describer holds what the entries of all apps are made from.
 type describer struct {
-	apps     *graph
+	apps     *graph.Graph
 	platform *platform
 	causes   causes
-	answers  declarationAnswers
+	answers  effect.Answers
 	detector *secret.Detector
 	schemas  *schema.Cache
 }
 
 // description is the entry of one app, with what it is made from.
 type description struct {
-	App
-	*comparison
+	result.App
+	*rendered.Comparison
 	*describer
-	mask *masker
+	mask *secrets.Masker
 }
 
 // describe returns the entry of a compared app. The assumptions are those about its cluster's APIs.
-func (d *describer) describe(ctx context.Context, app *comparison, assumptions []Assumption, synced syncEffect, m *masker) *description {
-	c := &description{App: entryOf(app.pair), comparison: app, describer: d, mask: m}
+func (d *describer) describe(ctx context.Context, app *rendered.Comparison, assumptions []result.Assumption, synced effect.Sync, m *secrets.Masker) *description {
+	c := &description{App: entryOf(app.Pair), Comparison: app, describer: d, mask: m}
 	c.Assumptions = assumptions
-	c.Random = app.randomFields
+	c.Random = app.RandomFields
 	c.describeObjects(synced)
-	c.pairCharts(func(before, after *release) {
+	c.PairCharts(func(before, after *rendered.Release) {
 		c.Values = append(c.Values, c.changedValues(before, after)...)
 		c.checkUpgrade(ctx, before, after)
 	})
-	warnings := slices.Clip(app.warnings)
-	for _, r := range c.after.releases {
+	warnings := slices.Clip(app.Warnings)
+	for _, r := range c.After.Releases {
 		warnings = append(warnings, r.Warnings...)
 	}
 	for _, warning := range warnings {
@@ -63,22 +68,22 @@ func (d *describer) describe(ctx context.Context, app *comparison, assumptions [
 	return c
 }
 
-func (c *description) describeObjects(synced syncEffect) {
-	for _, o := range synced.objects {
-		c.Objects = append(c.Objects, c.mask.object(o))
+func (c *description) describeObjects(synced effect.Sync) {
+	for _, o := range synced.Objects {
+		c.Objects = append(c.Objects, c.mask.Object(o))
 	}
-	for _, id := range synced.hooks {
-		c.Hooks = append(c.Hooks, c.mask.maskedID(id))
+	for _, id := range synced.Hooks {
+		c.Hooks = append(c.Hooks, c.mask.ID(id))
 	}
-	for _, e := range synced.edits {
-		if e.change != manifest.Removed {
-			c.noteAnswer(e.id.Kind+" "+c.mask.maskedID(e.id).Name, e.answer, e.before.Tree, e.after.Tree)
+	for _, e := range synced.Edits {
+		if e.Change != manifest.Removed {
+			c.noteAnswer(e.ID.Kind+" "+c.mask.ID(e.ID).Name, e.Answer, e.Before.Tree, e.After.Tree)
 		}
 	}
 }
 
 // trial returns a release for the searches that remove keys from its values.
-func (c *description) trial(loaded *release) objectcheck.App {
+func (c *description) trial(loaded *rendered.Release) objectcheck.App {
 	app := objectcheck.App{Input: loaded.Input}
 	app.Schemas = c.schemas
 	return app
@@ -93,66 +98,66 @@ func (c *description) warn(message string) {
 
 // setResult sets the result as far as it is known without the objects.
 func (c *description) setResult() {
-	c.Result = Same
-	switch a, b := c.pair.before, c.pair.after; {
-	case c.pair.node().err != nil:
+	c.Result = result.Same
+	switch a, b := c.Pair.Before, c.Pair.After; {
+	case c.Pair.Node().Err != nil:
 	case a == nil:
-		c.Result = Added
+		c.Result = result.Added
 	case b == nil:
-		c.Result = Removed
-		c.Kept = c.pair.fate.kept
-	case a.err == nil:
+		c.Result = result.Removed
+		c.Kept = c.Pair.Fate.Kept
+	case a.Err == nil:
 		c.Settings = c.changedSettings()
-		if len(c.Objects) > 0 || !values.Equal(policy(a), policy(b)) {
-			c.Result = Changed
+		if len(c.Objects) > 0 || !values.Equal(graph.Policy(a), graph.Policy(b)) {
+			c.Result = result.Changed
 		}
-		if c.pair.recreated {
-			c.Result = Added
+		if c.Pair.Recreated {
+			c.Result = result.Added
 		}
 	}
 }
 
 // explain records why the objects are unknown, if they are.
 func (c *description) explain(ctx context.Context) {
-	before, after := c.before.failed, c.after.failed
+	before, after := c.Before.Failed, c.After.Failed
 	failsAlike := before != nil && after != nil && before.Error() == after.Error()
 	switch {
 	case failsAlike && c.onlyDocumentationChanges():
-		c.leaveOut(after, NotCompared)
+		c.leaveOut(after, result.NotCompared)
 		c.Untouched = true
-	case after != nil && !skipped(after):
-		c.Result = Failed
-		if causeOf(after) == CauseLimit {
-			c.Cause = CauseLimit
+	case after != nil && !graph.IsSkipped(after):
+		c.Result = result.Failed
+		if graph.CauseOf(after) == result.CauseLimit {
+			c.Cause = result.CauseLimit
 		}
 		if !finding.HasError(c.Findings) { // Otherwise checkUpgrade has named the cause.
 			c.Findings = append(c.Findings, c.failure(ctx, after))
 		}
 	case after != nil:
-		c.leaveOut(after, NotCompared)
-	case skipped(before):
-		c.leaveOut(before, NotCompared)
+		c.leaveOut(after, result.NotCompared)
+	case graph.IsSkipped(before):
+		c.leaveOut(before, result.NotCompared)
 	case before != nil:
-		c.leaveOut(fmt.Errorf("it fails in the base: %w", before), Changed)
+		c.leaveOut(fmt.Errorf("it fails in the base: %w", before), result.Changed)
 	}
-	if c.Result == Removed && before != nil {
-		c.Risks = unknownLoss(ctx, c.comparison)
+	if c.Result == result.Removed && before != nil {
+		c.Risks = effect.UnknownLoss(ctx, c.Comparison)
 	}
 }
 
 // onlyDocumentationChanges reports whether the inputs of the app differ in nothing but files such as a chart's README.
 func (c *description) onlyDocumentationChanges() bool {
-	a, b := c.pair.before, c.pair.after
-	sameOptions := func(x, y *input) bool { return x.Options == y.Options }
-	if !c.pair.sameSpec() || c.pair.recreated {
+	a, b := c.Pair.Before, c.Pair.After
+	sameOptions := func(x, y *graph.Input) bool { return x.Options == y.Options }
+	if !c.Pair.SameSpec() || c.Pair.Recreated {
 		return false
 	}
-	if !slices.EqualFunc(a.inputs, b.inputs, sameOptions) || b.mayBeReached() {
+	if !slices.EqualFunc(a.Inputs, b.Inputs, sameOptions) || b.MayBeReached() {
 		return false
 	}
-	for _, reader := range slices.Concat(a.readers(), b.readers()) {
+	for _, reader := range slices.Concat(a.Readers(), b.Readers()) {
 		for _, name := range reader.Paths {
-			if c.apps.changes.touch(name) || c.platform.Work.Files[name] != nil || c.platform.Base.Files[name] != nil {
+			if c.apps.Changes.Touch(name) || c.platform.Work.Files[name] != nil || c.platform.Base.Files[name] != nil {
 				return false
 			}
 		}
@@ -161,10 +166,10 @@ func (c *description) onlyDocumentationChanges() bool {
 }
 
 // leaveOut records the reason why objects are unknown, and the result if nothing else is known to differ.
-func (c *description) leaveOut(err error, result Result) {
+func (c *description) leaveOut(err error, otherwise result.Result) {
 	c.Reason = c.mask.Hide(err.Error())
-	c.Cause = causeOf(err)
-	if c.Result == Same {
-		c.Result = result
+	c.Cause = graph.CauseOf(err)
+	if c.Result == result.Same {
+		c.Result = otherwise
 	}
 }

@@ -5,6 +5,9 @@ import (
 	"fmt"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -12,28 +15,28 @@ import (
 )
 
 // entries returns the results that the report lists.
-func entries(descriptions []*description) (apps []App) {
-	hasApps := map[*pair]bool{}
+func entries(descriptions []*description) (apps []result.App) {
+	hasApps := map[*graph.Pair]bool{}
 	for _, c := range descriptions {
-		hasApps[c.pair.owner] = true
+		hasApps[c.Pair.Owner] = true
 	}
 	for _, c := range descriptions {
-		p := c.pair
-		isKnown := c.Result != Failed && c.Reason == "" && c.Risks == nil
-		shownByItsApps := hasApps[p] && c.Result != Changed
-		shownByOthers := p.isSet() && (p.owner != nil || shownByItsApps)
+		p := c.Pair
+		isKnown := c.Result != result.Failed && c.Reason == "" && c.Risks == nil
+		shownByItsApps := hasApps[p] && c.Result != result.Changed
+		shownByOthers := p.IsSet() && (p.Owner != nil || shownByItsApps)
 		if c.Assumptions != nil && !hasApps[p] { // The set may have apps that the assumption hides.
 			shownByOthers = false
 		}
-		losesOwner := p.owner != nil && p.owner.after == nil
-		staysWithoutOwner := p.after == nil && p.fate.isFinal() && losesOwner
-		isOrphan := p.isAtOrBelow(func(above *pair) bool { return above.orphan })
+		losesOwner := p.Owner != nil && p.Owner.After == nil
+		staysWithoutOwner := p.After == nil && p.Fate.IsFinal() && losesOwner
+		isOrphan := p.IsAtOrBelow(func(above *graph.Pair) bool { return above.Orphan })
 		switch {
-		case isKnown && (p.interest == ifUnknown || shownByOthers), staysWithoutOwner:
-		case isOrphan && (c.Result == Failed || c.Result == Same): // Its files usually go with its manifest.
-		case p.recreated:
-			dropped := entryOf(&pair{before: p.before})
-			dropped.Result = Removed
+		case isKnown && (p.Interest == graph.IfUnknown || shownByOthers), staysWithoutOwner:
+		case isOrphan && (c.Result == result.Failed || c.Result == result.Same): // Its files usually go with its manifest.
+		case p.Recreated:
+			dropped := entryOf(&graph.Pair{Before: p.Before})
+			dropped.Result = result.Removed
 			apps = append(apps, dropped, c.App)
 		default:
 			apps = append(apps, c.App)
@@ -43,55 +46,55 @@ func entries(descriptions []*description) (apps []App) {
 }
 
 // entryOf returns the entry of a pair, without a result.
-func entryOf(p *pair) App {
-	n := p.node()
-	entry := App{Name: p.name(), Set: n.set, File: n.file, Line: n.line}
-	if n.app != nil && !n.guessed {
-		entry.Application = n.name
+func entryOf(p *graph.Pair) result.App {
+	n := p.Node()
+	entry := result.App{Name: p.Name(), Set: n.Set, File: n.File, Line: n.Line}
+	if n.App != nil && !n.Guessed {
+		entry.Application = n.Name
 	}
 	return entry
 }
 
 // unrendered returns the entry for an app with the same input on both sides, and reports whether it needs one. It does
 // if the app is known to fail or to be unsupported, or if the change can affect it in a way that we cannot follow.
-func unrendered(p *pair, changed *changes, detector *secret.Detector) (App, bool) {
-	if url := p.after.changedElsewhere(); url != "" {
+func unrendered(p *graph.Pair, changed *changeset.Changes, detector *secret.Detector) (result.App, bool) {
+	if url := p.After.ChangedElsewhere(); url != "" {
 		entry := entryOf(p)
-		entry.Result = NotCompared
-		entry.Cause = CauseUnavailable
+		entry.Result = result.NotCompared
+		entry.Cause = result.CauseUnavailable
 		entry.Reason = fmt.Sprintf("%s matches no remote, but the app's files changed here; pass --repo-map %[1]s=. if it is this repo", argocd.RedactURL(url))
 		return entry, true
 	}
-	n := p.after
-	err := n.broken
+	n := p.After
+	err := n.Broken
 	mayHideApps := false
-	for _, in := range n.inputs {
-		if in.Declares == render.Likely && errors.Is(n.hidden, source.ErrUnavailable) {
+	for _, in := range n.Inputs {
+		if in.Declares == render.Likely && errors.Is(n.Hidden, source.ErrUnavailable) {
 			mayHideApps = true
 		}
 		if !errors.Is(in.Err, source.ErrUnavailable) { // A chart that is not here is still the same on both sides.
-			err = worse(err, in.Err)
+			err = graph.Worse(err, in.Err)
 		}
 	}
-	if !skipped(n.hidden) {
-		err = worse(err, n.hidden)
+	if !graph.IsSkipped(n.Hidden) {
+		err = graph.Worse(err, n.Hidden)
 	}
 	if mayHideApps {
-		err = fmt.Errorf("the Applications that it renders are unknown: %w", n.hidden)
+		err = fmt.Errorf("the Applications that it renders are unknown: %w", n.Hidden)
 	}
-	if err == nil && n.guessed && changed.anyDeployable() { // With its real values, it may own more apps.
+	if err == nil && n.Guessed && changed.AnyDeployable() { // With its real values, it may own more apps.
 		entry := entryOf(p)
-		entry.Result = Same
-		entry.assume(n.assumptions...)
+		entry.Result = result.Same
+		entry.Assume(n.Assumptions...)
 		return entry, true
 	}
 	if err == nil {
-		return App{}, false
+		return result.App{}, false
 	}
 	entry := entryOf(p)
-	entry.Result = NotCompared
-	entry.Reason = mask.Find(detector, n.tree).Hide(err.Error())
-	entry.Cause = causeOf(err)
-	entry.Untouched = !n.mayBeReached() && (!mayHideApps || !changed.anyDeployable())
+	entry.Result = result.NotCompared
+	entry.Reason = mask.Find(detector, n.Tree).Hide(err.Error())
+	entry.Cause = graph.CauseOf(err)
+	entry.Untouched = !n.MayBeReached() && (!mayHideApps || !changed.AnyDeployable())
 	return entry, true
 }

@@ -4,32 +4,35 @@ import (
 	"context"
 	"errors"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // place points a finding at the line that sets a value.
-func (c *description) place(f *finding.Finding, l *release, at values.Path) {
-	if i := origin(l.layers, at); i >= 0 {
-		f.File, f.Line, f.Path = l.layers[i].file, l.layers[i].line(at), c.mask.Hide(c.detector.MaskPath(at).String())
+func (c *description) place(f *finding.Finding, l *rendered.Release, at values.Path) {
+	if i := rendered.Origin(l.Layers, at); i >= 0 {
+		f.File, f.Line, f.Path = l.Layers[i].File, l.Layers[i].Line(at), c.mask.Hide(c.detector.MaskPath(at).String())
 	}
 }
 
 // failure reports why the work tree does not render. Where it can, it points to the value that is the cause.
 func (c *description) failure(ctx context.Context, err error) finding.Finding {
-	f := finding.Finding{Rule: ruleFailed, Severity: finding.Error, App: c.Name, File: c.after.file, Line: c.after.line, Message: c.mask.Hide(err.Error())}
-	if at, ok := errors.AsType[*values.Error](err); ok && has(c.apps.repo.Work.Tree, at.Name) {
+	f := finding.Finding{Rule: ruleFailed, Severity: finding.Error, App: c.Name, File: c.After.File, Line: c.After.Line, Message: c.mask.Hide(err.Error())}
+	if at, ok := errors.AsType[*values.Error](err); ok && changeset.Has(c.apps.Repo.Work.Tree, at.Name) {
 		f.File, f.Line, f.Column, f.Message = at.Name, at.Line, at.Column, at.Message
 	}
-	if before := c.before.failed; before != nil && !skipped(before) {
+	if before := c.Before.Failed; before != nil && !graph.IsSkipped(before) {
 		f.Message += " (it fails in the base too)"
 		return f
 	}
-	if was, is := c.before.releases, c.after.releases; errors.Is(err, chart.ErrRender) && len(was) == 1 && len(is) == 1 {
+	if was, is := c.Before.Releases, c.After.Releases; errors.Is(err, chart.ErrRender) && len(was) == 1 && len(is) == 1 {
 		app := c.trial(is[0]) // the cause is a value whose old state renders
 		app.Below = was[0].Rendering.Values
-		if at := app.Culprit(ctx, values.Differences(app.Below, app.Values, maxValues)); at != nil {
+		if at := app.Culprit(ctx, values.Differences(app.Below, app.Values, rendered.MaxValues)); at != nil {
 			c.place(&f, is[0], at)
 		}
 	}

@@ -5,34 +5,35 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
 // branchNotes returns the sentences about apps that the change does not reach as a reader would expect.
-func branchNotes(apps *graph, pairs []*pair) (notes []string) {
+func branchNotes(apps *graph.Graph, pairs []*graph.Pair) (notes []string) {
 	const few = 3
 	elsewhere, assumed := map[string][]string{}, map[string][]string{}
 	var frozen []string
 	for _, p := range pairs {
-		if p.interest != selected || p.isSet() || p.orphan {
+		if p.Interest != graph.Selected || p.IsSet() || p.Orphan {
 			continue
 		}
-		name := p.node().name
-		if p.frozen {
+		name := p.Node().Name
+		if p.Frozen {
 			frozen = append(frozen, name)
 		}
-		for _, reader := range p.node().readers() {
+		for _, reader := range p.Node().Readers() {
 			for _, branch := range reader.OtherBranches {
 				elsewhere[branch] = slices.Compact(append(elsewhere[branch], name))
 			}
 			for _, branch := range reader.Branches {
-				if !apps.repo.IsTarget(branch) && !p.sameInput() {
+				if !apps.Repo.IsTarget(branch) && !p.SameInput() {
 					assumed[branch] = slices.Compact(append(assumed[branch], name))
 				}
 			}
 		}
 	}
-	if len(apps.changes.paths) == 0 {
+	if len(apps.Changes.Paths) == 0 {
 		return nil
 	}
 	for _, branch := range slices.Sorted(maps.Keys(elsewhere)) {

@@ -6,7 +6,10 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
@@ -20,8 +23,8 @@ type platform struct {
 }
 
 // followOperator runs before any app is read, because it lays the files that the operator would write over both sides.
-func followOperator(ctx context.Context, repo *source.Repo, changed *changes, core operator.Core) (*platform, error) {
-	followed, err := operator.Follow(ctx, operator.Change{Base: repo.Base.Tree, Work: repo.Work.Tree, Paths: changed.paths}, core)
+func followOperator(ctx context.Context, repo *source.Repo, changed *changeset.Changes, core operator.Core) (*platform, error) {
+	followed, err := operator.Follow(ctx, operator.Change{Base: repo.Base.Tree, Work: repo.Work.Tree, Paths: changed.Paths}, core)
 	if err != nil {
 		return nil, err
 	}
@@ -34,8 +37,8 @@ func followOperator(ctx context.Context, repo *source.Repo, changed *changes, co
 }
 
 // actions returns what the graph needs to know of the operator.
-func (p *platform) actions() operatorActions {
-	actions := operatorActions{Before: p.Base.Applications, After: p.Work.Applications, Deletes: map[string]string{}, Inputs: map[string]bool{}}
+func (p *platform) actions() graph.OperatorActions {
+	actions := graph.OperatorActions{Before: p.Base.Applications, After: p.Work.Applications, Deletes: map[string]string{}, Inputs: map[string]bool{}}
 	for _, d := range p.Deleted {
 		actions.Deletes[d.ID.Name()] = d.Condition
 	}
@@ -68,18 +71,18 @@ func (p *platform) inline(name string) *argocd.Application {
 }
 
 // addTo adds what the operator does to a report that has all other entries.
-func (p *platform) addTo(report *Report, pairs []*pair) {
+func (p *platform) addTo(report *result.Report, pairs []*graph.Pair) {
 	for i := range report.Apps {
 		p.explain(&report.Apps[i])
 		p.qualifyRisks(&report.Apps[i])
 	}
 	for _, file := range p.NotCompared {
-		report.Apps = append(report.Apps, App{Name: file.Path, File: file.Path, Result: NotCompared, Cause: CauseOperator, Reason: file.Reason})
+		report.Apps = append(report.Apps, result.App{Name: file.Path, File: file.Path, Result: result.NotCompared, Cause: result.CauseOperator, Reason: file.Reason})
 	}
 	// The operator deletes a disabled app together with the releases that share its flag, so a selection hides none.
 	for _, d := range p.Deleted {
-		isKnown := slices.ContainsFunc(pairs, func(app *pair) bool {
-			return app.before != nil && app.before.app != nil && app.before.name == d.ID.Name()
+		isKnown := slices.ContainsFunc(pairs, func(app *graph.Pair) bool {
+			return app.Before != nil && app.Before.App != nil && app.Before.Name == d.ID.Name()
 		})
 		if !isKnown {
 			report.Apps = append(report.Apps, unknownRelease(d))
@@ -89,11 +92,11 @@ func (p *platform) addTo(report *Report, pairs []*pair) {
 }
 
 // unknownRelease returns the entry of a deleted release that is not in git.
-func unknownRelease(d operator.Deletion) App {
-	return App{
-		Name: d.ID.String(), Application: d.ID.Name(), File: d.File, Line: d.Line, Result: Removed,
-		Cause: CauseOperator, Reason: "its objects are not in git; pass --helmfile with a clone of apl-core",
-		Risks: []Risk{{Kind: DataLoss, Detail: "all that it deployed, which git does not have", Condition: d.Condition}},
+func unknownRelease(d operator.Deletion) result.App {
+	return result.App{
+		Name: d.ID.String(), Application: d.ID.Name(), File: d.File, Line: d.Line, Result: result.Removed,
+		Cause: result.CauseOperator, Reason: "its objects are not in git; pass --helmfile with a clone of apl-core",
+		Risks: []result.Risk{{Kind: result.DataLoss, Detail: "all that it deployed, which git does not have", Condition: d.Condition}},
 	}
 }
 
@@ -115,10 +118,10 @@ func (p *platform) deletionNotes() (notes []string) {
 }
 
 // explain makes an entry point to the edited settings, in place of what was computed from them.
-func (p *platform) explain(entry *App) {
+func (p *platform) explain(entry *result.App) {
 	for _, file := range p.Unloaded {
-		if entry.Cause == CauseUnowned && entry.File == file.Path {
-			entry.Cause = CauseOperator
+		if entry.Cause == result.CauseUnowned && entry.File == file.Path {
+			entry.Cause = result.CauseOperator
 			entry.Reason = file.Reason
 		}
 	}
@@ -152,13 +155,13 @@ func (p *platform) explain(entry *App) {
 
 // qualifyRisks gives the worst risks of an app a condition if the operator migrates the settings first. A migration
 // often exists to prevent just such a change.
-func (p *platform) qualifyRisks(entry *App) {
+func (p *platform) qualifyRisks(entry *result.App) {
 	if !p.Migrates || !p.Computes(entry.Application) {
 		return
 	}
 	for _, o := range entry.Objects {
 		for i, risk := range o.Risks {
-			if risk.Kind == DataLoss || risk.Kind == Refused || risk.Kind == Immutable {
+			if risk.Kind == result.DataLoss || risk.Kind == result.Refused || risk.Kind == result.Immutable {
 				o.Risks[i].Condition = phrase.Join(", ", risk.Condition, "unless apl-operator's migration prevents it")
 			}
 		}

@@ -5,15 +5,16 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // checkOverrides reports the overrides that hide what the change does to the managed values or to the chart's defaults,
 // and the followed ones that are in conflict.
-func (c *description) checkOverrides(ctx context.Context, before, after *release) {
-	managedBefore, customBefore := before.overrides()
-	managed, custom := after.overrides()
+func (c *description) checkOverrides(ctx context.Context, before, after *rendered.Release) {
+	managedBefore, customBefore := before.Overrides()
+	managed, custom := after.Overrides()
 	if len(custom) == 0 {
 		return
 	}
@@ -29,9 +30,9 @@ func (c *description) checkOverrides(ctx context.Context, before, after *release
 			found = a.HiddenDefaults(old, now, c.detector)
 		}
 	}
-	if id, err := after.of.app.ID(); err == nil && after.managed() > 0 {
+	if id, err := after.Of.App.ID(); err == nil && after.Managed() > 0 {
 		a.ID = id
-		a.Choices, err = overrides.Read(a.ID, after.of.side.Tree.ReadFile)
+		a.Choices, err = overrides.Read(a.ID, after.Of.Side.Tree.ReadFile)
 		if err != nil {
 			c.Findings = append(c.Findings, overrides.Unreadable(a.ID, err))
 			return
@@ -44,7 +45,7 @@ func (c *description) checkOverrides(ctx context.Context, before, after *release
 		if c.mask.Covers(at) || c.mask.Contents.HasWord(f.Message) {
 			f.Message = "the override hides a change of a value that is secret"
 		}
-		f.App, f.File, f.Line, f.Column = c.Name, c.after.file, c.after.line, 0
+		f.App, f.File, f.Line, f.Column = c.Name, c.After.File, c.After.Line, 0
 		f.Message = c.mask.Hide(f.Message)
 		c.place(&f, after, at)
 		c.Findings = append(c.Findings, f)

@@ -14,7 +14,14 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/operator"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
 	"github.com/kubectl-apl/kubectl-apl/pkg/schema"
@@ -55,12 +62,12 @@ type Request struct {
 
 // Run compares the two sides of a repo. What cannot be read or rendered is part of the report, not an error. The numbers
 // are those of the steps in docs/design/architecture.md.
-func Run(ctx context.Context, repo *source.Repo, request Request) (*Report, error) {
+func Run(ctx context.Context, repo *source.Repo, request Request) (*result.Report, error) {
 	workers := tools.New(request.Worker)
 	defer workers.Close()
 
 	// 1. List the files that differ.
-	changed := newChanges(repo)
+	changed := changeset.New(repo)
 
 	// 2. Add what apl-operator would write or delete.
 	operated, err := followOperator(ctx, repo, changed, request.Core)
@@ -69,9 +76,9 @@ func Run(ctx context.Context, repo *source.Repo, request Request) (*Report, erro
 	}
 
 	// 3. Find the roots, and all that they own.
-	apps := newGraph(repo, changed, request.loader(workers), request.optionsWith(operated))
-	base, work := apps.findForests(ctx)
-	assumeRoots(ctx, apps, base, work)
+	apps := graph.New(repo, changed, request.loader(workers), request.optionsWith(operated))
+	base, work := apps.FindForests(ctx)
+	assume.Roots(ctx, apps, base, work)
 
 	// 4. Pair the two trees, and assume apps for the changed files that none reads.
 	pairs, failedGuesses := pairApps(ctx, apps, base, work, request.Apps)
@@ -86,28 +93,28 @@ func Run(ctx context.Context, repo *source.Repo, request Request) (*Report, erro
 	}
 
 	// 6. Render the selected pairs whose inputs differ, or whose new manifest is refused.
-	if err := selectPairs(pairs, request.Apps); err != nil {
+	if err := graph.Select(pairs, request.Apps); err != nil {
 		return nil, err
 	}
-	answers := askAboutDeclarations(ctx, request.Server, pairs)
+	answers := effect.AskAboutDeclarations(ctx, request.Server, pairs)
 	compared, others := splitPairs(pairs, answers)
-	comparisons, assumptions := renderAll(ctx, compared, assumeAPIs(ctx, apps, pairs, compared), request.Progress)
+	comparisons, assumptions := renderAll(ctx, compared, assume.FindAPIs(ctx, apps, pairs, compared), request.Progress)
 	if err := ctx.Err(); err != nil { // An interrupted render is no failure of the app.
 		return nil, err
 	}
 
 	// 7. Work out what each sync refuses, deletes and risks.
-	server := judge{server: request.Server, kubeVersion: request.ClusterVersion, definitions: newDefinitions(apps, pairs, compared)}
-	effects := predict(ctx, server, comparisons, answers)
+	server := effect.Judge{Server: request.Server, KubeVersion: request.ClusterVersion, Definitions: effect.NewDefinitions(apps, pairs, compared)}
+	effects := effect.Predict(ctx, server, comparisons, answers)
 
 	// 8. Find what reaches a Secret.
-	search := secretSearch{detector: request.Detector, showsManifests: request.Manifests, answers: answers}
-	maskers, contents := search.findSecrets(ctx, comparisons, effects, others)
+	search := secrets.Search{Detector: request.Detector, ShowsManifests: request.Manifests, Answers: answers}
+	maskers, contents := search.Run(ctx, comparisons, effects, others)
 
 	// 9. Describe each app without its secrets.
 	d := &describer{apps: apps, platform: operated, causes: newCauses(apps, pairs), answers: answers, detector: request.Detector, schemas: request.Schemas}
 	descriptions := make([]*description, len(comparisons))
-	err = concurrent.Each(ctx, comparisons, func(i int, c *comparison) {
+	err = concurrent.Each(ctx, comparisons, func(i int, c *rendered.Comparison) {
 		descriptions[i] = d.describe(ctx, c, assumptions[i], effects[i], maskers[i])
 	})
 	if err != nil {
@@ -121,8 +128,8 @@ func Run(ctx context.Context, repo *source.Repo, request Request) (*Report, erro
 	report.Notes = branchNotes(apps, pairs)
 	operated.addTo(report, pairs)
 	reportClusters(ctx, apps, report, pairs, comparisons)
-	hideInReport(report, contents)
-	slices.SortStableFunc(report.Apps, func(a, b App) int {
+	secrets.HideInReport(report, contents)
+	slices.SortStableFunc(report.Apps, func(a, b result.App) int {
 		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.File, b.File), cmp.Compare(a.Line, b.Line))
 	})
 	return report, nil

@@ -4,25 +4,29 @@ import (
 	"fmt"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/secrets"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // describeDeclaration reports the answer about the Application or set itself, unless its owner lists it as an object.
 func (c *description) describeDeclaration() {
-	p := c.pair
+	p := c.Pair
 	answer := c.answers[p]
-	if answer.Refused() && (c.Result == Same || c.Result == NotCompared) {
-		c.Result = Changed
+	if answer.Refused() && (c.Result == result.Same || c.Result == result.NotCompared) {
+		c.Result = result.Changed
 	}
-	isListedByOwner := p.owner != nil && !p.hasSetAsOwner() && p.owner.interest == selected
-	if p.after == nil || c.Result == Failed || isListedByOwner {
+	isListedByOwner := p.Owner != nil && !p.HasSetAsOwner() && p.Owner.Interest == graph.Selected
+	if p.After == nil || c.Result == result.Failed || isListedByOwner {
 		return
 	}
-	for _, r := range refusalRisks(answer) {
-		r.Condition = p.doubt
-		c.Risks = append(c.Risks, maskedRisk(r, c.mask.For(p.after.tree)))
+	for _, r := range effect.RefusalRisks(answer) {
+		r.Condition = p.Doubt
+		c.Risks = append(c.Risks, secrets.MaskRisk(r, c.mask.For(p.After.Tree)))
 	}
-	c.noteAnswer(fmt.Sprint(p.after.tree["kind"], " ", p.after.name), answer, p.after.tree)
+	c.noteAnswer(fmt.Sprint(p.After.Tree["kind"], " ", p.After.Name), answer, p.After.Tree)
 }
 
 // noteAnswer adds the parts of an answer that are no risk. The trees are the versions of the object.
@@ -40,7 +44,7 @@ func (c *description) noteAnswer(subject string, answer dryrun.Answer, trees ...
 		f.Message = found.Hide(subject + ": " + f.Message)
 		c.Findings = append(c.Findings, f)
 	}
-	for _, p := range answer.Dropped[:min(len(answer.Dropped), maxReasons)] {
+	for _, p := range answer.Dropped[:min(len(answer.Dropped), effect.MaxReasons)] {
 		note(finding.Finding{Rule: dryrun.RuleDropped, Severity: finding.Warning, Message: dryrun.DropsField, Next: found.Hide(p.Next)}, p)
 	}
 	if len(answer.Inherited) > 0 {

@@ -8,6 +8,11 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/argo/tools"
 	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/assume"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 )
 
@@ -21,8 +26,8 @@ func (r Request) loader(workers *tools.Tools) *render.Loader {
 	}
 }
 
-func (r Request) optionsWith(operated *platform) graphOptions {
-	return graphOptions{
+func (r Request) optionsWith(operated *platform) graph.Options {
+	return graph.Options{
 		Outside: operated.withoutInline(r.Outside), Clusters: r.Clusters, Ignored: r.Ignored, ArgoNamespace: r.ArgoNamespace,
 		Operator: operated.actions(),
 	}
@@ -30,20 +35,20 @@ func (r Request) optionsWith(operated *platform) graphOptions {
 
 // pairApps returns every Application and set of both sides, each after its owner. Unless some apps are named, it assumes
 // apps for unowned files. It does so last, so that a guess never changes what happens to a known app.
-func pairApps(ctx context.Context, apps *graph, base, work *forest, names []string) (pairs []*pair, failedGuesses map[string]error) {
-	paired := apps.pairOwners(ctx, base, work)
+func pairApps(ctx context.Context, apps *graph.Graph, base, work *graph.Forest, names []string) (pairs []*graph.Pair, failedGuesses map[string]error) {
+	paired := apps.PairOwners(ctx, base, work)
 	if len(names) > 0 {
-		return paired.current(), nil
+		return paired.Current(), nil
 	}
-	roots, failedGuesses := assumeOwners(ctx, apps, paired.current())
-	paired.addAssumed(ctx, roots)
-	return paired.current(), failedGuesses
+	roots, failedGuesses := assume.Owners(ctx, apps, paired.Current())
+	paired.AddAssumed(ctx, roots)
+	return paired.Current(), failedGuesses
 }
 
 // splitPairs returns the pairs that are rendered on both sides, and the rest.
-func splitPairs(pairs []*pair, answers declarationAnswers) (compared, others []*pair) {
+func splitPairs(pairs []*graph.Pair, answers effect.Answers) (compared, others []*graph.Pair) {
 	for _, p := range pairs {
-		if p.interest != none && (!p.sameInput() || answers[p].Refused()) {
+		if p.Interest != graph.Unselected && (!p.SameInput() || answers[p].Refused()) {
 			compared = append(compared, p)
 		} else {
 			others = append(others, p)
@@ -53,16 +58,16 @@ func splitPairs(pairs []*pair, answers declarationAnswers) (compared, others []*
 }
 
 // renderAll renders each pair with the APIs that were assumed for it, and returns the assumptions that its result rests on.
-func renderAll(ctx context.Context, pairs []*pair, assumed []apis, progress func(done, total int)) ([]*comparison, [][]Assumption) {
-	comparisons := make([]*comparison, len(pairs))
-	assumptions := make([][]Assumption, len(pairs))
+func renderAll(ctx context.Context, pairs []*graph.Pair, assumed []assume.APIs, progress func(done, total int)) ([]*rendered.Comparison, [][]result.Assumption) {
+	comparisons := make([]*rendered.Comparison, len(pairs))
+	assumptions := make([][]result.Assumption, len(pairs))
 	var lock sync.Mutex
 	done := 0
-	_ = concurrent.Each(ctx, pairs, func(i int, p *pair) {
-		c := renderPair(ctx, p)
+	_ = concurrent.Each(ctx, pairs, func(i int, p *graph.Pair) {
+		c := rendered.Compare(ctx, p)
 		comparisons[i] = c
-		assumptions[i] = assumed[i].decisive(ctx, c)
-		c.parsed.Clear()
+		assumptions[i] = assumed[i].Decisive(ctx, c)
+		c.Parsed.Clear()
 		lock.Lock()
 		defer lock.Unlock()
 		done++
@@ -74,19 +79,19 @@ func renderAll(ctx context.Context, pairs []*pair, assumed []apis, progress func
 }
 
 // startReport returns a report that has only the selected apps that were not rendered.
-func (r Request) startReport(apps *graph, others []*pair) *Report {
-	report := newReport()
-	report.Base = apps.repo.Commit
-	report.Behind = apps.repo.Behind
+func (r Request) startReport(apps *graph.Graph, others []*graph.Pair) *result.Report {
+	report := result.NewReport()
+	report.Base = apps.Repo.Commit
+	report.Behind = apps.Repo.Behind
 	report.Helm = r.Helm.Version()
 	report.KubeVersion = r.KubeVersion
 	for _, p := range others {
-		if p.interest != selected || p.orphan {
+		if p.Interest != graph.Selected || p.Orphan {
 			continue
 		}
-		if entry, isListed := unrendered(p, apps.changes, r.Detector); isListed {
+		if entry, isListed := unrendered(p, apps.Changes, r.Detector); isListed {
 			report.Apps = append(report.Apps, entry)
-		} else if !p.isSet() {
+		} else if !p.IsSet() {
 			report.Unchanged++
 		}
 	}

@@ -4,19 +4,20 @@ import (
 	"cmp"
 	"context"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/pkg/drift"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
 // checkUpgrade reports the overrides that a new chart rejects, or that stop having an effect.
-func (c *description) checkUpgrade(ctx context.Context, before, after *release) {
+func (c *description) checkUpgrade(ctx context.Context, before, after *rendered.Release) {
 	c.checkOverrides(ctx, before, after)
 	if before.Chart == after.Chart {
 		return
 	}
 	c.checkWrapper(ctx, before, after)
-	if _, custom := after.overrides(); len(custom) == 0 {
+	if _, custom := after.Overrides(); len(custom) == 0 {
 		return
 	}
 	findings, err := c.drift(ctx, before, after)
@@ -24,15 +25,15 @@ func (c *description) checkUpgrade(ctx context.Context, before, after *release) 
 		c.warn("the overrides were not checked against the new chart: " + c.mask.Hide(err.Error()))
 	}
 	for _, f := range findings {
-		f.App, f.File, f.Line, f.Column = c.Name, c.after.file, c.after.line, 0
+		f.App, f.File, f.Line, f.Column = c.Name, c.After.File, c.After.Line, 0
 		at, err := values.ParsePath(f.Path)
 		if err == nil && len(at) > 0 {
 			c.place(&f, after, at)
 		}
 		switch {
-		case f.Severity == finding.Error && c.after.failed == nil: // the Application skips the schema
+		case f.Severity == finding.Error && c.After.Failed == nil: // the Application skips the schema
 		case f.Severity == finding.Info && f.Rule != "custom-takes-effect": // the upgrade is not the cause
-		case f.Severity == finding.Info && origin(before.layers, at) < 0: // the same change adds the override
+		case f.Severity == finding.Info && rendered.Origin(before.Layers, at) < 0: // the same change adds the override
 		default:
 			c.Findings = append(c.Findings, f)
 		}
@@ -40,8 +41,8 @@ func (c *description) checkUpgrade(ctx context.Context, before, after *release) 
 }
 
 // drift returns what "schema diff" reports about the new values. Its positions are not those of any file.
-func (c *description) drift(ctx context.Context, before, after *release) ([]finding.Finding, error) {
-	managed, custom := after.overrides()
+func (c *description) drift(ctx context.Context, before, after *rendered.Release) ([]finding.Finding, error) {
+	managed, custom := after.Overrides()
 	below, errBelow := values.Marshal(values.Merge(object{}, managed))
 	above, errAbove := values.Marshal(custom)
 	if err := cmp.Or(errBelow, errAbove); err != nil {

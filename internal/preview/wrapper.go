@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/drift"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -17,15 +18,15 @@ const ruleDead = "custom-without-effect"
 
 // checkWrapper reports the keys that a new version of a dependency stops reading, if a chart of this repo sets them in
 // its own values.yaml. They are overrides, although Helm counts them among the defaults.
-func (c *description) checkWrapper(ctx context.Context, before, after *release) {
-	if len(after.defaults) == 0 || sameDependencies(before.Chart, after.Chart) {
+func (c *description) checkWrapper(ctx context.Context, before, after *rendered.Release) {
+	if len(after.Defaults) == 0 || sameDependencies(before.Chart, after.Chart) {
 		return
 	}
-	own := after.defaults[0]
+	own := after.Defaults[0]
 	overrides := object{}
 	_, wrapper, _ := after.Chart.Defaults() // Rendering the source reports the error.
 	for _, dependency := range wrapper.Parts {
-		if value, isSet := own.values[dependency.Name]; isSet {
+		if value, isSet := own.Values[dependency.Name]; isSet {
 			overrides[dependency.Name] = value
 		}
 	}
@@ -34,11 +35,11 @@ func (c *description) checkWrapper(ctx context.Context, before, after *release) 
 	}
 	dropped, err := c.droppedByDependencies(ctx, before.Chart, after.Chart, overrides)
 	if err != nil {
-		c.warn(own.file + " was not checked against the new dependencies: " + c.mask.Hide(err.Error()))
+		c.warn(own.File + " was not checked against the new dependencies: " + c.mask.Hide(err.Error()))
 	}
 	for _, f := range withDefaultsAsValues(c.trial(after), overrides, dropped).Confirm(ctx, dropped) {
 		at, _ := values.ParsePath(f.Path) // Confirm has parsed it.
-		f.App, f.File, f.Line, f.Column = c.Name, own.file, own.line(at), 0
+		f.App, f.File, f.Line, f.Column = c.Name, own.File, own.Line(at), 0
 		f.Path = c.mask.Hide(f.Path)
 		c.Findings = append(c.Findings, f)
 	}

@@ -7,7 +7,7 @@ import (
 
 	"github.com/kubectl-apl/kubectl-apl/internal/helm/objectcheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/chart"
 	"github.com/kubectl-apl/kubectl-apl/pkg/drift"
@@ -46,7 +46,7 @@ func (r *reviewer) deadOverrides(ctx context.Context, c change, before *objectch
 		}
 	}
 	lost := slices.DeleteFunc(slices.Clone(result.Removed), func(o manifest.Object) bool {
-		return !preview.PruningLosesData(c.after.application, o)
+		return !effect.PruningLosesData(c.after.application, o)
 	})
 	if len(lost) == 0 {
 		return dead, nil

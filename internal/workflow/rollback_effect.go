@@ -11,6 +11,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/applied"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
@@ -28,16 +29,16 @@ import (
 type RollbackResult struct {
 	*rollback.Plan
 	// Effect is nil if no app gets other values or another chart.
-	Effect *preview.Report `json:"effect,omitempty"`
+	Effect *result.Report `json:"effect,omitempty"`
 }
 
 // PreviewRollback compares the apps that a plan changes with their inline form. The options say where charts are found.
 // What cannot be compared is part of the result, so only the end of ctx is an error.
 func PreviewRollback(ctx context.Context, deps Deps, in rollback.Input, plan *rollback.Plan, options source.Options) (RollbackResult, error) {
-	result := RollbackResult{Plan: plan}
+	planned := RollbackResult{Plan: plan}
 	repo, isClone := in.Repo.(*gitrepo.Repo)
 	if !isClone || plan.Refused() {
-		return result, nil
+		return planned, nil
 	}
 	before, after := map[string][]byte{}, map[string][]byte{}
 	var names []string
@@ -50,7 +51,7 @@ func PreviewRollback(ctx context.Context, deps Deps, in rollback.Input, plan *ro
 		committed := headFiles(repo, layout.ManagedFile(id), layout.CustomFile(id), layout.ApplicationFile(id))
 		inline, err := asFiles(ctx, id, inlineForm(in, a.Application), committed[layout.ApplicationFile(id)])
 		if err != nil {
-			result.add(preview.Unknown(preview.App{Name: a.App}, preview.CauseOther, err.Error()))
+			planned.add(result.Unknown(result.App{Name: a.App}, result.CauseOther, err.Error()))
 			continue
 		}
 		maps.Copy(before, committed)
@@ -61,15 +62,15 @@ func PreviewRollback(ctx context.Context, deps Deps, in rollback.Input, plan *ro
 		options.Dir = repo.Root()
 		effect, err := deps.previewFiles(ctx, options, names, before, after)
 		if err != nil {
-			effect = preview.Unknown(preview.App{Name: finding.Count(len(names), "app")}, preview.CauseOther, err.Error())
+			effect = result.Unknown(result.App{Name: finding.Count(len(names), "app")}, result.CauseOther, err.Error())
 		}
-		result.add(effect)
+		planned.add(effect)
 	}
-	return result, ctx.Err()
+	return planned, ctx.Err()
 }
 
 // add puts a report in the place of the result's effect, with the apps that the effect had.
-func (r *RollbackResult) add(effect *preview.Report) {
+func (r *RollbackResult) add(effect *result.Report) {
 	if r.Effect != nil {
 		effect.Apps = append(effect.Apps, r.Effect.Apps...)
 	}
@@ -124,7 +125,7 @@ func inlineForm(in rollback.Input, name string) *argocd.Application {
 }
 
 // previewFiles compares the named apps in two versions of the work tree, as the cluster's Argo CD renders them.
-func (d Deps) previewFiles(ctx context.Context, options source.Options, names []string, before, after map[string][]byte) (*preview.Report, error) {
+func (d Deps) previewFiles(ctx context.Context, options source.Options, names []string, before, after map[string][]byte) (*result.Report, error) {
 	client, err := d.Cluster()
 	if err != nil {
 		return nil, err

@@ -15,7 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/platform"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/customedit"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform/overrides"
-	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/charset"
 	"github.com/kubectl-apl/kubectl-apl/pkg/check"
@@ -43,7 +43,7 @@ type EditRequest struct {
 type EditResult struct {
 	*origin.Report
 	// Effect is nil if the edit is refused, or if it changes nothing and no earlier commit is pushed with it.
-	Effect *preview.Report `json:"effect,omitempty"`
+	Effect *result.Report `json:"effect,omitempty"`
 	// Choices is nil unless the edit changes overrides.yaml.
 	Choices *ChoicesChange `json:"overrides,omitempty"`
 	// NewSecrets holds the keys of the new values that look generated and reach a Secret, although the scan lets them pass.

@@ -9,6 +9,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/kube/apicheck"
 	"github.com/kubectl-apl/kubectl-apl/internal/platform"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 	"github.com/kubectl-apl/kubectl-apl/pkg/layout"
@@ -61,25 +62,25 @@ func (s *AppValues) checkCommitted(ctx context.Context, tree WorkTree, allApps b
 }
 
 // effect previews the work tree with a new text of the custom file. If it cannot, the app counts as not compared.
-func (s *AppValues) effect(ctx context.Context, request EditRequest, text []byte, base string) (*preview.Report, error) {
-	unknown := preview.App{Name: s.App.ID.String(), File: layout.ApplicationFile(s.App.ID)}
+func (s *AppValues) effect(ctx context.Context, request EditRequest, text []byte, base string) (*result.Report, error) {
+	unknown := result.App{Name: s.App.ID.String(), File: layout.ApplicationFile(s.App.ID)}
 	switch {
 	case s.chart == nil:
-		return preview.Unknown(unknown, preview.CauseUnavailable, "its chart was not loaded; pass --charts DIR, or --fetch"), nil
+		return result.Unknown(unknown, result.CauseUnavailable, "its chart was not loaded; pass --charts DIR, or --fetch"), nil
 	case max(len(text), len(s.custom)) > maxPreviewed:
 		const format = "its custom file is larger than %d MiB; use --write --no-commit, and then kubectl apl diff --base HEAD"
-		return preview.Unknown(unknown, preview.CauseLimit, fmt.Sprintf(format, maxPreviewed>>20)), nil
+		return result.Unknown(unknown, result.CauseLimit, fmt.Sprintf(format, maxPreviewed>>20)), nil
 	}
-	result, err := s.previewEdit(ctx, request, text, base)
+	report, err := s.previewEdit(ctx, request, text, base)
 	if err != nil {
-		return preview.Unknown(unknown, preview.CauseOther, err.Error()), ctx.Err()
+		return result.Unknown(unknown, result.CauseOther, err.Error()), ctx.Err()
 	}
-	result.Apps = slices.DeleteFunc(result.Apps, func(a preview.App) bool { return a.Untouched })
-	return result, nil
+	report.Apps = slices.DeleteFunc(report.Apps, func(a result.App) bool { return a.Untouched })
+	return report, nil
 }
 
 // previewEdit compares all apps, because another one can read the same file.
-func (s *AppValues) previewEdit(ctx context.Context, request EditRequest, text []byte, base string) (*preview.Report, error) {
+func (s *AppValues) previewEdit(ctx context.Context, request EditRequest, text []byte, base string) (*result.Report, error) {
 	// The app's chart is in the cache by now, so nothing is fetched.
 	options := source.Options{Dir: s.request.Tree.Dir, Base: base, MergeBase: base != "", Charts: request.ChartsDir, Cache: request.ChartsCache, Helm: request.Helm}
 	file := layout.CustomFile(s.App.ID)

@@ -3,12 +3,12 @@ package view
 import (
 	"fmt"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // Behind returns the warning that a preview shows more than a merge would do, or "" if it does not.
-func Behind(p *preview.Report) string {
+func Behind(p *result.Report) string {
 	switch {
 	case p.Behind == nil:
 		return ""

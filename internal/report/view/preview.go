@@ -6,14 +6,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
 )
 
 // Preview reports what a change does: the verdict, failures and risks first, then the changes.
-func (v View) Preview(p *preview.Report) *report.Report {
+func (v View) Preview(p *result.Report) *report.Report {
 	var findings []finding.Finding
 	for _, a := range p.Apps {
 		findings = append(findings, a.Findings...)
@@ -33,26 +33,26 @@ func (v View) Preview(p *preview.Report) *report.Report {
 	return r
 }
 
-func previewVerdict(p *preview.Report) string {
-	apps := slices.DeleteFunc(slices.Clone(p.Apps), preview.App.IsFile)
+func previewVerdict(p *result.Report) string {
+	apps := slices.DeleteFunc(slices.Clone(p.Apps), result.App.IsFile)
 	var parts []string
-	for _, result := range []preview.Result{preview.Failed, preview.Changed, preview.Added, preview.Removed, preview.NotCompared, preview.Same} {
-		word := map[preview.Result]string{preview.Failed: "failed to render", preview.NotCompared: "not compared", preview.Same: "with the same objects"}[result]
-		if n := len(appNames(apps, func(a preview.App) bool { return a.Result == result })); n > 0 {
-			parts = append(parts, fmt.Sprintf("%d %s", n, cmp.Or(word, string(result))))
+	for _, outcome := range []result.Result{result.Failed, result.Changed, result.Added, result.Removed, result.NotCompared, result.Same} {
+		word := map[result.Result]string{result.Failed: "failed to render", result.NotCompared: "not compared", result.Same: "with the same objects"}[outcome]
+		if n := len(appNames(apps, func(a result.App) bool { return a.Result == outcome })); n > 0 {
+			parts = append(parts, fmt.Sprintf("%d %s", n, cmp.Or(word, string(outcome))))
 		}
 	}
 	if p.Unchanged > 0 {
 		parts = append(parts, fmt.Sprintf("%d unchanged", p.Unchanged))
 	}
 	unknown := ""
-	if names := appNames(p.Apps, func(a preview.App) bool { return a.Reason != "" && a.Result != preview.NotCompared }); names != nil {
+	if names := appNames(p.Apps, func(a result.App) bool { return a.Reason != "" && a.Result != result.NotCompared }); names != nil {
 		unknown = fmt.Sprintf(" For %d of those that differ, the objects are unknown.", len(names))
 	}
-	if files := appNames(p.Apps, func(a preview.App) bool { return a.IsFile() && !a.Untouched }); files != nil {
+	if files := appNames(p.Apps, func(a result.App) bool { return a.IsFile() && !a.Untouched }); files != nil {
 		unknown += fmt.Sprintf(" The effect of %s is unknown.", finding.Count(len(files), "path"))
 	}
-	if names := appNames(apps, func(a preview.App) bool { return a.Assumptions != nil && !a.Untouched }); names != nil {
+	if names := appNames(apps, func(a result.App) bool { return a.Assumptions != nil && !a.Untouched }); names != nil {
 		unknown += fmt.Sprintf(" For %s, that rests on an assumption.", finding.Count(len(names), "app"))
 	}
 	if len(parts) == 0 {
@@ -61,7 +61,7 @@ func previewVerdict(p *preview.Report) string {
 	return finding.Count(len(apps)+p.Unchanged, "app") + ": " + strings.Join(parts, ", ") + "." + unknown
 }
 
-func appNames(apps []preview.App, wanted func(preview.App) bool) (names []string) {
+func appNames(apps []result.App, wanted func(result.App) bool) (names []string) {
 	for _, a := range apps {
 		if wanted(a) {
 			names = append(names, a.Name)
@@ -74,8 +74,8 @@ func appNames(apps []preview.App, wanted func(preview.App) bool) (names []string
 type risk struct{ app, object, detail, reason string }
 
 // risks returns a sentence that counts the risks, and a table for each kind. The severe kinds are never cut short.
-func (v View) risks(apps []preview.App) (summary string, tables []report.Group, severe bool) {
-	found := map[preview.RiskKind][]risk{}
+func (v View) risks(apps []result.App) (summary string, tables []report.Group, severe bool) {
+	found := map[result.RiskKind][]risk{}
 	for _, a := range apps {
 		for _, r := range a.Risks {
 			name := ""
@@ -93,17 +93,17 @@ func (v View) risks(apps []preview.App) (summary string, tables []report.Group, 
 	}
 	var parts []string
 	for _, kind := range []struct {
-		preview.RiskKind
+		result.RiskKind
 		noun, verb, title string
 		most              int // rows without -o wide; 0 is all
 	}{
-		{preview.DataLoss, "object", "with data pruned", "PRUNED, WITH ITS DATA", 0},
-		{preview.Refused, "object", "refused", "THE SYNC WILL FAIL ON AN INVALID OBJECT", 0},
-		{preview.Immutable, "object", "with an immutable change", "THE SYNC WILL FAIL ON AN IMMUTABLE FIELD", 0},
-		{preview.BreakingCRD, "CRD", "with a breaking change", "CRD CHANGES THAT BREAK", 0},
-		{preview.Prune, "object", "pruned", "PRUNED", report.Few},
-		{preview.Restart, "workload", "restarted", "RESTARTED", report.Few},
-		{preview.Image, "image", "changed", "IMAGES", report.Few},
+		{result.DataLoss, "object", "with data pruned", "PRUNED, WITH ITS DATA", 0},
+		{result.Refused, "object", "refused", "THE SYNC WILL FAIL ON AN INVALID OBJECT", 0},
+		{result.Immutable, "object", "with an immutable change", "THE SYNC WILL FAIL ON AN IMMUTABLE FIELD", 0},
+		{result.BreakingCRD, "CRD", "with a breaking change", "CRD CHANGES THAT BREAK", 0},
+		{result.Prune, "object", "pruned", "PRUNED", report.Few},
+		{result.Restart, "workload", "restarted", "RESTARTED", report.Few},
+		{result.Image, "image", "changed", "IMAGES", report.Few},
 	} {
 		list, count := found[kind.RiskKind], len(found[kind.RiskKind])
 		table := report.Table(kind.title)
@@ -112,20 +112,20 @@ func (v View) risks(apps []preview.App) (summary string, tables []report.Group, 
 		}
 		key := func(r risk) string { return r.app + "\n" + r.detail + "\n" + r.reason }
 		switch kind.RiskKind {
-		case preview.Image:
+		case result.Image:
 			key = func(r risk) string { return r.detail }
 			count = len(report.GroupBy(list, key))
-		case preview.Restart:
+		case result.Restart:
 			key = func(r risk) string { return r.app }
 			if !v.Wide { // A terminal cuts the row, where it would wrap another.
 				table = table.With(report.Name, report.Prose)
 			}
-		case preview.Refused, preview.Immutable: // An object has a risk for each reason.
+		case result.Refused, result.Immutable: // An object has a risk for each reason.
 			count = len(report.Distinct(list, func(r risk) string { return r.app + "\n" + r.object }))
 		}
 		for _, same := range report.GroupBy(list, key) {
 			switch where := v.list(report.Distinct(same, func(r risk) string { return r.app })); {
-			case kind.RiskKind == preview.Image:
+			case kind.RiskKind == result.Image:
 				table.Row(where, shortImages(same[0].detail))
 			case kind.most == 0:
 				for _, name := range report.Distinct(same, func(r risk) string { return r.object }) {
@@ -180,54 +180,54 @@ func shortImages(change string) string {
 }
 
 // shortName names an object in a table of risks, whose rows must fit a screen. The changes below have its full name.
-func shortName(o preview.Object, kind preview.RiskKind) string {
+func shortName(o result.Object, kind result.RiskKind) string {
 	switch {
-	case kind == preview.Restart:
+	case kind == result.Restart:
 		return o.Name
 	case o.Kind == "CustomResourceDefinition":
 		return "CRD " + o.Name
-	case kind == preview.Prune:
+	case kind == result.Prune:
 		return o.Kind + " " + o.Name
 	}
 	return objectName(o)
 }
 
-func objectName(o preview.Object) string { return o.Kind + " " + phrase.Join("/", o.Namespace, o.Name) }
+func objectName(o result.Object) string { return o.Kind + " " + phrase.Join("/", o.Namespace, o.Name) }
 
 // notCompared lists, by reason, the apps whose objects are unknown: those that the change can affect, or the others.
-func (v View) notCompared(apps []preview.App, untouched bool) report.Group {
+func (v View) notCompared(apps []result.App, untouched bool) report.Group {
 	g := report.Group{Title: "NOT COMPARED, AND THE CHANGE CAN AFFECT THEM", Anchor: anchorNotCompared}
 	if untouched {
 		g = report.Group{Title: "NOT COMPARED, BUT THE CHANGE TOUCHES NONE OF THEIR FILES"}
 	}
 	g.Header = []string{"App", "Reason"}
-	apps = slices.DeleteFunc(slices.Clone(apps), func(a preview.App) bool {
+	apps = slices.DeleteFunc(slices.Clone(apps), func(a result.App) bool {
 		return a.Reason == "" || a.Untouched != untouched || a.IsFile() && !untouched
 	})
 	// Reasons that differ only in their subject, such as a chart's name, share an entry.
-	cause := func(a preview.App) string { return a.Reason[strings.LastIndex(a.Reason, ": ")+1:] }
-	for _, same := range report.GroupBy(apps, func(a preview.App) string { return v.pick(cause(a), a.Reason) }) {
+	cause := func(a result.App) string { return a.Reason[strings.LastIndex(a.Reason, ": ")+1:] }
+	for _, same := range report.GroupBy(apps, func(a result.App) string { return v.pick(cause(a), a.Reason) }) {
 		reason := same[0].Reason
-		if slices.ContainsFunc(same, func(a preview.App) bool { return a.Reason != reason }) {
+		if slices.ContainsFunc(same, func(a result.App) bool { return a.Reason != reason }) {
 			reason = strings.TrimSpace(cause(same[0]))
 		}
-		v.addReason(&g, report.Distinct(same, func(a preview.App) string { return a.Name }), reason)
+		v.addReason(&g, report.Distinct(same, func(a result.App) string { return a.Name }), reason)
 	}
 	return g
 }
 
 // changedFiles lists, by reason, the changed files whose effect is unknown.
-func (v View) changedFiles(apps []preview.App) report.Group {
+func (v View) changedFiles(apps []result.App) report.Group {
 	g := report.Group{Title: "PATHS WHOSE EFFECT IS UNKNOWN", Anchor: anchorPaths, Header: []string{"Path", "Reason"}}
-	files := slices.DeleteFunc(slices.Clone(apps), func(a preview.App) bool { return !a.IsFile() || a.Untouched })
-	for _, same := range report.GroupBy(files, func(a preview.App) string { return a.Reason }) {
-		v.addReason(&g, report.Distinct(same, func(a preview.App) string { return a.Name }), same[0].Reason)
+	files := slices.DeleteFunc(slices.Clone(apps), func(a result.App) bool { return !a.IsFile() || a.Untouched })
+	for _, same := range report.GroupBy(files, func(a result.App) string { return a.Reason }) {
+		v.addReason(&g, report.Distinct(same, func(a result.App) string { return a.Name }), same[0].Reason)
 	}
 	return g
 }
 
 // assumed lists each assumption once, with the apps whose results rest on it.
-func (v View) assumed(apps []preview.App) report.Group {
+func (v View) assumed(apps []result.App) report.Group {
 	// An assumption that names its own app is like that of another app in its general form.
 	type use struct{ app, text, general string }
 	var uses []use
@@ -241,7 +241,7 @@ func (v View) assumed(apps []preview.App) report.Group {
 				advice = "; to replace this assumption, pass " + assumption.Flag
 			}
 			general := assumption.Detail
-			if assumption.Kind == preview.AssumedApplication {
+			if assumption.Kind == result.AssumedApplication {
 				general = strings.TrimSuffix(general, " "+a.Name)
 			}
 			uses = append(uses, use{a.Name, assumption.Detail + advice, general + advice})
@@ -266,7 +266,7 @@ func (v View) pick(short, wide string) string {
 }
 
 // counted reports the differences that are not listed, and how charts were rendered.
-func (v View) counted(p *preview.Report) (g report.Group) {
+func (v View) counted(p *result.Report) (g report.Group) {
 	apps := p.Apps
 	var random, relabelled, unchecked int
 	for _, a := range apps {
@@ -281,16 +281,16 @@ func (v View) counted(p *preview.Report) (g report.Group) {
 	if relabelled > 0 {
 		g.Line("Only version labels change in %s.", finding.Count(relabelled, "object"))
 	}
-	if names := appNames(apps, func(a preview.App) bool { return a.Hooks != nil }); names != nil {
+	if names := appNames(apps, func(a result.App) bool { return a.Hooks != nil }); names != nil {
 		g.Line("The sync runs the unchanged hooks of %s again.", v.list(names))
 	}
-	if names := appNames(apps, func(a preview.App) bool { return a.Random > 0 }); random > 0 {
+	if names := appNames(apps, func(a result.App) bool { return a.Random > 0 }); random > 0 {
 		g.Line("Left out as random in each render: %s of %s.", finding.Count(random, "field"), v.list(names))
 	}
-	if names := appNames(apps, func(a preview.App) bool { return a.Unchecked > 0 }); unchecked > 0 {
+	if names := appNames(apps, func(a result.App) bool { return a.Unchecked > 0 }); unchecked > 0 {
 		g.Line("Not checked for what the API server refuses: %s of %s.", finding.Count(unchecked, "object"), v.list(names))
 	}
-	if slices.ContainsFunc(apps, func(a preview.App) bool { return a.Result != preview.NotCompared }) {
+	if slices.ContainsFunc(apps, func(a result.App) bool { return a.Result != result.NotCompared }) {
 		g.Line("Rendered with Helm %s for Kubernetes %s.", p.Helm, p.KubeVersion)
 	}
 	return g

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -15,28 +15,28 @@ import (
 )
 
 // unexplainedFiles returns the changed files of an app, apart from those that its changed values already name.
-func unexplainedFiles(a preview.App) []preview.ChangedFile {
-	return slices.DeleteFunc(slices.Clone(a.Files), func(file preview.ChangedFile) bool {
-		return slices.ContainsFunc(a.Values, func(f preview.Field) bool { return f.File == file.File })
+func unexplainedFiles(a result.App) []result.ChangedFile {
+	return slices.DeleteFunc(slices.Clone(a.Files), func(file result.ChangedFile) bool {
+		return slices.ContainsFunc(a.Values, func(f result.Field) bool { return f.File == file.File })
 	})
 }
 
 // sharedFiles returns the changed files that all of the apps read.
-func sharedFiles(apps []preview.App) []preview.ChangedFile {
+func sharedFiles(apps []result.App) []result.ChangedFile {
 	readers := map[string]int{}
 	for _, a := range apps {
 		for _, file := range unexplainedFiles(a) {
 			readers[file.File]++
 		}
 	}
-	return slices.DeleteFunc(unexplainedFiles(apps[0]), func(file preview.ChangedFile) bool { return readers[file.File] < len(apps) })
+	return slices.DeleteFunc(unexplainedFiles(apps[0]), func(file result.ChangedFile) bool { return readers[file.File] < len(apps) })
 }
 
 // fileLines returns a line for each distinct file, edited ones first: it is their lines that a reviewer looks for.
-func (v View) fileLines(files []preview.ChangedFile) []string {
+func (v View) fileLines(files []result.ChangedFile) []string {
 	var lines []string
 	for _, change := range []manifest.Change{manifest.Changed, manifest.Added, manifest.Removed} {
-		alike := slices.DeleteFunc(slices.Clone(files), func(file preview.ChangedFile) bool { return file.Change != change })
+		alike := slices.DeleteFunc(slices.Clone(files), func(file result.ChangedFile) bool { return file.Change != change })
 		lines = append(lines, report.Distinct(alike, v.fileLine)...)
 	}
 	if more := len(lines) - report.Few; more > 1 && !v.Wide {
@@ -56,7 +56,7 @@ func (v View) fileLines(files []preview.ChangedFile) []string {
 const longFolder = 30
 
 // commonFolder returns the deepest folder that has all the files, with its final slash.
-func commonFolder(files []preview.ChangedFile) (folder string) {
+func commonFolder(files []result.ChangedFile) (folder string) {
 	for i, file := range files {
 		if i == 0 {
 			folder, _ = path.Split(file.File)
@@ -68,7 +68,7 @@ func commonFolder(files []preview.ChangedFile) (folder string) {
 	return folder
 }
 
-func (v View) fileLine(file preview.ChangedFile) string {
+func (v View) fileLine(file result.ChangedFile) string {
 	if file.Change != manifest.Changed {
 		return file.File + "  file " + string(file.Change)
 	}
@@ -87,7 +87,7 @@ func (v View) fileLine(file preview.ChangedFile) string {
 }
 
 // ranges formats line numbers as one word, such as "3-5,12".
-func (v View) ranges(ranges []preview.LineRange) string {
+func (v View) ranges(ranges []result.LineRange) string {
 	var parts []string
 	for i, r := range ranges {
 		if i == report.Few && !v.Wide {

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/redact"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
@@ -40,7 +40,7 @@ type changeSet struct {
 }
 
 // changeSets returns the changes of each set of apps that share some, largest first, and then those of each app.
-func (v View) changeSets(apps []preview.App) (sets []changeSet) {
+func (v View) changeSets(apps []result.App) (sets []changeSet) {
 	listed := map[string]bool{}
 	for _, a := range apps {
 		listed[a.Application] = true
@@ -69,7 +69,7 @@ func (v View) changeSets(apps []preview.App) (sets []changeSet) {
 
 // changes returns a group for each set of changes. It also returns the anchor of each app's last group, by the index of
 // the app. A group has the changed files that all its apps read, and an app's last group all that this app reads.
-func (v View) changes(apps []preview.App) (groups []report.Group, anchors map[int]string) {
+func (v View) changes(apps []result.App) (groups []report.Group, anchors map[int]string) {
 	sets := v.changeSets(apps)
 	anchorOf := func(set int) string { return fmt.Sprint("change-", set+1) }
 	anchors = map[int]string{}
@@ -85,8 +85,8 @@ func (v View) changes(apps []preview.App) (groups []report.Group, anchors map[in
 		g.Anchor = anchorOf(n)
 		g.Folded = true
 		g.Open = len(sets) <= maxOpen
-		var members []preview.App
-		var files []preview.ChangedFile
+		var members []result.App
+		var files []result.ChangedFile
 		for _, i := range set.apps {
 			members = append(members, apps[i])
 			if anchors[i] == g.Anchor {
@@ -107,7 +107,7 @@ func (v View) changes(apps []preview.App) (groups []report.Group, anchors map[in
 }
 
 // nameGroup gives a group of changes the title of its apps.
-func (v View) nameGroup(g *report.Group, apps []preview.App) {
+func (v View) nameGroup(g *report.Group, apps []result.App) {
 	if len(apps) == 1 {
 		a := apps[0]
 		g.Title = a.Name
@@ -173,18 +173,18 @@ func (v View) first(lines []string, most int) []string {
 
 // changesOf lists an app's changes: its own, added and removed objects, fields, and CRDs. The spec of another
 // Application that is listed itself is left out.
-func (v View) changesOf(a preview.App, listed map[string]bool) (out []change) {
+func (v View) changesOf(a result.App, listed map[string]bool) (out []change) {
 	switch {
-	case a.Result == preview.Added || a.Result == preview.Removed:
+	case a.Result == result.Added || a.Result == result.Removed:
 		cause := phrase.Join(", but it stays: ", "The "+declaredKind(a)+" is "+string(a.Result), a.Kept) + "."
 		out = append(out, change{key: a.File + a.Name + cause, cause: cause})
-	case a.Result == preview.Same && len(a.Values) > 0:
+	case a.Result == result.Same && len(a.Values) > 0:
 		out = append(out, change{key: a.File + a.Name, cause: "These values change no object:"})
 	}
 	for _, f := range slices.Concat(a.Settings, a.Values) {
 		text := valueChange(f)
 		key := text + phrase.JSON(f.Lines)
-		if a.Result == preview.Same && len(a.Values) > 0 {
+		if a.Result == result.Same && len(a.Values) > 0 {
 			key += a.Name
 		}
 		out = append(out, change{key: key, place: finding.Finding{File: f.File, Line: f.Line}.Place(), cause: text})
@@ -220,7 +220,7 @@ func (v View) changesOf(a preview.App, listed map[string]bool) (out []change) {
 }
 
 // valueChange describes a changed value. In an -artifacts release, the object's name stands for its index in the list.
-func valueChange(f preview.Field) string {
+func valueChange(f result.Field) string {
 	change := orUnset(f.Before) + " → " + orUnset(f.After)
 	if f.Object == "" {
 		return f.Path + ": " + change
@@ -238,7 +238,7 @@ func valueChange(f preview.Field) string {
 var listIndex = regexp.MustCompile(`\[\d+\]`)
 
 // fieldChange describes a changed field of an object. The same edit in another item of a list has the same key.
-func (v View) fieldChange(object string, f preview.Field) change {
+func (v View) fieldChange(object string, f result.Field) change {
 	c := change{place: object, effect: append(v.fieldLines(f), ignoredNote(f)...)}
 	if !strings.Contains(f.Before+f.After, redact.Mask) { // Two masks can stand for different values.
 		f.Path = listIndex.ReplaceAllString(f.Path, "[*]")
@@ -248,14 +248,14 @@ func (v View) fieldChange(object string, f preview.Field) change {
 	return c
 }
 
-func declaredKind(a preview.App) string {
+func declaredKind(a result.App) string {
 	if a.Application == "" && a.Set != "" {
 		return "ApplicationSet"
 	}
 	return "Application"
 }
 
-func (v View) fieldLines(f preview.Field) (lines []string) {
+func (v View) fieldLines(f result.Field) (lines []string) {
 	if f.Lines != nil {
 		for _, line := range f.Lines {
 			lines = append(lines, line[:1]+"   "+line[1:])
@@ -271,7 +271,7 @@ func (v View) fieldLines(f preview.Field) (lines []string) {
 	return lines
 }
 
-func ignoredNote(f preview.Field) []string {
+func ignoredNote(f result.Field) []string {
 	switch {
 	case f.NotSynced:
 		return []string{"  (in ignoreDifferences: a sync keeps the live value)"}
@@ -288,6 +288,6 @@ func orUnset(value string) string {
 	return value
 }
 
-func relabelledOnly(o preview.Object) bool {
+func relabelledOnly(o result.Object) bool {
 	return o.Change == manifest.Changed && len(o.Fields) == 0 && !o.Recreated && o.Risks == nil
 }

@@ -3,7 +3,7 @@ package view
 import (
 	"slices"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
@@ -17,16 +17,16 @@ const (
 )
 
 // gaps returns a link to each section that tells what the preview does not know, with the first names in it.
-func gaps(apps []preview.App) (links []report.Link) {
+func gaps(apps []result.App) (links []report.Link) {
 	for _, section := range []struct {
 		anchor, label string
-		has           func(preview.App) bool
+		has           func(result.App) bool
 	}{
-		{anchorNotCompared, "not compared", func(a preview.App) bool { return a.Reason != "" && !a.IsFile() }},
-		{anchorPaths, "effect unknown", preview.App.IsFile},
-		{anchorAssumed, "assumed", func(a preview.App) bool { return a.Assumptions != nil }},
+		{anchorNotCompared, "not compared", func(a result.App) bool { return a.Reason != "" && !a.IsFile() }},
+		{anchorPaths, "effect unknown", result.App.IsFile},
+		{anchorAssumed, "assumed", func(a result.App) bool { return a.Assumptions != nil }},
 	} {
-		if names := appNames(apps, func(a preview.App) bool { return section.has(a) && !a.Untouched }); names != nil {
+		if names := appNames(apps, func(a result.App) bool { return section.has(a) && !a.Untouched }); names != nil {
 			links = append(links, report.Link{Text: phrase.List(slices.Compact(names), fewNames), State: section.label, Anchor: section.anchor})
 		}
 	}
@@ -43,7 +43,7 @@ func (v View) addReason(g *report.Group, names []string, reason string) {
 }
 
 // appLinks returns a link for each app that has an anchor, which is that of a group with its changes.
-func appLinks(apps []preview.App, anchors map[int]string) (links []report.Link) {
+func appLinks(apps []result.App, anchors map[int]string) (links []report.Link) {
 	for i, a := range apps {
 		if anchors[i] != "" {
 			links = append(links, report.Link{Text: a.Name, State: stateOf(a), Anchor: anchors[i]})
@@ -53,20 +53,20 @@ func appLinks(apps []preview.App, anchors map[int]string) (links []report.Link) 
 }
 
 // stateOf returns the worst that happens to an app, in a word or two.
-func stateOf(a preview.App) string {
+func stateOf(a result.App) string {
 	risks := slices.Clone(a.Risks)
 	for _, o := range a.Objects {
 		risks = append(risks, o.Risks...)
 	}
-	has := func(kinds ...preview.RiskKind) bool {
-		return slices.ContainsFunc(risks, func(r preview.Risk) bool { return slices.Contains(kinds, r.Kind) })
+	has := func(kinds ...result.RiskKind) bool {
+		return slices.ContainsFunc(risks, func(r result.Risk) bool { return slices.Contains(kinds, r.Kind) })
 	}
 	switch {
-	case has(preview.DataLoss):
+	case has(result.DataLoss):
 		return "data loss"
-	case has(preview.Refused, preview.Immutable):
+	case has(result.Refused, result.Immutable):
 		return "refused"
-	case a.Result == preview.NotCompared:
+	case a.Result == result.NotCompared:
 		return "not compared"
 	}
 	return string(a.Result)
@@ -74,12 +74,12 @@ func stateOf(a preview.App) string {
 
 // untouched reports the apps that were not compared, and that the change cannot affect. A page folds them, or only
 // counts them if it is not wide.
-func (v View) untouched(apps []preview.App) report.Group {
+func (v View) untouched(apps []result.App) report.Group {
 	g := v.notCompared(apps, true)
 	g.Folded = true
 	if !v.Page || v.Wide || g.Rows == nil {
 		return g
 	}
-	names := appNames(apps, func(a preview.App) bool { return a.Reason != "" && a.Untouched })
+	names := appNames(apps, func(a result.App) bool { return a.Reason != "" && a.Untouched })
 	return report.Group{Lines: []string{"Not compared, and untouched by the change: " + finding.Count(len(names), "app") + "."}}
 }

@@ -5,24 +5,24 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
 )
 
-func pageSample() *preview.Report {
-	workload := func(name, condition string) preview.Object {
-		return preview.Object{
+func pageSample() *result.Report {
+	workload := func(name, condition string) result.Object {
+		return result.Object{
 			ID: manifest.ID{Kind: "Deployment", Name: name}, Change: manifest.Changed,
-			Fields: []preview.Field{{Path: name, Before: "1", After: "2"}}, Risks: []preview.Risk{{Kind: preview.Restart, Condition: condition}},
+			Fields: []result.Field{{Path: name, Before: "1", After: "2"}}, Risks: []result.Risk{{Kind: result.Restart, Condition: condition}},
 		}
 	}
-	claim := preview.Object{ID: manifest.ID{Kind: "PersistentVolumeClaim", Name: "data"}, Change: manifest.Removed, Risks: []preview.Risk{{Kind: preview.DataLoss}}}
-	return &preview.Report{Apps: []preview.App{
-		{Name: "shop", File: "shop.yaml", Result: preview.Changed, Objects: []preview.Object{workload("web", ""), workload("jobs", "by hand"), workload("api", "")}},
-		{Name: "db", File: "db.yaml", Result: preview.Changed, Objects: []preview.Object{claim}},
-		{Name: "wiki", Result: preview.NotCompared, Reason: "plugins are not run"},
-		{Name: "blog", Result: preview.NotCompared, Reason: "plugins are not run", Untouched: true},
+	claim := result.Object{ID: manifest.ID{Kind: "PersistentVolumeClaim", Name: "data"}, Change: manifest.Removed, Risks: []result.Risk{{Kind: result.DataLoss}}}
+	return &result.Report{Apps: []result.App{
+		{Name: "shop", File: "shop.yaml", Result: result.Changed, Objects: []result.Object{workload("web", ""), workload("jobs", "by hand"), workload("api", "")}},
+		{Name: "db", File: "db.yaml", Result: result.Changed, Objects: []result.Object{claim}},
+		{Name: "wiki", Result: result.NotCompared, Reason: "plugins are not run"},
+		{Name: "blog", Result: result.NotCompared, Reason: "plugins are not run", Untouched: true},
 	}}
 }
 
@@ -44,17 +44,17 @@ func TestPreviewAsMarkdown(t *testing.T) {
 }
 
 func TestPreviewShowsOneCauseOnce(t *testing.T) {
-	app := func(name, path string) preview.App {
-		job := preview.Object{ID: manifest.ID{Kind: "Job", Name: name}, Change: manifest.Changed, Fields: []preview.Field{{Path: path, After: "2"}}}
-		assumption := preview.Assumption{Kind: preview.AssumedApplication, Detail: "something applies the folder " + name}
-		return preview.App{Name: name, File: name, Result: preview.Changed, Objects: []preview.Object{job}, Assumptions: []preview.Assumption{assumption}}
+	app := func(name, path string) result.App {
+		job := result.Object{ID: manifest.ID{Kind: "Job", Name: name}, Change: manifest.Changed, Fields: []result.Field{{Path: path, After: "2"}}}
+		assumption := result.Assumption{Kind: result.AssumedApplication, Detail: "something applies the folder " + name}
+		return result.App{Name: name, File: name, Result: result.Changed, Objects: []result.Object{job}, Assumptions: []result.Assumption{assumption}}
 	}
-	result := &preview.Report{Apps: []preview.App{app("a", "steps[1].image"), app("b", "steps[4].image")}}
+	previewed := &result.Report{Apps: []result.App{app("a", "steps[1].image"), app("b", "steps[4].image")}}
 	for view, wanted := range map[View][]string{
 		{}:           {"a, b: something applies the folder\n", "2 apps: a, b\n  @@ Job a and 1 more\n  + steps[*].image: 2\n"},
 		{Wide: true}: {"2 apps: a, b\n  @@ Job a\n  + steps[1].image: 2\n  @@ Job b\n  + steps[4].image: 2\n"},
 	} {
-		got := (&report.Text{}).Render(view.Preview(result))
+		got := (&report.Text{}).Render(view.Preview(previewed))
 		for _, want := range wanted {
 			if !strings.Contains(got, want) {
 				t.Errorf("%+v: %q is missing:\n%s", view, want, got)
@@ -65,13 +65,13 @@ func TestPreviewShowsOneCauseOnce(t *testing.T) {
 
 func TestPreviewFitsATerminal(t *testing.T) {
 	const folder = "clusters/production/europe-west/applications/shop/"
-	app := preview.App{Name: "shop", File: "shop.yaml", Result: preview.Changed}
+	app := result.App{Name: "shop", File: "shop.yaml", Result: result.Changed}
 	for _, name := range []string{"the-frontend-for-customers-in-europe", "the-backend-for-partners-in-europe", "jobs"} {
-		workload := preview.Object{ID: manifest.ID{Kind: "Deployment", Name: name}, Change: manifest.Changed, Risks: []preview.Risk{{Kind: preview.Restart}}}
+		workload := result.Object{ID: manifest.ID{Kind: "Deployment", Name: name}, Change: manifest.Changed, Risks: []result.Risk{{Kind: result.Restart}}}
 		app.Objects = append(app.Objects, workload)
-		app.Files = append(app.Files, preview.ChangedFile{File: folder + name + "/all.yaml", Change: manifest.Changed, Lines: []preview.LineRange{{From: 3, To: 4}}})
+		app.Files = append(app.Files, result.ChangedFile{File: folder + name + "/all.yaml", Change: manifest.Changed, Lines: []result.LineRange{{From: 3, To: 4}}})
 	}
-	got := (&report.Text{Width: 80}).Render(View{}.Preview(&preview.Report{Apps: []preview.App{app}}))
+	got := (&report.Text{Width: 80}).Render(View{}.Preview(&result.Report{Apps: []result.App{app}}))
 	for _, want := range []string{`RESTARTED\n  shop +the-frontend.*\n\n`, `\n  In ` + folder + `\n`, `\n  jobs/all.yaml:3-4  edited\n`} {
 		if !regexp.MustCompile(want).MatchString(got) {
 			t.Errorf("nothing matches %s:\n%s", want, got)

@@ -4,19 +4,19 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/report"
 )
 
 func TestPreviewStatesAssumptions(t *testing.T) {
-	local := []preview.Assumption{{Kind: preview.AssumedClusters, Detail: "the only cluster is the local one", Flag: "-f with Secrets"}}
-	result := &preview.Report{Apps: []preview.App{
-		{Name: "shop", Result: preview.Same, Assumptions: local},
-		{Name: "wiki", Result: preview.Same, Assumptions: local},
-		{Name: "blog", Result: preview.Same, Assumptions: local, Untouched: true},
+	local := []result.Assumption{{Kind: result.AssumedClusters, Detail: "the only cluster is the local one", Flag: "-f with Secrets"}}
+	previewed := &result.Report{Apps: []result.App{
+		{Name: "shop", Result: result.Same, Assumptions: local},
+		{Name: "wiki", Result: result.Same, Assumptions: local},
+		{Name: "blog", Result: result.Same, Assumptions: local, Untouched: true},
 	}}
-	r := View{}.Preview(result)
-	if !result.Incomplete() || !r.Failed {
+	r := View{}.Preview(previewed)
+	if !previewed.Incomplete() || !r.Failed {
 		t.Error("a result that rests on an assumption passes for a complete one")
 	}
 	page, err := report.HTML(r)

@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/kubectl-apl/kubectl-apl/internal/preview"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
 	"github.com/kubectl-apl/kubectl-apl/internal/test/testcluster"
 )
 
@@ -107,7 +107,7 @@ spec:
 	}
 	second := sync("v2")
 
-	var report preview.Report
+	var report result.Report
 	out, _ := p.command("cd repo; kubectl-apl diff --base v1 -o json" + outside).Output() // It exits 1 for a difference.
 	p.check(json.Unmarshal(out, &report))
 	if len(report.Apps) != len(cases) {
@@ -116,7 +116,7 @@ spec:
 	for _, app := range report.Apps {
 		name, object := app.Name, app.Objects[0]
 		want := "Succeeded"
-		if slices.ContainsFunc(object.Risks, func(r preview.Risk) bool { return r.Kind == preview.Immutable || r.Kind == preview.Refused }) {
+		if slices.ContainsFunc(object.Risks, func(r result.Risk) bool { return r.Kind == result.Immutable || r.Kind == result.Refused }) {
 			want = "Failed"
 		}
 		if first[name] != "Succeeded" || second[name] != want {

@@ -1,0 +1,162 @@
+package assume
+
+import (
+	"cmp"
+	"context"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// APIs holds the APIs that the charts of an app ask the cluster for, as in monitoring.coreos.com/v1/ServiceMonitor.
+type APIs struct {
+	// charts holds the sources whose charts ask, unless --api-versions or their own options name the APIs.
+	charts map[*graph.Input]*render.Release
+	// present holds the APIs whose CRDs an app renders, and absent the others.
+	present, absent []string
+}
+
+// builtInAPI matches the group versions that Helm has by itself. It does not have their kinds.
+var builtInAPI = regexp.MustCompile(`^([a-z]+|(admissionregistration|apiextensions|authentication|authorization|certificates|coordination|` +
+	`discovery|events|flowcontrol\.apiserver|networking|node|rbac\.authorization|resource|scheduling|storage)\.k8s\.io)/v[a-z0-9]+$`)
+
+// FindAPIs gives the charts of the compared pairs the APIs whose CRDs any pair renders for their clusters. It returns
+// what each of them was given. Nothing may render meanwhile.
+func FindAPIs(ctx context.Context, apps *graph.Graph, pairs, compared []*graph.Pair) []APIs {
+	assumed := make([]APIs, len(compared))
+	var answers concurrent.Cache[[2]string, bool]
+	_ = concurrent.Each(ctx, compared, func(i int, p *graph.Pair) {
+		a := &assumed[i]
+		cluster := p.Node().Cluster()
+		var asked []string
+		a.charts, asked = askedAPIs(p)
+		for _, api := range asked {
+			if answers.Get([2]string{cluster, api}, func() bool { return rendersCRD(ctx, apps, pairs, cluster, api) }) {
+				a.present = append(a.present, api)
+			} else {
+				a.absent = append(a.absent, api)
+			}
+		}
+	})
+	for _, a := range assumed {
+		for in := range a.charts {
+			if a.present != nil {
+				in.SetAPIVersions(a.present)
+			}
+		}
+	}
+	return assumed
+}
+
+// askedAPIs returns the charts of a pair that ask the cluster for APIs which Helm does not know by itself, and those APIs.
+func askedAPIs(p *graph.Pair) (charts map[*graph.Input]*render.Release, asked []string) {
+	charts = map[*graph.Input]*render.Release{}
+	for _, n := range []*graph.Node{p.Before, p.After} {
+		if n == nil {
+			continue
+		}
+		for _, in := range n.Inputs {
+			loaded, _ := in.Release() // Rendering the source reports the error.
+			if loaded == nil {
+				continue
+			}
+			own := slices.DeleteFunc(loaded.UnknownAPIs(), builtInAPI.MatchString)
+			if len(own) > 0 {
+				charts[in] = loaded
+				asked = append(asked, own...)
+			}
+		}
+	}
+	slices.Sort(asked)
+	return charts, slices.Compact(asked)
+}
+
+// rendersCRD reports whether an app of the work tree renders the CRD of an API for a cluster.
+func rendersCRD(ctx context.Context, apps *graph.Graph, pairs []*graph.Pair, cluster, api string) bool {
+	group, rest, _ := strings.Cut(api, "/")
+	version, kind, _ := strings.Cut(rest, "/")
+	if !strings.Contains(group, ".") || builtInAPI.MatchString(group+"/"+version) {
+		return false
+	}
+	kind = cmp.Or(kind, dryrun.DefinitionKind) // Every CRD has that one.
+	hasVersion := regexp.MustCompile(`\bname"?: *["']?` + regexp.QuoteMeta(version) + `\b`)
+	mayDefine := func(p *graph.Pair, in *graph.Input) bool {
+		return p.After.Cluster() == cluster && apps.Loader.MayDefine(in.Source, group, kind)
+	}
+	for text := range graph.WorkTreeDocuments(ctx, pairs, mayDefine) {
+		if dryrun.MayDefine(text.Content, group, kind) && hasVersion.MatchString(text.Content) {
+			return true
+		}
+	}
+	return false
+}
+
+// Decisive returns the assumptions about APIs on which the differences of an app depend.
+func (a APIs) Decisive(ctx context.Context, c *rendered.Comparison) (assumptions []result.Assumption) {
+	if c.Before.Node == nil || c.After.Node == nil || !c.HasObjects() {
+		return nil
+	}
+	add := func(detail string, versions []string) {
+		assumptions = append(assumptions, result.Assumption{Kind: result.AssumedAPI, Detail: detail, Flag: "--api-versions " + strings.Join(versions, ",")})
+	}
+	if a.absent != nil && a.differsWith(ctx, c, slices.Concat(a.present, a.absent)) {
+		missed := a.absent
+		if len(missed) > 1 && len(missed) <= maxTriedAPIs {
+			missed = slices.DeleteFunc(slices.Clone(a.absent), func(api string) bool { return !a.differsWith(ctx, c, append(slices.Clip(a.present), api)) })
+		}
+		if len(missed) == 0 { // It takes several of them.
+			missed = a.absent
+		}
+		add("the cluster lacks "+phrase.List(missed, fewAPIs)+", with which the change has another effect", slices.Concat(a.present, missed))
+	}
+	if a.present != nil && a.differsWith(ctx, c, nil) {
+		add("the cluster has "+phrase.List(a.present, fewAPIs)+", since the repo renders the CRD", a.present)
+	}
+	return assumptions
+}
+
+// maxTriedAPIs limits the APIs that are tried one by one, and fewAPIs those that a sentence names.
+const maxTriedAPIs, fewAPIs = 8, 3
+
+// differsWith reports whether other fields would differ between the sides if the cluster had exactly these APIs.
+func (a APIs) differsWith(ctx context.Context, c *rendered.Comparison, versions []string) bool {
+	before, errBefore := a.render(ctx, c.Before.Node, versions, c.Parsed)
+	after, errAfter := a.render(ctx, c.After.Node, versions, c.Parsed)
+	if errBefore != nil || errAfter != nil { // A chart can refuse a cluster, but then on both sides.
+		return (errBefore == nil) != (errAfter == nil)
+	}
+	if slices.Equal(before, c.Before.Texts) && slices.Equal(after, c.After.Texts) {
+		return false
+	}
+	differences, err := manifest.Compare(before, after)
+	return err != nil || !slices.EqualFunc(differences, c.Differences, graph.SameField)
+}
+
+func (a APIs) render(ctx context.Context, n *graph.Node, versions []string, parsed *engine.Parsed) (texts []manifest.Text, err error) {
+	for _, in := range n.Inputs {
+		output, _ := in.Objects(ctx) // A source that fails is unchanged, and was left out.
+		if loaded := a.charts[in]; loaded != nil {
+			other := *loaded
+			other.APIVersions = versions
+			other.Known = helmtemplate.AsKnown(output)
+			other.Engine.Parsed = parsed
+			output, err = in.RenderChart(ctx, &other, other.Values)
+		}
+		if err != nil {
+			return nil, err
+		}
+		texts = append(texts, output...)
+	}
+	return texts, nil
+}

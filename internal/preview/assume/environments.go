@@ -1,0 +1,68 @@
+package assume
+
+import (
+	"cmp"
+	"context"
+	"path"
+	"regexp"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+)
+
+// environmentFile matches the names of the value files that a chart has for its environments, such as values-prod.yaml.
+var environmentFile = regexp.MustCompile(`^(values[-_.].+|.+[-_.]values)\.ya?ml$`)
+
+// byEnvironment replaces each root chart that does not work with its default values by a guess for each of its
+// environments. It keeps the chart if none of those yields an Application. The guesses must have been loaded.
+func (r guesser) byEnvironment(ctx context.Context, guesses []*guess) (replaced []*guess) {
+	for _, g := range guesses {
+		var environments []*guess
+		if !yieldsWorkingApps(g.before) && !yieldsWorkingApps(g.after) {
+			environments = r.environmentsOf(ctx, g)
+		}
+		if len(environments) == 0 {
+			replaced = append(replaced, g)
+		}
+		replaced = append(replaced, environments...)
+	}
+	return replaced
+}
+
+// yieldsWorkingApps reports whether a node has children, and the files of none show that Argo CD would fail on it.
+func yieldsWorkingApps(n *graph.Node) bool {
+	fails := func(child *graph.Node) bool {
+		err := child.Broken
+		for _, in := range child.Inputs {
+			err = graph.Worse(err, in.Err)
+		}
+		return err != nil && !graph.IsSkipped(err)
+	}
+	return len(n.Children) > 0 && !slices.ContainsFunc(n.Children, fails)
+}
+
+// environmentsOf returns a loaded guess for each value file of a chart with which it renders Applications.
+func (r guesser) environmentsOf(ctx context.Context, chart *guess) (guesses []*guess) {
+	var names []string
+	for _, s := range []*graph.Side{r.Base, r.Work} {
+		entries, _ := s.Tree.ReadDir(chart.dir) // One side can lack the chart.
+		for _, entry := range entries {
+			if environmentFile.MatchString(entry.Name()) {
+				names = append(names, entry.Name())
+			}
+		}
+	}
+	slices.Sort(names)
+	for _, name := range slices.Compact(names) {
+		g := guessChart(chart.dir, path.Join(chart.dir, name))
+		g.what = "the chart " + chart.dir + " for each environment that it has a value file for"
+		g.files = chart.files
+		g.isEnvironment = true
+		d := g.declare(cmp.Or(r.ArgoNamespace, argocd.Namespace))
+		g.place(r, d, d)
+		guesses = append(guesses, g)
+	}
+	loadGuesses(ctx, guesses)
+	return slices.DeleteFunc(guesses, func(g *guess) bool { return len(g.before.Children)+len(g.after.Children) == 0 })
+}

@@ -1,0 +1,199 @@
+package assume
+
+import (
+	"cmp"
+	"context"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// guess is an Application that is not in git, and that is assumed to apply a folder.
+type guess struct {
+	dir string
+	// what names the folder in the assumption, as in "the chart apps with its default values".
+	what string
+	// valueFile is the value file of a chart, from its folder, or "".
+	valueFile string
+	// isEnvironment is true if the Application only exists on a side that has the value file.
+	isEnvironment bool
+	// isFolder is true if the folder is neither a chart nor a kustomization.
+	isFolder bool
+	// variables holds the external variables of the folder's Jsonnet files. Each gets a stand-in.
+	variables []string
+	// files holds the files that it is meant to account for.
+	files []string
+
+	before, after *graph.Node
+	failed        error
+}
+
+// notInName matches what a release name cannot have.
+var notInName = regexp.MustCompile(`[^a-z0-9]+`)
+
+// releaseName returns a name for the release of a folder that Helm takes.
+func releaseName(dir string) string {
+	const longest = 40
+	name := notInName.ReplaceAllString(strings.ToLower(path.Base(dir)), "-")
+	return cmp.Or(strings.Trim(name[:min(len(name), longest)], "-"), "release")
+}
+
+// declare returns the Application. It prunes all that it can, so that the report shows the worst case.
+func (g *guess) declare(namespace string) *graph.Declaration {
+	src := object{"repoURL": source.Here, "path": g.dir}
+	if g.isFolder {
+		var standIns []any
+		for _, name := range g.variables {
+			standIns = append(standIns, object{"name": name, "value": releaseName(name)})
+		}
+		src["directory"] = object{"include": includePattern(g.files), "jsonnet": object{"extVars": standIns}}
+	}
+	if g.valueFile != "" {
+		src["helm"] = object{"valueFiles": []any{g.valueFile}, "ignoreMissingValueFiles": true}
+	}
+	d := graph.Declare(object{
+		"apiVersion": argocd.APIVersion, "kind": argocd.Kind, "metadata": object{"name": releaseName(g.dir)},
+		"spec": object{
+			"project": "default", "source": src,
+			"destination": object{"name": argocd.InClusterName, "namespace": namespace},
+			"syncPolicy":  object{"automated": object{"prune": true, "allowEmpty": true}},
+		},
+	}, g.dir, 0)
+	d.Name = path.Join(g.dir, g.valueFile)
+	d.Guessed = true
+	if g.isEnvironment { // The file tells apart the apps of one name in a report.
+		d.File = d.Name
+	}
+	return d
+}
+
+// place gives the guess a node on each side. On a side without the folder, the node has no objects.
+func (g *guess) place(r guesser, before, after *graph.Declaration) {
+	nodeOn := func(s *graph.Side, d *graph.Declaration) *graph.Node {
+		n := s.Node(d, nil)
+		n.Assumptions = []result.Assumption{{
+			Kind: result.AssumedApplication, Detail: "an Application that is not in git applies " + g.what, Flag: "-f with that Application",
+		}}
+		if !slices.ContainsFunc(g.needs(), func(name string) bool { return changeset.Has(s.Tree, name) }) {
+			n.LeaveEmpty()
+		}
+		return n
+	}
+	g.before = nodeOn(r.Base, before)
+	g.after = nodeOn(r.Work, after)
+}
+
+// needs returns the paths of which a side must have one to have objects.
+func (g *guess) needs() []string {
+	if g.isFolder {
+		return []string{g.dir}
+	}
+	if g.isEnvironment {
+		return []string{path.Join(g.dir, g.valueFile)}
+	}
+	names := []string{path.Join(g.dir, render.ChartFile)}
+	for _, name := range render.KustomizationFiles() {
+		names = append(names, path.Join(g.dir, name))
+	}
+	return names
+}
+
+// loadGuesses loads the guesses and all that they own, the base first.
+func loadGuesses(ctx context.Context, guesses []*guess) {
+	var before, after []*graph.Node
+	for _, g := range guesses {
+		before = append(before, g.before)
+		after = append(after, g.after)
+	}
+	graph.Expand(ctx, before)
+	graph.Expand(ctx, after)
+}
+
+// failure returns why a node of a guess is of no use. The real Application may well render, so that is no failure of
+// the change. What is only not available is no reason, since a flag would give it.
+func failure(ctx context.Context, n *graph.Node) error {
+	texts, err := n.Objects(ctx)
+	if err == nil {
+		_, err = manifest.Objects(texts)
+	}
+	if err != nil && graph.CauseOf(err) == result.CauseUnavailable {
+		return nil
+	}
+	return err
+}
+
+// withOwned returns some nodes and all that they own.
+func withOwned(nodes ...*graph.Node) (all []*graph.Node) {
+	seen := map[*graph.Node]bool{}
+	for queue := slices.Clone(nodes); len(queue) > 0; queue = queue[1:] {
+		if n := queue[0]; !seen[n] {
+			seen[n] = true
+			all = append(all, n)
+			queue = append(queue, n.Children...)
+		}
+	}
+	return all
+}
+
+// readBy returns what some nodes have read.
+func readBy(nodes ...*graph.Node) changeset.Paths {
+	read := changeset.Paths{}
+	for _, n := range nodes {
+		for _, reader := range n.Readers() {
+			read.Add(reader.Paths...)
+		}
+	}
+	return read
+}
+
+// withoutOwned drops each guess whose files are all read by the apps that another guess declares.
+func withoutOwned(guesses []*guess) []*guess {
+	owned := map[*guess]changeset.Paths{}
+	for _, g := range guesses {
+		owned[g] = readBy(withOwned(slices.Concat(g.before.Children, g.after.Children)...)...)
+	}
+	var kept []*guess
+	for _, g := range guesses {
+		isOwner := func(other *guess) bool {
+			isSibling := g.isEnvironment && other.dir == g.dir
+			return other != g && !isSibling && !slices.ContainsFunc(g.files, func(name string) bool { return !owned[other].Covers(name) })
+		}
+		if slices.ContainsFunc(guesses, isOwner) {
+			delete(owned, g) // Of two that own each other, one must stay.
+			continue
+		}
+		kept = append(kept, g)
+	}
+	return kept
+}
+
+// withoutNewBases drops each new kustomization that another guess builds on, since that one shows its objects. A base
+// that existed before stays: an overlay that has not changed may use what the changed one leaves out.
+func withoutNewBases(ctx context.Context, guesses []*guess) []*guess {
+	built := map[*guess]changeset.Paths{}
+	for _, g := range guesses {
+		if _, err := g.after.Objects(ctx); err == nil {
+			built[g] = readBy(g.after)
+		}
+	}
+	return slices.DeleteFunc(guesses, func(g *guess) bool {
+		if len(g.before.Inputs) > 0 || !changeset.HasKustomization(g.after.Side.Tree, g.dir) {
+			return false
+		}
+		for other, read := range built {
+			if other != g && slices.ContainsFunc(g.needs(), read.Covers) && !slices.ContainsFunc(other.needs(), built[g].Covers) {
+				return true
+			}
+		}
+		return false
+	})
+}

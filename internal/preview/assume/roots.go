@@ -1,0 +1,123 @@
+// Package assume fills in what git does not show: the Applications that apply charts and folders which no known app reads,
+// and the APIs of a cluster. Each guess is stated in the report.
+package assume
+
+import (
+	"cmp"
+	"context"
+	"path"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+)
+
+type object = map[string]any
+
+// guesser assumes the Applications that are not in git.
+type guesser struct{ *graph.Graph }
+
+// Roots adds the charts, Jsonnet programs and kustomizations that yield Applications and that no known app reads.
+// It then picks the roots of both forests.
+func Roots(ctx context.Context, apps *graph.Graph, base, work *graph.Forest) {
+	r := guesser{apps}
+	r.assumeRootCharts(ctx, base, work)
+	r.assumeRootPrograms(ctx, base, work)
+	base.FindRoots()
+	work.FindRoots()
+	r.assumeRootKustomizations(ctx, base, work)
+}
+
+// assumeRootCharts adds a root for each chart that no known app reads, and that renders Applications with its default
+// values. The forests must have been expanded.
+func (r guesser) assumeRootCharts(ctx context.Context, base, work *graph.Forest) {
+	guesses := r.rootCharts(base, work)
+	loadGuesses(ctx, guesses)
+	guesses = r.byEnvironment(ctx, guesses)
+	guesses = slices.DeleteFunc(guesses, func(g *guess) bool {
+		isUnavailable := g.after.Hidden != nil && graph.CauseOf(g.after.Hidden) == result.CauseUnavailable
+		return len(g.before.Children)+len(g.after.Children) == 0 && !isUnavailable
+	})
+	guesses = withoutOwned(guesses)
+	for _, g := range guesses {
+		if !g.isEnvironment {
+			g.takeOwnRoot(r)
+		}
+	}
+	loadGuesses(ctx, guesses)
+	addRoots(guesses, base, work)
+}
+
+func addRoots(guesses []*guess, base, work *graph.Forest) {
+	for _, g := range guesses {
+		base.Given = append(base.Given, g.before)
+		work.Given = append(work.Given, g.after)
+	}
+}
+
+// reachOf returns the paths that the known apps and sets of both sides read, or may read.
+func reachOf(base, work *graph.Forest) changeset.Paths {
+	known := withOwned(slices.Concat(base.Tops(), work.Tops())...)
+	read := readBy(known...)
+	for _, n := range known {
+		read.Add(n.ScopedPaths()...)
+		read.Add(n.FoldersOnOtherBranches()...)
+	}
+	return read
+}
+
+// rootCharts returns a guess for each chart of either side that is written for Applications, and that nothing reads.
+func (r guesser) rootCharts(base, work *graph.Forest) (guesses []*guess) {
+	read := reachOf(base, work)
+	dirs := slices.Concat(changeset.TopCharts(r.Base.Tree), changeset.TopCharts(r.Work.Tree))
+	slices.Sort(dirs)
+	for _, dir := range slices.Compact(dirs) {
+		chart := path.Join(dir, render.ChartFile)
+		if read.Covers(chart) || r.Ignores(chart) {
+			continue
+		}
+		isChanged := r.Changes.Touch(dir)
+		if !mayBeRootChart(r.Work, dir) && (!isChanged || !mayBeRootChart(r.Base, dir)) {
+			continue
+		}
+		g := &guess{dir: dir, what: chartWithDefaults(dir), files: []string{chart}}
+		d := g.declare(cmp.Or(r.ArgoNamespace, argocd.Namespace))
+		g.place(r, d, d)
+		guesses = append(guesses, g)
+	}
+	return guesses
+}
+
+// mayBeRootChart reports whether a chart has Applications in its templates, or whole ones in its default values.
+func mayBeRootChart(s *graph.Side, dir string) bool {
+	defaults, _ := s.Tree.ReadFile(path.Join(dir, "values.yaml")) // A chart need not have any.
+	return graph.Declares(defaults) || render.DeclaresApps(s.Tree, dir)
+}
+
+func chartWithDefaults(dir string) string { return "the chart " + dir + " with its default values" }
+
+// takeOwnRoot replaces the guessed Application with the one that the chart renders for itself, if it does.
+func (g *guess) takeOwnRoot(r guesser) {
+	ownRoot := func(n *graph.Node) *graph.Declaration {
+		for _, child := range n.Children {
+			if child.App != nil && readBy(child).Covers(g.files[0]) {
+				// It is its own owner, so that it is the same declaration as the one that it renders.
+				return r.Generate(child.Tree, child.Declaration)
+			}
+		}
+		return nil
+	}
+	before, after := ownRoot(g.before), ownRoot(g.after)
+	if before == nil && after == nil {
+		return
+	}
+	before = cmp.Or(before, after)
+	if after == nil || after.Name != before.Name {
+		after = before
+	}
+	g.what = "the chart " + g.dir + ", with the spec that the chart renders for it by default"
+	g.place(r, before, after)
+}

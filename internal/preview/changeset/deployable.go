@@ -1,0 +1,86 @@
+package changeset
+
+import (
+	"bytes"
+	"path"
+	"regexp"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	platformfiles "github.com/kubectl-apl/kubectl-apl/internal/platform"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+)
+
+var (
+	// documentation matches the paths of files that are written for people.
+	documentation = regexp.MustCompile(`(?i)(\.(md|markdown|rst|adoc)|(^|/)(readme|licen[cs]e|changelog|notice|owners|codeowners)(\.txt)?)$`)
+	// toolFolder matches the folders in which CI systems and editors keep their settings.
+	toolFolder = regexp.MustCompile(`(^|/)\.(github|gitlab|gitea|forgejo|circleci|woodpecker|buildkite|tekton|devcontainer|vscode|idea)/`)
+	// hidden matches the paths with a dot file or a dot folder.
+	hidden = regexp.MustCompile(`(^|/)\.[^/]`)
+	// otherTool matches the paths of the YAML files that well-known tools read, and otherFormat their first keys.
+	otherTool = regexp.MustCompile(`(?i)(^|/)((action|(docker-)?compose([.-][^/]*)?|mkdocs|_config|taskfile[^/]*|(azure|bitbucket)-pipelines[^/]*|` +
+		`cloudbuild[^/]*|buildspec[^/]*|codecov|lefthook|goreleaser|pnpm-[^/]*|artifacthub-[^/]*)\.ya?ml$|(ansible|group_vars|host_vars)/)|^docs/`)
+	otherFormat = regexp.MustCompile(`(?m)^(openapi|swagger|AWSTemplateFormatVersion):|^- (hosts|import_playbook):`)
+	manifestKey = regexp.MustCompile(`(?m)(^|[{,\s"'])apiVersion["']?\s*:`)
+	// program matches the names of the files that a tool or plugin turns into manifests.
+	program = regexp.MustCompile(`\.(jsonnet|libsonnet|gotmpl|cue)$`)
+)
+
+// IsDocumentation reports whether a file is written for people, judged by its name.
+func IsDocumentation(name string) bool { return documentation.MatchString(name) }
+
+// IsData reports whether a file can hold manifests, judged by its name.
+func IsData(name string) bool {
+	ext := path.Ext(name)
+	return ext == ".yaml" || ext == ".yml" || ext == ".json"
+}
+
+// isDeployable reports whether a tree has a file that an app could read: a manifest, a value file, or a part of a chart,
+// a kustomization or a Jsonnet program. A YAML file counts unless it is known to be another tool's.
+func isDeployable(tree *source.Tree, name string) bool {
+	info, err := tree.Lstat(name)
+	if err != nil {
+		return false
+	}
+	base := path.Base(name)
+	_, isOverrides := platformfiles.OverridesOf(name)
+	switch {
+	case IsDocumentation(name), toolFolder.MatchString(name), isOverrides:
+		return false
+	case strings.HasPrefix(base, render.OverridePrefix), render.IsKustomization(base), program.MatchString(base):
+		return true
+	case info.IsDir(): // A submodule can hold anything, but a clone that merely lies in the work tree is none.
+		modules, _ := tree.ReadFile(".gitmodules")
+		return bytes.Contains(modules, []byte(name))
+	case isInChart(tree, name), IsInKustomization(tree, name):
+		return true
+	case !IsData(name):
+		target, err := tree.Stat(name)
+		return err == nil && target.IsDir() // It is a link to a folder.
+	}
+	text, err := tree.ReadFile(name)
+	return err != nil || isDeployableData(name, render.AsUTF8(text))
+}
+
+// isDeployableData reports whether a YAML or JSON file can be a manifest, a value file or the input of a generator.
+func isDeployableData(name string, text []byte) bool {
+	base := path.Base(name)
+	switch {
+	case len(text) == 0, strings.HasSuffix(base, ".schema.json"):
+		return false
+	case IsManifest(text), strings.Contains(base, "values"):
+		return true
+	case path.Ext(name) == ".json":
+		return base == "config.json" && !hidden.MatchString(name)
+	}
+	return !hidden.MatchString(name) && !otherTool.MatchString(name) && !otherFormat.Match(text)
+}
+
+// IsManifest reports whether a text has the keys of a Kubernetes object. It need not be valid.
+func IsManifest(text []byte) bool {
+	return manifestKey.Match(text) && bytes.Contains(text, []byte("kind"))
+}
+
+// IsInToolFolder reports whether a file is among the settings of a CI system or an editor.
+func IsInToolFolder(name string) bool { return toolFolder.MatchString(name) }

@@ -1,0 +1,47 @@
+package effect
+
+import (
+	"bytes"
+	"context"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// NewDefinitions finds the CRDs of the work tree. Those that apps render come first, since a file that none applies can be stale.
+// An app that is not compared is rendered only if its files may have the CRD.
+func NewDefinitions(apps *graph.Graph, pairs, compared []*graph.Pair) dryrun.Definitions {
+	isCompared := map[*graph.Pair]bool{}
+	for _, p := range compared {
+		isCompared[p] = true
+	}
+	inApps := func(ctx context.Context, group, kind string) []*dryrun.Definition {
+		mayDefine := func(p *graph.Pair, in *graph.Input) bool {
+			return isCompared[p] || apps.Loader.MayDefine(in.Source, group, kind)
+		}
+		return dryrun.FindIn(slices.Collect(graph.WorkTreeDocuments(ctx, pairs, mayDefine)), group, kind)
+	}
+	inFiles := func(_ context.Context, group, kind string) []*dryrun.Definition {
+		return definitionsIn(apps.Work.Tree, group, kind)
+	}
+	return dryrun.Chain(inApps, inFiles)
+}
+
+// definitionsIn returns the CRDs that are plain files of the work tree, such as those that a plugin applies.
+func definitionsIn(tree *source.Tree, group, kind string) []*dryrun.Definition {
+	var texts []manifest.Text
+	for _, name := range tree.Paths() {
+		if !changeset.IsData(name) {
+			continue
+		}
+		text, _ := tree.ReadFile(name) // Argo CD does not read a huge file or a link out of the repo either.
+		if bytes.Contains(text, []byte(dryrun.DefinitionKind)) {
+			texts = append(texts, manifest.Text{Content: string(text)})
+		}
+	}
+	return dryrun.FindIn(texts, group, kind)
+}

@@ -1,0 +1,138 @@
+package effect
+
+import (
+	"encoding/base64"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/rendered"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+const (
+	respectOption = "RespectIgnoreDifferences=true"
+	// syncWithoutRespect is the condition of a change that the app's own syncs leave out. One by hand can have other options.
+	syncWithoutRespect = "in a sync without RespectIgnoreDifferences"
+)
+
+// ignoring is what the ignoreDifferences of an app do.
+type ignoring struct {
+	rules []*manifest.Ignore
+	// respected is true if a sync keeps the live value of an ignored field. Otherwise the field only starts no sync.
+	respected bool
+}
+
+// findIgnoring returns the rules that both sides have. The app can sync before it gets a new one, and the jq expressions
+// of a change are not to be run.
+func findIgnoring(c *rendered.Comparison) ignoring {
+	if c.Before.Destination() == nil || c.After.Destination() == nil {
+		return ignoring{}
+	}
+	before, after := c.Before.App, c.After.App
+	found := ignoring{respected: before.HasSyncOption(respectOption) && after.HasSyncOption(respectOption)}
+	old := before.Ignored()
+	for _, entry := range after.Ignored() {
+		isSame := func(other argocd.Ignored) bool { return phrase.JSON(other) == phrase.JSON(entry) }
+		if !slices.ContainsFunc(old, isSame) {
+			continue
+		}
+		// Only the cluster knows the fields of a manager. A rule that is invalid marks nothing.
+		rule, err := manifest.NewIgnore(entry.Group, entry.Kind, entry.Namespace, entry.Name, entry.Pointers, entry.Expressions)
+		if err == nil {
+			found.rules = append(found.rules, rule)
+		}
+	}
+	return found
+}
+
+// compared returns an edit as Argo CD compares it, without the ignored fields. Hooks are not compared, but applied whole.
+func (g ignoring) compared(e Edit) Edit {
+	isParsed := e.Before.Tree != nil && e.After.Tree != nil
+	areHooks := e.Before.Hook || e.After.Hook
+	if g.rules == nil || !isParsed || areHooks {
+		return e
+	}
+	before, after := withEncodedData(e.ID, e.Before.Tree), withEncodedData(e.ID, e.After.Tree)
+	var whole, left versions
+	whole.before, whole.after = manifest.Left{ID: e.ID}.Served(after, before)
+	e.Before.Tree, e.After.Tree = manifest.Left{ID: e.ID, Ignored: g.rules}.Served(after, before)
+	left.before = e.Before.Tree
+	left.after = e.After.Tree
+	e.differences = slices.DeleteFunc(slices.Clone(e.differences), func(d manifest.Difference) bool { return isIgnored(d.Path, whole, left) })
+	return e
+}
+
+// withEncodedData moves the stringData of a Secret to its data, as Argo CD does before it applies the rules.
+func withEncodedData(id manifest.ID, tree object) object {
+	plain := kube.NestedMap(tree, "stringData")
+	if !graph.IsSecretID(id) || plain == nil {
+		return tree
+	}
+	data := object{}
+	maps.Copy(data, kube.NestedMap(tree, "data"))
+	for key, value := range plain {
+		data[key] = base64.StdEncoding.EncodeToString(fmt.Append(nil, value))
+	}
+	tree = maps.Clone(tree)
+	tree["data"] = data
+	delete(tree, "stringData")
+	return tree
+}
+
+// versions holds a value on both sides.
+type versions struct{ before, after any }
+
+func (v versions) equal() bool { return values.Equal(v.before, v.after) }
+
+// isIgnored reports whether the whole objects differ at a path, and what the rules leave of them does not.
+func isIgnored(at values.Path, whole, left versions) bool {
+	for _, step := range at {
+		if step.IsIndex && (length(whole.before) != length(left.before) || length(whole.after) != length(left.after)) {
+			break // A rule has removed an item, so that the index may name another one.
+		}
+		below := func(value any) any {
+			found, _ := values.Lookup(object{"": value}, values.Path{{}, step})
+			return found
+		}
+		whole = versions{below(whole.before), below(whole.after)}
+		left = versions{below(left.before), below(left.after)}
+	}
+	return !whole.equal() && left.equal()
+}
+
+func length(value any) int {
+	list, _ := value.([]any)
+	return len(list)
+}
+
+// mark marks the fields of a changed object that the rules ignore. It removes no field and no risk, since some sync can
+// always apply them.
+func (g ignoring) mark(o *Object, e Edit) {
+	compared := g.compared(e)
+	if len(compared.differences) == len(e.differences) {
+		return
+	}
+	o.onlyIgnored = len(compared.differences) == 0
+	for i, field := range o.Fields {
+		isCompared := slices.ContainsFunc(compared.differences, func(other manifest.Difference) bool { return graph.SameField(field.Difference, other) })
+		o.Fields[i].Ignored = !isCompared
+		o.Fields[i].NotSynced = !isCompared && g.respected
+	}
+	if !g.respected || o.Recreated {
+		return
+	}
+	synced := change{id: e.ID, before: compared.Before, after: compared.After, differences: compared.differences, answer: e.Answer}
+	needsIgnored := map[result.RiskKind]bool{result.Restart: restart(synced) == nil, result.Image: newImages(synced) == nil}
+	for i, r := range o.Risks {
+		if o.onlyIgnored || needsIgnored[r.Kind] {
+			o.Risks[i].await(syncWithoutRespect)
+		}
+	}
+}

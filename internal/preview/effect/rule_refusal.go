@@ -1,0 +1,36 @@
+package effect
+
+import (
+	"github.com/kubectl-apl/kubectl-apl/internal/kube/dryrun"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+)
+
+// MaxReasons limits the reasons that are listed for one object, and the fields of each.
+const MaxReasons = 5
+
+// refusals finds what the API server does not take.
+func refusals(c change) []Risk { return RefusalRisks(c.answer) }
+
+// RefusalRisks returns a risk for each of the API server's reasons.
+func RefusalRisks(answer dryrun.Answer) []Risk {
+	immutable := risksByReason(result.Immutable, answer.Immutable)
+	if answer.Corrects {
+		for i := range immutable {
+			immutable[i].await("if it exists, though it is invalid in the base")
+		}
+	}
+	return append(risksByReason(result.Refused, answer.Invalid), immutable...)
+}
+
+func risksByReason(kind result.RiskKind, problems []dryrun.Problem) (risks []Risk) {
+	positions := map[string]int{}
+	for _, p := range problems {
+		if _, isListed := positions[p.Message]; !isListed {
+			positions[p.Message] = len(risks)
+			risks = append(risks, Risk{Risk: result.Risk{Kind: kind, Reason: p.Message, Next: p.Next}})
+		}
+		r := &risks[positions[p.Message]]
+		r.Paths = append(r.Paths, p.At)
+	}
+	return risks[:min(len(risks), MaxReasons)]
+}

@@ -1,0 +1,43 @@
+package effect
+
+import (
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// restart finds a workload whose pods are replaced.
+func restart(c change) []Risk {
+	if !canRestart(c) || c.answer.Refused() || !changesPods(c) {
+		return nil
+	}
+	return []Risk{newRisk(result.Restart, "", "")}
+}
+
+// mayRestart reports whether a workload that the API server refuses can restart once it is corrected.
+func mayRestart(c change) bool {
+	if !canRestart(c) || !c.answer.Refused() {
+		return false
+	}
+	return changesPods(c) || len(c.answer.Invalid) > 0
+}
+
+func canRestart(c change) bool {
+	return len(c.differences) > 0 && !c.after.Hook && rolls(c.id, c.after.Tree)
+}
+
+func changesPods(c change) bool {
+	template := values.Path{}.Key("spec").Key("template")
+	return c.recreatedFor != "" || slices.ContainsFunc(c.differences, func(d manifest.Difference) bool { return d.Path.HasPrefix(template) })
+}
+
+// rolls reports whether an object replaces its pods when its pod template changes.
+func rolls(id manifest.ID, tree object) bool {
+	workloads := []string{"Deployment.apps", "StatefulSet.apps", "DaemonSet.apps", "Rollout." + graph.ArgoGroup, "Service.serving.knative.dev"}
+	waitsForDeletion := kube.NestedString(tree, "spec", "updateStrategy", "type") == "OnDelete"
+	return slices.Contains(workloads, id.Kind+"."+id.Group) && !waitsForDeletion && !kube.Nested[bool](tree, "spec", "paused")
+}

@@ -1,0 +1,166 @@
+package graph
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"io"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/stream"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+const (
+	// ArgoGroup is the API group of Argo CD and of its sister projects.
+	ArgoGroup = "argoproj.io"
+	kindSet   = "ApplicationSet"
+)
+
+// Declaration is the manifest of an Application or an ApplicationSet, or the error of a file that seems to hold some. It
+// is never modified, because both sides can have it.
+type Declaration struct {
+	Name, File string
+	Line       int
+	Tree       object              // nil if the file is broken
+	App        *argocd.Application // nil for a set or an error
+	Set        string              // the name of the set that this is, or that generates it
+	Err        error
+	// Guessed marks an Application that is only assumed to exist. Its file is the folder that it applies.
+	Guessed bool
+	// syntax is the parser's error if err only says that the file looks like a template.
+	syntax error
+	// Locate returns the line of a field of the Application. It is nil if the Application is generated.
+	Locate func(values.Path) int
+}
+
+// isSet reports whether the declaration is an ApplicationSet.
+func (d *Declaration) isSet() bool { return d.Tree["kind"] == kindSet }
+
+// spec returns a field of the spec as JSON.
+func (d *Declaration) spec(field ...string) string {
+	return phrase.JSON(kube.NestedMap(d.Tree["spec"], field...))
+}
+
+// LineOf returns the line of a field of the Application, or else the line on which its declaration starts.
+func (d *Declaration) LineOf(path values.Path) int {
+	if d.Locate == nil {
+		return d.Line
+	}
+	return d.Locate(path)
+}
+
+// parsedFile is what a file has of declarations.
+type parsedFile struct {
+	Declared []*Declaration
+	// others identifies the other objects of the file, if it has declarations.
+	others string
+}
+
+// parse returns the declarations in a file, once for each name and text.
+func (g *Graph) parse(file render.File) *parsedFile {
+	if !bytes.Contains(file.Text, []byte(ArgoGroup)) || !bytes.Contains(file.Text, []byte(argocd.Kind)) {
+		return &parsedFile{}
+	}
+	return g.parsed.Get(file.Name+"\n"+string(file.Text), func() *parsedFile { return parse(file) })
+}
+
+// bareAction matches an action of a template where YAML cannot have one. Those of a set stand in strings.
+var bareAction = regexp.MustCompile(`(?m)(^|^\s*-|^[^"'#\n]*:)[ \t]*\{[{%]`)
+
+// Declares reports whether text that may be invalid YAML seems to declare an Application or an ApplicationSet.
+func Declares(text []byte) bool {
+	return bytes.Contains(text, []byte(ArgoGroup+"/")) && render.HasKindField(text)
+}
+
+// parse passes over everything but declarations, even if that is invalid.
+func parse(file render.File) *parsedFile {
+	parsed := &parsedFile{}
+	documents := stream.New(file.Name, bytes.NewReader(file.Text), 2*len(file.Text)+1)
+	for {
+		doc, err := documents.Next()
+		if err != nil {
+			if !errors.Is(err, io.EOF) && Declares(file.Text) {
+				parsed.Declared = append(parsed.Declared, &Declaration{Name: file.Name, File: file.Name, Err: err})
+			}
+			return parsed
+		}
+		switch tree, err := doc.Decode(); {
+		case err == nil:
+			parsed.add(file.Name, doc, tree)
+		case !Declares(doc.Text):
+			parsed.others += string(doc.Text)
+		case bareAction.Match(doc.Text):
+			template := render.Unsupported("the file is a template of another program")
+			parsed.Declared = append(parsed.Declared, &Declaration{Name: file.Name, File: file.Name, Line: doc.First(), Err: template, syntax: err})
+		default:
+			parsed.Declared = append(parsed.Declared, &Declaration{Name: file.Name, File: file.Name, Line: doc.First(), Err: err})
+		}
+	}
+}
+
+// add adds the objects of a document.
+func (f *parsedFile) add(file string, doc stream.Document, tree object) {
+	if tree == nil {
+		return
+	}
+	doc.Text = bytes.Clone(doc.Text)
+	positions := sync.OnceValue(func() *values.Document {
+		_, parsed, _ := doc.Parse() // Decode has succeeded.
+		return cmp.Or(parsed, &values.Document{})
+	})
+	visit := func(item stream.Item) error {
+		d := Declare(item.Object, file, item.Line)
+		if d == nil {
+			f.others += phrase.JSON(item.Object)
+			return nil
+		}
+		d.Locate = func(path values.Path) int {
+			line, _ := positions().Position(slices.Concat(item.At, path))
+			return max(doc.Line+line-1, item.Line)
+		}
+		f.Declared = append(f.Declared, d)
+		return nil
+	}
+	_ = doc.Objects(tree, visit, func(*values.Error) error { // Neither callback fails.
+		f.others += string(doc.Text)
+		return nil
+	})
+}
+
+// Declare returns the declaration of an object, or nil if it is neither an Application nor an ApplicationSet.
+func Declare(tree object, file string, line int) *Declaration {
+	d := &Declaration{Name: cmp.Or(kube.NestedString(tree, "metadata", "name"), file), File: file, Line: line, Tree: tree}
+	switch kind := tree["kind"]; {
+	case !strings.HasPrefix(kube.NestedString(tree, "apiVersion"), ArgoGroup+"/"):
+		return nil
+	case kind == kindSet:
+		d.Set = d.Name
+	case kind != argocd.Kind:
+		return nil
+	case kube.NestedMap(tree, "spec", "destination") == nil:
+		d.Err = render.Unsupported("the Application has no destination, so it may be a Kustomize patch")
+	default:
+		d.App, d.Err = argocd.New(tree)
+	}
+	return d
+}
+
+// Generate is like declare for an object that a set or a chart yields, which has the place of its owner.
+func (g *Graph) Generate(tree object, owner *Declaration) *Declaration {
+	d := Declare(tree, owner.File, owner.Line)
+	if d == nil {
+		return nil
+	}
+	if owner.isSet() {
+		d.Set = owner.Name
+	}
+	return g.generated.Get(phrase.JSON([]any{d.File, d.Line, owner.Name, tree}), func() *Declaration { return d })
+}

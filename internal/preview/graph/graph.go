@@ -1,0 +1,73 @@
+// Package graph finds the Applications and ApplicationSets of both sides of a change, from the roots down, and pairs them
+// owner by owner. It also decides the fate of what an owner no longer has.
+package graph
+
+import (
+	"sync"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/concurrent"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+)
+
+type object = map[string]any
+
+// Options holds what is known of the apps apart from the files.
+type Options struct {
+	// Outside holds Applications that are not in git, by the file that has them. They count for both sides.
+	Outside map[string][]*argocd.Application
+	// Clusters holds the cluster Secrets of -f.
+	Clusters []appset.Cluster
+	// Ignored reports whether .apl.yaml keeps a file from being listed as unowned. It may be nil.
+	Ignored func(path string) bool
+	// ArgoNamespace is the namespace of Argo CD, or "" if the user did not name it.
+	ArgoNamespace string
+	Operator      OperatorActions
+}
+
+// OperatorActions is what apl-operator does to the apps of a values repo.
+type OperatorActions struct {
+	// Before and After hold the Applications that it creates on each side, which are not in git.
+	Before, After []*argocd.Application
+	// Deletes holds the condition under which it deletes an Application, whatever git declares, by the Application's name.
+	Deletes map[string]string
+	// Inputs holds the changed files that it accounts for.
+	Inputs map[string]bool
+}
+
+// Graph loads the Applications and sets of both sides. It is safe for concurrent use.
+type Graph struct {
+	Options
+	Repo       *source.Repo
+	Changes    *changeset.Changes
+	Loader     *render.Loader
+	Base, Work *Side
+	// ClustersInFiles returns the clusters whose Secrets are plain manifests.
+	ClustersInFiles func() clusters
+
+	// parsed and generated hold the declarations of files, and those of sets and charts. Both sides share them, so a
+	// declaration that has not changed is parsed once, and is the same pointer.
+	parsed    concurrent.Cache[string, *parsedFile]
+	generated concurrent.Cache[string, *Declaration]
+}
+
+// New returns a graph that has no nodes yet.
+func New(repo *source.Repo, changed *changeset.Changes, loader *render.Loader, options Options) *Graph {
+	g := &Graph{Options: options, Repo: repo, Changes: changed, Loader: loader}
+	g.Base = &Side{Side: repo.Base, Graph: g}
+	g.Work = &Side{Side: repo.Work, Graph: g}
+	g.ClustersInFiles = sync.OnceValue(g.findClusters)
+	return g
+}
+
+// Ignores reports whether .apl.yaml keeps a file from being listed as unowned.
+func (g *Graph) Ignores(name string) bool { return g.Ignored != nil && g.Ignored(name) }
+
+// operatorDeletes reports whether apl-operator deletes the Application of a node. It adds the resources finalizer first.
+func (g *Graph) operatorDeletes(n *Node) bool {
+	_, isDeleted := g.Operator.Deletes[n.Name]
+	return isDeleted && n.App != nil
+}

@@ -1,0 +1,98 @@
+package graph
+
+import (
+	"context"
+	"iter"
+	"slices"
+	"sync"
+	"text/template"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/helmtemplate"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/random"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// Input is a source of an Application, with what it has read.
+type Input struct {
+	*render.Source
+	Reads *source.Reader
+	// Key is equal for sources that render the same objects.
+	Key       string
+	namespace string // the default of its objects
+
+	first *firstRender
+}
+
+// firstRender is the output of a source, which is computed when it is first asked for.
+type firstRender struct {
+	once   sync.Once
+	output random.Side
+	failed error
+}
+
+// Objects returns the documents that Argo CD applies, with their random parts pinned. It renders once.
+func (in *Input) Objects(ctx context.Context) ([]manifest.Text, error) {
+	return in.ObjectsReusing(ctx, nil, nil)
+}
+
+// ObjectsReusing is like objects, and saves work with the documents and the parsed templates of the other side.
+func (in *Input) ObjectsReusing(ctx context.Context, known []manifest.Text, parsed *engine.Parsed) ([]manifest.Text, error) {
+	first := in.first
+	first.once.Do(func() {
+		first.output, first.failed = random.Pinned(ctx, func(ctx context.Context, functions template.FuncMap) ([]manifest.Text, error) {
+			options := render.Options{Engine: engine.Options{Functions: functions, Parsed: parsed}}
+			options.Known = helmtemplate.AsKnown(slices.Concat(known, first.output.Texts))
+			documents, err := in.Render(ctx, options)
+			texts, _ := helmtemplate.Applied(documents, in.namespace)
+			return texts, err
+		})
+	})
+	return first.output.Texts, first.failed
+}
+
+// Reseeded returns the objects with the second seed. It renders again only if they have random parts.
+func (in *Input) Reseeded(ctx context.Context) ([]manifest.Text, error) {
+	return random.Reseeded(ctx, in.first.output.Render, in.first.output.Output)
+}
+
+// RenderChart renders the chart of the source again, with other values or options.
+func (in *Input) RenderChart(ctx context.Context, release *render.Release, user object) ([]manifest.Text, error) {
+	texts, err := release.Render(ctx, user)
+	for i := range texts {
+		texts[i].Namespace = in.namespace // helm.namespace only changes what the templates see.
+	}
+	return texts, err
+}
+
+// SetAPIVersions gives the chart of the source other APIs, and forgets its objects. Nothing may render meanwhile.
+func (in *Input) SetAPIVersions(versions []string) {
+	if loaded, _ := in.Release(); loaded != nil { // Rendering the source reports the error.
+		loaded.APIVersions = versions
+		in.first = &firstRender{}
+	}
+}
+
+// WorkTreeDocuments yields the documents of the wanted sources of the work tree. It renders a source when it reaches it.
+func WorkTreeDocuments(ctx context.Context, pairs []*Pair, wanted func(*Pair, *Input) bool) iter.Seq[manifest.Text] {
+	return func(yield func(manifest.Text) bool) {
+		for _, p := range pairs {
+			if p.After == nil {
+				continue
+			}
+			for _, in := range p.After.Inputs {
+				if !wanted(p, in) {
+					continue
+				}
+				texts, _ := in.Objects(ctx) // A source that fails has no documents.
+				for _, text := range texts {
+					if !yield(text) {
+						return
+					}
+				}
+			}
+		}
+	}
+}

@@ -1,0 +1,224 @@
+package graph
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"sync"
+	"sync/atomic"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/changeset"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// A chart can render itself under ever new names, so the levels of owners and the apps of a side are limited.
+const maxDepth, maxNodes = 10, 20_000
+
+var errTooMany = limit.Errorf("Applications are nested over %d deep, or there are over %d", maxDepth, maxNodes)
+
+// Side is the base or the work tree, with the nodes that were found in it.
+type Side struct {
+	*source.Side
+	Graph *Graph
+	nodes sync.Map // by nodeKey
+	count atomic.Int64
+}
+
+type nodeKey struct {
+	*Declaration
+	namespace string
+}
+
+// Node is an Application or an ApplicationSet on one side.
+type Node struct {
+	*Declaration
+	Side *Side
+	// namespace is that of the Application or set itself. It is empty for a root whose manifest has none.
+	namespace string
+	depth     int
+
+	loading sync.Once
+	// The fields below are set by load.
+	Inputs []*Input
+	// Broken is why the node yields nothing at all.
+	Broken error
+	// Children holds the Applications and sets that the node owns. If hidden is set, there can be more.
+	Children []*Node
+	Hidden   error
+	// reads holds what a set has read, and scope what it may read if it cannot be generated.
+	reads *source.Reader
+	scope []string
+	// Clusters is nil unless the node is a set that has run a cluster generator.
+	Clusters clusters
+	// Assumptions holds what was taken for granted to load the node. They hold for all that it owns too.
+	Assumptions []result.Assumption
+}
+
+// Node returns the node of a declaration. The owner is nil for a root.
+func (s *Side) Node(d *Declaration, owner *Node) *Node {
+	n := &Node{Declaration: d, Side: s, namespace: kube.NestedString(d.Tree, "metadata", "namespace")}
+	if owner != nil {
+		n.depth = owner.depth + 1
+	}
+	if owner != nil && !owner.Guessed {
+		n.namespace = cmp.Or(n.namespace, kube.NestedString(owner.Destination(), "namespace"))
+	}
+	known, isOld := s.nodes.LoadOrStore(nodeKey{d, n.namespace}, n)
+	if !isOld {
+		s.count.Add(1)
+	}
+	return known.(*Node)
+}
+
+// unknown returns a placeholder for a node on a side where its owner's objects are not known.
+func (s *Side) unknown(n *Node, err error) *Node {
+	placeholder := &Node{Declaration: n.Declaration, Side: s, namespace: n.namespace, Broken: err, Hidden: err}
+	placeholder.LeaveEmpty()
+	return placeholder
+}
+
+// LeaveEmpty makes a node that has not been loaded one without sources and objects.
+func (n *Node) LeaveEmpty() { n.loading.Do(func() {}) }
+
+// ID identifies the Application or set in its cluster.
+func (n *Node) ID() string {
+	return fmt.Sprint(n.Tree["kind"], " ", cmp.Or(n.namespace, n.Side.Graph.ArgoNamespace, argocd.Namespace), "/", n.Name)
+}
+
+// Destination returns nil for a set or an error. The node may be nil.
+func (n *Node) Destination() object {
+	if n == nil || n.App == nil {
+		return nil
+	}
+	return kube.NestedMap(n.Tree, "spec", "destination")
+}
+
+// Cluster identifies the destination cluster. It is empty for the one that Argo CD runs in.
+func (n *Node) Cluster() string {
+	if n.Destination() == nil || !n.App.Remote() {
+		return ""
+	}
+	return kube.NestedString(n.Destination(), "server") + kube.NestedString(n.Destination(), "name")
+}
+
+// load reads the files of the node and finds its children, once.
+func (n *Node) load(ctx context.Context) {
+	n.loading.Do(func() {
+		switch {
+		case n.Err != nil:
+			n.Broken = n.Err
+		case n.isSet():
+			n.loadSet(ctx)
+		default:
+			n.loadApp(ctx)
+		}
+		n.Hidden = Worse(n.Hidden, n.Broken)
+	})
+}
+
+func (n *Node) loadApp(ctx context.Context) {
+	sources, err := render.Sources(n.App)
+	if err != nil && n.depth == 0 && changeset.IsInKustomization(n.Side.Tree, n.File) {
+		err = render.Unsupported("the Application is not complete, so it may be a Kustomize patch")
+	}
+	if err != nil {
+		n.Broken = err
+		return
+	}
+	identity := n.identity()
+	for _, s := range sources {
+		in := &Input{Reads: n.Side.Reader(), namespace: n.App.DestinationNamespace(), first: &firstRender{}}
+		in.Source = n.Side.Graph.Loader.Load(ctx, in.Reads, n.App, n.namespace, s)
+		in.Key = fmt.Sprintln(identity, s.RepoURL, s.Chart, s.Path, s.TargetRevision, in.Options, in.Reads.Content(), in.Err)
+		n.Inputs = append(n.Inputs, in)
+		n.Assumptions = append(n.Assumptions, assumptionsOf(in.Source)...)
+	}
+	if twin := n.twin(ctx); twin != nil {
+		n.Hidden = twin.Hidden
+		for _, child := range twin.Children {
+			n.Children = append(n.Children, n.Side.Node(child.Declaration, n))
+		}
+		return
+	}
+	n.findChildren(ctx)
+}
+
+// identity returns what the sources of an app depend on, apart from their own fields and files.
+func (n *Node) identity() string {
+	identity := []any{n.Name, n.Destination()}
+	sources, _, _ := n.App.Sources() // The caller has checked them.
+	for _, s := range sources {
+		if s.Ref != "" {
+			identity = append(identity, s.Ref, s.RepoURL, s.TargetRevision)
+		}
+	}
+	return phrase.JSON(identity)
+}
+
+func sameInputs(a, b *Node) bool {
+	return slices.EqualFunc(a.Inputs, b.Inputs, func(x, y *Input) bool { return x.Key == y.Key })
+}
+
+// Objects returns the documents of the sources that render, and the error of a source that does not. An error on which
+// Argo CD would fail too wins over one that only leaves the app not compared.
+func (n *Node) Objects(ctx context.Context) (texts []manifest.Text, first error) {
+	first = n.Broken
+	for _, in := range n.Inputs {
+		more, err := in.Objects(ctx)
+		texts = append(texts, more...)
+		first = Worse(first, err)
+	}
+	return texts, first
+}
+
+// Readers returns the records of all that the node has read. The node may be nil.
+func (n *Node) Readers() (readers []*source.Reader) {
+	if n == nil {
+		return nil
+	}
+	if n.reads != nil {
+		readers = append(readers, n.reads)
+	}
+	for _, in := range n.Inputs {
+		readers = append(readers, in.Reads)
+	}
+	return readers
+}
+
+// assumptionsOf returns what was assumed to load a source.
+func assumptionsOf(s *render.Source) (assumptions []result.Assumption) {
+	if s.PluginRuns != "" {
+		assumptions = append(assumptions, result.Assumption{Kind: result.AssumedPlugin, Detail: "the plugin only runs " + s.PluginRuns + ", with its default options"})
+	}
+	if s.Encrypted != nil {
+		assumptions = append(assumptions, result.Assumption{Kind: result.AssumedEncrypted, Detail: "the encrypted values are opaque, since nothing is decrypted"})
+	}
+	return assumptions
+}
+
+// EncryptedFiles returns the encrypted files of all sources of a node, which may be nil.
+func EncryptedFiles(n *Node) (files []render.EncryptedFile) {
+	if n == nil {
+		return nil
+	}
+	for _, in := range n.Inputs {
+		files = append(files, in.Encrypted...)
+	}
+	return files
+}
+
+// doubtOfGuess returns the condition under which a root exists, if it is a guess.
+func (d *Declaration) doubtOfGuess() string {
+	if !d.Guessed {
+		return ""
+	}
+	return "if an Application applies " + d.File + " and prunes"
+}

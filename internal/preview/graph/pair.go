@@ -1,0 +1,161 @@
+package graph
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Pair is one Application or set on both sides, under one owner. A side on which the owner lacks it is nil.
+type Pair struct {
+	Before, After *Node
+	Owner         *Pair // nil for a root
+	// Fate tells whether the Application or set is deleted, if after is nil.
+	Fate Fate
+	// Doubt is the condition under which a root exists at all, if there is a reason to think that it does not.
+	Doubt string
+	// Orphan marks an app that has lost its owner but stays, so that it goes on syncing the files of the work tree.
+	Orphan bool
+	// Frozen marks an app whose new spec its set does not apply.
+	Frozen bool
+	// Recreated marks an Application that is deleted without its objects. Its successor of the same name inherits them.
+	Recreated bool
+	// unplaced marks a root that has moved to a folder which nothing is known to apply.
+	unplaced bool
+	// replaced marks a pair, and all that it owns, that another pair has taken the place of.
+	replaced bool
+	Interest interest
+
+	held heldBack
+}
+
+// Node returns the node of the work tree, or else that of the base.
+func (p *Pair) Node() *Node {
+	if p.After != nil {
+		return p.After
+	}
+	return p.Before
+}
+
+// Name returns the name that a report gives the pair: that of the Application or set, or namespace/release for an app of
+// the platform.
+func (p *Pair) Name() string {
+	n := p.Node()
+	if n.App != nil && !n.Guessed {
+		if form, moved := n.App.InNewForm(); moved {
+			return form.ID.String()
+		}
+	}
+	return n.Name
+}
+
+// IsSet reports whether the pair is an ApplicationSet.
+func (p *Pair) IsSet() bool { return p.Node().isSet() }
+
+// HasSetAsOwner reports whether an ApplicationSet generates the pair.
+func (p *Pair) HasSetAsOwner() bool { return p.Owner != nil && p.Owner.IsSet() }
+
+// SameSpec reports whether the change leaves the manifest of the Application or set alone.
+func (p *Pair) SameSpec() bool {
+	a, b := p.Before, p.After
+	if a == nil || b == nil {
+		return false
+	}
+	return a.Declaration == b.Declaration || (a.Tree != nil && values.Equal(a.Tree, b.Tree))
+}
+
+// SameInput reports whether the change leaves the declaration and the files of an app alone.
+func (p *Pair) SameInput() bool {
+	a, b := p.Before, p.After
+	if a == nil || b == nil || p.Recreated {
+		return false
+	}
+	if fmt.Sprint(a.Broken) != fmt.Sprint(b.Broken) || !sameInputs(a, b) {
+		return false
+	}
+	ranGenerators := a.reads != nil && b.reads != nil // Only a set has such a reader.
+	switch {
+	case ranGenerators && a.Broken != nil:
+		return p.SameSpec() && a.reads.Content() == b.reads.Content()
+	case p.SameSpec():
+		return true
+	}
+	areValidApps := a.App != nil && b.App != nil && a.Broken == nil
+	return areValidApps && values.Equal(Settings(a), Settings(b))
+}
+
+// MovesCluster reports whether the app gets another destination cluster. The move is unsure if one side names the
+// cluster and the other gives its URL, because git does not tell whether those are the same.
+func (p *Pair) MovesCluster() (moves, unsure bool) {
+	if p.Before == nil || p.After == nil || p.Before.Cluster() == p.After.Cluster() {
+		return false, false
+	}
+	byName := func(n *Node) bool { return kube.NestedString(n.Destination(), "name") != "" }
+	unsure = p.Before.Cluster() != "" && p.After.Cluster() != "" && byName(p.Before) != byName(p.After)
+	return !unsure, unsure
+}
+
+// IsAtOrBelow reports whether a function holds for the pair or for one of its owners.
+func (p *Pair) IsAtOrBelow(holds func(*Pair) bool) bool {
+	return p != nil && (holds(p) || p.Owner.IsAtOrBelow(holds))
+}
+
+// place identifies an Application or set among all clusters.
+func (p *Pair) place() string {
+	for above := p.Owner; above != nil; above = above.Owner {
+		if !above.IsSet() {
+			if p.After == nil {
+				return above.Before.Cluster() + p.Node().ID()
+			}
+			return above.After.Cluster() + p.Node().ID()
+		}
+	}
+	return p.Node().ID()
+}
+
+// hiddenBy returns the error for which the children of one of the pair's nodes are not all known.
+func (p *Pair) hiddenBy(ctx context.Context, n *Node) error {
+	if n == nil || p.SameInput() {
+		return nil
+	}
+	_, err := n.Objects(ctx)
+	return Worse(n.Hidden, err)
+}
+
+func fileAndID(n *Node) string { return n.File + "\n" + n.ID() }
+
+// match pairs the nodes of both sides by the first of the keys that is equal.
+func match(before, after []*Node, keys ...func(*Node) string) (pairs []*Pair) {
+	before, after = slices.Clone(before), slices.Clone(after)
+	for _, key := range keys {
+		if len(before) == 0 || len(after) == 0 {
+			break
+		}
+		open := map[string][]*Node{}
+		for _, n := range before {
+			open[key(n)] = append(open[key(n)], n)
+		}
+		taken := map[*Node]bool{}
+		after = slices.DeleteFunc(after, func(n *Node) bool {
+			same := open[key(n)]
+			if len(same) == 0 {
+				return false
+			}
+			pairs = append(pairs, &Pair{Before: same[0], After: n})
+			taken[same[0]] = true
+			open[key(n)] = same[1:]
+			return true
+		})
+		before = slices.DeleteFunc(before, func(n *Node) bool { return taken[n] })
+	}
+	for _, n := range before {
+		pairs = append(pairs, &Pair{Before: n})
+	}
+	for _, n := range after {
+		pairs = append(pairs, &Pair{After: n})
+	}
+	return pairs
+}

@@ -1,0 +1,147 @@
+package graph
+
+import (
+	"context"
+	"io/fs"
+	"maps"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/appset"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// loadSet generates the Applications of a set.
+func (n *Node) loadSet(ctx context.Context) {
+	g := n.Side.Graph
+	n.reads = n.Side.Reader()
+	set := values.Merge(n.Tree, object{"metadata": object{"namespace": n.namespace}})
+	apps, err := appset.GenerateForClusters(ctx, set, func(ctx context.Context, url, revision string) (fs.FS, error) {
+		n.Side.trust(url)
+		checkout, err := n.reads.Repo(ctx, url, revision)
+		return checkout.Files, err
+	}, n.readClusters)
+	if (len(apps) > 0 || err != nil) && n.missesMetadata() {
+		err = ClustersError("it uses the labels or annotations of its clusters, and the repo has no cluster Secret")
+	}
+	if err == nil && n.Side.count.Load()+int64(len(apps)) > maxNodes {
+		err = errTooMany
+	}
+	if err != nil {
+		n.Broken = err
+		n.findScope(ctx)
+		return
+	}
+	for _, a := range apps {
+		n.Children = append(n.Children, n.Side.Node(g.Generate(a.Object(), n.Declaration), n))
+	}
+}
+
+// templateSources returns the sources of a set's template, which can have placeholders.
+func templateSources(set object) []any {
+	spec := kube.NestedMap(set, "spec", "template", "spec")
+	if sources := kube.Nested[[]any](spec, "sources"); len(sources) > 0 || spec["source"] == nil {
+		return sources
+	}
+	return []any{spec["source"]}
+}
+
+// findScope finds the paths that a set and its Applications can read, whatever its generators yield.
+func (n *Node) findScope(ctx context.Context) {
+	sources := templateSources(n.Tree)
+	generators := kube.Nested[[]any](n.Tree, "spec", "generators")
+	elsewhere := phrase.JSON(generators) + kube.NestedString(n.Tree, "spec", "templatePatch")
+	setsSource := strings.Contains(elsewhere, `"source`) || strings.Contains(elsewhere, "source:") || strings.Contains(elsewhere, "sources:")
+	if len(sources) == 0 || setsSource {
+		n.scope = append(n.scope, ".")
+	}
+	n.scopePatterns(generators)
+	for _, s := range sources {
+		url, dir := kube.NestedString(s, "repoURL"), kube.NestedString(s, "path")
+		inThisRepo := dir != "" && (strings.Contains(url, "{{") || n.Side.Graph.Repo.Branch(url, "") != "")
+		if inThisRepo {
+			n.scope = append(n.scope, fixedPart(dir))
+			n.readFolders(ctx, url, dir)
+		}
+		for _, item := range kube.Nested[[]any](s, "helm", "valueFiles") {
+			entry, _ := item.(string)
+			_, inRef, _ := strings.Cut(entry, "/")
+			switch {
+			case strings.HasPrefix(entry, "$"), inThisRepo && strings.HasPrefix(entry, "/"):
+				n.scope = append(n.scope, fixedPart(inRef))
+			case strings.HasPrefix(entry, "{{"), strings.Contains(dir, "{{") && strings.Contains(entry, ".."):
+				n.scope = append(n.scope, ".")
+			case inThisRepo:
+				n.scope = append(n.scope, fixedPart(path.Join(dir, entry)))
+			}
+		}
+	}
+}
+
+// scopePatterns adds the patterns of the git generators below a value to the scope.
+func (n *Node) scopePatterns(value any) {
+	switch v := value.(type) {
+	case []any:
+		for _, item := range v {
+			n.scopePatterns(item)
+		}
+	case object:
+		for _, pattern := range slices.Concat(kube.Nested[[]any](v, "git", "files"), kube.Nested[[]any](v, "git", "directories")) {
+			n.scope = append(n.scope, fixedPart(kube.NestedString(pattern, "path")))
+		}
+		for _, key := range slices.Sorted(maps.Keys(v)) {
+			n.scopePatterns(v[key])
+		}
+	}
+}
+
+// placeholder matches an action in the template of a set.
+var placeholder = regexp.MustCompile(`\{\{.*?\}\}`)
+
+// readFolders reads what the Applications of a path read beyond it, such as a base or a library chart.
+func (n *Node) readFolders(ctx context.Context, url, pattern string) {
+	startsWithPlaceholder := fixedPart(pattern) == "." && pattern != "."
+	if strings.Contains(url, "{{") || startsWithPlaceholder {
+		return
+	}
+	dirs, _ := fs.Glob(n.Side.Tree, path.Clean(placeholder.ReplaceAllString(pattern, "*"))) // An invalid pattern matches nothing.
+	for _, dir := range dirs {
+		spec := object{"source": object{"repoURL": url, "path": dir}}
+		a, err := argocd.New(object{"apiVersion": argocd.APIVersion, "kind": argocd.Kind, "metadata": object{"name": n.Name}, "spec": spec})
+		if err != nil {
+			return
+		}
+		sources, _, _ := a.Sources() // Its fields are strings.
+		n.Side.Graph.Loader.Load(ctx, n.reads, a, "", sources[0])
+	}
+}
+
+// fixedPart returns a path, or the folder before its first placeholder, variable or wildcard.
+func fixedPart(pattern string) string {
+	if i := strings.IndexAny(pattern, "{$*?["); i >= 0 {
+		pattern = pattern[:strings.LastIndex(pattern[:i], "/")+1]
+	}
+	return path.Join(".", pattern)
+}
+
+// setMay reports whether the applicationsSync policy of a set allows an action: update or delete.
+func setMay(set *Node, action string) bool {
+	policy := kube.NestedString(set.Tree, "spec", "syncPolicy", "applicationsSync")
+	return !strings.HasPrefix(policy, "create-") || strings.HasSuffix(policy, action)
+}
+
+// MayReachOtherClusters reports whether the change touches a file that the apps of a set can read, for any cluster.
+func (n *Node) MayReachOtherClusters(ctx context.Context) bool {
+	changed := n.Side.Graph.Changes
+	if !changed.AnyDeployable() {
+		return false
+	}
+	scoped := &Node{Declaration: n.Declaration, Side: n.Side, reads: n.Side.Reader()}
+	scoped.findScope(ctx)
+	return slices.ContainsFunc(slices.Concat(scoped.scope, scoped.reads.Paths), changed.Touch)
+}

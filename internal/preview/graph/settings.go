@@ -1,0 +1,57 @@
+package graph
+
+import (
+	"maps"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo"
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// Policy returns the fields of an Application or set that change what Argo CD does even if the objects stay the same.
+func Policy(n *Node) object {
+	spec := maps.Clone(kube.NestedMap(n.Tree, "spec"))
+	for _, key := range []string{"source", "sources", "generators", "template", "templatePatch"} {
+		delete(spec, key)
+	}
+	own := kube.NestedMap(n.Tree, "metadata")
+	metadata := object{"finalizers": own["finalizers"], "labels": own["labels"], "annotations": own["annotations"]}
+	return object{"metadata": argo.NormalizeSpec(metadata), "spec": argo.NormalizeSpec(spec)}
+}
+
+// Settings returns the fields of an Application or set that matter, apart from its values and its template.
+func Settings(n *Node) object {
+	tree := Policy(n)
+	if n.App == nil {
+		return tree
+	}
+	sources, _, err := n.App.Sources()
+	if err != nil {
+		return tree // The app fails.
+	}
+	spec := kube.NestedMap(tree, "spec")
+	for _, s := range sources {
+		options := maps.Clone(s.Helm())
+		for _, key := range []string{render.FieldValues, render.FieldValuesObject, render.FieldParameters} {
+			delete(options, key)
+		}
+		whole, _ := values.Lookup(n.Tree, PathOf(s))
+		shown := maps.Clone(kube.NestedMap(whole))
+		shown["repoURL"] = argocd.RedactURL(s.RepoURL)
+		shown["helm"] = options
+		if n.App.HasSources() {
+			spec["sources"] = append(kube.Nested[[]any](spec, "sources"), argo.NormalizeSpec(shown))
+		} else {
+			spec["source"] = argo.NormalizeSpec(shown)
+		}
+	}
+	return tree
+}
+
+// PathOf returns the place of a source in its Application.
+func PathOf(s argocd.Source) values.Path {
+	at, _ := values.ParsePath(s.At) // It is always valid.
+	return at
+}

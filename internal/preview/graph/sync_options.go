@@ -1,0 +1,71 @@
+package graph
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+)
+
+// The sync options that decide about deletions.
+const (
+	NeverPrune    = "Prune=false"
+	ConfirmPrune  = "Prune=confirm"
+	neverDelete   = "Delete=false"
+	confirmDelete = "Delete=confirm"
+)
+
+// HasOption reports whether an object's own sync options have one.
+func HasOption(tree object, option string) bool {
+	return annotated(tree, argocd.SyncOptionsAnnotation, option)
+}
+
+// KeptByHelm reports whether an object has Helm's annotation against deletion.
+func KeptByHelm(tree object) bool { return annotated(tree, "helm.sh/resource-policy", "keep") }
+
+// annotated reports whether an annotation's comma-separated list has an option.
+func annotated(tree object, key, option string) bool {
+	list := strings.Split(kube.NestedString(tree, "metadata", "annotations", key), ",")
+	return slices.ContainsFunc(list, func(item string) bool { return strings.TrimSpace(item) == option })
+}
+
+// The sync options with which Argo CD deletes an object in order to change it.
+const (
+	ForceOption   = "Force=true"
+	ReplaceOption = "Replace=true"
+)
+
+// The annotations that make an object a hook.
+const (
+	argoHook = "argocd.argoproj.io/hook"
+	helmHook = "helm.sh/hook"
+)
+
+// NextSync is the condition of a change that starts no sync by itself.
+const NextSync = "at the next sync"
+
+// HasSkipHook reports whether an object has the hook Skip, with which Argo CD does not apply it.
+func HasSkipHook(tree object) bool { return annotated(tree, argoHook, "Skip") }
+
+// isHook reports whether a sync deletes an object and creates it again as a hook.
+func isHook(tree object) bool {
+	annotations := kube.NestedMap(tree, "metadata", "annotations")
+	return (annotations[argoHook] != nil || annotations[helmHook] != nil) && !HasSkipHook(tree)
+}
+
+// Prunes reports whether an app deletes by itself what it no longer renders.
+func Prunes(app *argocd.Application) bool {
+	return app.Automated() && app.Automation()["prune"] == true
+}
+
+// RunsInSync reports whether an object is a hook of a sync. Argo CD's own annotation overrides Helm's.
+func RunsInSync(tree object) bool {
+	key := argoHook
+	phases := []string{"PreSync", "Sync", "PostSync"}
+	if !slices.ContainsFunc(append(phases, "Skip", "SyncFail", "PostDelete"), func(phase string) bool { return annotated(tree, key, phase) }) {
+		key = helmHook
+		phases = []string{"pre-install", "pre-upgrade", "post-install", "post-upgrade"}
+	}
+	return slices.ContainsFunc(phases, func(phase string) bool { return annotated(tree, key, phase) })
+}

@@ -1,0 +1,177 @@
+// Package rendered renders both sides of an app, and compares their objects.
+package rendered
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/pkg/artifact"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+type object = map[string]any
+
+// Side is an app on one side. Its node is nil if the side lacks the app.
+type Side struct {
+	*graph.Node
+	Releases []*Release // one for each chart that loads
+	Texts    []manifest.Text
+	Failed   error // why the objects are unknown
+}
+
+// Comparison is a pair with both its sides rendered. Nothing in it is masked.
+type Comparison struct {
+	Pair          *graph.Pair
+	Before, After Side
+	// Differences holds the differences of the objects, and randomFields counts the fields that differ in each render.
+	Differences  []manifest.Difference
+	RandomFields int
+	Warnings     []string
+	// Parsed keeps the templates for further renders, until the caller clears it.
+	Parsed *engine.Parsed
+}
+
+// HasObjects reports whether the objects of both sides are known. A side that lacks the app has none.
+func (c *Comparison) HasObjects() bool { return c.Before.Failed == nil && c.After.Failed == nil }
+
+// Compare renders both sides of a pair, and compares their objects if both render.
+func Compare(ctx context.Context, p *graph.Pair) *Comparison {
+	c := &Comparison{Pair: p, Before: Side{Node: p.Before}, After: Side{Node: p.After}, Parsed: &engine.Parsed{}}
+	c.renderSide(ctx, &c.Before, c.Pair.After)
+	c.renderSide(ctx, &c.After, c.Pair.Before)
+	c.PairCharts(func(before, after *Release) {
+		if before.In.TargetRevision != after.In.TargetRevision && (before.Inexact || after.Inexact) {
+			c.After.Failed = graph.Worse(c.After.Failed, render.Unsupported("the revision changes, and --charts is no clone that has both revisions"))
+		}
+	})
+	was, is := c.Before.branches(), c.After.branches()
+	if len(was) > 0 && len(is) > 0 && !slices.Equal(was, is) {
+		c.After.Failed = render.Unsupported("it moves to another branch of this repo; name the branch that the change is for in --base")
+	}
+	if hasCluster(c.Pair.Before) && c.After.Destination() != nil && !hasCluster(c.Pair.After) {
+		c.After.Failed = errors.New("spec.destination has neither a name nor a server")
+	}
+	if c.After.Failed == nil {
+		c.After.Failed = checkAnnotations(c.After.Texts, c.Before.Texts)
+	}
+	c.doubtClusters()
+	c.doubtGuessedOwner()
+	if c.HasObjects() {
+		c.compareObjects(ctx)
+	} else if c.After.Failed == nil {
+		_, c.After.Failed = manifest.Objects(c.After.Texts)
+	}
+	return c
+}
+
+func hasCluster(n *graph.Node) bool {
+	return kube.NestedString(n.Destination(), "name")+kube.NestedString(n.Destination(), "server") != ""
+}
+
+// checkAnnotations checks the documents that the other side lacks. Parsing all would take as long as rendering them.
+func checkAnnotations(texts, others []manifest.Text) error {
+	texts = slices.DeleteFunc(slices.Clone(texts), func(t manifest.Text) bool { return !strings.Contains(t.Content, "annotations") })
+	objects := graph.IndexObjects(texts, others, false)
+	for _, id := range slices.SortedFunc(maps.Keys(objects), graph.CompareIDs) {
+		if err := render.CheckAnnotations(objects[id].Tree); err != nil {
+			return fmt.Errorf("%s: %w", id, err)
+		}
+	}
+	return nil
+}
+
+// renderSide renders the sources of a side. It leaves out one that it cannot render if the other side has it unchanged.
+func (c *Comparison) renderSide(ctx context.Context, side *Side, other *graph.Node) {
+	if side.Node == nil {
+		return
+	}
+	side.Failed = side.Broken
+	for _, in := range side.Inputs {
+		if loaded := newRelease(side.Node, in); loaded != nil {
+			side.Releases = append(side.Releases, loaded)
+		}
+		texts, err := in.ObjectsReusing(ctx, c.Before.Texts, c.Parsed)
+		side.Texts = append(side.Texts, texts...)
+		unchanged := other != nil && !in.ReadsAnything && slices.ContainsFunc(other.Inputs, func(o *graph.Input) bool { return o.Key == in.Key })
+		if graph.IsSkipped(err) && unchanged && len(side.Inputs) > 1 {
+			c.Warnings = append(c.Warnings, in.At+" is unchanged, and was left out: "+err.Error())
+			continue
+		}
+		side.Failed = graph.Worse(side.Failed, err)
+	}
+}
+
+// branches returns the branches that were read from the side's one tree, sorted.
+func (r Side) branches() (branches []string) {
+	for _, reader := range r.Readers() {
+		branches = append(branches, reader.Branches...)
+	}
+	slices.Sort(branches)
+	return slices.Compact(branches)
+}
+
+func (c *Comparison) compareObjects(ctx context.Context) {
+	lacksTemplates := slices.ContainsFunc(c.After.Releases, func(r *Release) bool { return !r.Chart.HasTemplates() })
+	if lacksTemplates && len(c.Before.Texts)+len(c.After.Texts) == 0 { // A copy of a chart may have only its values.
+		c.After.Failed = render.Unsupported("the chart renders nothing on either side")
+		return
+	}
+	differences, err := manifest.Compare(c.Before.Texts, c.After.Texts)
+	if err != nil {
+		_, c.Before.Failed = manifest.Objects(c.Before.Texts)
+		_, c.After.Failed = manifest.Objects(c.After.Texts)
+		if c.HasObjects() {
+			c.After.Failed = err
+		}
+		return
+	}
+	c.Differences = differences
+	if c.Before.Node == nil || c.After.Node == nil {
+		return
+	}
+	c.After.Failed = c.compareReseeded(ctx)
+}
+
+// PairCharts calls a function for each chart that both sides have. Charts are matched by name, or else by position.
+func (c *Comparison) PairCharts(each func(before, after *Release)) {
+	for i, after := range c.After.Releases {
+		same := func(r *Release) bool { return r.Chart.Title() == after.Chart.Title() }
+		j := slices.IndexFunc(c.Before.Releases, same)
+		if len(c.Before.Releases) == len(c.After.Releases) && (j < 0 || same(c.Before.Releases[i])) {
+			j = i
+		}
+		if j >= 0 {
+			each(c.Before.Releases[j], after)
+		}
+	}
+}
+
+// Sources counts the sources of the side.
+func (r Side) Sources() int {
+	if r.Node == nil {
+		return 0
+	}
+	return len(r.Inputs)
+}
+
+// Place returns an ID with the namespace that the object gets in the cluster. An unknown kind counts as namespaced.
+func (r Side) Place(id manifest.ID) manifest.ID {
+	id.Namespace = cmp.Or(id.Namespace, kube.NestedString(r.Destination(), "namespace"))
+	if namespaced, known := scopes().Namespaced(artifact.GroupKind{Group: id.Group, Kind: id.Kind}); known && !namespaced {
+		id.Namespace = ""
+	}
+	return id
+}
+
+//nolint:gochecknoglobals // a table, built on first use
+var scopes = sync.OnceValue(func() *artifact.Scopes { return artifact.NewScopes(nil) })

@@ -1,0 +1,61 @@
+package rendered
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/argocd"
+)
+
+// guessedOwner returns the guess that is the topmost owner of a pair, or nil.
+func guessedOwner(p *graph.Pair) *graph.Node {
+	top := p
+	for top.Owner != nil {
+		top = top.Owner
+	}
+	if top == p || !top.Node().Guessed {
+		return nil
+	}
+	return top.Node()
+}
+
+// doubtGuessedOwner leaves out an app that fails alike on both sides if its spec comes from a guess. The real owner
+// most likely has other values, with which the app renders.
+func (c *Comparison) doubtGuessedOwner() {
+	before, after := c.Before.Failed, c.After.Failed
+	failsAlike := before != nil && after != nil && before.Error() == after.Error()
+	if !failsAlike || graph.IsSkipped(after) || guessedOwner(c.Pair) == nil {
+		return
+	}
+	c.After.Failed = fmt.Errorf("%w: %w", render.Unsupported("it fails on both sides with the spec that its assumed owner gives it"), after)
+}
+
+// doubtClusters leaves out what only follows from the assumed clusters: that a set has no apps, and that an app fails
+// whose source is named after the local cluster.
+func (c *Comparison) doubtClusters() {
+	p := c.Pair
+	if p.Node().AssumesClusters() && !hasChildren(p) {
+		for _, side := range []*Side{&c.Before, &c.After} {
+			if side.Node != nil && side.Failed == nil {
+				side.Failed = graph.ErrNoCluster
+			}
+		}
+	}
+	fails := c.After.Failed != nil && !graph.IsSkipped(c.After.Failed)
+	neverRendered := fails && (p.Before == nil || c.Before.Failed != nil)
+	if neverRendered && p.HasSetAsOwner() && p.Owner.After.KnowsNoSecret() {
+		spec := kube.NestedMap(p.After.Tree, "spec")
+		if strings.Contains(phrase.JSON([]any{spec["source"], spec["sources"]}), argocd.InClusterName) {
+			c.After.Failed = graph.ClustersError("it does not render for the local cluster, the only known one")
+		}
+	}
+}
+
+func hasChildren(p *graph.Pair) bool {
+	isParent := func(n *graph.Node) bool { return n != nil && len(n.Children) > 0 }
+	return isParent(p.Before) || isParent(p.After)
+}

@@ -1,0 +1,51 @@
+package rendered
+
+import (
+	"context"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// compareReseeded counts the random fields. If the sides seem equal, it also compares them with the second seed, which
+// shows a fixed value that equals the pinned one.
+func (c *Comparison) compareReseeded(ctx context.Context) error {
+	after, err := c.After.reseeded(ctx)
+	if err != nil {
+		return err
+	}
+	noise, err := manifest.Noise(c.After.Texts, after)
+	if err != nil {
+		return err
+	}
+	c.RandomFields = len(slices.CompactFunc(noise, graph.SameField))
+	if len(c.Differences) > 0 {
+		return nil
+	}
+	before, err := c.Before.reseeded(ctx)
+	if err != nil {
+		return err
+	}
+	if slices.Equal(before, c.Before.Texts) && slices.Equal(after, c.After.Texts) {
+		return nil
+	}
+	c.Differences, err = manifest.Compare(before, after)
+	if len(c.Differences) > 0 {
+		c.Before.Texts = before
+		c.After.Texts = after
+	}
+	return err
+}
+
+// reseeded returns the documents of a side with the second seed. Only a source with random output is rendered again.
+func (r Side) reseeded(ctx context.Context) (texts []manifest.Text, err error) {
+	for _, in := range r.Inputs {
+		more, err := in.Reseeded(ctx)
+		if err != nil {
+			return nil, err
+		}
+		texts = append(texts, more...)
+	}
+	return texts, nil
+}

@@ -1,0 +1,36 @@
+package result
+
+import (
+	"slices"
+)
+
+// Assumption is something that git does not show, and that was taken for granted to compare an app.
+type Assumption struct {
+	Kind AssumptionKind `json:"kind"`
+	// Detail is a clause that says what was assumed. It leaves out the app's name, so that reports can group it.
+	Detail string `json:"detail"`
+	// Flag is the flag that replaces the assumption, with its argument. It is empty if there is none.
+	Flag string `json:"flag,omitempty"`
+}
+
+// AssumptionKind classifies an Assumption by what is unknown.
+type AssumptionKind string
+
+// The kinds of assumption.
+const (
+	AssumedApplication AssumptionKind = "application"
+	AssumedPlugin      AssumptionKind = "plugin"
+	AssumedEncrypted   AssumptionKind = "encrypted"
+	AssumedClusters    AssumptionKind = "clusters"
+	AssumedAPI         AssumptionKind = "api"
+	AssumedBuildOption AssumptionKind = "build-option"
+)
+
+// Assume adds the assumptions that the entry does not have yet.
+func (a *App) Assume(assumptions ...Assumption) {
+	for _, assumption := range assumptions {
+		if !slices.Contains(a.Assumptions, assumption) {
+			a.Assumptions = append(a.Assumptions, assumption)
+		}
+	}
+}

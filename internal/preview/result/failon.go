@@ -1,0 +1,82 @@
+package result
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// FailOn holds the values of --fail-on: the kinds of risk and the results that block a change.
+type FailOn []string
+
+// FailOnValues returns what --fail-on takes.
+func FailOnValues() []string {
+	return []string{
+		string(DataLoss), string(Refused), string(Immutable), string(BreakingCRD), string(Prune), string(Restart), string(Image),
+		string(Failed), string(NotCompared), string(finding.FailOnNever),
+	}
+}
+
+// ParseFailOn checks the values of --fail-on. It refuses an empty list, which an unset variable would give, because
+// that would let every change pass.
+func ParseFailOn(values []string) (FailOn, error) {
+	known := FailOnValues()
+	choices := "use " + strings.Join(known, ", ")
+	if len(values) == 0 {
+		return nil, fmt.Errorf("--fail-on is empty; %s", choices)
+	}
+	var failOn FailOn
+	for _, value := range values {
+		value = strings.TrimSpace(value)
+		if !slices.Contains(known, value) {
+			return nil, fmt.Errorf("--fail-on %q is unknown; %s%s", value, choices, phrase.Suggest(value, known))
+		}
+		if !slices.Contains(failOn, value) {
+			failOn = append(failOn, value)
+		}
+	}
+	if len(failOn) > 1 && slices.Contains(failOn, string(finding.FailOnNever)) {
+		return nil, fmt.Errorf("--fail-on %s cannot be used with other values; leave it or them out", finding.FailOnNever)
+	}
+	return failOn, nil
+}
+
+// Found returns the values that apply to a report. A risk counts even if it has a condition.
+func (f FailOn) Found(r *Report) []string {
+	present := map[string]bool{string(NotCompared): r.Incomplete()}
+	for _, app := range r.Apps {
+		if app.Result == Failed {
+			present[string(Failed)] = true
+		}
+		risks := slices.Clone(app.Risks)
+		for _, o := range app.Objects {
+			risks = append(risks, o.Risks...)
+			if o.MayRestart {
+				present[string(Restart)] = true
+			}
+			// What an invalid update would do is unknown, so it must not pass a gate on updates that fail.
+			if o.Change == manifest.Changed && slices.ContainsFunc(o.Risks, func(r Risk) bool { return r.Kind == Refused }) {
+				present[string(Immutable)] = true
+			}
+		}
+		for _, risk := range risks {
+			present[string(risk.Kind)] = true
+		}
+	}
+	// A pruned object that holds data has only the worse kind of risk, and must not pass a gate on pruning.
+	if present[string(DataLoss)] {
+		present[string(Prune)] = true
+	}
+	// An invalid object stops the sync as a failed render does.
+	if present[string(Refused)] {
+		present[string(Failed)] = true
+	}
+	if present[string(Immutable)] {
+		present[string(Refused)] = true
+	}
+	return slices.DeleteFunc(slices.Clone(f), func(value string) bool { return !present[value] })
+}

@@ -1,0 +1,207 @@
+// Package result holds the report of a preview, and decides which of its risks block a change.
+package result
+
+import (
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/source"
+	"github.com/kubectl-apl/kubectl-apl/pkg/compare"
+	"github.com/kubectl-apl/kubectl-apl/pkg/finding"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+)
+
+// Report describes what merging the work tree would change. Its texts contain no secrets.
+type Report struct {
+	APIVersion string `json:"apiVersion"`
+	Kind       string `json:"kind"`
+	Base       string `json:"base"` // the commit
+	// Behind is set if the base has commits that the work tree lacks.
+	Behind *source.Behind `json:"behind,omitempty"`
+	// Helm and KubeVersion are the versions that charts were rendered with and for.
+	Helm        string `json:"helm"`
+	KubeVersion string `json:"kubeVersion"`
+	Apps        []App  `json:"apps"`
+	// Unchanged counts the apps that were not rendered, because Argo CD gets the same input on both sides.
+	Unchanged int `json:"unchanged"`
+	// Notes holds what a reader must know to judge the report, and what belongs to no single app.
+	Notes []string `json:"notes,omitempty"`
+}
+
+// NewReport returns a report without apps.
+func NewReport() *Report {
+	return &Report{APIVersion: compare.APIVersion, Kind: "ChangeReport", Apps: []App{}}
+}
+
+// Unknown returns the report of a change to one app that could not be previewed.
+func Unknown(a App, cause Cause, reason string) *Report {
+	a.Result = NotCompared
+	a.Cause = cause
+	a.Reason = reason
+	report := NewReport()
+	report.Apps = append(report.Apps, a)
+	return report
+}
+
+// LosesData reports whether the change has a risk of data loss.
+func (r *Report) LosesData() bool { return len(FailOn{string(DataLoss)}.Found(r)) > 0 }
+
+// Differs reports whether an app is added, removed or changed, or fails to render.
+func (r *Report) Differs() bool {
+	return slices.ContainsFunc(r.Apps, func(a App) bool { return a.Result != Same && a.Result != NotCompared })
+}
+
+// Incomplete reports whether the change can affect an app that was not compared, or only under an assumption.
+func (r *Report) Incomplete() bool {
+	return slices.ContainsFunc(r.Apps, func(a App) bool { return (a.Reason != "" || a.Assumptions != nil) && !a.Untouched })
+}
+
+// Uncertain reports whether the change can do more than the report shows: it is incomplete, or an app has an error.
+func (r *Report) Uncertain() bool {
+	return r.Incomplete() || slices.ContainsFunc(r.Apps, func(a App) bool { return a.Result == Failed || finding.HasError(a.Findings) })
+}
+
+// Result is the outcome for one app.
+type Result string
+
+// The results. Same means that the input differs and the objects do not.
+const (
+	Added       Result = "added"
+	Removed     Result = "removed"
+	Changed     Result = "changed"
+	Same        Result = "same"
+	Failed      Result = "failed"
+	NotCompared Result = "not-compared"
+)
+
+// Cause classifies the reason why something was not compared.
+type Cause string
+
+// The causes.
+const (
+	CauseUnavailable Cause = "unavailable" // --fetch or --repo-map would give the chart or repo
+	CausePlugin      Cause = "plugin"
+	CauseGenerator   Cause = "generator"
+	CauseOperator    Cause = "operator" // the entry is a file that apl-operator reads
+	CauseUnowned     Cause = "unowned"  // the entry is a file that no known app reads
+	CauseLimit       Cause = "limit"
+	CauseOther       Cause = "other"
+)
+
+// App is one Application. It can also be an ApplicationSet, or a file whose effect is unknown. An Application that is
+// deleted and created again has two entries.
+type App struct {
+	// Name is the name of the Application or, for an app of the platform, namespace/release.
+	Name        string `json:"name"`
+	Application string `json:"application,omitempty"`
+	Set         string `json:"set,omitempty"` // the ApplicationSet that generates it
+	File        string `json:"file"`
+	Line        int    `json:"line,omitempty"`
+	Result      Result `json:"result"`
+	// Reason explains why objects were not compared. Untouched is true if none of the app's inputs changed either.
+	Reason    string `json:"reason,omitempty"`
+	Cause     Cause  `json:"cause,omitempty"`
+	Untouched bool   `json:"untouched,omitempty"`
+	// Assumptions holds what the result rests on, although git does not show it.
+	Assumptions []Assumption `json:"assumptions,omitempty"`
+	// Kept explains why a removed Application stays in the cluster.
+	Kept string `json:"kept,omitempty"`
+	// Risks holds the risks for objects that are unknown, and the refusal of the Application or set itself. Those of a
+	// known object are in Objects.
+	Risks []Risk `json:"risks,omitempty"`
+	// Settings lists the changed fields of the Application itself, apart from its values.
+	Settings []Field  `json:"settings,omitempty"`
+	Values   []Field  `json:"values,omitempty"`
+	Objects  []Object `json:"objects,omitempty"`
+	// Files lists the changed files that an added, removed or changed app reads.
+	Files []ChangedFile `json:"files,omitempty"`
+	// Hooks lists the unchanged hooks that run again, because other changes start a sync.
+	Hooks    []manifest.ID     `json:"hooks,omitempty"`
+	Random   int               `json:"random,omitempty"` // fields that differ in each render, and were left out
+	Findings []finding.Finding `json:"findings,omitempty"`
+	// Unchecked counts the added and changed objects of which it is unknown whether the API server takes them.
+	Unchecked int `json:"unchecked,omitempty"`
+}
+
+// IsFile reports whether the entry is a file or folder that belongs to no known app.
+func (a App) IsFile() bool {
+	return a.Result == NotCompared && a.Application == "" && (a.Cause == CauseUnowned || a.Cause == CauseOperator)
+}
+
+// Object is a rendered object that is added, removed or changed.
+type Object struct {
+	manifest.ID
+	Change manifest.Change `json:"change"`
+	Hook   bool            `json:"hook,omitempty"`
+	// Recreated is true if the sync deletes a changed object, and creates it again.
+	Recreated bool `json:"recreated,omitempty"`
+	// Kept explains why a removed object stays in the cluster.
+	Kept string `json:"kept,omitempty"`
+	// Fields omits the labels that hold the chart's version. It is empty if only those changed.
+	Fields []Field `json:"fields,omitempty"`
+	Risks  []Risk  `json:"risks,omitempty"`
+
+	// Manifest holds an added object as lines of YAML, if the request asks for that. It is meant for people only.
+	Manifest []string `json:"-"`
+
+	// MayRestart is true for a workload that the API server refuses, and that can restart once it is corrected.
+	MayRestart bool `json:"-"`
+}
+
+// Field is a changed field of an object, or a changed value.
+type Field struct {
+	Path string `json:"path"`
+	// Object names the object that Path leads into, if the values are those of an -artifacts release.
+	Object string `json:"object,omitempty"`
+	// Before and After are JSON, shortened or masked. They are empty where the field is absent.
+	Before string `json:"before,omitempty"`
+	After  string `json:"after,omitempty"`
+	// Lines holds the removed (-) and added (+) lines of a long text, list or map.
+	Lines []string `json:"lines,omitempty"`
+	// File and Line are the place of a value: in the work tree or, if it was removed, in the base.
+	File string `json:"file,omitempty"`
+	Line int    `json:"line,omitempty"`
+	// Ignored is true if ignoreDifferences covers the field of an object, so that it starts no sync. NotSynced is true if
+	// RespectIgnoreDifferences also keeps a sync from applying it.
+	Ignored   bool `json:"ignored,omitempty"`
+	NotSynced bool `json:"notSynced,omitempty"`
+}
+
+// ChangedFile is a file that the change adds, removes or edits. Only an edited text file has lines.
+type ChangedFile struct {
+	File   string          `json:"file"`
+	Change manifest.Change `json:"change"`
+	// Lines holds the new and edited lines of the work tree, and RemovedLines those of the base that nothing replaces.
+	Lines        []LineRange `json:"lines,omitempty"`
+	RemovedLines []LineRange `json:"removedLines,omitempty"`
+}
+
+// LineRange holds the numbers of a first and a last line, counted from 1.
+type LineRange struct {
+	From int `json:"from"`
+	To   int `json:"to"`
+}
+
+// Risk is an effect of a change that a reviewer should see first.
+type Risk struct {
+	Kind   RiskKind `json:"kind"`
+	Detail string   `json:"detail,omitempty"`
+	// Reason is why the API server refuses the fields in Detail, and Next is advice.
+	Reason string `json:"reason,omitempty"`
+	Next   string `json:"next,omitempty"`
+	// Condition is set if the effect depends on something that git does not show, such as a sync by hand.
+	Condition string `json:"condition,omitempty"`
+}
+
+// RiskKind classifies a Risk.
+type RiskKind string
+
+// The kinds of risk, worst first.
+const (
+	DataLoss    RiskKind = "data-loss"
+	Refused     RiskKind = "refused"
+	Immutable   RiskKind = "immutable"
+	BreakingCRD RiskKind = "breaking-crd"
+	Prune       RiskKind = "prune"
+	Restart     RiskKind = "restart"
+	Image       RiskKind = "image"
+)

@@ -1,0 +1,51 @@
+package secrets
+
+import (
+	"slices"
+	"sync"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/effect"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+)
+
+// Object returns the entry of an object, without secrets.
+func (m *Masker) Object(o effect.Object) result.Object {
+	out := result.Object{ID: m.ID(o.ID), Change: o.Change, Hook: o.Hook, Recreated: o.Recreated, Kept: o.Kept, MayRestart: o.MayRestart}
+	if m.showsManifests && o.IsNew {
+		out.Manifest = m.maskedManifest(o.ID, o.After)
+	}
+	found := sync.OnceValue(func() *mask.Masker { return m.For(o.Before, o.After) }) // The detector is slow.
+	for _, field := range o.Fields {
+		f := m.objectField(o.ID, field.Difference, found())
+		f.Ignored = field.Ignored
+		f.NotSynced = field.NotSynced
+		out.Fields = append(out.Fields, f)
+	}
+	for _, r := range o.Risks {
+		if r.Kind == result.Image && m.Fields.HasKey(o.ID, "image") {
+			r.Detail = m.hideFollowed(r.Detail)
+		}
+		if r.Paths != nil || o.Fields != nil { // The other risks have fixed texts.
+			r.Risk = MaskRisk(r, found())
+		}
+		out.Risks = append(out.Risks, r.Risk)
+	}
+	return out
+}
+
+// MaskRisk returns a risk without the secrets of its object.
+func MaskRisk(r effect.Risk, found *mask.Masker) result.Risk {
+	if r.Paths != nil {
+		var fields []string
+		for _, at := range r.Paths {
+			fields = append(fields, found.PathText(at))
+		}
+		r.Detail = phrase.List(slices.Compact(fields), effect.MaxReasons)
+	}
+	r.Detail = found.Hide(r.Detail)
+	r.Reason = found.Hide(r.Reason)
+	r.Next = found.Hide(r.Next)
+	return r.Risk
+}

@@ -1,0 +1,53 @@
+package secrets
+
+import (
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/result"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+)
+
+// HideInReport masks the secrets of all apps in the names and sentences of a report. The maskers of the apps have covered
+// their values and objects.
+func HideInReport(report *result.Report, secrets mask.Contents) {
+	for i := range report.Apps {
+		hideInEntry(&report.Apps[i], secrets)
+	}
+	for i, note := range report.Notes {
+		report.Notes[i] = secrets.HideTokens(note)
+	}
+}
+
+// hideInEntry masks the secrets of all apps in the names and sentences of an entry.
+func hideInEntry(a *result.App, secrets mask.Contents) {
+	for _, name := range []*string{&a.Name, &a.Application, &a.Set} {
+		*name = secrets.HideTokens(*name)
+	}
+	a.Reason = secrets.HideInMessage(a.Reason)
+	a.Kept = secrets.HideTokens(a.Kept)
+	for i, assumption := range a.Assumptions {
+		a.Assumptions[i].Detail = secrets.HideTokens(assumption.Detail)
+		a.Assumptions[i].Flag = secrets.HideTokens(assumption.Flag)
+	}
+	for i, file := range a.Files {
+		a.Files[i].File = secrets.HideTokens(file.File)
+	}
+	hideInRisks := func(risks []result.Risk) {
+		for i, r := range risks {
+			risks[i].Detail = secrets.HideTokens(r.Detail)
+			risks[i].Reason = secrets.HideTokens(r.Reason)
+			risks[i].Next = secrets.HideTokens(r.Next)
+			risks[i].Condition = secrets.HideTokens(r.Condition)
+		}
+	}
+	hideInRisks(a.Risks)
+	for i, o := range a.Objects {
+		a.Objects[i].Kept = secrets.HideTokens(o.Kept)
+		hideInRisks(o.Risks)
+	}
+	for i := range a.Findings {
+		f := &a.Findings[i]
+		f.App = secrets.HideTokens(f.App)
+		f.Path = secrets.HideTokens(f.Path)
+		f.Message = secrets.HideInMessage(f.Message)
+		f.Next = secrets.HideTokens(f.Next)
+	}
+}

@@ -1,0 +1,141 @@
+package secrets
+
+import (
+	"context"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/argo/render"
+	"github.com/kubectl-apl/kubectl-apl/internal/preview/graph"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/marker"
+	"github.com/kubectl-apl/kubectl-apl/internal/redact/mask"
+	"github.com/kubectl-apl/kubectl-apl/pkg/manifest"
+	"github.com/kubectl-apl/kubectl-apl/pkg/values"
+)
+
+// probe is the search for secrets in one source of an app, on one side.
+type probe struct {
+	in *graph.Input
+	// of is the app, and other is the same app on the other side, or nil.
+	of, other *graph.Node
+
+	// Release has no Rendered unless the source is a chart that renders.
+	marker.Release
+	loaded    *render.Release
+	coalesced bool
+	failed    bool
+	// data holds the entries of the source's Secrets.
+	data []string
+	// changed holds the paths of the values that the change edits, and inManifests those that added objects can show.
+	changed, inManifests []values.Path
+	// exposed holds the values that change or that the report shows, and secrets those that are or may be in a Secret.
+	exposed, secrets []marker.Value
+}
+
+// newProbes returns a probe for each input of a node, which may be nil.
+func newProbes(n, other *graph.Node) (probes []*probe) {
+	if n == nil {
+		return nil
+	}
+	for _, in := range n.Inputs {
+		probes = append(probes, &probe{in: in, of: n, other: other})
+	}
+	return probes
+}
+
+// open renders the source, unless that has been done, and reads its Secrets.
+func (p *probe) open(ctx context.Context) {
+	texts, err := p.in.Objects(ctx)
+	p.loaded, _ = p.in.Release() // The render has the same error.
+	if p.loaded != nil {
+		p.Supplied = p.loaded.Values
+		p.Effective = values.Plain(p.Supplied)
+	}
+	if err != nil {
+		p.failed = true
+		for _, file := range filesOf(p.of.Side, p.in) {
+			p.data = append(p.data, secretsIn(file)...)
+		}
+		return
+	}
+	p.data = marker.Data(texts)
+	if p.loaded != nil {
+		p.Rendered = texts
+		p.Render = p.renderWith
+	}
+}
+
+func (p *probe) renderWith(ctx context.Context, supplied object) ([]manifest.Text, error) {
+	return p.in.RenderChart(ctx, p.loaded, supplied)
+}
+
+// coalesce adds the defaults of the chart and its subcharts to the effective values. That is slow, and matters only for
+// a chart with a Secret.
+func (p *probe) coalesce() {
+	if p.coalesced || p.loaded == nil {
+		return
+	}
+	p.coalesced = true
+	if effective, err := p.loaded.Chart.Effective(p.Supplied); err == nil { // After an error, the render has failed too.
+		p.Effective = effective
+	}
+}
+
+// search sets the exposed values and the secrets. The counterpart is the same chart on the other side, or nil.
+func (p *probe) search(ctx context.Context, counterpart *probe, shown *marker.Shown) {
+	if len(p.data) > 0 {
+		p.coalesce()
+	}
+	p.exposed = p.Exposed(slices.Concat(p.changed, p.inManifests), shown)
+	switch {
+	case p.failed:
+		p.secrets = p.unknown()
+	case p.Rendered == nil, len(p.data) == 0:
+	case counterpart == nil:
+		p.secrets = p.Secrets(ctx, p.exposed)
+	default:
+		p.secrets = p.Secrets(ctx, p.Uncleared(counterpart.Release, p.changed, p.exposed))
+	}
+}
+
+// unknown returns the values to take for secrets in a source that does not render: those with a token, and those that
+// the change edits, unless they are ordinary. Taking all would mask each common word in the other apps.
+func (p *probe) unknown() []marker.Value {
+	kept := map[string]bool{}
+	for _, other := range newProbes(p.other, nil) {
+		for _, v := range other.written() {
+			kept[v.Text()] = true
+		}
+	}
+	return slices.DeleteFunc(p.written(), func(v marker.Value) bool {
+		edited := p.other != nil && !kept[v.Text()] && !mask.Ordinary(v.Text())
+		return !edited && len(mask.Tokens(v.Text())) == 0
+	})
+}
+
+// written returns the values that this repo and the Application give to a chart. It does not need the chart.
+func (p *probe) written() (out []marker.Value) {
+	options := p.in.Helm()
+	inline, _ := options[render.FieldValues].(string)
+	files := append([]render.File{{Text: []byte(inline)}}, p.in.ValueFiles...)
+	if loaded, _ := p.in.Release(); loaded != nil && p.of.Side.Own(p.in.RepoURL, p.in.TargetRevision) {
+		files = append(files, loaded.Defaults)
+	}
+	for _, file := range files {
+		if doc, err := p.of.Side.Graph.Loader.Helm.Parse(file.Name, file.Text); err == nil { // No app can show a file that does not parse.
+			out = append(out, marker.Values(values.Plain(doc.Values))...)
+		}
+	}
+	tree, _ := options[render.FieldValuesObject].(object)
+	out = append(out, marker.Values(values.Plain(tree))...)
+	parameters, _ := options[render.FieldParameters].([]any)
+	for _, item := range parameters {
+		parameter, _ := item.(object)
+		out = append(out, marker.Values(object{render.FieldParameters: parameter["value"]})...)
+	}
+	return out
+}
+
+// secretsIn returns the entries of the Secrets in a file that is a manifest without rendering.
+func secretsIn(file render.File) []string {
+	return marker.Data([]manifest.Text{{Source: file.Name, Content: string(file.Text)}})
+}
