@@ -44,13 +44,15 @@ type Node struct {
 	// namespace is that of the Application or set itself. It is empty for a root whose manifest has none.
 	namespace string
 	depth     int
+	// finder is the first owner among whose objects the node was found, or nil.
+	finder *Node
 
 	loading sync.Once
 	// The fields below are set by load.
 	Inputs []*Input
 	// Broken is why the node yields nothing at all.
 	Broken error
-	// Children holds the Applications and sets that the node owns. If hidden is set, there can be more.
+	// Children holds the Applications and sets that the node owns. If Hidden is set, there can be more.
 	Children []*Node
 	Hidden   error
 	// reads holds what a set has read, and scope what it may read if it cannot be generated.
@@ -64,7 +66,7 @@ type Node struct {
 
 // Node returns the node of a declaration. The owner is nil for a root.
 func (s *Side) Node(d *Declaration, owner *Node) *Node {
-	n := &Node{Declaration: d, Side: s, namespace: kube.NestedString(d.Tree, "metadata", "namespace")}
+	n := &Node{Declaration: d, Side: s, finder: owner, namespace: kube.NestedString(d.Tree, "metadata", "namespace")}
 	if owner != nil {
 		n.depth = owner.depth + 1
 	}
@@ -120,6 +122,7 @@ func (n *Node) load(ctx context.Context) {
 		default:
 			n.loadApp(ctx)
 		}
+		n.followLoops(ctx)
 		n.Hidden = Worse(n.Hidden, n.Broken)
 	})
 }

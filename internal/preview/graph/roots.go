@@ -126,8 +126,7 @@ func (s *Side) folderApps(inFiles []*Node) (apps []*Declaration) {
 // followedBranches returns the branches of this repo that Applications and the templates of sets name.
 func (g *Graph) followedBranches(nodes []*Node) (branches []string) {
 	for _, n := range nodes {
-		sources := append(templateSources(n.Tree), kube.NestedMap(n.Tree, "spec", "source"))
-		for _, s := range append(sources, kube.Nested[[]any](n.Tree, "spec", "sources")...) {
+		for _, s := range sourcesOf(n.Tree) {
 			branch := g.Repo.Branch(kube.NestedString(s, "repoURL"), kube.NestedString(s, "targetRevision"))
 			if strings.Contains(branch, "{{") { // Its apps can follow any branch, so also the one that the change is for.
 				branch = source.Head

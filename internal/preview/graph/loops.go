@@ -1,0 +1,55 @@
+package graph
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/limit"
+	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
+)
+
+var errLoop = limit.Errorf("its Applications lead back to the same source, over %d levels deep; correct their path", maxDepth)
+
+// followLoops fails a node whose children render their own source again and again under new names. Loading level by level
+// would take exponential time to reach maxDepth, so it follows such children to the bottom at once. A source may well come
+// up a few times, as a generic chart for Applications does.
+func (n *Node) followLoops(ctx context.Context) {
+	for _, child := range n.Children {
+		// Waiting only for the nodes that this one has found first rules out a deadlock.
+		if child.finder != n || !child.repeatsOwner() {
+			continue
+		}
+		child.load(ctx)
+		isTooDeep := child.depth >= maxDepth && errors.Is(child.Broken, errTooMany)
+		if isTooDeep || errors.Is(child.Broken, errLoop) {
+			n.Broken = errLoop
+			n.Children = nil
+			return
+		}
+	}
+}
+
+// repeatsOwner reports whether a node has the same folders and charts as one of its owners.
+func (n *Node) repeatsOwner() bool {
+	own := n.locations()
+	for owner := n.finder; owner != nil; owner = owner.finder {
+		if slices.Equal(own, owner.locations()) {
+			return true
+		}
+	}
+	return false
+}
+
+// sourcesOf returns the sources of an Application, or those of a set's template.
+func sourcesOf(tree object) []any {
+	return slices.Concat(templateSources(tree), []any{kube.NestedMap(tree, "spec", "source")}, kube.Nested[[]any](tree, "spec", "sources"))
+}
+
+func (d *Declaration) locations() (locations []string) {
+	for _, s := range sourcesOf(d.Tree) {
+		locations = append(locations, phrase.Join(" ", kube.NestedString(s, "repoURL"), kube.NestedString(s, "path"), kube.NestedString(s, "chart")))
+	}
+	return locations
+}
