@@ -14,7 +14,7 @@ func TestApplicationInUTF16(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := parse(render.File{Name: "web.yaml", Text: render.AsUTF8(text)}).Declared; len(got) != 1 || got[0].name != "web" || got[0].err != nil {
+	if got := parse(render.File{Name: "web.yaml", Text: render.AsUTF8(text)}).Declared; len(got) != 1 || got[0].Name != "web" || got[0].Err != nil {
 		t.Errorf("got %+v", got)
 	}
 }

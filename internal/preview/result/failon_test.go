@@ -19,7 +19,7 @@ func TestFailOnFound(t *testing.T) {
 		"Refused": {"So do those that fail a sync.", withObject(Risk{Kind: Immutable}, Risk{Kind: BreakingCRD}), "refused,immutable,breaking-crd"},
 		"Invalid": {"An invalid object stops the sync, as a failed render does.", withObject(Risk{Kind: Refused}), "refused,failed"},
 		"InvalidUpdate": {"What an invalid workload would do is unknown, so it passes no gate that its correction could fail.",
-			App{Objects: []Object{{Change: "changed", Risks: []Risk{{Kind: Refused}}, mayRestart: true}}}, "refused,immutable,restart,failed"},
+			App{Objects: []Object{{Change: "changed", Risks: []Risk{{Kind: Refused}}, MayRestart: true}}}, "refused,immutable,restart,failed"},
 		"Prune":     {"Pruning alone loses no data.", withObject(Risk{Kind: Prune}), "prune"},
 		"Condition": {"A loss that needs a sync by hand is a loss.", withObject(Risk{Kind: DataLoss, Condition: "if it is synced"}), "data-loss,prune"},
 		"App": {"An app that is deleted with unknown objects has the risk itself.",
