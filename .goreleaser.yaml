@@ -14,6 +14,11 @@ snapshot:
     {{ $described := envOrDefault "DESCRIBED" .Summary -}}
     {{ if filter $described "^v" }}{{ trimprefix $described "v" }}{{ else }}0.0.0-g{{ $described }}{{ end }}
 
+before:
+  hooks:
+    - go run ./hack/licenses bin/licenses/plugin/THIRD_PARTY_LICENSES ./cmd/kubectl-apl
+    - go run ./hack/licenses bin/licenses/image/THIRD_PARTY_LICENSES ./cmd/apl-webhook ./cmd/apl-controller
+
 builds:
   - id: kubectl-apl
     main: ./cmd/kubectl-apl
@@ -48,7 +53,10 @@ archives:
     builds_info: {owner: root, group: root, mode: 0o755, mtime: '{{ .CommitDate }}'}
     files:
       - src: LICENSE
-        info: {owner: root, group: root, mode: 0o644, mtime: '{{ .CommitDate }}'}
+        info: &text {owner: root, group: root, mode: 0o644, mtime: '{{ .CommitDate }}'}
+      - src: bin/licenses/plugin/THIRD_PARTY_LICENSES
+        strip_parent: true
+        info: *text
 
 checksum:
   name_template: checksums.txt
@@ -58,7 +66,7 @@ sboms:
     artifacts: archive
     env: &syft [SYFT_CHECK_FOR_APP_UPDATE=false]
     args: &spdx [$artifact, --output, spdx-json=$document]
-  - id: image # it holds nothing but these two programs
+  - id: image # it holds no other programs
     artifacts: binary
     ids: [apl-webhook, apl-controller]
     documents: ['{{ .Binary }}_v{{ .Version }}_{{ .Os }}_{{ .Arch }}.sbom.json']
@@ -88,10 +96,12 @@ dockers:
     goarch: amd64
     ids: [apl-webhook, apl-controller]
     use: buildx
+    extra_files: [LICENSE, bin/licenses/image/THIRD_PARTY_LICENSES]
     image_templates: ['{{ .Env.IMAGE }}:v{{ .Version }}-amd64']
     build_flag_templates:
       - --platform=linux/amd64
       - &binaries --build-arg=BINARIES=.
+      - &licenses --build-arg=LICENSES=bin/licenses/image
       - &single --provenance=false # docker manifest cannot join images that have attestations
       - &source --label=org.opencontainers.image.source={{ .Env.HOMEPAGE }}
       - &version --label=org.opencontainers.image.version=v{{ .Version }}
@@ -99,7 +109,7 @@ dockers:
   - <<: *image
     goarch: arm64
     image_templates: ['{{ .Env.IMAGE }}:v{{ .Version }}-arm64']
-    build_flag_templates: [--platform=linux/arm64, *binaries, *single, *source, *version, *revision]
+    build_flag_templates: [--platform=linux/arm64, *binaries, *licenses, *single, *source, *version, *revision]
 
 docker_manifests:
   - name_template: '{{ .Env.IMAGE }}:v{{ .Version }}'

@@ -95,6 +95,8 @@ image-binary: ## Build apl-webhook and apl-controller for the Dockerfile (IMAGE_
 		CGO_ENABLED=0 GOOS=linux GOARCH=$$arch $(GO) build -trimpath -ldflags '-s -w $(LDFLAGS)' \
 			-o "bin/image/linux/$$arch/" ./cmd/apl-webhook ./cmd/apl-controller || exit 1; \
 	done
+	$(GO) run ./hack/licenses bin/image/THIRD_PARTY_LICENSES ./cmd/apl-webhook ./cmd/apl-controller
+	cp LICENSE bin/image/
 
 # The nodes' architecture is seldom that of a laptop.
 .PHONY: image

@@ -40,6 +40,7 @@ for archive in "$dist"/*.tar.gz; do
 	[ "${os}_$arch" != "$host" ] || here=yes
 	KREW_ROOT="$tmp/other" KREW_OS=$os KREW_ARCH=$arch kubectl krew install --manifest="$dist/apl.yaml" --archive="$archive" </dev/null >said 2>&1 || { cat said; fail "krew does not install $archive"; }
 	[ -s "$(echo "$tmp"/other/store/apl/*/LICENSE)" ] || fail "krew installs no license from $archive"
+	tar -xzOf "$archive" THIRD_PARTY_LICENSES | grep -c '^==== helm.sh/helm' >/dev/null || fail "$archive lacks the licenses of the libraries"
 	rm -rf "$tmp/other"
 	echo "$os/$arch"
 done
