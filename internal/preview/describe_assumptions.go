@@ -24,7 +24,7 @@ func (c *description) stateAssumptions() {
 	}
 }
 
-// noteEncryptedChanges makes a changed encrypted value a change of the app, even if its stand-in has no effect.
+// noteEncryptedChanges makes a changed encrypted value a change of the app, even if its placeholder has no effect.
 func (c *description) noteEncryptedChanges() {
 	if c.Result != result.Same {
 		return

@@ -20,7 +20,7 @@ const maxProblems = 5 // of one rule and one object
 
 const willFail = "the sync will fail: "
 
-// ask tells what the API server has against a rendered object. before and after are the live object without and with the
+// ask returns what the API server has against a rendered object. before and after are the live object without and with the
 // apply, or nil if the cluster lacks it.
 func (o *objectComparer) ask(ctx context.Context, rendered manifest.Object, live, before, after map[string]any) dryrun.Answer {
 	change := dryrun.Change{ID: rendered.ID, Object: rendered.Tree, Sync: &o.sync, KubeVersion: o.Capabilities.KubeVersion, Definitions: o.definitions}

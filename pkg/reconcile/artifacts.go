@@ -27,8 +27,8 @@ func (d *decision) hasManifests() (bool, error) {
 	return d.asManifests[d.id], nil
 }
 
-// skipArtifactsWithSecret skips a release that migrate would leave inline, and reports whether it did. One that gains a
-// Secret after its move is blocked by the secret scan instead.
+// skipArtifactsWithSecret skips a release that migrate would leave inline, and reports whether it did. If a release
+// gains a Secret after its move, the secret scan blocks it instead.
 func (d *decision) skipArtifactsWithSecret() bool {
 	if !d.inlineArtifacts() || !d.release.Present() {
 		return false

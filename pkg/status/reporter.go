@@ -61,7 +61,7 @@ type entry struct {
 	behind reason
 	// cloneIsBehind is true if the remote is known to have commits that the work tree lacks.
 	cloneIsBehind bool
-	// arrival tells what the app's sync status is worth.
+	// arrival is what the app's sync status is worth.
 	arrival arrival.Verdict
 	// overrides holds the warnings about the overrides in the repo.
 	overrides []finding.Finding

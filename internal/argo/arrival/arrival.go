@@ -4,7 +4,7 @@
 // If the API server rejects a dry run of the server-side diff, Argo CD shows the error only until its next comparison.
 // That comparison takes an empty diff from the cache and reports Synced, without a sync. So Synced counts only if the
 // last sync had the same chart and values, or if a refresh has confirmed it. Argo CD keeps no trace of a refresh, so
-// whoever asks for one records its result in an annotation.
+// the program that asks for one records its result in an annotation.
 package arrival
 
 import (
@@ -19,7 +19,7 @@ type State int
 
 // The values of State.
 const (
-	// Pending means that Argo CD does not claim to be done, so its own status tells the truth.
+	// Pending means that Argo CD does not claim to be done, so its own status can be believed.
 	Pending State = iota
 	// Arrived means that a sync or a refresh confirms Synced.
 	Arrived
@@ -28,7 +28,7 @@ const (
 	Unconfirmed
 	// Refused means that the diff fails, or has failed at the last refresh.
 	Refused
-	// Unreadable means that the repo lacks a commit that is needed to tell.
+	// Unreadable means that the repo lacks a commit that is needed to decide.
 	Unreadable
 	// NoHistory means that Argo CD has recorded no sync to compare with.
 	NoHistory
@@ -82,7 +82,7 @@ func (j *Judge) Of(ctx context.Context, a *argocd.Application) Verdict {
 		return Verdict{State: Unconfirmed}
 	case sinceRefresh == Unconfirmed:
 		return Verdict{State: state}
-	case saved.Refusal != nil: // It stands until the values are known to have changed.
+	case saved.Refusal != nil: // It holds until the values are known to have changed.
 		return Verdict{Refused, *saved.Refusal}
 	}
 	return Verdict{State: sinceRefresh}

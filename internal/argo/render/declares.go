@@ -12,7 +12,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Likelihood tells whether a source can render Applications or ApplicationSets, judged by the text of its files.
+// Likelihood is the chance that a source renders Applications or ApplicationSets, judged by the text of its files.
 type Likelihood int
 
 // The likelihoods, in ascending order.

@@ -25,7 +25,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// maxManifests is the most bytes that Argo CD reads from the manifests of one source, unless it is told otherwise.
+// maxManifests is the most bytes that Argo CD reads from the manifests of one source, by default.
 const maxManifests = 10_000_000
 
 const skipMarker = "+argocd:skip-file-rendering"
@@ -152,7 +152,7 @@ func (d *directory) render(ctx context.Context, _ Options) ([]chart.Document, er
 }
 
 // objects decodes a file, and reports whether Argo CD accepts it. A JSON file must be exactly one object. A YAML file
-// that does not decode is passed over, unless it starts with an object or has the three keys of one.
+// that does not decode is passed over, unless its first document is an object, or it has apiVersion, kind and metadata.
 func (f File) objects() (objects []*unstructured.Unstructured, ok bool) {
 	if f.isJsonnet() {
 		return jsonnetObjects(f.Text)

@@ -19,7 +19,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// EncryptedFile is a file whose encrypted values were replaced with stand-ins. Nothing is decrypted.
+// EncryptedFile is a file whose encrypted values were replaced with placeholders. Nothing is decrypted.
 type EncryptedFile struct {
 	Name string
 	// Digest identifies the encrypted values.
@@ -29,13 +29,13 @@ type EncryptedFile struct {
 var (
 	// sopsValue matches an encrypted value, with its quotes. The group is its type.
 	sopsValue = regexp.MustCompile(`["']?ENC\[AES256_GCM,data:[^\]\s]*type:([a-z]+)\]["']?`)
-	// sopsComment matches an encrypted comment, which is an item if it stands in a list.
+	// sopsComment matches an encrypted comment, which is an item if it is in a list.
 	sopsComment = regexp.MustCompile(`(?m)^[ \t]*(#|- )ENC\[AES256_GCM,data:[^\]\s]*type:comment\]`)
 	// sopsMetadata matches what SOPS adds to a YAML document, or to a file of environment variables.
 	sopsMetadata = regexp.MustCompile(`(?m)^sops(:.*(\n([ \t].*|\r)?$)*|_\w+=.*)`)
 )
 
-// opaque returns a file that SOPS has encrypted with a stand-in for each value, and without the metadata. YAML keeps its
+// opaque returns a file that SOPS has encrypted with a placeholder for each value, and without the metadata. YAML keeps its
 // lines. It returns any other file as it is.
 func (s *Source) opaque(file File) File {
 	if !bytes.Contains(file.Text, []byte("ENC[AES256_GCM,")) {
@@ -65,10 +65,10 @@ func digest(text []byte) string { return fmt.Sprintf("encrypted%x", sha256.Sum25
 
 var digestPattern = regexp.MustCompile(`encrypted[0-9a-f]{15}`)
 
-// HasStandIn reports whether a text has the stand-in for an encrypted string.
+// HasStandIn reports whether a text has the placeholder for an encrypted string.
 func HasStandIn(text string) bool { return digestPattern.MatchString(text) }
 
-// standIn returns a value of the type of an encrypted one, in that one's quotes if it is a string.
+// standIn returns a placeholder for an encrypted value, with the type that SOPS has recorded. A string keeps its quotes.
 func standIn(value []byte) []byte {
 	bare := bytes.Trim(value, `"'`)
 	switch string(sopsValue.FindSubmatch(value)[1]) {
@@ -86,7 +86,7 @@ func standIn(value []byte) []byte {
 var secretsScheme = regexp.MustCompile(`^secrets(://|\+(gpg|age)-import(-kubernetes)?://[^?]*\?)`)
 
 // readSecretsFile reads a value file whose entry has a scheme. helm-secrets takes a path from the chart's folder, which is
-// optional after a question mark. The error wraps ErrPlugin where only the plugin can tell what happens.
+// optional after a question mark. The error wraps ErrPlugin where only the plugin knows what happens.
 func (s *loading) readSecretsFile(entry, scheme string) (File, error) {
 	refusal := refusalError{ErrPlugin, "a value file with the scheme " + scheme + " needs a Helm plugin, and plugins are not run"}
 	rest := secretsScheme.ReplaceAllString(entry, "")
@@ -113,7 +113,7 @@ func (s *loading) readSecretsFile(entry, scheme string) (File, error) {
 	return File{name, text}, err
 }
 
-// replaceEncrypted gives the encrypted value files of a chart their stand-ins. Argo CD can decrypt one without a scheme too,
+// replaceEncrypted gives the encrypted value files of a chart their placeholders. Argo CD can decrypt one without a scheme too,
 // through a wrapper around Helm.
 func (s *loading) replaceEncrypted() {
 	if !s.loader.Assume {

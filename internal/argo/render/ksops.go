@@ -24,7 +24,7 @@ var (
 	encryptedIdentity = regexp.MustCompile(`(?m)^(apiVersion|kind): *["']?ENC\[`)
 )
 
-// followKsops adds the objects that ksops would decrypt to the resources of a kustomization, with stand-ins for their
+// followKsops adds the objects that ksops would decrypt to the resources of a kustomization, with placeholders for their
 // values. It reports whether it could.
 func (w *kustomizeWalk) followKsops(k *kustomization, config map[string]any) bool {
 	var texts [][]byte
@@ -54,7 +54,7 @@ func (w *kustomizeWalk) followKsops(k *kustomization, config map[string]any) boo
 	return len(texts) > 0
 }
 
-// hashAnnotation returns the internal annotation that stands for a match of needsHash, in the same quotes.
+// hashAnnotation returns the internal annotation that replaces a match of needsHash, in the same quotes.
 func hashAnnotation(match []byte) []byte {
 	old := needsHash.FindSubmatch(match)[1]
 	state := "disabled"

@@ -106,7 +106,7 @@ func (w *kustomizeWalk) followBuiltIn(ctx context.Context, k *kustomization, con
 	}
 }
 
-// followExternal skips the source for a plugin that is a program, unless stand-ins can replace what ksops decrypts. It
+// followExternal skips the source for a plugin that is a program, unless placeholders can replace what ksops decrypts. It
 // reads the files that the configuration names, which are all that ksops reads.
 func (w *kustomizeWalk) followExternal(k *kustomization, config File, plugin kustomize.Plugin) {
 	tree, _ := values.DecodeObject(config.Name, plugin.YAML) // The library has written it.

@@ -33,10 +33,10 @@ type kustomizeWalk struct {
 	result *kustomizeSource
 	flags  kustomize.Flags
 	repos  map[kustomize.Remote]*kustomizeRepo
-	// sizes holds the bytes that each folder of the snapshot stands for, or 0 while it is being read.
+	// sizes holds the bytes of each folder of the snapshot with all its bases, or 0 while it is being read.
 	sizes map[string]int
 	size  int
-	// mounts counts the folders of the snapshot beside the repo of the source.
+	// mounts counts the folders of the snapshot outside the repo of the source.
 	mounts int
 	// patchesSource is true if a patch may change the source of an Application.
 	patchesSource bool
@@ -223,7 +223,7 @@ func (w *kustomizeWalk) noteParsed(from *kustomization, file *includedFile) {
 	}
 }
 
-// noteInline records a text that the library parses. A CRD has the words of an Application, but is none.
+// noteInline records a text that the library parses. A CRD has the words of an Application, but declares no app.
 func (w *kustomizeWalk) noteInline(name string, text []byte) {
 	w.result.parsed = append(w.result.parsed, File{name, text})
 	if w.Declares == Likely || wordsOf(text).likelihood() == Never {

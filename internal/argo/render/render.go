@@ -33,7 +33,7 @@ type Checkout struct {
 	Files fs.FS
 	// Dir is the folder of the source in Files.
 	Dir string
-	// Revision is the commit or the chart's version, or a stand-in if that is not known.
+	// Revision is the commit or the chart's version, or a placeholder if that is not known.
 	Revision string
 	// Chart returns the chart in Dir, without loading it. Calling it counts as reading all the chart's files.
 	Chart func() Chart
@@ -62,7 +62,7 @@ type Loader struct {
 	// Kustomize and Jsonnet may be nil, and a source that needs one is then not supported.
 	Kustomize KustomizeBuilder
 	Jsonnet   JsonnetEvaluator
-	// Assume lets a plugin's source be rendered by the tool of its folder, and an encrypted file with stand-ins.
+	// Assume lets a plugin's source be rendered by the tool of its folder, and an encrypted file with placeholders.
 	Assume bool
 	// Prepare may be nil. It can refuse the input of a chart, or change it and return a warning.
 	Prepare func(*chart.Chart, chart.Rendering) (chart.Rendering, string, error)
@@ -80,7 +80,8 @@ type Source struct {
 	Options string
 	// Overrides and ValueFiles hold the override files and the value files, in the order in which they apply.
 	Overrides, ValueFiles []File
-	// ValueFileEntries is helm.valueFiles after the override files, and IgnoresMissingValueFiles the option beside it.
+	// ValueFileEntries is helm.valueFiles after the override files, and IgnoresMissingValueFiles is
+	// helm.ignoreMissingValueFiles.
 	ValueFileEntries         []string
 	IgnoresMissingValueFiles bool
 	// Folders holds the folders whose manifests the source applies, and Manifests the files that it takes from them.
@@ -92,15 +93,16 @@ type Source struct {
 	ExternalVariables []string
 	// Parts holds the resources and patches that a kustomization takes from the repo of the source.
 	Parts []File
-	// BuildOptions holds the options of kustomize build that the source needs, if it is unknown whether Argo CD has them.
+	// BuildOptions holds the flags of kustomize build that the source needs, such as --enable-helm. It is empty if the
+	// flags of Argo CD are known.
 	BuildOptions []string
 	// ReadsAnything is true if the source can read more files than Load did, as a plugin can.
 	ReadsAnything bool
-	// PluginRuns is the tool that is assumed to stand for the plugin of the source, or "".
+	// PluginRuns is the tool that the plugin of the source is assumed to run, or "".
 	PluginRuns string
 	// Encrypted holds the files whose values are not the real ones.
 	Encrypted []EncryptedFile
-	// Declares tells whether Applications or ApplicationSets can be among the objects.
+	// Declares is how likely it is that Applications or ApplicationSets are among the objects.
 	Declares Likelihood
 
 	renderer renderer

@@ -16,7 +16,7 @@ import (
 )
 
 // isPattern reports whether an entry of helm.valueFiles is a glob pattern. Argo CD expands those since 3.4. To earlier
-// versions they are missing files, so whoever writes one has that version.
+// versions they are missing files, so a repo with one is meant for that version.
 func isPattern(entry string) bool {
 	return strings.ContainsAny(entry, "*?[") && !strings.Contains(entry, "://")
 }

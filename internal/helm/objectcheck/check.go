@@ -113,7 +113,7 @@ func (c Checker) check(ctx context.Context, before *App, after App) (Result, err
 }
 
 // onAnyCluster drops the problems that come from not knowing the cluster's APIs. For example, a chart falls back to
-// policy/v1beta1 unless it is told that the cluster serves policy/v1/PodDisruptionBudget.
+// policy/v1beta1 unless its capabilities list policy/v1/PodDisruptionBudget.
 func (r *run) onAnyCluster(ctx context.Context, problems []Problem) []Problem {
 	served := r.after.UnknownAPIs()
 	if len(served) == 0 {

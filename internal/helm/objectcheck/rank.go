@@ -47,7 +47,7 @@ func (s *search) likeliest(p Problem, path values.Path) (leaf values.Path, score
 
 func (s *search) resemblance(p Problem, leaf values.Path) int {
 	score := commonEnd(leaf, p.At)
-	if p.Value() == nil && len(p.At) > 0 { // A missing field would stand next to the leaf.
+	if p.Value() == nil && len(p.At) > 0 { // A missing field would be next to the leaf.
 		score = max(score, commonEnd(leaf[:len(leaf)-1], p.At[:len(p.At)-1]))
 	}
 	v, _ := values.Lookup(s.keys, leaf)

@@ -24,7 +24,7 @@ type run struct {
 	definitions concurrent.Cache[*chart.Chart, dryrun.Definitions]
 }
 
-// question identifies a dry run. The chart stands for its CRDs.
+// question identifies a dry run. The chart is part of it because of its CRDs.
 type question struct {
 	chart          *chart.Chart
 	before, object *object

@@ -10,7 +10,7 @@ import (
 // start is the time of the first seed. It is near the real time, so that a template that compares a date with the clock
 // decides as it would in Argo CD.
 //
-//nolint:gochecknoglobals,forbidigo // all renders of a process must see the same time, whoever starts them
+//nolint:gochecknoglobals,forbidigo // all renders of a process must see the same time
 var start = sync.OnceValue(func() time.Time { return time.Now().Round(0) })
 
 // now returns the pinned time. With the second seed, each of its parts differs.

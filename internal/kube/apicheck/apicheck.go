@@ -1,4 +1,4 @@
-// Package apicheck tells without a cluster whether an API server would take an object, by running the server's own
+// Package apicheck decides without a cluster whether an API server would take an object, by running the server's own
 // decoding, defaulting and validation. It leaves out what depends on the cluster: admission, quotas, feature gates,
 // and the addresses and ports that are in use.
 //

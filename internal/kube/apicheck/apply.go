@@ -89,7 +89,7 @@ func keepDefaults(live, before, manifest map[string]any) map[string]any {
 }
 
 // duplicateKeys returns the list items that server-side apply refuses, because they lack a key or repeat one. The
-// errors of its own code name items by their values, so this reads only its schema.
+// errors of structured-merge-diff quote the values of items, so this takes only the schema from that library.
 func duplicateKeys(manifest map[string]any, gvk schema.GroupVersionKind) []dryrun.Problem {
 	empty := &unstructured.Unstructured{}
 	empty.SetGroupVersionKind(gvk)

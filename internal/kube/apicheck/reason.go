@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 )
 
-// hidden stands in a reason for a value of the object.
+// hidden replaces a value of the object in a reason.
 const hidden = "…"
 
 var (

@@ -14,7 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// delivery tells how a manifest reaches the API server.
+// delivery is how a manifest reaches the API server.
 type delivery struct {
 	serverSide bool
 	// patch is true for server-side apply, and for every update.

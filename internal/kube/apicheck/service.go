@@ -11,7 +11,7 @@ import (
 	corevalidation "k8s.io/kubernetes/pkg/apis/core/validation"
 )
 
-// These stand for what the API server allocates to a Service.
+// These are placeholders for what the API server allocates to a Service.
 const (
 	allocatedIP   = "192.0.2.1"
 	allocatedPort = 32767

@@ -96,7 +96,7 @@ func MayDefine(text, group, kind string) bool {
 	return strings.Contains(text, DefinitionKind) && hasField(text, "group", group) && hasField(text, "kind", kind)
 }
 
-// hasField reports whether a key stands before a value, with only a colon, quotes and spaces between them.
+// hasField reports whether a key comes before a value, with only a colon, quotes and spaces between them.
 func hasField(text, key, value string) bool {
 	if value == "" {
 		return false

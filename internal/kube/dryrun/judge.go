@@ -86,7 +86,7 @@ func listedAsImmutable(c Change) (problems []Problem) {
 		named := values.Merge(object, map[string]any{"metadata": map[string]any{"name": "same"}})
 		return []manifest.Text{{Content: phrase.JSON(named)}}
 	}
-	differences, _ := manifest.Compare(asText(before), asText(after)) // The dry run has said why objects cannot be compared.
+	differences, _ := manifest.Compare(asText(before), asText(after)) // The dry run reports why objects cannot be compared.
 	for _, d := range differences {
 		if manifest.Immutable(c.ID, before, after, d.Path) {
 			problems = append(problems, ImmutableField(d.Path))

@@ -19,7 +19,7 @@ type Located struct {
 	Tree   map[string]any
 }
 
-// Trace tells what another version of the objects has of a problem.
+// Trace is what another version of the objects has of a problem.
 type Trace struct {
 	// Partner is the same problem in the other version, or nil.
 	Partner *Located

@@ -25,7 +25,7 @@ func VolumeSizes(id manifest.ID) []values.Path {
 func isPostgres(id manifest.ID) bool { return id.Group == "postgresql.cnpg.io" && id.Kind == "Cluster" }
 
 // shrunkVolumes returns a problem for each volume of a database that an update makes smaller. CloudNativePG's webhook
-// refuses that, which its CRD does not tell.
+// refuses that, which its CRD does not show.
 func shrunkVolumes(change Change) (problems []Problem) {
 	if !isPostgres(change.ID) {
 		return nil

@@ -8,7 +8,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/app"
 )
 
-// Cause tells what wrote a commit.
+// Cause is what wrote a commit.
 type Cause string
 
 // The causes.

@@ -1,4 +1,4 @@
-// Package history tells who changed an app's values and chart, when and why. It reads only the app's own files from git,
+// Package history finds out who changed an app's values and chart, when and why. It reads only the app's own files from git,
 // and no chart. So the values are the custom ones merged over the managed ones, without the chart's defaults.
 package history
 
@@ -72,7 +72,7 @@ type Value struct {
 	Layer origin.Layer `json:"layer,omitempty"`
 }
 
-// Event tells that files of the app came or went.
+// Event marks that files of the app came or went.
 type Event string
 
 // The events.

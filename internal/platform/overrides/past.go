@@ -14,7 +14,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Past tells what the author of an override saw.
+// Past is what the author of an override saw.
 type Past interface {
 	// Origin returns the origin of the override that a key has now.
 	Origin(ctx context.Context, key values.Path, override any) Origin

@@ -15,7 +15,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// State tells whether an override still does what its author meant.
+// State is whether an override still does what its author meant.
 type State string
 
 // The states.

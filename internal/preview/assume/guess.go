@@ -28,7 +28,7 @@ type guess struct {
 	isEnvironment bool
 	// isFolder is true if the folder is neither a chart nor a kustomization.
 	isFolder bool
-	// variables holds the external variables of the folder's Jsonnet files. Each gets a stand-in.
+	// variables holds the external variables of the folder's Jsonnet files. Each gets a placeholder.
 	variables []string
 	// files holds the files that it is meant to account for.
 	files []string
@@ -70,7 +70,7 @@ func (g *guess) declare(namespace string) *graph.Declaration {
 	}, g.dir, 0)
 	d.Name = path.Join(g.dir, g.valueFile)
 	d.Guessed = true
-	if g.isEnvironment { // The file tells apart the apps of one name in a report.
+	if g.isEnvironment { // The file distinguishes the apps of one name in a report.
 		d.File = d.Name
 	}
 	return d

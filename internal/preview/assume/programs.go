@@ -21,7 +21,7 @@ func (r guesser) assumeRootPrograms(ctx context.Context, base, work *graph.Fores
 }
 
 // rootPrograms returns a guess for each folder with Jsonnet files that are not read. It leaves out a folder that needs
-// external variables, because its apps would have stand-ins for their repo, path or revision.
+// external variables, because its apps would have placeholders for their repo, path or revision.
 func (r guesser) rootPrograms(ctx context.Context, read changeset.Paths) (guesses []*guess) {
 	files := map[string][]string{}
 	for _, name := range slices.Concat(r.Base.Tree.Paths(), r.Work.Tree.Paths()) {

@@ -50,7 +50,7 @@ func isDeployable(tree *source.Tree, name string) bool {
 		return false
 	case strings.HasPrefix(base, render.OverridePrefix), render.IsKustomization(base), program.MatchString(base):
 		return true
-	case info.IsDir(): // A submodule can hold anything, but a clone that merely lies in the work tree is none.
+	case info.IsDir(): // A submodule can hold anything, but a clone that merely lies in the work tree is not deployed.
 		modules, _ := tree.ReadFile(".gitmodules")
 		return bytes.Contains(modules, []byte(name))
 	case isInChart(tree, name), IsInKustomization(tree, name):

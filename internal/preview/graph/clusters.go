@@ -48,7 +48,7 @@ func (g *Graph) findClusters() clusters {
 	return found
 }
 
-// clustersOf returns the clusters that the generators of a set see. A Secret of -f stands for the one in the repo,
+// clustersOf returns the clusters that the generators of a set see. A Secret of -f replaces its namesake in the repo,
 // unless the change edits that.
 func (g *Graph) clustersOf(set *Node) clusters {
 	namespace := g.ArgoNamespace

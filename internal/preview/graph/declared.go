@@ -72,7 +72,7 @@ func (g *Graph) parse(file render.File) *parsedFile {
 	return g.parsed.Get(file.Name+"\n"+string(file.Text), func() *parsedFile { return parse(file) })
 }
 
-// bareAction matches an action of a template where YAML cannot have one. Those of a set stand in strings.
+// bareAction matches an action of a template where YAML cannot have one. A set's actions are inside strings.
 var bareAction = regexp.MustCompile(`(?m)(^|^\s*-|^[^"'#\n]*:)[ \t]*\{[{%]`)
 
 // Declares reports whether text that may be invalid YAML seems to declare an Application or an ApplicationSet.

@@ -13,7 +13,7 @@ import (
 type Pair struct {
 	Before, After *Node
 	Owner         *Pair // nil for a root
-	// Fate tells whether the Application or set is deleted, if after is nil.
+	// Fate is what happens to the Application or set if After is nil.
 	Fate Fate
 	// Doubt is the condition under which a root exists at all, if there is a reason to think that it does not.
 	Doubt string
@@ -88,7 +88,7 @@ func (p *Pair) SameInput() bool {
 }
 
 // MovesCluster reports whether the app gets another destination cluster. The move is unsure if one side names the
-// cluster and the other gives its URL, because git does not tell whether those are the same.
+// cluster and the other gives its URL, because git does not show whether both mean one cluster.
 func (p *Pair) MovesCluster() (moves, unsure bool) {
 	if p.Before == nil || p.After == nil || p.Before.Cluster() == p.After.Cluster() {
 		return false, false

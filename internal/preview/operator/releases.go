@@ -128,7 +128,7 @@ func (a *applier) isExcluded(id app.ID) bool {
 	return excluded
 }
 
-// update gives an app in git the values and the chart of each side. If those are equal, the files of git stand.
+// update gives an app in git the values and the chart of each side. If those are equal, the files of git stay.
 func (a *applier) update(id app.ID) {
 	was, now := a.before.releases[id], a.after.releases[id]
 	newChart := was.chart != now.chart || a.before.version != a.after.version

@@ -98,7 +98,7 @@ func (r *Release) Managed() int {
 	return 0
 }
 
-// Origin returns the index of the layer that decides a value, or -1. A nil path stands for a value that is absent.
+// Origin returns the index of the layer that decides a value, or -1. A nil path means a value that is absent.
 func Origin(layers []Layer, at values.Path) int {
 	if at == nil {
 		return -1

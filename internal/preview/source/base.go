@@ -11,11 +11,12 @@ import (
 // Behind describes a base that has commits which the work tree lacks. A comparison with it shows their changes undone.
 type Behind struct {
 	Revision string `json:"revision"`
-	// Commits is 0 if a shallow clone cannot tell whether there are any.
+	// Commits is 0 if a shallow clone does not show whether there are any.
 	Commits int `json:"commits,omitempty"`
 }
 
-// openBase finds the commit to compare with, and lists its files. It leaves in options.Base the revision without dots.
+// openBase finds the commit to compare with, and lists its files. It reduces a range in options.Base, such as
+// main...HEAD, to its first revision.
 func (r *Repo) openBase(ctx context.Context) error {
 	if err := r.cutRange(ctx); err != nil {
 		return err

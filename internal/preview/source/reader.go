@@ -20,7 +20,8 @@ import (
 type Reader struct {
 	// Paths holds the files and links that were read, and the folders that were read whole.
 	Paths []string
-	// Branches holds the branches of this repo that were read from the side, and OtherBranches the rest.
+	// Branches holds the branches of this repo that the change is for, whose files came from the side's tree.
+	// OtherBranches holds the branches of this repo whose files came from git, and are equal on both sides.
 	Branches, OtherBranches []string
 	// Elsewhere holds what was read from repos that are not known to be this one.
 	Elsewhere []Place
@@ -83,7 +84,7 @@ func (r *Reader) vouchFor(url string) {
 	}
 }
 
-// follow records the branch of a source, and returns its commit. If that is not known, it returns a stand-in that
+// follow records the branch of a source, and returns its commit. If that is not known, it returns a placeholder that
 // changes with the revision.
 func (r *Reader) follow(url, revision string) string {
 	branch := r.side.repo.Branch(url, revision)
@@ -131,7 +132,7 @@ func (w watched) Open(name string) (fs.File, error) {
 	return w.Tree.Open(name)
 }
 
-// ReadDir records a submodule, whose commit stands for all its files.
+// ReadDir records a submodule, whose commit identifies all its files.
 func (w watched) ReadDir(name string) ([]fs.DirEntry, error) {
 	entries, err := w.Tree.ReadDir(name)
 	if errors.Is(err, errSubmodule) {

@@ -29,7 +29,7 @@ import (
 // or a Tree means that Argo CD would fail too.
 var ErrUnavailable = errors.New("not available")
 
-// nextCommit stands for the commit that a merge of the change will make.
+// nextCommit is the placeholder for the commit that a merge of the change will make.
 const nextCommit = "ffffffffffffffffffffffffffffffffffffffff"
 
 // Options configures Open.

@@ -23,7 +23,7 @@ func Data(documents []manifest.Text) []string {
 // dataCache holds the entries of each document that was parsed. Few documents differ between the renders of a search.
 type dataCache map[string][]string
 
-// read is like Data. Its error tells that a document which may be a Secret was passed over.
+// read is like Data. Its error means that a document which may be a Secret was passed over.
 func (c dataCache) read(documents []manifest.Text) ([]string, error) {
 	var out []string
 	var invalid error

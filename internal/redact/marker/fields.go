@@ -10,7 +10,7 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/pkg/values"
 )
 
-// Fields holds paths in rendered objects. The empty path stands for a whole object.
+// Fields holds paths in rendered objects. The empty path means a whole object.
 type Fields map[manifest.ID][]values.Path
 
 func (f Fields) of(id manifest.ID) []values.Path {

@@ -133,13 +133,13 @@ func shift(text string, by int, alphabets ...string) string {
 	return out.String()
 }
 
-// marked is a value with the marker that stands in for it.
+// marked is a value with the marker that replaces it.
 type marked struct {
 	Value
 	marker any
 }
 
-// put returns a copy of the supplied values in which a marker stands at a path. It takes what they lack on the way
+// put returns a copy of the supplied values in which a marker is at a path. It takes what they lack on the way
 // from the effective values, because Helm replaces a list whole. A marked key is added beside the original, since
 // removing a default would take a null, which templates can see.
 func put(supplied, effective any, path values.Path, m marked) any {

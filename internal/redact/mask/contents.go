@@ -89,7 +89,8 @@ var (
 	messagePart = regexp.MustCompile(`[^\s"'` + "`" + `,;()\[\]{}<>]+`)
 )
 
-// HideTokens masks the secrets that have a token in a name, a path or a sentence.
+// HideTokens masks secrets in a name, a path or a sentence. It masks only those that look generated (see Tokens), so that
+// a password such as "admin" does not hide that word everywhere.
 func (c Contents) HideTokens(text string) string {
 	if !c.HasToken(text) {
 		return text
