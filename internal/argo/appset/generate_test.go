@@ -49,7 +49,7 @@ func withTemplate(text string) string {
 func TestGenerateRefuses(t *testing.T) {
 	list := "{list: {elements: [" + strings.Repeat("{},", 101) + "]}}"
 	doubling := func(call string) string {
-		return withTemplate(`{{ $a := .secret }}{{ range 64 }}{{ $a = ` + call + ` }}{{ end }}`)
+		return withTemplate(`{{ $a := .secret }}{{ range 64 }}{{ $a = ` + call + ` }}{{ end }}{{ $a }}`)
 	}
 	for name, tc := range map[string]struct{ spec, want string }{
 		"Clusters":   {`generators: [{clusters: {}}]`, "spec.generators[0]: clusters is not supported"},
@@ -63,19 +63,20 @@ func TestGenerateRefuses(t *testing.T) {
 		"Submodule":    {`generators: [{git: {directories: [{path: "v*/x/*"}]}}]`, "submodules"},
 		"Directive":    {withTemplate("") + `, templatePatch: "spec: {$patch: replace}"`, "$patch"},
 		"Random":       {withTemplate(`{{ randAlpha 3 }}`), "the function randAlpha"},
-		"Cycle":        {withTemplate(`{{ set . "a" . }}`), "2 MiB"},
-		"GrowsInside":  {withTemplate(`{{ $a := dict }}{{ $top := list $a }}{{ range 64 }}{{ $b := dict }}{{ $_ := set $a "x" (list $b $b) }}{{ $a = $b }}{{ end }}`), "2 MiB"},
+		"Cycle":        {withTemplate(`{{ set . "a" . }}`), "32 MiB"},
+		"GrowsInside":  {withTemplate(`{{ $a := dict }}{{ $top := list $a }}{{ range 64 }}{{ $b := dict }}{{ $_ := set $a "x" (list $b $b) }}{{ $a = $b }}{{ end }}{{ $top }}`), "32 MiB"},
+		"CycleInPatch": {withTemplate("") + `, templatePatch: '{{ $_ := set . "a" . }}'`, "2 MiB"},
 		"SelfMerge":    {withTemplate(`{{ $a := dict }}{{ merge $a (dict "a" $a) $a }}`), "with itself"},
 		"SetParameter": {withTemplate(`{{ set . "a" 1 }}`), "changing a parameter"},
-		"Recursion":    {withTemplate(`{{ if 1 }}{{ template "" }}{{ end }}`), "template and block"},
-		"SilentLoop":   {withTemplate(`{{ range 1000000000000 }}{{ end }}`), "64 MiB"},
-		"Output":       {withTemplate(`{{ range 1000000000000 }}` + strings.Repeat("x", 1000) + `{{ end }}`), "2 MiB"},
-		"Repeat":       {withTemplate(`{{ repeat 1000000000000 "x" }}`), "2 MiB"},
-		"Until":        {withTemplate(`{{ until -9223372036854775808 }}`), "2 MiB"},
-		"Replace":      {withTemplate(`{{ $a := repeat 100000 "x" }}{{ replace "x" $a $a }}`), "2 MiB"},
-		"Width":        {withTemplate(`{{ printf "%999999d" 1 }}`), "width"},
-		"DoubledText":  {doubling(`print $a $a`), "2 MiB"},
-		"DoubledList":  {doubling(`list $a $a`), "2 MiB"},
+		"Recursion":    {withTemplate(`{{ if 1 }}{{ template "" }}{{ end }}`), "calls itself without end"},
+		"SilentLoop":   {withTemplate(`{{ range 1000000000000 }}{{ end }}`), "loop rounds"},
+		"Output":       {withTemplate(`{{ range 1000000000000 }}` + strings.Repeat("x", 1000) + `{{ end }}`), "32 MiB"},
+		"Repeat":       {withTemplate(`{{ repeat 1000000000000 "x" }}`), "32 MiB"},
+		"Until":        {withTemplate(`{{ until -9223372036854775808 }}`), "32 MiB"},
+		"Replace":      {withTemplate(`{{ $a := repeat 100000 "x" }}{{ replace "x" $a $a }}`), "32 MiB"},
+		"Width":        {withTemplate(`{{ printf "%9999999d" 1 }}`), "2 MiB"},
+		"DoubledText":  {doubling(`print $a $a`), "32 MiB"},
+		"DoubledList":  {doubling(`list $a $a`), "32 MiB"},
 		"Aliases":      {`generators: [{git: {files: [{path: aliases.yaml}]}}]`, "aliases.yaml: YAML of more than 2 MiB"},
 		"Applications": {`generators: [{matrix: {generators: [` + list + `,` + list + `]}}]`, "10000 Applications"},
 	} {

@@ -1,12 +1,9 @@
 package appset
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"reflect"
-	"strings"
-	"sync/atomic"
 	"time"
 )
 
@@ -17,61 +14,38 @@ const (
 	maxTotal        = 64 << 20
 	maxTime         = 10 * time.Second
 
-	nodeSize = 32 // what a value counts for, besides its text
+	nodeSize      = 32      // what a value counts for, besides its text
+	functionsSize = 8 << 10 // what the copy of the functions counts for that each template has
 )
 
-// budget counts the bytes that a set has produced, including intermediate results.
+// budget counts the bytes that a set has produced. Package engine bounds what happens inside its templates.
 type budget struct {
-	ctx     context.Context
-	timer   *time.Timer
-	late    atomic.Bool
-	spent   int
-	held    []any // the maps and lists that the running template can reach
-	refused error // once set, all further work fails
+	ctx   context.Context // The timer ends it.
+	timer *time.Timer
+	spent int
 }
 
+// newBudget returns a budget whose timer runs. The caller must stop it.
 func newBudget(ctx context.Context) *budget {
-	b := &budget{ctx: ctx}
-	b.timer = time.AfterFunc(maxTime, func() { b.late.Store(true) })
-	return b
+	ctx, cancel := context.WithCancelCause(ctx)
+	late := func() { cancel(unsupported("a set that takes more than " + maxTime.String())) }
+	return &budget{ctx: ctx, timer: time.AfterFunc(maxTime, late)}
 }
 
-func (b *budget) refuse(what string) error {
-	b.refused = fmt.Errorf("%s is %w", what, ErrUnsupported)
-	return b.refused
-}
+func unsupported(what string) error { return fmt.Errorf("%s is %w", what, ErrUnsupported) }
 
-// fits returns an error if a value of n bytes is too large, or if the work must end.
-func (b *budget) fits(n int) error {
-	switch {
-	case b.refused != nil:
-	case b.ctx.Err() != nil:
-		b.refused = b.ctx.Err()
-	case n > maxValue:
-		return b.refuse(fmt.Sprintf("a value of more than %d MiB", maxValue>>20))
-	case b.spent > maxTotal:
-		return b.refuse(fmt.Sprintf("a set that produces more than %d MiB, or loops as long,", maxTotal>>20))
-	case b.late.Load():
-		return b.refuse("a set that takes more than " + maxTime.String())
-	}
-	return b.refused
-}
-
+// spend counts a value of n bytes. It returns an error if that is too large, or if the work must end.
 func (b *budget) spend(n int) error {
 	b.spent += n
-	return b.fits(n)
-}
-
-// hold spends the result of a function. Changing a map also enlarges each value that contains it, and can form a cycle,
-// so all are measured again after a change.
-func (b *budget) hold(result reflect.Value, changed bool) error {
-	if kind := reflect.ValueOf(result.Interface()).Kind(); kind == reflect.Map || kind == reflect.Slice {
-		b.held = append(b.held, result.Interface())
+	switch {
+	case b.ctx.Err() != nil:
+		return context.Cause(b.ctx)
+	case n > maxValue:
+		return unsupported(fmt.Sprintf("a value of more than %d MiB", maxValue>>20))
+	case b.spent > maxTotal:
+		return unsupported(fmt.Sprintf("a set that produces more than %d MiB", maxTotal>>20))
 	}
-	if changed {
-		return b.fits(size(b.held))
-	}
-	return b.spend(size(result.Interface()))
+	return nil
 }
 
 func checkCount(n int) error {
@@ -102,17 +76,4 @@ func addSize(n, path int, v reflect.Value) int {
 		}
 	}
 	return n
-}
-
-// output collects what a template prints.
-type output struct {
-	*budget
-	text strings.Builder
-}
-
-func (o *output) Write(p []byte) (int, error) {
-	if err := cmp.Or(o.spend(nodeSize+len(p)), o.fits(o.text.Len())); err != nil {
-		return 0, err
-	}
-	return o.text.Write(p)
 }

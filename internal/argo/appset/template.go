@@ -10,9 +10,10 @@ import (
 	"slices"
 	"strings"
 	"text/template"
-	"text/template/parse"
 
+	"github.com/kubectl-apl/kubectl-apl/internal/helm/engine"
 	"github.com/kubectl-apl/kubectl-apl/internal/kube"
+	"github.com/kubectl-apl/kubectl-apl/internal/limit"
 	"github.com/kubectl-apl/kubectl-apl/internal/text/phrase"
 )
 
@@ -22,14 +23,16 @@ type renderer struct {
 	goTemplate bool
 	options    []any
 	patchText  string
-	funcs      template.FuncMap
+	engine     *engine.Single
 	parsed     map[string]*template.Template // by text
 }
 
 func newRenderer(ctx context.Context, spec object) *renderer {
 	b := newBudget(ctx)
+	funcs, refused := functions()
 	return &renderer{budget: b, goTemplate: spec["goTemplate"] == true, options: kube.Nested[[]any](spec, "goTemplateOptions"),
-		patchText: kube.NestedString(spec, "templatePatch"), funcs: functions(b), parsed: map[string]*template.Template{}}
+		patchText: kube.NestedString(spec, "templatePatch"), engine: engine.NewSingle(b.ctx, funcs, refused),
+		parsed: map[string]*template.Template{}}
 }
 
 // tree returns a copy of value with each key and string expanded. Like the controller, it drops keys that are null.
@@ -69,6 +72,7 @@ func (r *renderer) tree(value any, params object, at string) (_ any, err error) 
 var (
 	placeholder = regexp.MustCompile(`(?s)\{\{.*?\}\}`)
 	oneLine     = regexp.MustCompile(`\{\{.*\}\}`)
+	mutating    = regexp.MustCompile(`(?i)set\b|merge`) // the functions that change their first argument
 )
 
 func (r *renderer) expand(text string, params object) (string, error) {
@@ -98,28 +102,31 @@ func (r *renderer) execute(text string, params object) (_ string, err error) {
 			return "", err
 		}
 	}
+	mayChange := mutating.MatchString(text)
 	before := ""
-	if text != r.patchText && mutating.MatchString(text) { // the patch comes last; the order of the fields is Argo CD's own
+	if mayChange && text != r.patchText { // the patch comes last; the order of the fields is Argo CD's own
 		before = phrase.JSON(params)
 	}
-	out := &output{budget: r.budget}
-	r.held = []any{params}
-	if err := r.parsed[text].Execute(out, params); err != nil {
-		return "", cmp.Or(r.refused, redacted(err, "the template fails"))
+	out, err := r.engine.Execute(r.parsed[text], params)
+	if err != nil {
+		return "", r.failure(err, "the template fails")
+	}
+	if mayChange && size(params) > maxValue { // A parameter may contain itself now.
+		return "", r.spend(size(params))
 	}
 	if before != "" && before != phrase.JSON(params) {
-		return "", r.refuse("changing a parameter outside templatePatch")
+		return "", unsupported("changing a parameter outside templatePatch")
 	}
-	return out.text.String(), nil
+	return out, r.spend(len(out))
 }
 
 func (r *renderer) parse(text string) (*template.Template, error) {
-	if err := r.spend(len(text) + len(r.funcs)*nodeSize); err != nil { // each template has a copy of funcs
+	if err := r.spend(len(text) + functionsSize); err != nil {
 		return nil, err
 	}
-	t, err := template.New("").Funcs(r.funcs).Parse(text)
+	t, err := r.engine.Parse(text)
 	if err != nil {
-		return nil, redacted(err, "the template does not parse")
+		return nil, r.failure(err, "the template does not parse")
 	}
 	for _, option := range r.options {
 		known := []any{"missingkey=default", "missingkey=invalid", "missingkey=zero", "missingkey=error"}
@@ -128,32 +135,20 @@ func (r *renderer) parse(text string) (*template.Template, error) {
 		}
 		t.Option(option.(string))
 	}
-	return t, meter(t.Root)
+	return t, nil
 }
 
-// meter makes each block start with an empty write, so that the output can stop a loop that prints nothing.
-func meter(list *parse.ListNode) error {
-	if list == nil {
-		return nil
+// failure returns the error of a template without values. It wraps ErrUnsupported unless the controller fails too.
+func (r *renderer) failure(err error, message string) error {
+	switch {
+	case r.ctx.Err() != nil:
+		return context.Cause(r.ctx)
+	case errors.Is(err, limit.ErrLimit):
+		return unsupported(err.Error() + "; such a template")
+	case errors.Is(err, ErrUnsupported):
+		return errors.Unwrap(errors.Unwrap(err)) // This is the error of the function, without the text around its call.
 	}
-	for _, node := range list.Nodes {
-		var branch parse.BranchNode
-		switch n := node.(type) {
-		case *parse.IfNode:
-			branch = n.BranchNode
-		case *parse.WithNode:
-			branch = n.BranchNode
-		case *parse.RangeNode:
-			branch = n.BranchNode
-		case *parse.TemplateNode:
-			return fmt.Errorf("the actions template and block are %w", ErrUnsupported)
-		}
-		if err := cmp.Or(meter(branch.List), meter(branch.ElseList)); err != nil {
-			return err
-		}
-	}
-	list.Nodes = slices.Insert(list.Nodes, 0, parse.Node(&parse.TextNode{NodeType: parse.NodeText}))
-	return nil
+	return redacted(err, message)
 }
 
 var (

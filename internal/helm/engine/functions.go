@@ -15,10 +15,13 @@ import (
 	"github.com/kubectl-apl/kubectl-apl/internal/helm"
 )
 
-// functions returns the functions of templates, each with its guard. The method bind adds include and tpl.
-func (r *render) functions(major helm.Major, replaced template.FuncMap) template.FuncMap {
-	functions := helmFunctions(major)
+// guardAll replaces some of the functions, and then gives each its guard. The method bind adds include and tpl.
+func (r *render) guardAll(functions, replaced template.FuncMap) template.FuncMap {
 	functions[unorderedKeys] = functions["keys"]
+	maps.Copy(functions, template.FuncMap{ // Go's own functions need a guard too.
+		"print": fmt.Sprint, "printf": fmt.Sprintf, "println": fmt.Sprintln,
+		"html": template.HTMLEscaper, "js": template.JSEscaper, "urlquery": template.URLQueryEscaper,
+	})
 	maps.Copy(functions, replaced)
 	for name, function := range functions {
 		functions[name] = r.guard(name, function)
@@ -27,14 +30,14 @@ func (r *render) functions(major helm.Major, replaced template.FuncMap) template
 	return functions
 }
 
-// helmFunctions returns the functions that helm template has, and those of Go's own that need a guard.
+// helmFunctions returns the functions that helm template has.
 func helmFunctions(major helm.Major) template.FuncMap {
 	functions := sprig.TxtFuncMap()
 	delete(functions, "env")
 	delete(functions, "expandenv")
 	fromYAML := func(data []byte, into any) error { return yaml.Unmarshal(data, into) }
 	maps.Copy(functions, template.FuncMap{
-		"toYaml":        orEmpty(toYAML),
+		"toYaml":        orEmpty(ToYAML),
 		"toYamlPretty":  orEmpty(toPrettyYAML),
 		"toJson":        orEmpty(toJSON),
 		"toToml":        orMessage(toTOML),
@@ -48,16 +51,9 @@ func helmFunctions(major helm.Major) template.FuncMap {
 		"fail":          func(message string) (string, error) { return "", rejectionError{message} },
 		"lookup":        func(_, _, _, _ string) map[string]any { return map[string]any{} },
 		"getHostByName": func(string) string { return "" },
-
-		"print":    fmt.Sprint,
-		"printf":   fmt.Sprintf,
-		"println":  fmt.Sprintln,
-		"html":     template.HTMLEscaper,
-		"js":       template.JSEscaper,
-		"urlquery": template.URLQueryEscaper,
 	})
 	if major.Is4() {
-		functions["mustToYaml"] = toYAML
+		functions["mustToYaml"] = ToYAML
 		functions["mustToToml"] = toTOML
 	}
 	return functions
@@ -70,7 +66,8 @@ func required(message string, value any) (any, error) {
 	return value, nil
 }
 
-func toYAML(value any) (string, error) {
+// ToYAML is the function toYaml, in the form that reports an error.
+func ToYAML(value any) (string, error) {
 	data, err := yaml.Marshal(value)
 	return strings.TrimSuffix(string(data), "\n"), err
 }

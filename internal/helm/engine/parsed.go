@@ -62,10 +62,10 @@ func (r *render) templates(major helm.Major, files map[string]File, options Opti
 		if err != nil {
 			return nil, err
 		}
-		r.bind(set.Option(missingKey).Funcs(r.functions(major, options.Functions)))
+		r.bind(set.Option(missingKey).Funcs(r.guardAll(helmFunctions(major), options.Functions)))
 		return set, nil
 	}
-	set := template.New("gotpl").Option(missingKey).Funcs(r.functions(major, options.Functions))
+	set := template.New("gotpl").Option(missingKey).Funcs(r.guardAll(helmFunctions(major), options.Functions))
 	r.bind(set)
 	for _, name := range slices.SortedFunc(maps.Keys(texts), deepestFirst) {
 		err := r.parse(set.New(name), texts[name])
